@@ -39,7 +39,7 @@ module.exports = {
     rule('only-forge-imports-forge', { path: '^src/', pathNot: '^src/forge/' }, { path: 'node_modules/@forge/' }),
     rule(
       'forge-is-an-edge',
-      { path: '^src/', pathNot: '^src/(forge/|(index|from-slack)\\.ts$)' },
+      { path: '^src/', pathNot: '^src/(forge/|(index|from-slack|sweep)\\.ts$)' },
       { path: '^src/forge/' },
     ),
     rule('src-knows-no-sandbox', { path: '^src/' }, { path: '^sandbox/' }),

@@ -476,7 +476,7 @@ modules:
     - key: run-delivery
       handler: index.runDelivery
     - key: run-sweep
-      handler: index.runSweep
+      handler: sweep.runSweep
     - key: run-daily
       handler: index.runDaily
 

@@ -8,7 +8,12 @@ import { printTable, round } from './table';
 
 /** Atlassian's bundler has dependencies that nothing else here needs, so it is a package of its own. */
 const BUNDLER = 'bench/forge-bundler';
-const ENTRIES = { 'from-slack': './src/from-slack.ts', index: './src/index.ts', bolt: './bench/bolt-app.ts' };
+const ENTRIES = {
+  'from-slack': './src/from-slack.ts',
+  index: './src/index.ts',
+  sweep: './src/sweep.ts',
+  bolt: './bench/bolt-app.ts',
+};
 
 /** Folders with the bundled Slack functions of Baton and the bundled Bolt app. */
 export type Bundles = { readonly folder: string; readonly files: Readonly<Record<'baton' | 'bolt', string>> };
@@ -53,6 +58,7 @@ export function printBundles({ folder }: Bundles): void {
     ['what', 'size'],
     [
       ['loaded for what comes from Slack', sizeOf('from-slack.cjs')],
+      ['loaded for an idle sweep', sizeOf('sweep.cjs')],
       ['loaded for everything else', sizeOf('index.cjs')],
       [`${onDemand.length} files loaded on demand, together`, `${round(total / 1_024, 0)} KB`],
       ['a Bolt app with one action', sizeOf('bolt.cjs')],

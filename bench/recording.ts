@@ -1,7 +1,6 @@
 import type { AppModule } from '../sandbox/forge/functions';
 import { createSandbox, type Sandbox } from '../sandbox/sandbox';
-import * as fromSlack from '../src/from-slack';
-import * as app from '../src/index';
+import { handlers } from '../test/support/handlers';
 import { PEOPLE, type Story, storyOf, TEAM } from '../test/support/story';
 
 /** Answers of the sandbox's store. */
@@ -92,10 +91,10 @@ function listening(heard: Heard[]): AppModule {
       return handle(request);
     };
   return {
-    ...app,
-    slackInteractions: hearing('slackInteractions', fromSlack.slackInteractions),
-    slackCommands: hearing('slackCommands', fromSlack.slackCommands),
-    slackEvents: hearing('slackEvents', fromSlack.slackEvents),
+    ...handlers,
+    slackInteractions: hearing('slackInteractions', handlers.slackInteractions),
+    slackCommands: hearing('slackCommands', handlers.slackCommands),
+    slackEvents: hearing('slackEvents', handlers.slackEvents),
   };
 }
 

@@ -126,7 +126,7 @@ const FRONT_END_SCOPES = ['read:confluence-user'];
 const INDEXED_EARLY = ['audit/by-correlation', 'audit/by-person'];
 
 describe('manifest.yml', () => {
-  it.each(['index', 'from-slack'])('names every handler that src/%s.ts exports, and no other', (file) => {
+  it.each(['index', 'from-slack', 'sweep'])('names every handler that src/%s.ts exports, and no other', (file) => {
     const source = readFileSync(`src/${file}.ts`, 'utf8');
     const exported = [...source.matchAll(/export \{([^}]+)\}/g)].flatMap(([, names = '']) =>
       names.split(',').map((name) => name.trim()),
@@ -187,11 +187,11 @@ describe('manifest.yml', () => {
       .filter((path) => path.endsWith('.ts'))
       .map((path) => readFileSync(`src/${path}`, 'utf8'));
 
-    // A file asks one entity only; an index that is handed on is named in a type.
+    // An index belongs to the entity right before it, or else to the first one in its file.
     const asked = sources.flatMap((source) => {
       const entity = /(?:entity: |ENTITY = )'(\w+)'/.exec(source)?.[1];
-      const indexes = [...source.matchAll(/'(by-[\w-]+)'/g)].map(([, index]) => index);
-      return entity === undefined ? [] : indexes.map((index) => `${entity}/${index}`);
+      const indexes = [...source.matchAll(/(?:entity: '([\w-]+)',\s+index: )?'(by-[\w-]+)'/g)];
+      return entity === undefined ? [] : indexes.map(([, own = entity, index]) => `${own}/${index}`);
     });
 
     expect([...new Set([...asked, ...INDEXED_EARLY])].toSorted()).toEqual(declared.toSorted());

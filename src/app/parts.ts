@@ -111,7 +111,7 @@ export function createParts(ports: Ports, given: Given) {
   });
   const tasks = lazily(async () => {
     const { createTasks } = await import('./tasks');
-    return createTasks({ ports, engine, notifications, rows, bridge: given.slack, digests });
+    return createTasks({ ports, engine, notifications, bridge: given.slack, digests });
   });
 
   return {

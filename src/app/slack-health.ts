@@ -1,6 +1,6 @@
 import { WHEN_CONNECTED } from '../delivery/core/progress';
+import { dueRows, inTasks } from '../delivery/due';
 import type { NotificationStore } from '../delivery/store';
-import { inTasks } from '../delivery/tasks';
 import { createAudit } from '../ledger/audit';
 import type { Profiles } from '../people/profiles';
 import type { Ports } from '../ports';
@@ -22,7 +22,7 @@ type Parts = Omit<NotifierParts, 'clock'> & {
   plainClientOf: (connection: Connection) => SlackClient;
   definitions: Pick<Engine['definitions'], 'list'>;
   profiles: Pick<Profiles, 'activeOf'>;
-  rows: Pick<NotificationStore, 'due' | 'load' | 'replace'>;
+  rows: Pick<NotificationStore, 'load' | 'replace'>;
 };
 
 const RECENT_CHANGES = 50;
@@ -100,7 +100,7 @@ export function createSlackHealth(
   async function findLateUpdates(team: SlackTeamId): Promise<void> {
     const late: string[] = [];
     for (let cursor: string | undefined, more = true; more; more = cursor !== undefined) {
-      const page = await rows.due(WHEN_CONNECTED, cursor, WHEN_CONNECTED);
+      const page = await dueRows(store, WHEN_CONNECTED, cursor, WHEN_CONNECTED);
       late.push(...page.rows.map(({ key }) => key));
       cursor = page.cursor;
     }

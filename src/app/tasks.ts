@@ -1,7 +1,5 @@
 import * as z from 'zod/mini';
-import type { NotificationStore } from '../delivery/store';
-import { createSweep, PER_TASK } from '../ledger/sweep';
-import { createPreferences } from '../people/preferences';
+import { PER_TASK } from '../ledger/sweep';
 import type { Ports } from '../ports';
 import { toAccountId, toApprovalId } from '../shared/brand';
 import { describeError } from '../shared/errors';
@@ -13,7 +11,6 @@ import type { KnownSubjectEvent } from '../subjects/core/model';
 import { parseSubjectEvent, subjectTask } from '../subjects/product-event';
 import type { DigestSender } from './digest';
 import type { Engine } from './engine';
-import { createLeftovers } from './leftovers';
 import type { Notifications } from './notifications';
 
 const accounts = z.array(z.pipe(z.string(), z.transform(toAccountId)));
@@ -51,25 +48,22 @@ const POSTPONED_SECONDS = 60;
 /** The sweep names several records, which it finds again if one fails. Any other task is repeated by Forge. */
 const relayTask = z.object({ id: z.union([z.string(), z.array(z.string())]) });
 
-/** Background work: product events, the queues and the sweep. */
+/** Background work: product events and the queues. */
 export function createTasks({
   ports,
   engine,
   notifications,
-  rows,
   bridge,
   digests,
 }: {
   ports: Ports;
   engine: Engine;
   notifications: () => Promise<Notifications>;
-  rows: NotificationStore;
   bridge: Pick<Bridge, 'runTask'>;
   digests: () => Promise<DigestSender>;
 }) {
   const { clock, queue, log } = ports;
-  const { definitions, queries, upkeep, changes } = engine;
-  const sweepUp = createSweep(ports);
+  const { definitions, upkeep, changes } = engine;
 
   /**
    * Handled at once, because a bulk change would fill the queue and keep people's decisions out of it. What fails or takes
@@ -140,9 +134,5 @@ export function createTasks({
 
   const runDelivery = async (task: unknown): Promise<void> => (await notifications()).delivery.runTask(task);
 
-  async function sweep(): Promise<void> {
-    await sweepUp(createLeftovers({ queries, rows, preferences: createPreferences(ports) }));
-  }
-
-  return { productEvent, runCommand, runRelay, runDelivery, sweep, daily: definitions.relist };
+  return { productEvent, runCommand, runRelay, runDelivery, daily: definitions.relist };
 }

@@ -52,11 +52,6 @@ export function createApprovalQueries(store: Store) {
     return ids.flatMap((id) => (exact.has(id) ? [approvalCodec.parse(exact.get(id))] : []));
   }
 
-  async function idsUpTo(index: 'by-owed' | 'by-due', to: number, cursor?: string) {
-    const page = await store.query({ entity: 'approval', index, range: { from: 1, to }, limit: 100, cursor });
-    return { items: page.rows.map(({ key }) => toApprovalId(key)), cursor: page.cursor };
-  }
-
   const exactly = async (rows: EntityPage['rows']) => byIds(rows.map(({ key }) => toApprovalId(key)));
 
   /** Newest first. */
@@ -109,12 +104,6 @@ export function createApprovalQueries(store: Store) {
       const found = await exactly(page.rows);
       return { approvals: found.filter(({ state }) => listOf(state) === list), cursor: page.cursor };
     },
-
-    /** Approvals with events owed since before `before`. */
-    owing: (before: number, cursor?: string) => idsUpTo('by-owed', before, cursor),
-
-    /** Approvals with something due by `at`. */
-    due: (at: number, cursor?: string) => idsUpTo('by-due', at, cursor),
   };
 }
 

@@ -29,9 +29,9 @@ import { preferredIn, type Site } from './core/delivery';
 import type { Audience, ChannelMessage, Doing, Notification, Planned } from './core/model';
 import { addressed } from './core/progress';
 import { createRowDelivery, type Deps as RowDeps } from './deliver-row';
+import { inTasks } from './due';
 import type { Snapshot } from './engine';
 import { notificationKey } from './store';
-import { inTasks } from './tasks';
 
 export type Deps = RowDeps & {
   log: Log;

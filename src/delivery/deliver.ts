@@ -7,9 +7,10 @@ import { mayNeedUpdate } from './core/progress';
 import { newNotification } from './core/settled';
 import { type Deps as BatchDeps, createBatchDelivery } from './deliver-batch';
 import { createDirectFallback } from './direct-fallback';
+import { type DeliveryTask, PER_TASK } from './due';
 import type { Plan, Snapshot } from './engine';
 import { notificationKey } from './store';
-import { type DeliveryTask, deliveryTask, PER_TASK } from './tasks';
+import { deliveryTask } from './tasks';
 
 type Deps = Omit<BatchDeps, 'sendDirectly'>;
 

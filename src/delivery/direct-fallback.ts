@@ -3,9 +3,9 @@ import { TransientError } from '../shared/errors';
 import { inParallel } from '../shared/parallel';
 import { toldDirectly } from './core/channel';
 import type { Notification } from './core/model';
+import { inTasks } from './due';
 import { type NotificationStore, notificationKey } from './store';
 import type { Telling } from './surfaces';
-import { inTasks } from './tasks';
 
 type Deps = { clock: Clock; store: Pick<Store, 'getMany'>; queue: TaskQueue; rows: NotificationStore };
 

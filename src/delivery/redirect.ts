@@ -5,8 +5,8 @@ import { TransientError } from '../shared/errors';
 import { inParallel } from '../shared/parallel';
 import { misdelivered } from './core/misdelivered';
 import type { Notification } from './core/model';
+import { inTasks } from './due';
 import type { NotificationStore } from './store';
-import { inTasks } from './tasks';
 
 type Deps = {
   clock: Clock;

@@ -73,9 +73,6 @@ export function notificationKey(record: string, planned: Planned): string {
   return `${record}:${digest.digest('hex').slice(0, 24)}`;
 }
 
-export const recordOfToken = (token: string): string | undefined =>
-  /^([a-zA-Z0-9-]{1,64}):[0-9a-f]{24}$/.exec(token)?.[1];
-
 export function createNotificationStore(store: Store) {
   const ref = (key: string) => ({ entity: 'notification' as const, key });
 
@@ -155,22 +152,6 @@ export function createNotificationStore(store: Store) {
       };
       const page = await store.query(query);
       return { rows: page.rows.map(({ key, value }) => parseRow(key, value)), cursor: page.cursor };
-    },
-
-    /** The keys of rows whose next attempt is due, or whose holder is overdue. */
-    async due(at: number, cursor?: string, from = 0) {
-      const page = await store.query({
-        entity: 'notification',
-        index: 'by-due',
-        range: { from, to: at },
-        limit: 100,
-        cursor,
-      });
-      const rows = page.rows.flatMap(({ key }) => {
-        const record = recordOfToken(key);
-        return record === undefined ? [] : [{ key, record }];
-      });
-      return { rows, cursor: page.cursor };
     },
   };
 }

@@ -10,12 +10,6 @@ export const runCommand = (event: AsyncEvent) => consume(event, (app) => app.tas
 export const runRelay = (event: AsyncEvent) => consume(event, (app) => app.tasks.runRelay(event.body));
 export const runDelivery = (event: AsyncEvent) => consume(event, (app) => app.tasks.runDelivery(event.body));
 
-export async function runSweep() {
-  const { app } = openInvocation();
-  await app.tasks.sweep();
-  return { statusCode: 204 };
-}
-
 export async function runDaily() {
   const { app } = openInvocation();
   await inParallel(2, [async () => (await app.slackAdmin()).daily(), app.tasks.daily], (work) => work());

@@ -1,4 +1,4 @@
-import type { Clock, DelayedTask, Log, QueueName, TaskQueue } from '../ports';
+import type { Clock, DelayedTask, EntityName, Log, QueueName, Store, TaskQueue } from '../ports';
 import type { Instant } from '../shared/brand';
 import { describeError } from '../shared/errors';
 import { inChunks } from '../shared/parallel';
@@ -25,6 +25,22 @@ const AT_ONCE = 4;
 const PAUSE_SECONDS = 10;
 const MOST = 120;
 const PAGES = 20;
+
+/** An index whose range is a time. Records store 0 for "nothing owed", so `from` is 1 by default. */
+type TimeIndex = { readonly entity: EntityName; readonly index: string; readonly from?: Instant };
+
+/** Finds the keys whose time has come, a few for each task. */
+export function searchIndex(
+  store: Pick<Store, 'query'>,
+  { entity, index, from = 1 }: TimeIndex,
+  toTask: (keys: readonly string[]) => Task,
+): Leftover['find'] {
+  return async (to, cursor) => {
+    const page = await store.query({ entity, index, range: { from, to }, limit: 100, cursor });
+    const keys = page.rows.map(({ key }) => key);
+    return { tasks: inChunks(PER_TASK, keys).map(toTask), cursor: page.cursor };
+  };
+}
 
 type Search = Page & { readonly leftover: Leftover; readonly isOver: boolean };
 

@@ -3,7 +3,7 @@ import { digestDueOf } from '../delivery/core/digest';
 import { type Preferences, quietUntil } from '../delivery/core/quiet';
 import { untilWritten, writeNext } from '../ledger/document';
 import type { Clock, Store, StoreRef } from '../ports';
-import { type AccountId, type Instant, type PersonId, toAccountId } from '../shared/brand';
+import type { AccountId, Instant, PersonId } from '../shared/brand';
 import { readOrThrow } from '../shared/parse';
 import { NEVER, timeOfDay } from '../time/instant';
 
@@ -80,18 +80,6 @@ export function createPreferences({ store, clock }: { store: Store; clock: Clock
         const preferences = change(present?.preferences);
         return (await replace(account, { version: present?.version ?? 0, preferences }))?.preferences;
       }),
-
-    /** Accounts whose digest is due or overdue. The index lags, so only keys are returned. */
-    async digestsDue(at: Instant, cursor?: string) {
-      const page = await store.query({
-        entity: 'preference',
-        index: 'by-digest',
-        range: { from: 0, to: at },
-        limit: 100,
-        cursor,
-      });
-      return { accounts: page.rows.map(({ key }) => toAccountId(key)), cursor: page.cursor };
-    },
 
     refs: (people: readonly AccountId[]): readonly StoreRef[] => people.map(ref),
 

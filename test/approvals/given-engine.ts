@@ -18,6 +18,7 @@ import { delegations as rulesBy } from '../people/given-delegations';
 import { ADA, BEN, definition, RITA, subjectState } from '../support/builders';
 import { fakeClock, fakeLog, fakeQueue, noWait } from '../support/fake-ports';
 import { type Around, createMemoryStore } from '../support/memory-store';
+import { sweptKeys } from '../support/swept';
 
 /** The products and settings, which a test can change at any time. */
 export type World = {
@@ -168,7 +169,7 @@ export function givenEngine(first: Partial<World> = {}, around: Around = async (
     statusesOf: async (id: ApprovalId) => (await load(id)).state.steps.map(({ status }) => status),
     all: () => [...memory.all('approval').keys()],
     /** What the next sweep would handle. */
-    due: async () => (await queries.due(clock.now())).items,
+    due: () => sweptKeys(store, 'due-approvals', clock.now()),
   };
 }
 

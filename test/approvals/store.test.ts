@@ -38,6 +38,7 @@ import {
 import { fakeClock, START } from '../support/fake-ports';
 import { createMemoryStore } from '../support/memory-store';
 import { type Dated, later, played, replayed, startedApproval } from '../support/running-approvals';
+import { sweptKeys } from '../support/swept';
 import { someDefinition, someHistory } from './arbitraries';
 import { someDraft } from './definition/drafts';
 import { eventsOf, lastOf, walk } from './walk';
@@ -280,23 +281,23 @@ describe('approval queries', () => {
 
   it('return approvals with events owed since before a given time', async () => {
     const { events } = startedApproval(alone);
-    const { queries } = await given({
+    const { store } = await given({
       paid: from(START),
       late: from(START, { owed: owedOf(events, START + 10) }),
       fresh: from(START, { owed: owedOf(events, START + 30) }),
     });
 
-    expect(await queries.owing(START + 20)).toEqual({ items: ['late'] });
+    expect(await sweptKeys(store, 'owed-events', START + 20)).toEqual(['late']);
   });
 
   it('return approvals with something due by a given time', async () => {
-    const { queries } = await given({
+    const { store } = await given({
       due: storedAfter(graced, decision(ADA)),
       over: storedAfter(alone, decision(ADA)),
     });
 
-    expect((await queries.due(START + 599_999)).items).toEqual([]);
-    expect((await queries.due(START + 600_000)).items).toEqual(['due']);
+    expect(await sweptKeys(store, 'due-approvals', START + 599_999)).toEqual([]);
+    expect(await sweptKeys(store, 'due-approvals', START + 600_000)).toEqual(['due']);
   });
 });
 

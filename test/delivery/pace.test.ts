@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Pauses } from '../../src/delivery/deliver-batch';
-import { inTasks } from '../../src/delivery/tasks';
+import { inTasks } from '../../src/delivery/due';
 import { CLAIM_MS } from '../../src/ledger/claim';
 import { type AccountId, type Instant, toApprovalId, toSlackTeamId } from '../../src/shared/brand';
 import { TransientError } from '../../src/shared/errors';

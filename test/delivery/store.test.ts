@@ -2,7 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readersOf } from '../../src/approvals/core/steps';
 import type { Notification } from '../../src/delivery/core/model';
-import { createNotificationStore, notificationKey, recordOfToken } from '../../src/delivery/store';
+import { dueRows, recordOfToken } from '../../src/delivery/due';
+import { createNotificationStore, notificationKey } from '../../src/delivery/store';
 import { takeClaim } from '../../src/ledger/claim';
 import { toAccountId, toApprovalId, toSlackTeamId } from '../../src/shared/brand';
 import { UnreadableError } from '../../src/shared/errors';
@@ -228,16 +229,18 @@ describe('the lists of notifications', () => {
 
   it('contain due attempts and expired claims', async () => {
     const keyOf = (n: number) => `apr-1:${String(n).repeat(24)}`;
-    const rows = await givenRows(
+    const { store, rows } = given();
+    const all: Partial<Notification>[] = [
       { key: keyOf(0), retryAt: START },
       { key: keyOf(1), retryAt: START + 1 },
       { key: keyOf(2), claim: { doing: 'post', until: START } },
       { key: keyOf(3), claim: { doing: 'post', until: START + 1 } },
       { key: keyOf(4), progress: { status: 'sent' }, shown: 2, retryAt: 0 },
       { key: keyOf(5), progress: { status: 'dead', reason: 'no-email' }, retryAt: 0 },
-    );
+    ];
+    for (const each of all) await rows.create(notification(each));
 
-    const due = await rows.due(START);
+    const due = await dueRows(store, START);
 
     expect(due.rows).toEqual([
       { key: keyOf(0), record: 'apr-1' },
@@ -254,7 +257,7 @@ describe('the lists of notifications', () => {
       { entity: 'notification', key, value: { ...value, data: { v: 99 } }, ifVersion: value.version },
     ]);
 
-    const due = await rows.due(START);
+    const due = await dueRows(store, START);
 
     expect(due.rows).toEqual([{ key, record: 'apr-1' }]);
   });

@@ -23,7 +23,7 @@ const DAYS = 40;
 /** A simulation that passes every app proves nothing. */
 export const testDefects = (defects: readonly Defect[]): void =>
   it.for(defects)('catches an app that $name', async ({ from, sign, change }) => {
-    const real: App = { ...(await import('../../src/index')), ...(await import('../../src/from-slack')) };
+    const real: App = (await import('../support/handlers')).handlers;
     const app = { ...real, ...(typeof change === 'function' ? change(real) : tampered(real, change.calls)) };
     const broken: string[] = [];
     for (let seed = from; seed < from + DAYS && !sign.test(broken.join('\n')); seed += 1) {

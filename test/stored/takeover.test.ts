@@ -2,9 +2,8 @@ import { Queue } from '@forge/events';
 import { beforeAll, expect, it } from 'vitest';
 import { createSandbox, type Sandbox } from '../../sandbox/sandbox';
 import type { DigestView } from '../../src/app/contract';
-import * as fromSlack from '../../src/from-slack';
-import * as app from '../../src/index';
 import { recordConsole } from '../support/app-log';
+import { handlers } from '../support/handlers';
 import { wordsOf } from '../support/slack-reading';
 import {
   accepted,
@@ -39,7 +38,7 @@ beforeAll(async () => {
     return { statusCode: 200 };
   };
   const sandbox = await createSandbox({
-    app: { ...app, ...fromSlack, slackCommands: pushTasks },
+    app: { ...handlers, slackCommands: pushTasks },
     prepare: false,
     startAt: DEPLOYED_AT,
   });

@@ -1,6 +1,7 @@
 import type { Notification, SlackMessage } from '../../delivery/core/model';
 import { healed, outOfDate } from '../../delivery/core/progress';
-import { type NotificationStore, recordOfToken } from '../../delivery/store';
+import { recordOfToken } from '../../delivery/due';
+import type { NotificationStore } from '../../delivery/store';
 import type { Log, Store } from '../../ports';
 import { engineOf, type Refused, readPartToken, type SlackEngine, type SlackRecord } from '../engine';
 

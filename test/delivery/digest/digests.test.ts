@@ -12,6 +12,7 @@ import { BEN } from '../../support/builders';
 import { fakeClock, fakeLog, START } from '../../support/fake-ports';
 import { type Around, createMemoryStore } from '../../support/memory-store';
 import { approvalOf, awaitedOf } from '../../support/running-approvals';
+import { sweptKeys } from '../../support/swept';
 
 const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
@@ -82,7 +83,7 @@ async function given(setting: Setting = {}) {
   await settings.setDigest(BEN, { timeZone: 'UTC', plan });
   clock.advance(HOUR);
   const stored = async (): Promise<Digest | undefined> => (await preferences.load(BEN))?.digest;
-  const due = async () => (await preferences.digestsDue(clock.now())).accounts;
+  const due = () => sweptKeys(memory, 'due-digests', clock.now());
   return { clock, log, did, world, settings, stored, due, run: () => digests().run(BEN) };
 }
 

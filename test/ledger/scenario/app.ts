@@ -5,7 +5,6 @@ import type { Command } from '../../../src/approvals/core/command';
 import { toAuditEntry } from '../../../src/approvals/history';
 import { plan } from '../../../src/approvals/notify/plan';
 import { createRegister } from '../../../src/approvals/register';
-import { createApprovalQueries } from '../../../src/approvals/store';
 import { createUpkeep } from '../../../src/approvals/upkeep';
 import { createDelivery } from '../../../src/delivery/deliver';
 import { createNotificationStore } from '../../../src/delivery/store';
@@ -40,7 +39,6 @@ type Ports = {
 export function createParts({ clock, log, store, queue, surfaces, personOf, ask, subject, onCommand }: Ports) {
   const register = createRegister({ store, wait: noWait });
   const approvals = createApprovals({ isLicensed: licensed, store, clock, queue, log, register });
-  const queries = createApprovalQueries(store);
   const rows = createNotificationStore(store);
   const delivery = createDelivery({
     clock,
@@ -97,8 +95,7 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
     handOn: ({ state, sequence }, owed) => delivery.tell(inDelivery({ approval: state, sequence }), plan(state, owed)),
   });
   const sweepUp = createSweep({ clock, log, queue });
-  const preferences = createPreferences({ store, clock });
-  const sweep = () => sweepUp(createLeftovers({ queries, rows, preferences }));
+  const sweep = () => sweepUp(createLeftovers(store));
 
   return { approvals, delivery, queue, relay, rows, sweep, upkeep };
 }

@@ -1,0 +1,15 @@
+import { build } from 'esbuild';
+import { expect, it } from 'vitest';
+
+it('loads no engine and no package but the store for an idle sweep', async () => {
+  const options = { bundle: true, write: false, metafile: true, platform: 'node', packages: 'external' } as const;
+  const { metafile } = await build({ ...options, entryPoints: ['src/sweep.ts'] });
+
+  const loaded = new Set(['src/sweep.ts']);
+  for (const file of loaded) {
+    for (const { path, kind } of metafile.inputs[file]?.imports ?? []) if (kind !== 'dynamic-import') loaded.add(path);
+  }
+
+  const kernel = /^node:|^src\/(sweep\.ts|app\/leftovers\.ts|forge\/|ledger\/|shared\/|delivery\/due\.ts)/;
+  expect([...loaded].filter((path) => !kernel.test(path))).toEqual(['@forge/kvs']);
+});
