@@ -155,6 +155,22 @@ modules:
       icon: resource:app;icon.svg
       resolver:
         function: admin-resolver
+      layout: basic
+      sections:
+        - pages:
+            - { title: Get started, route: get-started }
+            - { title: Health, route: health }
+            - { title: Approvals, route: approvals }
+        - header: Messages
+          pages:
+            - { title: Slack, route: slack }
+            - { title: Email, route: mail }
+            - { title: People, route: people }
+            - { title: History, route: history }
+        - header: Advanced
+          pages:
+            - { title: Automation, route: automation }
+            - { title: Changes, route: changes }
     - key: get-started
       title: Set up Baton
       resource: app
@@ -172,6 +188,16 @@ modules:
   jira:globalPage:
     - key: my-approvals
       title: My approvals
+      resource: app
+      icon: resource:app;icon.svg
+      layout: basic
+      resolver:
+        function: user-resolver
+      pages:
+        - { title: My approvals, route: approvals }
+  jira:projectSettingsPage:
+    - key: space-routing
+      title: Routing
       resource: app
       icon: resource:app;icon.svg
       layout: basic

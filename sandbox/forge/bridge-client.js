@@ -110,13 +110,32 @@
     tell('configured', configuration);
   });
 
+  // The part of Jira's address below the module is the frame's fragment: `#/routing`.
+  const here = () => ({ pathname: location.hash.slice(1) || '/', search: '', hash: '' });
+  const createHistory = async () => {
+    await ask('createHistory');
+    return {
+      location: here(),
+      push: async (path) => location.assign(`#${path}`),
+      replace: async (path) => location.replace(`#${path}`),
+      listen: async (callback) => {
+        const listener = () => callback(here(), 'PUSH');
+        window.addEventListener('hashchange', listener);
+        return () => window.removeEventListener('hashchange', listener);
+      },
+    };
+  };
+
+  const colorMode = new URLSearchParams(location.search).get('theme') === 'dark' ? 'dark' : 'light';
+
   const commands = {
+    createHistory,
     invoke: (data) => ask('invoke', data),
-    getContext: () => ask('getContext'),
+    getContext: async () => ({ ...(await ask('getContext')), theme: { colorMode } }),
     fetchProduct: (data) => ask('fetchProduct', data),
     enableTheming: () => {
-      document.documentElement.setAttribute('data-color-mode', 'light');
-      document.documentElement.setAttribute('data-theme', 'light:light');
+      document.documentElement.setAttribute('data-color-mode', colorMode);
+      document.documentElement.setAttribute('data-theme', 'light:light dark:dark');
     },
     showFlag,
     closeFlag,

@@ -12,8 +12,8 @@ export type Viewer = {
   accountId: string;
   issueKey?: string;
   contentId?: string;
-  /** The transition whose validator is being configured. */
   project?: string;
+  /** The transition whose validator is being configured. */
   transition?: string;
 };
 
@@ -59,6 +59,8 @@ export function createBridge({ manifest, resolvers, products, world, submitted }
         return issueOf(module, viewer);
       case 'content':
         return contentOf(viewer);
+      case 'project':
+        return projectOf(viewer);
       case 'site':
         return {};
       case 'workflow':
@@ -108,6 +110,12 @@ export function createBridge({ manifest, resolvers, products, world, submitted }
     };
   }
 
+  function projectOf({ project: key = '' }: Viewer): Record<string, unknown> {
+    const project = world.projects.find((each) => each.key === key);
+    if (project === undefined) throw new Error(`There is no space ${key}. Add project to the URL.`);
+    return { project: { id: project.id, key, type: 'software' } };
+  }
+
   function contentOf({ accountId, contentId = '' }: Viewer) {
     const page = products.confluence.page(contentId);
     if (page?.readers.includes(accountId) !== true)
@@ -145,6 +153,9 @@ export function createBridge({ manifest, resolvers, products, world, submitted }
       }
       case 'getContext':
         return { ...resolvers.contextOf(module, { accountId, context }), theme: { colorMode: 'light' } };
+      case 'createHistory':
+        if (module.place === 'site' || module.place === 'project') return undefined;
+        throw new Error('Only full pages have a history.');
       case 'submit':
         return submit(module, data);
       case 'configure':

@@ -5,7 +5,7 @@ import { ROOT } from '../static-files';
 import { NotEmulatedError } from '../twin';
 
 /** Where a UI module is shown, which determines its context. */
-export type Place = 'issue' | 'content' | 'site' | 'workflow' | 'automation';
+export type Place = 'issue' | 'content' | 'project' | 'site' | 'workflow' | 'automation';
 
 /** UI modules that the sandbox shows, each in its own frame. */
 export const UI_MODULES: Readonly<Record<string, Place>> = {
@@ -14,6 +14,7 @@ export const UI_MODULES: Readonly<Record<string, Place>> = {
   'jira:issueAction': 'issue',
   'jira:adminPage': 'site',
   'jira:globalPage': 'site',
+  'jira:projectSettingsPage': 'project',
   'jira:personalSettingsPage': 'site',
   'confluence:contentBylineItem': 'content',
   'confluence:contentAction': 'content',
@@ -100,12 +101,25 @@ const actionModule = z.looseObject({
     .default({}),
 });
 const actionProviderModule = z.strictObject({ key, actions: z.array(key).min(1).max(20) });
-const uiModule = z.looseObject({
-  key,
-  resource: key.optional(),
-  resolver: z.looseObject({ function: key }).optional(),
-  dynamicProperties: z.strictObject({ function: key }).optional(),
-});
+const subpages = z.array(z.looseObject({ title: key, route: key }));
+const section = z.looseObject({ header: key.optional(), pages: subpages });
+const uiModule = z
+  .looseObject({
+    key,
+    resource: key.optional(),
+    resolver: z.looseObject({ function: key }).optional(),
+    dynamicProperties: z.strictObject({ function: key }).optional(),
+    useAsConfig: z.boolean().optional(),
+    useAsGetStarted: z.boolean().optional(),
+    pages: subpages.optional(),
+    sections: z.array(section).optional(),
+  })
+  .refine(({ pages, sections }) => !(pages && sections), 'can have pages or sections, but not both')
+  .transform(({ pages, sections, ...module }) => ({ ...module, sections: pages ? [{ pages }] : sections }))
+  .refine(
+    ({ sections, useAsConfig, useAsGetStarted }) => !(sections && (useAsConfig || useAsGetStarted)),
+    'the Configure and Get started pages can’t have subpages',
+  );
 
 const egressAddress = z.union([z.string(), z.looseObject({ address: z.string() })]);
 const permissions = z.looseObject({
@@ -147,6 +161,8 @@ export type UiModule = {
   resource?: string;
   resolver?: { function: string };
   dynamicProperties?: { function: string };
+  /** What Jira lists in its sidebar. */
+  sections?: readonly z.infer<typeof section>[];
 };
 
 export type Manifest = {

@@ -6,6 +6,8 @@ export default defineConfig({
   base: './',
   plugins: [react()],
   build: { target: 'es2022', chunkSizeWarningLimit: 900 },
+  // Atlaskit's icons are CommonJS; without this, their default import is `{ default }`.
+  legacy: { inconsistentCjsInterop: true },
   // Some Atlaskit packages ask for it while they load.
   define: { 'process.env.NODE_ENV': JSON.stringify('production'), 'process.env': '{}' },
 });

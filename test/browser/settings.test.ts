@@ -29,7 +29,7 @@ async function chooseChannel(within: Locator, field: string, name: string): Prom
 }
 
 it('creates a definition from the gallery, tries it in a dry run and starts it', async () => {
-  const page = await openTab('Definitions');
+  const page = await openTab('Approvals');
   const { sandbox } = opened;
   await page.getByRole('button', { name: 'New definition' }).click();
   await page.getByRole('button', { name: 'Start with “Acceptance by the reporter”' }).click();
@@ -115,7 +115,7 @@ it('asks for a default channel before people can be asked in one, and tests it i
 });
 
 it('joins the channel of a definition when it is saved', async () => {
-  const page = await openTab('Definitions');
+  const page = await openTab('Approvals');
   await page.getByRole('button', { name: 'Edit Release approval' }).click();
   const place = page.getByRole('region', { name: 'Where to ask' });
 
@@ -137,7 +137,7 @@ it('leads from a definition to the Slack tab when Slack is not connected', async
   await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click();
   await page.getByRole('article', { name: 'Lighthouse', exact: true }).waitFor({ state: 'detached' });
 
-  await tab('Definitions').click();
+  await tab('Approvals').click();
   await page.getByRole('button', { name: 'Edit Release approval' }).click();
   await page.getByLabel('People are asked in a place that this definition chooses').check({ force: true });
   await page.getByText('Slack is not connected, so everybody gets an e-mail.').waitFor();
@@ -177,7 +177,7 @@ it('previews an imported file of linked accounts, applies it, and lists people w
 });
 
 it('lists problems that need an administrator, with a link that works by keyboard', async () => {
-  const page = await openTab('Attention');
+  const page = await openTab('Health');
   await page.getByText('Nothing needs you').waitFor();
 
   opened.sandbox.slack.revoke(TEAM);
@@ -193,12 +193,12 @@ it('lists problems that need an administrator, with a link that works by keyboar
     .toBe(1);
   await problem.getByRole('button', { name: 'Open Slack settings' }).press('Enter');
 
-  expect(await page.evaluate('document.activeElement.id')).toBe('tab-slack');
+  expect(await page.evaluate('document.activeElement.tagName')).toBe('MAIN');
   expect(await tab('Slack').getAttribute('aria-selected')).toBe('true');
 });
 
 it.each([
-  ['administration', 'Baton'],
+  ['administration', 'Approvals'],
   ['get-started', 'Set up Baton'],
 ])('opens from each place in Jira’s settings: %s', async (module, title) => {
   const { page, sandbox } = opened;

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { toCurl } from '../../static/app/src/settings/api-reference';
+import { toCurl } from '../../static/app/src/settings/automation/api-reference';
 
 it('quotes the request for the shell and reads the token from the environment', () => {
   const curl = toCurl('https://x.example/a', { definition: "Ben's" });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { AttentionEntry, ConnectionView, NotificationView } from '../../src/app/contract';
-import { type Findings, toItems } from '../../static/app/src/settings/attention-items';
+import { type Findings, toItems } from '../../static/app/src/settings/health/attention-items';
 
 const NOW = Date.UTC(2026, 2, 2);
 const DAY_MS = 24 * 3_600_000;
@@ -57,7 +57,7 @@ describe('the attention list', () => {
       dead: [dead('ben')],
     });
 
-    expect(items.map(({ title, link }) => [title, 'tab' in link ? link.tab : link.url])).toEqual([
+    expect(items.map(({ title, link }) => [title, 'route' in link ? link.route : link.url])).toEqual([
       ['Lighthouse', 'slack'],
       ['Mail service', 'mail'],
       ['People who were not reached', 'history'],

@@ -7,7 +7,7 @@ import {
   toMinutes,
   withMondayHours,
   withPeriod,
-} from '../../static/app/src/settings/definitions/calendar-hours';
+} from '../../static/app/src/form/calendar-hours';
 
 const WEEK = newCalendar('Europe/Berlin');
 const WORKING_DAY = 8 * 60;

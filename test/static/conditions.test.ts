@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { checkCondition } from '../../src/approvals/definition/check/condition';
+import type { Condition } from '../../src/subjects/core/condition';
 import { holds } from '../../src/subjects/core/condition';
 import {
   comparisonOf,
@@ -11,8 +12,7 @@ import {
   toGroup,
   withComparison,
   withFact,
-} from '../../static/app/src/settings/definitions/condition';
-import type { Condition } from '../../static/app/src/settings/definitions/form';
+} from '../../static/app/src/form/condition';
 import { isIn } from './definition-forms';
 
 const bug = isIn('type', 'Bug');

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { withTexts } from '../../static/app/src/form/lists';
+import { isSame } from '../../static/app/src/form/part';
 import {
   openDraft,
   withForm,
@@ -9,13 +11,11 @@ import {
 } from '../../static/app/src/settings/definitions/draft';
 import {
   type Delivery,
-  isSame,
   newVote,
   peopleIn,
   withChannel,
   withMode,
   withQuorumType,
-  withTexts,
   withVote,
   withWorkspace,
 } from '../../static/app/src/settings/definitions/form';

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import type { Form } from '../../static/app/src/settings/definitions/form';
 import {
   enclosingPaths,
   isBlank,
   items,
-  labelOf,
   member,
   type Part,
   problemAt,
   remainingFaults,
   valueAt,
-} from '../../static/app/src/settings/definitions/part';
+} from '../../static/app/src/form/part';
+import type { Form } from '../../static/app/src/settings/definitions/form';
+import { labelOf } from '../../static/app/src/settings/definitions/labels';
 import { everything, form, step } from './definition-forms';
 
 function rootPart() {

@@ -5,6 +5,8 @@ import { screen } from './slack/schema';
 /** The schemas are loose: the page ignores what it does not know. */
 const text = z.string().default('');
 
+const section = z.object({ header: text, pages: z.array(z.object({ title: z.string(), route: z.string() })) });
+
 const world = z.object({
   site: z.object({ url: text }),
   people: z.array(
@@ -23,7 +25,9 @@ const world = z.object({
     .default([]),
   spaces: z.array(z.object({ id: z.string(), name: text })).default([]),
   /** The pages of Baton, from its manifest. */
-  surfaces: z.array(z.object({ type: z.string(), key: z.string() })).default([]),
+  surfaces: z
+    .array(z.object({ type: z.string(), key: z.string(), sections: z.array(section).default([]) }))
+    .default([]),
   workspaces: z.array(
     z.object({
       teamId: z.string(),

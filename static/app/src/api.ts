@@ -89,6 +89,8 @@ export type PageContext = {
   product: 'jira' | 'confluence';
   siteUrl: string;
   colorMode?: string;
+  /** The key of the Jira space that the page is in. */
+  space?: string;
   /** `entryPoint` is `create`, `edit` or `view`; `configuration` is what Jira saved. */
   rule: { entryPoint: unknown; configuration: unknown };
   /** What was filled in for an action of Automation, and what is wrong with it. */
@@ -115,6 +117,7 @@ async function readContext(): Promise<PageContext> {
     product: type.startsWith('confluence:') ? 'confluence' : 'jira',
     siteUrl,
     colorMode: theme?.colorMode,
+    space: extension.project?.key,
     rule: { entryPoint: extension.entryPoint, configuration: extension.validatorConfig },
     action: { inputs: Object(extension.data).inputs, errors: extension.errors },
   };

@@ -4,7 +4,7 @@ import { setGlobalTheme } from '@atlaskit/tokens/set-global-theme';
 import { QueryClientProvider, useQuery } from '@tanstack/react-query';
 import type { ComponentType } from 'react';
 import { createRoot } from 'react-dom/client';
-import { followTheme, loadContext, queries, reload } from './api';
+import { followTheme, loadContext, type PageContext, queries, reload } from './api';
 import { Loading, Problem } from './ui/feedback';
 import { ignoreStrayPresses, keepFocus } from './ui/page-guards';
 
@@ -17,13 +17,12 @@ const UnknownPage = () => (
 const actionPage = async () => (await import('./action/action-page')).ActionPage;
 
 /** By module type, or by module key where a type has several pages. Each page has its own chunk, so that the panel does not load the settings. */
-const PAGES: Record<string, (() => Promise<ComponentType>) | undefined> = {
+const PAGES: Record<string, ((context: PageContext) => Promise<ComponentType>) | undefined> = {
   'jira:issuePanel': async () => (await import('./panel/panel-page')).PanelPage,
   'jira:issueContext': async () => (await import('./panel/panel-page')).PanelPage,
   'confluence:contentBylineItem': async () => (await import('./panel/panel-page')).PanelPage,
-  'jira:globalPage': async () => (await import('./my-approvals/my-approvals-page')).MyApprovalsPage,
-  'jira:adminPage': async () => (await import('./settings/settings-page')).SettingsPage,
-  'get-started': async () => (await import('./settings/get-started-page')).GetStartedPage,
+  'jira:globalPage': async () => (await import('./my-approvals/global-page')).loadGlobalPage(),
+  'jira:adminPage': async ({ module }) => (await import('./settings/settings-page')).loadSettings(module),
   'start-approval': actionPage,
   'cancel-approval': actionPage,
   'read-approval': actionPage,
@@ -32,11 +31,12 @@ const PAGES: Record<string, (() => Promise<ComponentType>) | undefined> = {
 
 async function loadPage(): Promise<{ Page: ComponentType }> {
   try {
-    const { type, module, colorMode } = await loadContext();
+    const context = await loadContext();
+    const { type, module, colorMode } = context;
     // A host that cannot switch themes leaves the page in the theme of the context.
     await Promise.allSettled([followTheme()]);
     await setTheme(colorMode);
-    return { Page: (await (PAGES[module] ?? PAGES[type])?.()) ?? UnknownPage };
+    return { Page: (await (PAGES[module] ?? PAGES[type])?.(context)) ?? UnknownPage };
   } catch (error) {
     // The message about it needs a theme too.
     await setTheme();

@@ -1,15 +1,61 @@
-import type { SyntheticEvent } from 'react';
+import { type ReactElement, type SyntheticEvent, useState } from 'react';
+import type { World } from '../api';
 
 type Props = { title: string; surface: string; query: Record<string, string> };
+type Routing = { route: string; onRoute: (route: string) => void };
 
 const MIN_HEIGHT_PX = 260;
 /** A higher frame scrolls, so that a dialog in its middle stays visible. */
 const MAX_HEIGHT_PX = 820;
 
 /** A page of Baton in a frame, as in the product. */
-export function Frame({ title, surface, query }: Props) {
+export function Frame({ title, surface, query, route, onRoute }: Props & Partial<Routing>) {
   const src = `/apps/${surface}/?${new URLSearchParams(query)}`;
-  return <iframe key={src} className="frame" title={title} src={src} onLoad={fitToContent} />;
+
+  function follow(event: SyntheticEvent<HTMLIFrameElement>): void {
+    fitToContent(event);
+    const page = event.currentTarget.contentWindow;
+    page?.addEventListener('hashchange', () => onRoute?.(page.location.hash.slice('#/'.length)));
+  }
+
+  // A new fragment leaves the frame loaded.
+  return (
+    <iframe
+      key={src}
+      className="frame"
+      title={title}
+      src={route === undefined ? src : `${src}#/${route}`}
+      onLoad={follow}
+    />
+  );
+}
+
+/** A module with subpages, which Jira lists in its sidebar. */
+export function FrameWithSidebar({ world, ...frame }: Props & { world: World }): ReactElement {
+  const [route, setRoute] = useState('');
+  const sections = world.surfaces.find(({ key }) => key === frame.surface)?.sections ?? [];
+  return (
+    <div className="with-sidebar">
+      <nav aria-label={frame.title}>
+        {sections.map(({ header, pages }) => (
+          <div key={header}>
+            {header === '' ? null : <strong>{header}</strong>}
+            {pages.map((page) => (
+              <button
+                key={page.route}
+                type="button"
+                aria-current={page.route === route ? 'page' : undefined}
+                onClick={() => setRoute(page.route)}
+              >
+                {page.title}
+              </button>
+            ))}
+          </div>
+        ))}
+      </nav>
+      <Frame {...frame} route={route} onRoute={setRoute} />
+    </div>
+  );
 }
 
 function fitToContent({ currentTarget: frame }: SyntheticEvent<HTMLIFrameElement>): void {

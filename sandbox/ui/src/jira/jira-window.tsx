@@ -3,7 +3,7 @@ import type { WorkItem, World } from '../api';
 import { ConfluenceView } from '../confluence/confluence-view';
 import { Tabs } from '../parts';
 import { MY_APPROVALS, pageIdOf, usePlace } from '../places';
-import { Frame } from './frame';
+import { Frame, FrameWithSidebar } from './frame';
 import { WorkItemView } from './work-item';
 
 type Props = { world: World; items: readonly WorkItem[] };
@@ -19,6 +19,7 @@ export function JiraWindow({ world, items }: Props) {
   const open = chosen?.place === place ? chosen.tab : tabOf(place, pageId);
   const selectId = useId();
   const item = items.find(({ key }) => key === place) ?? items[0];
+  const project = item?.key.split('-')[0] ?? world.projects[0]?.key ?? '';
   const nameOf = (accountId: string | undefined) =>
     world.people.find((person) => person.accountId === accountId)?.name ?? (accountId ? 'Baton' : 'Nobody');
 
@@ -36,12 +37,32 @@ export function JiraWindow({ world, items }: Props) {
     {
       id: 'mine',
       label: 'My approvals',
-      content: () => <Frame title="My approvals" surface="my-approvals" query={{ accountId: viewerId }} />,
+      content: () => (
+        <FrameWithSidebar world={world} title="My approvals" surface="my-approvals" query={{ accountId: viewerId }} />
+      ),
     },
     {
       id: 'settings',
       label: 'Baton’s settings',
-      content: () => <Frame title="Baton’s settings" surface="settings" query={{ accountId: viewerId }} />,
+      content: () => (
+        <div className="wide">
+          <FrameWithSidebar
+            world={world}
+            title="Baton’s settings"
+            surface="administration"
+            query={{ accountId: viewerId }}
+          />
+        </div>
+      ),
+    },
+    {
+      id: 'space',
+      label: 'Space settings',
+      content: () => (
+        <div className="wide">
+          <Frame title="Space settings" surface="space-routing" query={{ accountId: viewerId, project }} />
+        </div>
+      ),
     },
     {
       id: 'confluence',

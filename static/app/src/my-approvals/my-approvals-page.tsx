@@ -12,13 +12,12 @@ const SECTIONS = [
 ];
 
 export const MyApprovalsPage = () => (
-  <main className={styles.page}>
-    <h1>My approvals</h1>
+  <div className={styles.page}>
     {SECTIONS.map(({ id, title, Content }) => (
       <section key={id} aria-labelledby={id}>
         <h2 id={id}>{title}</h2>
         <Content />
       </section>
     ))}
-  </main>
+  </div>
 );

@@ -1,6 +1,6 @@
 import Button from '@atlaskit/button/new';
 import { useId, useRef, useState } from 'react';
-import styles from './settings.module.css';
+import styles from '../ui/layout.module.css';
 
 type Props = { label: string; value: string; isMultiline?: boolean };
 

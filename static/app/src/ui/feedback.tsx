@@ -1,6 +1,5 @@
 import Button from '@atlaskit/button/new';
 import SectionMessage from '@atlaskit/section-message';
-import Spinner from '@atlaskit/spinner';
 import type { UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react';
 import type { Answer } from '../../../../src/app/contract';
@@ -8,9 +7,12 @@ import { queries } from '../api';
 import { AppError } from '../retries';
 import { isUnplaced } from './refusals';
 
+/** Gray rows, which appear only if loading takes a while. */
 export const Loading = ({ what }: { what: string }) => (
-  <div className="centered">
-    <Spinner label={`Loading ${what}`} />
+  <div className="loading" role="img" aria-label={`Loading ${what}`}>
+    <span />
+    <span />
+    <span />
   </div>
 );
 
@@ -45,7 +47,9 @@ export const Refusal = ({ reason }: { reason: string }) => (
   </div>
 );
 
-export const Empty = ({ title, children }: { title: string; children: ReactNode }) => (
+type EmptyProps = { title: string; action?: ReactNode; children: ReactNode };
+
+export const Empty = ({ title, action, children }: EmptyProps) => (
   <div className="empty">
     <svg width="40" height="40" viewBox="0 0 40 40" aria-hidden="true">
       <circle cx="20" cy="20" r="19" fill="var(--ds-background-neutral)" />
@@ -53,6 +57,7 @@ export const Empty = ({ title, children }: { title: string; children: ReactNode 
     </svg>
     <strong>{title}</strong>
     <p>{children}</p>
+    {action}
   </div>
 );
 

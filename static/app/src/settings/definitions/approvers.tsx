@@ -10,9 +10,9 @@ import {
   TypeField,
   useFields,
   useRoles,
-} from './fields';
+} from '../../form/fields';
+import { member, type Part } from '../../form/part';
 import { type Approvers, newApprovers } from './form';
-import { member, type Part } from './part';
 
 const TYPES: readonly { value: Approvers['type']; label: string; hint: string }[] = [
   { value: 'user', label: 'People', hint: 'Chosen by name.' },

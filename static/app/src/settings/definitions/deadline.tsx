@@ -1,12 +1,8 @@
-import Select from '@atlaskit/select';
-import Textfield from '@atlaskit/textfield';
-import { useState } from 'react';
-import { Field, type Option } from '../../ui/field';
-import { type Duration, formatMinutes, toDuration, toMinutes, type Unit } from './calendar-hours';
-import styles from './definitions.module.css';
-import { bind, ListField, OptionField, PersonField } from './fields';
+import { formatMinutes } from '../../form/calendar-hours';
+import { DurationField } from '../../form/duration-field';
+import { ListField, OptionField, PersonField } from '../../form/fields';
+import { member, type Part } from '../../form/part';
 import type { Deadline } from './form';
-import { member, type Part } from './part';
 
 const EXPIRY_EFFECTS = [
   { value: 'expire', label: 'The approval expires' },
@@ -49,54 +45,5 @@ export function DeadlineFields({ part, dayMinutes, hasCalendar }: Props) {
       </ListField>
       <OptionField part={member(part, 'onExpiry')} label="When nobody has decided by then" options={EXPIRY_EFFECTS} />
     </>
-  );
-}
-
-const UNITS: readonly Option<Unit>[] = [
-  { value: 'minutes', label: 'minutes' },
-  { value: 'hours', label: 'hours' },
-  { value: 'days', label: 'days' },
-];
-
-type DurationProps = { part: Part<number>; label: string; hint?: string; dayMinutes: number };
-
-/** The form contains minutes; the administrator chooses the unit. */
-function DurationField({ part, label, hint, dayMinutes }: DurationProps) {
-  const [preferred, setPreferred] = useState<Unit>();
-  const { amount, unit } = toDuration(part.value, dayMinutes, preferred);
-  const [typed, setTyped] = useState(String(amount));
-  const { id: path, error } = bind(part);
-
-  function change(duration: Duration) {
-    setPreferred(duration.unit);
-    part.onChange(toMinutes(duration, dayMinutes));
-  }
-
-  return (
-    <Field id={path} label={label} hint={hint} error={error}>
-      {(ids) => (
-        <div className={`${styles.columns} ${styles.duration}`}>
-          <Textfield
-            {...ids}
-            type="number"
-            min={1}
-            isInvalid={error !== undefined}
-            value={Number(typed) === amount ? typed : String(amount)}
-            onChange={({ currentTarget }) => {
-              setTyped(currentTarget.value);
-              change({ amount: Number(currentTarget.value), unit });
-            }}
-          />
-          <Select<Option<Unit>>
-            aria-label={`Unit of: ${label}`}
-            isSearchable={false}
-            options={UNITS}
-            value={UNITS.find(({ value }) => value === unit)}
-            onChange={(option) => (option === null ? undefined : change({ amount, unit: option.value }))}
-            menuPosition="fixed"
-          />
-        </div>
-      )}
-    </Field>
   );
 }

@@ -1,15 +1,8 @@
 import type { ReactNode } from 'react';
-import { TextAreaField } from '../../ui/text-area-field';
-import { TextField } from '../../ui/text-field';
-import settingsStyles from '../settings.module.css';
-import { CalendarFields } from './calendar';
-import { newCalendar } from './calendar-hours';
-import { newCondition } from './condition';
-import { ConditionField } from './condition-field';
-import styles from './definitions.module.css';
-import { DeliveryFields } from './delivery';
-import type { Draft } from './draft';
-import { EffectsField } from './effects';
+import { CalendarFields } from '../../form/calendar';
+import { newCalendar } from '../../form/calendar-hours';
+import { newCondition } from '../../form/condition';
+import { ConditionField } from '../../form/condition-field';
 import {
   bind,
   CheckField,
@@ -20,9 +13,16 @@ import {
   TextsField,
   TypeField,
   useFields,
-} from './fields';
+} from '../../form/fields';
+import styles from '../../form/form.module.css';
+import { member, type Part } from '../../form/part';
+import layout from '../../ui/layout.module.css';
+import { TextAreaField } from '../../ui/text-area-field';
+import { TextField } from '../../ui/text-field';
+import { DeliveryFields } from './delivery';
+import type { Draft } from './draft';
+import { EffectsField } from './effects';
 import { type Form, newDelivery, type Scope, type Terms } from './form';
-import { member, type Part } from './part';
 import { StepList } from './step-list';
 
 type Props = { draft: Draft; part: Part<Form>; setDraft: (draft: Draft) => void };
@@ -30,7 +30,7 @@ type Props = { draft: Draft; part: Part<Form>; setDraft: (draft: Draft) => void 
 export function DefinitionForm({ draft, part, setDraft }: Props) {
   const terms = member(part, 'terms');
   return (
-    <div className={settingsStyles.stack}>
+    <div className={layout.stack}>
       <Card id="about-definition" title="The definition">
         <TextField
           {...bind(member(part, 'name'))}
@@ -53,7 +53,7 @@ export function DefinitionForm({ draft, part, setDraft }: Props) {
       <StepList draft={draft} part={part} setDraft={setDraft} />
       <Card id="about-place" title="Where to ask">
         <p className="subtle">
-          As the Slack tab says, unless you choose here. People without an account always get an e-mail.
+          As the Slack settings say, unless you choose here. People without an account always get an e-mail.
         </p>
         <OptionalPart
           part={member(terms, 'delivery')}

@@ -5,11 +5,12 @@ import { type ReactNode, useMemo, useState } from 'react';
 import type { DefinitionSummary, GalleryItem } from '../../../../../src/app/contract';
 import { query, useAnswer, useChange } from '../../api';
 import { fold, type Numbered, numbered } from '../../approval/steps';
+import formStyles from '../../form/form.module.css';
 import { count } from '../../ui/duration';
 import { Answered, Empty, Outcome } from '../../ui/feedback';
 import { useInPlace } from '../../ui/in-place';
+import layout from '../../ui/layout.module.css';
 import { saveFile } from '../../ui/save-file';
-import settingsStyles from '../settings.module.css';
 import styles from './definitions.module.css';
 import { Editor } from './editor';
 import type { Form } from './form';
@@ -21,36 +22,28 @@ type View =
   | { type: 'new'; form: Form; blanks?: GalleryItem['blanks'] }
   | { type: 'edit'; id: string };
 
-type Props = { setUnsaved: (isUnsaved: boolean) => void };
-
-export function Definitions({ setUnsaved }: Props) {
+export function Definitions() {
   const [view, setView] = useState<View>({ type: 'list' });
-  const editor = {
-    setUnsaved,
-    close: () => {
-      setUnsaved(false);
-      setView({ type: 'list' });
-    },
-  };
+  const close = () => setView({ type: 'list' });
 
   switch (view.type) {
     case 'list':
       return <Overview create={() => setView({ type: 'gallery' })} edit={(id) => setView({ type: 'edit', id })} />;
     case 'gallery':
-      return <Gallery begin={(form, blanks) => setView({ type: 'new', form, blanks })} back={editor.close} />;
+      return <Gallery begin={(form, blanks) => setView({ type: 'new', form, blanks })} back={close} />;
     case 'new':
-      return <Editor initial={view.form} blanks={view.blanks} {...editor} />;
+      return <Editor initial={view.form} blanks={view.blanks} close={close} />;
     case 'edit':
-      return <SavedDefinition id={view.id} {...editor} />;
+      return <SavedDefinition id={view.id} close={close} />;
   }
 }
 
-function SavedDefinition({ id, ...editor }: Props & { id: string; close: () => void }) {
+function SavedDefinition({ id, close }: { id: string; close: () => void }) {
   // Loaded each time the editor opens, and not again while it is open.
   const definition = useQuery({ ...query('definitions/get', { id }), gcTime: 0, staleTime: Number.POSITIVE_INFINITY });
   return (
     <Answered query={definition} what="the definition">
-      {({ version, form }) => <Editor saved={{ id, version }} initial={form} {...editor} />}
+      {({ version, form }) => <Editor saved={{ id, version }} initial={form} close={close} />}
     </Answered>
   );
 }
@@ -61,7 +54,7 @@ function Overview({ create, edit }: { create: () => void; edit: (id: string) => 
     <Answered query={useAnswer('definitions/list', { archived: false })} what="the definitions">
       {(listed) => (
         <>
-          <div className={settingsStyles.header}>
+          <div className={layout.header}>
             <p className="subtle">A definition says who has to approve, in which order, and by when.</p>
             <Button appearance="primary" onClick={create}>
               New definition
@@ -107,7 +100,7 @@ function DefinitionList({ listed, isArchive = false, edit, children }: ListProps
   const { rows } = useInPlace(present, ({ id }) => id);
   if (rows.length === 0) return children;
   return (
-    <ul className={settingsStyles.stack}>
+    <ul className={layout.stack}>
       {rows.map(({ item, isListed }) => (
         <Definition
           key={item.id}
@@ -154,7 +147,7 @@ function Definition({ definition, isMoved, edit }: DefinitionProps) {
           {name} {automatic ? <Lozenge appearance="inprogress">Automatic</Lozenge> : null}
           {isMoved ? <Lozenge>{archived ? 'Archived' : 'Brought back'}</Lozenge> : null}
         </h3>
-        <div className={styles.tools}>
+        <div className={formStyles.tools}>
           {edit && !archived ? (
             <Button spacing="compact" aria-label={`Edit ${name}`} onClick={edit}>
               Edit

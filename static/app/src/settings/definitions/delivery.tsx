@@ -2,13 +2,14 @@ import Button from '@atlaskit/button/new';
 import { useQuery } from '@tanstack/react-query';
 import type { ConnectionView, SlackView } from '../../../../../src/app/contract';
 import { query, useAnswer } from '../../api';
+import { bind, PartProblem } from '../../form/fields';
+import { member, type Part, problemAt } from '../../form/part';
+import { useNavigation } from '../../frame/navigation';
 import { Answered } from '../../ui/feedback';
 import { SelectField } from '../../ui/field';
 import { DeliveryModeField } from '../slack/behavior';
 import { ChannelField } from '../slack/channel-field';
-import { bind, PartProblem } from './fields';
 import { type Delivery, withChannel, withMode, withWorkspace } from './form';
-import { member, type Part, problemAt } from './part';
 
 /** Where people are asked in Slack. */
 export const DeliveryFields = ({ part }: { part: Part<Delivery> }) => (
@@ -54,16 +55,18 @@ function Fields({ part, connections }: { part: Part<Delivery>; connections: Slac
   );
 }
 
-const NotConnected = ({ part }: { part: Part<Delivery> }) => (
-  <>
-    <p>Slack is not connected, so everybody gets an e-mail.</p>
-    <PartProblem part={part} deep />
-    <div className="actions">
-      {/* A click on the tab asks before unsaved changes are lost. */}
-      <Button onClick={() => document.getElementById('tab-slack')?.click()}>Connect Slack</Button>
-    </div>
-  </>
-);
+function NotConnected({ part }: { part: Part<Delivery> }) {
+  const { goTo } = useNavigation();
+  return (
+    <>
+      <p>Slack is not connected, so everybody gets an e-mail.</p>
+      <PartProblem part={part} deep />
+      <div className="actions">
+        <Button onClick={() => goTo('slack')}>Connect Slack</Button>
+      </div>
+    </>
+  );
+}
 
 type ChannelProps = { part: Part<Delivery>; connection: ConnectionView };
 

@@ -1,3 +1,4 @@
+import { moved } from '../../form/lists';
 import { type Form, newStep, type Step } from './form';
 
 /** A form in the editor. The keys identify steps that change places; they are not saved. */
@@ -37,13 +38,6 @@ const insertStep = (draft: Draft, index: number, step: Step): Draft => ({
 function withSteps(draft: Draft, steps: readonly Step[], keys: readonly number[]): Draft {
   const valid = steps.map((step, index) => (index === 0 && step.together ? { ...step, together: false } : step));
   return { ...draft, form: { ...draft.form, steps: valid }, keys };
-}
-
-/** Returns the list unchanged when the target is outside it. */
-export function moved<T>(list: readonly T[], index: number, by: -1 | 1): T[] {
-  const target = index + by;
-  if (target < 0 || target >= list.length) return [...list];
-  return list.toSpliced(index, 1).toSpliced(target, 0, ...list.slice(index, index + 1));
 }
 
 function copyName(name: string, { form }: Draft): string {

@@ -5,11 +5,12 @@ import { type FormEvent, useState } from 'react';
 import type { DryRunView } from '../../../../../src/app/contract';
 import { openTab, useChange } from '../../api';
 import { DryRun } from '../../approval/dry-run';
+import type { Faults } from '../../form/part';
 import { Outcome } from '../../ui/feedback';
 import { Field } from '../../ui/field';
-import settingsStyles from '../settings.module.css';
+import layout from '../../ui/layout.module.css';
 import styles from './definitions.module.css';
-import type { Faults, Form } from './form';
+import type { Form } from './form';
 import { parseSubject } from './subject';
 
 type Props = { form: Form; setFaults: (faults: Faults) => void };
@@ -45,7 +46,7 @@ export function DryRunPanel({ form, setFaults }: Props) {
           error={isInvalid ? 'Enter a key such as SHOP-1, the number of a page, or the address of either.' : undefined}
         >
           {(ids) => (
-            <div className={settingsStyles.inline}>
+            <div className={layout.inline}>
               <Textfield
                 {...ids}
                 value={entered}

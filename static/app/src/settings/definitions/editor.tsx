@@ -3,19 +3,21 @@ import SectionMessage from '@atlaskit/section-message';
 import { useState } from 'react';
 import type { GalleryItem } from '../../../../../src/app/contract';
 import { announce, useChange } from '../../api';
+import { focusPath } from '../../form/fields';
+import { type Faults, isBlank, isSame, remainingFaults } from '../../form/part';
+import { LeaveDialog } from '../../frame/leave-dialog';
+import { useUnsaved } from '../../frame/navigation';
 import { usePeople } from '../../people/people';
 import { Outcome } from '../../ui/feedback';
-import { FormDialog } from '../../ui/form-dialog';
+import layout from '../../ui/layout.module.css';
+import { TabList } from '../../ui/tab-list';
 import { TextAreaField } from '../../ui/text-area-field';
-import settingsStyles from '../settings.module.css';
-import { TabList } from '../tab-list';
 import { DefinitionForm } from './definition-form';
 import styles from './definitions.module.css';
 import { type Draft, openDraft, withForm } from './draft';
 import { DryRunPanel } from './dry-run';
-import { focusPath } from './fields';
-import { type Faults, type Form, isSame, peopleIn } from './form';
-import { isBlank, labelOf, remainingFaults } from './part';
+import { type Form, peopleIn } from './form';
+import { labelOf } from './labels';
 import { readJson } from './read-json';
 
 /** A saved definition, in the version that was opened. */
@@ -26,7 +28,6 @@ type Props = {
   saved?: Saved;
   initial: Form;
   blanks?: GalleryItem['blanks'];
-  setUnsaved: (isUnsaved: boolean) => void;
   close: () => void;
 };
 
@@ -36,8 +37,9 @@ const VIEWS = [
   { id: 'dry-run', label: 'Dry run' },
 ];
 
-export function Editor({ saved, initial, blanks = [], setUnsaved, close }: Props) {
-  const editor = useEditor(initial, setUnsaved);
+export function Editor({ saved, initial, blanks = [], close }: Props) {
+  const editor = useEditor(initial);
+  useUnsaved(editor.isUnsaved);
   const [view, setView] = useState('form');
   const [isLeaving, setLeaving] = useState(false);
   const { form, faults, isBroken } = editor;
@@ -53,7 +55,7 @@ export function Editor({ saved, initial, blanks = [], setUnsaved, close }: Props
 
   return (
     <div className={styles.editor}>
-      <header className={settingsStyles.header}>
+      <header className={layout.header}>
         <h2>{saved === undefined ? 'New definition' : `Edit “${initial.name}”`}</h2>
         <Button appearance="subtle" onClick={() => (editor.isUnsaved ? setLeaving(true) : close())}>
           Back to all definitions
@@ -83,19 +85,6 @@ export function Editor({ saved, initial, blanks = [], setUnsaved, close }: Props
   );
 }
 
-export const LeaveDialog = ({ stay, leave }: { stay: () => void; leave: () => void }) => (
-  <FormDialog
-    title="Leave without saving?"
-    confirm="Leave without saving"
-    cancel="Go on editing"
-    appearance="warning"
-    send={leave}
-    close={stay}
-  >
-    <p>What you changed in this definition is lost when you leave.</p>
-  </FormDialog>
-);
-
 type State = {
   draft: Draft;
   faults: Faults;
@@ -106,18 +95,12 @@ type State = {
 type EditorState = ReturnType<typeof useEditor>;
 
 /** One draft that the form and the JSON view share. */
-function useEditor(initial: Form, setUnsaved: (isUnsaved: boolean) => void) {
+function useEditor(initial: Form) {
   const [state, setState] = useState<State>({ draft: openDraft(initial), faults: [] });
   const { draft, faults, text } = state;
-  const hasChanges = (next: State) => next.text?.broken !== undefined || !isSame(initial, next.draft.form);
-
-  function change(next: State) {
-    setState(next);
-    setUnsaved(hasChanges(next));
-  }
 
   const setDraft = (next: Draft, json?: string) =>
-    change({
+    setState({
       draft: next,
       faults: remainingFaults(faults, draft.form, next.form),
       text: json === undefined ? undefined : { json },
@@ -128,7 +111,7 @@ function useEditor(initial: Form, setUnsaved: (isUnsaved: boolean) => void) {
     form: draft.form,
     faults: text?.broken ?? faults,
     isBroken: text?.broken !== undefined,
-    isUnsaved: hasChanges(state),
+    isUnsaved: text?.broken !== undefined || !isSame(initial, draft.form),
     json: text?.json ?? JSON.stringify(draft.form, null, 2),
     setFaults: (found: Faults) => setState((present) => ({ ...present, faults: found })),
     setDraft: (next: Draft) => setDraft(next),
@@ -136,9 +119,9 @@ function useEditor(initial: Form, setUnsaved: (isUnsaved: boolean) => void) {
     setJson(json: string) {
       const result = readJson(json);
       if (result.ok) setDraft(withForm(draft, result.value), json);
-      else change({ ...state, text: { json, broken: result.faults } });
+      else setState({ ...state, text: { json, broken: result.faults } });
     },
-    discardText: () => change({ draft, faults }),
+    discardText: () => setState({ draft, faults }),
   };
 }
 

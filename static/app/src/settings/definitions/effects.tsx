@@ -1,8 +1,8 @@
+import { bind, CheckField, ChoiceField, ListField, TypeField, useFields } from '../../form/fields';
+import { member, type Part } from '../../form/part';
 import { TextAreaField } from '../../ui/text-area-field';
 import { TextField } from '../../ui/text-field';
-import { bind, CheckField, ChoiceField, ListField, TypeField, useFields } from './fields';
 import { type Effect, newEffect } from './form';
-import { member, type Part } from './part';
 
 const TYPES: readonly { value: Effect['type']; label: string }[] = [
   { value: 'transition', label: 'Move the work item to a status' },

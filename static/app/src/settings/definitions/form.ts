@@ -1,18 +1,15 @@
-import type { DefinitionForm, Fault } from '../../../../../src/app/contract';
+import type { DefinitionForm } from '../../../../../src/app/contract';
 
 export type Form = DefinitionForm;
-export type Faults = readonly Fault[];
 export type Step = Form['steps'][number];
 export type Approvers = Step['asks'];
 export type Quorum = Step['quorum'];
 export type Rule = Extract<Quorum, { type: 'any-of' }>['rules'][number];
 export type Vote = NonNullable<Step['vote']>;
-export type Condition = NonNullable<Step['when']>;
 export type Deadline = NonNullable<Step['deadline']>;
 export type Delivery = NonNullable<Step['delivery']>;
 export type Scope = Form['scope'];
 export type Terms = Form['terms'];
-export type Calendar = NonNullable<Terms['calendar']>;
 export type Effect = Terms['onApproved'][number];
 
 export const newStep = (): Step => ({
@@ -133,12 +130,6 @@ export function newEffect(type: Effect['type']): Effect {
   }
 }
 
-/** Adds entered texts; each appears once. In a list, commas, semicolons and line breaks separate them. */
-export function withTexts(words: readonly string[], entered: string, { isList }: { isList: boolean }): string[] {
-  const added = (isList ? entered.split(/[,;\n]+/) : [entered]).map((word) => word.trim());
-  return [...new Set([...words, ...added.filter((word) => word !== '')])];
-}
-
 /** Everyone with an account whom the form names. */
 export function peopleIn({ steps }: Form): string[] {
   const people = steps.flatMap(({ asks, quorum, vote, deadline }) => [
@@ -151,13 +142,3 @@ export function peopleIn({ steps }: Form): string[] {
   ]);
   return [...new Set(people)].filter((accountId) => accountId !== '');
 }
-
-/** Ignores the order of members, which the JSON view may change. */
-export const isSame = (one: Form, other: Form): boolean => canonical(one) === canonical(other);
-
-const canonical = (form: Form): string =>
-  JSON.stringify(form, (_, value: unknown) =>
-    typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
-      : value,
-  );

@@ -3,12 +3,13 @@ import { useQuery } from '@tanstack/react-query';
 import { type ChangeEvent, useId, useState } from 'react';
 import type { GalleryItem } from '../../../../../src/app/contract';
 import { query, useChange } from '../../api';
+import type { Faults } from '../../form/part';
 import { Answered, Outcome } from '../../ui/feedback';
 import { readFile } from '../../ui/file-text';
-import settingsStyles from '../settings.module.css';
+import layout from '../../ui/layout.module.css';
 import styles from './definitions.module.css';
-import { type Faults, type Form, newForm } from './form';
-import { labelOf } from './part';
+import { type Form, newForm } from './form';
+import { labelOf } from './labels';
 import { readJson } from './read-json';
 
 type Props = { begin: (form: Form, blanks?: GalleryItem['blanks']) => void };
@@ -18,7 +19,7 @@ export function Gallery({ begin, back }: Props & { back: () => void }) {
   const gallery = useQuery({ ...query('definitions/gallery'), staleTime: Number.POSITIVE_INFINITY });
   return (
     <>
-      <div className={settingsStyles.header}>
+      <div className={layout.header}>
         <h2>New definition</h2>
         <Button appearance="subtle" onClick={back}>
           Back to all definitions

@@ -1,6 +1,6 @@
-import { ListField, NumberField, OptionalPart, PeopleField, TypeField } from './fields';
+import { ListField, NumberField, OptionalPart, PeopleField, TypeField } from '../../form/fields';
+import { member, type Part } from '../../form/part';
 import { newRule, type Quorum, type Rule, withQuorumType } from './form';
-import { member, type Part } from './part';
 import { QUORUMS, RULES } from './summary';
 
 /** A vote counts voters, not decisions of certain people. */

@@ -1,5 +1,6 @@
 import { parseDraftFile } from '../../../../../src/approvals/definition/definition-contract';
-import type { Faults, Form } from './form';
+import type { Faults } from '../../form/part';
+import type { Form } from './form';
 
 type Result<T> = { ok: true; value: T } | { ok: false; faults: Faults };
 

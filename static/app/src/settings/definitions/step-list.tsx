@@ -2,18 +2,19 @@ import Button from '@atlaskit/button/new';
 import Checkbox from '@atlaskit/checkbox';
 import { useState } from 'react';
 import { MAX_STEPS } from '../../../../../src/approvals/definition/definition-contract';
+import { minutesPerDay } from '../../form/calendar-hours';
+import { newCondition } from '../../form/condition';
+import { ConditionField } from '../../form/condition-field';
+import { bind, CheckField, focusPath, ItemTools, OptionalPart, OptionField, PartProblem } from '../../form/fields';
+import formStyles from '../../form/form.module.css';
+import { items, member, type Part } from '../../form/part';
 import { TextField } from '../../ui/text-field';
 import { ApproverFields } from './approvers';
-import { minutesPerDay } from './calendar-hours';
-import { newCondition } from './condition';
-import { ConditionField } from './condition-field';
 import { DeadlineFields } from './deadline';
 import styles from './definitions.module.css';
 import { DeliveryFields } from './delivery';
 import { type Draft, withStepAdded, withStepCopied, withStepMoved, withStepRemoved } from './draft';
-import { bind, CheckField, focusPath, ItemTools, OptionalPart, OptionField, PartProblem } from './fields';
 import { type Form, newDelivery, newVote, type Step, withVote } from './form';
-import { items, member, type Part } from './part';
 import { QuorumFields } from './quorum';
 import { summarizeStep } from './summary';
 import { VoteFields } from './vote';
@@ -184,7 +185,7 @@ function DecisionFields({ part }: { part: Part<Step> }) {
         <legend className="label">
           {part.value.vote === undefined ? 'Besides approving and rejecting' : 'Besides voting'}, people may
         </legend>
-        <div className={styles.checks}>
+        <div className={formStyles.checks}>
           <CheckField part={member(allow, 'requestChanges')} label="Request changes" />
           <CheckField part={member(allow, 'abstain')} label="Abstain" />
         </div>
@@ -192,7 +193,7 @@ function DecisionFields({ part }: { part: Part<Step> }) {
       <OptionField part={member(part, 'comment')} label="A comment is required" options={COMMENTS} />
       <fieldset className="field" id={exclude.path} tabIndex={-1}>
         <legend className="label">Never asked, also when they are among them</legend>
-        <div className={styles.checks}>
+        <div className={formStyles.checks}>
           {EXCLUSIONS.map(({ value, label }) => (
             <Checkbox
               key={value}

@@ -1,5 +1,5 @@
+import { formatMinutes } from '../../form/calendar-hours';
 import type { People } from '../../people/people';
-import { formatMinutes } from './calendar-hours';
 import type { Approvers, Delivery, Quorum, Rule, Step } from './form';
 
 type Option<T> = { value: T; label: string };

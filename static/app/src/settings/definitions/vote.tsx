@@ -1,7 +1,7 @@
+import { bind, CheckField, ListField, OptionField, PersonField } from '../../form/fields';
+import { member, type Part } from '../../form/part';
 import { TextField } from '../../ui/text-field';
-import { bind, CheckField, ListField, OptionField, PersonField } from './fields';
 import type { Vote } from './form';
-import { member, type Part } from './part';
 
 const CHOICES = [
   { value: 'single', label: 'One option' },

@@ -1,4 +1,4 @@
-import type { Calendar } from './form';
+import type { Calendar } from '../../../../src/time/calendar';
 
 export const DAYS = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'].map(
   (name, index) => ({ day: index + 1, name }),

@@ -2,8 +2,8 @@ import Button from '@atlaskit/button/new';
 import { type InfiniteData, type QueryKey, type UseInfiniteQueryResult, useInfiniteQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import type { Answer } from '../../../../src/app/contract';
-import { Loaded, Refusal } from '../ui/feedback';
-import styles from './settings.module.css';
+import { Loaded, Refusal } from './feedback';
+import styles from './layout.module.css';
 
 export type Column<T> = {
   title: string;

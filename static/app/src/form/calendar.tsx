@@ -1,11 +1,11 @@
 import Button from '@atlaskit/button/new';
 import { DatePicker } from '@atlaskit/datetime-picker';
 import Textfield from '@atlaskit/textfield';
-import { Field, TimeZoneField } from '../../ui/field';
+import type { Calendar } from '../../../../src/time/calendar';
+import { Field, TimeZoneField } from '../ui/field';
 import { DAYS, withMondayHours, withPeriod } from './calendar-hours';
-import styles from './definitions.module.css';
 import { bind, PartProblem, Tool } from './fields';
-import type { Calendar } from './form';
+import styles from './form.module.css';
 import { items, member, type Part } from './part';
 
 /** The working hours and holidays that deadlines respect. */

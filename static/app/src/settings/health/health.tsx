@@ -1,16 +1,16 @@
 import Button from '@atlaskit/button/new';
 import type { UseQueryResult } from '@tanstack/react-query';
-import type { Answer } from '../../../../src/app/contract';
-import { ask, openTab, useAnswer } from '../api';
-import { Empty, Loading, Problem, Refusal } from '../ui/feedback';
-import { Instant, useNow } from '../ui/time';
+import type { Answer } from '../../../../../src/app/contract';
+import { ask, openTab, useAnswer } from '../../api';
+import { useNavigation } from '../../frame/navigation';
+import { Empty, Loading, Problem, Refusal } from '../../ui/feedback';
+import styles from '../../ui/layout.module.css';
+import { usePages } from '../../ui/table';
+import { Instant, useNow } from '../../ui/time';
 import { type AttentionItem, toItems } from './attention-items';
-import styles from './settings.module.css';
-import { usePages } from './table';
 
-type Props = { goTo: (tab: string) => void };
-
-export function Attention({ goTo }: Props) {
+export function Health() {
+  const { goTo } = useNavigation();
   // Separate calls, so that one failure does not hide what the others return.
   const stuck = usePages(['approvals/stuck', 'pages'], (cursor) => ask('approvals/stuck', { cursor }));
   const dead = useAnswer('notifications/list', { status: 'dead' });
@@ -68,12 +68,14 @@ export function Attention({ goTo }: Props) {
 
 const answerOf = <T,>({ data }: UseQueryResult<Answer<T>>): T | undefined => (data?.ok ? data.value : undefined);
 
-const Item = ({ item: { title, context, since, text, remedy, link }, goTo }: Props & { item: AttentionItem }) => (
+type ItemProps = { item: AttentionItem; goTo: (route: string) => void };
+
+const Item = ({ item: { title, context, since, text, remedy, link }, goTo }: ItemProps) => (
   <li className="card">
     <div className="card-title">
       <h2>{title}</h2>
-      {'tab' in link ? (
-        <Button spacing="compact" onClick={() => goTo(link.tab)}>
+      {'route' in link ? (
+        <Button spacing="compact" onClick={() => goTo(link.route)}>
           {link.label}
         </Button>
       ) : (

@@ -1,14 +1,13 @@
-import { useState } from 'react';
-import { Definitions } from './definitions/definitions';
-import styles from './settings.module.css';
-import { Slack } from './slack/slack';
+import { useNavigation } from '../../frame/navigation';
+import styles from '../../ui/layout.module.css';
+import { Definitions } from '../definitions/definitions';
+import { Slack } from '../slack/slack';
 
-/** Opens from Jira's list of installed apps. It has the same parts as the settings, in the order of the first use. */
-export function GetStartedPage() {
-  const [isUnsaved, setUnsaved] = useState(false);
+/** The same parts as the settings, in the order of the first use. */
+export function GetStarted() {
+  const { isUnsaved } = useNavigation();
   return (
-    <main className={styles.page}>
-      <h1>Set up Baton</h1>
+    <div className={styles.stack}>
       <p className="subtle">Takes about 5 minutes. You can leave and come back.</p>
       {isUnsaved ? null : (
         <section aria-label="Step 1">
@@ -20,7 +19,7 @@ export function GetStartedPage() {
       <section aria-label="Step 2">
         <h2>2. Create a definition</h2>
         <p>A definition says who approves, and when.</p>
-        <Definitions setUnsaved={setUnsaved} />
+        <Definitions />
       </section>
       <section aria-label="Step 3">
         <h2>3. Start an approval</h2>
@@ -29,6 +28,6 @@ export function GetStartedPage() {
           You find the settings again in Jira’s settings, under Apps.
         </p>
       </section>
-    </main>
+    </div>
   );
 }

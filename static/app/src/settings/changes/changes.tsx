@@ -1,9 +1,9 @@
-import type { SettingChangeView } from '../../../../src/app/contract';
-import { ask } from '../api';
-import { usePeople } from '../people/people';
-import { Empty } from '../ui/feedback';
-import { Instant } from '../ui/time';
-import { PagedList, Table } from './table';
+import type { SettingChangeView } from '../../../../../src/app/contract';
+import { ask } from '../../api';
+import { usePeople } from '../../people/people';
+import { Empty } from '../../ui/feedback';
+import { PagedList, Table } from '../../ui/table';
+import { Instant } from '../../ui/time';
 
 /** Who changed the Slack settings and the links between accounts. */
 export const Changes = () => (

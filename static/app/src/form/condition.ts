@@ -1,5 +1,5 @@
-import type { Choice } from '../../../../../src/app/contract';
-import type { Condition } from './form';
+import type { Choice } from '../../../../src/app/contract';
+import type { Condition } from '../../../../src/subjects/core/condition';
 
 export type Question = Exclude<Condition, { of: unknown }>;
 /** `none` and `not-all` are the negations of `any` and `all`. */

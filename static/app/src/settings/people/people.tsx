@@ -1,16 +1,16 @@
 import Button from '@atlaskit/button/new';
 import Lozenge from '@atlaskit/lozenge';
 import { type ChangeEvent, useId, useState } from 'react';
-import type { LinkTrust, MappingLine, PersonView } from '../../../../src/app/contract';
-import { ask, useAnswer, useChange } from '../api';
-import { usePeople } from '../people/people';
-import { Answered, Empty, Outcome, Refusal } from '../ui/feedback';
-import { SelectField } from '../ui/field';
-import { readFile } from '../ui/file-text';
-import { saveFile } from '../ui/save-file';
-import { Instant } from '../ui/time';
-import styles from './settings.module.css';
-import { PagedList, Table } from './table';
+import type { LinkTrust, MappingLine, PersonView } from '../../../../../src/app/contract';
+import { ask, useAnswer, useChange } from '../../api';
+import { usePeople } from '../../people/people';
+import { Answered, Empty, Outcome, Refusal } from '../../ui/feedback';
+import { SelectField } from '../../ui/field';
+import { readFile } from '../../ui/file-text';
+import styles from '../../ui/layout.module.css';
+import { saveFile } from '../../ui/save-file';
+import { PagedList, Table } from '../../ui/table';
+import { Instant } from '../../ui/time';
 
 export const People = () => (
   <Answered query={useAnswer('people/settings')} what="people">

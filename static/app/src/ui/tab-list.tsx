@@ -1,5 +1,6 @@
-import type { KeyboardEvent } from 'react';
-import styles from './settings.module.css';
+import type { KeyboardEvent, ReactElement, ReactNode } from 'react';
+import { itemForKey } from './arrow-keys';
+import styles from './tab-list.module.css';
 
 type Props = {
   label: string;
@@ -8,17 +9,13 @@ type Props = {
   onOpen: (id: string) => void;
 };
 
-const STEPS: Record<string, number | undefined> = { ArrowLeft: -1, ArrowRight: 1 };
-
 /** Follows the ARIA practices: one stop for the Tab key, arrow keys between the tabs. */
 export function TabList({ label, tabs, open, onOpen }: Props) {
   function move(event: KeyboardEvent) {
-    const step = STEPS[event.key];
-    if (step === undefined) return;
-    event.preventDefault();
     const index = tabs.findIndex(({ id }) => id === open);
-    const next = tabs[(index + step + tabs.length) % tabs.length];
+    const next = itemForKey(tabs, index, event.key, 'horizontal');
     if (next === undefined) return;
+    event.preventDefault();
     onOpen(next.id);
     document.getElementById(`tab-${next.id}`)?.focus();
   }
@@ -42,3 +39,13 @@ export function TabList({ label, tabs, open, onOpen }: Props) {
     </div>
   );
 }
+
+/** Tabs with the content of the open one right below them. */
+export const Tabs = ({ children, ...list }: Props & { children: ReactNode }): ReactElement => (
+  <>
+    <TabList {...list} />
+    <div id={`panel-${list.open}`} role="tabpanel" aria-labelledby={`tab-${list.open}`}>
+      {children}
+    </div>
+  </>
+);

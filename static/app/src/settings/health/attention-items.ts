@@ -1,7 +1,7 @@
-import type { ApiView, AttentionEntry, MailView, NotificationView, SlackView } from '../../../../src/app/contract';
+import type { ApiView, AttentionEntry, MailView, NotificationView, SlackView } from '../../../../../src/app/contract';
 
-/** Where to fix it: a tab of the settings, or the work item or page. */
-type Link = { tab: 'slack' | 'mail' | 'automation' | 'history'; label: string } | { url: string };
+/** Where to fix it: a page of the settings, or the work item or page. */
+type Link = { route: 'slack' | 'mail' | 'automation' | 'history'; label: string } | { url: string };
 
 /** Something that an administrator should fix. */
 export type AttentionItem = {
@@ -38,7 +38,7 @@ export const toItems = ({ stuck = [], slack, mail, api, dead = [] }: Findings, n
 ];
 
 function slackItems({ connections, warnings }: NonNullable<Findings['slack']>): AttentionItem[] {
-  const link = { tab: 'slack', label: 'Open Slack settings' } as const;
+  const link = { route: 'slack', label: 'Open Slack settings' } as const;
   if (connections.length === 0) {
     const text = 'No Slack workspace is connected. People are asked by e-mail, and in Jira and Confluence.';
     return [{ id: 'slack', title: 'Slack', text, remedy: 'Create the Slack app, and connect a workspace.', link }];
@@ -52,7 +52,7 @@ function slackItems({ connections, warnings }: NonNullable<Findings['slack']>): 
 }
 
 function mailItems(mail: MailView, now: number): AttentionItem[] {
-  const item = { id: 'mail', title: 'Mail service', link: { tab: 'mail', label: 'Open mail settings' } } as const;
+  const item = { id: 'mail', title: 'Mail service', link: { route: 'mail', label: 'Open mail settings' } } as const;
   if (mail.configured) {
     if (now - mail.changedAt < MAX_SECRET_AGE_MS) return [];
     const remedy = 'Make a new one at the mail service, and enter it here.';
@@ -84,7 +84,7 @@ function undeliveredItems(dead: readonly NotificationView[], now: number): Atten
       since: newest.createdAt,
       text: `${messages} to ${people === 1 ? 'one person' : `${people} people`} could not be delivered in the last seven days.`,
       remedy: 'Look who they are and why, then link these people to Slack, or ask them in person.',
-      link: { tab: 'history', label: 'Open notification history' },
+      link: { route: 'history', label: 'Open notification history' },
     },
   ];
 }
@@ -98,7 +98,7 @@ function tokenItems(token: ApiView['token'], now: number): AttentionItem[] {
       since: token.createdAt,
       text: 'It is older than 90 days.',
       remedy: 'Make a new one, and enter it where the old one is used: that one stops working.',
-      link: { tab: 'automation', label: 'Open automation settings' },
+      link: { route: 'automation', label: 'Open automation settings' },
     },
   ];
 }

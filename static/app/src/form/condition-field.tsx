@@ -1,5 +1,6 @@
 import Button from '@atlaskit/button/new';
-import { SelectField } from '../../ui/field';
+import type { Condition } from '../../../../src/subjects/core/condition';
+import { SelectField } from '../ui/field';
 import {
   type Comparison,
   comparisonOf,
@@ -17,9 +18,8 @@ import {
   withComparison,
   withFact,
 } from './condition';
-import styles from './definitions.module.css';
 import { bind, ItemTools, KeysField, NumberField, OptionField, PartProblem, TextsField, useFields } from './fields';
-import type { Condition } from './form';
+import styles from './form.module.css';
 import type { Part, Place } from './part';
 
 /** A condition as nested groups of questions. */

@@ -1,5 +1,7 @@
-import type { People } from '../../people/people';
-import type { Faults, Form } from './form';
+import type { Fault } from '../../../../src/app/contract';
+import type { People } from '../people/people';
+
+export type Faults = readonly Fault[];
 
 /** A position in the form. Faults name the same path. */
 export type Place = { path: string; faults: Faults; people: People };
@@ -29,7 +31,7 @@ export const items = <T>(part: Part<readonly T[]>): Part<T>[] =>
   }));
 
 /** Reads a path such as `steps[0].asks.people`. */
-export const valueAt = (form: Form, path: string): unknown =>
+export const valueAt = (form: unknown, path: string): unknown =>
   path
     .split(/[.[\]]+/)
     .filter((name) => name !== '')
@@ -39,20 +41,20 @@ const hasMember = (value: unknown, name: string): value is Record<string, unknow
   typeof value === 'object' && value !== null && Object.hasOwn(value, name);
 
 /** Whether a required choice is still open. */
-export function isBlank(form: Form, path: string): boolean {
+export function isBlank(form: unknown, path: string): boolean {
   const value = valueAt(form, path);
   return value === undefined || value === '' || (Array.isArray(value) && value.length === 0);
 }
 
 /** Drops the faults of values that have changed. */
-export const remainingFaults = (faults: Faults, before: Form, after: Form): Faults =>
+export const remainingFaults = (faults: Faults, before: unknown, after: unknown): Faults =>
   faults.filter(({ field }) => {
     // Delivery is valid or invalid as a whole: a missing channel can be fixed by another mode.
     const path = field.replace(/\.delivery\..*$/, '.delivery');
     return JSON.stringify(valueAt(before, path)) === JSON.stringify(valueAt(after, path));
   });
 
-const isWithin = (path: string, container: string): boolean =>
+export const isWithin = (path: string, container: string): boolean =>
   path === container || path.startsWith(`${container}.`) || path.startsWith(`${container}[`);
 
 /** The message for a field; `deep` includes the faults inside it, for a field that shows a whole list. */
@@ -66,7 +68,7 @@ export function problemAt(faults: Faults, path: string, { deep = false } = {}): 
   return messages.join('; ');
 }
 
-const capitalize = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** The path and its containers, innermost first: `a[1].b`, `a[1]`, `a`. */
 export function enclosingPaths(path: string): string[] {
@@ -77,61 +79,12 @@ export function enclosingPaths(path: string): string[] {
   return paths;
 }
 
-/** The labels along a path: `Step 2, quorum, pass`. */
-export function labelOf(path: string): string {
-  const parts = path.split('.').map((name) => /^([^[]*)(?:\[(\d+)\])?/.exec(name) ?? []);
-  const labels = parts.map(([, name = '', index], position) => {
-    const label = LABELS[`${parts[position - 1]?.[1]}.${name}`] ?? LABELS[name] ?? name;
-    return index === undefined ? label : `${SINGULAR[name] ?? label} ${Number(index) + 1}`;
-  });
-  return capitalize(labels.filter((label) => label !== '').join(', '));
-}
+/** Ignores the order of members, which the JSON view may change. */
+export const isSame = (one: unknown, other: unknown): boolean => canonical(one) === canonical(other);
 
-const SINGULAR: Record<string, string | undefined> = {
-  steps: 'step',
-  people: 'person',
-  groups: 'group',
-  emails: 'address',
-  rules: 'rule',
-  options: 'option',
-  values: 'value',
-  of: 'condition',
-  hours: 'hours',
-  holidays: 'holiday',
-  parts: 'part',
-  projects: 'project',
-  spaces: 'space',
-  escalate: 'escalation',
-  remindBeforeMinutes: 'reminder',
-};
-
-const LABELS: Record<string, string | undefined> = {
-  terms: '',
-  of: '',
-  together: 'at the same time',
-  asks: 'who is asked',
-  pass: 'number',
-  fail: 'rejections that fail it',
-  startWhen: 'automatic start',
-  when: 'condition',
-  exclude: 'who may not decide',
-  allow: 'answers',
-  op: 'kind',
-  dueInMinutes: 'due after',
-  remindBeforeMinutes: 'reminders',
-  escalate: 'escalation',
-  afterMinutes: 'after',
-  'escalate.to': 'ask also',
-  'onApproved.to': 'status',
-  'onRejected.to': 'status',
-  onExpiry: 'when it expires',
-  calendar: 'working time',
-  timeZone: 'time zone',
-  delivery: 'where to ask',
-  mode: 'way',
-  changes: 'changes of the content',
-  undoMinutes: 'undo',
-  renewDaysBefore: 'renewal',
-  onApproved: 'after approval',
-  onRejected: 'after rejection',
-};
+const canonical = (form: unknown): string =>
+  JSON.stringify(form, (_, value: unknown) =>
+    typeof value === 'object' && value !== null && !Array.isArray(value)
+      ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
+      : value,
+  );

@@ -3,14 +3,14 @@ import Lozenge, { type ThemeAppearance } from '@atlaskit/lozenge';
 import Modal, { ModalBody, ModalFooter, ModalHeader, ModalTitle, ModalTransition } from '@atlaskit/modal-dialog';
 import Select from '@atlaskit/select';
 import { useId, useState } from 'react';
-import type { NotificationStatus, NotificationView } from '../../../../src/app/contract';
-import { ask } from '../api';
-import { History } from '../approval/history';
-import { usePeople } from '../people/people';
-import { Empty } from '../ui/feedback';
-import { Instant } from '../ui/time';
-import styles from './settings.module.css';
-import { PagedList, Table } from './table';
+import type { NotificationStatus, NotificationView } from '../../../../../src/app/contract';
+import { ask } from '../../api';
+import { History } from '../../approval/history';
+import { usePeople } from '../../people/people';
+import { Empty } from '../../ui/feedback';
+import styles from '../../ui/layout.module.css';
+import { PagedList, Table } from '../../ui/table';
+import { Instant } from '../../ui/time';
 
 type Status = { label: string; appearance: ThemeAppearance };
 

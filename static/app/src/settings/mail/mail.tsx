@@ -1,15 +1,15 @@
 import Button from '@atlaskit/button/new';
 import Lozenge from '@atlaskit/lozenge';
 import { useState } from 'react';
-import type { MailProvider, MailView } from '../../../../src/app/contract';
-import { useAnswer, useChange, whenAccepted } from '../api';
-import { Answered, Outcome } from '../ui/feedback';
-import { SelectField } from '../ui/field';
-import { refusalAt } from '../ui/refusals';
-import { TextField } from '../ui/text-field';
-import { Instant } from '../ui/time';
-import styles from './settings.module.css';
-import { SecretField, TextForm } from './text-form';
+import type { MailProvider, MailView } from '../../../../../src/app/contract';
+import { useAnswer, useChange, whenAccepted } from '../../api';
+import { Answered, Outcome } from '../../ui/feedback';
+import { SelectField } from '../../ui/field';
+import styles from '../../ui/layout.module.css';
+import { refusalAt } from '../../ui/refusals';
+import { TextField } from '../../ui/text-field';
+import { Instant } from '../../ui/time';
+import { SecretField, TextForm } from '../text-form';
 
 const PROVIDERS: Record<MailProvider, { label: string; keyHint: string }> = {
   postmark: { label: 'Postmark', keyHint: 'Servers → your server → API Tokens: the server token.' },

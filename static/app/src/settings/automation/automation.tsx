@@ -1,16 +1,16 @@
 import Button from '@atlaskit/button/new';
 import SectionMessage from '@atlaskit/section-message';
 import { useState } from 'react';
-import type { ApiView } from '../../../../src/app/contract';
-import { useAnswer, useChange } from '../api';
-import { usePeople } from '../people/people';
-import { Answered, Outcome } from '../ui/feedback';
-import { FormDialog } from '../ui/form-dialog';
-import { Instant } from '../ui/time';
+import type { ApiView } from '../../../../../src/app/contract';
+import { useAnswer, useChange } from '../../api';
+import { usePeople } from '../../people/people';
+import { Answered, Outcome } from '../../ui/feedback';
+import { FormDialog } from '../../ui/form-dialog';
+import styles from '../../ui/layout.module.css';
+import { Table } from '../../ui/table';
+import { Instant } from '../../ui/time';
+import { CopyField } from '../copy-field';
 import { ERRORS, EXAMPLES, FIELDS, type Terms, toCurl } from './api-reference';
-import { CopyField } from './copy-field';
-import styles from './settings.module.css';
-import { Table } from './table';
 
 export const Automation = () => (
   <Answered query={useAnswer('api/get')} what="the web API">

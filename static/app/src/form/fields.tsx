@@ -3,15 +3,14 @@ import Checkbox from '@atlaskit/checkbox';
 import { AsyncSelect, CreatableSelect } from '@atlaskit/select';
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import type { Answer, Choice } from '../../../../../src/app/contract';
-import { ask, load, query } from '../../api';
-import { PeopleField as PeoplePicker } from '../../people/people-picker';
-import type { Person } from '../../people/person';
-import { Field, type FieldProps, type Option, SelectField } from '../../ui/field';
-import { TextField } from '../../ui/text-field';
-import styles from './definitions.module.css';
-import { moved } from './draft';
-import { withTexts } from './form';
+import type { Answer, Choice } from '../../../../src/app/contract';
+import { ask, load, query } from '../api';
+import { PeopleField as PeoplePicker } from '../people/people-picker';
+import type { Person } from '../people/person';
+import { Field, type FieldProps, type Option, SelectField } from '../ui/field';
+import { TextField } from '../ui/text-field';
+import styles from './form.module.css';
+import { moved, withTexts } from './lists';
 import { enclosingPaths, items, member, type Part, type Place, problemAt } from './part';
 
 /** Connects a part of the form to a field of the page. `deep` shows the faults inside a list as well. */

@@ -1,0 +1,57 @@
+import Select from '@atlaskit/select';
+import Textfield from '@atlaskit/textfield';
+import { useState } from 'react';
+import { Field, type Option } from '../ui/field';
+import { type Duration, toDuration, toMinutes, type Unit } from './calendar-hours';
+import { bind } from './fields';
+import styles from './form.module.css';
+import type { Part } from './part';
+
+const UNITS: readonly Option<Unit>[] = [
+  { value: 'minutes', label: 'minutes' },
+  { value: 'hours', label: 'hours' },
+  { value: 'days', label: 'days' },
+];
+
+type DurationProps = { part: Part<number>; label: string; hint?: string; dayMinutes: number };
+
+/** The form contains minutes; the administrator chooses the unit. */
+export function DurationField({ part, label, hint, dayMinutes }: DurationProps) {
+  const [preferred, setPreferred] = useState<Unit>();
+  const { amount, unit } = toDuration(part.value, dayMinutes, preferred);
+  const [typed, setTyped] = useState(String(amount));
+  const { id: path, error } = bind(part);
+
+  function change(duration: Duration) {
+    setPreferred(duration.unit);
+    part.onChange(toMinutes(duration, dayMinutes));
+  }
+
+  return (
+    <Field id={path} label={label} hint={hint} error={error}>
+      {(ids) => (
+        <div className={`${styles.columns} ${styles.duration}`}>
+          <Textfield
+            {...ids}
+            type="number"
+            min={1}
+            isInvalid={error !== undefined}
+            value={Number(typed) === amount ? typed : String(amount)}
+            onChange={({ currentTarget }) => {
+              setTyped(currentTarget.value);
+              change({ amount: Number(currentTarget.value), unit });
+            }}
+          />
+          <Select<Option<Unit>>
+            aria-label={`Unit of: ${label}`}
+            isSearchable={false}
+            options={UNITS}
+            value={UNITS.find(({ value }) => value === unit)}
+            onChange={(option) => (option === null ? undefined : change({ amount, unit: option.value }))}
+            menuPosition="fixed"
+          />
+        </div>
+      )}
+    </Field>
+  );
+}

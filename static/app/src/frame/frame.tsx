@@ -1,0 +1,80 @@
+import { useQuery } from '@tanstack/react-query';
+import { type ComponentType, type ReactElement, useCallback, useState, useSyncExternalStore } from 'react';
+import { reload } from '../api';
+import { Loading, Problem } from '../ui/feedback';
+import { Tabs } from '../ui/tab-list';
+import styles from './frame.module.css';
+import { LeaveDialog } from './leave-dialog';
+import { NavigationContext, type Routes } from './navigation';
+import { PageHeading } from './page-heading';
+
+export type Page = {
+  /** As in manifest.yml. */
+  route: string;
+  title: string;
+  /** The page draws its heading, to have controls beside it. */
+  hasOwnHeading?: boolean;
+  /** A dynamic import, which gives the page a bundle of its own. */
+  load: () => Promise<ComponentType>;
+};
+
+type Props = {
+  /** The first page opens at the module's own address, and at unknown ones. */
+  pages: readonly [Page, ...Page[]];
+  routes: Routes;
+  /** For modules that Jira gives no sidebar. */
+  hasTabs?: boolean;
+};
+
+/** Shows the open page of a module. A page with unsaved changes stays until the viewer agrees to leave it. */
+export function Frame({ pages, routes, hasTabs = false }: Props): ReactElement {
+  const route = useSyncExternalStore(routes.subscribe, routes.current);
+  const wanted = pages.find((page) => page.route === route) ?? pages[0];
+  const [shown, show] = useState(wanted);
+  const [unsavedForms, setUnsavedForms] = useState(0);
+  const holdPage = useCallback(() => {
+    setUnsavedForms((count) => count + 1);
+    return () => setUnsavedForms((count) => count - 1);
+  }, []);
+  const isUnsaved = unsavedForms > 0;
+  const isLeaving = wanted.route !== shown.route;
+  if (isLeaving && !isUnsaved) show(wanted);
+
+  const content = <Content key={shown.route} page={shown} />;
+  return (
+    <NavigationContext.Provider value={{ goTo: routes.open, isUnsaved, holdPage }}>
+      <main className={styles.frame}>
+        {hasTabs ? (
+          <Tabs
+            label="Baton’s settings"
+            tabs={pages.map(({ route: id, title }) => ({ id, label: title }))}
+            open={shown.route}
+            onOpen={routes.open}
+          >
+            {content}
+          </Tabs>
+        ) : (
+          content
+        )}
+        {isLeaving && isUnsaved ? (
+          <LeaveDialog stay={() => routes.open(shown.route)} leave={() => show(wanted)} />
+        ) : null}
+      </main>
+    </NavigationContext.Provider>
+  );
+}
+
+function Content({ page: { route, title, hasOwnHeading, load } }: { page: Page }): ReactElement {
+  const { data, isError } = useQuery({
+    queryKey: ['page', route],
+    queryFn: async () => ({ Body: await load() }),
+    staleTime: Number.POSITIVE_INFINITY,
+  });
+  const placeholder = isError ? <Problem what="Couldn’t load the page" retry={reload} /> : <Loading what="the page" />;
+  return (
+    <>
+      {hasOwnHeading && data !== undefined ? null : <PageHeading title={title} />}
+      {data === undefined ? placeholder : <data.Body />}
+    </>
+  );
+}

@@ -1,0 +1,66 @@
+import { view } from '@forge/bridge';
+import { createContext, useContext, useEffect } from 'react';
+
+/** Which page of a module is open. The route is empty at the module's own address. */
+export type Routes = {
+  current: () => string;
+  open: (route: string) => void;
+  subscribe: (listener: () => void) => () => void;
+};
+
+/** For modules without a sidebar. */
+export function localRoutes(first = ''): Routes {
+  let current = first;
+  const listeners = new Set<() => void>();
+  return {
+    current: () => current,
+    open(route) {
+      current = route;
+      for (const listener of listeners) listener();
+    },
+    subscribe(listener) {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+  };
+}
+
+/** Jira's sidebar changes the address and leaves the frame loaded. */
+export async function sidebarRoutes(): Promise<Routes> {
+  const history = await view.createHistory();
+  const routes = localRoutes(routeOf(history.location.pathname));
+  history.listen(({ pathname }) => routes.open(routeOf(pathname)));
+  return { ...routes, open: (route) => history.push(`/${route}`) };
+}
+
+const routeOf = (pathname: string): string => pathname.split('/').find((part) => part !== '') ?? '';
+
+type Navigation = {
+  goTo: (route: string) => void;
+  isUnsaved: boolean;
+  /** Counts a form as unsaved until the returned function is called. */
+  holdPage: () => () => void;
+};
+
+export const NavigationContext = createContext<Navigation | undefined>(undefined);
+
+export function useNavigation(): Navigation {
+  const navigation = useContext(NavigationContext);
+  if (navigation === undefined) throw new Error('The page is outside a Frame');
+  return navigation;
+}
+
+/** While a form has changes, the viewer is asked before another page opens or the browser tab closes. */
+export function useUnsaved(isUnsaved: boolean): void {
+  const { holdPage } = useNavigation();
+  useEffect(() => {
+    if (!isUnsaved) return;
+    const release = holdPage();
+    const warn = (event: BeforeUnloadEvent): void => event.preventDefault();
+    window.addEventListener('beforeunload', warn);
+    return () => {
+      release();
+      window.removeEventListener('beforeunload', warn);
+    };
+  }, [isUnsaved, holdPage]);
+}

@@ -1,0 +1,17 @@
+import type { ComponentType } from 'react';
+import { Frame, type Page } from '../frame/frame';
+import { sidebarRoutes } from '../frame/navigation';
+
+/** An app has one global page. A new part of it also needs its line under `pages` in manifest.yml. */
+const PAGES: readonly [Page, ...Page[]] = [
+  {
+    route: 'approvals',
+    title: 'My approvals',
+    load: async () => (await import('./my-approvals-page')).MyApprovalsPage,
+  },
+];
+
+export async function loadGlobalPage(): Promise<ComponentType> {
+  const routes = await sidebarRoutes();
+  return () => <Frame pages={PAGES} routes={routes} />;
+}
