@@ -1,6 +1,6 @@
 /** The rules of "What may import what" in docs/architecture.md. */
 const rule = (name, from, to) => ({ name, severity: 'error', from, to });
-const ENGINES = '^src/(approvals)/';
+const ENGINES = '^src/(approvals|assignments)/';
 
 module.exports = {
   forbidden: [
@@ -19,6 +19,7 @@ module.exports = {
       { path: '^src/', pathNot: [ENGINES, '^src/(index|from-slack|app)\\.ts$', '^src/(app|forge)/'] },
       { path: ENGINES },
     ),
+    rule('engines-know-no-other-engine', { path: ENGINES }, { path: ENGINES, pathNot: '^src/$1/' }),
     rule('shared-imports-nothing-of-ours', { path: '^src/shared/' }, { path: '^src/', pathNot: '^src/shared/' }),
     rule('shared-imports-no-package', { path: '^src/shared/' }, { dependencyTypes: ['npm', 'core'] }),
     // A stored shape is written once, as a schema; core takes its type.

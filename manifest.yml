@@ -126,6 +126,62 @@ app:
           - name: by-list
             partition: [list]
             range: [since]
+      # One per work item, under its id, which survives a move. `state` is the list that it is in.
+      - name: assignment
+        attributes:
+          version: { type: integer }
+          state: { type: string }
+          pool: { type: string }
+          person: { type: string }
+          space: { type: string }
+          since: { type: float }
+          dueAt: { type: float }
+          owedSince: { type: float }
+          data: { type: any }
+        indexes:
+          - name: by-pool
+            partition: [pool, state]
+            range: [since]
+          - name: by-person
+            partition: [person, state]
+            range: [since]
+          - name: by-space
+            partition: [space, state]
+            range: [since]
+          - name: by-state
+            partition: [state]
+            range: [since]
+          - name: by-due
+            range: [dueAt]
+          - name: by-owed
+            range: [owedSince]
+      # A person's open work and last turns. Only the router writes it.
+      - name: worker
+        attributes:
+          version: { type: integer }
+          data: { type: any }
+      - name: pool
+        attributes:
+          version: { type: integer }
+          state: { type: string }
+          name: { type: string }
+          data: { type: any }
+        indexes:
+          - name: by-state
+            partition: [state]
+            range: [name]
+      # A small row for each routed space, and a row for each version of its rules.
+      - name: routing-table
+        attributes:
+          version: { type: integer }
+          state: { type: string }
+          space: { type: string }
+          savedAt: { type: float }
+          data: { type: any }
+        indexes:
+          - name: by-state
+            partition: [state]
+            range: [savedAt]
 
 modules:
   jira:issuePanel:

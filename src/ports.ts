@@ -26,7 +26,12 @@ export type EntityName =
   | 'delegation'
   | 'preference'
   | 'lease'
-  | 'link';
+  | 'link'
+  | 'assignment'
+  | 'worker'
+  | 'pool'
+  | 'schedule'
+  | 'routing-table';
 
 /** Indexed attributes, and `data`, which carries its own version number. */
 export type EntityValue = { readonly data: unknown } & Readonly<Record<string, unknown>>;

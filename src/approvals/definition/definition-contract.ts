@@ -4,7 +4,8 @@ import { toAccountId, toDefinitionId, toPersonId, toSlackTeamId } from '../../sh
 import { tidy } from '../../shared/names';
 import { type DeepReadonly, MAX_ISSUES, parseJson, toIssues } from '../../shared/parse';
 import { err, ok, type Result } from '../../shared/result';
-import type { Condition } from '../../subjects/core/condition';
+import { condition } from '../../subjects/condition-schema';
+import { calendar } from '../../time/calendar-schema';
 import type { DefinitionFault } from './check/faults';
 
 /** A definition as it is stored, exported and edited. Schemas that a click rarely needs are lazy: a cold start is faster. */
@@ -61,25 +62,6 @@ const vote = z.lazy(() =>
   }),
 );
 
-const question = [
-  z.strictObject({ op: z.literal('is'), fact: text, values: z.array(text) }),
-  z.strictObject({ op: z.literal('exists'), fact: text }),
-  z.strictObject({ op: z.enum(['at-least', 'below']), fact: text, value: z.number() }),
-] as const;
-export const MAX_DEPTH = 5;
-const nestedTooDeep = z.custom<Condition>(() => false, `must be nested at most ${MAX_DEPTH} deep`);
-
-/** Not recursive, so that deeply nested input cannot exhaust the stack. */
-function conditionUpTo(depth: number): z.ZodMiniType<Condition> {
-  const part = depth > 1 ? conditionUpTo(depth - 1) : nestedTooDeep;
-  return z.discriminatedUnion('op', [
-    ...question,
-    z.strictObject({ op: z.enum(['all', 'any']), of: z.array(part) }),
-    z.strictObject({ op: z.literal('not'), of: part }),
-  ]);
-}
-const condition = z.lazy(() => conditionUpTo(MAX_DEPTH));
-
 export const onExpiry = z.enum(['expire', 'approve', 'reject']);
 /** Minutes are working time since the step opened, except `remindBeforeMinutes`, which count back from the due time. */
 const deadline = z.strictObject({
@@ -126,13 +108,6 @@ const scope = z.discriminatedUnion('type', [
     spaces: z._default(z.array(text), []),
   }),
 ]);
-const calendar = z.lazy(() =>
-  z.strictObject({
-    timeZone: text,
-    hours: z.array(z.strictObject({ day: z.number(), from: text, to: text })),
-    holidays: z._default(z.array(text), []),
-  }),
-);
 const effect = z.lazy(() =>
   z.discriminatedUnion('type', [
     z.strictObject({ type: z.literal('transition'), to: text }),

@@ -1,5 +1,5 @@
+import { MAX_DEPTH } from '../../../subjects/condition-schema';
 import type { Condition } from '../../../subjects/core/condition';
-import { MAX_DEPTH } from '../definition-contract';
 import { checkCount, checkEach, checkText, type Faults, faultIf } from './faults';
 import { isFieldId } from './shapes';
 

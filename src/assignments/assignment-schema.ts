@@ -1,0 +1,235 @@
+import * as z from 'zod/mini';
+import { toAccountId } from '../shared/brand';
+import type { DeepReadonly } from '../shared/parse';
+import { DEPARTURES, EXCLUSIONS, OBSTACLES, PROGRESSES, WHYS } from './core/codes';
+
+/** An assignment and its events as they are stored. */
+const account = z.pipe(z.string(), z.transform(toAccountId));
+const maybeAccount = z.optional(account);
+const maybeText = z.optional(z.string());
+const flag = z.optional(z.literal(true));
+const instant = z.number();
+const why = z.enum(WHYS);
+const departure = z.enum(DEPARTURES);
+const obstacle = z.enum(OBSTACLES);
+
+/** The work item as Jira last showed it. */
+const item = z.object({
+  id: z.string(),
+  key: z.string(),
+  title: z.string(),
+  /** The id of its project. */
+  space: z.string(),
+  createdAt: instant,
+  updatedAt: instant,
+  assignee: maybeAccount,
+  /** By its status alone. */
+  progress: z.enum(PROGRESSES),
+  isFlagged: flag,
+  /** The id of its security level. */
+  security: maybeText,
+});
+
+/** The rule that matched. `rule` is its index in version `table`. */
+const routing = z.object({
+  table: z.number(),
+  rule: z.number(),
+  ruleName: z.string(),
+  pool: z.string(),
+  poolName: z.string(),
+  lead: account,
+  takesBack: flag,
+  comments: flag,
+});
+
+/** What the rule asks of a person for this work item. Kept, so that waiting costs no calls to Jira. */
+const demand = z.object({
+  /** 0 for the highest priority. */
+  urgency: z.number(),
+  skills: z.optional(z.array(z.string())),
+  /** The reporter, if the rule excludes them. */
+  excluded: maybeAccount,
+  /** The holder of the parent, if the rule prefers them. */
+  parentHolder: maybeAccount,
+  /** `component:<name>` and `reporter:<account>`, if the rule prefers people who know them. */
+  topics: z.optional(z.array(z.string())),
+  /** Indexes of later rules that match too. */
+  alsoMatched: z.optional(z.array(z.number())),
+});
+
+/** `round` is the sequence of the event that began it, and the round of its message. */
+const phase = z.discriminatedUnion('type', [
+  /** The router has yet to look. */
+  z.object({ type: z.literal('due') }),
+  z.object({ type: z.literal('offered'), round: z.number(), to: account, why, at: instant, until: instant }),
+  z.object({ type: z.literal('suggested'), round: z.number(), to: account, why }),
+  z.object({
+    type: z.literal('waiting'),
+    obstacle,
+    /** For `lacks-skill`. */
+    skills: z.optional(z.array(z.string())),
+    retryAt: instant,
+    /** When the lead hears of it. */
+    escalateAt: instant,
+  }),
+]);
+
+const cause = z.enum(['created', 'reopened', 'moved', 'asked', 'hand-over', 'holder-gone', 'take-back']);
+/** Who wanted the search, and where they want the work to go. */
+const wish = { by: maybeAccount, reason: maybeText, pool: maybeText, to: maybeAccount };
+
+/** The search for a new holder. */
+const search = z.object({
+  cause,
+  since: instant,
+  phase,
+  ...wish,
+  demand: z.optional(demand),
+  /** People to whom Jira does not show the work item. */
+  hiddenFrom: z.optional(z.array(account)),
+  /** For `holder-gone`, until the lead has been told who is next. */
+  gone: z.optional(z.object({ who: account, because: departure })),
+});
+
+/** `automatic` needed no acceptance; `chosen` by a lead or an admin; `jira` by hand in Jira. */
+const how = z.enum(['accepted', 'automatic', 'chosen', 'taken-over', 'taken-back', 'jira']);
+const holder = z.object({
+  id: account,
+  since: instant,
+  how,
+  by: maybeAccount,
+  why: z.optional(why),
+  /** Of the message that they accepted, or that told them. */
+  round: z.optional(z.number()),
+});
+
+/** The lead is asked for an assignee: it waits, or its holder is gone with the work in progress. */
+const escalation = z.object({
+  round: z.number(),
+  to: account,
+  because: z.enum([...OBSTACLES, 'holder-gone']),
+  departure: z.optional(departure),
+});
+
+/** A message that is kept up to date. With `bundle`, it is a line in the message of that bundle. */
+const ask = z.object({
+  kind: z.enum(['offer', 'assigned', 'suggestion', 'escalation']),
+  round: z.number(),
+  to: account,
+  bundle: maybeText,
+});
+
+/** Makes the holder the assignee in Jira. */
+const write = z.object({
+  status: z.enum(['owed', 'done', 'forbidden']),
+  since: instant,
+  /** The assignees that it may replace; null for none. Any other is a person's choice. */
+  replaces: z.array(z.nullable(account)),
+});
+
+/** Why a search ended without a new holder. `hidden`: Jira does not show the work item to Baton. */
+const withdrawal = z.enum(['turned-off', 'no-rule', 'not-licensed', 'not-accepted', 'started', 'hidden', 'moved']);
+
+const assignment = z.object({
+  item,
+  siteUrl: z.string(),
+  holder: z.optional(holder),
+  search: z.optional(search),
+  routing: z.optional(routing),
+  escalation: z.optional(escalation),
+  write: z.optional(write),
+  /** A person removed the assignee in Jira, or closed or deleted the work item. */
+  released: z.optional(z.object({ at: instant, by: maybeAccount })),
+  closed: z.optional(z.object({ at: instant, by: maybeAccount, isDeleted: flag })),
+  withdrawn: z.optional(withdrawal),
+  /** The sequence of the latest `assignment.resolved`, whose audit entry lists the candidates. */
+  explainedAt: z.optional(z.number()),
+  /** People who are not asked again in this round. */
+  asked: z.array(account),
+  /** The latest ones, oldest first. */
+  asks: z.array(ask),
+  /** People whose open work lists it. */
+  counted: z.array(account),
+  /** Set while Jira has to be read, with what events said in the meantime. */
+  unread: z.optional(
+    z.object({
+      by: maybeAccount,
+      assigned: z.optional(z.object({ at: instant, to: maybeAccount, by: maybeAccount })),
+    }),
+  ),
+  /** Jira failed, or does not show the work item to Baton. */
+  postponed: z.optional(z.object({ since: instant, until: instant, isHidden: flag })),
+});
+
+/** Account, open work items, capacity, and why they were passed over. A tuple, because there can be 200. */
+const candidate = z.tuple([account, z.number(), z.number(), z.optional(z.enum(EXCLUSIONS))]);
+
+export const assignmentEvent = z.discriminatedUnion('type', [
+  z.object({ type: z.literal('assignment.requested'), cause, key: z.string(), ...wish }),
+  z.object({
+    type: z.literal('assignment.resolved'),
+    outcome: z.enum(['offered', 'assigned', 'suggested', 'shadow', 'waiting']),
+    to: maybeAccount,
+    why: z.optional(why),
+    until: z.optional(instant),
+    table: z.number(),
+    rule: z.number(),
+    pool: z.string(),
+    alsoMatched: demand.shape.alsoMatched,
+    skills: demand.shape.skills,
+    /** The best first. */
+    candidates: z.array(candidate),
+    gone: search.shape.gone,
+  }),
+  z.object({ type: z.literal('assignment.accepted'), by: account }),
+  /** An offer or a holder's time ended. */
+  z.object({
+    type: z.literal('assignment.rejected'),
+    who: account,
+    because: z.enum(['declined', 'timed-out', 'away', ...DEPARTURES]),
+    by: maybeAccount,
+    reason: maybeText,
+  }),
+  /** It changed hands through Baton, or a person chose its first holder there. */
+  z.object({
+    type: z.literal('assignment.reassigned'),
+    from: maybeAccount,
+    to: account,
+    how,
+    by: maybeAccount,
+    reason: maybeText,
+  }),
+  z.object({ type: z.literal('assignment.escalated'), ...escalation.shape }),
+  /** A person changed the assignee in Jira. */
+  z.object({ type: z.literal('assignment.overridden'), from: maybeAccount, to: maybeAccount, by: maybeAccount }),
+  z.object({ type: z.literal('assignment.withdrawn'), because: withdrawal }),
+  /** `stopped`: back in a status that is to do. */
+  z.object({
+    type: z.enum(['assignment.started', 'assignment.blocked', 'assignment.stopped', 'assignment.closed']),
+    by: maybeAccount,
+  }),
+  /** Jira took the assignee, or does not let Baton assign. */
+  z.object({ type: z.enum(['assignment.written', 'assignment.forbidden']), to: maybeAccount }),
+]);
+
+export const assignmentRecord = z.object({
+  version: z.number(),
+  data: z.object({
+    v: z.literal(1),
+    sequence: z.number(),
+    assignment,
+    owed: z.array(z.object({ sequence: z.number(), at: instant, correlation: z.string(), event: assignmentEvent })),
+    commands: z.array(z.string()),
+  }),
+});
+
+export type Assignment = DeepReadonly<z.output<typeof assignment>>;
+export type AssignmentEvent = DeepReadonly<z.output<typeof assignmentEvent>>;
+export type Item = Assignment['item'];
+export type Ask = Assignment['asks'][number];
+export type Holder = NonNullable<Assignment['holder']>;
+export type Routing = NonNullable<Assignment['routing']>;
+export type Search = NonNullable<Assignment['search']>;
+export type Withdrawal = z.output<typeof withdrawal>;
+export type Demand = DeepReadonly<z.output<typeof demand>>;
+export type RankedCandidate = DeepReadonly<z.output<typeof candidate>>;

@@ -1,0 +1,86 @@
+import type { AccountId, Instant } from '../../shared/brand';
+import type { Subject } from '../../subjects/core/model';
+import type { Ask, Assignment, Item, Search } from '../assignment-schema';
+import type { Progress } from './codes';
+
+/** As JQL and the audit log name it. */
+export type State = 'unassigned' | 'routed' | 'claimed' | 'in-progress' | 'blocked' | 'reassigned' | 'closed';
+
+export type Offer = Extract<Search['phase'], { type: 'offered' }>;
+
+export const ASSIGNMENT_PREFIX = 'asg-';
+
+export const assignmentId = (workItemId: string): string => `${ASSIGNMENT_PREFIX}${workItemId}`;
+
+export const spaceKeyOf = ({ key }: Pick<Item, 'key'>): string => key.slice(0, key.lastIndexOf('-'));
+
+export const subjectOf = ({ item, siteUrl }: Assignment): Subject => ({
+  kind: 'work-item',
+  id: item.id,
+  key: item.key,
+  title: item.title,
+  url: new URL(`/browse/${encodeURIComponent(item.key)}`, siteUrl).href,
+  container: spaceKeyOf(item),
+});
+
+export const progressOf = ({ progress, isFlagged }: Item): Progress =>
+  isFlagged && progress !== 'closed' ? 'blocked' : progress;
+
+export const offerOf = ({ search }: Assignment): Offer | undefined =>
+  search?.phase.type === 'offered' ? search.phase : undefined;
+
+/** The person to whom it is offered, or who is suggested for it. */
+export const nomineeOf = ({ search }: Assignment): AccountId | undefined =>
+  search !== undefined && 'to' in search.phase ? search.phase.to : undefined;
+
+/** A flag alone does not mean that the work has begun. */
+export const isStarted = ({ holder, item }: Assignment): boolean =>
+  holder !== undefined && (item.progress === 'in-progress' || item.progress === 'blocked');
+
+export function stateOf(assignment: Assignment): State {
+  const { closed, holder, item } = assignment;
+  if (closed !== undefined) return 'closed';
+  if (offerOf(assignment) !== undefined) return holder === undefined ? 'routed' : 'reassigned';
+  if (holder === undefined) return 'unassigned';
+  const progress = progressOf(item);
+  return progress === 'to-do' ? 'claimed' : progress;
+}
+
+/** Whether the message of this round still asks its reader for an answer. */
+export const isAwaited = ({ search, escalation }: Assignment, { round }: Pick<Ask, 'round'>): boolean =>
+  escalation?.round === round || (search !== undefined && 'round' in search.phase && search.phase.round === round);
+
+/** The people for whom it counts as open work. During a hand-over, there are two. */
+export function carriersOf(assignment: Assignment): readonly AccountId[] {
+  const { closed, postponed, holder } = assignment;
+  if (closed !== undefined || postponed?.isHidden) return [];
+  return [...new Set([holder?.id, nomineeOf(assignment)])].filter((id) => id !== undefined);
+}
+
+export function isCounted(assignment: Assignment): boolean {
+  const [carriers, { counted }] = [carriersOf(assignment), assignment];
+  return carriers.length === counted.length && carriers.every((id) => counted.includes(id));
+}
+
+/** Sorts before every real instant. */
+export const AT_ONCE: Instant = 1;
+
+/** When the router has to look at it next. */
+export function dueAt(assignment: Assignment): Instant | undefined {
+  const { search, unread, write, postponed, escalation } = assignment;
+  if (!isCounted(assignment)) return AT_ONCE;
+  if (postponed !== undefined) return postponed.until;
+  if (unread !== undefined || write?.status === 'owed') return AT_ONCE;
+  const phase = search?.phase;
+  switch (phase?.type) {
+    case 'due':
+      return AT_ONCE;
+    case 'offered':
+      return phase.until;
+    case 'waiting':
+      return escalation === undefined ? Math.min(phase.retryAt, phase.escalateAt) : phase.retryAt;
+    case 'suggested':
+    case undefined:
+      return undefined;
+  }
+}

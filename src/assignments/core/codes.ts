@@ -1,0 +1,41 @@
+/** Codes that are stored, and put into words where people read them. */
+
+export const STRATEGIES = ['round-robin', 'least-loaded', 'on-call'] as const;
+export type Strategy = (typeof STRATEGIES)[number];
+
+/** How far the work is, by its status and flag in Jira. */
+export const PROGRESSES = ['to-do', 'in-progress', 'blocked', 'closed'] as const;
+export type Progress = (typeof PROGRESSES)[number];
+
+/** Why a person was chosen. `before`: they had it until it was closed. `named`: a person chose them. */
+export const WHYS = [...STRATEGIES, 'parent', 'component', 'reporter', 'before', 'named'] as const;
+export type Why = (typeof WHYS)[number];
+
+/** Why a candidate was passed over. The first that holds is recorded. */
+export const EXCLUSIONS = [
+  'inactive',
+  'not-assignable',
+  'cannot-see',
+  'reporter',
+  'asked',
+  'lacks-skill',
+  'away',
+  'off-shift',
+  'at-capacity',
+] as const;
+export type Exclusion = (typeof EXCLUSIONS)[number];
+
+/** Why a person cannot keep a work item. */
+export const DEPARTURES = ['left-pool', 'inactive', 'cannot-see', 'not-assignable'] as const;
+export type Departure = (typeof DEPARTURES)[number];
+
+/** Why a work item waits. Only `unavailable` ends without a person doing something. */
+export const OBSTACLES = [
+  'unavailable',
+  'not-accepted',
+  'lacks-skill',
+  'cannot-see',
+  'not-assignable',
+  'no-members',
+] as const;
+export type Obstacle = (typeof OBSTACLES)[number];

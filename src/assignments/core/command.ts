@@ -1,0 +1,37 @@
+import type { AccountId } from '../../shared/brand';
+
+export const MAX_REASON_CHARS = 300;
+
+/** Rights come from Jira. Whether the person is the pool's lead is in the assignment. */
+export type Actor = {
+  readonly by: AccountId;
+  /** Of Jira or of the space. */
+  readonly isAdmin?: boolean;
+  /** Jira lets them change the assignee. */
+  readonly mayAssign?: boolean;
+};
+
+/** What a person asks for. `round` names the message that was answered, so that an outdated one changes nothing. */
+export type Command = Actor & { readonly round?: number } & (
+    | { readonly type: 'accept' }
+    /** Declines an offer, or starts a hand-over. Without `to` and `pool`, the next person in the pool is asked. */
+    | { readonly type: 'reassign'; readonly to?: AccountId; readonly pool?: string; readonly reason?: string }
+    /** A lead or an admin chooses the assignee. Without `to`, they confirm the suggestion. */
+    | { readonly type: 'assign'; readonly to?: AccountId; readonly reason?: string }
+    | { readonly type: 'take-over'; readonly reason?: string }
+    | { readonly type: 'route-again' }
+  );
+
+export type Refusal =
+  | 'closed'
+  /** The offer or question has ended. */
+  | 'too-late'
+  /** The offer is for another person. */
+  | 'not-asked'
+  | 'not-allowed'
+  /** Only its holder, the lead or an admin can move work in progress. */
+  | 'in-progress'
+  | 'reason-required'
+  | 'reason-too-long'
+  /** The chosen person has it already. */
+  | 'same-person';

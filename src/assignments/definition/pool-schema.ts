@@ -1,0 +1,43 @@
+import * as z from 'zod/mini';
+import { toAccountId, toSlackTeamId } from '../../shared/brand';
+import type { DeepReadonly } from '../../shared/parse';
+import { calendar } from '../../time/calendar-schema';
+
+const account = z.pipe(z.string(), z.transform(toAccountId));
+const named = z.strictObject({ id: z.string(), name: z.string() });
+
+const person = z.strictObject({
+  id: account,
+  skills: z._default(z.array(z.string()), []),
+  /** These two replace the pool's. */
+  capacity: z.optional(z.number()),
+  hours: z.optional(calendar),
+  /** Scales the capacity: 50 for half-time. */
+  sharePercent: z._default(z.number(), 100),
+  /** The entry only describes a member of one of the groups, who leaves the pool with the group. */
+  viaGroup: z.optional(z.literal(true)),
+});
+
+/** A pool as people edit it. */
+export const poolDraft = z.strictObject({
+  name: z.string(),
+  lead: account,
+  people: z._default(z.array(person), []),
+  groups: z._default(z.array(named), []),
+  /** Open work items per person, counted over all pools. */
+  capacity: z._default(z.number(), 10),
+  /** Without hours, members can be asked at any time. */
+  hours: z.optional(calendar),
+  /** Offers go here, with a mention, instead of to each person. */
+  channel: z.optional(z.strictObject({ ...named.shape, workspace: z.pipe(z.string(), z.transform(toSlackTeamId)) })),
+});
+
+export const pool = z.object({
+  ...poolDraft.shape,
+  id: z.string(),
+  /** People and members of groups, as last looked up. `joinedAt` is 0 for those who were there from the start. */
+  members: z.array(z.object({ id: account, joinedAt: z.number() })),
+});
+
+export type PoolDraft = DeepReadonly<z.output<typeof poolDraft>>;
+export type Pool = DeepReadonly<z.output<typeof pool>>;

@@ -1,0 +1,54 @@
+import * as z from 'zod/mini';
+import { toAccountId } from '../../shared/brand';
+import type { DeepReadonly } from '../../shared/parse';
+import { condition } from '../../subjects/condition-schema';
+import { PROGRESSES, STRATEGIES } from '../core/codes';
+
+export const rule = z.strictObject({
+  name: z.string(),
+  /** Missing in the last rule, which catches everything. */
+  when: z.optional(condition),
+  /** The id of a pool. */
+  pool: z.string(),
+  strategy: z.enum(STRATEGIES),
+  /** `off` is skipped; `shadow` only records its choice; with `suggest` the lead confirms it. */
+  mode: z._default(z.enum(['off', 'shadow', 'suggest', 'automatic']), 'automatic'),
+  skills: z._default(z.array(z.string()), []),
+  /** A fact, such as `field:customfield_10050`, whose values are required as skills too. */
+  skillsFrom: z.optional(z.string()),
+  prefer: z._default(z.array(z.enum(['parent', 'component', 'reporter'])), []),
+  excludesReporter: z._default(z.boolean(), false),
+  needsAcceptance: z._default(z.boolean(), true),
+  /** In the person's working hours. On call, every minute counts. */
+  acceptMinutes: z._default(z.number(), 30),
+  /** Asked before the lead if no member accepts. */
+  fallbackPool: z.optional(z.string()),
+  /** Whether it replaces an assignee who was chosen in Jira. */
+  takesBack: z._default(z.boolean(), false),
+  /** Whether an internal comment says why the person was chosen. */
+  comments: z._default(z.boolean(), false),
+});
+
+/** What every event of a space needs. It is stored apart from the rules, which can be large. */
+export const routedSpace = z.object({
+  /** Jira's project id. */
+  id: z.string(),
+  key: z.string(),
+  siteUrl: z.string(),
+  isOn: z.boolean(),
+  /** When it was last turned on. Older work items count as load, but are routed only on request. */
+  since: z.number(),
+  tableVersion: z.number(),
+  savedBy: z.pipe(z.string(), z.transform(toAccountId)),
+  /** Overrides the status category, by status id. */
+  statusMap: z.record(z.string(), z.enum(PROGRESSES)),
+  /** Ids of the statuses in the category Done. */
+  doneStatuses: z.array(z.string()),
+  /** Names, the most urgent first. */
+  priorities: z.array(z.string()),
+  /** The id of the field "Flagged", which differs between sites. */
+  flagField: z.optional(z.string()),
+});
+
+export type Rule = DeepReadonly<z.output<typeof rule>>;
+export type RoutedSpace = DeepReadonly<z.output<typeof routedSpace>>;
