@@ -21,8 +21,9 @@ export function createEngine(
     (await import('../approvals/definition/definitions')).createDefinitions(ports),
   );
   const delegations = onDemand(async () => {
-    const { rulesOf, save, remove } = (await import('../people/delegations')).createDelegations(ports);
-    return { rulesOf, save, remove };
+    const { createDelegations } = await import('../people/delegations');
+    const { rulesOf, absencesOf, save, remove, setAway, setBack } = createDelegations(ports);
+    return { rulesOf, absencesOf, save, remove, setAway, setBack };
   });
 
   const storedOn = async (subject: SubjectKey) => queries.byIds((await register.load(subject)).approvals);

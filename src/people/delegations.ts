@@ -5,8 +5,10 @@ import { type AccountId, type Instant, type PersonId, toAccountId, toDefinitionI
 import type { InputIssue } from '../shared/errors';
 import { readOrThrow } from '../shared/parse';
 import { err, ok, type Result } from '../shared/result';
+import { type Absence, absencesIn, isAwayBy, rulesToKeep, withAbsence } from './core/absence';
 import {
   checkDelegation,
+  checkTimes,
   type DelegationDraft,
   type DelegationRule,
   delegatesDuring,
@@ -14,6 +16,7 @@ import {
 } from './core/delegation';
 
 const person = z.pipe(z.string(), z.transform(toPersonId));
+const account = z.pipe(z.string(), z.transform(toAccountId));
 const rule = z.object({
   id: z.string(),
   person,
@@ -22,7 +25,8 @@ const rule = z.object({
   definitions: z.union([z.literal('all'), z.array(z.pipe(z.string(), z.transform(toDefinitionId)))]),
   to: z.array(person),
   createdAt: z.number(),
-  createdBy: z.pipe(z.string(), z.transform(toAccountId)),
+  createdBy: account,
+  endedBy: z.optional(account),
 });
 const record = z.object({
   version: z.number(),
@@ -38,7 +42,7 @@ export type DelegationRefusal =
   | { readonly type: 'faults'; readonly faults: readonly InputIssue[] }
   | { readonly type: 'gone' };
 
-/** Stores one record per person. Every write drops the rules that have ended. */
+/** Stores one record per person. Every write drops the rules that ended more than 30 days ago. */
 export function createDelegations({ store, ids, clock }: { store: Store; ids: Ids; clock: Clock }) {
   const refs = (people: readonly PersonId[]): readonly StoreRef[] =>
     [...new Set(people)].map((each) => ({ entity: 'delegation', key: keyPart(each) }));
@@ -56,6 +60,12 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
     return people.length === 0 ? new Map() : rulesIn(people, await store.getMany(refs(people)));
   }
 
+  /** Past, present and future absences, oldest first. People who never had a rule are missing. */
+  async function absencesOf(accounts: readonly AccountId[]): Promise<ReadonlyMap<AccountId, readonly Absence[]>> {
+    const found = await rulesOf(accounts);
+    return new Map([...found].map(([id, rules]) => [toAccountId(id), absencesIn(rules)]));
+  }
+
   /** A draft with the `id` of an existing rule replaces that rule. */
   async function save(
     person: PersonId,
@@ -65,7 +75,7 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
     const at = clock.now();
     const reachable = await loadReachableRules(draft);
     return change(person, at, ({ rules }) => {
-      const replaced = rules.find(({ id }) => id === draft.id);
+      const replaced = rules.find(({ id, until }) => id === draft.id && until > at);
       if (draft.id !== undefined && replaced === undefined) return err({ type: 'gone' });
 
       const context = { existing: rules, at, rulesOf: (each: PersonId) => reachable.get(each) ?? [] };
@@ -78,12 +88,41 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
     });
   }
 
-  /** Returns the removed rule. */
+  /** Ends the rule now and returns it as it was. */
   const remove = (person: PersonId, ruleId: string): Promise<Result<DelegationRule, DelegationRefusal>> =>
-    change(person, clock.now(), ({ rules }) => {
-      const about = rules.find(({ id }) => id === ruleId);
-      return about === undefined ? err({ type: 'gone' }) : ok({ next: rules.filter((each) => each !== about), about });
+    end(person, ({ id, until }, at) => id === ruleId && until > at);
+
+  /** Marks the person as away from now on; `until` is `NEVER` for an open end. The caller checks that `by` may do so. */
+  function setAway(
+    person: AccountId,
+    until: Instant,
+    by: AccountId,
+  ): Promise<Result<DelegationRule, DelegationRefusal>> {
+    const at = clock.now();
+    const terms = { from: at, until, definitions: 'all', to: [] } as const;
+    const about = { ...terms, id: ids.next('dlg'), person, createdAt: at, createdBy: by };
+    const faults = checkTimes(terms, at);
+    return change(person, at, ({ rules }) =>
+      faults.length > 0 ? err({ type: 'faults', faults }) : ok({ next: withAbsence(rules, about), about }),
+    );
+  }
+
+  /** Ends the present absence and its delegation, and keeps planned ones. `gone` if the person is not away. */
+  const setBack = (person: AccountId, by: AccountId): Promise<Result<DelegationRule, DelegationRefusal>> =>
+    end(person, isAwayBy, by);
+
+  function end(
+    person: PersonId,
+    isToEnd: (rule: DelegationRule, at: Instant) => boolean,
+    endedBy?: AccountId,
+  ): Promise<Result<DelegationRule, DelegationRefusal>> {
+    const at = clock.now();
+    return change(person, at, ({ rules }) => {
+      const about = rules.find((each) => isToEnd(each, at));
+      const next = rules.map((each) => (isToEnd(each, at) ? { ...each, until: at, endedBy } : each));
+      return about === undefined ? err({ type: 'gone' }) : ok({ next, about });
     });
+  }
 
   const change = (
     person: PersonId,
@@ -96,7 +135,7 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
       const kept = value === undefined ? { version: 0, rules: [] } : parseRules(value);
       const decided = decide(kept);
       if (!decided.ok) return decided;
-      const rules = decided.value.next.filter(({ until }) => until > at);
+      const rules = rulesToKeep(decided.value.next, at);
       const data = { v: 1, person, rules };
       const isWritten = await writeNext(store, { entity: 'delegation', key, version: kept.version }, { data });
       return isWritten ? ok(decided.value.about) : undefined;
@@ -116,7 +155,7 @@ export function createDelegations({ store, ids, clock }: { store: Store; ids: Id
     return followed;
   }
 
-  return { refs, rulesIn, rulesOf, save, remove };
+  return { refs, rulesIn, rulesOf, absencesOf, save, remove, setAway, setBack };
 }
 
 export type Delegations = ReturnType<typeof createDelegations>;

@@ -94,7 +94,12 @@ function ownRules(count: number, firstDay = 1): DelegationRule[] {
 
 describe('an invalid delegation', () => {
   it.each<[string, Partial<DelegationDraft>, Given, RegExp]>([
-    ['name no one', { to: [] }, {}, /^to must name at least one/],
+    [
+      'name no delegate for one definition',
+      { to: [], definitions: [toDefinitionId('def-1')] },
+      {},
+      /^to must name at least one/,
+    ],
     ['name the person', { to: [BEN, ADA] }, {}, /^to\[1\] must be another person/],
     ['name a person twice', { to: [BEN, BEN] }, {}, /^to must name each person once/],
     ['name eleven people', { to: crowd(MAX_DELEGATES + 1) }, {}, /^to must name at most 10/],

@@ -4,6 +4,7 @@ import { createDelegations } from '../../src/people/delegations';
 import type { Store } from '../../src/ports';
 import { type PersonId, toAccountId, toDefinitionId } from '../../src/shared/brand';
 import { ConflictError, UnreadableError } from '../../src/shared/errors';
+import { NEVER } from '../../src/time/instant';
 import { ADA, BEN, CLEO, crowd, DAY_MS, EVE, HOUR_MS, OLGA } from '../support/builders';
 import { fakeClock, START } from '../support/fake-ports';
 import { createMemoryStore, type StoreCall } from '../support/memory-store';
@@ -84,12 +85,12 @@ describe('saving a delegation', () => {
     expect(await delegations.save(ADA, draft({ id: 'dlg-9' }), ADA)).toEqual({ ok: false, error: { type: 'gone' } });
   });
 
-  it('drops rules that have ended', async () => {
+  it('drops rules that ended 30 days ago', async () => {
     const { delegations, clock } = given();
     await delegations.save(ADA, draft({ until: START + HOUR_MS }), ADA);
-    clock.advance(HOUR_MS);
+    clock.advance(HOUR_MS + 30 * DAY_MS);
 
-    await delegations.save(ADA, draft({ until: START + DAY_MS }), ADA);
+    await delegations.save(ADA, draft({ until: START + 31 * DAY_MS }), ADA);
 
     expect((await delegations.rulesOf([ADA])).get(ADA)?.map(({ id }) => id)).toEqual(['dlg-2']);
   });
@@ -97,7 +98,7 @@ describe('saving a delegation', () => {
   it('reports problems without writing anything', async () => {
     const { delegations, store } = given();
 
-    const saved = await delegations.save(ADA, draft({ to: [] }), ADA);
+    const saved = await delegations.save(ADA, draft({ to: [BEN, BEN] }), ADA);
 
     expect(saved).toMatchObject({ ok: false, error: { type: 'faults', faults: [{ field: 'to' }] } });
     expect(store.all('delegation').size).toBe(0);
@@ -141,6 +142,90 @@ describe('removing a delegation', () => {
 
     expect(await delegations.remove(person, id)).toEqual({ ok: false, error: { type: 'gone' } });
     expect((await delegations.rulesOf([ADA])).get(ADA)).toHaveLength(1);
+  });
+});
+
+describe('absences', () => {
+  const day = (nth: number) => START + nth * DAY_MS;
+  const days = (from: number, until: number) => ({ from: day(from), until: day(until) });
+
+  it('count only rules for all definitions and take one read', async () => {
+    const { delegations, calls } = given();
+    await delegations.save(ADA, draft({ to: [] }), ADA);
+    await delegations.save(CLEO, draft({ definitions: [toDefinitionId('def-1')] }), CLEO);
+    calls.length = 0;
+
+    expect([...(await delegations.absencesOf([ADA, BEN, CLEO]))]).toEqual([
+      [ADA, [days(0, 1)]],
+      [CLEO, []],
+    ]);
+    expect(calls).toHaveLength(1);
+  });
+
+  it('merge rules that overlap or touch', async () => {
+    const { delegations } = given();
+    for (const span of [days(8, 9), days(4, 5), days(1, 2)]) await delegations.save(ADA, draft(span), ADA);
+    await delegations.save(ADA, draft({ ...days(0, 4), to: [] }), ADA);
+
+    expect((await delegations.absencesOf([ADA])).get(ADA)).toEqual([days(0, 5), days(8, 9)]);
+  });
+
+  it('end when the person is back, except for planned ones', async () => {
+    const { delegations, clock } = given();
+    await delegations.setAway(ADA, NEVER, OLGA);
+    for (const span of [days(0, 5), days(8, 9)]) await delegations.save(ADA, draft(span), ADA);
+    clock.advance(2 * DAY_MS);
+
+    expect(await delegations.setBack(ADA, OLGA)).toMatchObject({ ok: true });
+    expect((await delegations.absencesOf([ADA])).get(ADA)).toEqual([days(0, 2), days(8, 9)]);
+    expect(await delegations.setBack(ADA, OLGA)).toEqual({ ok: false, error: { type: 'gone' } });
+  });
+
+  it.each([2, 9])('keep their start when the end moves to day %i', async (until) => {
+    const { delegations, clock } = given();
+    await delegations.setAway(ADA, day(5), ADA);
+    clock.advance(DAY_MS);
+    await delegations.setAway(ADA, day(until), ADA);
+
+    expect((await delegations.absencesOf([ADA])).get(ADA)).toEqual([days(0, until)]);
+  });
+
+  it.each([
+    ['shorten', 2, [{ to: [BEN], until: day(2) }]],
+    [
+      'never extend',
+      9,
+      [
+        { to: [BEN], until: day(5) },
+        { to: [], until: day(9), createdBy: OLGA },
+      ],
+    ],
+  ])('%s a running delegation', async (_name, until, rules) => {
+    const { delegations } = given();
+    await delegations.save(ADA, draft(days(0, 5)), ADA);
+    await delegations.setAway(ADA, day(until), OLGA);
+
+    expect((await delegations.rulesOf([ADA])).get(ADA)).toMatchObject(rules);
+  });
+
+  it.each([0, 367, Number.NaN])('are refused if they end on day %d', async (until) => {
+    expect(await given().delegations.setAway(ADA, day(until), ADA)).toMatchObject({
+      error: { faults: [{ field: 'until' }] },
+    });
+  });
+
+  it('cannot be open-ended with a delegate', async () => {
+    expect(await given().delegations.save(ADA, draft({ until: NEVER }), ADA)).toMatchObject({ ok: false });
+  });
+
+  it('keep at most 20 rules that have ended', async () => {
+    const { delegations, clock } = given();
+    for (let nth = 0; nth < 25; nth++) {
+      await delegations.setAway(ADA, NEVER, ADA);
+      clock.advance(HOUR_MS);
+    }
+
+    expect((await delegations.rulesOf([ADA])).get(ADA)).toHaveLength(21);
   });
 });
 

@@ -1,10 +1,12 @@
 import type { AccountId, DefinitionId, Instant, PersonId } from '../../shared/brand';
 import type { InputIssue } from '../../shared/errors';
 import { err, ok, type Result } from '../../shared/result';
+import { NEVER } from '../../time/instant';
 
 /**
  * From `from` until just before `until`, each of `to` may decide for the person, who may still decide too. Delegation
- * is not transitive: a delegate's own delegates cannot decide for the person.
+ * is not transitive: a delegate's own delegates cannot decide for the person. A rule for all definitions also means
+ * that the person is away, and only such a rule may have no delegate.
  */
 export type DelegationRule = {
   readonly id: string;
@@ -15,6 +17,8 @@ export type DelegationRule = {
   readonly to: readonly PersonId[];
   readonly createdAt: Instant;
   readonly createdBy: AccountId;
+  /** Who marked the person as back. */
+  readonly endedBy?: AccountId;
 };
 
 export type Delegate = { readonly id: PersonId; readonly until: Instant };
@@ -45,9 +49,11 @@ export function nextDelegation(
   rules: readonly DelegationRule[],
   { definition, at }: { definition: DefinitionId; at: Instant },
 ): Instant | undefined {
-  const ahead = rules.filter((rule) => rule.from > at && isFor(rule, definition));
+  const ahead = rules.filter((rule) => rule.from > at && hasDelegate(rule) && isFor(rule, definition));
   return ahead.length === 0 ? undefined : Math.min(...ahead.map(({ from }) => from));
 }
+
+const hasDelegate = ({ to }: DelegationTerms): boolean => to.length > 0;
 
 const isActive = (rule: DelegationRule, definition: DefinitionId, at: Instant) =>
   rule.from <= at && at < rule.until && isFor(rule, definition);
@@ -80,21 +86,25 @@ export function checkDelegation(
   return faults.length === 0 ? ok(true) : err(faults);
 }
 
-function checkPeople({ person, to }: { person: PersonId; to: readonly PersonId[] }): InputIssue[] {
+function checkPeople({ person, to, definitions }: DelegationTerms & { person: PersonId }): InputIssue[] {
   const faults: InputIssue[] = to.flatMap((id, index) =>
     id === person ? [{ field: `to[${index}]`, problem: 'must be another person' }] : [],
   );
-  if (to.length === 0) faults.push({ field: 'to', problem: 'must name at least one person' });
+  if (to.length === 0 && definitions !== 'all') {
+    faults.push({ field: 'to', problem: 'must name at least one person' });
+  }
   if (to.length > MAX_DELEGATES) faults.push({ field: 'to', problem: `must name at most ${MAX_DELEGATES} people` });
   if (new Set(to).size < to.length) faults.push({ field: 'to', problem: 'must name each person once' });
   return faults;
 }
 
-function checkTimes({ from, until }: DelegationDraft, at: Instant): InputIssue[] {
+/** Only an absence without a delegate may be open-ended. */
+export function checkTimes({ from, until, to }: DelegationTerms, at: Instant): InputIssue[] {
   const faults: InputIssue[] = [];
   // Negated, so that NaN is refused too.
   if (!(until > at)) faults.push({ field: 'until', problem: 'must not lie in the past' });
   else if (!(until > from)) faults.push({ field: 'until', problem: 'must be after the start' });
+  if (until === NEVER && to.length === 0) return faults;
   if (until - from > MAX_DURATION_MS) faults.push({ field: 'until', problem: 'must be within a year after the start' });
   return faults;
 }
@@ -111,7 +121,8 @@ function checkDefinitions(definitions: DelegationDraft['definitions']): InputIss
 function checkOthers(draft: DelegationDraft, others: readonly DelegationRule[]): InputIssue[] {
   const faults: InputIssue[] = [];
   if (others.length >= MAX_RULES) faults.push({ field: 'rules', problem: `must be at most ${MAX_RULES} for a person` });
-  if (others.some((rule) => overlaps(rule, draft))) {
+  // A person who is away can still name a delegate for that time, and the other way around.
+  if (others.some((rule) => hasDelegate(rule) === hasDelegate(draft) && overlaps(rule, draft))) {
     faults.push({ field: 'from', problem: 'must not overlap with another rule for the same definition' });
   }
   return faults;
