@@ -1,5 +1,7 @@
 import { z } from 'zod';
 import type { Fault } from './faults';
+import { editBody } from './jira/fields/edit';
+import { DENIABLE } from './jira/store';
 import { worldBody } from './world/world-body';
 
 const name = z.string().min(1);
@@ -23,6 +25,7 @@ const fault: z.ZodType<Fault> = z
 /** Account and group IDs. */
 const readers = z.strictObject({ users: z.array(name), groups: z.array(name) }).partial();
 
+const onItem = { key: name, by: name.optional() };
 const inView = { viewId: name, user: name, actionId: name, blockId: name.optional() };
 const address = z.url();
 const slackApp = z
@@ -72,16 +75,18 @@ export const bodies = {
   group: z.strictObject({ group: name, members: z.array(name) }),
   'jira/restrict': z.strictObject({ key: name, readers: readers.optional(), by: name.optional() }),
   'jira/hide': z.strictObject({ project: name, from: z.array(name) }),
-  'jira/move': z.strictObject({ key: name, project: name, by: name.optional() }),
+  'jira/move': z.strictObject({ ...onItem, project: name, assignee: name.optional() }),
   'jira/clone': z.strictObject({ key: name, by: name.optional() }),
   'jira/delete-project': z.strictObject({ project: name, by: name.optional() }),
-  'jira/transition': z.strictObject({
-    key: name,
-    transition: name,
-    fields: z.record(z.string(), z.unknown()).optional(),
-    update: z.record(z.string(), z.array(z.record(z.string(), z.unknown()))).optional(),
-    by: name.optional(),
-  }),
+  'jira/transition': z.strictObject({ ...onItem, ...editBody.shape, transition: name }),
+  'jira/create': z.strictObject({ fields: z.record(z.string(), z.unknown()), by: name.optional() }),
+  'jira/edit': z.strictObject({ ...onItem, ...editBody.shape }),
+  'jira/assign': z.strictObject({ ...onItem, assignee: name.optional() }),
+  'jira/flag': z.strictObject({ ...onItem, flagged: z.boolean().default(true) }),
+  'jira/start': z.strictObject(onItem),
+  'jira/close': z.strictObject({ ...onItem, resolution: name.optional() }),
+  'jira/reopen': z.strictObject(onItem),
+  'jira/deny': z.strictObject({ project: name, permission: z.enum(DENIABLE), to: z.array(name) }),
   'jira/panels': z.strictObject({ everywhere: z.boolean() }),
   'jira/add-panel': z.strictObject({ key: name }),
   'jira/emails': z.strictObject({ refusal: z.enum(['not-approved', 'not-enabled']).optional() }),

@@ -1,11 +1,11 @@
 import type { Groups } from '../atlassian/groups';
-import { type Actor, APP_ACCOUNT } from '../atlassian/people';
+import { type Account, type Actor, APP_ACCOUNT } from '../atlassian/people';
 import type { WorkItemRecord } from './records';
 import type { JiraStore } from './store';
 
 export type Reader = Pick<Actor, 'accountId' | 'type'>;
 
-/** Who can see what. Neither administrators nor the app are exempt. */
+/** Who can see and do what. Neither administrators nor the app are exempt. */
 export type JiraAccess = ReturnType<typeof createJiraAccess>;
 
 export function createJiraAccess({ store, groups }: { store: JiraStore; groups: Groups }) {
@@ -20,5 +20,12 @@ export function createJiraAccess({ store, groups }: { store: JiraStore; groups: 
     return isCleared && canBrowse(reader, projectId);
   }
 
-  return { canBrowse, canSee, appCanSee: (item: WorkItemRecord) => canSee(APP_ACCOUNT, item) };
+  const isDenied = ({ accountId }: Reader, permission: string, projectId: string): boolean =>
+    store.findProject(projectId)?.denied?.[permission]?.includes(accountId) === true;
+
+  /** Jira doesn't check that an assignee can see the work item. */
+  const isAssignable = (account: Account, projectId: string): boolean =>
+    account.active && account.type === 'atlassian' && !isDenied(account, 'ASSIGNABLE_USER', projectId);
+
+  return { canBrowse, canSee, isDenied, isAssignable, appCanSee: (item: WorkItemRecord) => canSee(APP_ACCOUNT, item) };
 }

@@ -1,6 +1,6 @@
 import { type Account, drawAvatar, type People } from '../atlassian/people';
 import type { Group } from '../world/world';
-import { ISSUE_TYPES } from './fields/catalog';
+import { ISSUE_TYPES, SUBTASK } from './fields/catalog';
 import type { Choice } from './fields/kinds';
 import type { CommentRecord, History, WorkItemRecord } from './records';
 import type { JiraStore } from './store';
@@ -10,6 +10,9 @@ import { CATEGORIES, statusNamed, type Transition } from './workflow';
 export type Beans = ReturnType<typeof createBeans>;
 
 type Json = Record<string, unknown>;
+
+const MAX_HISTORIES = 100;
+const HIERARCHY_LEVELS: Readonly<Record<string, number>> = { Epic: 1, [SUBTASK]: -1 };
 
 /** Jira's timestamp format: the offset has no colon. */
 export const jiraTime = (at: number): string => new Date(at).toISOString().replace('Z', '+0000');
@@ -70,8 +73,8 @@ export function createBeans({ store, people, siteUrl }: { store: JiraStore; peop
       description: '',
       iconUrl: `${siteUrl}/avatar/issuetype-${id}`,
       name,
-      subtask: false,
-      hierarchyLevel: name === 'Epic' ? 1 : 0,
+      subtask: name === SUBTASK,
+      hierarchyLevel: HIERARCHY_LEVELS[name] ?? 0,
     };
   };
 
@@ -116,6 +119,18 @@ export function createBeans({ store, people, siteUrl }: { store: JiraStore; peop
 
   const option = ({ id, name }: Choice): Json => ({ self: `${api}/customFieldOption/${id}`, value: name, id });
 
+  const component = ({ id, name }: Choice): Json => ({ self: `${api}/component/${id}`, id, name });
+
+  const resolution = ({ id, name }: Choice): Json => ({ self: `${api}/resolution/${id}`, id, description: '', name });
+
+  /** Work items without a parent lack the field. It never includes the parent's assignee. */
+  const parent = (id: string | undefined): Json | undefined => {
+    const item = id === undefined ? undefined : store.find(id);
+    if (item === undefined) return undefined;
+    const fields = { summary: item.summary, status: status(item.status), issuetype: issueType(item.type) };
+    return { id, key: item.key, self: `${api}/issue/${id}`, fields };
+  };
+
   const group = ({ id, name }: Group): Json => ({
     name,
     groupId: id,
@@ -128,6 +143,13 @@ export function createBeans({ store, people, siteUrl }: { store: JiraStore; peop
     created: jiraTime(created),
     items: items.map(({ text, ...rest }) => ({ ...rest, toString: text })),
   });
+
+  /** The latest changes, newest first. */
+  const changelog = (item: WorkItemRecord): Json => {
+    const all = store.historyOf(item);
+    const histories = all.slice(-MAX_HISTORIES).reverse().map(history);
+    return { startAt: 0, maxResults: histories.length, total: all.length, histories };
+  };
 
   const commentField = (item: WorkItemRecord): Json => {
     const comments = store.commentsOf(item).map((each) => comment(each, false));
@@ -157,6 +179,6 @@ export function createBeans({ store, people, siteUrl }: { store: JiraStore; peop
 
   return {
     ...{ api, user, userById, group, project, issueType, status, priority, securityLevel, option },
-    ...{ comment, commentField, issue, history, transition },
+    ...{ comment, commentField, issue, history, changelog, transition, component, resolution, parent },
   };
 }

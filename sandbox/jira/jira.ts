@@ -1,4 +1,3 @@
-import { z } from 'zod';
 import { adfToText } from '../atlassian/adf-text';
 import { createGroups } from '../atlassian/groups';
 import { createLimits } from '../atlassian/limits';
@@ -6,7 +5,6 @@ import { type Account, createPeople } from '../atlassian/people';
 import { createRest } from '../atlassian/rest';
 import type { SandboxClock } from '../clock';
 import type { Documents } from '../documents';
-import { parseJson } from '../json';
 import type { Mailbox } from '../mail/mailbox';
 import type { ProductEvent, Twin } from '../twin';
 import type { Group, World } from '../world/world';
@@ -16,7 +14,7 @@ import { commentHandlers } from './comments';
 import { refuse, tooMany } from './errors';
 import { createJiraEvents } from './events';
 import { fieldHandlers } from './field-lists';
-import type { Edit } from './fields/edit';
+import { FLAGGED } from './fields/catalog';
 import { createFieldBook } from './fields/fields';
 import { groupHandlers } from './groups';
 import type { EntityProperty } from './jql/term';
@@ -32,9 +30,10 @@ import type { JiraHandlers, JiraSite } from './site';
 import { createJiraStore, type EmailRefusal, type ProjectRecord } from './store';
 import { transitionHandlers } from './transitions';
 import { createUserActions, type UserActions } from './user-actions';
+import { createUserEdits, type UserEdits } from './user-edits';
 import { userHandlers } from './users';
 import { workItemHandlers } from './work-items';
-import { TRANSITIONS, type Validate } from './workflow';
+import { type Status, statusNamed, TRANSITIONS, type Validate } from './workflow';
 
 /** A work item as the sandbox page and tests see it. People are account IDs; `body` is ADF. */
 export type WorkItemView = {
@@ -43,6 +42,8 @@ export type WorkItemView = {
   summary: string;
   description: string;
   status: string;
+  statusCategory: Status['category'];
+  flagged: boolean;
   type: string;
   reporter: string;
   assignee: string | undefined;
@@ -58,11 +59,11 @@ export type WorkItemView = {
 };
 
 type Directory = { people: Account[]; groups: Group[]; projects: Omit<ProjectRecord, 'lastNumber'>[] };
-type ScreenEdit = { transition: string } & Edit;
 type TransitionRef = { project: string; transition: string };
 
 export type JiraTwin = Twin &
-  UserActions & {
+  UserActions &
+  UserEdits & {
     seed(world: World): void;
     workItem(idOrKey: string): WorkItemView | undefined;
     workItems(): WorkItemView[];
@@ -74,8 +75,6 @@ export type JiraTwin = Twin &
     setMembers(group: string, members: readonly string[]): void;
     /** Refuses the app all email addresses, or gives them again. */
     refuseEmails(refusal: EmailRefusal | undefined): void;
-    /** Makes a transition as a person, with the edits of its screen. The message says why Jira refuses it. */
-    transition(idOrKey: string, move: ScreenEdit, by: string): Promise<{ status: number; message?: string }>;
     /** Replaces the validators of a workflow transition, as an administrator would. */
     setValidators(where: TransitionRef, rules: Rule[]): void;
     validators(where: TransitionRef): Rule[];
@@ -135,6 +134,8 @@ export function createJiraTwin({
     summary: item.summary,
     description: adfToText(item.description),
     status: item.status,
+    statusCategory: statusNamed(item.status).category,
+    flagged: FLAGGED in item.custom,
     type: item.type,
     reporter: item.reporter,
     assignee: item.assignee,
@@ -186,13 +187,7 @@ export function createJiraTwin({
       projects: store.projects().map(({ lastNumber: _counter, ...project }) => project),
     }),
     ...createUserActions(site),
-    async transition(idOrKey, { transition, ...edits }, by) {
-      const url = `${siteUrl}/rest/api/3/issue/${idOrKey}/transitions`;
-      const body = JSON.stringify({ ...edits, transition: { id: transition } });
-      const answer = await fetch(new Request(url, { method: 'POST', body }), { type: 'user', accountId: by });
-      const text = await answer.text();
-      return { status: answer.status, ...(text !== '' && { message: messageIn(text) }) };
-    },
+    ...createUserEdits(site, fetch),
     setActive: people.setActive,
     setMembers: groups.setMembers,
     refuseEmails: store.refuseEmails,
@@ -207,13 +202,6 @@ export function createJiraTwin({
       limits.clear();
     },
   };
-}
-
-const errors = z.object({ errorMessages: z.array(z.string()), errors: z.record(z.string(), z.string()) });
-
-function messageIn(text: string): string {
-  const parsed = errors.safeParse(parseJson(text));
-  return parsed.success ? [...parsed.data.errorMessages, ...Object.values(parsed.data.errors)].join(' ') : text;
 }
 
 const toRecord = (properties: readonly Property[]): Record<string, unknown> =>

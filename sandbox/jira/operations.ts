@@ -9,6 +9,7 @@ const email = { scopes: ['read:email-address:jira'] };
 /** All emulated operations, with their classic scopes: https://developer.atlassian.com/cloud/jira/platform/rest/v3/ */
 export const JIRA_OPERATIONS = {
   'POST /rest/api/3/issue': write,
+  'POST /rest/api/3/issue/bulkfetch': read,
   'GET /rest/api/3/issue/{issueIdOrKey}': { ...read, perSecond: 150 },
   'PUT /rest/api/3/issue/{issueIdOrKey}': write,
   'DELETE /rest/api/3/issue/{issueIdOrKey}': write,
@@ -30,6 +31,7 @@ export const JIRA_OPERATIONS = {
   'GET /rest/api/3/user/bulk': user,
   'GET /rest/api/3/user/search': user,
   'GET /rest/api/3/user/viewissue/search': user,
+  'GET /rest/api/3/user/assignable/search': user,
   'GET /rest/api/3/user/email': { ...email, perSecond: 200 },
   'GET /rest/api/3/user/email/bulk': email,
   'GET /rest/api/3/user/groups': user,
@@ -47,6 +49,7 @@ export const JIRA_OPERATIONS = {
   // Must precede the route of a single project, which would match it too.
   'GET /rest/api/3/project/search': read,
   'GET /rest/api/3/project/{projectIdOrKey}': read,
+  'GET /rest/api/3/project/{projectIdOrKey}/statuses': read,
   'GET /rest/api/3/project/{projectIdOrKey}/role': read,
   'GET /rest/api/3/project/{projectIdOrKey}/role/{id}': read,
   'GET /rest/api/3/field': read,

@@ -6,7 +6,7 @@ import { findItem, findProject, type JiraHandlers, type JiraSite } from './site'
 
 type Permission = { id: string; name: string; type: 'GLOBAL' | 'PROJECT'; adminOnly?: true };
 
-/** Everyone has every permission, except those of administrators. */
+/** Everyone has every permission, except those of administrators and those that a project denies them. */
 const PERMISSIONS: Record<string, Permission> = {
   ADMINISTER: { id: '0', name: 'Administer Jira', type: 'GLOBAL', adminOnly: true },
   USER_PICKER: { id: '27', name: 'Browse users and groups', type: 'GLOBAL' },
@@ -35,16 +35,16 @@ const checkBody = z.strictObject({
 export function permissionHandlers(site: JiraSite) {
   const { store, access } = site;
 
-  function requireContext({ actor, query }: Call): void {
+  function projectIdIn({ actor, query }: Call): string | undefined {
     const item = query.get('issueId') ?? query.get('issueKey');
-    if (item !== null) findItem(site, actor, item);
+    if (item !== null) return findItem(site, actor, item).projectId;
     const project = query.get('projectId') ?? query.get('projectKey');
-    if (project !== null) findProject(site, actor, project);
+    return project === null ? undefined : findProject(site, actor, project).id;
   }
 
-  function isVisible(actor: Actor, itemId: number): boolean {
+  function isAllowedOn(actor: Actor, permission: string, itemId: number): boolean {
     const item = store.find(String(itemId));
-    return item !== undefined && access.canSee(actor, item);
+    return item !== undefined && access.canSee(actor, item) && !access.isDenied(actor, permission, item.projectId);
   }
 
   function check(actor: Actor, body: z.infer<typeof checkBody>) {
@@ -54,8 +54,10 @@ export function permissionHandlers(site: JiraSite) {
         .filter((key) => key !== '' && isGranted(actor, named(key, 'PROJECT')))
         .map((permission) => ({
           permission,
-          issues: (issues ?? []).filter((id) => isVisible(actor, id)),
-          projects: (projects ?? []).filter((id) => access.canBrowse(actor, String(id))),
+          issues: (issues ?? []).filter((id) => isAllowedOn(actor, permission, id)),
+          projects: (projects ?? []).filter(
+            (id) => access.canBrowse(actor, String(id)) && !access.isDenied(actor, permission, String(id)),
+          ),
         })),
     );
     return { globalPermissions, projectPermissions };
@@ -65,11 +67,12 @@ export function permissionHandlers(site: JiraSite) {
     'GET /rest/api/3/mypermissions': (call) => {
       const keys = (call.query.get('permissions') ?? '').split(',').filter((key) => key !== '');
       if (keys.length === 0) throw refuse(400, "The 'permissions' query parameter is required.");
-      requireContext(call);
+      const projectId = projectIdIn(call);
       const entries = keys.map((key) => {
         const permission = named(key);
         const { id, name, type } = permission;
-        const havePermission = isGranted(call.actor, permission);
+        const isDenied = projectId !== undefined && access.isDenied(call.actor, key, projectId);
+        const havePermission = isGranted(call.actor, permission) && !isDenied;
         return [key, { id, key, name, type, description: name, havePermission }];
       });
       return { status: 200, body: { permissions: Object.fromEntries(entries) }, points: 1 + 2 * keys.length };

@@ -36,14 +36,14 @@ export function propertyHandlers(site: JiraSite) {
     },
     'GET /rest/api/3/issue/{issueIdOrKey}/properties/{propertyKey}': (call) => one(itemOf(site, call).properties, call),
     'PUT /rest/api/3/issue/{issueIdOrKey}/properties/{propertyKey}': (call) => {
-      const item = itemToWrite(site, call);
+      const item = itemToWrite(site, call, 'EDIT_ISSUES');
       const key = call.param('propertyKey');
       const status = item.properties.some((each) => each.key === key) ? 200 : 201;
       store.put({ ...item, properties: withProperty(item.properties, key, call.text) });
       return { status };
     },
     'DELETE /rest/api/3/issue/{issueIdOrKey}/properties/{propertyKey}': (call) => {
-      const item = itemToWrite(site, call);
+      const item = itemToWrite(site, call, 'EDIT_ISSUES');
       const { key } = find(item.properties, call);
       store.put({ ...item, properties: item.properties.filter((each) => each.key !== key) });
       return { status: 204 };

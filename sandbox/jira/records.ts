@@ -19,6 +19,12 @@ export type WorkItemRecord = {
   assignee?: string;
   priority: string;
   labels: string[];
+  /** Component IDs. */
+  components?: readonly string[];
+  /** The ID of a subtask's parent. */
+  parent?: string;
+  /** The resolution's ID, if one was chosen when the work item was closed. */
+  resolution?: string;
   /** Values of custom fields by field ID. Empty fields are left out. */
   custom: Record<string, CustomValue>;
   /** Who can see the work item. Default: everyone who can browse its project. */

@@ -8,12 +8,15 @@ import type { JiraHandlers, JiraSite } from './site';
 const searchBody = z.strictObject({
   jql: z.string().optional(),
   fields: z.array(z.string()).optional(),
+  expand: z.literal('changelog').optional(),
   maxResults: z.number().int().min(1).optional(),
   nextPageToken: z.string().optional(),
   reconcileIssues: z.array(z.number().int()).max(50).optional(),
 });
 
-const MAX_PAGE = 5_000;
+/** Jira returns its largest pages only for IDs and keys. */
+const maxPageOf = (fields: readonly string[]): number =>
+  fields.every((each) => each === 'id' || each === 'key') ? 5_000 : 100;
 
 export function searchHandlers(site: JiraSite) {
   const { store, access, beans } = site;
@@ -35,6 +38,7 @@ export function searchHandlers(site: JiraSite) {
       const {
         jql = '',
         fields = ['id'],
+        expand,
         maxResults = 50,
         nextPageToken,
         reconcileIssues = [],
@@ -44,8 +48,11 @@ export function searchHandlers(site: JiraSite) {
         .filter((item) => access.canSee(call.actor, store.find(item.id) ?? item) && matches(item))
         .sort(compare);
       const start = parseToken(nextPageToken);
-      const end = start + Math.min(maxResults, MAX_PAGE);
-      const issues = found.slice(start, end).map((item) => beans.issue(item, selectFields(site, item, fields)));
+      const end = start + Math.min(maxResults, maxPageOf(fields));
+      const issues = found.slice(start, end).map((item) => ({
+        ...beans.issue(item, selectFields(site, item, fields)),
+        changelog: expand && beans.changelog(item),
+      }));
       const isLast = end >= found.length;
       // The last page has no token.
       const body = isLast

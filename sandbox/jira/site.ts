@@ -12,7 +12,7 @@ import type { FieldBook } from './fields/fields';
 import type { EntityProperty } from './jql/term';
 import type { JiraOperation } from './operations';
 import type { WorkItemRecord } from './records';
-import type { JiraStore, ProjectRecord } from './store';
+import type { Deniable, JiraStore, ProjectRecord } from './store';
 import type { Validate } from './workflow';
 
 /** What all request handlers share. */
@@ -55,9 +55,12 @@ export function findProject({ store, access }: JiraSite, reader: Reader, idOrKey
   throw refuse(404, `No project could be found with key '${idOrKey}'.`);
 }
 
-/** Finds the work item to change, and throws if it had too many writes. */
-export function itemToWrite(site: JiraSite, call: Call): WorkItemRecord {
+/** Finds the work item to change, and throws if the caller lacks the permission or it had too many writes. */
+export function itemToWrite(site: JiraSite, call: Call, permission?: Deniable): WorkItemRecord {
   const item = itemOf(site, call);
+  if (permission !== undefined && site.access.isDenied(call.actor, permission, item.projectId)) {
+    throw refuse(403, 'You do not have permission to make this change to issues in this project.');
+  }
   const wait = site.limits.write(item.id);
   if (wait !== undefined) throw tooMany(wait, 'jira-per-issue-on-write', site.clock.now());
   return item;
@@ -72,4 +75,10 @@ export function commit(site: JiraSite, actor: Actor, before: WorkItemRecord, aft
   store.put(written);
   const history = store.addHistory({ itemId: before.id, author: actor.accountId, created: clock.now(), items });
   events.updated(actor, written, history);
+}
+
+/** Deletes a work item with its subtasks. Only the work item itself gets an event. */
+export function deleteItem({ store, events }: JiraSite, actor: Actor, item: WorkItemRecord): void {
+  for (const each of [...store.subtasksOf(item), item]) store.delete(each);
+  events.deleted(actor, item);
 }

@@ -6,6 +6,10 @@ import { DEFAULT_PRIORITY } from './fields/catalog';
 import type { CommentRecord, History, Rule, WorkItemRecord } from './records';
 import { statusNamed } from './workflow';
 
+/** The project permissions that can be taken from an account. */
+export const DENIABLE = ['ASSIGNABLE_USER', 'ASSIGN_ISSUES', 'EDIT_ISSUES'] as const;
+export type Deniable = (typeof DENIABLE)[number];
+
 export type ProjectRecord = {
   id: string;
   key: string;
@@ -13,6 +17,8 @@ export type ProjectRecord = {
   lastNumber: number;
   /** Accounts that can't browse the project. */
   hiddenFrom?: readonly string[];
+  /** Accounts that lack a permission, by its key. */
+  denied?: Readonly<Record<string, readonly string[]>>;
 };
 
 /** An earlier version of a changed work item, which search still returns for a moment. */
@@ -62,6 +68,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
     find,
     findProject,
     items: () => items.all(),
+    subtasksOf: ({ id }: WorkItemRecord) => items.all().filter(({ parent }) => parent === id),
     indexed(): WorkItemRecord[] {
       const now = clock.now();
       const lagging = new Map(stale.entries().filter(([, { until }]) => until > now));
@@ -100,6 +107,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
       histories.put(stored.id, stored);
       return stored;
     },
+    histories: () => histories.all(),
     historyOf: (item: WorkItemRecord) => histories.all().filter(({ itemId }) => itemId === item.id),
     projects: () => projects.all(),
     hasPanel: ({ id }: WorkItemRecord): boolean => panels.get(EVERYWHERE) !== false || panels.get(id) === true,

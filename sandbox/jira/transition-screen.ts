@@ -14,7 +14,7 @@ const isReported = ({ id, schema }: Field): boolean =>
  * https://developer.atlassian.com/platform/forge/manifest-reference/modules/jira-workflow-validator/#modified-fields
  */
 export function modifiedFields({ fields }: JiraSite, before: WorkItemRecord, after: WorkItemRecord) {
-  const changed = fields.all().filter((field) => isReported(field) && field.change(before, after) !== undefined);
+  const changed = fields.all().filter((field) => isReported(field) && field.changes(before, after).length > 0);
   return Object.fromEntries(changed.map((field) => [field.id, toReported(field.show(after))]));
 }
 

@@ -3,6 +3,7 @@ import type { Call, Reply } from '../atlassian/rest';
 import { NotEmulatedError } from '../twin';
 import { readJson, refuse } from './errors';
 import { applyEdit, type Edit, editBody } from './fields/edit';
+import { resolutionKind } from './fields/system-fields';
 import type { WorkItemRecord } from './records';
 import { commit, itemOf, itemToWrite, type JiraHandlers, type JiraSite } from './site';
 import { modifiedFields } from './transition-screen';
@@ -11,7 +12,7 @@ import { statusNamed, type Transition, transitionsFrom } from './workflow';
 const body = editBody.extend({ transition: z.looseObject({ id: z.string() }).optional() });
 
 /** A transition with the edits made on its screen. */
-type Move = { transition: Transition } & Edit;
+type Move = { transition: Transition; resolution?: string } & Edit;
 
 const UNEXPLAINED = 'A validator of the workflow did not allow this transition.';
 
@@ -36,7 +37,12 @@ export function transitionHandlers(site: JiraSite) {
       throw new NotEmulatedError(`jira transition with ${Object.keys(rest).join(', ')}`);
     const transition = transitionsFrom(item.status).find(({ id }) => id === requested.id);
     if (transition === undefined) throw refuse(400, `Transition id '${requested.id}' is not valid for this issue.`);
-    return { transition, fields, update };
+    // Only the screens of closing transitions have the resolution.
+    const { resolution: given, ...others } = fields ?? {};
+    if (given === undefined || statusNamed(transition.to).category !== 'done') return { transition, fields, update };
+    const resolution = resolutionKind(beans).find(given)?.id;
+    if (resolution === undefined) throw refuse(400, { resolution: 'The selected resolution is invalid.' });
+    return { transition, fields: others, update, resolution };
   }
 
   async function move(call: Call): Promise<Reply> {
@@ -47,7 +53,7 @@ export function transitionHandlers(site: JiraSite) {
     const now = itemOf(site, call);
     if (now.status !== item.status) throw refuse(409, 'The issue was changed while its transition was validated.');
     const status = statusNamed(parsed.transition.to).name;
-    commit(site, call.actor, now, { ...applyEdit(site, now, parsed), status });
+    commit(site, call.actor, now, { ...applyEdit(site, now, parsed), status, resolution: parsed.resolution });
     return { status: 204 };
   }
 

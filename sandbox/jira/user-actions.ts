@@ -1,16 +1,17 @@
 import { type Audience, toAudience } from '../atlassian/groups';
 import type { Actor } from '../atlassian/people';
+import { applyEdit } from './fields/edit';
 import type { WorkItemRecord } from './records';
-import { commit, type JiraSite } from './site';
-import type { ProjectRecord } from './store';
+import { commit, deleteItem, type JiraSite } from './site';
+import type { Deniable, ProjectRecord } from './store';
 
 /** Actions of people in Jira. `by`: their account ID. */
 export type UserActions = {
   delete(idOrKey: string, by: string): void;
   /** Sets a security level with these members. Without readers, removes it. */
   restrict(idOrKey: string, readers: Partial<Audience> | undefined, by: string): void;
-  /** Moves a work item to another project, where it gets a new key. */
-  move(idOrKey: string, project: string, by: string): void;
+  /** Moves a work item and its subtasks to another project, where they get new keys. `assignee` is set in the same edit. */
+  move(idOrKey: string, project: string, by: string, assignee?: string): void;
   /** Copies a work item with its fields and properties, and returns the copy's ID. */
   clone(idOrKey: string, by: string): string;
   /** An administrator's choice for issue panels. If not everywhere, people add them to each work item. */
@@ -18,6 +19,8 @@ export type UserActions = {
   addPanel(idOrKey: string): void;
   /** Replaces the accounts that can't browse a project. Jira sends no event for it. */
   hideProject(project: string, from: readonly string[]): void;
+  /** Replaces the accounts that lack a permission in a project. Jira sends no event for it. */
+  deny(project: string, permission: Deniable, to: readonly string[]): void;
   /** Deletes a project with its work items. Only the project gets an event. */
   deleteProject(project: string, by: string): void;
 };
@@ -46,19 +49,23 @@ export function createUserActions(site: JiraSite): UserActions {
   return {
     delete(idOrKey, by) {
       const [item, actor] = [itemOf(idOrKey), actorOf(by)];
-      store.delete(item);
-      events.deleted(actor, item);
+      deleteItem(site, actor, item);
     },
     restrict(idOrKey, readers, by) {
       const { security: _before, ...open } = itemOf(idOrKey);
       const next = readers === undefined ? open : { ...open, security: toAudience(readers) };
       commit(site, actorOf(by), itemOf(idOrKey), next);
     },
-    move(idOrKey, project, by) {
+    move(idOrKey, project, by, assignee) {
       const item = itemOf(idOrKey);
       const target = projectOf(project);
       if (target.id === item.projectId) throw new Error(`${item.key} is already in ${target.key}`);
-      commit(site, actorOf(by), item, { ...item, projectId: target.id, key: store.nextKey(target) });
+      if (item.parent !== undefined) throw new Error(`${item.key} is a subtask and moves only with its parent`);
+      for (const each of [item, ...store.subtasksOf(item)]) {
+        const fields = each === item && assignee !== undefined ? { assignee: { accountId: assignee } } : {};
+        const moved = applyEdit(site, { ...each, projectId: target.id }, { fields });
+        commit(site, actorOf(by), each, { ...moved, key: store.nextKey(target) });
+      }
     },
     clone(idOrKey, by) {
       const [item, actor] = [itemOf(idOrKey), actorOf(by)];
@@ -72,6 +79,10 @@ export function createUserActions(site: JiraSite): UserActions {
     showPanels: store.showPanels,
     addPanel: (idOrKey) => store.addPanel(itemOf(idOrKey)),
     hideProject: (project, from) => void store.putProject({ ...projectOf(project), hiddenFrom: from }),
+    deny(idOrKey, permission, to) {
+      const project = projectOf(idOrKey);
+      store.putProject({ ...project, denied: { ...project.denied, [permission]: to } });
+    },
     deleteProject(idOrKey, by) {
       const [project, actor] = [projectOf(idOrKey), actorOf(by)];
       for (const item of store.items()) if (item.projectId === project.id) store.delete(item);

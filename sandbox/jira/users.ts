@@ -1,5 +1,5 @@
 import type { Account } from '../atlassian/people';
-import type { Call } from '../atlassian/rest';
+import type { Call, Reply } from '../atlassian/rest';
 import { readNumber, refuse } from './errors';
 import { findItem, findProject, type JiraHandlers, type JiraSite } from './site';
 
@@ -41,15 +41,23 @@ export function userHandlers(site: JiraSite) {
     return (account) => access.canBrowse(account, id);
   }
 
+  function assigneeTest({ actor, query }: Call): (account: Account) => boolean {
+    const issueKey = query.get('issueKey');
+    const project = issueKey === null ? query.get('project') : findItem(site, actor, issueKey).projectId;
+    if (project === null) throw refuse(400, 'Either issueKey or project must be given.');
+    const { id } = findProject(site, actor, project);
+    return (account) => access.isAssignable(account, id);
+  }
+
   /** A search by name filters one page of all users, so it can return fewer users than requested. */
-  function viewers(call: Call): Account[] {
-    const isViewer = viewerTest(call);
+  function searchAmong(call: Call, isPermitted: (account: Account) => boolean): Reply {
     const [startAt, maxResults] = [readNumber(call, 'startAt', 0), readNumber(call, 'maxResults', 50)];
     const all = people.all();
     const range = call.query.has('accountId')
       ? all
       : all.slice(0, MAX_SEARCH_RESULTS).slice(startAt, startAt + maxResults);
-    return range.filter((account) => isMatch(call.query, account) && account.active && isViewer(account));
+    const found = range.filter((account) => isMatch(call.query, account) && account.active && isPermitted(account));
+    return { status: 200, body: found.map(beans.user), points: 1 + 2 * found.length };
   }
 
   return {
@@ -72,10 +80,8 @@ export function userHandlers(site: JiraSite) {
       const page = found.slice(0, MAX_SEARCH_RESULTS).slice(startAt, startAt + maxResults);
       return { status: 200, body: page.map(beans.user), points: 1 + 2 * page.length };
     },
-    'GET /rest/api/3/user/viewissue/search': (call) => {
-      const found = viewers(call);
-      return { status: 200, body: found.map(beans.user), points: 1 + 2 * found.length };
-    },
+    'GET /rest/api/3/user/viewissue/search': (call) => searchAmong(call, viewerTest(call)),
+    'GET /rest/api/3/user/assignable/search': (call) => searchAmong(call, assigneeTest(call)),
     'GET /rest/api/3/user/email': (call) => {
       requireEmailAccess(call);
       return { status: 200, body: email(user(call)), points: 3 };

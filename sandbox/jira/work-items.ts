@@ -2,17 +2,28 @@ import { z } from 'zod';
 import type { Call, Reply } from '../atlassian/rest';
 import { NotEmulatedError } from '../twin';
 import { readJson, refuse } from './errors';
-import { DEFAULT_PRIORITY } from './fields/catalog';
-import { applyEdit, editBody } from './fields/edit';
+import { DEFAULT_PRIORITY, SUBTASK } from './fields/catalog';
+import { applyEdit, type Edit, editBody } from './fields/edit';
+import { notSettable } from './fields/field';
 import { selectFields } from './fields/fields';
 import type { WorkItemRecord } from './records';
-import { commit, itemOf, itemToWrite, type JiraHandlers, type JiraSite } from './site';
+import { commit, deleteItem, itemOf, itemToWrite, type JiraHandlers, type JiraSite } from './site';
+import type { Deniable } from './store';
 
-const MAX_HISTORIES = 100;
+const MAX_FETCHED = 100;
 const EDIT_KEYS = ['fields', 'update', 'transition'];
 
+const reference = z.union([z.looseObject({ id: z.string() }), z.looseObject({ key: z.string() })]);
+type Reference = z.infer<typeof reference>;
+const idOrKeyOf = (named: Reference): string => String('id' in named ? named.id : named.key);
+
+const bulkBody = z.strictObject({
+  issueIdsOrKeys: z.array(z.string()).min(1).max(MAX_FETCHED),
+  fields: z.array(z.string()).optional(),
+});
 const createFields = z.looseObject({
-  project: z.union([z.looseObject({ id: z.string() }), z.looseObject({ key: z.string() })]),
+  project: reference,
+  parent: reference.optional(),
   issuetype: z.unknown().refine((given) => given !== undefined),
   summary: z.string(),
 });
@@ -29,16 +40,34 @@ export function workItemHandlers(site: JiraSite) {
     const issue = beans.issue(item, selectFields(site, item, call.query.getAll('fields')));
     const more = {
       ...(requested.length === 0 ? {} : { properties }),
-      ...(expand === '' ? {} : { changelog: changelogOf(item) }),
+      ...(expand === '' ? {} : { changelog: beans.changelog(item) }),
     };
     return { status: 200, body: { ...issue, ...more }, points: 2 };
   }
 
-  /** The latest changes, newest first. */
-  function changelogOf(item: WorkItemRecord) {
-    const all = store.historyOf(item);
-    const histories = all.slice(-MAX_HISTORIES).reverse().map(beans.history);
-    return { startAt: 0, maxResults: histories.length, total: all.length, histories };
+  /** Work items that are missing or hidden are left out without an error. */
+  function fetchMany(call: Call): Reply {
+    const { issueIdsOrKeys, fields = ['*navigable'] } = readJson(call, bulkBody);
+    const found = issueIdsOrKeys.flatMap((each) => store.find(each) ?? []);
+    const issues = [...new Map(found.map((item) => [item.id, item])).values()]
+      .filter((item) => access.canSee(call.actor, item))
+      .sort((a, b) => Number(a.id) - Number(b.id))
+      .map((item) => beans.issue(item, selectFields(site, item, fields)));
+    return { status: 200, body: { issues, issueErrors: [] }, points: 1 + issues.length };
+  }
+
+  /** A field that the caller may not change is missing from their edit screen. */
+  function checkPermissions({ actor }: Call, { projectId }: WorkItemRecord, { fields, update }: Edit): void {
+    const lacks = (permission: Deniable) => access.isDenied(actor, permission, projectId);
+    for (const id of Object.keys({ ...fields, ...update })) {
+      if (lacks('EDIT_ISSUES') || (id === 'assignee' && lacks('ASSIGN_ISSUES'))) throw notSettable(id);
+    }
+  }
+
+  function parentOf({ actor }: Call, named: Reference, projectId: string): WorkItemRecord {
+    const parent = store.find(idOrKeyOf(named));
+    if (parent?.projectId === projectId && parent.type !== SUBTASK && access.canSee(actor, parent)) return parent;
+    throw refuse(400, { parent: 'Please select valid parent issue.' });
   }
 
   function edit(call: Call): Reply {
@@ -46,6 +75,7 @@ export function workItemHandlers(site: JiraSite) {
     const body = readJson(call, editBody);
     const unsupported = Object.keys(body).filter((name) => !EDIT_KEYS.includes(name));
     if (unsupported.length > 0) throw new NotEmulatedError(`jira edit with ${unsupported.join(', ')}`);
+    checkPermissions(call, item, body);
     commit(site, call.actor, item, applyEdit(site, item, body));
     if (call.query.get('returnIssue') !== 'true') return { status: 204 };
     return { ...show(call, itemOf(site, call)), points: 1 };
@@ -56,15 +86,18 @@ export function workItemHandlers(site: JiraSite) {
     const fields = createFields.safeParse(given);
     if (!fields.success)
       throw refuse(400, { summary: 'You must specify a summary, a project and a type of the issue.' });
-    const { project: named, ...rest } = fields.data;
-    const project = store.findProject(String('id' in named ? named.id : named.key));
+    const { project: named, parent: namedParent, ...rest } = fields.data;
+    const project = store.findProject(idOrKeyOf(named));
     if (project === undefined || !access.canBrowse(call.actor, project.id))
       throw refuse(400, { project: 'Specify a valid project ID or key' });
     const { accountId } = call.actor;
+    const parent = namedParent && parentOf(call, namedParent, project.id);
     const blank: WorkItemRecord = {
       id: '',
       key: '',
       projectId: project.id,
+      parent: parent?.id,
+      security: parent?.security,
       type: '',
       status: 'To do',
       summary: '',
@@ -87,16 +120,19 @@ export function workItemHandlers(site: JiraSite) {
 
   return {
     'POST /rest/api/3/issue': create,
+    'POST /rest/api/3/issue/bulkfetch': fetchMany,
     'GET /rest/api/3/issue/{issueIdOrKey}': (call) => show(call, itemOf(site, call)),
     'PUT /rest/api/3/issue/{issueIdOrKey}': edit,
     'DELETE /rest/api/3/issue/{issueIdOrKey}': (call) => {
       const item = itemToWrite(site, call);
-      store.delete(item);
-      events.deleted(call.actor, item);
+      if (call.query.get('deleteSubtasks') !== 'true' && store.subtasksOf(item).length > 0) {
+        throw refuse(400, "The issue has subtasks. Specify the 'deleteSubtasks' parameter to delete them with it.");
+      }
+      deleteItem(site, call.actor, item);
       return { status: 204 };
     },
     'PUT /rest/api/3/issue/{issueIdOrKey}/assignee': (call) => {
-      const item = itemToWrite(site, call);
+      const item = itemToWrite(site, call, 'ASSIGN_ISSUES');
       commit(site, call.actor, item, applyEdit(site, item, { fields: { assignee: parseAssignee(call) } }));
       return { status: 204 };
     },

@@ -1,4 +1,6 @@
 import { NotEmulatedError } from '../twin';
+import { DEFAULT_RESOLUTION } from './fields/catalog';
+import type { WorkItemRecord } from './records';
 
 export type Status = { id: string; name: string; category: keyof typeof CATEGORIES };
 export type Transition = { id: string; name: string; from: readonly string[]; to: string };
@@ -27,12 +29,15 @@ export const STATUSES: readonly Status[] = [
   { id: '10000', name: 'To do', category: 'new' },
   { id: '10001', name: 'In review', category: 'indeterminate' },
   { id: '10002', name: 'Done', category: 'done' },
+  { id: '10003', name: 'Closed', category: 'done' },
 ];
 
 export const TRANSITIONS: readonly Transition[] = [
   { id: '11', name: 'Start review', from: ['To do'], to: 'In review' },
   { id: '21', name: 'Finish', from: ['In review'], to: 'Done' },
   { id: '31', name: 'Send back', from: ['In review', 'Done'], to: 'To do' },
+  { id: '41', name: 'Close', from: ['To do'], to: 'Closed' },
+  { id: '51', name: 'Reopen', from: ['Closed'], to: 'To do' },
 ];
 
 export function statusNamed(name: string): Status {
@@ -43,3 +48,7 @@ export function statusNamed(name: string): Status {
 
 export const transitionsFrom = (status: string): readonly Transition[] =>
   TRANSITIONS.filter((transition) => transition.from.includes(status));
+
+/** The workflow sets the resolution when a work item is done, and clears it when it's reopened. */
+export const resolutionOf = ({ status, resolution = DEFAULT_RESOLUTION }: WorkItemRecord): string | null =>
+  statusNamed(status).category === 'done' ? resolution : null;

@@ -12,6 +12,7 @@ const API = '/rest/api/3';
 const ITEM = `${API}/issue/{issueIdOrKey}` as const;
 
 const VIEWERS = 'GET /rest/api/3/user/viewissue/search';
+const ASSIGNABLE = 'GET /rest/api/3/user/assignable/search';
 const GROUP = world.groups[0]?.id;
 
 type Case = [operation: JiraOperation, path: string, status: number, body?: unknown, caller?: Caller];
@@ -129,6 +130,13 @@ const CASES: Case[] = [
   ['POST /rest/api/3/search/jql', `${API}/search/jql`, 200, { jql: 'project = SHOP', fields: ['*all'], maxResults: 1 }],
   ['POST /rest/api/3/search/jql', `${API}/search/jql`, 200, { jql: 'key in (SHOP-1, SHOP-2)' }],
   ['POST /rest/api/3/search/jql', `${API}/search/jql`, 400, { jql: '' }],
+  ['POST /rest/api/3/issue/bulkfetch', `${API}/issue/bulkfetch`, 200, { issueIdsOrKeys: ['SHOP-1', '1'] }],
+  ['POST /rest/api/3/issue/bulkfetch', `${API}/issue/bulkfetch`, 400, { issueIdsOrKeys: [] }],
+  [ASSIGNABLE, `${API}/user/assignable/search?project=SHOP&accountId=${BEN}`, 200],
+  [ASSIGNABLE, `${API}/user/assignable/search?accountId=${BEN}`, 400],
+  [ASSIGNABLE, `${API}/user/assignable/search?project=NOPE&accountId=${BEN}`, 404],
+  ['GET /rest/api/3/project/{projectIdOrKey}/statuses', `${API}/project/SHOP/statuses`, 200],
+  ['GET /rest/api/3/project/{projectIdOrKey}/statuses', `${API}/project/NOPE/statuses`, 404],
 ];
 
 /** Operations that the document no longer has. */
@@ -170,7 +178,7 @@ describe.skipIf(document === undefined)('the Jira of the sandbox', () => {
 
     // The document leaves `fields` open here too.
     const complaints = Object.values(fields).map((field) => api?.complaintsOf('FieldMetadata', field));
-    expect(complaints).toEqual(Array.from({ length: 12 }, () => []));
+    expect(complaints).toEqual(Array.from({ length: 14 }, () => []));
   });
 
   it('tests every operation', () => {

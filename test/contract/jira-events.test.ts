@@ -60,7 +60,10 @@ describe.skipIf(schema === undefined)('the Jira events of the sandbox', () => {
 
     await ask(`POST ${SHOP_1}/transitions`, { transition: { id: '21' } });
 
-    const items = [{ field: 'status', fromString: 'In review', toString: 'Done' }];
+    const items = [
+      { field: 'resolution', from: null, toString: 'Done' },
+      { field: 'status', fromString: 'In review', toString: 'Done' },
+    ];
     expect(events).toMatchObject([
       { changelog: { items }, associatedStatuses: [{ name: 'In review' }, { name: 'Done' }] },
     ]);

@@ -25,7 +25,21 @@ export function productEdits(sandbox: Sandbox) {
     return answered;
   }
 
+  async function drainAfter(edit: unknown): Promise<void> {
+    await edit;
+    await sandbox.drain();
+  }
+
   return {
+    assignItem: (key: string, by: string, assignee: string | undefined) =>
+      drainAfter(sandbox.jira.assign(key, assignee, by)),
+    flagItem: (key: string, by: string, flagged = true) => drainAfter(sandbox.jira.flag(key, flagged, by)),
+    startItem: (key: string, by: string) => drainAfter(sandbox.jira.start(key, by)),
+    closeItem: (key: string, by: string, resolution?: string) => drainAfter(sandbox.jira.close(key, by, resolution)),
+    reopenItem: (key: string, by: string) => drainAfter(sandbox.jira.reopen(key, by)),
+    moveToProject: (key: string, by: string, project: string, assignee?: string) =>
+      drainAfter(sandbox.jira.move(key, project, by, assignee)),
+
     async editItem(key: string, by: string, fields: Readonly<Record<string, unknown>>): Promise<void> {
       await must(sandbox.jira, by, `PUT /rest/api/3/issue/${key}`, { fields });
     },

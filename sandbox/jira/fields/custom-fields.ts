@@ -4,7 +4,7 @@ import type { Beans } from '../beans';
 import type { CustomValue, WorkItemRecord } from '../records';
 import { CUSTOM_FIELDS } from './catalog';
 import { createField, type Field, type Kind } from './field';
-import { type Choice, choiceKind, numberKind } from './kinds';
+import { type Choice, choiceKind, choicesKind, numberKind } from './kinds';
 import { peopleKinds } from './people-kinds';
 
 export type BookDeps = { people: People; groups: Groups; beans: Beans };
@@ -23,16 +23,19 @@ export function customFields(deps: BookDeps): Field[] {
     };
     const text = (item: WorkItemRecord) => textOf(item.custom[id]);
     const common = { id, name, custom };
+    const list = {
+      ...common,
+      read: (item: WorkItemRecord) => listOf(item.custom[id]),
+      write: (item: WorkItemRecord, ids: readonly string[]) => write(item, ids.length === 0 ? null : [...ids]),
+    };
 
     switch (each.kind) {
       case 'user':
         return createField(kinds.user, { ...common, read: text, write });
       case 'users':
-        return createField(kinds.users, {
-          ...common,
-          read: (item) => listOf(item.custom[id]),
-          write: (item, ids) => write(item, ids.length === 0 ? null : [...ids]),
-        });
+        return createField(kinds.users, list);
+      case 'checkboxes':
+        return createField(checkboxesKind(each.options, deps.beans), list);
       case 'group':
         return createField(kinds.group, { ...common, read: text, write });
       case 'number':
@@ -43,6 +46,12 @@ export function customFields(deps: BookDeps): Field[] {
   }
 
   return CUSTOM_FIELDS.map(toField);
+}
+
+/** An empty custom field is `null`, not an empty list. */
+function checkboxesKind(options: readonly Choice[], beans: Beans): Kind<readonly string[]> {
+  const kind = choicesKind({ type: 'option', options, nameKey: 'value', show: beans.option });
+  return { ...kind, show: (ids) => (ids.length === 0 ? null : kind.show(ids)) };
 }
 
 function selectKind(options: readonly Choice[], beans: Beans): Kind<string | null> {

@@ -3,11 +3,12 @@ import { NotEmulatedError } from '../../twin';
 import { refuse } from '../errors';
 import type { WorkItemRecord } from '../records';
 import type { JiraSite } from '../site';
+import { SUBTASK } from './catalog';
 import { type Field, notSettable, type Operation } from './field';
 
 /** Real Jira fields that aren't emulated. */
 const NOT_EMULATED =
-  /^(duedate|components|parent|environment|versions|fixVersions|resolution|security|timetracking|worklog|comment|issuelinks|attachment)$/;
+  /^(duedate|parent|environment|versions|fixVersions|security|timetracking|worklog|comment|issuelinks|attachment)$/;
 
 export const editBody = z.looseObject({
   fields: z.record(z.string(), z.unknown()).optional(),
@@ -27,10 +28,21 @@ export function applyEdit(site: JiraSite, item: WorkItemRecord, { fields = {}, u
       Object.entries(each).map(([name, value]) => ({ id, operation: toOperation(id, name), value })),
     ),
   );
-  return [...set, ...operations].reduce(
+  const result = [...set, ...operations].reduce(
     (edited, { id, operation, value }) => findField(site, id).apply(edited, operation, value),
     item,
   );
+  if (result.assignee !== item.assignee) checkAssignee(site, result);
+  if ((result.type === SUBTASK) !== (result.parent !== undefined)) {
+    throw refuse(400, { issuetype: 'A sub-task needs a parent, and only a sub-task can have this parent.' });
+  }
+  return result;
+}
+
+function checkAssignee({ people, access }: JiraSite, { assignee, projectId }: WorkItemRecord): void {
+  const account = assignee === undefined ? undefined : people.find(assignee);
+  if (account === undefined || access.isAssignable(account, projectId)) return;
+  throw refuse(400, { assignee: `User '${account.name}' cannot be assigned issues.` });
 }
 
 function findField({ fields }: JiraSite, id: string): Field {

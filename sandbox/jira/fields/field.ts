@@ -18,7 +18,7 @@ export type Field = {
   show(item: WorkItemRecord): unknown;
   /** Returns the changed work item, or throws if the value is invalid. */
   apply(item: WorkItemRecord, operation: Operation, value: unknown): WorkItemRecord;
-  change(before: WorkItemRecord, after: WorkItemRecord): Change | undefined;
+  changes(before: WorkItemRecord, after: WorkItemRecord): Change[];
 };
 
 /** How values of a field type are parsed, returned, and written to the changelog. */
@@ -66,14 +66,14 @@ export function createField<Value>(
       if (merge === undefined) throw invalid(`Operation '${operation}' is not supported by this field.`);
       return write(item, merge(read(item), kind.parse([value], invalid), operation));
     },
-    change(before, after) {
+    changes(before, after) {
       const [previous, current] = [kind.describe(read(before)), kind.describe(read(after))];
-      if (previous.id === current.id && previous.text === current.text) return undefined;
+      if (previous.id === current.id && previous.text === current.text) return [];
       const values = { from: previous.id, fromString: previous.text, to: current.id, text: current.text };
       // System fields are listed by ID, custom fields by name.
       return custom
-        ? { field: name, fieldId: id, fieldtype: 'custom', ...values }
-        : { field: id, fieldId: id, fieldtype: 'jira', ...values };
+        ? [{ field: name, fieldId: id, fieldtype: 'custom', ...values }]
+        : [{ field: id, fieldId: id, fieldtype: 'jira', ...values }];
     },
   };
 }

@@ -1,5 +1,6 @@
 import type { Beans } from '../beans';
 import type { Change, WorkItemRecord } from '../records';
+import { componentsField } from './components';
 import { type BookDeps, customFields } from './custom-fields';
 import type { Field } from './field';
 import { readOnlyFields, systemFields } from './system-fields';
@@ -8,14 +9,14 @@ import { readOnlyFields, systemFields } from './system-fields';
 export type FieldBook = ReturnType<typeof createFieldBook>;
 
 export function createFieldBook(deps: BookDeps) {
-  const fields = [...systemFields(deps), ...readOnlyFields(deps), ...customFields(deps)];
+  const fields = [...systemFields(deps), componentsField(deps.beans), ...readOnlyFields(deps), ...customFields(deps)];
   return {
     all: (): readonly Field[] => fields,
     find: (id: string): Field | undefined => fields.find((field) => field.id === id),
     show: (item: WorkItemRecord): Record<string, unknown> =>
       Object.fromEntries(fields.map((field) => [field.id, field.show(item)])),
     changes: (before: WorkItemRecord, after: WorkItemRecord): Change[] => [
-      ...fields.flatMap((field) => field.change(before, after) ?? []),
+      ...fields.flatMap((field) => field.changes(before, after)),
       ...keyChange(before, after),
     ],
   };

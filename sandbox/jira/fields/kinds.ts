@@ -85,6 +85,30 @@ export function choiceKind({ type, options, nameKey, show }: Choices) {
   };
 }
 
+/** Fields whose value is a list of option IDs: components and checkboxes. */
+export function choicesKind(choices: Choices): Kind<readonly string[]> {
+  const choice = choiceKind(choices);
+  return {
+    type: 'array',
+    items: choices.type,
+    allowed: choice.allowed,
+    parse(value, invalid) {
+      const given = value ?? [];
+      if (!Array.isArray(given)) throw invalid('Operation value must be an array');
+      const ids = given.flatMap((each) => choice.find(each)?.id ?? []);
+      if (ids.length < given.length)
+        throw invalid(`Specify a valid ${choices.type}, by its id or its ${choices.nameKey}`);
+      return [...new Set(ids)];
+    },
+    show: (ids) => ids.map(choice.show),
+    describe: (ids) => ({
+      id: ids.length === 0 ? null : `[${ids.join(', ')}]`,
+      text: ids.map((id) => choice.describe(id).text).join(','),
+    }),
+    merge,
+  };
+}
+
 export function merge<T>(stored: readonly T[], given: readonly T[], operation: 'add' | 'remove'): T[] {
   if (operation === 'add') return [...new Set([...stored, ...given])];
   return stored.filter((each) => !given.includes(each));

@@ -1,6 +1,6 @@
-import { jiraTime } from '../beans';
-import { statusNamed } from '../workflow';
-import { DEFAULT_PRIORITY, ISSUE_TYPES, PRIORITIES } from './catalog';
+import { type Beans, jiraTime } from '../beans';
+import { resolutionOf, statusNamed } from '../workflow';
+import { DEFAULT_PRIORITY, ISSUE_TYPES, PRIORITIES, RESOLUTIONS } from './catalog';
 import type { BookDeps } from './custom-fields';
 import { createField, type Field, type Kind } from './field';
 import { type Choice, choiceKind, documentKind, labelsKind, summaryKind } from './kinds';
@@ -82,6 +82,9 @@ export function systemFields({ beans, ...deps }: BookDeps): Field[] {
   ];
 }
 
+export const resolutionKind = (beans: Beans): ReturnType<typeof choiceKind> =>
+  choiceKind({ type: 'resolution', options: RESOLUTIONS, nameKey: 'name', show: beans.resolution });
+
 /** The one security level, whose members differ by work item. */
 const LEVEL: Choice = { id: '10000', name: 'Restricted' };
 
@@ -106,12 +109,21 @@ export function readOnlyFields({ beans }: BookDeps): Field[] {
     ...readOnly('project', beans.project),
     describe: (id) => ({ id, text: String(beans.project(id).name) }),
   };
+  const { show, describe } = resolutionKind(beans);
+  const resolution: Kind<string | null> = { ...readOnly('resolution', show), describe };
   const level: Kind<boolean> = {
     ...readOnly('securitylevel', (isSet: boolean) => (isSet ? beans.securityLevel(LEVEL) : null)),
     describe: (isSet) => (isSet ? { id: LEVEL.id, text: LEVEL.name } : { id: null, text: null }),
   };
 
   return [
+    createField(resolution, { id: 'resolution', name: 'Resolution', read: resolutionOf, write: undefined }),
+    createField(readOnly('issuelink', beans.parent), {
+      id: 'parent',
+      name: 'Parent',
+      read: (item) => item.parent,
+      write: undefined,
+    }),
     createField(status, { id: 'status', name: 'Status', read: (item) => item.status, write: undefined }),
     createField(project, { id: 'project', name: 'Project', read: (item) => item.projectId, write: undefined }),
     createField(level, {

@@ -116,6 +116,7 @@ export function createFieldTerms({ store, people, groups, access, clock }: JiraS
         const all = () => groups.all().flatMap(({ id }) => groupNames(id));
         return named(field.name, (item) => raw(item).flatMap((id) => groupNames(String(id))), all);
       }
+      case 'checkboxes':
       case 'select': {
         const chosen = (item: WorkItemRecord) => field.options.filter(({ id }) => raw(item).includes(id));
         return named(

@@ -4,7 +4,9 @@ import { refuse } from '../errors';
 /** A parsed JQL query: https://support.atlassian.com/jira-software-cloud/docs/what-is-advanced-search-in-jira-cloud/ */
 export type Jql = { where: Condition | undefined; orderBy: readonly Order[] };
 export type Order = { field: string; descending: boolean };
+export type Changed = { type: 'changed'; field: string; after: string | undefined };
 export type Condition =
+  | Changed
   | { type: 'and' | 'or'; left: Condition; right: Condition }
   | { type: 'not'; of: Condition }
   | { type: 'clause'; field: string; operator: Operator; operands: readonly Operand[] };
@@ -23,7 +25,7 @@ const SIGNS: Readonly<Record<string, Operator>> = {
   ...{ '<': '<', '<=': '<=', '>': '>', '>=': '>=' },
 };
 /** Keywords for a field's history, and alternative spellings of AND, OR, and NOT. */
-const NOT_EMULATED = /^(was|changed|[&|!])/i;
+const NOT_EMULATED = /^((was|before|by|during|on|from|to)\b|[&|!])/i;
 
 export function parseJql(text: string): Jql {
   return createParser(tokensOf(text)).jql();
@@ -89,6 +91,7 @@ function createParser(tokens: readonly Token[]) {
 
   function clause(): Condition {
     const field = text('a field');
+    if (take('changed')) return { type: 'changed', field, after: take('after') ? text('a date') : undefined };
     const operator = operatorOf(field);
     const operands = operator === 'in' || operator === 'not in' ? list() : [operand()];
     return { type: 'clause', field, operator, operands };

@@ -3,6 +3,7 @@ import { NotEmulatedError } from '../../twin';
 import { refuse } from '../errors';
 import type { WorkItemRecord } from '../records';
 import type { JiraSite } from '../site';
+import { changedTest } from './changed';
 import { type Condition, malformed, type Operand, type Operator, parseJql } from './jql';
 import { type Comparable, fold, type Term } from './term';
 import { createTerms } from './terms';
@@ -18,6 +19,8 @@ export function createQueries(site: JiraSite) {
 
   function compile(condition: Condition, actor: Actor): Test {
     switch (condition.type) {
+      case 'changed':
+        return changedTest(site, condition);
       case 'not': {
         const inner = compile(condition.of, actor);
         return (item) => !inner(item);
