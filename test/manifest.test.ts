@@ -78,6 +78,13 @@ const jiraCalls = (jira: Jira): CallsOf<Jira> => ({
   findProjects: () => jira.findProjects('a'),
   projectRoles: () => jira.projectRoles('SHOP'),
   fields: () => jira.fields(),
+  workItems: () => jira.workItems(['10001'], ['summary']),
+  searchWorkItems: () => jira.searchWorkItems({ jql: 'project = SHOP', fields: ['summary'], limit: 1 }),
+  isAssignable: () => jira.isAssignable('SHOP', someone),
+  assign: () => jira.assign('10001', someone),
+  missingPermissions: () => jira.missingPermissions('SHOP'),
+  project: () => jira.project('SHOP'),
+  statusesOf: () => jira.statusesOf('SHOP'),
 });
 
 const confluenceCalls = (confluence: Confluence): CallsOf<Confluence> => ({

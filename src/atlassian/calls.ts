@@ -28,6 +28,14 @@ export function createCalls(product: Product, api: ProductApi) {
     asAppIfFound: (request: ProductRequest) => asAppUnless(({ status }) => status === 404, request),
     asAppUnless,
 
+    /** For writes with expected refusals, named by status. Undefined if the write succeeded. */
+    async refusalAsApp<T>(refusals: Readonly<Record<number, T>>, request: ProductRequest): Promise<T | undefined> {
+      const response = await api.asApp(request);
+      const refusal = refusals[response.status];
+      if (refusal === undefined) bodyOf(response, request);
+      return refusal;
+    },
+
     /** Undefined if the current person may not see it. */
     async asUserIfVisible(request: ProductRequest): Promise<unknown> {
       const response = await api.asUser(request);

@@ -22,6 +22,13 @@ const user = z.object({
 });
 const permissions = z.object({ permissions: z.record(z.string(), z.object({ havePermission: z.boolean() })) });
 
+/** The permissions that a response of `mypermissions` grants; none if Jira refused to answer. */
+export function grantedIn(body: unknown): readonly string[] {
+  if (body === undefined) return [];
+  const asked = readOrThrow(permissions, body, 'jira permissions').permissions;
+  return Object.keys(asked).filter((key) => asked[key]?.havePermission);
+}
+
 /** Customers of Jira Service Management only see its portal, so they can open neither work items nor pages. */
 const NOT_MEMBERS = ['app', 'customer'];
 
@@ -51,8 +58,7 @@ export function jiraPeople(calls: Calls) {
   /** Whether the current person has a permission. */
   async function has(permission: string, projectKey?: string): Promise<boolean> {
     const body = await calls.asUserIfVisible(getJira(['mypermissions'], { permissions: permission, projectKey }));
-    if (body === undefined) return false;
-    return readOrThrow(permissions, body, 'jira permissions').permissions[permission]?.havePermission === true;
+    return grantedIn(body).includes(permission);
   }
 
   return {

@@ -3,13 +3,13 @@ import { type AccountId, type Instant, toAccountId } from '../shared/brand';
 import { readOrThrow } from '../shared/parse';
 import { type Calls, getJira } from './calls';
 
-const workItem = z.object({ id: z.string(), key: z.string(), fields: z.record(z.string(), z.unknown()) });
+export const workItem = z.object({ id: z.string(), key: z.string(), fields: z.record(z.string(), z.unknown()) });
 const server = z.object({ baseUrl: z.string() });
 
 /** Comments and worklogs can be long and are never part of what is approved. */
 const EVERYTHING = ['*all', '-comment', '-worklog'];
 
-const changelog = z.object({
+export const changelog = z.object({
   total: z.number(),
   histories: z.array(
     z.object({
@@ -69,7 +69,7 @@ export function jiraWorkItems(calls: Calls) {
   };
 }
 
-const toHistory = ({ total, histories }: z.infer<typeof changelog>): WorkItemHistory => ({
+export const toHistory = ({ total, histories }: z.infer<typeof changelog>): WorkItemHistory => ({
   isComplete: histories.length >= total,
   changes: histories
     .map(({ id, created, author, items }) => ({

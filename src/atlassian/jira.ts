@@ -2,6 +2,7 @@ import type { ProductApi } from '../ports';
 import { createCalls } from './calls';
 import { jiraGroups, jiraPeople } from './jira-people';
 import { jiraPickers } from './jira-pickers';
+import { jiraRouting } from './jira-routing';
 import { jiraComments, jiraWorkItemEdits } from './jira-work-item-edits';
 import { jiraWorkItems } from './jira-work-items';
 
@@ -15,6 +16,7 @@ export function createJira(api: ProductApi) {
     ...jiraPeople(calls),
     ...jiraGroups(calls),
     ...jiraPickers(calls),
+    ...jiraRouting(calls),
   };
 }
 

@@ -62,6 +62,18 @@ const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: A
   ['findProjects', 'GET /rest/api/3/project/search', 'person', (jira) => jira.findProjects('shop')],
   ['projectRoles', 'GET /rest/api/3/project/{projectIdOrKey}/role', 'person', (jira) => jira.projectRoles('SHOP')],
   ['fields', 'GET /rest/api/3/field', 'person', (jira) => jira.fields()],
+  ['workItems', 'POST /rest/api/3/issue/bulkfetch', 'app', (jira) => jira.workItems(['10001'], ['summary'])],
+  [
+    'searchWorkItems',
+    'POST /rest/api/3/search/jql',
+    'app',
+    (jira) => jira.searchWorkItems({ jql: 'project = SHOP', fields: ['summary'], limit: 1 }),
+  ],
+  ['isAssignable', 'GET /rest/api/3/user/assignable/search', 'app', (jira) => jira.isAssignable('SHOP', ben)],
+  ['assign', 'PUT /rest/api/3/issue/{issueIdOrKey}/assignee', 'app', (jira) => jira.assign('10001', ben)],
+  ['missingPermissions', 'GET /rest/api/3/mypermissions', 'app', (jira) => jira.missingPermissions('SHOP')],
+  ['project', 'GET /rest/api/3/project/{projectIdOrKey}', 'app', (jira) => jira.project('SHOP')],
+  ['statusesOf', 'GET /rest/api/3/project/{projectIdOrKey}/statuses', 'app', (jira) => jira.statusesOf('SHOP')],
 ];
 
 it('covers every call in this table', () => {
