@@ -33,7 +33,13 @@ module.exports = {
       { path: '^src/.*/core/' },
       {
         path: '^src/',
-        pathNot: ['/core/', '^src/ledger/(claim|judge)\\.ts$', '^src/shared/', '^src/ports\\.ts$'],
+        pathNot: [
+          '/core/',
+          '^src/ledger/(claim|judge)\\.ts$',
+          '^src/time/instant\\.ts$',
+          '^src/shared/',
+          '^src/ports\\.ts$',
+        ],
         dependencyTypesNot: ['type-only'],
       },
     ),

@@ -170,6 +170,18 @@ app:
           - name: by-state
             partition: [state]
             range: [name]
+      # Who is on call in a pool, with its overrides and swaps.
+      - name: schedule
+        attributes:
+          version: { type: integer }
+          dueAt: { type: float }
+          owedSince: { type: float }
+          data: { type: any }
+        indexes:
+          - name: by-due
+            range: [dueAt]
+          - name: by-owed
+            range: [owedSince]
       # A small row for each routed space, and a row for each version of its rules.
       - name: routing-table
         attributes:

@@ -1,0 +1,81 @@
+import type { AccountId, Instant } from '../../../shared/brand';
+import { NEVER } from '../../../time/instant';
+import type { Zone } from '../../../time/zone';
+import type { Override, Schedule, Span } from '../schedule-schema';
+import { turnsOf } from './layer';
+import { contains, daysFrom, edgesOf, joinBy, spanOf } from './spans';
+
+/** `people` are in the order in which they are asked. `override` is what gave the first of them that place. */
+export type Duty = Span & { readonly people: readonly AccountId[]; readonly override?: Override };
+
+/** Who is scheduled when, whether or not they are available. */
+export type Rota = {
+  /** `until` is the next change or, if a rotation has none in sight, a time to ask again. */
+  at(instant: Instant): Pick<Duty, 'people' | 'until'>;
+  /** Covers the whole span, the times without people too. */
+  duties(span: Span): readonly Duty[];
+  gaps(from: Instant, to: Instant): readonly Span[];
+};
+
+/** Longer than the longest turn. */
+export const SIGHT_DAYS = 35;
+
+export const hasShifts = ({ layers, imported, overrides }: Schedule): boolean =>
+  layers.length + imported.length + overrides.length > 0;
+
+export function toRota({ layers, holidays, imported, overrides }: Schedule, zone: Zone): Rota {
+  const turns = layers.map((layer) => turnsOf(layer, holidays, zone));
+  const edges = edgesOf([...imported, ...overrides]).toSorted((a, b) => a - b);
+
+  /** Ends where something may change. */
+  function dutyFrom(from: Instant): Duty {
+    const inLayers = turns.map((each) => each.dutyAt(from));
+    const scheduled = [...imported.filter((each) => contains(each, from)), ...inLayers];
+    const people = [...new Set(scheduled.flatMap(({ person }) => person ?? []))];
+    const until = Math.min(edges.find((edge) => edge > from) ?? NEVER, ...inLayers.map((each) => each.until));
+    return overrides.filter((each) => contains(each, from)).reduce<Duty>(overridden, { from, until, people });
+  }
+
+  function* walk({ from, until }: Span): Generator<Duty> {
+    for (let at = from; at < until; ) {
+      const duty = dutyFrom(at);
+      yield duty;
+      at = duty.until;
+    }
+  }
+
+  function untilChange(from: Instant): Duty {
+    let found = dutyFrom(from);
+    for (const { people, until } of walk({ ...daysFrom(from, SIGHT_DAYS), from: found.until })) {
+      if (people.join() !== found.people.join()) break;
+      found = { ...found, until };
+    }
+    return found;
+  }
+
+  function duties(span: Span): readonly Duty[] {
+    const all = [...walk(span)].map((duty) => ({ ...duty, until: Math.min(duty.until, span.until) }));
+    return joinBy(all, ({ people, override }) => `${people} ${override?.id}`);
+  }
+
+  // The router asks again for every work item.
+  let latest: Duty | undefined;
+  return {
+    at(instant) {
+      if (latest === undefined || !contains(latest, instant)) latest = untilChange(instant);
+      return { people: latest.people, until: latest.until };
+    },
+    duties,
+    gaps: (from, until) =>
+      duties({ from, until })
+        .filter(({ people }) => people.length === 0)
+        .map(spanOf),
+  };
+}
+
+function overridden(duty: Duty, override: Override): Duty {
+  const place = override.replaces === undefined ? 0 : duty.people.indexOf(override.replaces);
+  if (place === -1) return duty;
+  const people = [...new Set(duty.people.toSpliced(place, 1, override.person))];
+  return { ...duty, people, override: place === 0 ? override : duty.override };
+}

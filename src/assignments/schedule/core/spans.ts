@@ -1,0 +1,38 @@
+import type { Instant } from '../../../shared/brand';
+import type { Span } from '../schedule-schema';
+
+export const DAY_MS = 86_400_000;
+
+/** The day of a date, `YYYY-MM-DD`, as a `Zone` counts it. */
+export const toDay = (date: string): number => Date.parse(date) / DAY_MS;
+
+/** 1 for Monday to 7. Day 0 was a Thursday. */
+export const weekdayOf = (day: number): number => ((day + 3) % 7) + 1;
+
+export const daysFrom = (from: Instant, days: number): Span => ({ from, until: from + days * DAY_MS });
+
+export const spanOf = ({ from, until }: Span): Span => ({ from, until });
+
+export const contains = ({ from, until }: Span, at: Instant): boolean => from <= at && at < until;
+
+export const overlap = (one: Span, other: Span): boolean => one.from < other.until && other.from < one.until;
+
+export const edgesOf = (spans: readonly Span[]): readonly Instant[] =>
+  spans.flatMap(({ from, until }) => [from, until]);
+
+/** Cuts a span wherever one of the others begins or ends. */
+export function splitBy(span: Span, others: readonly Span[]): readonly Span[] {
+  const starts = [...new Set([span.from, ...edgesOf(others)])].filter((at) => contains(span, at)).sort((a, b) => a - b);
+  return starts.map((from, index) => ({ from, until: starts[index + 1] ?? span.until }));
+}
+
+/** Joins neighbors that touch and have the same key. The first one's other members are kept. */
+export function joinBy<T extends Span>(spans: readonly T[], keyOf: (span: T) => unknown = () => ''): readonly T[] {
+  const joined: T[] = [];
+  for (const span of spans) {
+    const last = joined.at(-1);
+    if (last?.until === span.from && keyOf(last) === keyOf(span)) joined.splice(-1, 1, { ...last, until: span.until });
+    else joined.push(span);
+  }
+  return joined;
+}

@@ -1,0 +1,145 @@
+import * as z from 'zod/mini';
+import { toAccountId, toSlackTeamId } from '../../shared/brand';
+import type { DeepReadonly } from '../../shared/parse';
+
+/** A schedule and its events as they are stored. */
+const account = z.pipe(z.string(), z.transform(toAccountId));
+const maybeAccount = z.optional(account);
+const instant = z.number();
+
+/** From `from` until just before `until`. */
+const span = z.object({ from: instant, until: instant });
+const shift = z.object({ ...span.shape, person: account });
+
+const layer = z.object({
+  id: z.string(),
+  /** In the order of their turns, counted from `start`. */
+  people: z.array(account),
+  /** `YYYY-MM-DD`. Weekly turns change on this day of the week. */
+  start: z.string(),
+  /** `HH:MM`: when each day of duty begins. */
+  handOver: z.string(),
+  /** When it ends, on the next day if that is not later. By default it lasts until the next hand-over time. */
+  end: z.optional(z.string()),
+  /** A turn lasts `every` weeks, or days of duty. */
+  unit: z._default(z.enum(['day', 'week']), 'week'),
+  every: z._default(z.number(), 1),
+  /** 1 for Monday to 7. */
+  days: z._default(z.array(z.number()), [1, 2, 3, 4, 5, 6, 7]),
+  skipsHolidays: z._default(z.boolean(), false),
+});
+
+const rotation = z.object({
+  timeZone: z.string(),
+  /** The first is asked first. */
+  layers: z.array(layer),
+  holidays: z._default(z.array(z.string()), []),
+});
+
+/** A rotation as people edit it. */
+export const rotationDraft = z.strictObject({
+  ...rotation.shape,
+  layers: z.array(
+    z.strictObject({
+      ...layer.shape,
+      /** Says which stored layer this one continues. By default its position, from "1". */
+      id: z.optional(z.string()),
+      /** Gives the present turn to this person. */
+      current: maybeAccount,
+    }),
+  ),
+});
+
+/** Overrides, swaps and notices take their ids from the sequence of the event that made them. */
+const id = z.number();
+
+/** Takes the place of the first person on call or, after a swap, of the person whom it `replaces`. */
+const override = z.object({ ...shift.shape, id, replaces: maybeAccount });
+
+/** `by` asks `to` to cover a span, and may offer to cover one of theirs in return. */
+const swap = z.object({
+  ...span.shape,
+  id,
+  by: account,
+  to: account,
+  inReturn: z.optional(span),
+  status: z.enum(['open', 'accepted', 'declined', 'cancelled', 'expired', 'outdated', 'undone']),
+});
+
+/** What a person is told. After `until` it is of no use. */
+const addressed = { id, to: account, until: instant };
+const notice = z.discriminatedUnion('topic', [
+  z.object({ ...addressed, topic: z.literal('shift-started') }),
+  z.object({
+    ...addressed,
+    topic: z.literal('shifts-changed'),
+    changes: z.array(z.object({ ...span.shape, person: maybeAccount })),
+    more: z.number(),
+  }),
+  z.object({ ...addressed, topic: z.literal('gap'), gaps: z.array(span) }),
+  z.object({ ...addressed, topic: z.literal('set-away'), by: account }),
+]);
+
+const userGroup = z.object({
+  workspace: z.pipe(z.string(), z.transform(toSlackTeamId)),
+  id: z.string(),
+  handle: z.string(),
+  /** Why the last update failed: Slack's error code, or ours. */
+  problem: z.optional(z.string()),
+});
+
+const schedule = z.object({
+  ...rotation.shape,
+  pool: z.string(),
+  /** Counts the saved rotations. */
+  revision: z.number(),
+  /** From a calendar file, the earliest first. They come before all layers. */
+  imported: z.array(shift),
+  /** In the order in which they apply. */
+  overrides: z.array(override),
+  swaps: z.array(swap),
+  notices: z.array(notice),
+  /** The present shift as of the last review. `until` is missing if no end is in sight. */
+  onCall: z.optional(z.object({ id, person: account, until: z.optional(instant), next: maybeAccount })),
+  /** The gaps that the lead knows of. */
+  gaps: z.array(span),
+  userGroup: z.optional(userGroup),
+  reviewAt: instant,
+});
+
+const event = z.discriminatedUnion('type', [
+  z.object({ type: z.literal('rotation.saved'), by: account, rotation }),
+  z.object({ type: z.literal('shifts.imported'), by: account, count: z.number() }),
+  z.object({ type: z.enum(['override.added', 'override.removed']), by: account, override }),
+  z.object({ type: z.enum(['swap.requested', 'swap.ended']), by: maybeAccount, swap }),
+  z.object({ type: z.literal('shift.started'), who: account }),
+  z.object({ type: z.literal('gaps.found'), gaps: z.array(span) }),
+  z.object({ type: z.literal('absence.reported'), by: account, who: account }),
+  z.object({ type: z.literal('user-group.changed'), by: account, handle: z.optional(z.string()) }),
+]);
+
+export const scheduleRecord = z.object({
+  version: z.number(),
+  data: z.object({
+    v: z.literal(1),
+    sequence: z.number(),
+    schedule,
+    owed: z.array(z.object({ sequence: z.number(), at: instant, correlation: z.string(), event })),
+    commands: z.array(z.string()),
+  }),
+});
+
+type Shape<Schema> = DeepReadonly<z.output<Schema>>;
+
+export type Span = Shape<typeof span>;
+export type Shift = Shape<typeof shift>;
+export type Layer = Shape<typeof layer>;
+export type Rotation = Shape<typeof rotation>;
+export type RotationDraft = Shape<typeof rotationDraft>;
+export type RotationInput = DeepReadonly<z.input<typeof rotationDraft>>;
+export type Override = Shape<typeof override>;
+export type Swap = Shape<typeof swap>;
+export type Notice = Shape<typeof notice>;
+export type UserGroup = Shape<typeof userGroup>;
+export type Schedule = Shape<typeof schedule>;
+export type ScheduleEvent = Shape<typeof event>;

@@ -1,0 +1,22 @@
+import { createRecords } from '../../ledger/record';
+import type { Ports } from '../../ports';
+import { loadZones } from '../../time/zone';
+import { hasShifts, type Rota, toRota } from './core/rota';
+import { scheduleCodec, scheduleId } from './store';
+
+export type Schedules = {
+  /** Undefined for a pool without a schedule. */
+  rotaOf(poolId: string): Promise<Rota | undefined>;
+};
+
+/** What routing reads of schedules. */
+export function createSchedules({ store, clock }: Pick<Ports, 'store' | 'clock'>): Schedules {
+  const records = createRecords({ store, clock, codec: scheduleCodec });
+  return {
+    async rotaOf(poolId) {
+      const schedule = (await records.load(scheduleId(poolId)))?.state;
+      if (schedule === undefined || !hasShifts(schedule)) return undefined;
+      return toRota(schedule, (await loadZones())(schedule.timeZone));
+    },
+  };
+}

@@ -1,0 +1,34 @@
+import type { Instant } from '../shared/brand';
+import { instantOf } from './wall-clock';
+
+/** The clocks of one time zone. A day is a date, counted from January 1, 1970. */
+export type Zone = {
+  dayOf(at: Instant): number;
+  /** `time` is `HH:MM`. */
+  instantOf(day: number, time: string): Instant;
+};
+
+export type Zones = (timeZone: string) => Zone;
+
+const DAY_MS = 86_400_000;
+
+/** Loaded where it is needed, so that a click is acknowledged without it. */
+export async function loadZones(): Promise<Zones> {
+  const { Temporal } = await import('temporal-polyfill');
+  const epoch = new Temporal.PlainDate(1970, 1, 1);
+  return (timeZone) => {
+    const known = new Map<string, Instant>();
+    return {
+      dayOf(at) {
+        const { year, month, day } = Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone);
+        return Date.UTC(year, month - 1, day) / DAY_MS;
+      },
+      instantOf(day, time) {
+        const key = `${day} ${time}`;
+        const instant = known.get(key) ?? instantOf(epoch.add({ days: day }), time, timeZone);
+        known.set(key, instant);
+        return instant;
+      },
+    };
+  };
+}
