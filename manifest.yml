@@ -166,10 +166,6 @@ app:
           state: { type: string }
           name: { type: string }
           data: { type: any }
-        indexes:
-          - name: by-state
-            partition: [state]
-            range: [name]
       # Who is on call in a pool, with its overrides and swaps.
       - name: schedule
         attributes:
@@ -190,10 +186,6 @@ app:
           space: { type: string }
           savedAt: { type: float }
           data: { type: any }
-        indexes:
-          - name: by-state
-            partition: [state]
-            range: [savedAt]
 
 modules:
   jira:issuePanel:

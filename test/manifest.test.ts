@@ -85,6 +85,8 @@ const jiraCalls = (jira: Jira): CallsOf<Jira> => ({
   missingPermissions: () => jira.missingPermissions('SHOP'),
   project: () => jira.project('SHOP'),
   statusesOf: () => jira.statusesOf('SHOP'),
+  priorities: () => jira.priorities(),
+  flagField: () => jira.flagField(),
 });
 
 const confluenceCalls = (confluence: Confluence): CallsOf<Confluence> => ({

@@ -1,4 +1,5 @@
 import { readNumber } from './errors';
+import { PRIORITIES } from './fields/catalog';
 import type { Field } from './fields/field';
 import { itemOf, type JiraHandlers, type JiraSite } from './site';
 
@@ -8,6 +9,7 @@ export function fieldHandlers(site: JiraSite) {
   const { fields, store, beans } = site;
   return {
     'GET /rest/api/3/field': () => ({ status: 200, body: fields.all().map(details) }),
+    'GET /rest/api/3/priority': () => ({ status: 200, body: PRIORITIES.map(beans.priority) }),
     'GET /rest/api/3/issue/{issueIdOrKey}/editmeta': (call) => {
       itemOf(site, call);
       const editable = fields.all().filter(({ operations }) => operations.length > 0);

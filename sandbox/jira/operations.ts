@@ -53,6 +53,7 @@ export const JIRA_OPERATIONS = {
   'GET /rest/api/3/project/{projectIdOrKey}/role': read,
   'GET /rest/api/3/project/{projectIdOrKey}/role/{id}': read,
   'GET /rest/api/3/field': read,
+  'GET /rest/api/3/priority': read,
   'GET /rest/api/3/issue/{issueIdOrKey}/editmeta': read,
   'GET /rest/api/3/issue/{issueIdOrKey}/changelog': read,
   'POST /rest/api/3/search/jql': read,

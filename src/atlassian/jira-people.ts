@@ -29,6 +29,10 @@ export function grantedIn(body: unknown): readonly string[] {
   return Object.keys(asked).filter((key) => asked[key]?.havePermission);
 }
 
+/** The query with which `mypermissions` asks about one project. */
+export const inProject = (idOrKey: string): Readonly<Record<string, string>> =>
+  /^\d+$/.test(idOrKey) ? { projectId: idOrKey } : { projectKey: idOrKey };
+
 /** Customers of Jira Service Management only see its portal, so they can open neither work items nor pages. */
 const NOT_MEMBERS = ['app', 'customer'];
 
@@ -56,8 +60,8 @@ export function jiraPeople(calls: Calls) {
   }
 
   /** Whether the current person has a permission. */
-  async function has(permission: string, projectKey?: string): Promise<boolean> {
-    const body = await calls.asUserIfVisible(getJira(['mypermissions'], { permissions: permission, projectKey }));
+  async function has(permission: string, where: Readonly<Record<string, string>> = {}): Promise<boolean> {
+    const body = await calls.asUserIfVisible(getJira(['mypermissions'], { permissions: permission, ...where }));
     return grantedIn(body).includes(permission);
   }
 
@@ -100,7 +104,7 @@ export function jiraPeople(calls: Calls) {
       (await search(text, as)).map(({ accountId }) => accountId),
 
     isAdmin: () => has('ADMINISTER'),
-    isProjectAdmin: (projectKey: string) => has('ADMINISTER_PROJECTS', projectKey),
+    isProjectAdmin: (idOrKey: string) => has('ADMINISTER_PROJECTS', inProject(idOrKey)),
   };
 }
 

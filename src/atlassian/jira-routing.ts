@@ -5,7 +5,7 @@ import { TransientError } from '../shared/errors';
 import { inChunks, inParallel } from '../shared/parallel';
 import { readOrThrow } from '../shared/parse';
 import { type Calls, getJira } from './calls';
-import { grantedIn } from './jira-people';
+import { grantedIn, inProject } from './jira-people';
 import { changelog, toHistory, type WorkItem, type WorkItemHistory, workItem } from './jira-work-items';
 
 const fetched = z.object({ issues: z.array(workItem), issueErrors: z._default(z.array(z.unknown()), []) });
@@ -14,6 +14,7 @@ const searchPage = z.object({
   nextPageToken: z.nullish(z.string()),
 });
 const users = z.array(z.object({ accountId: z.string() }));
+const named = z.array(z.object({ id: z.string(), name: z.string(), untranslatedName: z.optional(z.string()) }));
 const project = z.object({ id: z.string(), key: z.string(), name: z.string() });
 const status = z.object({ id: z.string(), name: z.string(), statusCategory: z.object({ key: z.string() }) });
 const statusesByType = z.array(z.object({ statuses: z.array(status) }));
@@ -106,7 +107,7 @@ export function jiraRouting(calls: Calls) {
 
     /** All of them for a project that is deleted or hidden from Baton. */
     async missingPermissions(idOrKey: string): Promise<readonly RoutingPermission[]> {
-      const where = /^\d+$/.test(idOrKey) ? { projectId: idOrKey } : { projectKey: idOrKey };
+      const where = inProject(idOrKey);
       const permissions = ROUTING_PERMISSIONS.join(',');
       const granted = grantedIn(await calls.asAppIfFound(getJira(['mypermissions'], { permissions, ...where })));
       return ROUTING_PERMISSIONS.filter((each) => !granted.includes(each));
@@ -116,6 +117,17 @@ export function jiraRouting(calls: Calls) {
     async project(idOrKey: string): Promise<Project | undefined> {
       const body = await calls.asAppIfFound(getJira(['project', idOrKey]));
       return body === undefined ? undefined : readOrThrow(project, body, 'jira project');
+    },
+
+    /** Names, the most urgent first. The newer `priority/search` needs a scope for administration. */
+    async priorities(): Promise<readonly string[]> {
+      return readOrThrow(named, await calls.asApp(getJira(['priority'])), 'jira priorities').map(({ name }) => name);
+    },
+
+    /** The id of the field "Flagged". Sites without boards have none. */
+    async flagField(): Promise<string | undefined> {
+      const fields = readOrThrow(named, await calls.asApp(getJira(['field'])), 'jira fields');
+      return fields.find(({ name, untranslatedName = name }) => untranslatedName === 'Flagged')?.id;
     },
 
     /** The statuses of all work types, each once. Empty for a project that is deleted or hidden from Baton. */

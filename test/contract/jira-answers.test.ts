@@ -123,6 +123,7 @@ const CASES: Case[] = [
   ['GET /rest/api/3/project/{projectIdOrKey}/role/{id}', `${API}/project/SHOP/role/10101`, 200],
   ['GET /rest/api/3/project/{projectIdOrKey}/role/{id}', `${API}/project/SHOP/role/1`, 404],
   ['GET /rest/api/3/field', `${API}/field`, 200],
+  ['GET /rest/api/3/priority', `${API}/priority`, 200],
   [`GET ${ITEM}/editmeta`, `${API}/issue/SHOP-1/editmeta`, 200],
   [`GET ${ITEM}/editmeta`, `${API}/issue/SHOP-99/editmeta`, 404],
   [`GET ${ITEM}/changelog`, `${API}/issue/SHOP-1/changelog`, 200],

@@ -50,5 +50,17 @@ export const routedSpace = z.object({
   flagField: z.optional(z.string()),
 });
 
+/** A table as people edit it. */
+export const tableDraft = z.strictObject({
+  rules: z.array(rule),
+  statusMap: z._default(routedSpace.shape.statusMap, {}),
+});
+
+export type TableDraft = DeepReadonly<z.output<typeof tableDraft>>;
 export type Rule = DeepReadonly<z.output<typeof rule>>;
 export type RoutedSpace = DeepReadonly<z.output<typeof routedSpace>>;
+
+/** The ids of the pools that rules name. */
+export const poolsOf = (rules: readonly Rule[]): readonly string[] => [
+  ...new Set(rules.flatMap(({ pool, fallbackPool }) => [pool, fallbackPool ?? pool])),
+];

@@ -1,0 +1,25 @@
+import type { Jira } from '../../atlassian/jira';
+import type { AccountId } from '../../shared/brand';
+import { lazily, lazilyFor } from '../../shared/lazily';
+import type { Pool } from '../definition/pool-schema';
+
+export type Rights = {
+  isAdmin(): Promise<boolean>;
+  /** Also its schedule, and the absences of its members. */
+  mayEditPool(caller: AccountId, pool: Pick<Pool, 'lead'>): Promise<boolean>;
+  maySeePool(caller: AccountId, pool: Pick<Pool, 'lead' | 'members'>): Promise<boolean>;
+  /** Takes the id or key of a project. */
+  mayEditTable(space: string): Promise<boolean>;
+};
+
+/** Jira is asked as the current person, so this works only in a resolver. */
+export function createRights(jira: Pick<Jira, 'isAdmin' | 'isProjectAdmin'>): Rights {
+  const isAdmin = lazily(jira.isAdmin);
+  const mayEditPool: Rights['mayEditPool'] = async (caller, { lead }) => lead === caller || isAdmin();
+  return {
+    isAdmin,
+    mayEditPool,
+    maySeePool: async (caller, pool) => pool.members.some(({ id }) => id === caller) || mayEditPool(caller, pool),
+    mayEditTable: lazilyFor(async (space: string) => (await isAdmin()) || jira.isProjectAdmin(space)),
+  };
+}

@@ -1,0 +1,63 @@
+import * as z from 'zod/mini';
+import type { Jira } from '../../atlassian/jira';
+import { keyPart } from '../../ledger/document';
+import type { Ports } from '../../ports';
+import type { AccountId } from '../../shared/brand';
+import { inParallel } from '../../shared/parallel';
+
+const answer = z.tuple([z.boolean(), z.number()]);
+const row = z.object({ v: z.literal(1), answers: z.record(z.string(), answer) });
+
+/** By account: whether Jira lets them be assigned, and when it said so. */
+type Answers = Map<string, z.output<typeof answer>>;
+
+export type Assignable = {
+  /** Answers older than `maxAgeMs` are looked up again. */
+  among(spaceKey: string, accounts: readonly AccountId[], maxAgeMs?: number): Promise<ReadonlySet<AccountId>>;
+  /** Notes that Jira has just refused this assignee. */
+  refused(spaceKey: string, account: AccountId): Promise<void>;
+};
+
+type Deps = Pick<Ports, 'store' | 'clock'> & { jira: Pick<Jira, 'isAssignable'> };
+
+const YES_MS = 7 * 86_400_000;
+const NO_MS = 86_400_000;
+const AT_ONCE = 8;
+/** What fits into one row. */
+const MAX_CACHED = 3_000;
+
+const keyOf = (spaceKey: string): string => `assignable:${keyPart(spaceKey)}`;
+
+/** Who can be assigned in a space. Cached, because Jira answers for one person at a time, at 3 points each. */
+export function createAssignable({ store, clock, jira }: Deps): Assignable {
+  async function load(spaceKey: string): Promise<Answers> {
+    const key = keyOf(spaceKey);
+    const { data } = row.safeParse((await store.getMany([{ key }])).get(key));
+    const entries = Object.entries(data?.answers ?? {});
+    return new Map(entries.filter(([, [isYes, at]]) => clock.now() - at < (isYes ? YES_MS : NO_MS)));
+  }
+
+  async function add(spaceKey: string, added: Answers): Promise<void> {
+    if (added.size === 0) return;
+    const answers = Object.fromEntries([...(await load(spaceKey)), ...added].slice(-MAX_CACHED));
+    await store.setMany([{ key: keyOf(spaceKey), value: { v: 1, answers } }], YES_MS / 1_000);
+  }
+
+  return {
+    async among(spaceKey, accounts, maxAgeMs = YES_MS) {
+      const known = new Map([...(await load(spaceKey))].filter(([, [, at]]) => clock.now() - at < maxAgeMs));
+      const missing = [...new Set(accounts)].filter((id) => !known.has(id));
+      const asked: Answers = new Map();
+      try {
+        await inParallel(AT_ONCE, missing, async (id) =>
+          asked.set(id, [await jira.isAssignable(spaceKey, id), clock.now()]),
+        );
+      } finally {
+        // If Jira throttles halfway, the next attempt continues from here.
+        await add(spaceKey, asked);
+      }
+      return new Set(accounts.filter((id) => (asked.get(id) ?? known.get(id))?.[0]));
+    },
+    refused: (spaceKey, account) => add(spaceKey, new Map([[account, [false, clock.now()]]])),
+  };
+}

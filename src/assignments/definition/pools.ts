@@ -1,0 +1,178 @@
+import * as z from 'zod/mini';
+import type { Jira } from '../../atlassian/jira';
+import { toAuditWrite } from '../../ledger/audit';
+import { untilWritten } from '../../ledger/document';
+import type { EntityWrite, Ports } from '../../ports';
+import { type AccountId, type Instant, toAccountId } from '../../shared/brand';
+import { isSameName } from '../../shared/names';
+import { inParallel } from '../../shared/parallel';
+import { type DeepReadonly, readOrThrow } from '../../shared/parse';
+import { err, ok, type Result } from '../../shared/result';
+import { type Catalog, commitCatalog, loadCatalog } from './catalog';
+import { MAX_MEMBERS, MAX_POOLS } from './limits';
+import { type Pool, type PoolDraft, pool as poolSchema } from './pool-schema';
+
+const data = z.object({
+  pool: poolSchema,
+  /** Counts saves by people, so that a refresh does not conflict with an open editor. */
+  revision: z.number(),
+  savedBy: z.pipe(z.string(), z.transform(toAccountId)),
+});
+const row = z.object({
+  version: z.number(),
+  state: z.enum(['active', 'archived']),
+  data: z.object({ v: z.literal(1), ...data.shape }),
+});
+
+export type StoredPool = DeepReadonly<z.output<typeof data>> & { readonly version: number };
+
+export type PoolRefusal =
+  | { readonly type: 'gone' | 'name-taken' | 'too-many' }
+  | { readonly type: 'changed'; readonly by: AccountId };
+
+type Save = {
+  readonly draft: PoolDraft;
+  readonly members: readonly AccountId[];
+  readonly by: AccountId;
+  /** Missing for a new pool. */
+  readonly opened?: { readonly id: string; readonly revision: number };
+};
+
+/** Archived pools are left out everywhere. */
+export type Pools = {
+  load(id: string): Promise<Pool | undefined>;
+  find(id: string): Promise<StoredPool | undefined>;
+  /** Sorted by name. */
+  all(): Promise<readonly Pool[]>;
+  /** Without reading each pool. */
+  listed(): Promise<Catalog['pools']>;
+  /** Its people and the present members of its groups. Can be more than a pool may have. */
+  lookUpMembers(draft: PoolDraft): Promise<readonly AccountId[]>;
+  save(save: Save): Promise<Result<StoredPool, PoolRefusal>>;
+  /** Refuses with the ids of the spaces that use the pool. */
+  archive(id: string, by: AccountId): Promise<Result<null, readonly string[]>>;
+  /** Looks up its groups again. True if the members changed. */
+  refresh(id: string): Promise<boolean>;
+};
+
+type Deps = Pick<Ports, 'store' | 'clock' | 'ids' | 'correlation'> & { jira: Pick<Jira, 'membersOf'> };
+type Change = 'pool.created' | 'pool.changed' | 'pool.archived';
+
+const AT_ONCE = 4;
+
+export function createPools({ store, clock, ids, correlation, jira }: Deps): Pools {
+  const find: Pools['find'] = async (id) => parseActive(await store.getEntity('pool', id));
+  const listed: Pools['listed'] = async () => (await loadCatalog(store)).pools;
+
+  async function all(): Promise<readonly Pool[]> {
+    const values = await store.getMany((await listed()).map(({ id }) => ({ entity: 'pool', key: id })));
+    const pools = [...values.values()].flatMap((value) => parseActive(value)?.pool ?? []);
+    return pools.sort((a, b) => a.name.localeCompare(b.name, 'en'));
+  }
+
+  async function lookUpMembers({ people, groups }: PoolDraft): Promise<readonly AccountId[]> {
+    const ofGroups = await inParallel(AT_ONCE, groups, ({ id }) => jira.membersOf(id, MAX_MEMBERS + 1));
+    return [...new Set([...people.filter(({ viaGroup }) => !viaGroup).map(({ id }) => id), ...ofGroups.flat()])];
+  }
+
+  async function saveOnce(id: string, save: Save): Promise<Result<StoredPool, PoolRefusal> | undefined> {
+    const { draft, by, opened } = save;
+    const catalog = await loadCatalog(store);
+    const present = opened && (await find(id));
+    const others = catalog.pools.filter((each) => each.id !== id);
+    const refusal = refusalOf(save, present, others);
+    if (refusal !== undefined) return err(refusal);
+
+    const pool = { ...draft, id, members: withJoinTimes(save.members, present?.pool, clock.now()) };
+    const { version, revision } = present ?? { version: 0, revision: 0 };
+    const next = { pool, version: version + 1, revision: revision + 1, savedBy: by };
+    const entry = { spaces: [], ...catalog.pools.find((each) => each.id === id), id, name: draft.name };
+    const writes = toWrites(present ? 'pool.changed' : 'pool.created', present, next, by);
+    return (await commitCatalog(store, { ...catalog, pools: [...others, entry] }, writes)) ? ok(next) : undefined;
+  }
+
+  const archive: Pools['archive'] = (id, by) =>
+    untilWritten<Result<null, readonly string[]>>(`pool ${id}`, async () => {
+      const catalog = await loadCatalog(store);
+      const present = await find(id);
+      if (present === undefined) return ok(null);
+      const spaces = catalog.pools.find((each) => each.id === id)?.spaces ?? [];
+      if (spaces.length > 0) return err(spaces);
+      const pools = catalog.pools.filter((each) => each.id !== id);
+      const writes = toWrites('pool.archived', present, present, by);
+      return (await commitCatalog(store, { ...catalog, pools }, writes)) ? ok(null) : undefined;
+    });
+
+  const refresh: Pools['refresh'] = (id) =>
+    untilWritten(`pool ${id}`, async () => {
+      const present = await find(id);
+      if (present === undefined) return false;
+      const found = await lookUpMembers(present.pool);
+      // A group that outgrew the limit is read only in part, which does not show who has left.
+      if (found.length > MAX_MEMBERS) return false;
+      const pool = { ...present.pool, members: withJoinTimes(found, present.pool, clock.now()) };
+      if (onlyIn(pool, present.pool).length + onlyIn(present.pool, pool).length === 0) return false;
+      const writes = toWrites('pool.changed', present, { ...present, pool }, 'system');
+      return (await store.commit(writes)) === 'committed' || undefined;
+    });
+
+  /** The pool and its audit entry. */
+  function toWrites(type: Change, before: StoredPool | undefined, after: StoredPool, actor: string): EntityWrite[] {
+    const { pool, revision, savedBy } = after;
+    const version = (before?.version ?? 0) + 1;
+    const state = type === 'pool.archived' ? 'archived' : 'active';
+    const value = { version, state, name: pool.name, data: { v: 1, pool, revision, savedBy } };
+    const event = { type, name: pool.name };
+    return [
+      { entity: 'pool', key: pool.id, value, ifVersion: before?.version },
+      toAuditWrite({
+        record: pool.id,
+        sequence: version,
+        at: clock.now(),
+        actor,
+        list: 'settings',
+        correlation,
+        event,
+      }),
+    ];
+  }
+
+  return {
+    load: async (id) => (await find(id))?.pool,
+    find,
+    all,
+    listed,
+    lookUpMembers,
+    save(save) {
+      const id = save.opened?.id ?? ids.next('pool');
+      return untilWritten(`pool ${id}`, () => saveOnce(id, save));
+    },
+    archive,
+    refresh,
+  };
+}
+
+function parseActive(value: unknown): StoredPool | undefined {
+  if (value === undefined) return undefined;
+  const { version, state, data: stored } = readOrThrow(row, value, 'pool');
+  return state === 'active' ? { ...stored, version } : undefined;
+}
+
+function refusalOf(
+  { draft, opened }: Save,
+  present: StoredPool | undefined,
+  others: Catalog['pools'],
+): PoolRefusal | undefined {
+  if (present?.revision !== opened?.revision)
+    return present ? { type: 'changed', by: present.savedBy } : { type: 'gone' };
+  if (others.some(({ name }) => isSameName(name, draft.name))) return { type: 'name-taken' };
+  return others.length >= MAX_POOLS ? { type: 'too-many' } : undefined;
+}
+
+function withJoinTimes(members: readonly AccountId[], before: Pool | undefined, now: Instant): Pool['members'] {
+  const known = new Map(before?.members.map(({ id, joinedAt }) => [id, joinedAt]));
+  return members.map((id) => ({ id, joinedAt: known.get(id) ?? (before === undefined ? 0 : now) }));
+}
+
+const onlyIn = (one: Pool, other: Pool): Pool['members'] =>
+  one.members.filter(({ id }) => !other.members.some((each) => each.id === id));

@@ -1,0 +1,170 @@
+import * as z from 'zod/mini';
+import type { Jira } from '../../atlassian/jira';
+import type { Project } from '../../atlassian/jira-routing';
+import { type AuditEntry, auditKey, toAuditWrite } from '../../ledger/audit';
+import { untilWritten } from '../../ledger/document';
+import type { EntityWrite, Ports, StoreRef } from '../../ports';
+import type { AccountId } from '../../shared/brand';
+import { lazilyFor } from '../../shared/lazily';
+import { type DeepReadonly, readOrThrow } from '../../shared/parse';
+import { err, ok, type Result } from '../../shared/result';
+import { type Catalog, commitCatalog, loadCatalog } from './catalog';
+import { parseStoredSpace, type StoredSpace, spaceRef } from './space-row';
+import { poolsOf, type RoutedSpace, type Rule, routedSpace, type TableDraft, tableDraft } from './table-schema';
+
+const tableVersion = z.object({
+  version: z.number(),
+  savedAt: z.number(),
+  savedBy: routedSpace.shape.savedBy,
+  table: tableDraft,
+});
+const versionRow = z.object({ data: z.object({ v: z.literal(1), ...tableVersion.shape }) });
+
+export type TableVersion = DeepReadonly<z.output<typeof tableVersion>>;
+export type TableRefusal = { readonly type: 'changed'; readonly by?: AccountId } | { readonly type: 'pool-gone' };
+
+/** What Jira knows of a space. */
+type SpaceFacts = Pick<RoutedSpace, 'id' | 'key' | 'siteUrl' | 'doneStatuses' | 'priorities' | 'flagField'>;
+/** `opened` is the version that was edited; 0 for the first. */
+type Save = { readonly project: Project; readonly table: TableDraft; readonly opened: number; readonly by: AccountId };
+
+export type Tables = {
+  space(projectId: string): Promise<RoutedSpace | undefined>;
+  /** Includes those that are turned off. */
+  spaces(): Promise<readonly RoutedSpace[]>;
+  /** Sorted by name. */
+  list(): Promise<readonly StoredSpace[]>;
+  rules(space: Pick<RoutedSpace, 'id' | 'tableVersion'>): Promise<readonly Rule[]>;
+  /** Throws for a version that was never saved. */
+  version(projectId: string, version: number): Promise<TableVersion>;
+  lookUp(project: Project): Promise<SpaceFacts>;
+  save(save: Save): Promise<Result<StoredSpace, TableRefusal>>;
+  /** Undefined for a space without rules. */
+  turn(projectId: string, isOn: boolean, by: AccountId): Promise<StoredSpace | undefined>;
+  /** Reads key, statuses and priorities again. A space that Baton cannot see keeps what it has. */
+  refresh(projectId: string): Promise<void>;
+};
+
+type Deps = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
+  jira: Pick<Jira, 'project' | 'statusesOf' | 'priorities' | 'flagField' | 'siteUrl'>;
+};
+
+export function createTables({ store, clock, correlation, jira }: Deps): Tables {
+  const read = ({ entity, key }: Required<StoreRef>): Promise<unknown> => store.getEntity(entity, key);
+
+  async function find(projectId: string): Promise<StoredSpace | undefined> {
+    const value = await read(spaceRef(projectId));
+    return value === undefined ? undefined : parseStoredSpace(value);
+  }
+
+  async function list(): Promise<readonly StoredSpace[]> {
+    const values = await store.getMany((await loadCatalog(store)).spaces.map(spaceRef));
+    return [...values.values()].map(parseStoredSpace).sort((a, b) => a.name.localeCompare(b.name, 'en'));
+  }
+
+  // A saved version never changes.
+  const version: Tables['version'] = lazilyFor(
+    async (projectId, number) =>
+      readOrThrow(versionRow, await read(versionRef(projectId, number)), 'routing table').data,
+  );
+
+  const ofSite = lazilyFor(() => Promise.all([jira.siteUrl(), jira.priorities(), jira.flagField()]));
+
+  async function lookUp({ id, key }: Project): Promise<SpaceFacts> {
+    const [statuses, [siteUrl, priorities, flagField]] = await Promise.all([jira.statusesOf(id), ofSite()]);
+    const doneStatuses = statuses.filter(({ category }) => category === 'done').map((each) => each.id);
+    return { id, key, siteUrl, doneStatuses, priorities, flagField };
+  }
+
+  async function saveOnce(save: Save, facts: SpaceFacts): Promise<Result<StoredSpace, TableRefusal> | undefined> {
+    const { project, table, opened, by } = save;
+    // Read first: its version also guards the creation of the space's row.
+    const catalog = await loadCatalog(store);
+    const present = await find(project.id);
+    if ((present?.space.tableVersion ?? 0) !== opened) return err({ type: 'changed', by: present?.space.savedBy });
+    const used = poolsOf(table.rules);
+    if (!used.every((id) => catalog.pools.some((each) => each.id === id))) return err({ type: 'pool-gone' });
+
+    const saved = { version: opened + 1, savedAt: clock.now(), savedBy: by, table };
+    const { isOn, since } = present?.space ?? { isOn: true, since: saved.savedAt };
+    const space = { ...facts, isOn, since, tableVersion: saved.version, savedBy: by, statusMap: table.statusMap };
+    const next = { version: (present?.version ?? 0) + 1, name: project.name, space };
+    const event = { type: 'routing-table.saved', space: space.key, version: saved.version, rules: table.rules.length };
+    const writes = [toWrite(next), toVersionWrite(space.id, saved), toAudit(next, by, event)];
+    return (await commitCatalog(store, withUses(catalog, space.id, used), writes)) ? ok(next) : undefined;
+  }
+
+  async function turn(projectId: string, isOn: boolean, by: AccountId): Promise<StoredSpace | undefined> {
+    const { stored } = await untilWritten(`space ${projectId}`, async () => {
+      const present = await find(projectId);
+      if (present === undefined || present.space.isOn === isOn) return { stored: present };
+      const space = { ...present.space, isOn, since: isOn ? clock.now() : present.space.since };
+      const next = { ...present, version: present.version + 1, space };
+      const audit = toAudit(next, by, { type: 'routing.switched', space: space.key, isOn });
+      return (await store.commit([toWrite(next), audit])) === 'committed' ? { stored: next } : undefined;
+    });
+    return stored;
+  }
+
+  async function refresh(projectId: string): Promise<void> {
+    const project = await jira.project(projectId);
+    if (project === undefined) return;
+    const facts = await lookUp(project);
+    await untilWritten(`space ${projectId}`, async () => {
+      const present = await find(projectId);
+      if (present === undefined) return true;
+      const next = { ...present, name: project.name, space: { ...present.space, ...facts } };
+      if (JSON.stringify(next) === JSON.stringify(present)) return true;
+      return (await store.commit([toWrite({ ...next, version: next.version + 1 })])) === 'committed' || undefined;
+    });
+  }
+
+  function toWrite({ version: next, name, space }: StoredSpace): EntityWrite {
+    const attributes = { version: next, state: space.isOn ? 'on' : 'off', space: space.id, savedAt: clock.now() };
+    const value = { ...attributes, data: { v: 1, name, space } };
+    return { ...spaceRef(space.id), value, ifVersion: next === 1 ? undefined : next - 1 };
+  }
+
+  function toAudit(
+    { version: sequence, space }: StoredSpace,
+    actor: AccountId,
+    event: AuditEntry['event'],
+  ): EntityWrite {
+    const record = spaceRef(space.id).key;
+    return toAuditWrite({ record, sequence, at: clock.now(), actor, list: 'settings', correlation, event });
+  }
+
+  return {
+    space: async (projectId) => (await find(projectId))?.space,
+    spaces: async () => (await list()).map(({ space }) => space),
+    list,
+    rules: async (space) => (await version(space.id, space.tableVersion)).table.rules,
+    version,
+    lookUp,
+    async save(save) {
+      const facts = await lookUp(save.project);
+      return untilWritten(`space ${facts.id}`, () => saveOnce(save, facts));
+    },
+    turn,
+    refresh,
+  };
+}
+
+const versionRef = (projectId: string, version: number): Required<StoreRef> => ({
+  entity: 'routing-table',
+  key: auditKey(`rules-${projectId}`, version),
+});
+
+const toVersionWrite = (space: string, saved: TableVersion): EntityWrite => ({
+  ...versionRef(space, saved.version),
+  value: { version: 1, state: 'version', space, savedAt: saved.savedAt, data: { v: 1, ...saved } },
+});
+
+const withUses = (catalog: Catalog, space: string, used: readonly string[]): Catalog => ({
+  ...catalog,
+  spaces: [...new Set([...catalog.spaces, space])],
+  pools: catalog.pools.map((pool) => {
+    const others = pool.spaces.filter((each) => each !== space);
+    return { ...pool, spaces: used.includes(pool.id) ? [...others, space] : others };
+  }),
+});
