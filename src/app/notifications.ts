@@ -3,11 +3,13 @@ import { toAuditEntry } from '../approvals/history';
 import { type NumberedEvent, plan } from '../approvals/notify/plan';
 import { snapshotOf } from '../approvals/notify/snapshot';
 import { createTexts } from '../approvals/notify/texts';
+import { approvalButtons } from '../approvals/slack/actions';
 import type { StoredApproval } from '../approvals/store';
 import type { Jira } from '../atlassian/jira';
 import type { Site } from '../delivery/core/delivery';
 import { createDelivery } from '../delivery/deliver';
 import type { Pauses } from '../delivery/deliver-batch';
+import type { Notifier } from '../delivery/engine';
 import { createRedirect } from '../delivery/redirect';
 import type { NotificationStore } from '../delivery/store';
 import { createEmailSurface, createSlackSurface, createSubjectSurface } from '../delivery/surfaces';
@@ -18,9 +20,11 @@ import { createPreferences } from '../people/preferences';
 import type { SlackIdentity } from '../people/trust';
 import type { Ports } from '../ports';
 import { type SlackTeamId, toApprovalId } from '../shared/brand';
+import { lazily } from '../shared/lazily';
 import type { Connection, Connections } from '../slack/connections/connections';
 import { createMembership } from '../slack/connections/membership';
 import { defaultOf, isUsable } from '../slack/connections/model';
+import { engineOf } from '../slack/engine';
 import type { SlackClient } from '../slack/web-api/client';
 import type { Pacing } from '../slack/web-api/rate-pacing';
 import type { Engine } from './engine';
@@ -68,10 +72,7 @@ export function createNotifications(ports: Ports, parts: Parts) {
     preferences: createPreferences(ports),
     pauses: pausesOf(pacing),
     access,
-    async loadSnapshot(record) {
-      const stored = await approvals.load(toApprovalId(record));
-      return stored && snapshot(stored);
-    },
+    loadSnapshot: async (record) => engineOf(notifiers, record)?.notifier.snapshot(record),
     membersIn: createMembership({ connections, clientOf }),
     surfaces: {
       ...createSlackSurface({ connections, clientOf, behavior: async () => (await connections.all()).settings }),
@@ -87,13 +88,38 @@ export function createNotifications(ports: Ports, parts: Parts) {
     handOn: (stored, owed: readonly NumberedEvent[]) => delivery.tell(snapshot(stored), plan(stored.state, owed)),
   });
 
+  const ofApprovals: Notifier = {
+    async snapshot(record) {
+      const stored = await approvals.load(toApprovalId(record));
+      return stored && snapshot(stored);
+    },
+    relayFor: async () => relay.run,
+  };
+
+  /** By the prefix of their records' ids. */
+  const notifiers: readonly { prefix: string; notifier: Notifier }[] = [
+    { prefix: approvalButtons.prefix, notifier: ofApprovals },
+  ];
+
+  /** Returns the function that relays each record of one task, whatever engines they belong to. */
+  function relayFor(records: readonly string[]): (record: string) => Promise<void> {
+    const relays = notifiers.map(({ prefix, notifier }) => ({
+      prefix,
+      load: lazily(() => notifier.relayFor(records.filter((record) => record.startsWith(prefix)))),
+    }));
+    return async (record) => {
+      const run = await engineOf(relays, record)?.load();
+      return run === undefined ? ports.log.error('relay-without-engine', { record }) : run(record);
+    };
+  }
+
   const redirect = createRedirect({
     ...ports,
     rows,
     isTheirs: async (account, team, user) => (await parts.trustOf(account, team, user)).trust !== undefined,
   });
 
-  return { delivery, relay, redirect };
+  return { delivery, relayFor, redirect };
 }
 
 export type Notifications = ReturnType<typeof createNotifications>;

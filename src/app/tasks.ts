@@ -116,9 +116,9 @@ export function createTasks({
   }
 
   async function runRelay(task: unknown): Promise<void> {
-    const { relay } = await notifications();
     const { id } = parseOrThrow(relayTask, task, 'relay task');
-    await (typeof id === 'string' ? relay.run(id) : runEach('relay', id, relay.run));
+    const relay = (await notifications()).relayFor([id].flat());
+    await (typeof id === 'string' ? relay(id) : runEach('relay', id, relay));
   }
 
   /** One that fails does not stop the others; the sweep finds it again. */

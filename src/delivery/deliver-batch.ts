@@ -217,7 +217,8 @@ export function createBatchDelivery(deps: Deps) {
       people: peopleFor(each),
       reader: {
         address: addressing(each, batch),
-        quietUntil: account === undefined ? undefined : preferences.quietOf(account, values),
+        quietUntil:
+          account === undefined || snapshot.isUrgent?.(each) ? undefined : preferences.quietOf(account, values),
         heldUntil: (present, doing, at) => heldUntil(present, doing, { at, people: peopleFor(each) }),
         retryAt: (dueAt) => retries.set(key, dueAt),
       },

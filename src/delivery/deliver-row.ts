@@ -10,7 +10,7 @@ import { deferForQuietHours } from './core/quiet';
 import { asksOf, newNotification, unlessSettled } from './core/settled';
 import { spread } from './core/spread';
 import type { Snapshot } from './engine';
-import { isSubjectHidden } from './hide-subject';
+import { isJustSeen, isSubjectHidden } from './hide-subject';
 import type { NotificationStore } from './store';
 import { createOutcomeStorage } from './store-outcome';
 import type { Surfaces, Telling } from './surfaces';
@@ -106,9 +106,13 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
     return stored;
   }
 
-  /** A newer state than ours may have been asked for while the row was held. */
+  /**
+   * A newer state than ours may have been asked for while the row was held. One that looked the same as the message
+   * before our update has left no note on the row.
+   */
   async function newest(row: Notification, present: Snapshot): Promise<Snapshot> {
-    return row.wanted > present.sequence ? ((await loadSnapshot(present.record)) ?? present) : present;
+    const mayBeNewer = row.wanted > present.sequence || (row.digest !== undefined && row.progress.status !== 'sent');
+    return mayBeNewer ? ((await loadSnapshot(present.record)) ?? present) : present;
   }
 
   /** The write that creates a row also claims it. */
@@ -146,6 +150,7 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
           asks: asksOf(row, snapshot),
           slack: tried.slack,
           hidden: tried.hidden,
+          digest: snapshot.digestOf?.(row),
         };
         return storeOutcome(row, (present) => delivered(present, shown));
       }
@@ -164,7 +169,9 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
     // Kept after a failure too: lists show the row, and the message may have arrived.
     let { hidden } = row;
     try {
-      hidden = await isSubjectHidden(access, row, snapshot.subject);
+      const { subject } = snapshot;
+      const isKnown = subject === undefined || isJustSeen(snapshot.accessSeenAt?.(row), clock.now());
+      hidden = isKnown ? undefined : await isSubjectHidden(access, row, subject);
       return { type: 'arrived', slack: await act({ row: { ...row, hidden }, snapshot, people }), hidden };
     } catch (error) {
       const at = clock.now();
@@ -211,8 +218,11 @@ function brought(row: Notification, snapshot: Snapshot, { address, quietUntil }:
 /** Asks for the snapshot to be shown, and takes settled matters out of the inbox. The same row if nothing changes. */
 function showing(row: Notification, snapshot: Snapshot): Notification {
   const { sequence } = snapshot;
-  const next = sequence > row.wanted ? { ...row, wanted: sequence } : row;
+  const next = sequence > row.wanted && !looksTheSame(row, snapshot) ? { ...row, wanted: sequence } : row;
   const asks = sequence >= row.wanted ? asksOf(row, snapshot) : row.asks;
   const present = asks && !row.asks ? askedAgain(next) : next;
   return unlessSettled(asks === row.asks ? present : { ...present, asks }, snapshot);
 }
+
+const looksTheSame = (row: Notification, { digestOf }: Snapshot): boolean =>
+  row.digest !== undefined && row.claim === undefined && row.shown >= row.wanted && row.digest === digestOf?.(row);

@@ -22,10 +22,10 @@ export function createDelivery(deps: Deps) {
   const { clock, log, store, queue, rows, loadSnapshot } = deps;
   const deliverBatch = createBatchDelivery({ ...deps, sendDirectly: createDirectFallback(deps) });
 
-  /** Returns when every row of the plan is up to date, or is stored with a task to bring it there. */
   async function tell(snapshot: Snapshot, { told, updated }: Plan): Promise<void> {
     const { record } = snapshot;
     const all = eachOnce([...told, ...(await worthUpdating(record, updated))]);
+    if (all.length === 0) return;
     const site = await deps.site();
     const usual = all.filter((each) => !isInChannel(each) || wayFor(snapshot, each, site).mode !== 'direct');
     if (usual.length <= INLINE) return deliverBatch(snapshot, all, { mayCreate: true });

@@ -1,7 +1,7 @@
 import type { AdfDocument } from '../atlassian/adf';
 import type { Mail } from '../mail/mail-api';
 import type { People } from '../people/core/model';
-import type { AccountId, PersonId } from '../shared/brand';
+import type { AccountId, Instant, PersonId } from '../shared/brand';
 import type { SlackBehavior } from '../slack/connections/model';
 import type { Message } from '../slack/web-api/client';
 import type { Effect, Subject } from '../subjects/core/model';
@@ -13,7 +13,8 @@ export type Snapshot = {
   readonly record: string;
   /** Grows with every event of the record. */
   readonly sequence: number;
-  readonly subject: Subject;
+  /** Missing if the record is about no single work item or page. */
+  readonly subject?: Subject;
   /** The people of a step; undefined for a step that does not exist. */
   groupOf(step: number): Group | undefined;
   /** Why a notification that was never sent need not be sent any more. */
@@ -22,6 +23,12 @@ export type Snapshot = {
   isAwaited(planned: Planned): boolean;
   /** The readers of these notifications and the accounts that their texts name. */
   accountsIn(all: readonly Planned[]): readonly AccountId[];
+  /** Whether it is sent during its reader's quiet hours too. */
+  isUrgent?(planned: Planned): boolean;
+  /** When the engine itself learned from the product that the reader, or a channel, may see the subject. */
+  accessSeenAt?(planned: Planned): Instant | undefined;
+  /** A short digest of what a message shows. With it, events that leave the message as it is cause no update. */
+  digestOf?(planned: Planned): string | undefined;
   readonly texts: Texts;
 };
 
@@ -36,16 +43,20 @@ export type Group = {
 
 export type Told = { readonly row: Notification; readonly people: People };
 
-/** Texts and effects show the record as of the snapshot. The same row always gives the same email. */
+/**
+ * Texts and effects show the record as of the snapshot. The same row always gives the same email. An engine leaves out
+ * what it never plans.
+ */
 export type Texts = {
   slack(told: Told, behavior: SlackBehavior): Promise<Message>;
-  email(told: Told): Promise<Mail>;
+  /** Without a subject, it needs a mail service, or the id of a `workItem` about which Jira can send it. */
+  email(told: Told): Promise<Mail & { readonly workItem?: string }>;
   /** One line for a comment that mentions the reader. Everyone who can see the page can read it. */
-  mention(told: Told): string;
-  comment(told: Told): AdfDocument;
+  mention?(told: Told): string;
+  comment?(told: Told): AdfDocument;
   /** The property under which searches find the subject; read anew until it no longer changes. */
-  property(): Promise<{ readonly key: string; readonly value: unknown }>;
-  effect(told: Told): Effect | undefined;
+  property?(): Promise<{ readonly key: string; readonly value: unknown }>;
+  effect?(told: Told): Effect | undefined;
 };
 
 /** The notifications that events make necessary. */
@@ -54,4 +65,14 @@ export type Plan = {
   readonly told: readonly Planned[];
   /** Brought up to date where they exist. */
   readonly updated: readonly Planned[];
+};
+
+/** Returns when every row of the plan is up to date, or is stored with a task to bring it there. */
+export type Tell = (snapshot: Snapshot, plan: Plan) => Promise<void>;
+
+/** How the records of one kind reach people. */
+export type Notifier = {
+  snapshot(record: string): Promise<Snapshot | undefined>;
+  /** Reads what the records of one task need together, and returns the function that relays each of them. */
+  relayFor(records: readonly string[]): Promise<(record: string) => Promise<void>>;
 };

@@ -1,4 +1,4 @@
-import { isExternal } from '../shared/brand';
+import { type Instant, isExternal } from '../shared/brand';
 import { PermanentError } from '../shared/errors';
 import type { SubjectAccess } from '../subjects/access';
 import type { Subject } from '../subjects/core/model';
@@ -27,3 +27,9 @@ export async function isSubjectHidden(
 async function requireOpen(access: SubjectAccess, subject: Subject): Promise<void> {
   if (!(await access.isOpen(subject))) throw new PermanentError('subject-restricted');
 }
+
+const JUST_SEEN_MS = 120_000;
+
+/** Whether an answer that the engine got from the product is recent enough not to ask again. */
+export const isJustSeen = (seenAt: Instant | undefined, at: Instant): boolean =>
+  seenAt !== undefined && at - seenAt <= JUST_SEEN_MS;

@@ -58,6 +58,7 @@ const data = z.object({
   audience: z.optional(z.object({ members: accounts, others: accounts })),
   shown: z.number(),
   wanted: z.number(),
+  digest: z.optional(z.string()),
   claim: z.optional(z.object({ doing: z.enum(DOINGS), until: z.number() })),
 });
 const row = z.object({ version: z.number(), createdAt: z.number(), data });

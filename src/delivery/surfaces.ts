@@ -131,25 +131,44 @@ export function createEmailSurface({
     const { snapshot, row } = telling;
     const { recipient } = row;
     if (recipient === undefined) throw new TypeError(`notification ${row.key} has no reader to email`);
-    if (isExternal(recipient)) {
-      if (!(await mail.isConfigured())) throw new PermanentError('no-mail-api');
-      return send(telling, emailOf(recipient));
-    }
+    if (isExternal(recipient)) return toExternal(telling, emailOf(recipient));
+    if (snapshot.subject === undefined) return withoutSubject(telling, recipient);
     if (snapshot.subject.kind === 'page') return aboutPage(telling, recipient);
     // Jira accepts such an email and doesn't send it.
     if (row.hidden) throw new PermanentError('reader-without-access');
     await jira.notify(snapshot.subject.id, recipient, await snapshot.texts.email(telling));
   };
 
+  async function toExternal(telling: Telling, address: string): Promise<void> {
+    if (!(await mail.isConfigured())) throw new PermanentError('no-mail-api');
+    await send(telling, address);
+  }
+
+  async function withoutSubject(telling: Telling, recipient: AccountId): Promise<void> {
+    const { workItem, ...written } = await telling.snapshot.texts.email(telling);
+    if (workItem !== undefined) return jira.notify(workItem, recipient, written);
+    if (!(await mail.isConfigured())) throw new PermanentError('needs-mail-api');
+    await mail.send({ ...written, to: await addressOf(recipient), idempotencyKey: telling.row.key });
+  }
+
   /** Confluence sends no email for an app, but it notifies people mentioned in a comment. */
   async function aboutPage(telling: Telling, recipient: AccountId): Promise<void> {
     const { snapshot, row } = telling;
     if (!(await mail.isConfigured())) {
-      return subjects.mention(snapshot.subject, recipient, snapshot.texts.mention(telling), markerOf(row));
+      return subjects.mention(
+        given(snapshot.subject),
+        recipient,
+        given(snapshot.texts.mention)(telling),
+        markerOf(row),
+      );
     }
+    await send(telling, await addressOf(recipient));
+  }
+
+  async function addressOf(recipient: AccountId): Promise<string> {
     const address = (await jira.emails([recipient]))?.get(recipient);
     if (address === undefined || address === '') throw new PermanentError('no-email');
-    await send(telling, address);
+    return address;
   }
 
   async function send(telling: Telling, to: string): Promise<void> {
@@ -158,29 +177,40 @@ export function createEmailSurface({
   }
 }
 
+function given<T>(part: T | undefined): T {
+  if (part === undefined) throw new TypeError('the snapshot lacks the subject or text of a planned notification');
+  return part;
+}
+
 const PROPERTY_ROUNDS = 3;
+
+/** Several invocations may write the same property, and the last write stays. So the writer reads again and corrects it. */
+export async function writeProperty(
+  subjects: Pick<Subjects, 'putProperty'>,
+  { subject, texts }: Snapshot,
+): Promise<void> {
+  const read = given(texts.property);
+  let shown = await read();
+  for (let round = 0; round < PROPERTY_ROUNDS; round += 1) {
+    await subjects.putProperty(given(subject), shown.key, shown.value);
+    const present = await read();
+    if (JSON.stringify(present) === JSON.stringify(shown)) return;
+    shown = present;
+  }
+  throw new TransientError('the state of the subject kept changing');
+}
 
 /** What the engine writes on the work item or page itself. */
 export const createSubjectSurface = (
   subjects: Pick<Subjects, 'comment' | 'putProperty' | 'apply'>,
 ): Pick<Surfaces, 'comment' | 'property' | 'effect'> => ({
   comment: ({ snapshot, ...told }) =>
-    subjects.comment(snapshot.subject, snapshot.texts.comment(told), markerOf(told.row)),
-  /** Several records may write the same property, and the last write stays. So the writer reads again and corrects it. */
-  async property({ snapshot: { subject, texts } }) {
-    let shown = await texts.property();
-    for (let round = 0; round < PROPERTY_ROUNDS; round += 1) {
-      await subjects.putProperty(subject, shown.key, shown.value);
-      const present = await texts.property();
-      if (JSON.stringify(present) === JSON.stringify(shown)) return;
-      shown = present;
-    }
-    throw new TransientError('the state of the subject kept changing');
-  },
+    subjects.comment(given(snapshot.subject), given(snapshot.texts.comment)(told), markerOf(told.row)),
+  property: ({ snapshot }) => writeProperty(subjects, snapshot),
   async effect({ snapshot, ...told }) {
-    const effect = snapshot.texts.effect(told);
+    const effect = snapshot.texts.effect?.(told);
     if (effect === undefined) throw new PermanentError('outcome-taken-back');
-    await subjects.apply(snapshot.subject, effect, markerOf(told.row));
+    await subjects.apply(given(snapshot.subject), effect, markerOf(told.row));
   },
 });
 

@@ -43,6 +43,7 @@ const WORDS: Record<string, string> = {
   'outcome-taken-back': 'The outcome was taken back before this was done.',
 
   'no-mail-api': 'People without an account need a mail service. Choose one in the Mail section of Baton’s settings.',
+  'needs-mail-api': 'Jira sends email only about a work item. Choose a mail service under Email in Baton’s settings.',
   'mail-key-refused':
     'The mail service does not accept its key. Enter it anew in the Mail section of Baton’s settings.',
   'mail-rate-limited': 'The mail service takes no more mail for now.',

@@ -4,7 +4,7 @@ import type { Instant } from '../shared/brand';
 import { readOrThrow } from '../shared/parse';
 import type { Owed } from './record';
 
-type AuditList = 'settings';
+type AuditList = 'settings' | 'assignment';
 
 /** One event with everything needed to explain it later. Kept forever. */
 export type AuditEntry = {
@@ -13,7 +13,7 @@ export type AuditEntry = {
   readonly at: Instant;
   /** An account id or `system`. */
   readonly actor: string;
-  /** Changes to settings are listed together, whichever record they belong to. */
+  /** The entries of a list are found together, whichever record they belong to. */
   readonly list?: AuditList;
   readonly correlation: string;
   /** Includes the versions of the rules that applied. */

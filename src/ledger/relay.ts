@@ -24,10 +24,10 @@ export function createRelay<S, E>({
   explain: (stored: Stored<S, E>, owed: Owed<E>) => AuditEntry;
   log: Log;
 }) {
-  async function run(id: string): Promise<void> {
-    for (;;) {
-      const loaded = await records.load(id);
-      if (loaded === undefined || loaded.owed.length === 0) return;
+  /** `current`: the record, if it has already been read. */
+  async function run(id: string, current?: Stored<S, E>): Promise<void> {
+    let loaded = current ?? (await records.load(id));
+    while (loaded !== undefined && loaded.owed.length > 0) {
       const stored = await prepare(loaded);
       if (stored.owed.length === 0) return;
 
@@ -40,6 +40,7 @@ export function createRelay<S, E>({
       );
       log.info('events-relayed', { record: id, events: events.length, correlation: events.at(-1)?.correlation });
       if (stored.owed.length <= EVENTS_PER_STRIKE) return;
+      loaded = await records.load(id);
     }
   }
 

@@ -4,7 +4,7 @@ import type { Notification } from '../delivery/core/model';
 import type { CommandId } from '../ledger/record';
 import type { People } from '../people/core/model';
 import type { EntityName } from '../ports';
-import type { AccountId, PersonId } from '../shared/brand';
+import type { AccountId, PersonId, SlackTeamId } from '../shared/brand';
 import type { Result } from '../shared/result';
 import type { Entry } from './requests/parse';
 
@@ -15,7 +15,7 @@ import type { Entry } from './requests/parse';
 export type SlackEngine = SlackButtons & {
   /** Where its records are stored: the bridge reads a record together with its message. */
   readonly entity: EntityName;
-  parse(stored: unknown): SlackRecord;
+  parse(stored: unknown): SlackRecord | Promise<SlackRecord>;
   /** Carries out a command from the queue, where an earlier version may have put it. */
   run(record: string, command: unknown, id: CommandId): Promise<Outcome>;
   inbox(account: AccountId): Promise<Inbox>;
@@ -53,6 +53,8 @@ export type UserAction = {
   readonly step: number;
   /** What was entered in the form, by block id. */
   readonly entries?: ReadonlyMap<string, Entry>;
+  /** The workspace of the users who were chosen in the form. */
+  readonly team?: SlackTeamId;
 };
 
 /** A record as the bridge read it. Only its engine knows what is in it. */
@@ -73,6 +75,8 @@ export type Command = {
   readonly what: Readonly<Record<string, unknown>>;
   /** What the person reads meanwhile, in mrkdwn. */
   readonly queuedText: (atHome: boolean) => string;
+  /** Set where it takes longer than Slack waits, or calls a product: then it always goes through the queue. */
+  readonly isSlow?: boolean;
   run(id: CommandId, attempts: number): Promise<Outcome>;
 };
 
@@ -128,6 +132,6 @@ function of<E extends Pick<SlackEngine, 'prefix'>, T>(
 export const partToken = (record: string, step: number): string => `${record}#${step}`;
 
 export function readPartToken(token: string): { readonly record: string; readonly step: number } | undefined {
-  const [, record, step] = /^([a-zA-Z0-9-]{1,64})#(\d{1,2})$/.exec(token) ?? [];
+  const [, record, step] = /^([a-zA-Z0-9-]{1,64})#(\d{1,6})$/.exec(token) ?? [];
   return record === undefined ? undefined : { record, step: Number(step) };
 }

@@ -102,5 +102,7 @@ export type Notification = Planned & {
   /** The record's sequence that the reader sees, and the newest one that they should see. */
   readonly shown: number;
   readonly wanted: number;
+  /** Of what the reader sees, if the engine gives one. */
+  readonly digest?: string;
   readonly claim?: Claim<Doing>;
 };

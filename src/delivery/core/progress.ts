@@ -98,12 +98,12 @@ export const claimed = (row: Notification, doing: Doing, at: Instant): Notificat
 /** The reader now sees the record as of `shown`, in which they can or can no longer answer. */
 export function delivered(
   row: Notification,
-  { shown, asks, slack, hidden }: { shown: number; asks: boolean; slack?: SlackMessage | undefined; hidden?: true },
+  { shown, asks, slack, hidden, digest }: Pick<Notification, 'shown' | 'asks' | 'slack' | 'hidden' | 'digest'>,
 ): Notification {
   if (row.claim?.doing === 'retract') return takenBack(row);
   const { claim: _, ...rest } = row;
   const progress = isUpdateLate(row) ? ({ status: 'updated' } as const) : deliveredProgress(row.progress);
-  return { ...rest, shown, asks, attempts: 0, retryAt: 0, progress, slack: slack ?? row.slack, hidden };
+  return { ...rest, shown, asks, attempts: 0, retryAt: 0, progress, slack: slack ?? row.slack, hidden, digest };
 }
 
 /** The attempt threw, and `ledger/judge` has ruled on it. `isAwaited`: the notification still asks for something. */
@@ -247,6 +247,7 @@ const isKeptUpToDate = ({ kind, isKept }: Pick<Notification, 'kind' | 'isKept'>)
 export const mayNeedUpdate = (row: Notification): boolean =>
   row.asks ||
   row.lost !== undefined ||
+  (row.progress.status === 'fallen-back' && updateOf(row) === 'update') ||
   (row.slack !== undefined && isKeptUpToDate(row) && ['pending', 'sent', 'updated'].includes(row.progress.status));
 
 function updateOf(row: Notification): Doing | undefined {

@@ -16,7 +16,7 @@ export function newNotification(
     version: 1,
     asks: asksOf(planned, snapshot),
     record: snapshot.record,
-    subjectKey: snapshot.subject.key,
+    subjectKey: snapshot.subject?.key ?? '',
     createdAt: at,
     progress: { status: 'pending' },
     attempts: 0,

@@ -85,7 +85,7 @@ export function createPerformer({ clock, correlation, log, find, senders, behavi
   async function actAs(found: Target, actor: Actor, request: Request): Promise<Answer> {
     const { sender, action, entries } = request;
     const { message, step, record } = found;
-    const command = record.commandFor({ action, by: actor.by, message, step, entries });
+    const command = record.commandFor({ action, by: actor.by, message, step, entries, team: sender.team });
     if (!command.ok) return refuse(command.error, request);
     const barred = await decidingBarred(sender, actor.by);
     if (barred === undefined) return perform(found, actor, command.value, request);
@@ -105,11 +105,11 @@ export function createPerformer({ clock, correlation, log, find, senders, behavi
   /** Returns `queued` if the deadline has passed or the store fails. The queue then runs the same command. */
   async function carryOut(
     record: string,
-    { what, run }: Command,
+    { what, run, isSlow }: Command,
     { commandId: id, deadline, to }: Request,
   ): Promise<Outcome | 'queued'> {
     const command = { id, correlation };
-    if (clock.now() < deadline) {
+    if (!isSlow && clock.now() < deadline) {
       try {
         return await run(command, INLINE_ATTEMPTS);
       } catch (error) {

@@ -36,7 +36,7 @@ export function createTargets({ log, store, engines, rows, refreshRow }: Deps) {
     const refs = [{ entity: engine.entity, key }, ...(part === undefined ? [rows.ref(token)] : [])];
     const stored = await store.getMany(refs);
     if (stored.size < refs.length) return undefined;
-    const record = engine.parse(stored.get(key));
+    const record = await engine.parse(stored.get(key));
     if (part !== undefined) return { record, step: part.step, ...WITHOUT_MESSAGE };
     const message = rows.parse(token, stored.get(token));
     return { record, message, step: message.step, ...repairs(message) };
