@@ -1,0 +1,120 @@
+import * as z from 'zod/mini';
+import { type Codec, createRecords, type Records, type Stored } from '../../ledger/record';
+import type { Ports } from '../../ports';
+import { type AccountId, toAccountId } from '../../shared/brand';
+import { type DeepReadonly, readOrThrow } from '../../shared/parse';
+import { err, ok } from '../../shared/result';
+import { NEVER } from '../../time/instant';
+import type { Ask, Assignment } from '../assignment-schema';
+import { ASSIGNMENT_PREFIX, assignmentId, isAwaited } from '../core/assignment';
+
+export const BUNDLE_PREFIX = 'bdl-';
+export const MAX_BUNDLE_MEMBERS = 500;
+
+/** A member only moves forward, so a late report changes nothing. `new`: its ask has not been seen to name the bundle. */
+const STAGES = ['new', 'open', 'held', 'ended'] as const;
+export type Stage = (typeof STAGES)[number];
+
+const bundle = z.object({
+  kind: z.enum(['offer', 'assigned', 'suggestion', 'escalation']),
+  to: z.pipe(z.string(), z.transform(toAccountId)),
+  at: z.number(),
+  /** The id of the work item, the round of its ask, and its stage. Tuples, because there can be 500. */
+  members: z.array(z.tuple([z.string(), z.number(), z.enum(STAGES)])),
+});
+const event = z.object({ type: z.enum(['bundle.created', 'bundle.changed']) });
+const row = z.object({
+  version: z.number(),
+  data: z.object({
+    v: z.literal(1),
+    id: z.string(),
+    sequence: z.number(),
+    bundle,
+    owed: z.array(z.object({ sequence: z.number(), at: z.number(), correlation: z.string(), event })),
+  }),
+});
+
+/** Many asks of one kind for one person, in one message. It knows their stages, so a change reads only those listed. */
+export type Bundle = DeepReadonly<z.output<typeof bundle>>;
+type BundleEvent = z.output<typeof event>;
+export type StoredBundle = Stored<Bundle, BundleEvent>;
+
+/** `id` is that of the assignment. */
+export type Member = { readonly id: string; readonly round: number };
+
+const codec: Codec<Bundle, BundleEvent> = {
+  entity: 'assignment',
+  parse(value) {
+    const { version, data } = readOrThrow(row, value, 'stored bundle');
+    // Its changes can be repeated, so it remembers no commands.
+    return { id: data.id, version, sequence: data.sequence, state: data.bundle, owed: data.owed, commands: [] };
+  },
+  write: ({ id, sequence, state, owed }) => ({
+    state: 'bundle',
+    pool: 'none',
+    person: state.to,
+    space: 'none',
+    since: state.at,
+    dueAt: NEVER,
+    owedSince: owed[0]?.at ?? 0,
+    data: { v: 1, id, sequence, bundle: state, owed },
+  }),
+};
+
+export type Bundles = {
+  readonly records: Records<Bundle, BundleEvent>;
+  /** Call it before the members are stored, and queue its relay after that. */
+  create(draft: { id: string; kind: Ask['kind']; to: AccountId; members: readonly Member[] }): Promise<void>;
+  /** Notes how far these assignments are, and returns the bundle as it is then. */
+  note(current: StoredBundle, assignments: readonly Assignment[]): Promise<StoredBundle>;
+};
+
+/** The relay tasks of all members may write at the same time, and one of them wins each round. */
+const ATTEMPTS = 25;
+
+export function createBundles({ store, clock, correlation }: Pick<Ports, 'store' | 'clock' | 'correlation'>): Bundles {
+  const records = createRecords({ store, clock, codec });
+  const command = { id: correlation, correlation };
+  return {
+    records,
+    async create({ id, kind, to, members: all }) {
+      if (all.length > MAX_BUNDLE_MEMBERS) throw new RangeError(`bundle ${id} has ${all.length} members`);
+      const members = all.map((each) => [each.id.slice(ASSIGNMENT_PREFIX.length), each.round, 'new'] as const);
+      const next = { kind, to, at: clock.now(), members };
+      await records.create(id, command, { next, events: [{ type: 'bundle.created' }] });
+    },
+    async note(current, assignments) {
+      const changed = await records.change(
+        current.id,
+        command,
+        (state) => {
+          const next = advanced(current.id, state, assignments);
+          return next === state ? err('unchanged') : ok({ next, events: [{ type: 'bundle.changed' }] });
+        },
+        { current, attempts: ATTEMPTS },
+      );
+      return changed?.ok ? changed.value.stored : current;
+    },
+  };
+}
+
+export const membersAt = ({ members }: Bundle, wanted: Stage): readonly Member[] =>
+  members.flatMap(([item, round, stage]) => (stage === wanted ? [{ id: assignmentId(item), round }] : []));
+
+/** The same bundle if no member has moved forward. */
+function advanced(id: string, state: Bundle, assignments: readonly Assignment[]): Bundle {
+  const byItem = new Map(assignments.map((each) => [each.item.id, each]));
+  const members = state.members.map((member) => {
+    const [item, round, before] = member;
+    const assignment = byItem.get(item);
+    if (!assignment?.asks.some((ask) => ask.round === round && ask.bundle === id)) return member;
+    const stage = stageOf(assignment, round);
+    return STAGES.indexOf(stage) > STAGES.indexOf(before) ? ([item, round, stage] as const) : member;
+  });
+  return members.every((member, index) => member === state.members[index]) ? state : { ...state, members };
+}
+
+function stageOf(assignment: Assignment, round: number): Stage {
+  if (isAwaited(assignment, { round })) return 'open';
+  return assignment.holder?.round === round && assignment.closed === undefined ? 'held' : 'ended';
+}

@@ -1,0 +1,99 @@
+import type { AccountId } from '../../shared/brand';
+import type { Phrase } from '../api/panel-contract';
+import type { Assignment } from '../assignment-schema';
+import { offerOf, spaceKeyOf } from '../core/assignment';
+import type { Departure, Obstacle, Why } from '../core/codes';
+import { MAX_REASON_CHARS, type Refusal } from '../core/command';
+import { phrase } from './phrase';
+
+/** What follows "because", for the person who was chosen and for others. */
+export const WHY: Record<Why, { readonly you: string; readonly they: string }> = {
+  'round-robin': { you: 'it’s your turn', they: 'it’s their turn' },
+  'least-loaded': { you: 'you have the lightest load', they: 'they have the lightest load' },
+  'on-call': { you: 'you’re on call', they: 'they’re on call' },
+  parent: { you: 'you work on the parent item', they: 'they work on the parent item' },
+  component: { you: 'you know this component', they: 'they know this component' },
+  reporter: { you: 'you’ve helped this reporter', they: 'they’ve helped this reporter' },
+  before: { you: 'you worked on this before', they: 'they worked on this before' },
+  named: { you: 'you were chosen by name', they: 'they were chosen by name' },
+};
+
+export const poolNameOf = ({ routing }: Assignment): string => routing?.poolName ?? 'the pool';
+
+/** Why the work item waits, as a sentence. */
+export function obstacleText(obstacle: Obstacle, assignment: Assignment): Phrase {
+  const { search, item } = assignment;
+  const pool = poolNameOf(assignment);
+  switch (obstacle) {
+    case 'unavailable':
+      return phrase`Waiting since ${{ at: search?.since ?? item.createdAt }}: everyone in ${pool} is busy or not available.`;
+    case 'not-accepted':
+      return [`Nobody in ${pool} accepted.`];
+    case 'lacks-skill':
+      return [`Nobody in ${pool} has ${skillsText(assignment)}.`];
+    case 'cannot-see':
+      return [`Nobody in ${pool} can open this work item.`];
+    case 'not-assignable':
+      return [`Nobody in ${pool} can be assigned in ${spaceKeyOf(item)}.`];
+    case 'no-members':
+      return [`Nobody in ${pool} can take this work item.`];
+  }
+}
+
+function skillsText({ search }: Assignment): string {
+  const skills = (search?.phase.type === 'waiting' ? search.phase.skills : undefined) ?? [];
+  if (skills.length === 0) return 'the required skills';
+  const names = new Intl.ListFormat('en-US').format(skills.map((skill) => `“${skill}”`));
+  return `the ${skills.length === 1 ? 'skill' : 'skills'} ${names}`;
+}
+
+/** What follows the name of a person who cannot keep the work item. */
+export function departureText(departure: Departure, assignment: Assignment): string {
+  const texts: Record<Departure, string> = {
+    'left-pool': `left ${poolNameOf(assignment)}`,
+    inactive: 'was deactivated',
+    'cannot-see': 'lost access',
+    'not-assignable': `can’t be assigned in ${spaceKeyOf(assignment.item)}`,
+  };
+  return texts[departure];
+}
+
+export const forbiddenText = ({ item }: Assignment): string =>
+  `Baton can’t change assignees in ${spaceKeyOf(item)}. Give Baton the “Assign issues” permission.`;
+
+/** Why the reader's command changed nothing. */
+export function refusalText(refusal: Refusal, assignment: Assignment, reader: AccountId): Phrase {
+  const { key } = assignment.item;
+  const holder = assignment.holder === undefined ? 'the assignee' : { person: assignment.holder.id };
+  const offer = offerOf(assignment);
+  switch (refusal) {
+    case 'closed':
+      return [`${key} is closed.`];
+    case 'too-late':
+      return tooLateText(assignment, reader);
+    case 'not-asked':
+      return phrase`This offer is for ${offer ? { person: offer.to } : 'someone else'}. To take ${key} yourself, select Take over in Jira.`;
+    case 'not-allowed':
+      return [`You can’t change who works on ${key}. Ask the pool’s lead or an admin.`];
+    case 'in-progress':
+      return phrase`Only ${holder}, the pool’s lead or an admin can reassign work in progress.`;
+    case 'reason-required':
+      return ['Enter a reason.'];
+    case 'reason-too-long':
+      return [`Shorten the reason to ${MAX_REASON_CHARS} characters.`];
+    case 'same-person':
+      return [`This person already has ${key}. Choose someone else.`];
+  }
+}
+
+function tooLateText(assignment: Assignment, reader: AccountId): Phrase {
+  const { holder, item, search } = assignment;
+  const offer = offerOf(assignment);
+  if (offer?.to === reader) return [`Baton offered you ${item.key} again. Use the newer offer.`];
+  if (offer !== undefined) {
+    return phrase`Too late: Baton offered ${item.key} to ${{ person: offer.to }} on ${{ at: offer.at }}.`;
+  }
+  if (holder?.id === reader) return [`You already have ${item.key}.`];
+  if (holder !== undefined) return phrase`Too late: ${{ person: holder.id }} has ${item.key} now.`;
+  return [`Too late: Baton is ${search ? 'looking for someone else for' : 'no longer routing'} ${item.key}.`];
+}
