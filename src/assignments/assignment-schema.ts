@@ -85,6 +85,8 @@ const search = z.object({
   phase,
   ...wish,
   demand: z.optional(demand),
+  /** Gets it back if they can take it. */
+  formerHolder: maybeAccount,
   /** People to whom Jira does not show the work item. */
   hiddenFrom: z.optional(z.array(account)),
   /** For `holder-gone`, until the lead has been told who is next. */
@@ -99,6 +101,8 @@ const holder = z.object({
   how,
   by: maybeAccount,
   why: z.optional(why),
+  /** The pool from which Baton chose them. */
+  pool: maybeText,
   /** Of the message that they accepted, or that told them. */
   round: z.optional(z.number()),
 });
@@ -174,7 +178,9 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     until: z.optional(instant),
     table: z.number(),
     rule: z.number(),
+    ruleName: maybeText,
     pool: z.string(),
+    poolName: maybeText,
     alsoMatched: demand.shape.alsoMatched,
     skills: demand.shape.skills,
     /** The best first. */

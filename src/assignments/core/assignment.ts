@@ -33,6 +33,9 @@ export const offerOf = ({ search }: Assignment): Offer | undefined =>
 export const nomineeOf = ({ search }: Assignment): AccountId | undefined =>
   search !== undefined && 'to' in search.phase ? search.phase.to : undefined;
 
+/** Whether Jira has yet to make the holder the assignee. */
+export const isUnwritten = ({ write }: Assignment): boolean => write !== undefined && write.status !== 'done';
+
 /** A flag alone does not mean that the work has begun. */
 export const isStarted = ({ holder, item }: Assignment): boolean =>
   holder !== undefined && (item.progress === 'in-progress' || item.progress === 'blocked');
@@ -52,8 +55,8 @@ export const isAwaited = ({ search, escalation }: Assignment, { round }: Pick<As
 
 /** The people for whom it counts as open work. During a hand-over, there are two. */
 export function carriersOf(assignment: Assignment): readonly AccountId[] {
-  const { closed, postponed, holder } = assignment;
-  if (closed !== undefined || postponed?.isHidden) return [];
+  const { closed, postponed, holder, withdrawn } = assignment;
+  if (closed !== undefined || postponed?.isHidden || withdrawn === 'turned-off') return [];
   return [...new Set([holder?.id, nomineeOf(assignment)])].filter((id) => id !== undefined);
 }
 

@@ -9,24 +9,48 @@ export type Condition =
   | { readonly op: 'exists'; readonly fact: string }
   | { readonly op: 'at-least' | 'below'; readonly fact: string; readonly value: number };
 
-export function holds(condition: Condition, facts: Facts): boolean {
+/** The values of a fact in the form of `nameKey`, without blank ones. */
+type FactReader = (fact: string) => readonly string[];
+
+export const holds = (condition: Condition, facts: Facts): boolean => compile(condition)(readerOf(facts));
+
+/** Prepares each fact once, however many conditions ask for it. */
+export function readerOf(facts: Facts): FactReader {
+  const prepared = new Map<string, readonly string[]>();
+  return (fact) => {
+    const known = prepared.get(fact);
+    if (known !== undefined) return known;
+    const values = Object.hasOwn(facts, fact) ? (facts[fact] ?? []).map(nameKey).filter((value) => value !== '') : [];
+    prepared.set(fact, values);
+    return values;
+  };
+}
+
+/** Prepares a condition once, however many subjects it is tested on. */
+export function compile(condition: Condition): (read: FactReader) => boolean {
   switch (condition.op) {
-    case 'all':
-      return condition.of.every((each) => holds(each, facts));
-    case 'any':
-      return condition.of.some((each) => holds(each, facts));
-    case 'not':
-      return !holds(condition.of, facts);
+    case 'all': {
+      const parts = condition.of.map(compile);
+      return (read) => parts.every((part) => part(read));
+    }
+    case 'any': {
+      const parts = condition.of.map(compile);
+      return (read) => parts.some((part) => part(read));
+    }
+    case 'not': {
+      const part = compile(condition.of);
+      return (read) => !part(read);
+    }
     case 'is': {
       const wanted = new Set(condition.values.map(nameKey));
-      return valuesOf(facts, condition.fact).some((value) => wanted.has(nameKey(value)));
+      return (read) => read(condition.fact).some((value) => wanted.has(value));
     }
     case 'exists':
-      return valuesOf(facts, condition.fact).length > 0;
+      return (read) => read(condition.fact).length > 0;
     case 'at-least':
-      return numberOf(facts, condition.fact) >= condition.value;
+      return (read) => numberIn(read(condition.fact)) >= condition.value;
     case 'below':
-      return numberOf(facts, condition.fact) < condition.value;
+      return (read) => numberIn(read(condition.fact)) < condition.value;
   }
 }
 
@@ -48,10 +72,5 @@ function factNames(condition: Condition): readonly string[] {
   }
 }
 
-/** Ignores blank values. */
-const valuesOf = (facts: Facts, fact: string): readonly string[] =>
-  Object.hasOwn(facts, fact) ? (facts[fact] ?? []).filter((value) => value.trim() !== '') : [];
-
-/** NaN, which fails every comparison, if the fact has no number. */
-const numberOf = (facts: Facts, fact: string): number =>
-  valuesOf(facts, fact).map(Number).find(Number.isFinite) ?? Number.NaN;
+/** NaN, which fails every comparison, if there is no number. */
+const numberIn = (values: readonly string[]): number => values.map(Number).find(Number.isFinite) ?? Number.NaN;

@@ -1,0 +1,63 @@
+import { type ChangeOptions, type CommandId, createRecords } from '../ledger/record';
+import type { Ports } from '../ports';
+import { describeError } from '../shared/errors';
+import { inParallel } from '../shared/parallel';
+import { err, ok, type Result } from '../shared/result';
+import type { Assignment, AssignmentEvent } from './assignment-schema';
+import type { Command, Refusal } from './core/command';
+import { decide } from './core/decide';
+import { createAlarm } from './router/alarm';
+import { assignmentCodec, type Scope, type StoredAssignment } from './store';
+
+type Options = ChangeOptions<Assignment, AssignmentEvent>;
+type Handled = Result<StoredAssignment, Refusal | 'not-found'>;
+type Order = { readonly id: string; readonly command: Command; readonly current?: StoredAssignment };
+
+const AT_ONCE = 8;
+
+/** Records what people ask for, and leaves the rest to the router. */
+export function createAssignments(ports: Pick<Ports, 'store' | 'clock' | 'queue' | 'log'>) {
+  const { store, clock, queue, log } = ports;
+  const records = createRecords({ store, clock, codec: assignmentCodec });
+  const alarm = createAlarm(ports);
+
+  async function apply(id: string, command: Command, commandId: CommandId, options?: Options): Promise<Handled> {
+    const applied = await records.change(id, commandId, (state, now) => decide(state, command, now), options);
+    if (applied === undefined) return err('not-found');
+    if (!applied.ok) return applied;
+    log.info('command-applied', { record: id, command: command.type, repeated: applied.value.repeated, ...commandId });
+    return ok(applied.value.stored);
+  }
+
+  /** The change is stored and stands. If its task is lost, the sweep or the daily check takes over. */
+  async function queued(push: Promise<void>): Promise<void> {
+    try {
+      await push;
+    } catch (error) {
+      log.warn('router-not-queued', describeError(error));
+    }
+  }
+
+  async function handle(id: string, command: Command, commandId: CommandId, options?: Options): Promise<Handled> {
+    const handled = await apply(id, command, commandId, options);
+    if (handled.ok) await queued(alarm.now([id]));
+    return handled;
+  }
+
+  /** Each succeeds or is refused by itself. The results are in the same order. */
+  async function handleAll(orders: readonly Order[], commandId: CommandId): Promise<readonly Handled[]> {
+    const all = await inParallel(AT_ONCE, orders, ({ id, command, current }) =>
+      apply(id, command, commandId, { current }),
+    );
+    const ids = all.flatMap((each) => (each.ok ? [each.value.id] : []));
+    if (ids.length > 0) await queued(alarm.now(ids));
+    return all;
+  }
+
+  /** Has the router look at open work again, after a change of a pool, a schedule, a table or an absence. */
+  const review = (scope: Scope): Promise<void> => queued(queue.push('commands', { type: 'review-routing', scope }));
+
+  return { handle, handleAll, review, records, load: records.load };
+}
+
+export type Assignments = ReturnType<typeof createAssignments>;

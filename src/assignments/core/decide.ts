@@ -1,0 +1,129 @@
+import type { AccountId } from '../../shared/brand';
+import { err, ok, type Result } from '../../shared/result';
+import type { Assignment } from '../assignment-schema';
+import { isAwaited, isStarted, offerOf } from './assignment';
+import { type Actor, type Command, MAX_REASON_CHARS, type Refusal } from './command';
+import { ask, begin, emit, give, type Now, reject, setSearch, startSearch, type Transition } from './transition';
+
+type Decision = Result<Transition, Refusal>;
+type Of<Type extends Command['type']> = Extract<Command, { type: Type }>;
+
+/** Carries out what a person asks for. Finding the next person and writing to Jira are left to the router. */
+export function decide(assignment: Assignment, command: Command, now: Now): Decision {
+  const { round } = command;
+  if (assignment.closed !== undefined) return err('closed');
+  if (assignment.withdrawn === 'turned-off') return err('too-late');
+  if (round !== undefined && round !== assignment.holder?.round && !isAwaited(assignment, { round })) {
+    return err('too-late');
+  }
+  const reason = ('reason' in command && command.reason?.trim()) || undefined;
+  if (reason !== undefined && reason.length > MAX_REASON_CHARS) return err('reason-too-long');
+
+  const t = begin(assignment, now);
+  switch (command.type) {
+    case 'accept':
+      return accept(t, command);
+    case 'reassign':
+      return reassign(t, { ...command, reason });
+    case 'assign':
+      return assign(t, { ...command, reason });
+    case 'take-over':
+      return takeOver(t, { ...command, reason });
+    case 'route-again':
+      return routeAgain(t, command);
+  }
+}
+
+/** Why a command would be refused, so that buttons and forms follow the same rules. */
+export function refusalOf(assignment: Assignment, command: Command): Refusal | undefined {
+  const decided = decide(assignment, command, { at: 0, sequence: 0 });
+  return decided.ok ? undefined : decided.error;
+}
+
+/** The pool's lead or an admin. */
+export const isInCharge = ({ routing }: Assignment, { by, isAdmin = false }: Actor): boolean =>
+  isAdmin || routing?.lead === by;
+
+function accept(t: Transition, { by, round }: Of<'accept'>): Decision {
+  const offer = offerOf(t.next);
+  if (offer === undefined || (round ?? offer.round) !== offer.round) return err('too-late');
+  if (offer.to !== by) return err('not-asked');
+
+  const { search, routing } = t.next;
+  const how = search?.cause === 'take-back' ? 'taken-back' : 'accepted';
+  const pool = offer.why === 'named' ? undefined : routing?.pool;
+  const accepted = emit(t, { type: 'assignment.accepted', by });
+  return ok(give(accepted, { id: by, how, why: offer.why, pool, round: offer.round }, search?.reason));
+}
+
+function reassign(t: Transition, command: Of<'reassign'>): Decision {
+  const { by, to, pool, reason } = command;
+  const { holder, routing } = t.next;
+  const offer = offerOf(t.next);
+  if (to !== undefined && (to === holder?.id || to === offer?.to)) return err('same-person');
+  if (offer?.to === by) return decline(t, command);
+
+  if (holder?.id !== by && !isInCharge(t.next, command)) return err(refusalForOthers(t.next));
+  if (holder === undefined) return ok(startSearch(t, { cause: 'asked', by, to, pool, reason }, askedSoFar(t)));
+  if (reason === undefined) return err('reason-required');
+  return ok(startSearch(t, { cause: 'hand-over', by, to, pool: pool ?? routing?.pool, reason }, [holder.id]));
+}
+
+function refusalForOthers(assignment: Assignment): Refusal {
+  if (isStarted(assignment)) return 'in-progress';
+  return offerOf(assignment) === undefined ? 'not-allowed' : 'not-asked';
+}
+
+function askedSoFar({ next }: Transition): readonly AccountId[] {
+  const offer = offerOf(next);
+  return offer === undefined ? [] : [...next.asked, offer.to];
+}
+
+function decline(t: Transition, { by, to, pool, reason }: Of<'reassign'>): Decision {
+  const { search } = t.next;
+  const declined = reject(t, { who: by, because: 'declined', by, reason });
+  if (to === undefined && pool === undefined) return ok(declined);
+  const wish = { by, to, pool: pool ?? search?.pool, reason: reason ?? search?.reason };
+  const asked = declined.next.asked.filter((id) => id !== to);
+  const passedOn = startSearch(
+    declined,
+    { cause: search?.cause === 'hand-over' ? 'hand-over' : 'asked', ...wish },
+    asked,
+  );
+  return ok(setSearch(passedOn, { since: search?.since ?? t.at }));
+}
+
+function assign(t: Transition, command: Of<'assign'>): Decision {
+  const { holder, search, routing, escalation } = t.next;
+  if (!isInCharge(t.next, command)) return err('not-allowed');
+  const suggestion = search?.phase.type === 'suggested' ? search.phase : undefined;
+  const { by, reason, to = suggestion?.to } = command;
+  if (to === undefined) return err('too-late');
+  // Choosing the holder again is how a lead ends a search or answers an escalation.
+  if (to === holder?.id && search === undefined && escalation === undefined) return err('same-person');
+  if (isStarted(t.next) && reason === undefined) return err('reason-required');
+
+  const origin = to === suggestion?.to ? { why: suggestion.why, pool: routing?.pool } : ({ why: 'named' } as const);
+  if (to === by) return ok(give(t, { id: to, how: 'chosen', by, ...origin }, reason));
+  return ok(give(ask(t, 'assigned', to), { id: to, how: 'chosen', by, round: t.sequence, ...origin }, reason));
+}
+
+function takeOver(t: Transition, command: Of<'take-over'>): Decision {
+  const { by, reason, mayAssign } = command;
+  if (t.next.holder?.id === by) return err('same-person');
+  if (offerOf(t.next)?.to === by) return accept(t, { type: 'accept', by });
+  if (!isInCharge(t.next, command)) {
+    if (isStarted(t.next)) return err('in-progress');
+    if (!mayAssign) return err('not-allowed');
+  }
+  if (isStarted(t.next) && reason === undefined) return err('reason-required');
+  return ok(give(t, { id: by, how: 'taken-over', by }, reason));
+}
+
+function routeAgain(t: Transition, command: Of<'route-again'>): Decision {
+  const { by, mayAssign } = command;
+  const { holder } = t.next;
+  if (isStarted(t.next)) return err('in-progress');
+  if (!mayAssign && holder?.id !== by && !isInCharge(t.next, command)) return err('not-allowed');
+  return ok(startSearch(t, { cause: 'asked', by }, holder === undefined ? [] : [holder.id]));
+}

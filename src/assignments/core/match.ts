@@ -1,0 +1,63 @@
+import type { AccountId } from '../../shared/brand';
+import { nameKey } from '../../shared/names';
+import { compile, readerOf } from '../../subjects/core/condition';
+import type { Facts } from '../../subjects/core/model';
+import type { Demand } from '../assignment-schema';
+import type { Rule } from '../definition/table-schema';
+
+/** What rules can ask about a work item. */
+export type ItemFacts = {
+  readonly facts: Facts;
+  readonly reporter?: AccountId;
+  readonly parentHolder?: AccountId;
+};
+
+/** The rule that decides, with its index in the table. */
+export type Match = { readonly index: number; readonly rule: Rule; readonly demand: Demand };
+
+/** Prepares a table once for many work items. The result lists the indexes of all rules that match. */
+export function matcherOf(rules: readonly Rule[]): (facts: Facts) => readonly number[] {
+  const tests = rules.flatMap(({ mode, when }, index) =>
+    mode === 'off' ? [] : [{ index, holds: when && compile(when) }],
+  );
+  return (facts) => {
+    const read = readerOf(facts);
+    return tests.filter(({ holds }) => holds?.(read) ?? true).map(({ index }) => index);
+  };
+}
+
+/** The first match wins. `priorities` lists the most urgent first. */
+export function tableOf(rules: readonly Rule[], priorities: readonly string[]): (item: ItemFacts) => Match | undefined {
+  const matches = matcherOf(rules);
+  return (item) => {
+    const [index = -1, ...later] = matches(item.facts);
+    const rule = rules[index];
+    return rule && { index, rule, demand: { ...demandOf(rule, item, priorities), alsoMatched: unlessEmpty(later) } };
+  };
+}
+
+export function demandOf(
+  rule: Rule,
+  { facts, reporter, parentHolder }: ItemFacts,
+  priorities: readonly string[],
+): Demand {
+  const { prefer, skills, skillsFrom = '', excludesReporter } = rule;
+  const rank = priorities.indexOf(facts.priority?.[0] ?? '');
+  const components = prefer.includes('component') ? (facts['field:components'] ?? []) : [];
+  const fromField = Object.hasOwn(facts, skillsFrom) ? (facts[skillsFrom] ?? []) : [];
+  return {
+    urgency: rank === -1 ? priorities.length : rank,
+    skills: unlessEmpty([...new Set([...skills, ...fromField.map((skill) => skill.slice(0, MAX_SKILL_CHARS))])]),
+    excluded: excludesReporter ? reporter : undefined,
+    parentHolder: prefer.includes('parent') ? parentHolder : undefined,
+    topics: unlessEmpty([
+      ...components.map((name) => `component:${nameKey(name)}`),
+      ...(prefer.includes('reporter') && reporter !== undefined ? [`reporter:${reporter}`] : []),
+    ]),
+  };
+}
+
+/** The field may be a long text. */
+const MAX_SKILL_CHARS = 100;
+
+const unlessEmpty = <T>(list: readonly T[]): readonly T[] | undefined => (list.length === 0 ? undefined : list);

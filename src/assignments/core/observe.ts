@@ -1,0 +1,100 @@
+import type { AccountId } from '../../shared/brand';
+import type { Assignment, Item } from '../assignment-schema';
+import { isStarted, isUnwritten, progressOf } from './assignment';
+import { emit, endSearch, followJira, set, setSearch, startSearch, type Transition, withdraw } from './transition';
+
+/** Brings an assignment in line with its work item as Jira shows it now. */
+export function observe(t: Transition, item: Item): Transition {
+  const before = t.next;
+  const by = before.unread?.by;
+  const seen = set(t, { item, unread: undefined, postponed: undefined });
+  if (item.progress === 'closed') return close(item.assignee === before.holder?.id ? seen : followJira(seen), { by });
+
+  const isManual = isManualChange(before, item);
+  const chooser = before.unread?.assigned?.to === item.assignee ? before.unread?.assigned?.by : undefined;
+  if (before.closed !== undefined || before.item.space !== item.space) {
+    const open = set(seen, { closed: undefined });
+    // Workflows and moves often empty the assignee. That is no release.
+    if (isManual && item.assignee !== undefined) return override(open, chooser);
+    return before.closed === undefined ? move(open, by) : reopen(open, by);
+  }
+
+  const checked = before.item.security === item.security ? seen : setSearch(seen, { hiddenFrom: undefined });
+  return noteProgress(isManual ? overrideOrTakeBack(checked, chooser) : confirmIfWritten(checked), before, by);
+}
+
+export function close(t: Transition, how: { by?: AccountId; isDeleted?: true }): Transition {
+  const { closed } = t.next;
+  const ended = set(endSearch(t), { write: undefined, unread: undefined, postponed: undefined });
+  if (closed !== undefined) return set(ended, { closed: { ...closed, isDeleted: closed.isDeleted ?? how.isDeleted } });
+  return emit(set(ended, { closed: { at: t.at, ...how } }), { type: 'assignment.closed', by: how.by });
+}
+
+function isManualChange(before: Assignment, { assignee }: Item): boolean {
+  const { write, holder, item, unread } = before;
+  const assigned = unread?.assigned;
+  // A change there and back leaves no trace but its event.
+  const isReported = assigned !== undefined && assigned.to === assignee && assigned.at > item.updatedAt;
+  if (write === undefined || write.status === 'done') {
+    return assignee !== item.assignee || (isReported && holder === undefined);
+  }
+  if (assignee === holder?.id) return false;
+  return !write.replaces.includes(assignee ?? null) || (isReported && assigned.at >= write.since);
+}
+
+/** What a person did in Jira stands. */
+export function override(t: Transition, by: AccountId | undefined): Transition {
+  const { holder, item } = t.next;
+  const released = item.assignee === undefined ? { at: t.at, by } : undefined;
+  const followed = set(endSearch(followJira(t, by)), { released });
+  return emit(followed, { type: 'assignment.overridden', from: holder?.id, to: item.assignee, by });
+}
+
+/** A rule takes a work item back only once, so that it never fights a person or an automation. */
+function overrideOrTakeBack(t: Transition, by: AccountId | undefined): Transition {
+  const { routing, holder, search, item, asked } = t.next;
+  const overridden = override(t, by);
+  const wasRouted =
+    holder === undefined ? search !== undefined : holder.how === 'accepted' || holder.how === 'automatic';
+  if (!routing?.takesBack || !wasRouted || search?.cause === 'take-back' || item.progress !== 'to-do')
+    return overridden;
+  return setSearch(startSearch(overridden, { cause: 'take-back' }, asked), { formerHolder: holder?.id });
+}
+
+function move(t: Transition, by: AccountId | undefined): Transition {
+  const followed = followJira(t);
+  const left = withdraw(followed, 'moved');
+  return isStarted(followed.next) ? left : startSearch(set(left, { holder: undefined }), { cause: 'moved', by });
+}
+
+function reopen(t: Transition, by: AccountId | undefined): Transition {
+  const { holder, item } = t.next;
+  const reopened = startSearch(holder?.id === item.assignee ? t : followJira(t), { cause: 'reopened', by });
+  return setSearch(reopened, { formerHolder: holder?.id });
+}
+
+const confirmIfWritten = (t: Transition): Transition =>
+  isUnwritten(t.next) && t.next.item.assignee === t.next.holder?.id ? confirmWrite(t) : t;
+
+/** Jira shows the holder as the assignee. */
+export function confirmWrite(t: Transition): Transition {
+  const { item, holder, write } = t.next;
+  const written = set(t, { item: { ...item, assignee: holder?.id }, write: write && { ...write, status: 'done' } });
+  return emit(written, { type: 'assignment.written', to: holder?.id });
+}
+
+const PROGRESS_EVENTS = {
+  'to-do': 'assignment.stopped',
+  'in-progress': 'assignment.started',
+  blocked: 'assignment.blocked',
+  closed: 'assignment.closed',
+} as const;
+
+function noteProgress(t: Transition, before: Assignment, by: AccountId | undefined): Transition {
+  const { item, holder, search } = t.next;
+  const progress = progressOf(item);
+  const isSame = holder === undefined || progress === progressOf(before.item);
+  const noted = isSame ? t : emit(t, { type: PROGRESS_EVENTS[progress], by });
+  const endsSearch = isStarted(t.next) && !isStarted(before) && search !== undefined && search.cause !== 'hand-over';
+  return endsSearch ? withdraw(noted, 'started') : noted;
+}

@@ -1,0 +1,85 @@
+import type { AccountId } from '../../shared/brand';
+import type { Assignment, Item } from '../assignment-schema';
+import type { RoutedSpace } from '../definition/table-schema';
+import { isUnwritten } from './assignment';
+import { observe, override } from './observe';
+import { begin, followJira, type Now, set, setSearch, startSearch, type Transition } from './transition';
+
+/** What an event or a search says about a work item. It may be outdated by the time it arrives. */
+export type Report = {
+  readonly item: Omit<Item, 'isFlagged' | 'security'>;
+  readonly by?: AccountId;
+  /** Baton made the change. */
+  readonly isOwn?: boolean;
+  /** Set if the change replaced the assignee. */
+  readonly replaced?: { readonly assignee?: AccountId };
+  readonly arrival?: 'moved' | 'reopened';
+  /** The flag or the security level changed. Events do not carry them. */
+  readonly isIncomplete?: boolean;
+};
+
+/** An assignment that only follows Jira. */
+export const tracked = (item: Item, { siteUrl }: Pick<RoutedSpace, 'siteUrl'>, now: Now): Transition =>
+  followJira(begin({ item, siteUrl, asked: [], asks: [], counted: [] }, now));
+
+/** The first report of a work item. Undefined if it needs no assignment. */
+export function open(report: Report, space: Pick<RoutedSpace, 'siteUrl' | 'since'>, now: Now): Transition | undefined {
+  const { item, by, replaced, arrival } = report;
+  if (item.progress === 'closed') return undefined;
+  // The report may be the late one of a work item that is closed by now.
+  const t = set(tracked(item, space, now), { unread: {} });
+  const isChosen = replaced !== undefined && (arrival === undefined || item.assignee !== undefined);
+  if (isChosen) return override(set(t, { holder: undefined }), by);
+  if (arrival === 'reopened') return setSearch(startSearch(t, { cause: arrival, by }), { formerHolder: item.assignee });
+  if (arrival === 'moved' && (item.progress === 'to-do' || item.assignee === undefined)) {
+    return startSearch(set(t, { holder: undefined }), { cause: arrival, by });
+  }
+  if (item.createdAt >= space.since) return startSearch(t, { cause: 'created' });
+  return item.assignee === undefined ? undefined : t;
+}
+
+/**
+ * Applies a report that continues what is known. Any other that differs makes the router read Jira, so the order of
+ * events never matters. Undefined if there is nothing new.
+ */
+export function applyReport(t: Transition, report: Report): Transition | undefined {
+  const { item: known, search, postponed, closed, unread } = t.next;
+  const { item, by, replaced, isOwn, isIncomplete } = report;
+  if (closed?.isDeleted) return undefined;
+  if (isOwn && replaced !== undefined) return giveBack(t, report);
+
+  const isNewer = item.updatedAt > known.updatedAt;
+  const mayUnblock = search?.phase.type === 'waiting' ? isNewer : postponed?.isHidden;
+  const isDifferent = COMPARED.some((name) => item[name] !== known[name]) || (isNewer && replaced !== undefined);
+  if (!isDifferent && !isIncomplete && !mayUnblock) return undefined;
+
+  const isLatest = replaced !== undefined && item.updatedAt >= (unread?.assigned?.at ?? 0);
+  const assigned = isLatest ? { at: item.updatedAt, to: item.assignee, by } : unread?.assigned;
+  const noted = set(t, { unread: { by: item.updatedAt < known.updatedAt ? unread?.by : by, assigned } });
+  if (isNewer && !mayUnblock && continues(t.next, report)) return observe(noted, { ...known, ...item });
+  return postponed?.isHidden ? set(noted, { postponed: { ...postponed, until: t.at } }) : noted;
+}
+
+const COMPARED = ['key', 'title', 'space', 'assignee', 'progress'] as const;
+
+function continues(assignment: Assignment, { item, replaced, isIncomplete }: Report): boolean {
+  const { item: known, unread, postponed } = assignment;
+  if (isIncomplete || unread !== undefined || postponed !== undefined || isUnwritten(assignment)) return false;
+  return item.space === known.space && (replaced ?? item).assignee === known.assignee;
+}
+
+/**
+ * Jira has no conditional write. The event of Baton's own change shows whom it replaced: if a person chose them between
+ * Baton's read and its write, they get the work item back.
+ */
+function giveBack(t: Transition, { item, replaced }: Report): Transition | undefined {
+  const { write, holder, item: known, unread } = t.next;
+  const chosen = replaced?.assignee;
+  if (write === undefined || item.assignee !== holder?.id || item.updatedAt < write.since) return undefined;
+  if (write.replaces.includes(chosen ?? null)) return undefined;
+
+  return set(override(set(t, { item: { ...known, assignee: chosen } }), unread?.assigned?.by), {
+    item: { ...known, assignee: item.assignee },
+    write: { status: 'owed', since: t.at, replaces: [item.assignee ?? null] },
+  });
+}

@@ -1,0 +1,190 @@
+import type { AccountId } from '../../shared/brand';
+import type { AssignmentEvent, Search } from '../assignment-schema';
+import { isStarted } from './assignment';
+import type { Match } from './match';
+import { departureOf, type Roster } from './review';
+import { type Choice, type Request, route } from './route';
+import { candidatesOf, nextTurnAt, type Team, type Turn, type Workers } from './team';
+import { ask, emit, escalate, give, reject, set, setSearch, standDown, type Transition, withdraw } from './transition';
+import { obstacleOf, waitingPhase } from './waiting';
+
+/** Everything that the choice for one work item depends on. `table` is the version of the rules. */
+export type Situation = Roster & Match & { readonly table: number; readonly workers: Workers };
+
+export type Resolution = Transition & { readonly turn?: Turn };
+
+type Attempt = Situation & { readonly search: Search; readonly team: Team };
+type Chosen = NonNullable<Choice['chosen']>;
+type Resolved = Extract<AssignmentEvent, { type: 'assignment.resolved' }>;
+
+/** Takes a search one step on: to an offer, a holder or a suggestion, or to waiting. */
+export function resolve(t: Transition, situation: Situation): Resolution {
+  const { search } = t.next;
+  if (search === undefined) return t;
+  const { teams, rule } = situation;
+  const team = teams.get(search.pool ?? rule.pool) ?? teams.get(rule.pool);
+  if (team === undefined) return withdraw(t, 'no-rule');
+  const attempt = { ...situation, search, team };
+
+  if (modeOf(attempt) === 'shadow') return shadow(t, attempt);
+  if (holderStands(t, attempt)) return standDown(t);
+  const routed = adopt(t, attempt);
+  return search.to === undefined ? askPool(routed, attempt) : askNamed(routed, attempt, search.to);
+}
+
+/** When a person passes work on, they expect an offer, whatever the rule's mode. */
+const isPassedOn = ({ cause, to, pool, by }: Search): boolean =>
+  cause === 'hand-over' || to !== undefined || (cause === 'asked' && pool !== undefined && by !== undefined);
+
+const modeOf = ({ rule, search }: Attempt): Match['rule']['mode'] => (isPassedOn(search) ? 'automatic' : rule.mode);
+
+/** Whether an assignee whom a person chose in Jira keeps the work item. */
+function holderStands({ next }: Transition, attempt: Attempt): boolean {
+  const { search, rule, team, away } = attempt;
+  const { holder } = next;
+  if (search.cause === 'take-back') return !rule.takesBack;
+  if (holder === undefined) return false;
+  if (search.cause === 'created') return !rule.takesBack || isStarted(next);
+  if (search.cause !== 'reopened' || team.members.some(({ id }) => id === holder.id)) return false;
+  return !away.has(holder.id) && departureOf(holder.id, holder.pool, attempt) === undefined;
+}
+
+function adopt(t: Transition, { table, index, rule, team, demand, search, hiddenFrom }: Attempt): Transition {
+  const routing = {
+    table,
+    rule: index,
+    ruleName: rule.name,
+    pool: team.id,
+    poolName: team.name,
+    lead: team.lead,
+    takesBack: rule.takesBack || undefined,
+    comments: rule.comments || undefined,
+  };
+  const { routing: former, holder, escalation } = t.next;
+  const isSameRule = former?.table === table && former.rule === index && former.pool === team.id;
+  const hidden = [...new Set([...(search.hiddenFrom ?? []), ...hiddenFrom])];
+  return setSearch(set(t, { routing, escalation: escalation?.to === team.lead ? escalation : undefined }), {
+    demand,
+    hiddenFrom: hidden.length === 0 ? undefined : hidden,
+    cause: search.cause === 'created' && holder !== undefined ? 'take-back' : search.cause,
+    phase: isSameRule ? search.phase : { type: 'due' },
+  });
+}
+
+function shadow(t: Transition, attempt: Attempt): Resolution {
+  const { choice, turn } = choose(t, attempt, `shadow:${attempt.team.id}`);
+  const explained = explain(standDown(t), attempt, choice, { outcome: 'shadow' });
+  return { ...explained, turn: turn && { ...turn, topics: undefined } };
+}
+
+function askNamed(t: Transition, attempt: Attempt, id: AccountId): Resolution {
+  const { search, away } = attempt;
+  if (t.next.asked.includes(id)) {
+    if (search.cause === 'hand-over') return withdraw(t, 'not-accepted');
+    return resolve(setSearch(t, { to: undefined, reason: undefined }), attempt);
+  }
+  const because = departureOf(id, undefined, attempt) ?? (away.has(id) ? 'away' : undefined);
+  if (because !== undefined) return resolve(reject(t, { who: id, because, by: search.by }), attempt);
+  const chosen = { id, why: 'named' } as const;
+  return offer(t, attempt, { chosen, candidates: [] }, chosen);
+}
+
+function askPool(t: Transition, attempt: Attempt): Resolution {
+  const { choice, turn } = choose(t, attempt, attempt.team.id);
+  const { chosen } = choice;
+  if (chosen === undefined) return wait(t, attempt, choice);
+  if (chosen.why === 'before') return assign(t, attempt, choice, chosen);
+  if (chosen.id === t.next.holder?.id) return { ...assign(t, attempt, choice, chosen), turn };
+  if (modeOf(attempt) === 'suggest') return { ...suggest(t, attempt, choice, chosen), turn };
+  const needsAcceptance = attempt.rule.needsAcceptance || isPassedOn(attempt.search);
+  return { ...(needsAcceptance ? offer : assign)(t, attempt, choice, chosen), turn };
+}
+
+/** The rule's skills do not bind a pool that a person chose instead. */
+const skillsOf = ({ team, rule, demand }: Attempt): Request['skills'] =>
+  team.id === rule.pool || team.id === rule.fallbackPool ? demand.skills : undefined;
+
+function choose({ next, at }: Transition, attempt: Attempt, queue: string): { choice: Choice; turn?: Turn } {
+  const { team, workers, rule, demand, search } = attempt;
+  const candidates = candidatesOf(team, workers, next.item.id, queue);
+  const request: Request = {
+    ...demand,
+    skills: skillsOf(attempt),
+    strategy: rule.strategy,
+    asked: next.asked,
+    hiddenFrom: next.search?.hiddenFrom,
+    formerHolder: search.formerHolder,
+  };
+  const first = route(request, candidates, at);
+  // Another pool may have no schedule, and the person on call may have no backup to hand over to.
+  const mayWiden = rule.strategy === 'on-call' && (search.cause === 'hand-over' || team.id !== rule.pool);
+  const choice =
+    first.chosen === undefined && mayWiden ? route({ ...request, strategy: 'least-loaded' }, candidates, at) : first;
+  if (choice.chosen === undefined) return { choice };
+  const { id: person, headStart } = choice.chosen;
+  return { choice, turn: { person, queue, at: nextTurnAt(candidates, at), headStart, topics: demand.topics } };
+}
+
+function offer(t: Transition, attempt: Attempt, choice: Choice, { id: to, why }: Chosen): Transition {
+  const { rule, team } = attempt;
+  const isOnCall =
+    rule.strategy === 'on-call' && team.members.some(({ id, layer }) => id === to && layer !== undefined);
+  const until = isOnCall ? t.at + rule.acceptMinutes * 60_000 : team.after(to, rule.acceptMinutes);
+  const phase = { type: 'offered', round: t.sequence, to, why, at: t.at, until } as const;
+  const offered = setSearch(set(ask(t, 'offer', to), { escalation: undefined }), { phase, gone: undefined });
+  return explain(offered, attempt, choice, { outcome: 'offered', until, gone: attempt.search.gone });
+}
+
+function suggest(t: Transition, attempt: Attempt, choice: Choice, { id: to, why }: Chosen): Transition {
+  const asked = set(ask(t, 'suggestion', attempt.team.lead), { escalation: undefined });
+  const suggested = setSearch(asked, { phase: { type: 'suggested', round: t.sequence, to, why } });
+  return explain(suggested, attempt, choice, { outcome: 'suggested' });
+}
+
+function assign(t: Transition, attempt: Attempt, choice: Choice, { id, why }: Chosen): Transition {
+  const how = t.next.search?.cause === 'take-back' ? 'taken-back' : 'automatic';
+  const told = explain(ask(t, 'assigned', id), attempt, choice, { outcome: 'assigned', gone: attempt.search.gone });
+  return give(told, { id, how, why, pool: attempt.team.id, round: t.sequence });
+}
+
+function wait(t: Transition, attempt: Attempt, choice: Choice): Resolution {
+  const { rule, team, teams, search } = attempt;
+  const obstacle = obstacleOf(t.next, choice.candidates, rule.strategy);
+  const { fallbackPool = team.id } = rule;
+  if (obstacle === 'not-accepted' && fallbackPool !== team.id && teams.has(fallbackPool)) {
+    return resolve(setSearch(t, { pool: fallbackPool }), attempt);
+  }
+  if (obstacle === 'not-accepted' && search.cause === 'hand-over') return withdraw(t, 'not-accepted');
+
+  const before = t.next.search?.phase;
+  const known = before?.type === 'waiting' && before.obstacle === obstacle ? before : undefined;
+  const phase = waitingPhase({ obstacle, known, rule, team, skills: skillsOf(attempt), since: search.since, at: t.at });
+  const { escalation } = t.next;
+  const waiting = set(setSearch(t, { phase }), { escalation: escalation && { ...escalation, because: obstacle } });
+  const explained = known === undefined ? explain(waiting, attempt, choice, { outcome: 'waiting' }) : waiting;
+  const isDue = escalation === undefined && phase.escalateAt <= t.at;
+  return isDue ? escalate(explained, { to: team.lead, because: obstacle }) : explained;
+}
+
+function explain(
+  t: Transition,
+  attempt: Attempt,
+  { chosen, candidates }: Choice,
+  result: Pick<Resolved, 'outcome' | 'until' | 'gone'>,
+): Transition {
+  const { table, index, rule, team, demand } = attempt;
+  return emit(set(t, { explainedAt: t.sequence }), {
+    type: 'assignment.resolved',
+    ...result,
+    to: chosen?.id,
+    why: chosen?.why,
+    table,
+    rule: index,
+    ruleName: rule.name,
+    pool: team.id,
+    poolName: team.name,
+    alsoMatched: demand.alsoMatched,
+    skills: skillsOf(attempt),
+    candidates,
+  });
+}

@@ -1,0 +1,88 @@
+import type { AccountId } from '../../shared/brand';
+import { isStarted, isUnwritten } from './assignment';
+import type { Departure } from './codes';
+import type { Team } from './team';
+import { emit, escalate, followJira, reject, set, setSearch, startSearch, type Transition } from './transition';
+
+/** What the router knows about the people around one work item. */
+export type Roster = {
+  /** By pool id. */
+  readonly teams: ReadonlyMap<string, Team>;
+  /** These two also cover its holder and its nominee if they are in no pool. */
+  readonly inactive: ReadonlySet<AccountId>;
+  readonly away: ReadonlySet<AccountId>;
+  /** Jira has just said that they may not see it. */
+  readonly hiddenFrom: readonly AccountId[];
+};
+
+/** What Baton knows about an account can be this old, so a more recent choice by hand is better informed. */
+const PROFILE_AGE_MS = 86_400_000;
+
+/** Ends an offer whose time is over, and takes work from people who cannot keep it. */
+export const review = (t: Transition, roster: Roster): Transition =>
+  reviewHolder(reviewNominee(followPool(t, roster), roster), roster);
+
+/** `pool` is the one that Baton chose them from. */
+export function departureOf(person: AccountId, pool: string | undefined, roster: Roster): Departure | undefined {
+  if (roster.inactive.has(person)) return 'inactive';
+  if (roster.hiddenFrom.includes(person)) return 'cannot-see';
+  const team = pool === undefined ? undefined : roster.teams.get(pool);
+  if (team === undefined) return undefined;
+  const member = team.members.find(({ id }) => id === person);
+  if (member === undefined) return 'left-pool';
+  return member.isAssignable ? undefined : 'not-assignable';
+}
+
+/** A new lead is asked what the former one had not answered. */
+function followPool(t: Transition, { teams }: Roster): Transition {
+  const { routing, search, escalation } = t.next;
+  const team = routing && teams.get(routing.pool);
+  if (routing === undefined || team === undefined) return t;
+  const followed = set(t, { routing: { ...routing, lead: team.lead, poolName: team.name } });
+  if (team.lead === routing.lead) return followed;
+  if (search?.phase.type === 'suggested') return setSearch(followed, { phase: { type: 'due' } });
+  return escalation === undefined ? followed : escalate(followed, { ...escalation, to: team.lead });
+}
+
+function reviewNominee(t: Transition, roster: Roster): Transition {
+  const { search, routing } = t.next;
+  if (search === undefined || !('to' in search.phase)) return t;
+  const { phase } = search;
+  const who = phase.to;
+  const departure = departureOf(who, phase.why === 'named' ? undefined : routing?.pool, roster);
+  if (departure !== undefined) return reject(t, { who, because: departure });
+  if (roster.away.has(who)) return reject(t, { who, because: 'away' });
+  return phase.type === 'offered' && phase.until <= t.at ? reject(t, { who, because: 'timed-out' }) : t;
+}
+
+function reviewHolder(t: Transition, roster: Roster): Transition {
+  const { holder, routing, search, escalation } = t.next;
+  if (holder === undefined || routing === undefined || search !== undefined || isUnwritten(t.next)) return t;
+  const departure = departureOf(holder.id, holder.pool, roster);
+  if (departure === undefined) {
+    // Access is checked only when it may have changed, so no news is not good news.
+    if (escalation === undefined || escalation.departure === 'cannot-see') return t;
+    return emit(set(t, { escalation: undefined }), { type: 'assignment.withdrawn', because: 'started' });
+  }
+  if (holder.pool === undefined && departure === 'inactive' && t.at - holder.since < PROFILE_AGE_MS) return t;
+  if (isStarted(t.next)) {
+    return escalation === undefined ? escalate(t, { to: routing.lead, because: 'holder-gone', departure }) : t;
+  }
+  const gone = { who: holder.id, because: departure };
+  const left = set(reject(t, gone), { holder: undefined, write: undefined });
+  return setSearch(startSearch(left, { cause: 'holder-gone' }, [holder.id]), { gone });
+}
+
+/** Jira does not take the holder as the assignee. The search goes on where it had ended. */
+export function refuseHolder(t: Transition, because: Departure): Transition {
+  const { holder, search, asked: before } = t.next;
+  if (holder === undefined)
+    return emit(set(followJira(t), { released: undefined }), { type: 'assignment.written', to: t.next.item.assignee });
+  const gone = { who: holder.id, because };
+  const asked = [...new Set([...before, holder.id])];
+  const reverted = followJira(emit(set(t, { asked }), { type: 'assignment.rejected', ...gone, by: holder.by }));
+  const isHeld = reverted.next.holder !== undefined;
+  if (search !== undefined || (isHeld && holder.pool === undefined)) return reverted;
+  const cause = isStarted(reverted.next) ? 'hand-over' : 'holder-gone';
+  return setSearch(startSearch(reverted, { cause, pool: holder.pool }, asked), { gone });
+}

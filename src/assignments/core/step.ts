@@ -1,0 +1,62 @@
+import type { AccountId } from '../../shared/brand';
+import type { Assignment } from '../assignment-schema';
+import { carriersOf } from './assignment';
+import type { Match } from './match';
+import { type Resolution, resolve } from './resolve';
+import type { Roster } from './review';
+import { IDLE, type Workers, withTurn, withWork } from './team';
+import { set, type Transition } from './transition';
+
+/** One work item's change, with the people whose load or turn it changes. They are stored together. */
+export type Step = { readonly transition: Transition; readonly workers: Workers };
+
+/** A work item in a run of the router. `match` is set if a person has to be found for it. */
+export type Job = {
+  readonly transition: Transition;
+  readonly roster: Roster;
+  readonly match?: Match & { readonly table: number };
+};
+
+export const needsPerson = ({ search, postponed }: Assignment): boolean =>
+  postponed === undefined && (search?.phase.type === 'due' || search?.phase.type === 'waiting');
+
+/** People who no longer have it, although their open work still lists it. */
+export const relievedOf = (assignment: Assignment): readonly AccountId[] =>
+  assignment.counted.filter((id) => !carriersOf(assignment).includes(id));
+
+/** Work that only changes a load comes first, then work that frees a place, then the rest by priority and age. */
+export function compareJobs(a: Job, b: Job): number {
+  const stage = ({ match, transition }: Job) =>
+    match === undefined ? 0 : 2 - Math.min(1, relievedOf(transition.next).length);
+  const [one, other] = [a.transition.next.item, b.transition.next.item];
+  return (
+    stage(a) - stage(b) ||
+    (a.match?.demand.urgency ?? 0) - (b.match?.demand.urgency ?? 0) ||
+    one.createdAt - other.createdAt ||
+    Number(one.id) - Number(other.id)
+  );
+}
+
+/** Decides one job after the other, each with the loads that the earlier ones left. */
+export function takeSteps<J extends Job>(jobs: readonly J[], before: Workers): readonly (J & Step)[] {
+  const workers = new Map(before);
+  return jobs.map((job) => {
+    const { transition, roster, match } = job;
+    const step = count(
+      match === undefined ? transition : resolve(transition, { ...roster, ...match, workers }),
+      workers,
+    );
+    for (const [id, worker] of step.workers) workers.set(id, worker);
+    return { ...job, ...step };
+  });
+}
+
+function count({ turn, ...t }: Resolution, all: Workers): Step {
+  const { counted, item } = t.next;
+  const carriers = carriersOf(t.next);
+  const changed = [...relievedOf(t.next), ...carriers.filter((id) => !counted.includes(id))];
+  const workers = new Map(changed.map((id) => [id, withWork(all.get(id) ?? IDLE, item.id, carriers.includes(id))]));
+  if (turn !== undefined)
+    workers.set(turn.person, withTurn(workers.get(turn.person) ?? all.get(turn.person) ?? IDLE, turn));
+  return { transition: changed.length === 0 ? t : set(t, { counted: carriers }), workers };
+}

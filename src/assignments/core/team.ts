@@ -1,0 +1,58 @@
+import type { AccountId, Instant } from '../../shared/brand';
+import type { Worker } from '../router/workers';
+import type { Candidate, HeadStart } from './route';
+
+/** A pool at one instant, for work in one space. */
+export type Team = {
+  readonly id: string;
+  readonly name: string;
+  readonly lead: AccountId;
+  readonly members: readonly Omit<Candidate, 'open' | 'turnAt' | 'headStart' | 'topics'>[];
+  /** When the next shift begins or absence ends. */
+  readonly changesAt: Instant;
+  /** Adds minutes of a person's working hours to the instant. With 0, when they work next. */
+  after(person: AccountId, minutes: number): Instant;
+};
+
+export type Workers = ReadonlyMap<AccountId, Worker>;
+
+/** A person was chosen. `queue` is the id of the pool, with a prefix in shadow mode, which keeps turns of its own. */
+export type Turn = {
+  readonly person: AccountId;
+  readonly queue: string;
+  readonly at: Instant;
+  readonly headStart?: HeadStart;
+  readonly topics?: readonly string[];
+};
+
+export const IDLE: Worker = { open: [], turns: {}, topics: {} };
+
+const KEPT_TOPICS = 50;
+
+/** The members with their load, not counting the work item in question. */
+export function candidatesOf(team: Team, workers: Workers, itemId: string, queue = team.id): readonly Candidate[] {
+  return team.members.map((member) => {
+    const { open, turns, topics } = workers.get(member.id) ?? IDLE;
+    const { at: turnAt = 0, headStart } = turns[queue] ?? {};
+    return { ...member, open: open.length - Number(open.includes(itemId)), turnAt, headStart, topics };
+  });
+}
+
+/** Later than all other turns, so that turns within one millisecond keep their order. */
+export const nextTurnAt = (candidates: readonly Candidate[], at: Instant): Instant =>
+  Math.max(at, ...candidates.map(({ turnAt, backAt }) => Math.max(turnAt, backAt) + 1));
+
+export function withTurn(worker: Worker, { queue, at, headStart, topics = [] }: Turn): Worker {
+  const known = Object.entries({ ...worker.topics, ...Object.fromEntries(topics.map((topic) => [topic, at])) });
+  return {
+    ...worker,
+    turns: { ...worker.turns, [queue]: { at, headStart } },
+    topics: Object.fromEntries(known.sort(([, a], [, b]) => b - a).slice(0, KEPT_TOPICS)),
+  };
+}
+
+/** Work is listed by id, so counting it twice changes nothing. */
+export function withWork(worker: Worker, itemId: string, isOpen: boolean): Worker {
+  const others = worker.open.filter((id) => id !== itemId);
+  return { ...worker, open: isOpen ? [...others, itemId] : others };
+}

@@ -1,0 +1,83 @@
+import type { AccountId, Instant } from '../../shared/brand';
+import type { Ask, Assignment, AssignmentEvent, Holder, Search, Withdrawal } from '../assignment-schema';
+import { isUnwritten } from './assignment';
+
+/** `sequence` is the number of the next event. */
+export type Now = { readonly at: Instant; readonly sequence: number };
+
+/** An assignment while it is being changed, with the events so far. */
+export type Transition = Now & { readonly next: Assignment; readonly events: readonly AssignmentEvent[] };
+
+type Rejection = Omit<Extract<AssignmentEvent, { type: 'assignment.rejected' }>, 'type'>;
+
+/** Older messages have ended long ago, and are left as they are. */
+const KEPT_ASKS = 10;
+
+export const begin = (next: Assignment, now: Now): Transition => ({ ...now, next, events: [] });
+
+export const set = (t: Transition, patch: Partial<Assignment>): Transition => ({ ...t, next: { ...t.next, ...patch } });
+
+export const emit = (t: Transition, event: AssignmentEvent): Transition => ({
+  ...t,
+  sequence: t.sequence + 1,
+  events: [...t.events, event],
+});
+
+export const setSearch = (t: Transition, patch: Partial<Search>): Transition =>
+  set(t, { search: t.next.search && { ...t.next.search, ...patch } });
+
+/** Adds a message, whose round is the sequence of the next event. */
+export const ask = (t: Transition, kind: Ask['kind'], to: AccountId): Transition =>
+  set(t, { asks: [...t.next.asks, { kind, round: t.sequence, to }].slice(-KEPT_ASKS) });
+
+export const endSearch = (t: Transition): Transition =>
+  set(t, { search: undefined, escalation: undefined, released: undefined, withdrawn: undefined });
+
+export function startSearch(
+  t: Transition,
+  wish: Pick<Search, 'cause' | 'by' | 'reason' | 'pool' | 'to'>,
+  asked: readonly AccountId[] = [],
+): Transition {
+  const started = set(endSearch(t), { asked, search: { ...wish, since: t.at, phase: { type: 'due' } } });
+  return emit(started, { type: 'assignment.requested', key: t.next.item.key, ...wish });
+}
+
+/** The person is not asked again in this round, and the search goes on. */
+export function reject(t: Transition, rejection: Rejection): Transition {
+  const asked = [...new Set([...t.next.asked, rejection.who])];
+  return emit(setSearch(set(t, { asked }), { phase: { type: 'due' } }), { type: 'assignment.rejected', ...rejection });
+}
+
+/** Jira's assignee is the holder, and Baton has nothing to write. */
+export function followJira(t: Transition, by?: AccountId): Transition {
+  const { assignee: id } = t.next.item;
+  return set(t, { write: undefined, holder: id && { id, since: t.at, how: 'jira', by } });
+}
+
+/** Ends the search without a new holder. */
+export const standDown = (t: Transition): Transition =>
+  endSearch(t.next.holder === undefined && !isUnwritten(t.next) ? followJira(t) : t);
+
+export const withdraw = (t: Transition, because: Withdrawal): Transition =>
+  emit(set(standDown(t), { withdrawn: because }), { type: 'assignment.withdrawn', because });
+
+/** Ends the search with a new holder, who is yet to be written to Jira. */
+export function give(t: Transition, holder: Omit<Holder, 'since'>, reason?: string): Transition {
+  const { item, write, holder: former } = t.next;
+  // An earlier write may have reached Jira although Baton never saw the answer.
+  const unconfirmed = isUnwritten(t.next) ? [...(write?.replaces ?? []), former?.id ?? null] : [];
+  const replaces = [...new Set([item.assignee ?? null, ...unconfirmed])];
+  const given = set(endSearch(t), {
+    holder: { ...holder, since: t.at },
+    write: { status: 'owed', since: t.at, replaces },
+  });
+  const { id: to, how, by } = holder;
+  const from = former?.id === to ? undefined : former?.id;
+  if (from === undefined && by === undefined) return given;
+  return emit(given, { type: 'assignment.reassigned', from, to, how, by, reason });
+}
+
+export function escalate(t: Transition, about: Omit<NonNullable<Assignment['escalation']>, 'round'>): Transition {
+  const escalation = { ...about, round: t.sequence };
+  return emit(set(ask(t, 'escalation', about.to), { escalation }), { type: 'assignment.escalated', ...escalation });
+}

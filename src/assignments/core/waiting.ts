@@ -1,0 +1,63 @@
+import type { Instant } from '../../shared/brand';
+import { nameKey } from '../../shared/names';
+import type { Assignment, RankedCandidate, Search } from '../assignment-schema';
+import type { Rule } from '../definition/table-schema';
+import type { Obstacle, Strategy } from './codes';
+import type { Team } from './team';
+
+type Waiting = Extract<Search['phase'], { type: 'waiting' }>;
+
+/** Why none of the candidates can take a work item. */
+export function obstacleOf(
+  { holder }: Assignment,
+  candidates: readonly RankedCandidate[],
+  strategy: Strategy,
+): Obstacle {
+  const found = new Set(candidates.flatMap(([id, , , why]) => (id === holder?.id && why === 'asked' ? [] : [why])));
+  const isSoonFree = found.has('off-shift') || found.has('at-capacity');
+  // A round waits for the next morning, but not for the end of a vacation. Work for people on call waits for neither.
+  if (found.has('asked') && (strategy === 'on-call' || !isSoonFree)) return 'not-accepted';
+  if (isSoonFree || found.has('away')) return 'unavailable';
+  return LASTING.find((each) => found.has(each)) ?? 'no-members';
+}
+
+const LASTING = ['lacks-skill', 'cannot-see', 'not-assignable'] as const;
+
+/** Changes wake waiting work at once. These retries only make up for a wake-up that was lost. */
+const SHORTEST_RETRY_MS = 5 * 60_000;
+const LONGEST_RETRY_MS = 3_600_000;
+
+type Wait = {
+  readonly obstacle: Obstacle;
+  /** Set if it has been waiting for the same reason. */
+  readonly known: Waiting | undefined;
+  readonly rule: Rule;
+  readonly team: Team;
+  readonly skills: readonly string[] | undefined;
+  readonly since: Instant;
+  readonly at: Instant;
+};
+
+export function waitingPhase(wait: Wait): Waiting {
+  const { obstacle, known, team, since, at } = wait;
+  const pauseMs = Math.min(Math.max(at - since, SHORTEST_RETRY_MS), LONGEST_RETRY_MS);
+  const retryAt = known !== undefined && known.retryAt > at ? known.retryAt : at + pauseMs;
+  return {
+    type: 'waiting',
+    obstacle,
+    skills: obstacle === 'lacks-skill' ? missingSkills(wait) : undefined,
+    retryAt: Math.min(retryAt, team.changesAt),
+    escalateAt: known?.escalateAt ?? escalationTime(wait),
+  };
+}
+
+/** Those that no member has, or all of them if only their combination is missing. */
+function missingSkills({ skills = [], team }: Wait): readonly string[] {
+  const missing = skills.filter((skill) => !team.members.some((member) => member.skills.has(nameKey(skill))));
+  return missing.length === 0 ? skills : missing;
+}
+
+function escalationTime({ obstacle, rule, team, at }: Wait): Instant {
+  if (obstacle === 'unavailable') return team.after(team.lead, rule.acceptMinutes);
+  return obstacle === 'not-accepted' && rule.strategy !== 'on-call' ? team.after(team.lead, 0) : at;
+}

@@ -1,0 +1,46 @@
+import type { Ports } from '../../ports';
+import type { Instant } from '../../shared/brand';
+
+/** Changes within this time share a run, so that a bulk import does not fill the queue. */
+const WINDOW_SECONDS = 3;
+/** How long a change may take to show in the router's work list. */
+export const INDEX_LAG_SECONDS = 3;
+const WINDOW_KEY = 'router:window';
+const ALARM_KEY = 'router:alarm';
+const TTL_SECONDS = 3_600;
+
+/**
+ * Queues runs of the router. Its notes only save tasks: each is written after the task that it stands for, and the sweep
+ * finds due work without them.
+ */
+export function createAlarm({ store, clock, queue }: Pick<Ports, 'store' | 'clock' | 'queue'>) {
+  const read = async (key: string): Promise<Instant> => Number((await store.getMany([{ key }])).get(key) ?? 0);
+  const note = (key: string, value: Instant): Promise<void> => store.setMany([{ key, value }], TTL_SECONDS);
+
+  return {
+    /** For a person who is waiting. The ids spare the run the lag of its work list. */
+    now: (ids: readonly string[]): Promise<void> => queue.push('commands', { type: 'route', ids }),
+
+    /** At once for the first change of a burst, and a few seconds later for the rest. */
+    async soon(ids: readonly string[]): Promise<void> {
+      const at = clock.now();
+      if (at < (await read(WINDOW_KEY))) return;
+      const later = { task: { type: 'route' }, delaySeconds: WINDOW_SECONDS + INDEX_LAG_SECONDS };
+      await queue.pushAll('commands', ids.length === 0 ? [later] : [{ task: { type: 'route', ids } }, later]);
+      await note(WINDOW_KEY, at + WINDOW_SECONDS * 1_000);
+    },
+
+    /** Does nothing if an earlier alarm is set, whose run will set the next. */
+    async at(dueAt: Instant): Promise<void> {
+      const set = await read(ALARM_KEY);
+      const now = clock.now();
+      const delaySeconds = Math.max(INDEX_LAG_SECONDS, Math.ceil((dueAt - now) / 1_000));
+      const ringsAt = now + delaySeconds * 1_000;
+      if (now < set && set < ringsAt + 1_000) return;
+      await queue.push('commands', { type: 'route' }, delaySeconds);
+      await note(ALARM_KEY, ringsAt);
+    },
+  };
+}
+
+export type Alarm = ReturnType<typeof createAlarm>;

@@ -1,0 +1,48 @@
+import * as z from 'zod/mini';
+import { keyPart } from '../../ledger/document';
+import type { EntityWrite, Store } from '../../ports';
+import type { AccountId } from '../../shared/brand';
+import { type DeepReadonly, readOrThrow } from '../../shared/parse';
+
+const worker = z.object({
+  /** Ids of the work items that are offered or assigned to them. */
+  open: z.array(z.string()),
+  /** By pool. */
+  turns: z.record(
+    z.string(),
+    z.object({
+      at: z.number(),
+      headStart: z.optional(z.object({ from: z.number(), usage: z.number(), open: z.number() })),
+    }),
+  ),
+  topics: z.record(z.string(), z.number()),
+});
+const row = z.object({ version: z.number(), data: z.object({ v: z.literal(1), worker }) });
+
+/** A person's open work and turns, over all pools. */
+export type Worker = DeepReadonly<z.output<typeof worker>>;
+export type StoredWorker = Worker & { readonly version: number };
+
+/** People who never had work are missing. */
+export async function loadWorkers(
+  store: Pick<Store, 'getMany'>,
+  accounts: readonly AccountId[],
+): Promise<ReadonlyMap<AccountId, StoredWorker>> {
+  const ids = [...new Set(accounts)];
+  const found = await store.getMany(ids.map((id) => ({ entity: 'worker', key: keyPart(id) })));
+  return new Map(
+    ids.flatMap((id) => {
+      if (!found.has(keyPart(id))) return [];
+      const { version, data } = readOrThrow(row, found.get(keyPart(id)), 'stored worker');
+      return [[id, { ...data.worker, version }]];
+    }),
+  );
+}
+
+/** Replaces the row that has this version. */
+export const toWorkerWrite = (id: AccountId, { open, turns, topics }: Worker, version: number): EntityWrite => ({
+  entity: 'worker',
+  key: keyPart(id),
+  value: { version: version + 1, data: { v: 1, worker: { open, turns, topics } } },
+  ifVersion: version,
+});

@@ -1,0 +1,104 @@
+import { pagesOf } from '../ledger/pages';
+import type { Codec, Stored } from '../ledger/record';
+import type { EntityQuery, Store } from '../ports';
+import type { AccountId, Instant } from '../shared/brand';
+import { asRecord, readOrThrow } from '../shared/parse';
+import { NEVER } from '../time/instant';
+import { type Assignment, type AssignmentEvent, assignmentRecord } from './assignment-schema';
+import { ASSIGNMENT_PREFIX, assignmentId, dueAt, nomineeOf, offerOf } from './core/assignment';
+
+export type StoredAssignment = Stored<Assignment, AssignmentEvent>;
+
+/** `offered` includes suggestions. `open` is all other work that is not closed, with or without a holder. */
+export const OPEN_LISTS = ['offered', 'waiting', 'open'] as const;
+export type List = (typeof OPEN_LISTS)[number] | 'closed';
+
+/** The assignments of a pool, a space or a person. Without any of them, all. */
+export type Scope = { readonly pool?: string; readonly space?: string; readonly person?: string };
+
+const NONE = 'none';
+/** Longer than any age, so that waiting work sorts by priority first. */
+const URGENCY_MS = 1e13;
+const MOST_LISTED = 1_000;
+
+export const assignmentCodec: Codec<Assignment, AssignmentEvent> = {
+  entity: 'assignment',
+
+  parse(value) {
+    const { version, data } = readOrThrow(assignmentRecord, value, 'stored assignment');
+    const { assignment: state, sequence, owed, commands } = data;
+    return { id: assignmentId(state.item.id), version, sequence, state, owed, commands };
+  },
+
+  write: ({ state, sequence, owed, commands }) => ({
+    state: listOf(state),
+    pool: state.routing?.pool ?? NONE,
+    person: nomineeOf(state) ?? state.holder?.id ?? NONE,
+    space: state.item.space,
+    since: state.closed?.at ?? state.item.createdAt + (state.search?.demand?.urgency ?? 0) * URGENCY_MS,
+    dueAt: dueAt(state) ?? NEVER,
+    owedSince: owed[0]?.at ?? 0,
+    data: { v: 1, sequence, assignment: state, owed, commands },
+  }),
+};
+
+function listOf(assignment: Assignment): List {
+  if (assignment.closed !== undefined) return 'closed';
+  if (assignment.search === undefined) return 'open';
+  return nomineeOf(assignment) === undefined ? 'waiting' : 'offered';
+}
+
+function queryOf(list: List, { pool, space, person }: Scope): Omit<EntityQuery, 'limit'> {
+  if (pool !== undefined) return { entity: 'assignment', index: 'by-pool', partition: [pool, list] };
+  if (space !== undefined) return { entity: 'assignment', index: 'by-space', partition: [space, list] };
+  if (person !== undefined) return { entity: 'assignment', index: 'by-person', partition: [person, list] };
+  return { entity: 'assignment', index: 'by-state', partition: [list] };
+}
+
+export function createAssignmentQueries(store: Store) {
+  /** Reads by key, in the order of the ids. Missing assignments are left out. */
+  async function byIds(ids: readonly string[]): Promise<readonly StoredAssignment[]> {
+    const exact = await store.getMany(ids.map((key) => ({ entity: 'assignment', key })));
+    return ids.flatMap((id) => (exact.has(id) ? [assignmentCodec.parse(exact.get(id))] : []));
+  }
+
+  /** One page of ids. The index lags behind. */
+  async function inList(list: List, scope: Scope, { cursor, limit = 100 }: { cursor?: string; limit?: number } = {}) {
+    const page = await store.query({ ...queryOf(list, scope), limit, cursor });
+    return { ids: page.rows.map(({ key }) => key), cursor: page.cursor };
+  }
+
+  /** By priority and age. Each is read again by key, because the index lags behind. */
+  async function allIn(list: List, scope: Scope, most = MOST_LISTED): Promise<readonly StoredAssignment[]> {
+    const ids = new Set<string>();
+    for await (const rows of pagesOf(store, queryOf(list, scope))) {
+      for (const { key } of rows) ids.add(key);
+      if (ids.size >= most) break;
+    }
+    return (await byIds([...ids])).filter(({ state }) => listOf(state) === list);
+  }
+
+  /** What is due at `at`, and when the next falls due, if that is before `to`. */
+  async function due(at: Instant, to: Instant, most: number): Promise<{ ids: readonly string[]; nextAt?: Instant }> {
+    const ids: string[] = [];
+    for await (const rows of pagesOf(store, { entity: 'assignment', index: 'by-due', range: { from: 1, to } })) {
+      for (const { key, value } of rows.filter((row) => row.key.startsWith(ASSIGNMENT_PREFIX))) {
+        const nextAt = Number(asRecord(value).dueAt);
+        if (nextAt > at || ids.length === most) return { ids, nextAt };
+        ids.push(key);
+      }
+    }
+    return { ids };
+  }
+
+  return {
+    byIds,
+    inList,
+    due,
+    waitingIn: (pool: string, most?: number): Promise<readonly StoredAssignment[]> => allIn('waiting', { pool }, most),
+    offeredTo: async (person: AccountId): Promise<readonly StoredAssignment[]> =>
+      (await allIn('offered', { person })).filter(({ state }) => offerOf(state)?.to === person),
+  };
+}
+
+export type AssignmentQueries = ReturnType<typeof createAssignmentQueries>;
