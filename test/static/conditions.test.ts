@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { checkCondition } from '../../src/approvals/definition/check/condition';
+import { checkCondition } from '../../src/subjects/check-condition';
 import type { Condition } from '../../src/subjects/core/condition';
 import { holds } from '../../src/subjects/core/condition';
 import {

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { type PersonId, toAccountId, toApprovalId, toDefinitionId, toExternalId, toPersonId } from '../../shared/brand';
 import { tidy } from '../../shared/names';
-import { checkAccount, checkEmail } from '../definition/check/shapes';
+import { checkAccount, checkEmail } from '../../shared/shapes';
 
 const MAX_ID_CHARS = 255;
 const EXTERNAL = 'mailto:';

@@ -1,12 +1,12 @@
 import * as z from 'zod/mini';
 import { DELIVERY_MODES } from '../../delivery/core/delivery';
 import { toAccountId, toDefinitionId, toPersonId, toSlackTeamId } from '../../shared/brand';
+import type { DefinitionFault } from '../../shared/faults';
 import { tidy } from '../../shared/names';
 import { type DeepReadonly, MAX_ISSUES, parseJson, toIssues } from '../../shared/parse';
 import { err, ok, type Result } from '../../shared/result';
 import { condition } from '../../subjects/condition-schema';
 import { calendar } from '../../time/calendar-schema';
-import type { DefinitionFault } from './check/faults';
 
 /** A definition as it is stored, exported and edited. Schemas that a click rarely needs are lazy: a cold start is faster. */
 const text = z.string();

@@ -1,10 +1,10 @@
+import { checkCount, checkEach, checkOnce, type Faults, faultIf } from '../../../shared/faults';
+import { checkProject, checkSpace } from '../../../shared/shapes';
+import { checkCondition } from '../../../subjects/check-condition';
 import type { Condition } from '../../../subjects/core/condition';
 import type { Effect, Subject } from '../../../subjects/core/model';
 import type { Asked, Draft, Scope } from '../../core/definition';
 import { canHold, kindsOf } from '../../core/scope';
-import { checkCondition } from './condition';
-import { checkCount, checkEach, checkOnce, type Faults, faultIf } from './faults';
-import { checkProject, checkSpace } from './shapes';
 
 const MAX_KEYS = 100;
 

@@ -1,5 +1,8 @@
 import type { Delivery } from '../../../delivery/core/delivery';
+import { checkCount, checkEach, checkOnce, checkText, checkWhole, type Faults, faultIf } from '../../../shared/faults';
 import { nameKey } from '../../../shared/names';
+import { checkAccount, checkEmail, checkFieldId, checkSlackChannel, checkSlackTeam } from '../../../shared/shapes';
+import { checkCondition } from '../../../subjects/check-condition';
 import {
   type Asked,
   type Deadline,
@@ -10,9 +13,6 @@ import {
   type StepDefinition,
   type Vote,
 } from '../../core/definition';
-import { checkCondition } from './condition';
-import { checkCount, checkEach, checkOnce, checkText, checkWhole, type Faults, faultIf } from './faults';
-import { checkAccount, checkEmail, checkFieldId, checkSlackChannel, checkSlackTeam } from './shapes';
 
 export const MAX_NAME_CHARS = 100;
 

@@ -1,4 +1,4 @@
-import { ACCOUNT_ID } from '../../../shared/brand';
+import { ACCOUNT_ID } from './brand';
 import { checkShape, type Faults } from './faults';
 
 const FIELD = /^[A-Za-z][A-Za-z0-9_]{0,99}$/;

@@ -1,7 +1,7 @@
-import { MAX_DEPTH } from '../../../subjects/condition-schema';
-import type { Condition } from '../../../subjects/core/condition';
-import { checkCount, checkEach, checkText, type Faults, faultIf } from './faults';
-import { isFieldId } from './shapes';
+import { checkCount, checkEach, checkText, type Faults, faultIf } from '../shared/faults';
+import { isFieldId } from '../shared/shapes';
+import { MAX_DEPTH } from './condition-schema';
+import type { Condition } from './core/condition';
 
 const MAX_LEAVES = 50;
 const MAX_VALUES = 50;
