@@ -49,7 +49,7 @@ export function nextDelegation(
   rules: readonly DelegationRule[],
   { definition, at }: { definition: DefinitionId; at: Instant },
 ): Instant | undefined {
-  const ahead = rules.filter((rule) => rule.from > at && hasDelegate(rule) && isFor(rule, definition));
+  const ahead = rules.filter((rule) => rule.from > at && isFor(rule, definition));
   return ahead.length === 0 ? undefined : Math.min(...ahead.map(({ from }) => from));
 }
 
