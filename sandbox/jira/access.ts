@@ -27,5 +27,21 @@ export function createJiraAccess({ store, groups }: { store: JiraStore; groups: 
   const isAssignable = (account: Account, projectId: string): boolean =>
     account.active && account.type === 'atlassian' && !isDenied(account, 'ASSIGNABLE_USER', projectId);
 
-  return { canBrowse, canSee, isDenied, isAssignable, appCanSee: (item: WorkItemRecord) => canSee(APP_ACCOUNT, item) };
+  /** The members of a project's role Administrators can administer it. */
+  function isProjectAdmin({ accountId }: Reader, projectId: string): boolean {
+    const actors = store.roles().find(({ name }) => name === 'Administrators')?.actors ?? [];
+    return actors
+      .filter((actor) => actor.projectId === projectId)
+      .flatMap((actor) => ('accountId' in actor ? [actor.accountId] : (groups.find(actor.groupId)?.members ?? [])))
+      .includes(accountId);
+  }
+
+  return {
+    isProjectAdmin,
+    canBrowse,
+    canSee,
+    isDenied,
+    isAssignable,
+    appCanSee: (item: WorkItemRecord) => canSee(APP_ACCOUNT, item),
+  };
 }

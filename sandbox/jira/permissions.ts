@@ -42,6 +42,11 @@ export function permissionHandlers(site: JiraSite) {
     return project === null ? undefined : findProject(site, actor, project).id;
   }
 
+  function isAllowedIn(actor: Actor, key: string, projectId: string): boolean {
+    if (key === 'ADMINISTER_PROJECTS' && access.isProjectAdmin(actor, projectId)) return true;
+    return isGranted(actor, named(key)) && !access.isDenied(actor, key, projectId);
+  }
+
   function isAllowedOn(actor: Actor, permission: string, itemId: number): boolean {
     const item = store.find(String(itemId));
     return item !== undefined && access.canSee(actor, item) && !access.isDenied(actor, permission, item.projectId);
@@ -71,8 +76,8 @@ export function permissionHandlers(site: JiraSite) {
       const entries = keys.map((key) => {
         const permission = named(key);
         const { id, name, type } = permission;
-        const isDenied = projectId !== undefined && access.isDenied(call.actor, key, projectId);
-        const havePermission = isGranted(call.actor, permission) && !isDenied;
+        const havePermission =
+          projectId === undefined ? isGranted(call.actor, permission) : isAllowedIn(call.actor, key, projectId);
         return [key, { id, key, name, type, description: name, havePermission }];
       });
       return { status: 200, body: { permissions: Object.fromEntries(entries) }, points: 1 + 2 * keys.length };

@@ -49,7 +49,8 @@ export type CommentRecord = {
 /** One change, as in changelogs and events. */
 export type Change = {
   field: string;
-  fieldId: string;
+  /** Missing for the key, which isn't a field. */
+  fieldId?: string;
   fieldtype: 'jira' | 'custom';
   from: string | null;
   fromString: string | null;

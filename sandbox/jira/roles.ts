@@ -11,7 +11,8 @@ export function roleHandlers(site: JiraSite) {
   /** In every project, an app has its own role, which can administer the project. */
   function projectOf(call: Call) {
     const project = findProject(site, call.actor, call.param('projectIdOrKey'));
-    if (call.actor.admin || call.actor.type === 'app') return project;
+    if (call.actor.admin || call.actor.type === 'app' || site.access.isProjectAdmin(call.actor, project.id))
+      return project;
     throw refuse(404, `No project could be found with key '${call.param('projectIdOrKey')}'.`);
   }
 

@@ -26,7 +26,7 @@ export function createFieldBook(deps: BookDeps) {
 function keyChange(before: WorkItemRecord, after: WorkItemRecord): Change[] {
   if (before.key === after.key) return [];
   const keys = { from: null, fromString: before.key, to: null, text: after.key };
-  return [{ field: 'Key', fieldId: 'issuekey', fieldtype: 'jira', ...keys }];
+  return [{ field: 'Key', fieldtype: 'jira', ...keys }];
 }
 
 /** Parses the `fields` parameter: IDs, `*all`, `*navigable`, and IDs to exclude, such as `-comment`. */
