@@ -51,7 +51,10 @@ export function createControl({ sandbox, manifest, changes }: Deps): Hono {
     },
     'jira/restrict': ({ key, readers, by = admin() }) => sandbox.jira.restrict(key, readers, by),
     'jira/hide': ({ project, from }) => sandbox.jira.hideProject(project, from),
-    'jira/move': ({ key, project, assignee, by = admin() }) => sandbox.jira.move(key, project, by, assignee),
+    'jira/move'({ key, project, assignee, by = admin() }) {
+      sandbox.jira.move(key, project, by, assignee);
+      return { key: sandbox.jira.workItem(key)?.key };
+    },
     'jira/clone': ({ key, by = admin() }) => ({ id: sandbox.jira.clone(key, by) }),
     'jira/delete-project': ({ project, by = admin() }) => sandbox.jira.deleteProject(project, by),
     'jira/transition': ({ key, by = admin(), ...move }) => sandbox.jira.transition(key, move, by),

@@ -1,9 +1,11 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { z } from 'zod';
 import { call, useAction, type WorkItem } from '../api';
 import { Comments, numbered, Properties } from '../parts';
 import { hrefOf } from '../places';
 import { Frame } from './frame';
+import { ReportForm } from './report-form';
+import { projectOf, WorkItemControls } from './work-item-controls';
 
 type Props = {
   item: WorkItem;
@@ -12,30 +14,41 @@ type Props = {
   nameOf: (accountId: string | undefined) => string;
 };
 
-export const WorkItemView = ({ item, items, viewerId, nameOf }: Props) => (
-  <article className="work-item">
-    <nav aria-label="Work items">
-      {items.map(({ key }) => (
-        <a key={key} href={hrefOf(key)} aria-current={key === item.key ? 'page' : undefined}>
-          {key}
-        </a>
-      ))}
-    </nav>
-    {item.readers.includes(viewerId) ? (
-      <Content item={item} viewerId={viewerId} nameOf={nameOf} />
-    ) : (
-      <p className="quiet">This work item isn’t there for {nameOf(viewerId)}.</p>
-    )}
-  </article>
-);
+export function WorkItemView({ item, items, viewerId, nameOf }: Props): ReactNode {
+  const [isReporting, setReporting] = useState(false);
+  return (
+    <article className="work-item">
+      <nav aria-label="Work items">
+        {items.map(({ key }) => (
+          <a key={key} href={hrefOf(key)} aria-current={key === item.key ? 'page' : undefined}>
+            {key}
+          </a>
+        ))}
+        <button type="button" aria-expanded={isReporting} onClick={() => setReporting(!isReporting)}>
+          Report a work item
+        </button>
+      </nav>
+      {isReporting ? (
+        <ReportForm project={projectOf(item)} viewerId={viewerId} onClose={() => setReporting(false)} />
+      ) : null}
+      {item.readers.includes(viewerId) ? (
+        <Content item={item} viewerId={viewerId} nameOf={nameOf} />
+      ) : (
+        <p className="quiet">This work item isn’t there for {nameOf(viewerId)}.</p>
+      )}
+    </article>
+  );
+}
 
 const Content = ({ item, viewerId, nameOf }: Omit<Props, 'items'>) => (
   <>
     <h2>{item.summary}</h2>
     <p className="facts">
       <span className="status">{item.status}</span>
-      {item.type} · reported by {nameOf(item.reporter)} · assigned to {nameOf(item.assignee)}
+      {item.flagged ? <span className="status flagged">Flagged</span> : null}
+      {item.type} · {item.priority} priority · reported by {nameOf(item.reporter)}
     </p>
+    <WorkItemControls item={item} viewerId={viewerId} />
     <p>{item.description}</p>
     <h3>Approvals</h3>
     {item.hasPanel ? (

@@ -1,0 +1,64 @@
+import type { FormEvent, ReactNode } from 'react';
+import { z } from 'zod';
+import { call, useAction } from '../api';
+import { Failure } from '../parts';
+import { hrefOf } from '../places';
+
+type Props = { project: string; viewerId: string; onClose: () => void };
+
+const TYPES = ['Bug', 'Task', 'Story'];
+const PRIORITIES = ['Highest', 'High', 'Medium', 'Low', 'Lowest'];
+
+const created = z.object({ key: z.string() });
+
+/** Creates a work item as the viewer, and opens it. */
+export function ReportForm({ project, viewerId, onClose }: Props): ReactNode {
+  const create = useAction((fields: object) => call('/sandbox/jira/create', created, { fields, by: viewerId }));
+
+  function submit(event: FormEvent<HTMLFormElement>): void {
+    event.preventDefault();
+    const entered = new FormData(event.currentTarget);
+    const fields = {
+      project: { key: project },
+      issuetype: { name: entered.get('type') },
+      priority: { name: entered.get('priority') },
+      summary: entered.get('summary'),
+    };
+    create.mutate(fields, { onSuccess: ({ key }) => location.assign(hrefOf(key)) });
+  }
+
+  return (
+    <form className="report" aria-label="Report a work item" onSubmit={submit}>
+      <label>
+        Summary
+        <input name="summary" required maxLength={255} ref={takeFocus} />
+      </label>
+      <div className="controls">
+        <Choice label="Type" name="type" options={TYPES} initial="Bug" />
+        <Choice label="Priority" name="priority" options={PRIORITIES} initial="Medium" />
+        <button type="submit" disabled={create.isPending}>
+          Create in {project}
+        </button>
+        <button type="button" onClick={onClose}>
+          Cancel
+        </button>
+      </div>
+      <Failure errors={[create.error]} />
+    </form>
+  );
+}
+
+const takeFocus = (input: HTMLInputElement | null): void => input?.focus();
+
+type ChoiceProps = { label: string; name: string; options: readonly string[]; initial: string };
+
+const Choice = ({ label, name, options, initial }: ChoiceProps): ReactNode => (
+  <label>
+    {label}
+    <select name={name} defaultValue={initial}>
+      {options.map((option) => (
+        <option key={option}>{option}</option>
+      ))}
+    </select>
+  </label>
+);

@@ -1,0 +1,57 @@
+import type { ReactNode } from 'react';
+import { z } from 'zod';
+import { call, useAction, useWorld, type WorkItem } from '../api';
+import { Failure } from '../parts';
+import { hrefOf } from '../places';
+
+type Props = { item: WorkItem; viewerId: string };
+
+/** A move answers with the new key. */
+const changed = z.object({ key: z.string().optional() });
+
+export const projectOf = ({ key }: WorkItem): string => key.slice(0, key.lastIndexOf('-'));
+
+/** What the viewer can do with a work item in Jira itself. */
+export function WorkItemControls({ item, viewerId }: Props): ReactNode {
+  const { people = [], projects = [] } = useWorld().data ?? {};
+  const change = useAction(async ({ action, ...more }: { action: string; [name: string]: unknown }) => {
+    const { key } = await call(`/sandbox/jira/${action}`, changed, { key: item.id, by: viewerId, ...more });
+    if (key !== undefined) location.assign(hrefOf(key));
+  });
+  const button = (label: string, action: string, more: object = {}): ReactNode => (
+    <button key={label} type="button" disabled={change.isPending} onClick={() => change.mutate({ action, ...more })}>
+      {label}
+    </button>
+  );
+  const assignees = people.filter(({ accountId, active }) => active || accountId === item.assignee);
+  const targets = projects.filter(({ key, hiddenFrom }) => key !== projectOf(item) && !hiddenFrom.includes(viewerId));
+
+  return (
+    <>
+      <div className="controls">
+        <label>
+          Assignee
+          <select
+            value={item.assignee ?? ''}
+            onChange={(event) => change.mutate({ action: 'assign', assignee: event.target.value || undefined })}
+          >
+            <option value="">Unassigned</option>
+            {assignees.map(({ accountId, name }) => (
+              <option key={accountId} value={accountId}>
+                {name}
+              </option>
+            ))}
+          </select>
+        </label>
+        {item.assignee === viewerId ? null : button('Assign to me', 'assign', { assignee: viewerId })}
+      </div>
+      <div className="controls">
+        {item.statusCategory === 'new' ? button('Start review', 'start') : null}
+        {item.statusCategory === 'done' ? button('Reopen', 'reopen') : button('Close', 'close')}
+        {button(item.flagged ? 'Remove flag' : 'Add flag', 'flag', { flagged: !item.flagged })}
+        {targets.map(({ key, name }) => button(`Move to ${name}`, 'move', { project: key }))}
+      </div>
+      <Failure errors={[change.error]} />
+    </>
+  );
+}
