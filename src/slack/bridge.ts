@@ -78,16 +78,20 @@ export function createBridge(deps: BridgeDeps) {
   const performer = createPerformer({ ...deps, senders, knownIn });
   const ownForms = onDemand(async () => {
     const { createOwnForms } = await import('./home/forms');
-    return createOwnForms({ ...deps, senders, performer, followUp });
+    return createOwnForms({ ...deps, senders, performer, knownIn, followUp });
+  });
+  const away = onDemand(async () => {
+    const { createAway } = await import('./home/away');
+    return createAway({ ...deps, senders, knownIn, followUp, ownForms });
   });
   const forms = createForms({ ...deps, engines: buttons, performer, ownForms, followUp });
   const home = onDemand(async () => {
     const { createHome } = await import('./home/home');
-    return createHome({ ...deps, senders, knownIn, inboxOf, followUp, forms, ownForms });
+    return createHome({ ...deps, senders, knownIn, inboxOf, followUp, forms, ownForms, away });
   });
   const commands = lazily(async () => {
     const { createCommands } = await import('./commands');
-    return createCommands({ ...deps, senders, knownIn, inboxOf });
+    return createCommands({ ...deps, senders, knownIn, inboxOf, away, followUp });
   });
   const events = lazily(async () => (await import('./events')).createEvents(deps));
 

@@ -13,6 +13,9 @@ import {
 import { describeError } from '../shared/errors';
 import { nameKey } from '../shared/names';
 import type { Senders } from './clicks/senders';
+import type { Connection } from './connections/model';
+import type { Away } from './home/away';
+import type { FollowUp } from './requests/enqueue';
 import type { Sender } from './requests/parse';
 import { answer, jsonAnswer, type RequestContext, type Route, type SlackAnswer } from './requests/requests';
 import { escapeUrl, linkToSubject, mrkdwn, sentenceIn, when } from './ui/elements';
@@ -26,12 +29,15 @@ type Deps = {
   clock: Clock;
   log: Log;
   senders: Pick<Senders, 'check' | 'linkOf'>;
+  away: Away;
+  followUp: FollowUp;
   inboxOf: InboxOf;
   knownIn: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
   linkCode: (team: SlackTeamId, user: SlackUserId) => Promise<LinkCode>;
 };
 
 const COMMAND = '/baton';
+const SUBCOMMANDS = ['list', 'link', 'away', 'back'];
 const SHOWN = 20;
 const form = z.object({
   command: z.string().check(z.startsWith('/')),
@@ -44,6 +50,8 @@ const form = z.object({
 const HELP = [
   '*What you can type*',
   `\`${COMMAND} list\` shows what waits for you.`,
+  `\`${COMMAND} away until friday\` or \`until 16 oct\` marks you as away. Name your first day back.`,
+  `\`${COMMAND} back\` makes you available again.`,
   `\`${COMMAND} link\` connects your Slack user to your Atlassian account.`,
   `\`${COMMAND} help\` shows this.`,
   'Your settings, and everything that waits for you, are in the Home tab of Baton.',
@@ -53,7 +61,7 @@ const MAX_WORD_CHARS = 40;
 const unknown = (word: string): string => `Baton does not know “${escapeMrkdwn(word, MAX_WORD_CHARS)}”.`;
 
 /** https://docs.slack.dev/interactivity/implementing-slash-commands */
-export function createCommands({ clock, log, senders, inboxOf, knownIn, linkCode }: Deps): Route {
+export function createCommands({ clock, log, senders, inboxOf, knownIn, linkCode, away, followUp }: Deps): Route {
   return async function handle(body, context) {
     const { data } = form.safeParse(Object.fromEntries(new URLSearchParams(body)));
     if (data === undefined) {
@@ -67,20 +75,32 @@ export function createCommands({ clock, log, senders, inboxOf, knownIn, linkCode
       userTeam: toSlackTeamId(data.team_id),
       enterprise: data.enterprise_id || undefined,
     };
-    return ephemeral(await textFor(nameKey(data.text).split(' ')[0] ?? '', sender, context));
+    return ephemeral(await textFor(nameKey(data.text), sender, context));
   };
 
-  async function textFor(word: string, sender: Sender, { connections }: RequestContext): Promise<readonly string[]> {
+  async function textFor(typed: string, sender: Sender, { connections }: RequestContext): Promise<readonly string[]> {
+    const [word = '', ...rest] = typed.split(' ');
     if (word === '' || word === 'help') return [HELP];
+    if (!SUBCOMMANDS.includes(word)) return [unknown(word), HELP];
     try {
-      if (word !== 'list' && word !== 'link') return [unknown(word), HELP];
       const found = await senders.check(sender, connections);
       if (!found.ok) return [refusedText(found.error)];
-      return word === 'list' ? await listText(sender) : [await linkText(sender)];
+      if (word === 'list') return await listText(sender);
+      if (word === 'link') return [await linkText(sender)];
+      return [await absenceText(word, rest.join(' '), sender, found.value)];
     } catch (error) {
       log.error('command-failed', { ...describeError(error) });
       return [FAILED];
     }
+  }
+
+  async function absenceText(word: string, rest: string, sender: Sender, connection: Connection): Promise<string> {
+    const day = rest.replace(/^(until|till|on) /, '');
+    // `back on friday` announces an absence instead of ending one.
+    const isBack = word === 'back' && ['', 'now', 'today'].includes(day);
+    const text = await (isBack ? away.back(sender) : away.until(sender, day, connection));
+    await followUp({ type: 'home', team: sender.team, user: sender.user });
+    return text;
   }
 
   async function listText({ team, user }: Sender): Promise<readonly string[]> {

@@ -27,3 +27,13 @@ it('decides only what a double-click hit, keeps it in its place, and undoes it',
   await expect.poll(() => cards.count()).toBe(1);
   expect(await story.inbox('ben')).toHaveLength(1);
 });
+
+it('saves an absence without a delegate', async () => {
+  const { page, sandbox } = opened;
+  await page.goto(addressOf('my-approvals', sandbox, 'ben'));
+
+  await page.getByRole('button', { name: 'Set away' }).click();
+  await page.getByRole('heading', { name: 'Away, no delegate' }).waitFor();
+
+  expect(await storyOf(sandbox).own('delegations/list', 'ben')).toMatchObject({ value: [{ to: [] }] });
+});

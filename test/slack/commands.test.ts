@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { checkBlocks } from '../../sandbox/slack/blocks';
-import { BEN, notification } from '../support/builders';
+import { NEVER } from '../../src/time/instant';
+import { rule } from '../people/given-delegations';
+import { BEN, CLEO, notification } from '../support/builders';
 import { approvalOf } from '../support/running-approvals';
 import { BOT, givenBridge, otherApproval } from './given-bridge';
 import { textsOf } from './view-limits';
@@ -71,6 +73,38 @@ describe('/baton link', () => {
     );
     expect(text).toContain('`K7Q-42P`');
     expect(text).toContain('for 10 minutes');
+  });
+});
+
+describe.each([
+  ['Away until  20 Oct', { until: Date.UTC(2026, 9, 19, 22) }],
+  ['back on 2026-10-20', { until: Date.UTC(2026, 9, 19, 22) }],
+  ['back', { back: true }],
+])('/baton %s', (text, change) => {
+  const behavior = { actWithoutLogin: false, actionButtons: true };
+
+  it('saves without a login, tells the engines and refreshes App Home', async () => {
+    const { command, saved, tasks } = givenBridge({ behavior });
+
+    await command(text);
+
+    expect(saved).toEqual([{ whose: BEN, ...change }]);
+    expect(tasks).toMatchObject([{ type: 'delegations', whose: BEN }, { type: 'home' }]);
+  });
+
+  it.each([
+    ['without a link', { links: {} }, '/baton link'],
+    ['without a trusted link', { mayAct: ['verified'] as const }, 'only confirmed people'],
+    [
+      'during a delegation that needs a login',
+      { behavior, rules: [rule(BEN, [CLEO], { from: 0, until: NEVER })] },
+      'in Jira',
+    ],
+  ])('is refused %s', async (_name, setting, words) => {
+    const { command, saved } = givenBridge(setting);
+
+    expect(textIn(await command(text))).toContain(words);
+    expect(saved).toEqual([]);
   });
 });
 

@@ -11,7 +11,7 @@ import type { Notification } from '../../src/delivery/core/model';
 import type { Preferences } from '../../src/delivery/core/quiet';
 import { createNotificationStore } from '../../src/delivery/store';
 import type { CommandId, Stored } from '../../src/ledger/record';
-import type { DelegationDraft } from '../../src/people/core/delegation';
+import type { DelegationDraft, DelegationRule } from '../../src/people/core/delegation';
 import { type People, TRUSTS } from '../../src/people/core/model';
 import type { Store } from '../../src/ports';
 import { type AccountId, type SlackUserId, toApprovalId, toSlackTeamId, toSlackUserId } from '../../src/shared/brand';
@@ -120,6 +120,7 @@ export type Setting = {
   inbox?: readonly Notification[];
   others?: readonly Approval[];
   preferences?: Preferences;
+  rules?: readonly DelegationRule[];
   saves?: Result<unknown, { type: 'faults'; faults: readonly { field: string; problem: string }[] } | { type: 'gone' }>;
 };
 
@@ -302,10 +303,18 @@ export function givenBridge(setting: Setting = {}) {
       if (setting.peopleFail !== undefined) throw setting.peopleFail;
       return setting.people ?? peopleOf([RITA, BEN, CLEO], {}, team);
     },
-    rulesOf: async () => new Map(),
+    rulesOf: async () => new Map([[BEN, setting.rules ?? []]]),
     delegations: {
       async save(whose: unknown, draft: DelegationDraft, by: AccountId) {
         saved.push({ whose, draft, by });
+        return setting.saves ?? ok(true);
+      },
+      async setAway(whose, until) {
+        saved.push({ whose, until });
+        return setting.saves ?? ok(true);
+      },
+      async setBack(whose) {
+        saved.push({ whose, back: true });
         return setting.saves ?? ok(true);
       },
       async remove(whose, ruleId) {

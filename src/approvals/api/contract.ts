@@ -256,6 +256,8 @@ export type DelegationView = {
   id: string;
   from: number;
   until: number;
+  /** Set for an absence that lasts until the person is back. */
+  isOpenEnded?: true;
   definitions: 'all' | readonly string[];
   to: readonly string[];
   state: 'coming' | 'active';

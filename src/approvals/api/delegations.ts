@@ -6,6 +6,7 @@ import type { Instant } from '../../shared/brand';
 import { inParallel } from '../../shared/parallel';
 import { parseOrThrow } from '../../shared/parse';
 import type { Result } from '../../shared/result';
+import { NEVER } from '../../time/instant';
 import type { DelegationsApi, DelegationView } from './contract';
 import { definitionId, person } from './inputs';
 import type { Parts } from './parts';
@@ -79,5 +80,6 @@ export function createUserDelegations({
 }
 
 function toView({ id, from, until, definitions, to }: DelegationRule, at: Instant): DelegationView {
-  return { id, from, until, definitions, to, state: at < from ? 'coming' : 'active' };
+  const isOpenEnded = until === NEVER || undefined;
+  return { id, from, until, isOpenEnded, definitions, to, state: at < from ? 'coming' : 'active' };
 }

@@ -24,6 +24,13 @@ export function absencesIn(rules: readonly DelegationRule[]): readonly Absence[]
   return absences;
 }
 
+export const absenceAt = (rules: readonly DelegationRule[], at: Instant): Absence | undefined =>
+  absencesIn(rules).find(({ from, until }) => from <= at && at < until);
+
+/** The rule that names the delegates of a person who is away. Such rules never overlap. */
+export const runningDelegation = (rules: readonly DelegationRule[], at: Instant): DelegationRule | undefined =>
+  rules.find((rule) => isAwayBy(rule, at) && rule.to.length > 0);
+
 const cutOffAt = (rule: DelegationRule, end: Instant): DelegationRule => ({
   ...rule,
   until: Math.min(rule.until, end),

@@ -1,7 +1,9 @@
-import type { ModalView } from '@slack/types';
+import type { InputBlock, ModalView } from '@slack/types';
+import { absenceAt, runningDelegation } from '../../people/core/absence';
 import type { DelegationDraft, DelegationRule } from '../../people/core/delegation';
+import type { People } from '../../people/core/model';
 import type { Clock } from '../../ports';
-import type { AccountId, Instant, PersonId, SlackUserId } from '../../shared/brand';
+import type { AccountId, Instant, PersonId, SlackTeamId, SlackUserId } from '../../shared/brand';
 import type { InputIssue } from '../../shared/errors';
 import { err, ok, type Result } from '../../shared/result';
 import { loadWallClock } from '../../time/wall-clock';
@@ -9,53 +11,48 @@ import type { Senders } from '../clicks/senders';
 import type { FollowUp } from '../requests/enqueue';
 import type { Submission } from '../requests/parse';
 import { DELEGATE_FORM, DELEGATE_HERE_FORM } from '../ui/actions';
-import { label, section, untilDayOf, when } from '../ui/elements';
-import { type Entries, type Faults, input, title } from '../ui/views';
+import { label, section, untilDayOf } from '../ui/elements';
+import { type Faults, input, title } from '../ui/views';
+import { availabilityText } from './away-words';
 
 /** Block ids of the inputs. */
 const PERSON = 'person';
 const LAST_DAY = 'last-day';
 
-/** `token` is that of the message from which the form was opened. */
-export const delegateForm = (token?: string): ModalView => ({
+const personInput = (text: string): InputBlock => input(PERSON, text, { type: 'users_select', action_id: PERSON });
+const lastDayInput = (): InputBlock => input(LAST_DAY, 'Last day away', { type: 'datepicker', action_id: LAST_DAY });
+const EFFECT = 'You can still decide yourself. New work goes to others.';
+
+export const awayForm = (): ModalView => ({
   type: 'modal',
-  ...(token === undefined
-    ? { callback_id: DELEGATE_FORM }
-    : { callback_id: DELEGATE_HERE_FORM, private_metadata: token }),
+  callback_id: DELEGATE_FORM,
+  title: title('Away'),
+  submit: label('Save'),
+  close: label('Cancel'),
+  blocks: [lastDayInput(), { ...personInput('Delegate for approvals'), optional: true }, section(EFFECT)],
+});
+
+/** `token` is that of the message from which the form was opened. */
+export const delegateForm = (token: string): ModalView => ({
+  type: 'modal',
+  callback_id: DELEGATE_HERE_FORM,
+  private_metadata: token,
   title: title('Delegate'),
   submit: label('Delegate'),
   close: label('Cancel'),
-  blocks: [
-    section('Someone decides in your place from now on. You can go on deciding yourself, and end this at any time.'),
-    input(PERSON, 'Who decides in your place?', { type: 'users_select', action_id: PERSON }),
-    input(LAST_DAY, 'Until the end of which day?', { type: 'datepicker', action_id: LAST_DAY }),
-  ],
+  blocks: [personInput('Delegate for all your approvals'), lastDayInput(), section(EFFECT)],
 });
 
 const DAY = /^\d{4}-\d{2}-\d{2}$/;
 
-function readDelegateForm(entries: Entries): Result<{ user: SlackUserId; lastDay: string }, Faults> {
+function readDelegateForm({ form, entries }: Submission): Result<{ user?: SlackUserId; lastDay: string }, Faults> {
   const user = entries.get(PERSON)?.user;
   const lastDay = entries.get(LAST_DAY)?.date;
-  if (user === undefined) return err({ [PERSON]: 'Choose a person.' });
+  if (user === undefined && form === DELEGATE_HERE_FORM) return err({ [PERSON]: 'Choose a person.' });
   if (lastDay === undefined || !DAY.test(lastDay) || Number.isNaN(Date.parse(lastDay))) {
     return err({ [LAST_DAY]: 'Choose a day.' });
   }
   return ok({ user, lastDay });
-}
-
-/** One delegation as a sentence in mrkdwn. */
-export function delegationText(
-  { from, until, to, definitions }: DelegationRule,
-  at: number,
-  nameOf: (id: DelegationRule['to'][number]) => string,
-): string {
-  const begins = from > at ? `from ${when(from)} ` : '';
-  const which =
-    definitions === 'all'
-      ? ''
-      : ` for ${definitions.length} ${definitions.length === 1 ? 'definition' : 'definitions'}`;
-  return `${to.map(nameOf).join(', ')} may decide in your place${which} ${begins}${untilDayOf(until)}`;
 }
 
 type Refusal = { readonly type: 'faults'; readonly faults: readonly InputIssue[] } | { readonly type: 'gone' };
@@ -64,7 +61,11 @@ export type Deps = {
   clock: Clock;
   senders: Pick<Senders, 'accountOf'>;
   followUp: FollowUp;
+  knownIn: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
+  rulesOf: (people: readonly PersonId[]) => Promise<ReadonlyMap<PersonId, readonly DelegationRule[]>>;
   delegations: {
+    setAway(whose: AccountId, until: Instant, by: AccountId): Promise<Result<unknown, Refusal>>;
+    setBack(whose: AccountId, by: AccountId): Promise<Result<unknown, Refusal>>;
     save(whose: PersonId, draft: DelegationDraft, by: AccountId): Promise<Result<unknown, Refusal>>;
     remove(whose: PersonId, ruleId: string): Promise<Result<unknown, Refusal>>;
   };
@@ -72,21 +73,43 @@ export type Deps = {
 
 /** Returns the text for the person, or the faults by input. */
 export async function saveDelegation(
-  { clock, senders, followUp, delegations }: Deps,
-  { team, entries }: Submission,
+  deps: Deps,
+  submission: Submission,
   { account, timeZone }: { account: AccountId; timeZone: string },
 ): Promise<Result<string, Faults>> {
-  const read = readDelegateForm(entries);
+  const read = readDelegateForm(submission);
   if (!read.ok) return read;
-  const to = await senders.accountOf(team, read.value.user, []);
+  const { user, lastDay } = read.value;
+  const until = await endOf(lastDay, timeZone);
+  if (user === undefined) return saveAbsence(deps, submission.team, account, until);
+
+  const { clock, senders, followUp, delegations, rulesOf } = deps;
+  const [to, found] = await Promise.all([senders.accountOf(submission.team, user, []), rulesOf([account])]);
   if (!to.ok) return err({ [PERSON]: to.error === 'still-looking' ? STILL_LOOKING : NOT_KNOWN });
 
-  const until = await endOf(read.value.lastDay, timeZone);
-  const draft: DelegationDraft = { from: clock.now(), until, definitions: 'all', to: [to.value] };
-  const saved = await delegations.save(account, draft, account);
-  if (!saved.ok) return err(saved.error.type === 'faults' ? faultsAt(saved.error.faults) : { [PERSON]: AGAIN });
+  // The form replaces the present absence, with its delegate and its end.
+  const [rules, at] = [found.get(account) ?? [], clock.now()];
+  const { id, from = at } = runningDelegation(rules, at) ?? {};
+  const saved = await delegations.save(account, { id, from, until, definitions: 'all', to: [to.value] }, account);
+  if (!saved.ok) return err(faultsOf(saved.error));
+  if (absenceAt(rules, at) !== undefined) await delegations.setAway(account, until, account);
   await followUp({ type: 'delegations', whose: account });
-  return ok(`<@${read.value.user}> may decide in your place ${untilDayOf(until)}.`);
+  return ok(`<@${user}> can decide for you ${untilDayOf(until)}.`);
+}
+
+/** Marks the person as away without naming a delegate. Returns the text for them, or the faults by input. */
+export async function saveAbsence(
+  { clock, followUp, delegations, rulesOf, knownIn }: Deps,
+  team: SlackTeamId,
+  account: AccountId,
+  until: Instant,
+): Promise<Result<string, Faults>> {
+  const saved = await delegations.setAway(account, until, account);
+  if (!saved.ok) return err(faultsOf(saved.error));
+  await followUp({ type: 'delegations', whose: account });
+  const [rules, at] = [(await rulesOf([account])).get(account) ?? [], clock.now()];
+  const people = await knownIn(team, runningDelegation(rules, at)?.to ?? []);
+  return ok(`${availabilityText(rules, at, people)} Work offered to you goes to others.`);
 }
 
 const NOT_KNOWN =
@@ -101,7 +124,9 @@ async function endOf(date: string, timeZone: string): Promise<Instant> {
 }
 
 /** Faults about people go to the person input, the rest to the day. */
-function faultsAt(faults: readonly InputIssue[]): Faults {
+function faultsOf(refusal: Refusal): Faults {
+  if (refusal.type === 'gone') return { [PERSON]: AGAIN };
+  const { faults } = refusal;
   // The label of the field is right above.
   const at = (block: string, some: readonly InputIssue[]) =>
     some.length === 0 ? {} : { [block]: some.map(({ problem }) => `This ${problem}.`).join(' ') };

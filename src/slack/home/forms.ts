@@ -52,7 +52,7 @@ type OwnForm = {
 
 const UTC = 'UTC';
 
-/** What people set for themselves: delegation, quiet hours and the digest. */
+/** What people set for themselves: absence, quiet hours and the digest. */
 export function createOwnForms(deps: Deps) {
   const { senders, find, performer, followUp, clientOf, preferences } = deps;
 
@@ -119,8 +119,8 @@ export function createOwnForms(deps: Deps) {
     const account = await form.account(submission);
     if (!account.ok) return formWithError(submission, delegationRefused(account.error));
 
-    const person = await clientOf(connection).userById(user, TIMEOUT_MS.modal);
-    const saved = await form.save(submission, { account: account.value, timeZone: person?.timeZone ?? UTC });
+    const timeZone = await timeZoneOf(submission, connection);
+    const saved = await form.save(submission, { account: account.value, timeZone });
     if (!saved.ok) return errorsAnswer(saved.error);
     if (name === DELEGATE_HERE_FORM) {
       return jsonAnswer({ response_action: 'update', view: textView(OWN_FORMS[name], saved.value) });
@@ -129,7 +129,11 @@ export function createOwnForms(deps: Deps) {
     return answer(200);
   }
 
-  return { load, submit, decidingAccount };
+  async function timeZoneOf({ user }: Sender, connection: Connection): Promise<string> {
+    return (await clientOf(connection).userById(user, TIMEOUT_MS.modal))?.timeZone ?? UTC;
+  }
+
+  return { load, submit, trustedAccount, decidingAccount, timeZoneOf };
 }
 
 export type OwnForms = ReturnType<typeof createOwnForms>;

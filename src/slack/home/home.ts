@@ -1,7 +1,6 @@
 import type { HomeView } from '@slack/types';
 import { type Inbox, type InboxOf, peopleIn } from '../../delivery/core/inbox';
 import type { DelegationRule } from '../../people/core/delegation';
-import type { People } from '../../people/core/model';
 import type { Clock, Log } from '../../ports';
 import type { AccountId, PersonId, SlackTeamId, SlackUserId } from '../../shared/brand';
 import { describeError, PermanentError } from '../../shared/errors';
@@ -11,9 +10,10 @@ import type { Connection, SlackBehavior } from '../connections/model';
 import type { Forms, Opening } from '../forms';
 import type { FollowUp } from '../requests/enqueue';
 import type { HomeClick, Sender } from '../requests/parse';
-import { DIGEST, DIGEST_FORM, END_DELEGATION, REFRESH, SETTINGS, SETTINGS_FORM } from '../ui/actions';
+import { BACK, DIGEST, DIGEST_FORM, END_DELEGATION, REFRESH, SETTINGS, SETTINGS_FORM } from '../ui/actions';
 import type { SlackClient } from '../web-api/client';
-import { delegateForm } from './delegation';
+import type { Away } from './away';
+import { awayForm, delegateForm } from './delegation';
 import { delegationRefused, type Deps as FormDeps, type OwnForms } from './forms';
 import { type HomeContent, renderHome, SHOWN_TASKS } from './render';
 
@@ -21,14 +21,13 @@ type Client = Pick<SlackClient, 'publishHome'>;
 
 const CORRECTIONS = 3;
 
-export type Deps = Pick<FormDeps, 'delegations' | 'preferences'> & {
+export type Deps = Pick<FormDeps, 'delegations' | 'preferences' | 'knownIn' | 'rulesOf'> & {
   clock: Clock;
   log: Log;
   senders: Pick<Senders, 'linkOf'>;
   behavior: () => Promise<SlackBehavior>;
-  knownIn: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
   inboxOf: InboxOf;
-  rulesOf: (people: readonly PersonId[]) => Promise<ReadonlyMap<PersonId, readonly DelegationRule[]>>;
+  away: Pick<Away, 'back'>;
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => Client;
   followUp: FollowUp;
@@ -39,7 +38,7 @@ export type Deps = Pick<FormDeps, 'delegations' | 'preferences'> & {
 /** App Home: published when it is opened, and again after everything that is done in it. */
 export function createHome(deps: Deps) {
   const { clock, log, senders, behavior, knownIn, inboxOf, rulesOf, connections, clientOf, followUp, forms } = deps;
-  const { delegations, preferences, ownForms } = deps;
+  const { delegations, preferences, ownForms, away } = deps;
 
   /** `said` reports the outcome of the last action. */
   async function publish(team: SlackTeamId, user: SlackUserId, said?: string): Promise<void> {
@@ -76,7 +75,7 @@ export function createHome(deps: Deps) {
       preferences.load(account),
       behavior(),
     ]);
-    const delegating = rules.get(account) ?? [];
+    const delegating = (rules.get(account) ?? []).filter(({ until }) => until > clock.now());
     return {
       linked: true,
       said,
@@ -103,7 +102,7 @@ export function createHome(deps: Deps) {
       case DIGEST:
         return forms.openForm(opening, DIGEST_FORM);
       case END_DELEGATION:
-        return endDelegation(opening.click, token);
+        return token === BACK ? away.back(opening.click) : endDelegation(opening.click, token);
       default:
         return undefined;
     }
@@ -111,15 +110,15 @@ export function createHome(deps: Deps) {
 
   /** From App Home, or from a message that asks the person for something. */
   const openDelegation = (opening: Opening): Promise<string | undefined> =>
-    forms.openFilled(opening, delegateForm(opening.click.kind === 'button' ? opening.click.token : undefined));
+    forms.openFilled(opening, opening.click.kind === 'button' ? delegateForm(opening.click.token) : awayForm());
 
   async function endDelegation(sender: Sender, ruleId: string): Promise<string> {
     const account = await ownForms.decidingAccount(sender);
     if (!account.ok) return delegationRefused(account.error);
     const removed = await delegations.remove(account.value, ruleId);
-    if (!removed.ok) return 'That delegation is over already.';
+    if (!removed.ok) return 'That has already ended.';
     await followUp({ type: 'delegations', whose: account.value });
-    return 'The delegation is ended. You alone decide again.';
+    return 'Removed.';
   }
 
   return { publish, clicked, openDelegation };

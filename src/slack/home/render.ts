@@ -1,12 +1,13 @@
 import type { Button, HomeView, KnownBlock } from '@slack/types';
 import { type Inbox, NOTHING_WAITS, type OpenItem, type Task } from '../../delivery/core/inbox';
 import type { Preferences } from '../../delivery/core/quiet';
+import { isAwayBy } from '../../people/core/absence';
 import type { DelegationRule } from '../../people/core/delegation';
 import type { People } from '../../people/core/model';
 import type { AccountId, Instant } from '../../shared/brand';
 import type { Trust } from '../clicks/senders';
 import type { SlackBehavior } from '../connections/model';
-import { DELEGATE, DIGEST, END_DELEGATION, REFRESH, SETTINGS } from '../ui/actions';
+import { BACK, DELEGATE, DIGEST, END_DELEGATION, REFRESH, SETTINGS } from '../ui/actions';
 import {
   actions,
   context,
@@ -21,7 +22,7 @@ import {
   when,
 } from '../ui/elements';
 import { clip, escapeMrkdwn, LIMITS } from '../ui/limits';
-import { delegationText } from './delegation';
+import { availabilityText, ruleText } from './away-words';
 import { digestText } from './digest';
 
 export type HomeContent =
@@ -73,7 +74,7 @@ function ofPerson(content: Linked): KnownBlock[] {
     ...moreThan(SHOWN_TASKS, tasks),
     ...requestBlocks(content),
     { type: 'divider' },
-    ...delegationBlocks(content),
+    ...awayBlocks(content),
     ...settingsBlocks(content),
   ];
 }
@@ -119,22 +120,25 @@ function requestBlocks({ inbox: { requests }, behavior }: Linked): KnownBlock[] 
   ];
 }
 
-function delegationBlocks({ delegations, at, people, behavior }: Linked): KnownBlock[] {
-  const present = delegations.filter(({ until }) => until > at).sort((one, other) => one.from - other.from);
+function awayBlocks({ delegations, at, people, behavior }: Linked): KnownBlock[] {
+  const others = delegations
+    .filter((rule) => rule.until > at && !isAwayBy(rule, at))
+    .sort((one, other) => one.from - other.from);
+  const buttons = delegations.some((rule) => isAwayBy(rule, at))
+    ? [button(END_DELEGATION, 'I’m back', BACK), button(DELEGATE, 'Change…', 'delegate')]
+    : [button(DELEGATE, 'Set away…', 'delegate')];
   return [
-    header('While you are away'),
-    ...(present.length === 0 ? [section('Nobody decides in your place.')] : []),
-    ...present.slice(0, SHOWN_DELEGATIONS).map(
+    header('Away'),
+    text(availabilityText(delegations, at, people)),
+    behavior.actWithoutLogin ? actions(buttons) : section('You can change this on My approvals in Jira.'),
+    ...others.slice(0, SHOWN_DELEGATIONS).map(
       (rule): KnownBlock => ({
         type: 'section',
-        text: mrkdwn(delegationText(rule, at, (id) => personIn(people, id))),
-        accessory: behavior.actWithoutLogin ? button(END_DELEGATION, 'End', rule.id) : undefined,
+        text: mrkdwn(ruleText(rule, at, people)),
+        accessory: behavior.actWithoutLogin ? button(END_DELEGATION, 'Remove', rule.id) : undefined,
       }),
     ),
-    ...moreThan(SHOWN_DELEGATIONS, present),
-    behavior.actWithoutLogin
-      ? actions([button(DELEGATE, 'Delegate…', 'delegate')])
-      : section('You can change this on My approvals in Jira.'),
+    ...moreThan(SHOWN_DELEGATIONS, others),
   ];
 }
 

@@ -42,8 +42,8 @@ export function appManifest({ interactions, events, commands, oauth }: SlackAddr
         {
           command: '/baton',
           url: commands,
-          description: 'Your open approvals, and the link to your account',
-          usage_hint: 'list | link | help',
+          description: 'See what’s waiting for you, or say when you’re away',
+          usage_hint: 'list | away until friday | back | link | help',
           should_escape: false,
         },
       ],

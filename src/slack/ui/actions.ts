@@ -5,6 +5,8 @@ export const MORE = 'more';
 /** In messages and in App Home. */
 export const DELEGATE = 'delegate';
 export const END_DELEGATION = 'end-delegation';
+/** Its value for the present absence, which can consist of several rules. Any other value is the id of a rule. */
+export const BACK = 'back';
 export const SETTINGS = 'settings';
 export const DIGEST = 'digest';
 export const REFRESH = 'refresh';
@@ -15,14 +17,14 @@ export const FINISH_CHECK = 'finish-check';
 
 /** Callback ids of forms that belong to no engine. */
 export const DELEGATE_FORM = 'home-delegate';
-/** The same form opened from a message, for its recipient. */
+/** Opened from a message, for its recipient. Here the delegate is required. */
 export const DELEGATE_HERE_FORM = 'delegate';
 export const SETTINGS_FORM = 'home-settings';
 export const DIGEST_FORM = 'home-digest';
 
 /** Their titles, by callback id. */
 export const OWN_FORMS = {
-  [DELEGATE_FORM]: 'Delegate',
+  [DELEGATE_FORM]: 'Away',
   [DELEGATE_HERE_FORM]: 'Delegate',
   [SETTINGS_FORM]: 'Your settings',
   [DIGEST_FORM]: 'Daily digest',

@@ -105,8 +105,8 @@ describe('App Home', () => {
     const view = renderHome(content({ waiting: [], delegations: rules }));
 
     const text = textsOf(view).join('\n');
-    expect(text).toMatch(/<@U-cleo> may decide in your place until the end of <!date/);
-    expect(text).toMatch(/in your place for 1 definition from <!date.* until the end of <!date/);
+    expect(text).toMatch(/You’re away. First day back: <!date.*>. <@U-cleo> can decide for you\./);
+    expect(text).toMatch(/for you on 1 kind of approval from <!date.* until the end of <!date/);
     expect(actionsIn(view).filter((each) => each === 'end-delegation')).toHaveLength(2);
     expect(JSON.stringify(view)).not.toContain('"over"');
   });
@@ -386,7 +386,7 @@ describe('delegating', () => {
     const answer = await submit('delegate', values);
 
     expect(saved).toMatchObject([{ whose: BEN, draft: { to: [CLEO] }, by: BEN }]);
-    expect(answer.body).toContain(`<@${CLEO_USER}> may decide in your place until`);
+    expect(answer.body).toContain(`<@${CLEO_USER}> can decide for you until`);
     expect(tasks).toEqual([{ type: 'delegations', whose: BEN }]);
   });
 
@@ -410,13 +410,12 @@ describe('delegating', () => {
     expect(did).not.toContain('delegations of ben changed');
     expect(tasks).toMatchObject([
       { type: 'delegations', whose: BEN },
-      { type: 'home', said: expect.stringContaining(`<@${CLEO_USER}> may decide in your place`) },
+      { type: 'home', said: expect.stringContaining(`<@${CLEO_USER}> can decide for you`) },
     ]);
   });
 
   it.each([
     ['an unlinked person', { ...values, person: { person: entered.person('U0NOBODY1') } }, 'person'],
-    ['no person', { ...values, person: { person: { type: 'users_select', selected_user: null } } }, 'person'],
     ['no day', { ...values, 'last-day': { 'last-day': { type: 'datepicker', selected_date: null } } }, 'last-day'],
     ['an invalid day', { ...values, 'last-day': { 'last-day': entered.date('2026-13-45') } }, 'last-day'],
   ])('marks the input with %s', async (_what, wrong, block) => {
@@ -426,6 +425,16 @@ describe('delegating', () => {
 
     expect(JSON.parse(answer.body)).toEqual({ response_action: 'errors', errors: { [block]: expect.any(String) } });
     expect(saved).toEqual([]);
+  });
+
+  it('requires a delegate only in the form of a message', async () => {
+    const { submit, saved } = givenBridge({ links });
+    const alone = { ...values, person: { person: { type: 'users_select', selected_user: null } } };
+
+    expect(JSON.parse((await submit('delegate', alone)).body).errors).toEqual({ person: 'Choose a person.' });
+    await submit('home-delegate', alone);
+
+    expect(saved).toEqual([{ whose: BEN, until: Date.UTC(2026, 9, 20, 22) }]);
   });
 
   it('shows refusals at their inputs', async () => {
@@ -449,7 +458,7 @@ describe('delegating', () => {
     await pressAtHome('end-delegation', 'dlg-1');
 
     expect(saved).toEqual([{ whose: BEN, remove: 'dlg-1' }]);
-    expect(tasks).toMatchObject([{ type: 'delegations' }, { said: expect.stringContaining('ended') }]);
+    expect(tasks).toMatchObject([{ type: 'delegations' }, { said: 'Removed.' }]);
     await drain();
     expect(did).toContain('delegations of ben changed');
   });
@@ -473,7 +482,7 @@ describe('delegating when decisions need a login', () => {
 
     expect(actionsIn(view)).not.toEqual(expect.arrayContaining(['delegate']));
     expect(actionsIn(view)).not.toEqual(expect.arrayContaining(['end-delegation']));
-    expect(textsOf(view).join('\n')).toContain('<@U-cleo> may decide in your place until');
+    expect(textsOf(view).join('\n')).toContain('<@U-cleo> can decide for you');
     expect(textsOf(view)).toContain('You can change this on My approvals in Jira.');
   });
 
@@ -493,7 +502,7 @@ describe('delegating when decisions need a login', () => {
 
     await pressAtHome('end-delegation', 'dlg-1');
 
-    expect(tasks).toMatchObject([{ type: 'delegations' }, { type: 'home', said: expect.stringContaining('is ended') }]);
+    expect(tasks).toMatchObject([{ type: 'delegations' }, { type: 'home', said: 'Removed.' }]);
   });
 
   it('does not affect quiet hours', async () => {

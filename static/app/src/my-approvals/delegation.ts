@@ -50,13 +50,13 @@ export const nameIn = (definitions: readonly Definition[], id: string): string |
   definitions.find((definition) => definition.id === id)?.name;
 
 export const toDraft = (
-  { id, from, until, to, definitions }: DelegationView,
+  { id, from, until, isOpenEnded, to, definitions }: DelegationView,
   people: Pick<People, 'nameOf'>,
   known: readonly Definition[],
 ): Draft => ({
   id,
   firstDay: toDay(new Date(from)),
-  lastDay: toDay(new Date(until - 1)),
+  lastDay: isOpenEnded ? '' : toDay(new Date(until - 1)),
   from,
   to: to.map((accountId) => ({ accountId, name: people.nameOf(accountId) })),
   definitions:
@@ -69,7 +69,7 @@ export const toDraft = (
 export const missingIn = ({ firstDay, lastDay, to, definitions }: Draft) => ({
   from: startOf(firstDay) === undefined ? 'Choose the first day.' : undefined,
   until: startOf(lastDay) === undefined ? 'Choose the last day.' : undefined,
-  to: to.length === 0 ? 'Choose who decides in your place.' : undefined,
+  to: to.length === 0 && definitions !== 'all' ? 'Choose a delegate for these approvals.' : undefined,
   definitions: definitions.length === 0 ? 'Choose at least one approval, or all.' : undefined,
 });
 

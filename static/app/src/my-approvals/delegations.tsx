@@ -17,7 +17,7 @@ import { End, Instant } from '../ui/time';
 import { type Definition, type Draft, emptyDraft, lastDayOf, missingIn, nameIn, toDraft, toInput } from './delegation';
 import styles from './my-approvals.module.css';
 
-/** Who decides for the viewer, and until when. */
+/** When the viewer is away, and who decides for them. */
 export const Delegations = () => (
   <Answered query={useAnswer('delegations/list')} what="your rules">
     {(delegations) => <Overview delegations={delegations} />}
@@ -71,34 +71,35 @@ type DelegationProps = {
 
 function Delegation({ delegation, hasEnded, people, definitions: known, edit }: DelegationProps) {
   const remove = useChange('delegations/remove', { done: 'The rule is removed', updates: 'delegations/list' });
-  const { id, from, until, to, definitions, state } = delegation;
+  const { id, from, until, isOpenEnded, to, definitions, state } = delegation;
   const badge = hasEnded ? BADGES.ended : BADGES[state];
   const names = to.map(people.nameOf).join(', ');
+  const title = to.length === 0 ? 'Away, no delegate' : `${names} can decide for you`;
   return (
-    <article className="card" aria-label={`${names}, ${badge.label}`}>
+    <article className="card" aria-label={`${title}, ${badge.label}`}>
       <div className="card-title">
-        <h3>{names}</h3>
+        <h3>{title}</h3>
         <Lozenge appearance={badge.appearance}>{badge.label}</Lozenge>
       </div>
       <ul className="facts">
         <li>
-          From <Instant at={from} /> until <End at={until} />
+          From <Instant at={from} /> until {isOpenEnded ? 'further notice' : <End at={until} />}
         </li>
         <li>
           {definitions === 'all'
-            ? 'All approvals'
+            ? `${to.length === 0 ? 'Approvals still go to you' : 'All approvals'}. New work goes to others.`
             : definitions.map((each) => nameIn(known, each) ?? 'a definition that is gone').join(', ')}
         </li>
       </ul>
       {hasEnded ? null : (
         <div className="actions">
-          <Button spacing="compact" aria-label={`Change the rule for ${names}`} onClick={edit}>
+          <Button spacing="compact" aria-label={`Change: ${title}`} onClick={edit}>
             Change
           </Button>
           <Button
             appearance="subtle"
             spacing="compact"
-            aria-label={`Remove the rule for ${names}`}
+            aria-label={`Remove: ${title}`}
             isLoading={remove.isPending}
             onClick={() => remove.mutate({ id })}
           >
@@ -127,10 +128,11 @@ function DelegationForm({ initial, definitions, close }: FormProps) {
   const [draft, setDraft] = useState(initial);
   const [wasSent, setSent] = useState(false);
   const save = useChange('delegations/save', {
-    done: 'Saved. They can decide for you.',
+    done: 'Saved',
     updates: 'delegations/list',
   });
   const isNew = initial.id === undefined;
+  const isAbsence = draft.definitions === 'all';
   const missing = missingIn(draft);
   const errorAt: ErrorAt = (input) => (wasSent ? missing[input] : undefined) ?? refusalAt(save.data, input);
 
@@ -153,29 +155,28 @@ function DelegationForm({ initial, definitions, close }: FormProps) {
       tabIndex={-1}
     >
       {isNew ? null : <h3>Change the rule</h3>}
-      <p className="subtle">Someone else can decide in your place. You can still decide yourself.</p>
-      <PeopleField
-        label="Who decides for you"
-        hint="Several people, if you like; also by e-mail address."
-        error={errorAt('to')}
-        allowsAddresses
-        chosen={draft.to}
-        onChange={(to) => setDraft({ ...draft, to })}
-      />
+      <p className="subtle">You can still decide yourself.{isAbsence ? ' New work goes to others.' : ''}</p>
       <DayField
-        label="Away until"
-        hint="The whole day is included."
+        label={isAbsence ? 'Last day away' : 'Last day'}
         error={errorAt('until')}
         day={draft.lastDay}
         onChange={(lastDay) => setDraft({ ...draft, lastDay })}
       >
         <Presets lastDay={draft.lastDay} onChange={(lastDay) => setDraft({ ...draft, lastDay })} />
       </DayField>
+      <PeopleField
+        label={isAbsence ? 'Delegate for approvals (optional)' : 'Delegate for approvals'}
+        hint="You can name several people."
+        error={errorAt('to')}
+        allowsAddresses
+        chosen={draft.to}
+        onChange={(to) => setDraft({ ...draft, to })}
+      />
       <MoreOptions draft={draft} definitions={definitions} errorAt={errorAt} onChange={setDraft} />
       <Outcome change={save} what="The rule was not saved" inputs={INPUTS} />
       <div className="actions">
         <Button type="submit" appearance="primary" isLoading={save.isPending}>
-          {isNew ? 'Let them decide for me' : 'Save'}
+          {isNew && isAbsence ? 'Set away' : 'Save'}
         </Button>
         {isNew ? null : (
           <Button appearance="subtle" onClick={close}>

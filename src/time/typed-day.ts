@@ -1,0 +1,49 @@
+import { Temporal } from 'temporal-polyfill';
+import type { Instant } from '../shared/brand';
+import { isTimeZone } from './wall-clock';
+
+const WEEKDAYS = 'monday tuesday wednesday thursday friday saturday sunday'.split(' ');
+const MONTHS = 'january february march april may june july august september october november december'.split(' ');
+
+/** Dates such as 10/11 are left out, because they mean different days in different countries. */
+const DATES = [
+  /^(?<year>\d{4})-(?<month>\d\d)-(?<day>\d\d)$/,
+  /^(?<day>\d\d?)(?:st|nd|rd|th|\.)? (?<month>[a-z]+)(?:,? (?<year>\d{4}))?$/,
+  /^(?<month>[a-z]+) (?<day>\d\d?)(?:st|nd|rd|th)?(?:,? (?<year>\d{4}))?$/,
+];
+
+/**
+ * The start of a day as people type it, in lowercase: `tomorrow`, `friday`, `16 oct` or `2026-10-16`. A weekday is the
+ * next one after today, and a date without a year is never in the past. An unknown time zone counts as UTC.
+ */
+export function startOfTypedDay(text: string, timeZone: string, now: Instant): Instant | undefined {
+  const zone = isTimeZone(Temporal, timeZone) ? timeZone : 'UTC';
+  const today = Temporal.Instant.fromEpochMilliseconds(now).toZonedDateTimeISO(zone).toPlainDate();
+  return (relativeDay(text, today) ?? calendarDay(text, today))?.toZonedDateTime(zone).epochMilliseconds;
+}
+
+function relativeDay(text: string, today: Temporal.PlainDate): Temporal.PlainDate | undefined {
+  if (text === 'today') return today;
+  if (text === 'tomorrow') return today.add({ days: 1 });
+  const weekday = numberIn(WEEKDAYS, text);
+  return weekday === 0 ? undefined : today.add({ days: (weekday - today.dayOfWeek + 7) % 7 || 7 });
+}
+
+function calendarDay(text: string, today: Temporal.PlainDate): Temporal.PlainDate | undefined {
+  const typed = DATES.map((format) => format.exec(text)?.groups).find((groups) => groups !== undefined);
+  if (typed?.month === undefined) return undefined;
+  const day = Number(typed.day);
+  const month = Number(typed.month) || numberIn(MONTHS, typed.month);
+  const hasPassed = month < today.month || (month === today.month && day < today.day);
+  const year = Number(typed.year ?? today.year + (hasPassed ? 1 : 0));
+  try {
+    return new Temporal.PlainDate(year, month, day);
+  } catch (error) {
+    if (error instanceof RangeError) return undefined;
+    throw error;
+  }
+}
+
+/** Counts from 1, and returns 0 for an unknown word. Names can be shortened to three letters. */
+const numberIn = (names: readonly string[], word: string): number =>
+  names.findIndex((name) => word.length >= 3 && name.startsWith(word)) + 1;
