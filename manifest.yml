@@ -520,6 +520,9 @@ modules:
     - key: daily
       function: run-daily
       interval: day
+  preUninstall:
+    - key: uninstall
+      function: pre-uninstall
   function:
     - key: user-resolver
       handler: index.userResolver
@@ -565,6 +568,8 @@ modules:
       handler: sweep.runSweep
     - key: run-daily
       handler: index.runDaily
+    - key: pre-uninstall
+      handler: index.preUninstall
 
 resources:
   - key: app
@@ -573,6 +578,7 @@ resources:
 permissions:
   scopes:
     - storage:app
+    - report:personal-data
     - read:jira-work
     - write:jira-work
     - read:jira-user

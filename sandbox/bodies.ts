@@ -72,6 +72,8 @@ export const bodies = {
   }),
   delete: z.strictObject({ key: name, by: name }),
   person: z.strictObject({ accountId: name, active: z.boolean() }),
+  'close-account': z.strictObject({ accountId: name }),
+  reinstall: z.strictObject({}),
   group: z.strictObject({ group: name, members: z.array(name) }),
   'jira/restrict': z.strictObject({ key: name, readers: readers.optional(), by: name.optional() }),
   'jira/hide': z.strictObject({ project: name, from: z.array(name) }),

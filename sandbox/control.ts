@@ -45,6 +45,8 @@ export function createControl({ sandbox, manifest, changes }: Deps): Hono {
       sandbox.jira.setActive(accountId, active);
       sandbox.confluence.setActive(accountId, active);
     },
+    'close-account': ({ accountId }) => sandbox.closeAccount(accountId),
+    reinstall: () => sandbox.reinstall(),
     group({ group, members }) {
       sandbox.jira.setMembers(group, members);
       sandbox.confluence.setMembers(group, members);

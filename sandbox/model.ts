@@ -54,6 +54,12 @@ export type Sandbox = Pick<Parts, 'jira' | 'confluence' | 'slack' | 'mail' | 'kv
   step(): Promise<boolean>;
   state(): SandboxState;
   invocations(): readonly Invocation[];
+  /** Deactivates an account, and answers the app's next report of it with "closed". */
+  closeAccount(accountId: string): void;
+  /** The accounts in each of the app's personal data reports. */
+  personalDataReports(): readonly (readonly string[])[];
+  /** Uninstalls the app and installs it again, with an empty store. The products keep their state. */
+  reinstall(): Promise<void>;
   reset(options?: { seed?: number; world?: World }): Promise<void>;
   close(): Promise<void>;
 };

@@ -144,6 +144,20 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
     },
     state: () => stateOf(parts, { clock, faults }),
     invocations: () => parts.host.meter.all(),
+    closeAccount(accountId) {
+      parts.jira.setActive(accountId, false);
+      parts.confluence.setActive(accountId, false);
+      parts.host.privacy.close(accountId);
+    },
+    personalDataReports: () => parts.host.privacy.reports(),
+    async reinstall() {
+      await parts.host.preUninstall();
+      await stop();
+      parts = createParts(deps, parts);
+      parts.kvs.clear();
+      parts.host.deliveryStore.clear();
+      start();
+    },
     async reset({ seed = parts.seed, world = parts.world } = {}) {
       await stop();
       faults.clear();

@@ -1,4 +1,4 @@
-import type { Instant } from './shared/brand';
+import type { AccountId, Instant } from './shared/brand';
 
 /** Everything Baton needs from its host: Forge, or the sandbox that stands in for it. */
 
@@ -17,21 +17,23 @@ export interface Ids {
   next(prefix: string): string;
 }
 
-export type EntityName =
-  | 'approval'
-  | 'notification'
-  | 'audit'
-  | 'definition'
-  | 'subject'
-  | 'delegation'
-  | 'preference'
-  | 'lease'
-  | 'link'
-  | 'assignment'
-  | 'worker'
-  | 'pool'
-  | 'schedule'
-  | 'routing-table';
+export const ENTITIES = [
+  'approval',
+  'notification',
+  'audit',
+  'definition',
+  'subject',
+  'delegation',
+  'preference',
+  'lease',
+  'link',
+  'assignment',
+  'worker',
+  'pool',
+  'schedule',
+  'routing-table',
+] as const;
+export type EntityName = (typeof ENTITIES)[number];
 
 /** Indexed attributes, and `data`, which carries its own version number. */
 export type EntityValue = { readonly data: unknown } & Readonly<Record<string, unknown>>;
@@ -52,6 +54,8 @@ export type EntityQuery = {
   readonly index: string;
   readonly partition?: readonly string[];
   readonly range?: { readonly from: number; readonly to: number };
+  /** Only with the index of keys, which every entity has: starts behind this key. */
+  readonly after?: string;
   readonly descending?: boolean;
   /** At most 100. */
   readonly limit: number;
@@ -74,10 +78,14 @@ export interface Store {
   getMany(refs: readonly StoreRef[]): Promise<ReadonlyMap<string, unknown>>;
   /** Plain keys only. They serve as a cache, so each has a time to live. */
   setMany(entries: readonly { readonly key: string; readonly value: unknown }[], ttlSeconds: number): Promise<void>;
+  /** Plain keys that begin with `prefix`, a page at a time. */
+  listPlain(prefix: string, cursor?: string): Promise<EntityPage>;
   getSecret(key: string): Promise<unknown>;
   setSecret(key: string, value: unknown): Promise<void>;
 
   createEntity(entity: EntityName, key: string, value: EntityValue): Promise<'created' | 'exists'>;
+  /** Succeeds for a missing key too. */
+  deleteEntity(entity: EntityName, key: string): Promise<void>;
   /** All or nothing. `conflict` if any `ifVersion` is outdated. */
   commit(writes: readonly EntityWrite[]): Promise<'committed' | 'conflict'>;
   /** Rows in index order. A page can be empty and still have a cursor. */
@@ -141,6 +149,8 @@ export type Ports = {
   readonly correlation: string;
   /** False only for a paid installation whose license has ended. */
   isLicensed(): Promise<boolean>;
+  /** Tells Atlassian that Baton stores data about these accounts, at most 90. Returns those that were closed. */
+  reportAccounts(accounts: readonly AccountId[], readAt: Instant): Promise<readonly AccountId[]>;
   readonly clock: Clock;
   readonly wait: Wait;
   readonly ids: Ids;

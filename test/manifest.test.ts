@@ -14,7 +14,7 @@ import { createJira, type Jira } from '../src/atlassian/jira';
 import { readConfig } from '../src/config';
 import { providerOf } from '../src/mail/mail-api';
 import { MAIL_PROVIDERS } from '../src/mail/mail-settings';
-import type { ProductApi, ProductRequest } from '../src/ports';
+import { ENTITIES, type ProductApi, type ProductRequest } from '../src/ports';
 import { toAccountId } from '../src/shared/brand';
 import { ADA, app, BEN, openConfluence, openJira, person } from './support/atlassian-twins';
 
@@ -167,6 +167,7 @@ describe('manifest.yml', () => {
 
     const needed = new Set([
       'storage:app',
+      'report:personal-data',
       ...manifest.triggers.flatMap(({ events }) => events.flatMap(scopesFor)),
       ...FRONT_END_SCOPES,
       ...(await neededFor(jiraCalls(createJira(jira.api)), jira.made, JIRA_OPERATIONS)),
@@ -203,6 +204,7 @@ describe('manifest.yml', () => {
       return entity === undefined ? [] : indexes.map(([, own = entity, index]) => `${own}/${index}`);
     });
 
+    expect(ENTITIES.toSorted()).toEqual(storage.entities.map(({ name }) => name).toSorted());
     expect([...new Set([...asked, ...INDEXED_EARLY])].toSorted()).toEqual(declared.toSorted());
   });
 });

@@ -13,6 +13,7 @@ import { createGate, type Turnstile } from './gate';
 import { createIssueStatus } from './issue-status';
 import type { Manifest } from './manifest';
 import { createMeter, type Meter } from './meter';
+import { createPrivacy, type Privacy } from './privacy';
 import type { ProductFetch } from './product-calls';
 import { createProductEvents } from './product-events';
 import { createQueues } from './queues';
@@ -57,11 +58,15 @@ export type Host = Agenda & {
   issueStatus: ReturnType<typeof createIssueStatus>;
   deliveryStore: DeliveryStore;
   meter: Meter;
+  privacy: Privacy;
+  /** Runs what the app does before it is uninstalled. Forge ignores the result. */
+  preUninstall(): Promise<void>;
   checkDeadlines(): void;
   /** Kills all running invocations, as if the process died. */
   abort(): void;
 };
 
+const UNINSTALL_MS = 55_000;
 const OPEN: Turnstile = { pass: async () => {} };
 
 /** Logs missing features of the sandbox, even if the app catches the error. */
@@ -106,7 +111,8 @@ export function createHost(deps: HostDeps): Host {
   });
   const webTriggers = createWebTriggers({ manifest, site, functions, documents, origin: deps.origin });
   const queues = createQueues({ manifest, clock, faults, store: deliveryStore, nextEventId, wake: deps.wake });
-  const stargate = createStargate({ gate, queues, webTriggers });
+  const privacy = createPrivacy(deps);
+  const stargate = createStargate({ gate, privacy, queues, webTriggers });
   const egress = createEgress({ manifest, gate, slack, mailApi: deps.mailApi, slackApiUrl: deps.env.SLACK_API_URL });
   const forgeFetch = createForgeFetch({ manifest, site, gate, kvs, products, stargate });
   const schedules = createSchedules({ manifest, site, functions, documents, clock });
@@ -131,6 +137,13 @@ export function createHost(deps: HostDeps): Host {
     issueStatus: createIssueStatus({ manifest, functions }),
     deliveryStore,
     meter,
+    privacy,
+    async preUninstall() {
+      for (const { key, function: name } of manifest.preUninstall) {
+        const body = { context: { cloudId: site.cloudId, moduleKey: key }, contextToken: 'sandbox' };
+        await functions.run({ module: { type: 'preUninstall', key }, function: name, body, limitMs: UNINSTALL_MS });
+      }
+    },
     checkDeadlines: functions.checkDeadlines,
     abort: functions.abort,
   };

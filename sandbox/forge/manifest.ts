@@ -22,7 +22,7 @@ export const UI_MODULES: Readonly<Record<string, Place>> = {
 };
 
 const OTHER_MODULES = [
-  ...['function', 'webtrigger', 'trigger', 'consumer', 'scheduledTrigger'],
+  ...['function', 'webtrigger', 'trigger', 'consumer', 'scheduledTrigger', 'preUninstall'],
   ...['jira:entityProperty', 'jira:workflowValidator', 'action', 'automation:actionProvider'],
 ];
 
@@ -32,7 +32,6 @@ export const HOSTED_MODULES: readonly string[] = [...Object.keys(UI_MODULES), ..
 export const NOT_HOSTED: Readonly<Record<string, string>> = {
   'jira:workflowCondition': 'the transitions of the Jira twin have validators only',
   'jira:workflowPostFunction': 'the transitions of the Jira twin have validators only',
-  preUninstall: 'the sandbox is reset, never uninstalled',
 };
 
 const key = z.string().min(1);
@@ -174,6 +173,7 @@ export type Manifest = {
   triggers: readonly TriggerModule[];
   consumers: readonly ConsumerModule[];
   schedules: readonly ScheduleModule[];
+  preUninstall: readonly { key: string; function: string }[];
   entityProperties: readonly EntityPropertyModule[];
   validators: readonly ValidatorModule[];
   actions: readonly ActionModule[];
@@ -207,6 +207,7 @@ export function parseManifest(text: string): Manifest {
     triggers,
     consumers: of('consumer', consumerModule),
     schedules: of('scheduledTrigger', scheduleModule),
+    preUninstall: of('preUninstall', z.strictObject({ key, function: key })),
     entityProperties: of('jira:entityProperty', entityPropertyModule),
     validators: of('jira:workflowValidator', validatorModule),
     actions: of('action', actionModule),

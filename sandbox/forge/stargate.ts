@@ -3,11 +3,13 @@ import { NotEmulatedError } from '../twin';
 import { toJson, toRefusal } from './answers';
 import type { Stargate } from './forge-fetch';
 import type { Gate, RunningInvocation } from './gate';
+import type { Privacy } from './privacy';
 import type { createQueues } from './queues';
 import type { createWebTriggers } from './web-triggers';
 
 type Deps = {
   gate: Gate;
+  privacy: Privacy;
   queues: ReturnType<typeof createQueues>;
   webTriggers: ReturnType<typeof createWebTriggers>;
 };
@@ -23,7 +25,7 @@ const createInput = z.object({
 const deleteInput = z.object({ id: z.string() });
 
 /** The gateway to the platform's own services. */
-export function createStargate({ gate, queues, webTriggers }: Deps): Stargate {
+export function createStargate({ gate, privacy, queues, webTriggers }: Deps): Stargate {
   const withGate = (invocation: RunningInvocation, label: string, effect: () => Response) =>
     gate.pass(invocation, {
       label,
@@ -61,6 +63,8 @@ export function createStargate({ gate, queues, webTriggers }: Deps): Stargate {
       const label = `queue:${operation === 'publish' ? 'push' : operation}`;
       return await withGate(invocation, label, () => queue(invocation, operation, body));
     }
+    if (path === '/app/report-accounts')
+      return await withGate(invocation, 'privacy:report', () => privacy.answer(body));
     if (path !== '/graphql') throw new NotEmulatedError(`gateway ${path}`);
 
     const { query, variables } = graphql.parse(JSON.parse(body));

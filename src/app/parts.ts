@@ -109,9 +109,10 @@ export function createParts(ports: Ports, given: Given) {
     const { createIntegrations } = await import('./integrations');
     return createIntegrations(ports, { engine, jira, profiles, linkKey });
   });
+  const personalData = onDemand(async () => (await import('./privacy')).createPrivacy(ports, connections));
   const tasks = lazily(async () => {
     const { createTasks } = await import('./tasks');
-    return createTasks({ ports, engine, notifications, bridge: given.slack, digests });
+    return createTasks({ ports, engine, notifications, bridge: given.slack, digests, personalData });
   });
 
   return {

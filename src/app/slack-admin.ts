@@ -6,6 +6,7 @@ import type { SlackTeamId } from '../shared/brand';
 import type { Connection, Connections } from '../slack/connections/connections';
 import { createDeliveryTargets } from '../slack/connections/delivery-targets';
 import { createInboundCheck } from '../slack/connections/inbound-check';
+import { revokeAllTokens } from '../slack/connections/uninstall';
 import { createOAuth } from '../slack/setup/oauth';
 import { createSelfCheck } from '../slack/setup/self-check';
 import { createSlackSettings } from '../slack/setup/settings-api';
@@ -77,5 +78,6 @@ export function createSlackAdmin(ports: Ports, parts: Parts) {
     deliveryTargets: createDeliveryTargets({ connections, clientOf: plainClientOf }),
     callback: oauth.callback,
     daily,
+    uninstall: () => revokeAllTokens({ ...ports, connections, client }),
   };
 }

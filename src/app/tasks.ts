@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { PER_TASK } from '../ledger/sweep';
 import type { Ports } from '../ports';
+import type { PersonalData } from '../privacy/personal-data';
 import { toAccountId, toApprovalId } from '../shared/brand';
 import { describeError } from '../shared/errors';
 import { inParallel } from '../shared/parallel';
@@ -27,6 +28,7 @@ const commandTask = z.discriminatedUnion('type', [
   /** People whose Slack user may have changed. */
   z.object({ type: z.literal('relinked'), relinked: accounts }),
   z.object({ type: z.literal('slack'), slack: slackTask }),
+  z.object({ type: z.literal('personal-data'), version: z.number() }),
 ]);
 
 const UNTAGGED = ['upkeep', 'digests', 'relinked', 'slack'];
@@ -55,12 +57,14 @@ export function createTasks({
   notifications,
   bridge,
   digests,
+  personalData,
 }: {
   ports: Ports;
   engine: Engine;
   notifications: () => Promise<Notifications>;
   bridge: Pick<Bridge, 'runTask'>;
   digests: () => Promise<DigestSender>;
+  personalData: PersonalData;
 }) {
   const { clock, queue, log } = ports;
   const { definitions, upkeep, changes } = engine;
@@ -110,6 +114,8 @@ export function createTasks({
         return (await notifications()).redirect(task.relinked);
       case 'slack':
         return bridge.runTask(task.slack);
+      case 'personal-data':
+        return personalData.runStep(task.version);
       case undefined:
         return log.error('task-unknown');
     }
@@ -134,5 +140,12 @@ export function createTasks({
 
   const runDelivery = async (task: unknown): Promise<void> => (await notifications()).delivery.runTask(task);
 
-  return { productEvent, runCommand, runRelay, runDelivery, daily: definitions.relist };
+  return {
+    productEvent,
+    runCommand,
+    runRelay,
+    runDelivery,
+    daily: definitions.relist,
+    reportPersonalData: personalData.daily,
+  };
 }

@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import type { ProductRequest, ProductResponse } from '../ports';
-import { type AccountId, toAccountId } from '../shared/brand';
+import { type AccountId, isFormer, toAccountId } from '../shared/brand';
 import { readOrThrow } from '../shared/parse';
 import { type Calls, getJira } from './calls';
 
@@ -48,7 +48,10 @@ export function jiraPeople(calls: Calls) {
   function bulk(path: readonly string[], ids: readonly AccountId[]): ProductRequest {
     if (ids.length > BULK) throw new RangeError(`at most ${BULK} people in one lookup, not ${ids.length}`);
     const { query = [], ...request } = getJira(path, { maxResults: BULK });
-    return { ...request, query: [...ids.map((id) => ['accountId', id] as const), ...query] };
+    return {
+      ...request,
+      query: [...ids.filter((id) => !isFormer(id)).map((id) => ['accountId', id] as const), ...query],
+    };
   }
 
   /** Active people whose name or email resembles the text, as far as the caller may see them. */
@@ -71,6 +74,7 @@ export function jiraPeople(calls: Calls) {
      * an email are missing. Never store or log them.
      */
     async emails(ids: readonly AccountId[]): Promise<ReadonlyMap<string, string> | undefined> {
+      if (ids.every(isFormer)) return new Map();
       const body = await calls.asAppUnless(refusesEmails, bulk(['user', 'email', 'bulk'], ids));
       if (body === undefined) return undefined;
       const found = readOrThrow(emails, body, 'jira email addresses');
@@ -84,17 +88,21 @@ export function jiraPeople(calls: Calls) {
 
     /** At most 50 people. Unknown accounts are missing. Apps and customers count as inactive. */
     async profiles(ids: readonly AccountId[]) {
+      const former = ids.filter(isFormer).map((accountId) => ({ accountId, name: 'Former user', active: false }));
+      if (former.length === ids.length) return former;
       const body = await calls.asApp(bulk(['user', 'bulk'], ids));
       const { values } = readOrThrow(z.object({ values: z.array(user) }), body, 'jira users');
-      return values.map(({ accountId, displayName, active, accountType }) => ({
+      const known = values.map(({ accountId, displayName, active, accountType }) => ({
         accountId,
         name: displayName,
         active: active === true && !NOT_MEMBERS.includes(accountType),
       }));
+      return [...known, ...former];
     },
 
     /** Whether a person may see a work item. Throws if Baton cannot see it. */
     async mayView(issueKey: string, accountId: AccountId): Promise<boolean> {
+      if (isFormer(accountId)) return false;
       const body = await calls.asApp(getJira(['user', 'viewissue', 'search'], { issueKey, accountId }));
       return readOrThrow(z.array(user), body, 'jira readers').some((each) => each.accountId === accountId);
     },
@@ -149,6 +157,7 @@ export function jiraGroups(calls: Calls) {
 
     /** The ids of a person's groups, which are the same in Confluence. */
     async groupsOf(accountId: AccountId): Promise<readonly string[]> {
+      if (isFormer(accountId)) return [];
       const body = await calls.asApp(getJira(['user', 'groups'], { accountId }));
       return readOrThrow(z.array(z.object({ groupId: z.string() })), body, 'jira groups of a user').map(
         ({ groupId }) => groupId,

@@ -1,3 +1,4 @@
+import { isFormer } from '../shared/brand';
 import { inChunks, inParallel } from '../shared/parallel';
 import { parseOrThrow } from '../shared/parse';
 import { isInChannel, openChannelOutcomes, openChannelRequests, placed, wayFor } from './core/channel';
@@ -82,12 +83,14 @@ export function createDelivery(deps: Deps) {
   return { tell, runTask };
 }
 
-/** Several events may concern the same row. */
+/** Several events may concern the same row. An erased account gets none. */
 const eachOnce = (all: readonly Planned[]): readonly Planned[] => [
   ...new Map(
-    all.map(({ kind, step, recipient, round, topic, isKept }) => [
-      JSON.stringify([kind, step, recipient, round, topic]),
-      { kind, step, recipient, round, topic, isKept },
-    ]),
+    all
+      .filter(({ recipient }) => !isFormer(recipient))
+      .map(({ kind, step, recipient, round, topic, isKept }) => [
+        JSON.stringify([kind, step, recipient, round, topic]),
+        { kind, step, recipient, round, topic, isKept },
+      ]),
   ).values(),
 ];

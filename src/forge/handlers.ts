@@ -12,8 +12,17 @@ export const runDelivery = (event: AsyncEvent) => consume(event, (app) => app.ta
 
 export async function runDaily() {
   const { app } = openInvocation();
-  await inParallel(2, [async () => (await app.slackAdmin()).daily(), app.tasks.daily], (work) => work());
+  await inParallel(
+    3,
+    [async () => (await app.slackAdmin()).daily(), app.tasks.daily, app.tasks.reportPersonalData],
+    (work) => work(),
+  );
   return { statusCode: 204 };
+}
+
+export async function preUninstall(): Promise<void> {
+  const { app } = openInvocation();
+  await (await app.slackAdmin()).uninstall();
 }
 
 const consume = (event: AsyncEvent, work: (app: App) => Promise<void>) =>

@@ -1,6 +1,8 @@
-import { getAppContext, webTrigger } from '@forge/api';
+import { getAppContext, privacy, webTrigger } from '@forge/api';
 import { Queue } from '@forge/events';
 import type { DelayedTask, Ports, QueueName, TaskQueue } from '../ports';
+import { TransientError } from '../shared/errors';
+import { retryAfterMs } from '../shared/http-answer';
 import { inChunks } from '../shared/parallel';
 import { createForgeProduct } from './product';
 
@@ -39,10 +41,25 @@ async function globalPagePath(): Promise<string> {
 /** Only paid installations in production have a license. */
 const isLicensed = async (): Promise<boolean> => getAppContext().license?.active !== false;
 
+/** An account that was only updated needs nothing, because its name is read again within a day. */
+const reportAccounts: Ports['reportAccounts'] = async (accounts, readAt) => {
+  const updatedAt = new Date(readAt).toISOString();
+  try {
+    const updates = await privacy.reportPersonalData(accounts.map((accountId) => ({ accountId, updatedAt })));
+    return accounts.filter((id) => updates.some(({ accountId, status }) => accountId === id && status === 'closed'));
+  } catch (error) {
+    if (error instanceof Error) throw error;
+    // The package rejects with the response itself.
+    const response = error as Response;
+    throw new TransientError(`report-accounts-${response.status}`, { retryAfterMs: retryAfterMs(response) });
+  }
+};
+
 export const host = {
+  reportAccounts,
   isLicensed,
   push,
   pushAll,
   globalPagePath,
   webTriggerUrl: (key) => webTrigger.getUrl(key),
-} satisfies Pick<Ports, 'globalPagePath' | 'isLicensed' | 'webTriggerUrl'> & Ports['queue'];
+} satisfies Pick<Ports, 'globalPagePath' | 'isLicensed' | 'reportAccounts' | 'webTriggerUrl'> & Ports['queue'];

@@ -20,6 +20,7 @@ export function createForgePorts(): Ports {
     confluence: onDemand(async () => (await import('./platform')).confluence),
     log: createLog(correlation),
     isLicensed: host.isLicensed,
+    reportAccounts: host.reportAccounts,
     webTriggerUrl: host.webTriggerUrl,
     globalPagePath: host.globalPagePath,
   };

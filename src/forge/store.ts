@@ -24,6 +24,7 @@ export function createForgeStore(wait: Wait): Store {
       await guarded(() => kvs.setSecret(key, value));
     },
     getMany: (refs) => getMany(guarded, refs),
+    listPlain: (prefix, cursor) => listPlain(guarded, prefix, cursor),
     setMany: (entries, ttlSeconds) => setMany(guarded, entries, ttlSeconds),
 
     async createEntity(entity, key, value) {
@@ -37,6 +38,7 @@ export function createForgeStore(wait: Wait): Store {
       }
     },
 
+    deleteEntity: (entity, key) => guarded(() => kvs.entity(entity).delete(key)),
     commit: (writes) => commit(guarded, writes),
     query: (asked) => query(guarded, asked),
   };
@@ -86,12 +88,13 @@ async function commit(guarded: Guard, writes: readonly EntityWrite[]): Promise<'
 }
 
 async function query(guarded: Guard, asked: EntityQuery): Promise<EntityPage> {
-  const { entity, index, partition, range, descending, limit, cursor } = asked;
+  const { entity, index, partition, range, after, descending, limit, cursor } = asked;
   const builder = kvs
     .entity(entity)
     .query()
     .index(index, partition === undefined ? undefined : { partition: [...partition] });
   if (range !== undefined) builder.where(WhereConditions.between(range.from, range.to));
+  if (after !== undefined) builder.where(WhereConditions.greaterThan(after));
   if (cursor !== undefined) builder.cursor(cursor);
   const page = await guarded(() =>
     builder
@@ -103,6 +106,13 @@ async function query(guarded: Guard, asked: EntityQuery): Promise<EntityPage> {
     rows: page.results.map(({ key, value }) => ({ key, value })),
     cursor: page.nextCursor,
   };
+}
+
+async function listPlain(guarded: Guard, prefix: string, cursor: string | undefined): Promise<EntityPage> {
+  const builder = kvs.query().where('key', WhereConditions.beginsWith(prefix)).limit(100);
+  if (cursor !== undefined) builder.cursor(cursor);
+  const { results, nextCursor } = await guarded(() => builder.getMany());
+  return { rows: results, cursor: nextCursor };
 }
 
 /** A rate-limited call has no effect, so any call can be retried. */

@@ -59,7 +59,8 @@ const FORGOTTEN = { v: 0 };
 /** Results that depend on a preferred workspace have their own key. */
 const keyOf = (id: AccountId, prefer?: SlackTeamId) =>
   prefer === undefined ? `person:${keyPart(id)}` : `person:${keyPart(id)}#${prefer}`;
-const matchKey = ({ team, user }: SlackPair) => `slack-user:${keyPart(`${team}:${user}`)}`;
+const MATCH = 'slack-user:';
+const matchKey = ({ team, user }: SlackPair) => `${MATCH}${keyPart(`${team}:${user}`)}`;
 
 /** Caches who is who: matches for a day, misses for an hour. Contains no email addresses. */
 export function createPersonCache({ store, clock }: { store: Pick<Store, 'getMany' | 'setMany'>; clock: Clock }) {
@@ -168,6 +169,24 @@ export function createPersonCache({ store, clock }: { store: Pick<Store, 'getMan
 }
 
 export type PersonCache = ReturnType<typeof createPersonCache>;
+
+/** Forgets which Slack users were matched to these accounts. All else that is cached about people lasts a day. */
+export async function forgetMatches(
+  store: Pick<Store, 'listPlain' | 'setMany'>,
+  accounts: readonly string[],
+): Promise<void> {
+  for (let cursor: string | undefined, more = true; more; more = cursor !== undefined) {
+    const page = await store.listPlain(MATCH, cursor);
+    const theirs = page.rows.filter(({ value }) =>
+      accounts.includes(cachedAccount.safeParse(value).data?.account ?? ''),
+    );
+    await store.setMany(
+      theirs.map(({ key }) => ({ key, value: FORGOTTEN })),
+      NOT_FOUND_SECONDS,
+    );
+    cursor = page.cursor;
+  }
+}
 
 const isMiss = (reason: string) => MISSES.some((each) => each === reason);
 const listOf = (teams: readonly string[]) => [...teams].sort().join(' ');

@@ -29,5 +29,8 @@ export const isExternal = (id: PersonId): id is ExternalId => id.startsWith('mai
 /** Accepts ids that Baton has stored: an account id, or `mailto:` and an address. */
 export const toPersonId = (text: string) => text as PersonId;
 export const emailOf = (id: ExternalId) => id.slice('mailto:'.length);
+/** Stands for a closed account that was erased. No product knows it. */
+export const toFormerId = (code: string): AccountId => toAccountId(`former:${code}`);
+export const isFormer = (id: PersonId | undefined): boolean => id?.startsWith('former:') === true;
 export const toSlackUserId = (text: string) => text as SlackUserId;
 export const toSlackTeamId = (text: string) => text as SlackTeamId;

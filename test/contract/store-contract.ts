@@ -43,6 +43,25 @@ export function storeContract(implementation: string, given: Given) {
       expect(await store.getEntity('definition', 'def-1')).toEqual(definitionRow('first'));
     });
 
+    it('deletes an entity, also twice', async () => {
+      const { store } = given({});
+      await store.createEntity('definition', 'def-1', definitionRow('first'));
+
+      await store.deleteEntity('definition', 'def-1');
+      await store.deleteEntity('definition', 'def-1');
+
+      expect(await store.getEntity('definition', 'def-1')).toBeUndefined();
+    });
+
+    it('lists the rows behind a key', async () => {
+      const { store } = given({ lagMs: 0 });
+      for (const key of ['c', 'a', 'd', 'b']) await store.createEntity('definition', key, definitionRow(key));
+
+      const { rows } = await store.query({ entity: 'definition', index: 'by-key', after: 'b', limit: 10 });
+
+      expect(rows.map(({ key }) => key)).toEqual(['c', 'd']);
+    });
+
     it('stores copies of values', async () => {
       const { store } = given({});
       const value = { ...definitionRow('first'), data: { names: ['a'] } };

@@ -68,14 +68,16 @@ export function createMemoryStore({ clock, lagMs = 0 }: { clock: Clock; lagMs?: 
     return 'committed';
   }
 
-  function query({ entity, index, partition = [], range, descending = false, limit, cursor }: EntityQuery) {
-    const { partition: names, range: rangeName } = indexOf(entity, index);
+  function query({ entity, index, partition = [], range, after = '', descending = false, limit, cursor }: EntityQuery) {
+    const { partition: names, range: rangeName } =
+      index === 'by-key' ? { partition: [], range: undefined } : indexOf(entity, index);
     const from = cursor === undefined ? undefined : toPosition(cursor);
     const direction = descending ? -1 : 1;
     const seen = [...shelfOf(entity)].flatMap(([key, versions]) => {
       const value = toRecord(toCopy(versions.findLast(({ seenFrom }) => seenFrom <= clock.now())));
-      const span = value?.[rangeName];
-      const partOfIt = names.every((name, n) => value?.[name] === partition[n]);
+      if (value === undefined || key <= after) return [];
+      const span = rangeName === undefined ? key : value[rangeName];
+      const partOfIt = names.every((name, n) => value[name] === partition[n]);
       return partOfIt && isSpan(span) && isWithin(span, range) ? [{ key, value, span }] : [];
     });
     const ordered = seen.sort((a, b) => direction * compare(a, b));
@@ -96,10 +98,17 @@ export function createMemoryStore({ clock, lagMs = 0 }: { clock: Clock; lagMs?: 
             put('plain', key, value);
           }
         }),
+      listPlain: (prefix) =>
+        around({ operation: 'listPlain', keys: [prefix] }, () => {
+          const keys = [...shelfOf('plain').keys()].filter((key) => key.startsWith(prefix));
+          return { rows: keys.map((key) => ({ key, value: present('plain', key) })) };
+        }),
       getSecret: (key) => around({ operation: 'getSecret', keys: [key] }, () => present('secret', key)),
       setSecret: (key, value) => around({ operation: 'setSecret', keys: [key] }, () => put('secret', key, value)),
       createEntity: (entity, key, value) =>
         around({ operation: 'createEntity', keys: [key] }, () => createEntity(entity, key, value)),
+      deleteEntity: (entity, key) =>
+        around({ operation: 'deleteEntity', keys: [key] }, () => void shelfOf(entity).delete(key)),
       commit: (writes) => around({ operation: 'commit', keys: writes.map(({ key }) => key) }, () => commit(writes)),
       query: (asked) => around({ operation: 'query', keys: [asked.index] }, () => query(asked)),
     };

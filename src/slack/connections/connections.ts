@@ -94,6 +94,7 @@ export function createConnections({ store, clock, log, correlation }: Deps) {
     current,
     byTeam,
     change,
+    key: KEY,
     /** Runs `work` while no change can happen. `work` must not call `change`. */
     exclusively: (work: () => Promise<void>): Promise<void> => hold(LEASE, work),
   };

@@ -6,9 +6,14 @@ export type People = { nameOf: (id: string) => string; pictureOf: (id: string) =
 
 const RETRY_MS = 30_000;
 
+/** The code that stands for a closed account. No product knows it. */
+const isFormer = (id: string): boolean => id.startsWith('former:');
+
 /** People as the product shows them to the viewer. The page never shows an account id. */
 export function usePeople(ids: readonly (string | undefined)[]): People {
-  const accounts = [...new Set(ids)].filter((id) => id !== undefined && !isExternal(id)).sort() as string[];
+  const accounts = [...new Set(ids)]
+    .filter((id) => id !== undefined && !isExternal(id) && !isFormer(id))
+    .sort() as string[];
   const { data, isPlaceholderData } = useQuery({
     queryKey: ['people', accounts],
     queryFn: () => readPeople(accounts),
@@ -20,8 +25,9 @@ export function usePeople(ids: readonly (string | undefined)[]): People {
   });
   const known = new Map(data?.map((person) => [person.accountId, person]));
   const unknown = data === undefined || isPlaceholderData ? '…' : 'Unknown person';
+  const accountName = (id: string): string => (isFormer(id) ? 'Former user' : (known.get(id)?.name ?? unknown));
   return {
-    nameOf: (id) => (isExternal(id) ? addressOf(id) : (known.get(id)?.name ?? unknown)),
+    nameOf: (id) => (isExternal(id) ? addressOf(id) : accountName(id)),
     pictureOf: (id) => known.get(id)?.picture,
   };
 }

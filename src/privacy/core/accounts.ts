@@ -1,0 +1,32 @@
+import { type AccountId, toAccountId } from '../../shared/brand';
+
+/** The random code that replaces each closed account. */
+export type Codes = Readonly<Record<string, string>>;
+
+/** A JSON string in one of Atlassian's forms: 24 hex digits, a number and a UUID, or `qm` and two UUIDs. */
+const ACCOUNT = /"([0-9a-f]{24}|(?:\d{1,8}|qm|ug)(?::[a-z0-9]{1,16}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}){1,2})"/g;
+
+/** Accounts are known by their form, as values or as names of members, so that no engine can forget to list one. */
+export function accountsIn(stored: unknown): readonly AccountId[] {
+  const ids = [...JSON.stringify(stored ?? null).matchAll(ACCOUNT)].map(([, id = '']) => toAccountId(id));
+  return [...new Set(ids)];
+}
+
+export function namesAny(stored: unknown, codes: Codes): boolean {
+  const json = JSON.stringify(stored ?? null);
+  return Object.keys(codes).some((account) => json.includes(account));
+}
+
+/** The same value with codes in place of closed accounts, also inside texts. */
+export function withCodes<T>(stored: T, codes: Codes): T {
+  const json = JSON.stringify(stored, (_name, value: unknown) => withoutSlackUser(value, codes));
+  return JSON.parse(Object.entries(codes).reduce((text, [account, code]) => text.replaceAll(account, code), json));
+}
+
+/** A Slack user beside a code would tell who it was. Connections and the audit entries of links name both. */
+function withoutSlackUser(value: unknown, codes: Codes): unknown {
+  const { type, account, installedBy } = Object(value);
+  if (Object.hasOwn(codes, installedBy)) return { ...Object(value), authorizedBy: undefined };
+  const isLinkChange = type === 'person.linked' || type === 'person.unlinked';
+  return isLinkChange && Object.hasOwn(codes, account) ? { type, account } : value;
+}

@@ -1,0 +1,120 @@
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { accepted, openStory, PEOPLE, type Story, step, TEAM } from '../support/story';
+
+const { ada, ben, cleo } = PEOPLE;
+let story: Story;
+
+beforeEach(async () => {
+  story = await openStory();
+});
+afterEach(() => story.sandbox.close());
+
+const everything = () => story.sandbox.kvs.dump(story.sandbox.world.site.installationId);
+const keysWith = (text: string) => everything().flatMap((row) => (JSON.stringify(row).includes(text) ? [row.key] : []));
+
+async function days(count: number): Promise<void> {
+  for (let day = 0; day < count; day += 1) {
+    story.sandbox.clock.advance(24 * 3_600_000 - 600_000);
+    await story.settle(10);
+  }
+}
+
+describe('the personal data report', () => {
+  it('names each stored account, and nothing else, every seven days', async () => {
+    await story.define('Sign-off', [step(['ben', 'cleo', 'dev'])]);
+    await story.start('Sign-off');
+    await story.press('ben', 'approve');
+    const everyone = Object.values(PEOPLE).map(({ accountId }) => accountId);
+
+    await days(7);
+    expect(story.sandbox.personalDataReports().flat().toSorted()).toEqual(everyone);
+    await days(1);
+    expect(story.sandbox.personalDataReports()).toHaveLength(2);
+  });
+
+  it('waits as long as Atlassian asks', async () => {
+    story.sandbox.faults.add([{ at: 'privacy:report', kind: 'rate-limited', retryAfterSeconds: 800 }]);
+
+    await days(1);
+    expect(story.sandbox.personalDataReports()).toHaveLength(0);
+    await story.settle(5);
+    expect(story.sandbox.personalDataReports()).toHaveLength(1);
+  });
+});
+
+describe('a closed account', () => {
+  beforeEach(async () => {
+    const csv = `accountId,slackUserId\n${ben.accountId},${ben.slack}`;
+    accepted(await story.admin('people/import', { csv, apply: true }));
+    await story.define('Sign-off', [step(['ben', 'cleo'])]);
+    await story.start('Sign-off');
+  });
+
+  it('leaves neither its ID, its name, nor its Slack user in the store', async () => {
+    await story.decide('ben', 'approve');
+    await story.decide('cleo', 'approve');
+    await story.settle();
+    const entries = story.stored('audit').length;
+    expect(keysWith(ben.slack)).toContain(`user:${TEAM}:${ben.slack}`);
+
+    story.sandbox.closeAccount(ben.accountId);
+    await days(5);
+
+    expect([ben.accountId, ben.slack, 'Ben Castle'].flatMap(keysWith)).toEqual([]);
+    expect(story.stored('audit')).toHaveLength(entries);
+    expect(keysWith(cleo.accountId)).not.toEqual([]);
+    expect(accepted(await story.admin('settings/changes')).flatMap(({ person }) => person ?? [])).toEqual([
+      expect.stringMatching(/^former:/),
+    ]);
+  });
+
+  it('keeps its decision as "Former user" and gets no more notifications', async () => {
+    await story.decide('ben', 'approve');
+    story.sandbox.closeAccount(ben.accountId);
+    await days(3);
+
+    await story.press('cleo', 'approve');
+    await story.settle();
+
+    expect((await story.approval()).state).toBe('approved');
+    expect(JSON.stringify(story.comments())).toContain('Former user');
+    expect(JSON.stringify(story.message('cleo'))).toContain('Former user');
+    expect((await story.history()).filter(({ recipient }) => recipient?.startsWith('former:'))).toEqual([]);
+  });
+
+  it('still counts among the approvals that a step needs', async () => {
+    story.sandbox.closeAccount(ben.accountId);
+    await days(3);
+
+    await story.press('cleo', 'approve');
+
+    expect((await story.approval()).state).toBe('pending');
+  });
+
+  it('leaves working what it set up and started as an administrator', async () => {
+    accepted(await story.admin('api/create-token'));
+    story.sandbox.closeAccount(ada.accountId);
+    await days(5);
+
+    await story.press('ben', 'approve');
+    await story.press('cleo', 'approve');
+    await story.settle();
+
+    expect((await story.approval('ben')).state).toBe('approved');
+    expect(keysWith(ada.accountId)).toEqual([]);
+  });
+});
+
+it('revokes the Slack token at an uninstall, even if Slack fails at first', async () => {
+  const token = story.sandbox.world.workspaces[0]?.app.token;
+  const init = { method: 'POST', headers: { authorization: `Bearer ${token}` } };
+  const check = async () =>
+    (await story.sandbox.slack.fetch(new Request('https://slack.com/api/auth.test', init))).json();
+  expect(await check()).toMatchObject({ ok: true });
+  story.sandbox.faults.add([{ at: 'slack:auth.revoke', kind: 'rate-limited', retryAfterSeconds: 1 }]);
+
+  await story.sandbox.reinstall();
+
+  expect(await check()).toMatchObject({ ok: false });
+  expect(accepted(await story.admin('slack/get')).connections).toEqual([]);
+});
