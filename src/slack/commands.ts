@@ -80,7 +80,7 @@ export function createCommands({ clock, log, senders, inboxOf, knownIn, linkCode
 
   async function textFor(typed: string, sender: Sender, { connections }: RequestContext): Promise<readonly string[]> {
     const [word = '', ...rest] = typed.split(' ');
-    if (word === '' || word === 'help') return [HELP];
+    if (['', 'help'].includes(word)) return [HELP];
     if (!SUBCOMMANDS.includes(word)) return [unknown(word), HELP];
     try {
       const found = await senders.check(sender, connections);

@@ -99,10 +99,10 @@ it('lets a person delegate until the end of the day', async () => {
   await page.getByRole('tab', { name: 'My approvals' }).click();
   const mine = page.frameLocator('iframe[title="My approvals"]');
 
-  await mine.getByLabel('Who decides for you').fill('Ada');
+  await mine.getByLabel('Delegate for approvals').fill('Ada');
   await mine.getByRole('option', { name: 'Ada Brook' }).click();
   await mine.getByRole('button', { name: 'End of today' }).click();
-  await mine.getByRole('button', { name: 'Let them decide for me' }).click();
+  await mine.getByRole('button', { name: 'Set away' }).click();
 
   await mine.getByText('Active', { exact: true }).waitFor();
 });

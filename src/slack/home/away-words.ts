@@ -3,7 +3,7 @@ import type { DelegationRule } from '../../people/core/delegation';
 import type { People } from '../../people/core/model';
 import type { Instant } from '../../shared/brand';
 import { NEVER } from '../../time/instant';
-import { dayOf, personIn, untilDayOf, when } from '../ui/elements';
+import { dayStartingAt, personIn, untilDayOf, when } from '../ui/elements';
 
 /** Whether the person is away now, in mrkdwn. */
 export function availabilityText(rules: readonly DelegationRule[], at: Instant, people: People): string {
@@ -27,7 +27,7 @@ export function ruleText(rule: DelegationRule, at: Instant, people: People): str
   return `${canDecide(rule, people)} on ${kinds} ${from > at ? `from ${when(from)} ` : ''}${untilDayOf(until)}.`;
 }
 
-const firstDayBack = (until: Instant): string => (until === NEVER ? '' : ` First day back: ${dayOf(until)}.`);
+const firstDayBack = (until: Instant): string => (until === NEVER ? '' : ` First day back: ${dayStartingAt(until)}.`);
 
 const canDecide = ({ to }: DelegationRule, people: People): string =>
   `${to.map((id) => personIn(people, id)).join(', ')} can decide for you`;

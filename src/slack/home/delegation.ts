@@ -87,8 +87,9 @@ export async function saveDelegation(
   const [to, found] = await Promise.all([senders.accountOf(submission.team, user, []), rulesOf([account])]);
   if (!to.ok) return err({ [PERSON]: to.error === 'still-looking' ? STILL_LOOKING : NOT_KNOWN });
 
-  // The form replaces the present absence, with its delegate and its end.
-  const [rules, at] = [found.get(account) ?? [], clock.now()];
+  // Only the form of App Home replaces the present absence, with its delegate and its end.
+  const rules = submission.form === DELEGATE_FORM ? (found.get(account) ?? []) : [];
+  const at = clock.now();
   const { id, from = at } = runningDelegation(rules, at) ?? {};
   const saved = await delegations.save(account, { id, from, until, definitions: 'all', to: [to.value] }, account);
   if (!saved.ok) return err(faultsOf(saved.error));

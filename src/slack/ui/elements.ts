@@ -88,7 +88,8 @@ export function spokenName(people: People, id: PersonId): string | undefined {
 
 export const when = (at: Instant): string => dated(at, '{date_short_pretty} {time}');
 
-export const dayOf = (at: Instant): string => dated(at, '{date_long_pretty}');
+/** Names the day by its noon, because Slack shows dates in the device's time zone, where midnight can be a day off. */
+export const dayStartingAt = (midnight: Instant): string => dated(midnight + 12 * 3_600_000, '{date_short_pretty}');
 
 /** Names the last day itself, because the midnight that ends it belongs to the next day. */
 export const untilDayOf = (at: Instant): string => `until the end of ${dated(at - 1_000, '{date_short_pretty}')}`;
