@@ -41,7 +41,7 @@ export function createEngine(
   const parts = { clock, log, correlation, approvals, definitions };
   const upkeep = onDemand(async () => {
     const { createUpkeep } = await import('../approvals/upkeep');
-    return createUpkeep({ ...parts, approverLookup, accounts: profiles, storedOn, readSubject: subjects.read });
+    return createUpkeep({ ...parts, approverLookup, accounts: profiles, access, storedOn, readSubject: subjects.read });
   });
   const changes = onDemand(async () => {
     const { createSubjectChanges } = await import('../approvals/subject-changes');

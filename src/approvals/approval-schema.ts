@@ -7,7 +7,7 @@ import { exclusion as definedExclusion, definedStep, definedTerms, onExpiry } fr
 /** An approval and its events as they are stored. */
 const account = z.pipe(z.string(), z.transform(toAccountId));
 const person = z.pipe(z.string(), z.transform(toPersonId));
-const revokedBecause = z.enum(['no-longer-named', 'inactive']);
+const revokedBecause = z.enum(['no-longer-named', 'inactive', 'no-access']);
 const instant = z.number();
 const index = z.number();
 
@@ -188,6 +188,10 @@ const terms = {
   outdatedAt: z.optional(instant),
   /** Set while the product does not show Baton the subject, which may be restricted or deleted. */
   unreadable: z.optional(z.object({ since: instant, checkedAt: instant })),
+  /** People whose latest decision was removed because they could not open the subject. They keep their places. */
+  lostAccess: z.optional(z.array(person)),
+  /** The subject was deleted after the approval had closed. */
+  subjectDeleted: z.optional(z.literal(true)),
   steps: z.array(step),
 };
 const renewalFault = z.enum([
@@ -299,8 +303,12 @@ export const approvalEvent = z.lazy(() =>
     z.object({ type: z.literal('subject.unreadable') }),
     z.object({ type: z.literal('subject.readable') }),
     z.object({ type: z.literal('approval.closed'), outcome, by: actor }),
-    /** A decision was taken back after the approval had closed. */
-    z.object({ type: z.literal('approval.reopened'), by: person, because: z.optional(revokedBecause) }),
+    /** A decision was taken back after the approval had closed, or cannot be checked while the subject is `unreadable`. */
+    z.object({
+      type: z.literal('approval.reopened'),
+      by: person,
+      because: z.optional(z.enum([...revokedBecause.options, 'unreadable'])),
+    }),
     /** The outcome is final, and its effects are due. */
     z.object({ type: z.literal('approval.settled'), outcome }),
     z.object({ type: z.literal('approval.renewing') }),
@@ -325,5 +333,7 @@ export const approvalRecord = z.object({
 export type Approval = DeepReadonly<z.output<typeof approval>>;
 export type ApprovalEvent = DeepReadonly<z.output<typeof approvalEvent>>;
 export type Actor = DeepReadonly<z.output<typeof actor>>;
+/** Why Baton removed a decision. */
+export type RevokedBecause = z.output<typeof revokedBecause>;
 export type CancelReason = z.output<typeof cancelReason>;
 export type DeadlockReason = z.output<typeof deadlockReason>;

@@ -67,8 +67,8 @@ export function createApprovals({ store, clock, queue, log, isLicensed, register
     command: CommandId,
     options?: ChangeOptions<Approval, ApprovalEvent>,
   ): Promise<Result<StoredApproval, Refusal | 'not-found'>> {
-    const asked =
-      what.type === 'withdraw' || what.type === 'revoke' ? { ...what, succeeded: await isSucceeded(id) } : what;
+    const mayReopen = what.type === 'withdraw' || what.type === 'revoke' || what.type === 'hold';
+    const asked = mayReopen ? { ...what, succeeded: await isSucceeded(id) } : what;
     const applied = await records.change(id, command, (state, now) => decide(state, asked, now), options);
     if (applied === undefined) return err('not-found');
     if (!applied.ok) return applied;

@@ -4,6 +4,7 @@ import type { ApprovalId } from '../shared/brand';
 import { ConflictError, describeError, PermanentError } from '../shared/errors';
 import { lazily } from '../shared/lazily';
 import { inParallel } from '../shared/parallel';
+import type { SubjectAccess } from '../subjects/access';
 import type { Subject, SubjectKey, SubjectState } from '../subjects/core/model';
 import { loadWorkingTime } from '../time/calendar';
 import { type Approvals, approvalId, observationOf } from './approvals';
@@ -15,7 +16,7 @@ import { successorsOf } from './core/in-force';
 import { type Approval, type RenewalFault, STAFFING_INTERVAL_MS, type Step } from './core/model';
 import { inScope } from './core/scope';
 import { needsLookup } from './core/steps';
-import { type Revoke, revocationsIn } from './decision-check';
+import { correctionsOf, heldDecisionsIn, newDecisionsIn, type PlacedDecision } from './decision-check';
 import type { Definitions } from './definition/definitions';
 import type { StoredApproval } from './store';
 
@@ -27,6 +28,7 @@ type Deps = {
   definitions: Pick<Definitions, 'load'>;
   approverLookup: ApproverLookup;
   accounts: Pick<Profiles, 'activeOf'>;
+  access: Pick<SubjectAccess, 'accessOf'>;
   storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   /** Reads as the app. Undefined if the product does not show it, which may mean that it was deleted. */
   readSubject: (subject: Subject) => Promise<SubjectState | undefined>;
@@ -48,6 +50,7 @@ export function createUpkeep({
   definitions,
   approverLookup,
   accounts,
+  access,
   storedOn,
   readSubject,
 }: Deps) {
@@ -111,7 +114,8 @@ export function createUpkeep({
   async function compare(stored: StoredApproval, state: SubjectState, minor?: boolean): Promise<StoredApproval> {
     const ignores = stored.state.terms.changes.onChange === 'ignore' && minor === undefined;
     const observed = ignores ? stored : await apply(stored, observationOf(stored.state, state, minor));
-    return observed.state.unreadable === undefined ? observed : noteAccess(observed, true);
+    if (observed.state.unreadable === undefined) return observed;
+    return noteAccess(await checkDecisions(observed, heldDecisionsIn(observed.state), async () => state), true);
   }
 
   const noteAccess = (stored: StoredApproval, isReadable: boolean) =>
@@ -126,20 +130,29 @@ export function createUpkeep({
   }
 
   /** Nothing may follow from an unchecked decision, so this waits for the product unless it never answers such calls. */
-  async function checkDecisions(stored: StoredApproval): Promise<StoredApproval> {
+  async function checkDecisions(
+    stored: StoredApproval,
+    decisions: readonly PlacedDecision[],
+    read: Read = lazily(() => readSubject(stored.state.subject)),
+  ): Promise<StoredApproval> {
+    const corrections = await correctionsOf(stored.state, decisions, {
+      accounts,
+      access,
+      lookup: approverLookup,
+      isReadable: async () => (await read()) !== undefined,
+      onRefusal: (error) => log.warn('decision-not-checked', { record: stored.id, ...describeError(error) }),
+    });
     let current = stored;
-    for (const revoke of await findRevocations(stored)) current = await apply(current, revoke);
+    for (const each of corrections) current = await apply(current, each);
     return current;
   }
 
-  async function findRevocations(stored: StoredApproval): Promise<readonly Revoke[]> {
-    try {
-      return await revocationsIn(stored, { accounts, lookup: approverLookup });
-    } catch (error) {
-      if (!(error instanceof PermanentError)) throw error;
-      log.warn('decision-not-checked', { record: stored.id, ...describeError(error) });
-      return [];
-    }
+  /** A write that loses a race returns a newer record, which may hold further decisions. */
+  async function checkAndPrepare(stored: StoredApproval, checkedUpTo = 0): Promise<StoredApproval> {
+    const prepared = await tryPrepare(await checkDecisions(stored, newDecisionsIn(stored, checkedUpTo)));
+    return newDecisionsIn(prepared, stored.sequence).length === 0
+      ? prepared
+      : checkAndPrepare(prepared, stored.sequence);
   }
 
   /** Compares the content after a change, and looks up the approvers that depend on the subject. */
@@ -233,7 +246,7 @@ export function createUpkeep({
 
   return {
     run,
-    prepare: async (stored: StoredApproval) => tryPrepare(await checkDecisions(stored)),
+    prepare: (stored: StoredApproval) => checkAndPrepare(stored),
     refresh,
     refreshApprovers,
     retryAccess,
@@ -278,7 +291,7 @@ const WEEK_MS = 7 * DAY_MS;
 /** Identical for the same observation of the same version, so that it is applied once. */
 function commandIdOf(what: Command, version: number): string {
   const step = 'step' in what ? `:${what.step}` : '';
-  const decision = what.type === 'revoke' ? `:${what.sequence}` : '';
+  const decision = 'sequence' in what ? `:${what.sequence}` : '';
   const seen = what.type === 'observe' ? `:${what.seen.digest}` : '';
   return `${what.type}${step}${decision}${seen}:${version}`;
 }

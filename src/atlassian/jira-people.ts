@@ -100,11 +100,13 @@ export function jiraPeople(calls: Calls) {
       return [...known, ...former];
     },
 
-    /** Whether a person may see a work item. Throws if Baton cannot see it. */
+    /** Whether a person is active and may see a work item. Throws if Baton cannot see it. */
     async mayView(issueKey: string, accountId: AccountId): Promise<boolean> {
       if (isFormer(accountId)) return false;
       const body = await calls.asApp(getJira(['user', 'viewissue', 'search'], { issueKey, accountId }));
-      return readOrThrow(z.array(user), body, 'jira readers').some((each) => each.accountId === accountId);
+      return readOrThrow(z.array(user), body, 'jira readers').some(
+        (each) => each.accountId === accountId && each.active !== false,
+      );
     },
 
     findPeople: (text: string) => search(text, 'asUser'),

@@ -11,6 +11,7 @@ import {
 } from '../shared/brand';
 import { describeError } from '../shared/errors';
 import { inParallel } from '../shared/parallel';
+import { missingAccessNotices } from './access-notices';
 import {
   type Candidate,
   channelRequest,
@@ -123,7 +124,11 @@ export function createBatchDelivery(deps: Deps) {
       const existing = (each: Planned) => delivered.get(notificationKey(record, each)) ?? stored(each);
       const outcomes = openChannelOutcomes(all, existing).filter(isThere);
       const others = all.filter((each) => !isInChannel(each));
-      await inParallel(AT_ONCE, [...others, ...outcomes], (each) => deliverOne(each, { ...batch, existing }));
+      const told = await inParallel(AT_ONCE, [...others, ...outcomes], (each) =>
+        deliverOne(each, { ...batch, existing }),
+      );
+      const notices = await missingAccessNotices(deps, snapshot, told);
+      if (notices.length > 0) await deliverBatch(snapshot, notices, { mayCreate: true });
     } finally {
       await pushRetries(record, retries);
     }

@@ -5,7 +5,7 @@ import type { Instant } from '../shared/brand';
 import { ConflictError, describeError } from '../shared/errors';
 import type { SubjectAccess } from '../subjects/access';
 import type { Doing, Notification, Planned, SlackMessage } from './core/model';
-import { askedAgain, claimed, delivered, failed, nextOf, putOff, settleDeserted } from './core/progress';
+import { askedAgain, claimed, delivered, failed, nextOf, putOff, settleDeserted, wanting } from './core/progress';
 import { deferForQuietHours } from './core/quiet';
 import { asksOf, newNotification, unlessSettled } from './core/settled';
 import { spread } from './core/spread';
@@ -169,9 +169,8 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
     // Kept after a failure too: lists show the row, and the message may have arrived.
     let { hidden } = row;
     try {
-      const { subject } = snapshot;
-      const isKnown = subject === undefined || isJustSeen(snapshot.accessSeenAt?.(row), clock.now());
-      hidden = isKnown ? undefined : await isSubjectHidden(access, row, subject);
+      const isKnown = isJustSeen(snapshot.accessSeenAt?.(row), clock.now());
+      hidden = isKnown ? undefined : await isSubjectHidden(access, row, snapshot);
       return { type: 'arrived', slack: await act({ row: { ...row, hidden }, snapshot, people }), hidden };
     } catch (error) {
       const at = clock.now();
@@ -218,7 +217,7 @@ function brought(row: Notification, snapshot: Snapshot, { address, quietUntil }:
 /** Asks for the snapshot to be shown, and takes settled matters out of the inbox. The same row if nothing changes. */
 function showing(row: Notification, snapshot: Snapshot): Notification {
   const { sequence } = snapshot;
-  const next = sequence > row.wanted && !looksTheSame(row, snapshot) ? { ...row, wanted: sequence } : row;
+  const next = sequence > row.wanted && !looksTheSame(row, snapshot) ? wanting(row, sequence) : row;
   const asks = sequence >= row.wanted ? asksOf(row, snapshot) : row.asks;
   const present = asks && !row.asks ? askedAgain(next) : next;
   return unlessSettled(asks === row.asks ? present : { ...present, asks }, snapshot);

@@ -9,7 +9,12 @@ export type Words = { reason(code: string): string };
 /** The delivery state of a request to one person. */
 export function toNoticeView(row: Notification, words: Words): NoticeView {
   const surface = isToldInChannel(row) ? 'slack-channel' : personalSurface(row);
-  return { surface, status: statusOf(row), reason: reasonOf(row, words) };
+  const hidden = row.hidden && row.asks ? 'They had no access when Baton last checked.' : undefined;
+  return {
+    surface,
+    status: statusOf(row),
+    reason: [reasonOf(row, words), hidden].filter(Boolean).join(' ') || undefined,
+  };
 }
 
 /** A row of the notification history. */

@@ -90,3 +90,68 @@ describe('a new decision', () => {
     expect(engine.relayed.map(({ type }) => type)).toContain('step.closed');
   });
 });
+
+describe('the access of the person who decided', () => {
+  it('is needed, and they can decide again once they have it back', async () => {
+    const { engine, id } = await givenRunning([userStep([ADA])], { access: { [ADA]: 'no' } });
+    await engine.do(id, decision(ADA));
+    await engine.relay(id);
+    expect(await engine.stateOf(id)).toMatchObject({ status: 'pending', lostAccess: [ADA] });
+
+    engine.world.access = {};
+    await engine.do(id, decision(ADA), 'second click');
+    await engine.relay(id);
+    expect(await engine.stateOf(id)).toMatchObject({ status: 'approved', lostAccess: [] });
+  });
+
+  it.each([
+    [CLEO, 'pending'],
+    [ADA, 'approved'],
+  ])('is that of the delegate: if %s has none, the approval is %s', async (who, status) => {
+    const { engine, id } = await givenRunning([userStep([ADA])], {
+      rules: [rule(ADA, [CLEO])],
+      access: { [who]: 'no' },
+    });
+    await engine.do(id, decision(CLEO));
+    await engine.relay(id);
+
+    expect(await engine.stateOf(id)).toMatchObject({ status, steps: [{ approvers: [{ delegates: [{ id: CLEO }] }] }] });
+  });
+
+  it.each([
+    ['no', 'jira'],
+    ['unknown', 'slack'],
+  ] as const)('does not matter if it is "%s" for a decision in %s', async (access, via) => {
+    const { engine, id } = await givenRunning([userStep([ADA])], { access: { [ADA]: access } });
+    await engine.do(id, { type: 'decide', by: ADA, kind: 'approve', via });
+    await engine.relay(id);
+
+    expect((await engine.stateOf(id)).status).toBe('approved');
+  });
+
+  it.each([
+    ['yes', ['approved', 'open']],
+    ['no', ['open', 'waiting']],
+  ] as const)('is checked when Baton sees the subject again: %s', async (access, statuses) => {
+    const { engine, id } = await givenRunning([userStep([ADA]), next]);
+    const { subject } = engine.world;
+    engine.world.subject = undefined;
+    await engine.do(id, decision(ADA));
+    engine.clock.advance(1_000);
+    await engine.relay(id);
+    expect(await engine.statusesOf(id)).toEqual(['open', 'waiting']);
+
+    Object.assign(engine.world, { subject, access: { [ADA]: access } });
+    await engine.upkeep().retryAccess([await engine.load(id)]);
+    expect(await engine.statusesOf(id)).toEqual(statuses);
+  });
+
+  it('is also checked for a decision that arrives during the check of another', async () => {
+    const { engine, id } = await givenRunning([ALL], { access: { [ADA]: 'no', [BEN]: 'no' } });
+    await engine.do(id, decision(ADA));
+    const loaded = await engine.load(id);
+    await engine.do(id, decision(BEN));
+
+    expect((await engine.upkeep().prepare(loaded)).state.lostAccess).toEqual([ADA, BEN]);
+  });
+});

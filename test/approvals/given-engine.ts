@@ -13,6 +13,7 @@ import { createRelay } from '../../src/ledger/relay';
 import type { DelegationRule } from '../../src/people/core/delegation';
 import { type AccountId, type ApprovalId, toAccountId } from '../../src/shared/brand';
 import { TransientError } from '../../src/shared/errors';
+import type { Access } from '../../src/subjects/access';
 import type { PastState, SubjectKey, SubjectState } from '../../src/subjects/core/model';
 import { delegations as rulesBy } from '../people/given-delegations';
 import { ADA, BEN, definition, RITA, subjectState } from '../support/builders';
@@ -28,6 +29,8 @@ export type World = {
   owners: readonly AccountId[];
   groups: Record<string, readonly AccountId[]>;
   gone: readonly AccountId[];
+  /** Who may see the subject; by default, all active people. */
+  access: Readonly<Record<string, Access>>;
   rules: readonly DelegationRule[];
   definitions: readonly Definition[];
   licensed: boolean;
@@ -48,6 +51,7 @@ export function givenEngine(first: Partial<World> = {}, around: Around = async (
     owners: [RITA],
     groups: { 'g-1': [ADA, BEN] },
     gone: [],
+    access: {},
     rules: [],
     definitions: [definition()],
     licensed: true,
@@ -80,6 +84,10 @@ export function givenEngine(first: Partial<World> = {}, around: Around = async (
   const accounts = {
     activeOf: async (ids: readonly AccountId[]) => new Map(ids.map((id) => [id, !world.gone.includes(id)])),
   };
+  async function accessOf(_subject: SubjectKey, id: AccountId): Promise<Access> {
+    if (world.subject === undefined) return 'unknown';
+    return world.gone.includes(id) ? 'no' : (world.access[id] ?? 'yes');
+  }
   const upkeep = () => {
     const approverLookup = createApproverLookup({
       clock,
@@ -100,6 +108,7 @@ export function givenEngine(first: Partial<World> = {}, around: Around = async (
       definitions,
       approverLookup,
       accounts,
+      access: { accessOf },
       storedOn,
       readSubject,
     });

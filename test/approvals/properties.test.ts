@@ -220,6 +220,7 @@ describe('a command', () => {
 
   it('causes an event when a person’s command is accepted', () => {
     eachTurn(({ command, answer, events }) => {
+      if (command.type === 'cancel' && command.by.type === 'system') return;
       if (answer !== 'accepted' || ['staff', 'observe', 'tick'].includes(command.type)) return;
 
       expect(events.length).toBeGreaterThan(0);

@@ -3,10 +3,10 @@ import type { NumberedEvent } from '../../src/approvals/notify/plan';
 import type { Site } from '../../src/delivery/core/delivery';
 import { isSubjectHidden } from '../../src/delivery/hide-subject';
 import { notificationKey } from '../../src/delivery/store';
-import { toSlackTeamId } from '../../src/shared/brand';
+import { toAccountId, toSlackTeamId } from '../../src/shared/brand';
 import { DEFAULT_BEHAVIOR as BEHAVIOR } from '../../src/slack/connections/model';
 import type { SubjectAccess } from '../../src/subjects/access';
-import { ADA, BEN, decision } from '../support/builders';
+import { ADA, BEN, decision, RITA } from '../support/builders';
 import { givenMessenger, MADE, refused, snapshotOf, snapshotWithTexts } from './messenger';
 
 const OPENED: NumberedEvent = { sequence: 2, event: { type: 'step.opened', step: 0 } };
@@ -93,6 +93,20 @@ it('the outcome in a channel does not name a subject that was restricted since',
   const row = { kind: 'channel-outcome', claim: { doing: 'post', until: 0 } } as const;
   const { subject } = snapshotOf().approval;
 
-  expect(await isSubjectHidden(access, row, subject)).toBe(true);
-  expect(await isSubjectHidden({ ...access, isOpen: async () => true }, row, subject)).toBeUndefined();
+  expect(await isSubjectHidden(access, row, { subject })).toBe(true);
+  expect(await isSubjectHidden({ ...access, isOpen: async () => true }, row, { subject })).toBeUndefined();
+});
+
+it.each([
+  [2, 'no', 2],
+  [8, 'no', 1],
+  [2, 'unknown', 0],
+] as const)('for %i approvers whose access is "%s", the requester gets %i notices', async (count, answer, notices) => {
+  const snapshot = snapshotOf(Array.from({ length: count }, (_, n) => toAccountId(`person-${n}`)));
+  const messenger = givenMessenger({ snapshot, access: { accessOf: async () => answer, isOpen: async () => false } });
+
+  await messenger.tell(snapshot, [OPENED]);
+  await messenger.tell(snapshot, [OPENED]);
+
+  expect(messenger.calls.filter((call) => call.startsWith(`post ${RITA}`))).toHaveLength(notices);
 });

@@ -14,6 +14,7 @@ import {
   settleDeserted,
   suppressed as suppress,
   WHEN_CONNECTED,
+  wanting,
 } from '../../src/delivery/core/progress';
 import { CLAIM_MS, takeClaim } from '../../src/ledger/claim';
 import { ADA, EVE, notification, personInSlack, personOutsideSlack, slackMessage } from '../support/builders';
@@ -329,4 +330,16 @@ describe('an address', () => {
 
     expect(addressed(row, person)).toBe(row);
   });
+});
+
+it('tries a refused property for a month, and again when its record changes', () => {
+  let row = nobody({ kind: 'state-property' });
+  let at = START;
+  for (let tries = 0; tries < 100 && dueOf(row) !== undefined; tries += 1) {
+    at = Math.max(at, row.retryAt);
+    row = givenUp(claimed(row, 'property', at), 'jira-404', at);
+  }
+
+  expect(Math.ceil((at - START) / 86_400_000)).toBe(30);
+  expect(nextOf(wanting(row, row.wanted + 1), at)).toEqual(act('property'));
 });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
 import { buttonsOf, wordsOf } from '../support/slack-reading';
-import { openStory, PEOPLE, RETURN_POLICY as place, step } from '../support/story';
+import { openStory, PEOPLE, RETURN_POLICY as place, SHOP_1, type Story, step, TEAM } from '../support/story';
 
 const { ada, ben, cleo } = PEOPLE;
 const BATON = APP_ACCOUNT.accountId;
@@ -45,4 +45,104 @@ it('an approval waits while Baton may not see its page, and goes on afterwards',
 
   confluence.restrict(place.id, undefined, ada.accountId);
   expect((await story.approval('ada', place)).state).toBe('approved');
+});
+
+const actionsOf = (message: Parameters<typeof buttonsOf>[0] | undefined) =>
+  message && buttonsOf(message).map(({ action_id }) => action_id);
+
+async function pressInFirstMessage(story: Story, actionId: string): Promise<void> {
+  const { channel = '', ts = '' } = story.messages('ben')[0] ?? {};
+  story.sandbox.clock.advance(1_000);
+  await story.sandbox.slack.click({ team: TEAM, channel, ts, user: ben.slack, actionId });
+  await story.sandbox.drain();
+}
+
+it.each([
+  ['page', 'confluence', place],
+  ['work item', 'jira', SHOP_1],
+] as const)(
+  'a decision in Slack does not count after the approver lost access to the %s',
+  async (item, product, at) => {
+    const story = await openStory();
+    await story.define('Review', [step(['ben'])]);
+    await story.start('Review', { place: at });
+    story.sandbox[product].restrict(at.id, { users: [ada.accountId, BATON] }, ada.accountId);
+
+    await story.press('ben', 'approve');
+    await story.settle(1);
+
+    expect((await story.approval('ada', at)).state).toBe('pending');
+    expect(story.headlines('ben')).toEqual([
+      `Approval requested: a ${item} you can’t open`,
+      'Decision not counted: Review',
+    ]);
+    expect(actionsOf(story.messages('ben')[0])).toEqual(['check-access']);
+    expect(JSON.stringify(await story.openHome('ben'))).toContain(`${item} you can’t open`);
+    expect(story.headlines('ada')).toEqual(['Pending again: Review', 'Access needed: Review']);
+
+    story.sandbox[product].restrict(at.id, undefined, ada.accountId);
+    await pressInFirstMessage(story, 'check-access');
+    await pressInFirstMessage(story, 'approve');
+    expect((await story.approval('ada', at)).state).toBe('approved');
+  },
+);
+
+it('a decision in Slack closes nothing if the page was hidden from the approver and from Baton', async () => {
+  const story = await openStory();
+  const { confluence } = story.sandbox;
+  await story.define('Review', [step(['ben'])]);
+  await story.start('Review', { place });
+  confluence.restrict(place.id, { users: [ada.accountId] }, ada.accountId);
+
+  await story.press('ben', 'approve');
+  expect(story.headlines('ada')).toEqual(['Access needed: Review']);
+
+  confluence.restrict(place.id, { users: [ada.accountId, BATON] }, ada.accountId);
+  await story.settle();
+  expect((await story.approval('ada', place)).state).toBe('pending');
+  expect(story.headlines('ben')).toContain('Decision not counted: Review');
+});
+
+it('the requester is told once which approver cannot open the page', async () => {
+  const story = await openStory();
+  await story.define('Review', [step(['ben', 'cleo'])]);
+  story.sandbox.confluence.restrict(place.id, { users: [ada.accountId, ben.accountId, BATON] }, ada.accountId);
+
+  await story.start('Review', { place });
+  await story.press('cleo', 'check-access');
+  await story.press('ben', 'approve');
+
+  expect(story.messages('ada').map(wordsOf)).toEqual([expect.stringContaining('Cleo Dale can’t open this page.')]);
+  expect((await story.approval('ada', place)).steps[0]?.approvers[1]?.notice?.reason).toContain('no access');
+});
+
+it('undoing the last decision after the work item was deleted cancels the approval', async () => {
+  const story = await openStory();
+  await story.define('Review', [step(['ben'])], { terms: { undoMinutes: 10 } });
+  await story.start('Review');
+  await story.press('ben', 'approve');
+  story.sandbox.jira.delete('SHOP-1', ada.accountId);
+  await story.settle(1);
+
+  const { told } = await story.press('ben', 'withdraw');
+
+  expect(told).toContain('The approval was cancelled.');
+  expect(story.headlines('ada')).toEqual(['Approved: Review', 'Cancelled: Review']);
+  expect(await story.inbox('ben')).toEqual([]);
+});
+
+it('the property catches up with an approval that ended while Baton could not see the work item', async () => {
+  const story = await openStory();
+  await story.define('Review', [step(['ben'])]);
+  await story.start('Review');
+  story.sandbox.jira.hideProject('SHOP', [BATON]);
+  await story.decide('ben', 'approve');
+  await story.hours(3);
+  expect(story.property()).toMatchObject({ state: 'pending' });
+
+  story.sandbox.jira.hideProject('SHOP', []);
+  await story.hours(3);
+
+  expect(story.property()).toMatchObject({ state: 'approved' });
+  expect((await story.history('dead')).map(({ kind }) => kind)).not.toContain('state-property');
 });

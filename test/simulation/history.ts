@@ -137,7 +137,7 @@ const CHANGES: Readonly<Record<string, (entry: Entry) => void>> = {
     Object.assign(step.approvers.get(inPlaceOf) ?? {}, { decision: { kind, by } });
   },
   'decision.withdrawn'({ step, event: { by = '', inPlaceOf, because } }) {
-    const isOut = because !== undefined && inPlaceOf === undefined;
+    const isOut = because !== undefined && because !== 'no-access' && inPlaceOf === undefined;
     Object.assign(step.approvers.get(inPlaceOf ?? by) ?? {}, {
       decision: undefined,
       ...(isOut ? { isAsked: false } : {}),

@@ -7,6 +7,7 @@ const ids = z.array(z.object({ id: z.string() }));
 const decision = z.object({
   kind: z.string(),
   at: z.number(),
+  sequence: z.number(),
   by: z.string().optional(),
   options: z.array(z.number()).optional(),
 });
@@ -134,3 +135,6 @@ export function recordsIn(sandbox: Sandbox): Records {
     }),
   };
 }
+
+export const isPropertyOwed = ({ kind, status, dueAt }: KeptRow): boolean =>
+  kind === 'state-property' && status === 'dead' && dueAt < NOT_DUE;

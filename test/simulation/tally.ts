@@ -5,7 +5,7 @@ import type { LinkUse } from './outsiders';
 import { type Case, type Evidence, isGone } from './promises/evidence';
 import { refusedClicks } from './promises/refusals';
 import { isAutomatic } from './promises/starts';
-import type { KeptEntry, KeptRow } from './records';
+import { isPropertyOwed, type KeptEntry, type KeptRow } from './records';
 import type { ScriptCall } from './scripts';
 import { isDone } from './slack-log';
 import type { Run } from './stage';
@@ -27,9 +27,16 @@ const KINDS: readonly Kind[] = [
   ['deleted subject', 2, ({ cases }) => cases.filter(isGone).length],
   ['approval that waits for access', 6, (evidence) => eventsOf(evidence, 'subject.unreadable').length],
   ['approval that goes on after it', 1, (evidence) => eventsOf(evidence, 'subject.readable').length],
+  ['property that waits for access', 5, ({ records }) => records.rows.filter(isPropertyOwed).length],
   ['message that hides its subject', 15, ({ messages }) => messages.filter(({ isHidden }) => isHidden).length],
   ['person who was deactivated', 15, ({ day }) => PEOPLE.filter((handle) => wasAway(day, handle)).length],
   ['removed decision', 1, (evidence) => eventsOf(evidence, 'decision.withdrawn').filter(isRemoved).length],
+  ['decision without access', 1, ({ records }) => records.rows.filter(isAbout('decision-removed')).length],
+  [
+    'notice of an approver without access',
+    5,
+    ({ records }) => records.rows.filter(isAbout('approver-no-access')).length,
+  ],
   ['decision by a delegate', 1, (evidence) => eventsOf(evidence, 'decision.made').filter(isInPlace).length],
   ['decision by a link in an email', 8, ({ day }) => day.links.filter(isDecision).length],
   ['refused click', 10, (evidence) => refusedClicks(evidence).length],
@@ -77,6 +84,7 @@ const wasAway = ({ world, begunAt }: Day, handle: string) =>
 const lossesOn = ({ slackDeeds }: Day) => slackDeeds.flatMap((each) => (each.type === 'lost' ? [each] : []));
 const connectionsBy = (way: 'token' | 'consent', { slackDeeds }: Day) =>
   slackDeeds.filter((each) => isDone(each) && each.way === way);
+const isAbout = (topic: string) => (row: KeptRow) => row.topic === topic;
 const isInChannel = ({ progress }: KeptRow) => progress.reason === 'told-in-channel';
 const clicksInChannels = ({ clicks }: Day) =>
   clicks.filter(({ click }) => CHANNELS.some(({ id }) => id === click.on.channel));

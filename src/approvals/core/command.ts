@@ -47,6 +47,8 @@ export type Command =
       readonly because: RevokedBecause;
       readonly succeeded?: boolean;
     }
+  /** Baton cannot see the subject, so the decision of this `sequence` cannot be checked yet. */
+  | { readonly type: 'hold'; readonly step: number; readonly sequence: number; readonly succeeded?: boolean }
   /** `seen` is the content to decide on from now on. */
   | { readonly type: 'resubmit'; readonly by: Caller; readonly step: number; readonly seen: Fingerprint }
   | { readonly type: 'cancel'; readonly by: Actor; readonly reason: CancelReason }

@@ -1,5 +1,6 @@
 import { err, ok, type Result } from '../../shared/result';
 import type { Command, Refusal } from './command';
+import { cancel, cancelIfDeleted } from './commands/cancel';
 import { castDecision } from './commands/cast';
 import { closeVote } from './commands/close-vote';
 import { addApprover, reassign, remind } from './commands/manage-approvers';
@@ -10,18 +11,22 @@ import { planPrompts, resubmit } from './commands/resubmit';
 import { shelve } from './commands/shelve';
 import { staff } from './commands/staff';
 import { tick } from './commands/tick';
-import { revoke, withdraw } from './commands/withdraw';
+import { hold, revoke, withdraw } from './commands/withdraw';
 import type { Approval } from './model';
-import { closeApproval, type Now, type Transition } from './transition';
+import type { Now, Transition } from './transition';
 
 /** Pure: the same approval, command and instant always give the same transition or refusal. */
 export function decide(approval: Approval, command: Command, now: Now): Result<Transition, Refusal> {
   const { at } = now;
   switch (command.type) {
     case 'withdraw':
-      return withdraw(approval, command, at);
+      return cancelIfDeleted(withdraw(approval, command, at), at);
     case 'revoke':
-      return revoke(approval, command, at);
+      return cancelIfDeleted(revoke(approval, command, at), at);
+    case 'hold':
+      return approval.subjectDeleted ? err('unchanged') : hold(approval, command, at);
+    case 'cancel':
+      return cancel(approval, command, at);
     case 'note-access':
       return noteAccess(approval, command, at);
     case 'observe':
@@ -36,7 +41,6 @@ export function decide(approval: Approval, command: Command, now: Now): Result<T
       return tick(approval, at);
     case 'decide':
     case 'resubmit':
-    case 'cancel':
     case 'reassign':
     case 'add-approver':
     case 'remind':
@@ -50,16 +54,7 @@ export function decide(approval: Approval, command: Command, now: Now): Result<T
 type WhilePending = Extract<
   Command,
   {
-    type:
-      | 'decide'
-      | 'resubmit'
-      | 'cancel'
-      | 'reassign'
-      | 'add-approver'
-      | 'remind'
-      | 'close-vote'
-      | 'staff'
-      | 'plan-prompts';
+    type: 'decide' | 'resubmit' | 'reassign' | 'add-approver' | 'remind' | 'close-vote' | 'staff' | 'plan-prompts';
   }
 >;
 
@@ -74,13 +69,6 @@ function decidePending(
       return castDecision(approval, command, now);
     case 'resubmit':
       return resubmit(approval, command, at);
-    case 'cancel': {
-      const { by, reason } = command;
-      const stranger = by.type === 'account' && reason === 'by-requester' && by.accountId !== approval.requester;
-      return stranger
-        ? err('not-the-requester')
-        : ok(closeApproval(approval, { outcome: 'cancelled', by, cancelled: reason }, at));
-    }
     case 'reassign':
       return reassign(approval, command, at);
     case 'add-approver':

@@ -1,7 +1,7 @@
 import type { AccountId } from '../../shared/brand';
 import type { Approval } from '../approval-schema';
 
-export type { Actor, Approval, CancelReason, DeadlockReason } from '../approval-schema';
+export type { Actor, Approval, CancelReason, DeadlockReason, RevokedBecause } from '../approval-schema';
 
 export type PendingApproval = Extract<Approval, { status: 'pending' }>;
 export type ClosedApproval = Exclude<Approval, PendingApproval>;
@@ -21,8 +21,6 @@ export type StepClock = NonNullable<OpenStep['clock']>;
 export type Excluded = Step['excluded'][number];
 
 export type Approver = Step['approvers'][number];
-/** Why an approver may no longer decide. */
-export type RevokedBecause = Exclude<NonNullable<Approver['left']>['reason'], 'reassigned'>;
 export type Decision = NonNullable<Approver['decision']>;
 export type DecisionKind = Decision['kind'];
 export type Via = Decision['via'];

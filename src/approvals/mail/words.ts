@@ -8,6 +8,7 @@ import type { Approval, Step } from '../core/model';
 import { seatOf } from '../core/seat';
 import { readersOf } from '../core/steps';
 import { NOT_RENEWED, UNREADABLE } from '../core/words';
+import { accessNeededText, decisionRemovedText } from '../notify/access-notices';
 import { decisionInNotice, type Topic, topicOf } from '../notify/topics';
 import {
   closingTexts,
@@ -22,7 +23,7 @@ import {
 
 export type MailInput = {
   readonly approval: Approval;
-  readonly row: Pick<Notification, 'kind' | 'topic' | 'step' | 'recipient' | 'createdAt'>;
+  readonly row: Pick<Notification, 'kind' | 'topic' | 'step' | 'round' | 'recipient' | 'createdAt'>;
   readonly people: People;
   /** The comment on the decision that the email reports. */
   readonly remark?: string | undefined;
@@ -106,7 +107,7 @@ function contentOf(input: MailInput): MailContent {
 function noticeContext({ approval, row, people, remark }: MailInput, about: string) {
   const decided = decisionInNotice(approval, row);
   const decider = decided === undefined ? undefined : nameOf(people, decided.decision.by ?? decided.id);
-  return { about, decider, remark };
+  return { about, decider, remark, people };
 }
 
 function requestContent({ approval, row, people }: MailInput, about: string): MailContent {
@@ -193,10 +194,11 @@ const OUTCOME: Record<Approval['status'], readonly [headline: string, verdict: s
   cancelled: ['Cancelled', 'was cancelled'],
 };
 
-type NoticeRow = Pick<Notification, 'topic' | 'step'>;
+type NoticeRow = Pick<Notification, 'topic' | 'step' | 'round'>;
 
 type NoticeContext = {
   readonly about: string;
+  readonly people: People;
   /** The person who requested changes or rejected, if known. */
   readonly decider?: string | undefined;
   readonly remark?: string | undefined;
@@ -205,7 +207,7 @@ type NoticeContext = {
 function noticeContent(
   approval: Approval,
   { step: index, ...notice }: NoticeRow,
-  { about, decider, remark }: NoticeContext,
+  { about, decider, remark, people }: NoticeContext,
 ): MailContent {
   const { definition, status } = approval;
   const step = approval.steps[index];
@@ -236,6 +238,16 @@ function noticeContent(
       deadlockText(step),
     ],
     'no-access': ['Access needed', `This is about ${definition.name}.`, UNREADABLE[approval.subject.kind]],
+    'approver-no-access': [
+      'Access needed',
+      `This is about ${definition.name}.`,
+      accessNeededText(approval, { ...notice, step: index }, (id) => nameOf(people, id)),
+    ],
+    'decision-removed': [
+      'Decision not counted',
+      `This is about ${definition.name}.`,
+      decisionRemovedText(approval, (id) => nameOf(people, id)),
+    ],
     'content-changed': [
       'Content changed',
       `The content changed after ${definition.name} was started. What was decided stays decided.`,

@@ -51,8 +51,15 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
     places: approverDecided,
     notice: ({ step }, approval) => voteTurn(approval, step),
   },
-  // Later steps may have been reset.
-  'decision.withdrawn': { steps: ownStep, startsNewRound: (event, step) => event.step < step, places: approverDecided },
+  'decision.withdrawn': {
+    // A person without access may have messages in other steps too.
+    steps: (event, approval) => (event.because === 'no-access' ? openedSteps(approval) : [event.step]),
+    // Later steps may have been reset.
+    startsNewRound: (event, step) => event.step < step,
+    places: approverDecided,
+    notice: ({ step, by, because }) =>
+      because === 'no-access' ? { topic: 'decision-removed', step, to: [by] } : undefined,
+  },
   'step.returned': {
     steps: ownStep,
     places: allUndecided,
@@ -105,7 +112,10 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   'approval.reopened': {
     steps: allOpened,
     places: allUndecided,
-    notice: ({ by }, { requester }) => (by === requester ? undefined : { topic: 'outcome', step: 0, to: [requester] }),
+    notice({ by, because }, { requester, subjectDeleted }) {
+      const hasOwnNotice = because === 'unreadable' || subjectDeleted;
+      return by === requester || hasOwnNotice ? undefined : { topic: 'outcome', step: 0, to: [requester] };
+    },
   },
   // Removes the buttons that withdraw a decision.
   'approval.settled': { steps: (_event, approval) => (approval.terms.undoMinutes === 0 ? [] : openedSteps(approval)) },

@@ -7,6 +7,7 @@ import type { Clock } from '../../ports';
 import { type AccountId, type ApprovalId, type Instant, type PersonId, toApprovalId } from '../../shared/brand';
 import { inParallel } from '../../shared/parallel';
 import type { Subject } from '../../subjects/core/model';
+import { hasLostAccess } from '../core/approval';
 import type { ApprovalEvent } from '../core/event';
 import type { Approval, Approver, OpenStep, ReturnedStep, Step } from '../core/model';
 import { type Seat, seatOf, stepRefusal } from '../core/seat';
@@ -53,8 +54,9 @@ export function createInbox({ clock, rows, byIds, isHiddenFrom, openOf, changesA
     const stored = await byIds([...new Set(asked.map(({ record }) => toApprovalId(record)))]);
     const approvals = new Map(stored.map(({ state }) => [state.id, state]));
     const shown = await inParallel(AT_ONCE, asked, async (row) => {
-      const subject = approvals.get(toApprovalId(row.record))?.subject;
-      return subject === undefined || isAsked(row) ? row : { ...row, hidden: await isHiddenFrom(subject, account) };
+      const approval = approvals.get(toApprovalId(row.record));
+      if (approval === undefined || (isAsked(row) && !hasLostAccess(approval, account))) return row;
+      return { ...row, hidden: await isHiddenFrom(approval.subject, account) };
     });
     return waitingBy(shown, approvals, { account, at: clock.now() });
   }

@@ -21,7 +21,9 @@ const MAX_REMINDERS = 10;
 export function plan(approval: Approval, events: readonly NumberedEvent[]): Plan {
   if (events.length === 0) return { told: [], updated: [] };
   const steps = new Set(events.flatMap(({ event }) => stepsChangedBy(approval, event)));
-  const notices = events.flatMap((each) => [...remindersOf(approval, each.event), ...noticesOf(approval, each)]);
+  const notices = events
+    .filter((each) => !isOverruled(each, events))
+    .flatMap((each) => [...remindersOf(approval, each.event), ...noticesOf(approval, each)]);
   return {
     told: [
       ...[...steps].flatMap((index) => requestsOf(approval, index, events)),
@@ -32,6 +34,14 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Plan
     updated: approval.steps.flatMap((step, index) => updatesOf(approval, { step, index }, events)),
   };
 }
+
+/** An outcome that did not pass the check of its decision is not announced. */
+const isOverruled = ({ sequence, event }: NumberedEvent, events: readonly NumberedEvent[]): boolean =>
+  event.type === 'approval.closed' &&
+  events.some(
+    (later) =>
+      later.sequence > sequence && later.event.type === 'approval.reopened' && later.event.because !== undefined,
+  );
 
 /** One request for the channel and one per reader, for each round whose messages may change. */
 function requestsOf(approval: Approval, index: number, events: readonly NumberedEvent[]): readonly Planned[] {

@@ -6,6 +6,7 @@ import type { Approval } from '../core/model';
 import { type Seat, seatOf } from '../core/seat';
 import { isUndecided, readersOf, roundOf } from '../core/steps';
 import { awaitsModerator } from '../core/vote';
+import { isAccessNoticeSettled } from './access-notices';
 import { topicOf } from './topics';
 
 /** Finds the place in which a reader may decide, as of the last approver lookup. */
@@ -52,6 +53,7 @@ function isNoticeSettled(approval: Approval, planned: Planned): boolean {
   const step = approval.steps[planned.step];
   const topic = topicOf(planned);
   if (topic === 'no-access') return approval.unreadable === undefined;
+  if (topic === 'approver-no-access') return isAccessNoticeSettled(approval, planned);
   if (topic === 'vote-turn') return step === undefined || !awaitsModerator(approval, step);
   return topic === 'changes-requested' && step?.status !== 'returned';
 }

@@ -1,10 +1,12 @@
 import type { Planned } from '../../delivery/core/model';
 import type { Snapshot, Texts } from '../../delivery/engine';
 import { type AccountId, isExternal, type PersonId } from '../../shared/brand';
+import { hasLostAccess } from '../core/approval';
 import type { Approval, Approver } from '../core/model';
 import { isUndecided, readersOf, roundOf } from '../core/steps';
+import { accessNoticeFor, approverInNotice } from './access-notices';
 import { isAwaited, settledReason } from './settled';
-import { decisionInNotice } from './topics';
+import { decisionInNotice, topicOf } from './topics';
 
 export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): Snapshot => ({
   record: approval.id,
@@ -19,6 +21,8 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   settledReason: (planned) => settledReason(approval, planned),
   isAwaited: (planned) => isAwaited(approval, planned),
   accountsIn: (all) => accountsIn(approval, all),
+  isAccessInDoubt: (reader) => hasLostAccess(approval, reader),
+  accessNoticeFor: (request) => accessNoticeFor(approval, request),
   texts,
 });
 
@@ -43,6 +47,7 @@ function accountsIn(approval: Approval, all: readonly Planned[]): readonly Accou
     .sort((one, other) => one.decision.sequence - other.decision.sequence)
     .flatMap(decidersOf);
   const reported = all.flatMap((each) => {
+    if (topicOf(each) === 'approver-no-access') return approverInNotice(approval, each)?.id ?? [];
     const decided = decisionInNotice(approval, each);
     return decided === undefined ? [] : [decided.decision.by ?? decided.id];
   });

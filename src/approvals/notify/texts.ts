@@ -74,5 +74,5 @@ function messageFor({ approval, sequence, row, people, remark }: About, behavior
   const topic = topicOf(row);
   if (topic === undefined) return renderRequest({ ...about, round, recipient, token, behavior });
   const mayRemind = behavior.actWithoutLogin && behavior.actionButtons && recipient === approval.requester;
-  return renderNotice({ ...about, topic, remark, token: mayRemind ? token : undefined });
+  return renderNotice({ ...about, topic, round, remark, token: mayRemind ? token : undefined });
 }

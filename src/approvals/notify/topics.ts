@@ -8,7 +8,11 @@ const TOPICS = [
   /** All approvers have voted, and the moderator must close the vote. */
   'vote-turn',
   'deadlock',
+  /** Baton cannot open the subject. */
   'no-access',
+  'approver-no-access',
+  /** The reader decided without access to the subject. */
+  'decision-removed',
   'content-changed',
   'outdated',
   'asked-again',

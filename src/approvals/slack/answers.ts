@@ -9,10 +9,12 @@ import { decisionOf } from '../core/seat';
 import { currentApprovers, deciderOf, isUndecided } from '../core/steps';
 import { slackRefusalText } from '../notify/refusals';
 
-type ClickRefusal = Refusal | 'not-found' | 'not-involved';
+type ClickRefusal = Refusal | 'not-found' | 'not-involved' | 'no-access';
 
 const NOT_INVOLVED =
   'Only those who are asked, and who asked, see the details here. Open the work item or page to see what you may.';
+
+const NO_ACCESS = 'Baton shows the details only to people with access. Open the work item or page to see them.';
 
 export const PROCESSING = {
   message: 'Processing… Your decision is on its way; the message is updated when it is recorded.',
@@ -20,8 +22,10 @@ export const PROCESSING = {
 };
 export const REMINDING = 'Your reminder is on its way. You are told when it went out.';
 
-const refusedText = (refusal: ClickRefusal): string =>
-  refusal === 'not-involved' ? NOT_INVOLVED : slackRefusalText(refusal);
+function refusedText(refusal: ClickRefusal): string {
+  if (refusal === 'not-involved') return NOT_INVOLVED;
+  return refusal === 'no-access' ? NO_ACCESS : slackRefusalText(refusal);
+}
 
 /** `by` is the person who clicked. */
 export type About = { readonly approval: Approval; readonly step: number; readonly by: PersonId };
@@ -54,7 +58,8 @@ export function doneText(done: Done, { approval, step }: About): Sentence {
       return (nameOf) =>
         `Reminded ${waitingFor(approval.steps[step], nameOf) || 'everybody who is asked'} about ${name}.`;
     case 'withdraw':
-      return () => `You took back what you decided on ${name}. You are asked again.`;
+      return () =>
+        `You took back what you decided on ${name}. ${approval.status === 'pending' ? 'You are asked again.' : OVER[approval.status]}`;
     case 'decide':
       return (nameOf) => `${DID[done.kind]} ${name}. ${nextText(approval, step, nameOf)}`;
   }

@@ -6,6 +6,7 @@ import type { Refused, UserAction } from '../../slack/engine';
 import { context, label, mrkdwn, nameOfSubject, plain, section, when } from '../../slack/ui/elements';
 import { clip } from '../../slack/ui/limits';
 import { title } from '../../slack/ui/views';
+import { hasLostAccess } from '../core/approval';
 import { needsComment } from '../core/commands/cast';
 import type { Vote } from '../core/definition';
 import { DECISION_LABEL } from '../core/labels';
@@ -31,8 +32,8 @@ export async function formFor(
 ): Promise<Result<ModalView, Refused>> {
   const kind = kindOf(action);
   if (kind === undefined) {
-    const isPersonal = message !== undefined && message.kind !== 'channel-request';
-    if (!isPersonal && !isParticipant(approval, by)) return err(refused('not-involved'));
+    const refusal = detailsRefusal(approval, { by, message });
+    if (refusal !== undefined) return err(refusal);
     const [people, comments] = await Promise.all([known(namedIn(approval)), commentsOf(approval.id)]);
     return ok(renderDetails(approval, { people, comments, at }));
   }
@@ -44,6 +45,13 @@ export async function formFor(
   const { approver } = seat.value;
   const more = approver.id === by ? [] : delegateFacts(approval, seat.value, by, await known([approver.id]));
   return ok(decisionForm(approval, seat.value, kind, more));
+}
+
+function detailsRefusal(approval: Approval, { by, message }: Pick<UserAction, 'by' | 'message'>): Refused | undefined {
+  const isPersonal = message !== undefined && message.kind !== 'channel-request';
+  if (!isPersonal && !isParticipant(approval, by)) return refused('not-involved');
+  const isHidden = isPersonal ? message.hidden : hasLostAccess(approval, by);
+  return isHidden ? refused('no-access') : undefined;
 }
 
 /** Everyone in a channel sees its messages, but only participants may read comments. */

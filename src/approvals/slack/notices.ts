@@ -18,6 +18,7 @@ import type { Approval, Step } from '../core/model';
 import { isUndecided } from '../core/steps';
 import { awaitsModerator } from '../core/vote';
 import { NOT_RENEWED, UNREADABLE } from '../core/words';
+import { accessNeededText, decisionRemovedText } from '../notify/access-notices';
 import { readerSeat } from '../notify/settled';
 import { changeRequestIn, decisionInNotice, type Topic } from '../notify/topics';
 import {
@@ -37,6 +38,8 @@ import { headlineOfStep, OUTCOME_HEADLINE } from './headlines';
 type About = {
   readonly approval: Approval;
   readonly step: number;
+  /** The round of a notice. */
+  readonly round?: number;
   readonly people: People;
   /** The comment with the reported decision. */
   readonly remark?: string | undefined;
@@ -119,6 +122,8 @@ const HEADLINE: Record<Topic, (about: About) => string> = {
   deadlock: ({ approval, step }) =>
     isEscalationFailed(approval.steps[step]) ? ESCALATION_FAILED : 'Approval is stuck',
   'no-access': () => 'Access needed',
+  'approver-no-access': () => 'Access needed',
+  'decision-removed': () => 'Decision not counted',
   'content-changed': () => 'Content changed',
   outdated: () => 'Approval is outdated',
   'asked-again': () => 'Content changed',
@@ -128,7 +133,7 @@ const HEADLINE: Record<Topic, (about: About) => string> = {
 };
 
 function textOf(topic: Topic, about: About): string {
-  const { approval, step: index } = about;
+  const { approval, step: index, round = 0, people } = about;
   const step = approval.steps[index];
   switch (topic) {
     case 'outcome':
@@ -141,6 +146,10 @@ function textOf(topic: Topic, about: About): string {
       return deadlockText(step);
     case 'no-access':
       return UNREADABLE[approval.subject.kind];
+    case 'approver-no-access':
+      return accessNeededText(approval, { step: index, round }, (id) => spokenName(people, id));
+    case 'decision-removed':
+      return decisionRemovedText(approval, (id) => spokenName(people, id));
     case 'content-changed':
       return `It was changed while the approval runs: ${changedParts(approval)}. Decisions so far still stand.`;
     case 'outdated':

@@ -41,6 +41,8 @@ const NOT_CONNECTED: Reason = 'not-connected';
 export const WHEN_CONNECTED: Instant = 8e15;
 /** After this many new messages for one row, an email is less of a nuisance. */
 const MAX_REPLACED = 3;
+/** Products do not report that Baton may see a subject again, so its property is tried for about a month. */
+const PROPERTY_RETRY = { firstMs: 60_000, longestMs: 86_400_000, attempts: 40 };
 
 export function nextOf(row: Notification, at: Instant): Next {
   if (isHeld(row.claim, at)) return { type: 'busy' };
@@ -102,7 +104,8 @@ export function delivered(
 ): Notification {
   if (row.claim?.doing === 'retract') return takenBack(row);
   const { claim: _, ...rest } = row;
-  const progress = isUpdateLate(row) ? ({ status: 'updated' } as const) : deliveredProgress(row.progress);
+  const progress =
+    isUpdateLate(row) || isPropertyLate(row) ? ({ status: 'updated' } as const) : deliveredProgress(row.progress);
   return { ...rest, shown, asks, attempts: 0, retryAt: 0, progress, slack: slack ?? row.slack, hidden, digest };
 }
 
@@ -141,6 +144,7 @@ export function givenUp(row: Notification, reason: Reason, at: Instant, isAwaite
   if (row.claim?.doing === 'retract') return takenBack(row);
   const { claim, ...rest } = row;
   if (claim?.doing === 'update') return notUpdated(rest, reason, at, isAwaited);
+  if (claim?.doing === 'property') return notWritten(rest, reason, at);
   if (row.progress.status !== 'pending') return { ...rest, shown: row.wanted, attempts: 0, retryAt: 0 };
   const isDeadEnd = row.progress.fallback !== undefined || (row.lost !== undefined && !isAwaited);
   if (isDeadEnd) return { ...rest, progress: { status: 'dead', reason } };
@@ -161,6 +165,19 @@ function notUpdated(row: Notification, reason: Reason, at: Instant, isAwaited: b
   const anew: Notification = { ...dead, slack: place, lost, retryAt: at, progress: { status: 'pending' } };
   return lost.length > MAX_REPLACED ? givenUp(anew, reason, at, isAwaited) : anew;
 }
+
+/** Admins see the failure, and the write stays owed: until it succeeds, searches find an old state. */
+function notWritten(row: Notification, reason: Reason, at: Instant): Notification {
+  const delayMs = Math.min(PROPERTY_RETRY.firstMs * 2 ** (row.attempts - 1), PROPERTY_RETRY.longestMs);
+  return { ...row, retryAt: at + delayMs, progress: { status: 'dead', reason } };
+}
+
+const isPropertyLate = ({ kind, progress }: Notification): boolean =>
+  kind === 'state-property' && progress.status === 'dead';
+
+/** The record has a newer state to show. A property that could not be written is tried again at once. */
+export const wanting = (row: Notification, wanted: number): Notification =>
+  isPropertyLate(row) ? { ...row, wanted, attempts: 0, retryAt: 0 } : { ...row, wanted };
 
 /** Such a post is owed even when all is settled: the old message still shows its buttons. */
 export const replacesLost = ({ progress, lost }: Notification): boolean =>
@@ -235,9 +252,12 @@ function owedOf(row: Notification): Doing | undefined {
     case 'suppressed':
       return undefined;
     case 'dead':
-      return isUpdateLate(row) ? updateOf(row) : undefined;
+      return isStillTried(row) ? updateOf(row) : undefined;
   }
 }
+
+const isStillTried = (row: Notification): boolean =>
+  isUpdateLate(row) || (isPropertyLate(row) && row.attempts < PROPERTY_RETRY.attempts);
 
 /** A message that asks for something must say when that is over; any other message stays as it was sent. */
 const isKeptUpToDate = ({ kind, isKept }: Pick<Notification, 'kind' | 'isKept'>): boolean =>

@@ -58,7 +58,7 @@ const mailed = ({
 }: Given = {}): MailInput => ({
   approval: startedApproval(definition({ name, steps }), title === undefined ? {} : { subject: workItem({ title }) })
     .next,
-  row: { kind: 'request', step: 0, recipient: BEN, createdAt: START, ...row },
+  row: { kind: 'request', step: 0, round: 0, recipient: BEN, createdAt: START, ...row },
   people: peopleOf([RITA, ADA, BEN, CLEO], { [RITA]: asker, [ADA]: 'Ada Brook' }),
 });
 
@@ -222,7 +222,7 @@ describe('an email about requested changes', () => {
   const asked: MailInput = {
     ...mailed(),
     approval: played([userStep([BEN])], decision(BEN, 'request-changes')).next,
-    row: { kind: 'notice', topic: 'changes-requested', step: 0, recipient: RITA, createdAt: START },
+    row: { kind: 'notice', topic: 'changes-requested', step: 0, round: 0, recipient: RITA, createdAt: START },
     people: peopleOf([RITA, BEN], { [BEN]: 'Ben Okoye' }),
     remark: 'Add a map.',
   };

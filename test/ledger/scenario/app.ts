@@ -76,6 +76,7 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
     correlation: 'c-upkeep',
     approverLookup,
     accounts,
+    access: { accessOf: async () => 'yes' },
     approvals: {
       ...approvals,
       apply(id, what, command, options) {

@@ -102,3 +102,18 @@ function loseRight(day: Day, { plan, step, handle }: SeenMessage): number {
   );
   return 61;
 }
+
+/** Is left out when the subject is restricted, and uses an old message. Now and then the app is left out too. */
+export const decideWithoutAccess: Action = {
+  weight: 2.5,
+  isPossible: (day) => isIdle(day) && ofOthers(day).length > 0,
+  async run(day) {
+    const { stage } = day;
+    const seen = stage.random.pick(ofOthers(day));
+    const places = stage.plans.filter(({ name }) => name === seen.plan).map(({ place }) => place);
+    const others = PEOPLE.filter((handle) => handle !== seen.handle).map(accountOf);
+    const app = stage.random.chance(0.7) ? [APP] : [];
+    for (const place of here(day, places)) await restrictTo(day, place, [ADMIN, ...others, ...app]);
+    day.clicks.push(await send(stage, makeClick(stage, seen, seen.choices[0]?.id ?? 'approve')));
+  },
+};

@@ -1,6 +1,7 @@
-import { APP, accountOf, membersOf, PEOPLE, PLACES, type Place, slackOf, TEAM } from '../cast';
+import { APP, accountOf, handleOf, membersOf, PEOPLE, PLACES, type Place, slackOf, TEAM } from '../cast';
 import { HIDDEN, type SeenMessage, type Version } from '../slack-message';
 import type { WorldLog } from '../world-log';
+import { isOver } from './decisions';
 import { type Case, type Evidence, nameOf, rowAt } from './evidence';
 
 /** A message names a subject only to people who may see it, and hides it only from others. */
@@ -20,7 +21,28 @@ export function accessPromises(evidence: Evidence): string[] {
       ? leaks
       : [...leaks, ...versions.flatMap((version) => hidingPromise(seen, version, each, day.world))];
   });
-  return [...direct, ...channelPromises(evidence)];
+  return [...direct, ...channelPromises(evidence), ...cases.flatMap((each) => blindDecisions(each, evidence))];
+}
+
+/** A decision in Slack does not count if its person could not see the subject, then or at any later check. */
+function blindDecisions(each: Case, { day: { world }, cases }: Evidence): string[] {
+  const {
+    plan: { place },
+    kept: { approval },
+    entries,
+  } = each;
+  if (isOver(each, cases) || approval.unreadable !== undefined || world.gone.has(place.id)) return [];
+  const standing = new Set(
+    approval.steps.flatMap(({ approvers }) => approvers.map(({ decision }) => decision?.sequence)),
+  );
+  return entries.flatMap(({ event: { via, by }, sequence, at }) => {
+    if (via !== 'slack' || !standing.has(sequence)) return [];
+    const handle = handleOf(String(by));
+    const from = place.kind === 'page' ? at - LAG_MS.page : at;
+    const readers = world.readers.get(place.id)?.between(from, Number.POSITIVE_INFINITY);
+    const isBlind = readers?.every((people) => !people.includes(handle)) === true;
+    return isBlind ? [`access: the decision of ${handle} on ${nameOf(each)} counts, without access`] : [];
+  });
 }
 
 /** A subject that not all may see is not named in a channel. */

@@ -107,9 +107,6 @@ function deletionPromises(evidence: Evidence): string[] {
     if (approval.cancelled === 'subject-deleted' && at === undefined)
       return [`audit: ${nameOf(each)} was cancelled by Baton, and its subject exists`];
     if (at === undefined || dropped || approval.status !== 'pending' || !sawEnd(day, each.plan.place)) return [];
-    // Taking back the last decision reopens it, and people are told that Baton can't read the subject.
-    const isReopened = each.entries.some(({ event, at: then }) => event.type === 'approval.reopened' && then > at);
-    if (isReopened && each.history.unreadable) return [];
     return approval.startedAt < at - EVENTS_LAG_MS ? [`audit: ${nameOf(each)} still runs on what was deleted`] : [];
   });
 }

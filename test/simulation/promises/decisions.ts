@@ -23,7 +23,7 @@ export const decisionPromises = (each: Case, { day, cases }: Pick<Evidence, 'day
 ];
 
 /** Its decisions count for nothing, or it cannot be reopened beside a newer approval. */
-const isOver = ({ kept: { approval }, plan }: Case, cases: readonly Case[]) =>
+export const isOver = ({ kept: { approval }, plan }: Case, cases: readonly Case[]) =>
   ['cancelled', 'expired'].includes(approval.status) ||
   cases.some((other) => other.plan === plan && other.kept.approval.startedAt > approval.startedAt);
 

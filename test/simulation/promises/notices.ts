@@ -1,5 +1,5 @@
 import { handleOf, OUTSIDERS } from '../cast';
-import { type KeptApprover, type KeptEntry, type KeptRow, type KeptStep, NOT_DUE } from '../records';
+import { isPropertyOwed, type KeptApprover, type KeptEntry, type KeptRow, type KeptStep, NOT_DUE } from '../records';
 import { OWNER_ACCOUNT } from '../world-log';
 import { askingOf, askingsOf, type Case, type Evidence, nameOf, postsOf } from './evidence';
 import { isAsking } from './messages';
@@ -10,7 +10,8 @@ const AT_REST = ['sent', 'updated', 'fallen-back', 'suppressed', 'dead'];
 export function noticePromises(evidence: Evidence, shown: ReadonlySet<string>): string[] {
   const { records, cases } = evidence;
   const restless = records.rows.filter(({ status, claim }) => !AT_REST.includes(status) || claim !== undefined);
-  const listed = records.rows.filter(({ dueAt }) => dueAt < NOT_DUE);
+  // A property that the product refused is tried for longer than a day.
+  const listed = records.rows.filter((row) => row.dueAt < NOT_DUE && !isPropertyOwed(row));
   const hidden = records.rows.filter(({ key, status }) => status === 'dead' && !shown.has(key));
   const mute = records.rows.filter(
     ({ status, progress: { reason } }) => ['fallen-back', 'suppressed', 'dead'].includes(status) && !reason,
@@ -107,6 +108,7 @@ function topicPromises({ entries, rows, kept }: Case): string[] {
   const { requester } = kept.approval;
   return entries.flatMap(({ event, sequence, actor }) => {
     if (kept.approval.notRenewed === 'succeeded' && /renewing|lapsed/.test(event.type)) return [];
+    if (event.type === 'approval.closed' && wasOverruled(entries, sequence)) return [];
     const [topic, to] = noticeFor(event, { requester, isOwn: actor === requester });
     return to.flatMap((recipient) => {
       const own = rows.filter(
@@ -117,11 +119,19 @@ function topicPromises({ entries, rows, kept }: Case): string[] {
   });
 }
 
+/** The app reopened the approval when it checked the decision. */
+const wasOverruled = (entries: readonly KeptEntry[], closing: number): boolean =>
+  entries.some(
+    ({ event, sequence }) => sequence > closing && event.type === 'approval.reopened' && event.because !== undefined,
+  );
+
 function noticeFor(
-  { type, to }: KeptEntry['event'],
+  { type, to, by, because }: KeptEntry['event'],
   { requester, isOwn }: { requester: string; isOwn: boolean },
 ): [string, readonly string[]] {
   switch (type) {
+    case 'decision.withdrawn':
+      return ['decision-removed', because === 'no-access' ? [String(by)] : []];
     case 'step.returned':
       return ['changes-requested', [requester]];
     case 'step.deadlocked':

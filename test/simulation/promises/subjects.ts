@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { nameOfPlace, PLACES } from '../cast';
 import { effectText, labelOf } from '../definition-form';
-import { isOpenToApp } from '../world-log';
+import { isPropertyOwed } from '../records';
 import { type Case, type Evidence, isGone } from './evidence';
 
 const property = z.object({ approval: z.string().optional(), state: z.string().optional() });
@@ -13,7 +13,6 @@ export function subjectPromises(evidence: Evidence): string[] {
     const seen = look(evidence, place);
     if (seen === undefined || day.world.gone.has(place.id)) return [];
     const own = cases.filter(({ kept }) => kept.approval.subject.id === place.id);
-    const isOpen = isOpenToApp(day.world, place, day.begunAt, Number.POSITIVE_INFINITY);
     const broken = [
       ...day.stage.plans
         .filter((plan) => plan.place === place)
@@ -24,8 +23,7 @@ export function subjectPromises(evidence: Evidence): string[] {
             seen,
           ),
         ),
-      // The property stays as it was while the app may not write it, and is not corrected later.
-      ...(isOpen ? propertyPromise(own, seen.properties['baton-approval']) : []),
+      ...propertyPromise(own, seen.properties['baton-approval']),
     ];
     return broken.map((each) => `subjects: ${nameOfPlace(place)}: ${each}`);
   });
@@ -128,8 +126,7 @@ function propertyPromise(own: readonly Case[], value: unknown): string[] {
       b.kept.approval.startedAt - a.kept.approval.startedAt || (a.kept.approval.id < b.kept.approval.id ? 1 : -1),
   )[0];
   if (own.length === 0) return value === undefined ? [] : ['a property without an approval'];
-  if (own.some(({ rows }) => rows.some(({ kind, status }) => kind === 'state-property' && status === 'dead')))
-    return [];
+  if (own.some(({ rows }) => rows.some(isPropertyOwed))) return [];
   const { approval, state } = property.safeParse(value).data ?? {};
   const is = `${approval} ${state}`;
   const should = newest === undefined ? 'undefined undefined' : `${newest.kept.approval.id} ${stateOf(newest)}`;

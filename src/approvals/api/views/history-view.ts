@@ -48,6 +48,7 @@ const SHELVED: Record<Of<'approval.shelved'>['as'], string> = {
 const REVOKED: Record<RevokedBecause, string> = {
   inactive: 'the account was deactivated',
   'no-longer-named': 'they were no longer an approver',
+  'no-access': 'they couldn’t open the work item or page',
 };
 const CHANGED: Record<Of<'content.changed'>['meaning'], string> = {
   tell: 'What was decided still stands.',
@@ -107,9 +108,7 @@ function historyText(approval: Approval, event: ApprovalEvent): HistoryText {
     case 'approval.closed':
       return closedText(event);
     case 'approval.reopened':
-      return event.because === undefined
-        ? ['The approval opened again, because ', person(event.by), ' took a decision back']
-        : ['The approval opened again, because the decision of ', person(event.by), ' was removed'];
+      return reopenedText(event);
     case 'approval.settled':
       return [`The outcome is final: ${event.outcome}`];
     case 'approval.renewing':
@@ -121,6 +120,12 @@ function historyText(approval: Approval, event: ApprovalEvent): HistoryText {
     case 'approval.shelved':
       return [person(event.by), ` ${SHELVED[event.as]}`];
   }
+}
+
+function reopenedText({ by, because }: Of<'approval.reopened'>): HistoryText {
+  if (because === undefined) return ['The approval opened again, because ', person(by), ' took a decision back'];
+  const what = because === 'unreadable' ? ' couldn’t be checked yet' : ' was removed';
+  return ['The approval opened again, because the decision of ', person(by), what];
 }
 
 function startedText({ by, automatic, changedBy }: Of<'approval.started'>): HistoryText {

@@ -114,6 +114,8 @@ const TOPIC: Record<Topic, string> = {
   'vote-turn': 'a vote that waits for its moderator',
   deadlock: 'a step that cannot go on',
   'no-access': 'a work item or page that Baton can’t open',
+  'approver-no-access': 'an approver who can’t open the work item or page',
+  'decision-removed': 'a decision that doesn’t count',
   'content-changed': 'a change of the content',
   outdated: 'content that is no longer what was decided on',
   'asked-again': 'being asked again after a change',

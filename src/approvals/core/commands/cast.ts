@@ -58,7 +58,14 @@ export function castDecision(
     comment,
     options,
   };
-  const after = applyDecision(approval, index, { ...step, approvers }, { kind, at, by: actorOf(by) });
+  // The new decision gets a check of its own.
+  const lostAccess = approval.lostAccess?.filter((id) => id !== by);
+  const after = applyDecision(
+    { ...approval, lostAccess },
+    index,
+    { ...step, approvers },
+    { kind, at, by: actorOf(by) },
+  );
   return ok({ next: after.next, events: [event, ...after.events] });
 }
 

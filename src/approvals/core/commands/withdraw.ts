@@ -48,21 +48,58 @@ export function withdraw(
 /** Removes a decision whose maker turned out to have lost the right to decide, whatever followed from it. */
 export function revoke(
   approval: Approval,
-  { step: index, sequence, who, because, succeeded = false }: Extract<Command, { type: 'revoke' }>,
+  command: Extract<Command, { type: 'revoke' }>,
   at: Instant,
 ): Result<Transition, Refusal> {
+  const found = checkedDecision(approval, command);
+  if (!found.ok) return found;
+
+  const { who, because } = command;
+  const undecided = withoutDecision(found.value.approver);
+  // Access can be given back, so the person stays an approver or delegate.
+  if (because === 'no-access') {
+    const lostAccess = [...new Set([...(approval.lostAccess ?? []), who])];
+    return ok(removeDecision({ ...approval, lostAccess }, found.value, { after: undecided, by: SYSTEM, because }, at));
+  }
+  const delegates = undecided.delegates.filter(({ id }) => id !== who);
+  const after: Approver =
+    undecided.id === who ? { ...undecided, left: { reason: because, at } } : { ...undecided, delegates };
+  return ok(removeDecision(approval, found.value, { after, by: SYSTEM, because }, at));
+}
+
+/** Keeps a decision but undoes what followed from it, as if Baton had known then that it cannot see the subject. */
+export function hold(
+  approval: Approval,
+  command: Extract<Command, { type: 'hold' }>,
+  at: Instant,
+): Result<Transition, Refusal> {
+  const found = checkedDecision(approval, command);
+  if (!found.ok) return found;
+  const { step, approver, decision } = found.value;
+  if (approval.unreadable !== undefined && approval.unreadable.since <= decision.at) return err('unchanged');
+
+  const isRunning = approval.status === 'pending' && !('closedAt' in step);
+  const running = isRunning ? approval : reopen(approval, found.value, at);
+  const events = [...reopenEvents(approval, running)];
+  if (approval.status !== 'pending') {
+    events.unshift({ type: 'approval.reopened', by: decision.by ?? approver.id, because: 'unreadable' });
+  }
+  if (approval.unreadable === undefined) events.push({ type: 'subject.unreadable' });
+  const next = { ...running, unreadable: { since: decision.at, checkedAt: at } };
+  return ok(andThen({ next, events }, (current) => advance(current, at, SYSTEM)));
+}
+
+/** The decision that Baton checked, unless its outcome can no longer change. */
+function checkedDecision(
+  approval: Approval,
+  { step: index, sequence, succeeded = false }: Extract<Command, { type: 'revoke' | 'hold' }>,
+): Result<FoundDecision, Refusal> {
   const step = approval.steps[index];
   const approver = step?.approvers.find(({ decision }) => decision?.sequence === sequence);
   const decision = approver?.decision;
   const isOver = approval.status === 'cancelled' || approval.status === 'expired';
   if (step === undefined || approver === undefined || decision === undefined || isOver) return err('unchanged');
-  if (approval.status !== 'pending' && succeeded) return err('started-anew');
-
-  const undecided = withoutDecision(approver);
-  const delegates = approver.delegates.filter(({ id }) => id !== who);
-  const after: Approver =
-    approver.id === who ? { ...undecided, left: { reason: because, at } } : { ...undecided, delegates };
-  return ok(removeDecision(approval, { index, step, approver, decision }, { after, by: SYSTEM, because }, at));
+  return approval.status !== 'pending' && succeeded ? err('started-anew') : ok({ index, step, approver, decision });
 }
 
 /** The step runs again if the decision had ended it, and later steps wait. */

@@ -118,6 +118,7 @@ function askerOf(command: Command): Caller | undefined {
         ? asker(command.by.accountId)
         : undefined;
     case 'revoke':
+    case 'hold':
     case 'note-access':
     case 'plan-prompts':
     case 'staff':
@@ -160,6 +161,7 @@ function isOffered(may: MayView, command: Command): boolean {
     case 'shelve':
       return { archived: may.archive, none: may.unarchive, deleted: may.delete }[command.as];
     case 'revoke':
+    case 'hold':
     case 'note-access':
     case 'plan-prompts':
     case 'staff':

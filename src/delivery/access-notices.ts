@@ -1,0 +1,37 @@
+import type { Store } from '../ports';
+import { isExternal } from '../shared/brand';
+import type { SubjectAccess } from '../subjects/access';
+import type { Notification, Planned } from './core/model';
+import type { Snapshot } from './engine';
+import { type NotificationStore, notificationKey } from './store';
+
+type Deps = { store: Pick<Store, 'getMany'>; rows: NotificationStore; access: SubjectAccess };
+
+/** The notices that are still to be written about people who were asked but cannot open the subject. */
+export async function missingAccessNotices(
+  { store, rows, access }: Deps,
+  snapshot: Snapshot,
+  delivered: readonly (Notification | undefined)[],
+): Promise<readonly Planned[]> {
+  const wanted = delivered.flatMap((row) => {
+    if (!row?.hidden || !row.asks || row.recipient === undefined || isExternal(row.recipient)) return [];
+    const notice = snapshot.accessNoticeFor?.(row);
+    return notice === undefined ? [] : [{ reader: row.recipient, notice }];
+  });
+  if (wanted.length === 0 || snapshot.subject === undefined) return [];
+
+  const written = await store.getMany(
+    rows.refsTo(
+      snapshot.record,
+      wanted.map(({ notice }) => notice),
+    ),
+  );
+  const missing = new Map<string, Planned>();
+  for (const { reader, notice } of wanted) {
+    const key = notificationKey(snapshot.record, notice);
+    if (written.has(key) || missing.has(key)) continue;
+    // A message also hides its subject if the product does not tell, which says nothing about the reader.
+    if ((await access.accessOf(snapshot.subject, reader)) === 'no') missing.set(key, notice);
+  }
+  return [...missing.values()];
+}
