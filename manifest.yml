@@ -281,6 +281,10 @@ modules:
       function: gate-check
       projectTypes:
         - company-managed
+        - team-managed
+      # Without a saved text, Jira shows the description above.
+      configurationDescription:
+        expression: config['description']
       resolver:
         function: admin-resolver
       create:
@@ -289,6 +293,15 @@ modules:
         resource: app
       view:
         resource: app
+    # Jira shows an edited summary only to expressions, and a rule has either an expression or a function.
+    - key: summary-unchanged
+      name: Summary unchanged
+      description: Add this beside “Approved in Baton” if the transition’s screen has the Summary field.
+      expression: issue.summary == originalIssue.summary
+      errorMessage: The summary is part of the approval, so it can’t change in this transition. Undo your edit, then try again.
+      projectTypes:
+        - company-managed
+        - team-managed
   jira:entityProperty:
     - key: approval-state
       entityType: issue

@@ -82,6 +82,7 @@ const validatorModule = z.looseObject({
   key,
   function: key.optional(),
   expression: z.string().optional(),
+  errorMessage: z.string().optional(),
   create: resource.optional(),
   edit: resource.optional(),
   view: resource.optional(),

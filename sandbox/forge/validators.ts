@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Validate } from '../jira/workflow';
+import type { Validate, ValidatorCall } from '../jira/workflow';
 import { NotEmulatedError } from '../twin';
 import type { Functions } from './functions';
 import type { Manifest } from './manifest';
@@ -16,10 +16,10 @@ const verdict = z.looseObject({ result: z.boolean(), errorMessage: z.string().op
  * Anything but a clear "allowed" blocks the transition.
  */
 export function createValidators({ manifest, functions }: Deps): Validate {
-  return async ({ module: key, configuration, issueKey, from, to, modifiedFields, accountId }) => {
+  return async ({ module: key, configuration, issueKey, from, to, modifiedFields, isEdited, accountId }) => {
     const module = manifest.validators.find((each) => each.key === key);
     if (module === undefined) return { allowed: false };
-    if (module.function === undefined) throw new NotEmulatedError(`the expression of validator ${key}`);
+    if (module.function === undefined) return evaluate(module, isEdited);
 
     const modified = manifest.scopes.includes('read:jira-work') ? { modifiedFields } : {};
     const result = await functions.run({
@@ -37,4 +37,14 @@ export function createValidators({ manifest, functions }: Deps): Validate {
     if (answer?.result === true) return { allowed: true };
     return { allowed: false, message: answer?.errorMessage };
   };
+}
+
+/** The only Jira expression that is emulated compares a field before and after the transition screen. */
+function evaluate(
+  { key, expression = '', errorMessage }: Manifest['validators'][number],
+  isEdited: ValidatorCall['isEdited'],
+): Awaited<ReturnType<Validate>> {
+  const field = /^issue\.(\w+) == originalIssue\.\1$/.exec(expression)?.[1];
+  if (field === undefined) throw new NotEmulatedError(`the expression of validator ${key}`);
+  return isEdited(field) ? { allowed: false, message: errorMessage } : { allowed: true };
 }

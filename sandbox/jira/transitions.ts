@@ -22,8 +22,10 @@ export function transitionHandlers(site: JiraSite) {
   /** The first validator that doesn't allow the transition blocks it. So does a validator that fails. */
   async function checkValidators(call: Call, item: WorkItemRecord, move: Move): Promise<void> {
     const [from, to] = [statusNamed(item.status).id, statusNamed(move.transition.to).id];
-    const edits = modifiedFields(site, item, applyEdit(site, item, move));
-    const details = { issueKey: item.key, from, to, modifiedFields: edits, accountId: call.actor.accountId };
+    const edited = applyEdit(site, item, move);
+    const edits = modifiedFields(site, item, edited);
+    const isEdited = (field: string): boolean => (site.fields.find(field)?.changes(item, edited).length ?? 0) > 0;
+    const details = { issueKey: item.key, from, to, modifiedFields: edits, isEdited, accountId: call.actor.accountId };
     for (const rule of store.rulesOf(item.projectId, move.transition.id)) {
       const verdict = await validate({ ...rule, ...details });
       if (!verdict.allowed) throw refuse(400, verdict.message ?? UNEXPLAINED);

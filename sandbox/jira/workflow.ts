@@ -15,6 +15,8 @@ export type ValidatorCall = {
   to: string;
   /** The edits made on the transition screen. */
   modifiedFields: Record<string, unknown>;
+  /** Whether the screen changes a field. Only expressions can tell for all fields. */
+  isEdited(field: string): boolean;
   accountId: string;
 };
 export type Validate = (call: ValidatorCall) => Promise<{ allowed: true } | { allowed: false; message?: string }>;

@@ -7,11 +7,14 @@ const FINISH = '21';
 const SEND_BACK = '31';
 
 /** A work item may be finished only with an approved "Sign-off" by Ben. */
-async function openGate(terms: object = {}): Promise<Story> {
+async function openGate(terms: object = {}, moreRules: readonly string[] = []): Promise<Story> {
   const story = await openStory();
   const definitionId = await story.define('Sign-off', [step(['ben'])], { terms });
   const validator = { module: 'approval-gate', configuration: { definitionId } };
-  story.sandbox.jira.setValidators({ project: 'SHOP', transition: FINISH }, [validator]);
+  story.sandbox.jira.setValidators({ project: 'SHOP', transition: FINISH }, [
+    validator,
+    ...moreRules.map((module) => ({ module, configuration: {} })),
+  ]);
   return story;
 }
 const finish = (story: Story) => story.move('SHOP-1', dev.accountId, FINISH);
@@ -94,6 +97,33 @@ it('compares the edits of the transition screen with the approved content', asyn
     message: expect.stringContaining('is outdated'),
   });
   expect(await move({ assignee: { accountId: ben.accountId } })).toMatchObject({ status: 204 });
+});
+
+const finishWithNewSummary = ({ sandbox }: Story) =>
+  sandbox.jira.transition('SHOP-1', { transition: FINISH, fields: { summary: 'Delete the shop' } }, dev.accountId);
+
+it('blocks an edit of the summary on the transition screen with the second rule', async () => {
+  const story = await openGate({ changes: { onChange: 'mark' } }, ['summary-unchanged']);
+  await story.start('Sign-off');
+  await story.decide('ben', 'approve');
+
+  expect(await finishWithNewSummary(story)).toMatchObject({
+    status: 400,
+    message: expect.stringContaining('Undo your edit'),
+  });
+  expect(await finish(story)).toBe('Done');
+});
+
+it('marks the approval outdated right after such an edit without the second rule', async () => {
+  const story = await openGate({ changes: { onChange: 'mark' } });
+  await story.start('Sign-off');
+  await story.decide('ben', 'approve');
+
+  await finishWithNewSummary(story);
+  await story.settle(1);
+
+  expect(story.property()).toMatchObject({ state: 'outdated', approved: [] });
+  expect(story.headlines('ada')).toContain('Approval is outdated: Sign-off');
 });
 
 it('blocks the transition when Jira cannot be read', async () => {

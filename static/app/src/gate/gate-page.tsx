@@ -57,7 +57,7 @@ async function findDefinition(
 /** Jira owns the Save button; this form tells it what to save. */
 function GateForm({ chosen, definitions }: Omit<Gate, 'isReadOnly'>) {
   const [definition, setDefinition] = useState(chosen.status === 'known' ? chosen.definition : undefined);
-  const rule = useRule(definition?.id);
+  const rule = useRule(definition);
   if (definitions.length === 0) {
     return (
       <Empty title="There is no approval definition yet">
@@ -81,6 +81,9 @@ function GateForm({ chosen, definitions }: Omit<Gate, 'isReadOnly'>) {
         }
         onChange={setDefinition}
       />
+      <p className="subtle">
+        If this transition’s screen has the Summary field, also add the rule “Summary unchanged”.
+      </p>
       {definition?.archived === true ? <ArchivedWarning name={definition.name} /> : null}
       {rule.hasFailed ? <Problem what="Jira does not listen to this page" retry={rule.retry} /> : null}
     </>
@@ -91,7 +94,7 @@ function GateForm({ chosen, definitions }: Omit<Gate, 'isReadOnly'>) {
  * Has the present choice ready when Jira asks for it. Where the callback returns nothing, Jira saves nothing and keeps
  * its form open: https://developer.atlassian.com/platform/forge/custom-ui-jira-bridge/workflowRules/
  */
-function useRule(definitionId: string | undefined) {
+function useRule(definition: DefinitionSummary | undefined) {
   const [wasRequested, setRequested] = useState(false);
   const [hasFailed, setFailed] = useState(false);
   const [attempt, setAttempt] = useState(1);
@@ -100,14 +103,14 @@ function useRule(definitionId: string | undefined) {
   useEffect(() => {
     const getConfiguration = () => {
       setRequested(true);
-      return definitionId === undefined ? undefined : serializeRule(definitionId);
+      return definition === undefined ? undefined : serializeRule(definition);
     };
     // The package's types leave out that its callback may return undefined.
     workflowRules.onConfigure(getConfiguration as () => string).then(
       () => setFailed(false),
       () => setFailed(true),
     );
-  }, [definitionId, attempt]);
+  }, [definition, attempt]);
 
   return { wasRequested, hasFailed, retry: () => setAttempt(attempt + 1) };
 }

@@ -5,7 +5,9 @@ export function parseRule(saved: unknown): string | undefined {
   return typeof rule.definitionId === 'string' && rule.definitionId !== '' ? rule.definitionId : undefined;
 }
 
-export const serializeRule = (definitionId: string): string => JSON.stringify({ definitionId });
+/** The workflow editor shows `description` in its list of rules. */
+export const serializeRule = ({ id, name }: { id: string; name: string }): string =>
+  JSON.stringify({ definitionId: id, description: `“${name}” must be approved.` });
 
 function parseText(text: string): unknown {
   try {
