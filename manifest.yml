@@ -495,6 +495,13 @@ modules:
         - avi:jira:created:issue
         - avi:jira:updated:issue
         - avi:jira:deleted:issue
+      # Shows without a call to Jira that a work item carries the property of another one.
+      payload:
+        include:
+          propertyPaths: ["issue.properties['baton-approval'].approval"]
+    - key: project-events
+      function: product-events
+      events:
         # Jira sends no event for the work items of a deleted project.
         - avi:jira:softdeleted:project
     - key: page-events

@@ -75,7 +75,7 @@ export function createParts(deps: PartsDeps, { world, seed }: { world: World; se
   const jira = createJiraTwin({
     ...shared,
     mailbox: mail,
-    emit: (event) => host.event(event),
+    emit: (event, properties) => host.event(event, properties),
     indexed: manifest.entityProperties,
     validate: (call) => host.validate(call),
   });

@@ -27,3 +27,6 @@ export class NotEmulatedError extends Error {
     super(`not emulated: ${what}`);
   }
 }
+
+/** The properties of an event's work item. Triggers get only the values that they ask for. */
+export type EventProperties = readonly { key: string; value: unknown }[];

@@ -50,6 +50,7 @@ const triggerModule = z.looseObject({
   key,
   function: key,
   events: z.array(z.string()).min(1),
+  payload: z.object({ include: z.object({ propertyPaths: z.array(z.string()).max(5) }) }).optional(),
   filter: z
     .looseObject({
       ignoreSelf: z.boolean().optional(),

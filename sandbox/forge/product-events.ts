@@ -1,6 +1,6 @@
 import type { SandboxClock } from '../clock';
 import type { Faults } from '../faults';
-import type { ProductEvent } from '../twin';
+import { type EventProperties, NotEmulatedError, type ProductEvent } from '../twin';
 import { applyFault, type DeliveryStore } from './delivery-store';
 import type { Manifest, TriggerModule } from './manifest';
 
@@ -26,7 +26,7 @@ export function scopesFor(eventType: string): readonly string[] {
 
 /** Queues product events for the triggers that subscribe to them in the manifest. */
 export function createProductEvents({ manifest, clock, faults, store, nextEventId, wake, log }: Deps) {
-  return (event: ProductEvent): void => {
+  return (event: ProductEvent, properties: EventProperties = []): void => {
     if (Buffer.byteLength(JSON.stringify(event)) > MAX_BYTES) {
       log(`event ${event.eventType} exceeds 200 kB and was not delivered`);
       return;
@@ -38,7 +38,8 @@ export function createProductEvents({ manifest, clock, faults, store, nextEventI
       return;
     }
     for (const trigger of manifest.triggers.filter((each) => receives(each, event))) {
-      const delivery = { kind: 'trigger', module: trigger.key, eventId: nextEventId(), body: event } as const;
+      const body = withProperties(event, trigger, properties);
+      const delivery = { kind: 'trigger', module: trigger.key, eventId: nextEventId(), body } as const;
       applyFault(faults, `event:${event.eventType}`, { ...delivery, pushedAt, dueAt: pushedAt }).forEach(store.add);
     }
     wake();
@@ -48,4 +49,16 @@ export function createProductEvents({ manifest, clock, faults, store, nextEventI
 /** The sandbox's site counts as licensed, so the `appIsLicensed` filter has no effect. */
 function receives({ events, filter }: TriggerModule, event: ProductEvent): boolean {
   return events.includes(event.eventType) && !(filter?.ignoreSelf === true && event.selfGenerated === true);
+}
+
+/** https://developer.atlassian.com/platform/forge/events-reference/product_events/#delivered-payload-shape */
+function withProperties(event: ProductEvent, { payload }: TriggerModule, properties: EventProperties): ProductEvent {
+  if (payload === undefined) return event;
+  const values = payload.include.propertyPaths.map((path) => {
+    const [, key, member] = /^issue\.properties\['([^']+)'\]\.(\w+)$/.exec(path) ?? [];
+    if (member === undefined) throw new NotEmulatedError(`the property path ${path}`);
+    const value: unknown = Object(properties.find((each) => each.key === key)?.value)[member];
+    return [path, typeof value === 'object' && !Array.isArray(value) ? null : value];
+  });
+  return { ...event, payloadIncludeProperties: Object.fromEntries(values) };
 }

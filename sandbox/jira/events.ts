@@ -1,6 +1,6 @@
 import { type Actor, APP_ACCOUNT } from '../atlassian/people';
 import type { SandboxClock } from '../clock';
-import type { ProductEvent } from '../twin';
+import type { EventProperties, ProductEvent } from '../twin';
 import type { JiraAccess } from './access';
 import { isPublic, jiraTime } from './beans';
 import type { FieldBook } from './fields/fields';
@@ -9,7 +9,12 @@ import type { ProjectRecord } from './store';
 
 export type JiraEvents = ReturnType<typeof createJiraEvents>;
 
-type Deps = { fields: FieldBook; access: JiraAccess; clock: SandboxClock; emit(event: ProductEvent): void };
+type Deps = {
+  fields: FieldBook;
+  access: JiraAccess;
+  clock: SandboxClock;
+  emit(event: ProductEvent, properties?: EventProperties): void;
+};
 
 /** Fields of the work item in events, besides its people. */
 const EVENT_FIELDS = ['summary', 'issuetype', 'project', 'status', 'created', 'updated'];
@@ -32,7 +37,7 @@ export function createJiraEvents({ fields, access, clock, emit }: Deps) {
   function send(name: string, actor: Actor, item: WorkItemRecord, more: Record<string, unknown> = {}): void {
     if (!access.appCanSee(item)) return;
     const people = [...new Set([item.reporter, item.assignee].filter((each) => each !== undefined))];
-    emit({
+    const event = {
       eventType: `avi:jira:${name}`,
       selfGenerated: actor.throughApp,
       timestamp: String(clock.now()),
@@ -40,7 +45,8 @@ export function createJiraEvents({ fields, access, clock, emit }: Deps) {
       atlassianId: actor.accountId,
       associatedUsers: { associatedUsers: people.map((accountId) => ({ accountId })) },
       ...more,
-    });
+    };
+    emit(event, item.properties);
   }
 
   return {

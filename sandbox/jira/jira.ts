@@ -6,7 +6,7 @@ import { createRest } from '../atlassian/rest';
 import type { SandboxClock } from '../clock';
 import type { Documents } from '../documents';
 import type { Mailbox } from '../mail/mailbox';
-import type { ProductEvent, Twin } from '../twin';
+import type { EventProperties, ProductEvent, Twin } from '../twin';
 import type { Group, World } from '../world/world';
 import { createJiraAccess } from './access';
 import { createBeans } from './beans';
@@ -85,7 +85,7 @@ type Deps = {
   clock: SandboxClock;
   mailbox: Mailbox;
   siteUrl: string;
-  emit(event: ProductEvent): void;
+  emit(event: ProductEvent, properties?: EventProperties): void;
   /** The entity properties that the manifest tells Jira to index. */
   indexed?: readonly EntityProperty[];
   validate?: Validate;

@@ -12,8 +12,8 @@ export type UserActions = {
   restrict(idOrKey: string, readers: Partial<Audience> | undefined, by: string): void;
   /** Moves a work item and its subtasks to another project, where they get new keys. `assignee` is set in the same edit. */
   move(idOrKey: string, project: string, by: string, assignee?: string): void;
-  /** Copies a work item with its fields and properties, and returns the copy's ID. */
-  clone(idOrKey: string, by: string): string;
+  /** Copies a work item with its fields and properties, and returns the copy's ID. The event of an `import` names no original. */
+  clone(idOrKey: string, by: string, how?: 'clone' | 'import'): string;
   /** An administrator's choice for issue panels. If not everywhere, people add them to each work item. */
   showPanels(everywhere: boolean): void;
   addPanel(idOrKey: string): void;
@@ -67,13 +67,13 @@ export function createUserActions(site: JiraSite): UserActions {
         commit(site, actorOf(by), each, { ...moved, key: store.nextKey(target) });
       }
     },
-    clone(idOrKey, by) {
+    clone(idOrKey, by, how) {
       const [item, actor] = [itemOf(idOrKey), actorOf(by)];
       const identity = store.nextIdentity(projectOf(item.projectId));
       const at = { created: site.clock.now(), updated: site.clock.now() };
       const copy: WorkItemRecord = { ...item, ...identity, ...at, creator: by, status: 'To do', comments: [] };
       store.put(copy);
-      events.created(actor, copy, { id: item.id, key: item.key });
+      events.created(actor, copy, how === 'import' ? undefined : { id: item.id, key: item.key });
       return copy.id;
     },
     showPanels: store.showPanels,

@@ -49,6 +49,7 @@ export type SubjectChange = {
   readonly container?: string | undefined;
   /** The id of the work item or page that it was copied from. */
   readonly copyOf?: string | undefined;
+  readonly properties?: Readonly<Record<string, unknown>> | undefined;
   readonly minor: boolean;
   readonly told?: ReportedChange;
 };
@@ -74,7 +75,8 @@ export function createSubjectChanges(deps: Deps) {
   async function isConcerned(event: KnownSubjectEvent): Promise<boolean> {
     if (event.type === 'project-deleted') return true;
     const { subject } = event;
-    const copyOf = event.type === 'subject-changed' ? event.copyOf : undefined;
+    const { copyOf, properties }: Partial<SubjectChange> = event;
+    if (approvalIn(properties) !== undefined) return true;
     const related = [subject, ...(copyOf === undefined ? [] : [{ ...subject, id: copyOf }])].map(entryRef);
     const values = await store.getMany([...related, ...scopes.refs(['automatic'])]);
     if (related.some(({ key }) => parseEntry(values.get(key)).approvals.length > 0)) return true;
@@ -88,15 +90,15 @@ export function createSubjectChanges(deps: Deps) {
    * after `until`, so that the rest is done where there is more time.
    */
   async function changed(
-    { subject, container, copyOf, minor, told }: SubjectChange,
+    { subject, container, copyOf, properties, minor, told }: SubjectChange,
     until = Number.POSITIVE_INFINITY,
   ): Promise<void> {
     const refuseLate = () => {
       if (clock.now() > until) throw new TransientError('event takes long');
     };
-    if (copyOf !== undefined) await correctCopy(subject);
     const place = { kind: subject.kind, container };
     const [entry, automatic] = await Promise.all([register.load(subject), definitions.automaticFor(place)]);
+    if (copyOf !== undefined || namesOtherApproval(properties, entry)) await correctCopy(subject);
     const known = await byIds(entry.approvals);
     const affected = known.filter(({ state }) => isAffected(state));
     if (affected.length === 0 && automatic.length === 0) return;
@@ -215,6 +217,16 @@ export function createSubjectChanges(deps: Deps) {
   }
 
   return { isConcerned, changed, deleted, projectDeleted };
+}
+
+/** The approval that the work item's property names, which manifest.yml has Jira add to its events. */
+const approvalIn = (properties: SubjectChange['properties']): unknown =>
+  properties?.[`issue.properties['${PROPERTY}'].approval`] ?? undefined;
+
+/** Imports and other apps copy work items without naming the original. */
+function namesOtherApproval(properties: SubjectChange['properties'], { approvals }: SubjectEntry): boolean {
+  const named = approvalIn(properties);
+  return named !== undefined && !approvals.some((id) => id === named);
 }
 
 /** Archived approvals still count at the gate. */

@@ -5,6 +5,7 @@ import { type KnownSubjectEvent, type ReportedChange, SUBJECT_KINDS, type Subjec
 const anyEvent = z.looseObject({ eventType: z.string() });
 const subject = z.object({ kind: z.enum(SUBJECT_KINDS), id: z.string() });
 const facts = z.record(z.string(), z.array(z.string()));
+const properties = z.record(z.string(), z.unknown());
 const told = z.object({
   id: z.string(),
   at: z.number(),
@@ -19,6 +20,7 @@ export const subjectTask = z.discriminatedUnion('type', [
     subject,
     container: z.optional(z.string()),
     copyOf: z.optional(z.string()),
+    properties: z.optional(properties),
     minor: z.boolean(),
     told: z.optional(told),
   }),
@@ -139,6 +141,7 @@ const issueEvent = z.looseObject({
     id: z.pipe(z.union([z.string(), z.number()]), z.transform(String)),
     key: z.optional(z.string()),
   }),
+  payloadIncludeProperties: z.nullish(properties),
   clonedFrom: z.optional(z.looseObject({ id: z.pipe(z.union([z.string(), z.number()]), z.transform(String)) })),
 });
 
@@ -159,6 +162,7 @@ function parseWorkItemEvent(event: unknown): KnownSubjectEvent | undefined {
         subject,
         container: issue.key?.replace(/-\d+$/, ''),
         copyOf: clonedFrom?.id,
+        properties: parsed.data.payloadIncludeProperties ?? undefined,
         minor: false,
       };
 }

@@ -155,13 +155,13 @@ it('lets people search with JQL by state, definition and open approver', async (
   }
 });
 
-it('does not find a copy of an approved work item as approved', async () => {
+it.each(['clone', 'import'] as const)('does not find a copy of an approved work item as approved: %s', async (how) => {
   const story = await openGate();
   await story.start('Sign-off');
   await story.decide('ben', 'approve');
   await story.settle();
 
-  story.sandbox.jira.clone('SHOP-1', ada.accountId);
+  story.sandbox.jira.clone('SHOP-1', ada.accountId, how);
   await story.settle();
 
   expect(await story.search('batonApproved = "Sign-off"', ada.accountId)).toEqual([SHOP_1.id]);

@@ -129,6 +129,8 @@ export type KnownSubjectEvent =
       readonly container?: string | undefined;
       /** The id of the work item or page that it was copied from. */
       readonly copyOf?: string | undefined;
+      /** Values of the work item's properties, by the paths that the manifest lists for the trigger. */
+      readonly properties?: Readonly<Record<string, unknown>> | undefined;
       /** The editor chose not to notify watchers. */
       readonly minor: boolean;
       /** Only for pages. Work items have a history to read. */
