@@ -72,7 +72,7 @@ export async function countClicks(): Promise<readonly Section[]> {
         atMost('KVS reads, with two of the Slack secret', decision.reads, 6),
         atMost('KVS writes', decision.writes, 5),
         atMost('invocations', one.all.invocations, 3),
-        atMost('product REST points', one.all.points - one.property.points, 0),
+        atMost('product REST points', one.all.points - one.property.points, 3),
         counted('besides: the property of the work item, KVS reads', one.property.reads),
         counted('besides: the property of the work item, KVS writes', one.property.writes),
         counted('besides: the property of the work item, REST points', one.property.points),

@@ -1,10 +1,12 @@
+import { namedIn } from '../../delivery/core/inbox';
 import type { CommandId } from '../../ledger/record';
 import type { Clock } from '../../ports';
-import { type AccountId, type ApprovalId, isExternal, toApprovalId } from '../../shared/brand';
+import { type AccountId, type ApprovalId, isExternal, type PersonId, toApprovalId } from '../../shared/brand';
 import { readOrThrow } from '../../shared/parse';
 import { err, ok } from '../../shared/result';
 import type { Outcome, SlackEngine, SlackRecord } from '../../slack/engine';
 import type { Approvals } from '../approvals';
+import { decide } from '../core/decide';
 import type { Approval } from '../core/model';
 import { readersOf } from '../core/steps';
 import type { InboxOf } from '../notify/inbox';
@@ -30,7 +32,7 @@ export function createApprovalsInSlack({ clock, approvals, inboxOf, commentsOf }
     options: { attempts?: number; current?: StoredApproval } = {},
   ): Promise<Outcome> {
     const { type, step } = what;
-    const by = type === 'remind' ? what.by.id : what.by;
+    const by = personOf(what);
     const result = await approvals.handle(id, what, command, options);
     if (result.ok) {
       return ok({ text: doneText(what, { approval: result.value.state, step, by }), isShown: type !== 'remind' });
@@ -39,6 +41,14 @@ export function createApprovalsInSlack({ clock, approvals, inboxOf, commentsOf }
     const approval = (await approvals.load(id))?.state;
     const about = approval === undefined ? undefined : { approval, step, by };
     return err(refused(result.error, about, type === 'decide' ? what.comment : undefined));
+  }
+
+  /** Tries the command on the record as it was read. */
+  function namedAfter({ state, sequence }: StoredApproval, what: SlackCommand): readonly PersonId[] {
+    const tried = decide(state, what, { at: clock.now(), sequence: sequence + 1 });
+    return tried.ok
+      ? [...new Set(namedIn([doneText(what, { approval: tried.value.next, step: what.step, by: personOf(what) })]))]
+      : [];
   }
 
   function toRecord(stored: StoredApproval): SlackRecord {
@@ -51,6 +61,7 @@ export function createApprovalsInSlack({ clock, approvals, inboxOf, commentsOf }
         if (!what.ok) return what;
         return ok({
           what: what.value,
+          named: namedAfter(stored, what.value),
           queuedText: (atHome) => (what.value.type === 'remind' ? REMINDING : PROCESSING[atHome ? 'home' : 'message']),
           run: (id, attempts) => carryOut(approval.id, what.value, id, { attempts, current: stored }),
         });
@@ -73,6 +84,8 @@ export function createApprovalsInSlack({ clock, approvals, inboxOf, commentsOf }
     },
   };
 }
+
+const personOf = (what: SlackCommand): PersonId => (what.type === 'remind' ? what.by.id : what.by);
 
 /** The accounts that a channel message asks. */
 const accountsIn = ({ steps }: Approval, index: number): readonly AccountId[] =>

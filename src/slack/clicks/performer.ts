@@ -59,6 +59,8 @@ export type Deps = {
   behavior: () => Promise<SlackBehavior>;
   /** Reads only what Baton has stored, because a click must not wait for Jira or Confluence. */
   knownIn: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
+  /** Announces whose names are needed next, so that they cost no read of their own. */
+  expectKnown?: (ids: readonly PersonId[]) => Promise<void>;
   enqueue: Enqueue;
 };
 
@@ -66,7 +68,8 @@ export type Deps = {
 const INLINE_ATTEMPTS = 2;
 
 /** Checks who clicked and whether they may act, runs the engine's command, and returns the answer. */
-export function createPerformer({ clock, correlation, log, find, senders, behavior, knownIn, enqueue }: Deps) {
+export function createPerformer(deps: Deps) {
+  const { clock, correlation, log, find, senders, behavior, knownIn, expectKnown, enqueue } = deps;
   const actorOf = createActorOf(senders);
 
   async function act(request: Request): Promise<Answer> {
@@ -87,6 +90,7 @@ export function createPerformer({ clock, correlation, log, find, senders, behavi
     const { message, step, record } = found;
     const command = record.commandFor({ action, by: actor.by, message, step, entries, team: sender.team });
     if (!command.ok) return refuse(command.error, request);
+    await expectKnown?.(command.value.named ?? []);
     const barred = await decidingBarred(sender, actor.by);
     if (barred === undefined) return perform(found, actor, command.value, request);
     if (barred === 'log-in-to-decide') await found.refresh(refusedBy(barred));

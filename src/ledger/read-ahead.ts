@@ -1,0 +1,37 @@
+import type { Store, StoreRef } from '../ports';
+
+type Reader = Pick<Store, 'getMany'>;
+
+export type ReadAhead = Reader & {
+  /** Adds values that will be needed soon to the next read. */
+  expect(refs: readonly StoreRef[]): void;
+};
+
+/** Saves a round trip to the store. Only for values that may be a moment old: each is kept for one later read. */
+export function createReadAhead(store: Reader): ReadAhead {
+  let expected: readonly StoreRef[] = [];
+  const kept = new Map<string, unknown>();
+
+  function take(refs: readonly StoreRef[]): ReadonlyMap<string, unknown> {
+    const values = new Map(refs.flatMap(({ key }) => (kept.get(key) === undefined ? [] : [[key, kept.get(key)]])));
+    for (const { key } of refs) kept.delete(key);
+    return values;
+  }
+
+  return {
+    expect(refs) {
+      expected = refs;
+    },
+    async getMany(refs) {
+      if (refs.every(({ key }) => kept.has(key))) return take(refs);
+      const ahead = expected.filter(({ key }) => !refs.some((each) => each.key === key));
+      expected = [];
+      const values = new Map(await store.getMany([...refs, ...ahead]));
+      for (const { key } of ahead) {
+        kept.set(key, values.get(key));
+        values.delete(key);
+      }
+      return values;
+    },
+  };
+}
