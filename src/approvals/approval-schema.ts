@@ -184,6 +184,8 @@ const terms = {
   ),
   /** The changes because of which approvers were asked again. */
   askedAgain: z.optional(z.object({ at: instant, changes: z.array(change) })),
+  /** The first sequence whose messages show the latest title and changes. Missing if there were none. */
+  changedFrom: z.optional(z.number()),
   /** Since when the content is no longer what was decided on. */
   outdatedAt: z.optional(instant),
   /** Set while the product does not show Baton the subject, which may be restricted or deleted. */

@@ -11,7 +11,7 @@ import type { Snapshot } from './engine';
  */
 export async function isSubjectHidden(
   access: SubjectAccess,
-  row: Pick<Notification, 'kind' | 'claim' | 'recipient' | 'hidden'>,
+  row: Pick<Notification, 'kind' | 'claim' | 'recipient' | 'hidden' | 'shown'>,
   { subject, isAccessInDoubt }: Pick<Snapshot, 'subject' | 'isAccessInDoubt'>,
 ): Promise<true | undefined> {
   if (subject === undefined) return undefined;
@@ -21,7 +21,7 @@ export async function isSubjectHidden(
   // It may have been restricted since the channel was asked.
   if (kind === 'channel-outcome' && isNew) return !(await access.isOpen(subject)) || undefined;
   if (recipient === undefined || isExternal(recipient)) return undefined;
-  if (!isNew && row.hidden === undefined && !isAccessInDoubt?.(recipient)) return undefined;
+  if (!isNew && row.hidden === undefined && !isAccessInDoubt?.(recipient, row.shown)) return undefined;
   return (await access.accessOf(subject, recipient)) === 'yes' ? undefined : true;
 }
 

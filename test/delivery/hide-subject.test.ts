@@ -90,7 +90,7 @@ it('a subject with restrictions is not named in a channel: each person is asked 
 
 it('the outcome in a channel does not name a subject that was restricted since', async () => {
   const { access } = productsShowing();
-  const row = { kind: 'channel-outcome', claim: { doing: 'post', until: 0 } } as const;
+  const row = { kind: 'channel-outcome', shown: 0, claim: { doing: 'post', until: 0 } } as const;
   const { subject } = snapshotOf().approval;
 
   expect(await isSubjectHidden(access, row, { subject })).toBe(true);

@@ -146,3 +146,16 @@ it('the property catches up with an approval that ended while Baton could not se
   expect(story.property()).toMatchObject({ state: 'approved' });
   expect((await story.history('dead')).map(({ kind }) => kind)).not.toContain('state-property');
 });
+
+it('a message does not show later edits to an approver who has lost access', async () => {
+  const story = await openStory();
+  await story.define('Review', [step(['ben', 'cleo'])]);
+  await story.start('Review');
+  story.sandbox.jira.restrict('SHOP-1', { users: [ada.accountId, cleo.accountId, BATON] }, ada.accountId);
+
+  await story.editItem('SHOP-1', ada.accountId, { summary: 'Secret merger' });
+  await story.settle(1);
+
+  expect(JSON.stringify(story.messages('cleo')[0])).toContain('Secret merger');
+  expect(JSON.stringify([story.messages('ben'), await story.openHome('ben')])).not.toContain('Secret merger');
+});

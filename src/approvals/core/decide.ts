@@ -30,7 +30,7 @@ export function decide(approval: Approval, command: Command, now: Now): Result<T
     case 'note-access':
       return noteAccess(approval, command, at);
     case 'observe':
-      return observe(approval, command, at);
+      return observe(approval, command, now);
     case 'shelve':
       return shelve(approval, command, at);
     case 'give-up-renewal':

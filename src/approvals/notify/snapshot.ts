@@ -21,7 +21,8 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   settledReason: (planned) => settledReason(approval, planned),
   isAwaited: (planned) => isAwaited(approval, planned),
   accountsIn: (all) => accountsIn(approval, all),
-  isAccessInDoubt: (reader) => hasLostAccess(approval, reader),
+  // New content goes only to readers who may still see the subject.
+  isAccessInDoubt: (reader, shown) => hasLostAccess(approval, reader) || shown < (approval.changedFrom ?? 0),
   accessNoticeFor: (request) => accessNoticeFor(approval, request),
   texts,
 });

@@ -5,17 +5,19 @@ import type { Change, Fingerprint, SubjectName } from '../../../subjects/core/mo
 import { effectsOf, partWrittenBy } from '../approval';
 import type { Command, Refusal } from '../command';
 import type { Approval } from '../model';
-import { reevaluateSteps, SYSTEM, type Transition } from '../transition';
+import { type Now, reevaluateSteps, SYSTEM, type Transition } from '../transition';
 import { askAgain, changeEvent, type Observation } from './ask-again';
 
 export function observe(
   approval: Approval,
   { named, ...observed }: Extract<Command, { type: 'observe' }>,
-  at: Instant,
+  { at, sequence }: Now,
 ): Result<Transition, Refusal> {
   const current = named === undefined ? approval : withName(approval, named);
   const result = observeContent(current, observed, at);
-  return result.ok || current === approval ? result : ok({ next: current, events: [] });
+  if (!result.ok && current === approval) return result;
+  const { next, events } = result.ok ? result.value : { next: current, events: [] };
+  return ok({ next: { ...next, changedFrom: sequence }, events });
 }
 
 /** Later notifications use the current name. A closed approval sends none, unless it may lapse. */
