@@ -1,13 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { InboxEntry } from '../../src/app/contract';
-import {
-  emptyDraft,
-  lastDayOf,
-  missingIn,
-  startOf,
-  toDraft,
-  toInput,
-} from '../../static/app/src/my-approvals/delegation';
+import { emptyDraft, lastDayOf, missingIn, toDraft, toInput } from '../../static/app/src/my-approvals/delegation';
 import { toDraft as toDigestDraft, toggleDay } from '../../static/app/src/my-approvals/digest-draft';
 import {
   byDueDate,
@@ -17,6 +10,7 @@ import {
   reloadAfterMs,
   stateOf,
 } from '../../static/app/src/my-approvals/waiting';
+import { startOf } from '../../static/app/src/ui/days';
 import { approval, NOW } from './views';
 
 describe('the inbox', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { withRequestId } from '../../static/app/src/approval/request-id';
+import { withRequestId } from '../../static/app/src/request-id';
 import { inPlace } from '../../static/app/src/ui/in-place';
 import { isStray, type Press } from '../../static/app/src/ui/stray-press';
 

@@ -40,6 +40,10 @@ export const query = <C extends Call>(call: C, ...input: Parameters<Api[C]>) => 
 
 export const useAnswer = <C extends Call>(call: C, ...input: Parameters<Api[C]>) => useQuery(query(call, ...input));
 
+/** Loads the answers of these calls again. */
+export const outdate = (calls: readonly Call[]): Promise<unknown> =>
+  Promise.all(calls.map((call) => queries.invalidateQueries({ queryKey: [call] })));
+
 type Effects<C extends Call> = {
   /** The text of the flag that reports success. */
   done?: string | ((value: Value<C>) => string);
@@ -63,7 +67,7 @@ export function useChange<C extends Call>(call: C, { done, updates, outdates = [
       if (!answer.ok) return;
       if (done !== undefined) announce(typeof done === 'string' ? done : done(answer.value));
       if (updates !== undefined) queries.setQueryData([updates], answer);
-      await Promise.all(outdates.map((outdated) => queries.invalidateQueries({ queryKey: [outdated] })));
+      await outdate(outdates);
     },
     gcTime,
     ...(isRead ? RETRIED : {}),

@@ -1,8 +1,8 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import type { Answer, ApprovalAction, ApprovalView, SubjectView } from '../../../../src/app/contract';
 import { announce, ask, type Call, type Input, whenAccepted } from '../api';
+import { withRequestId } from '../request-id';
 import { withApproval, withoutApproval } from './approvals';
-import { withRequestId } from './request-id';
 
 type CachedAnswer = Answer<SubjectView> | undefined;
 type ApprovalCall = 'approvals/start' | 'approvals/decide' | 'approvals/withdraw' | 'approvals/act';

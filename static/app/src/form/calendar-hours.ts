@@ -64,3 +64,18 @@ export function formatMinutes(minutes: number, dayMinutes: number): string {
   const { amount, unit } = toDuration(minutes, dayMinutes);
   return `${amount} ${amount === 1 ? unit.slice(0, -1) : unit}`;
 }
+
+/** `Mon to Fri, 09:00 to 17:00, Berlin time`; hours that differ between days are left out. */
+export function describeHours({ timeZone, hours }: Calendar): string {
+  const days = DAYS.filter(({ day }) => hours.some((period) => period.day === day));
+  const names = days.map(({ name }) => name.slice(0, 3));
+  const isRange = days.length > 2 && days.every(({ day }, index) => day - index === days[0]?.day);
+  const periods = new Set(hours.map(({ from, to }) => `${from} to ${to}`));
+  return [
+    ...(isRange ? [`${names[0]} to ${names.at(-1)}`] : names),
+    ...(periods.size === 1 ? periods : []),
+    `${timeZone.split('/').at(-1)?.replaceAll('_', ' ')} time`,
+  ].join(', ');
+}
+
+export const localHours = (): Calendar => newCalendar(Intl.DateTimeFormat().resolvedOptions().timeZone);

@@ -1,6 +1,7 @@
 import Button from '@atlaskit/button/new';
+import { createContext, useContext } from 'react';
 import type { Condition } from '../../../../src/subjects/core/condition';
-import { SelectField } from '../ui/field';
+import { type Option, SelectField, toOption } from '../ui/field';
 import {
   type Comparison,
   comparisonOf,
@@ -21,6 +22,15 @@ import {
 import { bind, ItemTools, KeysField, NumberField, OptionField, PartProblem, TextsField, useFields } from './fields';
 import styles from './form.module.css';
 import type { Part, Place } from './part';
+
+export type Vocabulary = {
+  /** Offered above the fields; a new question starts with the first. */
+  facts: readonly Option[];
+  /** Known values by fact. Others can be typed. */
+  values: Readonly<Record<string, readonly string[] | undefined>>;
+};
+
+export const VocabularyContext = createContext<Vocabulary>({ facts: FACTS, values: {} });
 
 /** A condition as nested groups of questions. */
 export const ConditionField = ({ part, label }: { part: Part<Condition>; label: string }) => (
@@ -49,14 +59,18 @@ type GroupProps = { node: GroupNode; place: Place; depth: number; onChange: (nod
 
 function Group({ node, place, depth, onChange }: GroupProps) {
   const { of, path } = node;
+  const firstFact = useContext(VocabularyContext).facts[0]?.value;
+  const isSingle = depth === 1 && of.length === 1 && node.kind === 'all';
   const setItems = (next: readonly Node[]) => onChange({ ...node, of: next });
   return (
     <div className={styles.group}>
-      <OptionField
-        part={{ ...place, path: `${path}.op`, value: node.kind, onChange: (kind) => onChange({ ...node, kind }) }}
-        label={depth === 1 ? 'When' : 'And in this group'}
-        options={KINDS}
-      />
+      {isSingle ? null : (
+        <OptionField
+          part={{ ...place, path: `${path}.op`, value: node.kind, onChange: (kind) => onChange({ ...node, kind }) }}
+          label={depth === 1 ? 'When' : 'And in this group'}
+          options={KINDS}
+        />
+      )}
       <ol>
         {of.map((item, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: an item of a group is identified by its position.
@@ -67,7 +81,7 @@ function Group({ node, place, depth, onChange }: GroupProps) {
               <Group node={item} place={place} depth={depth + 1} onChange={(next) => setItems(of.with(index, next))} />
             )}
             <ItemTools
-              name={`${item.type} ${index + 1}`}
+              name={`${item.type === 'group' ? 'group' : 'condition'} ${index + 1}`}
               remove={of.length === 1 && depth === 1 ? undefined : () => setItems(of.toSpliced(index, 1))}
             />
           </li>
@@ -75,11 +89,11 @@ function Group({ node, place, depth, onChange }: GroupProps) {
       </ol>
       <PartProblem part={{ ...place, path: `${path}.of` }} />
       <div className="actions">
-        <Button spacing="compact" onClick={() => setItems([...of, newQuestion()])}>
-          Add question
+        <Button spacing="compact" onClick={() => setItems([...of, newQuestion(firstFact)])}>
+          Add condition
         </Button>
         {depth < MAX_DEPTH ? (
-          <Button spacing="compact" onClick={() => setItems([...of, newGroup()])}>
+          <Button spacing="compact" onClick={() => setItems([...of, newGroup(firstFact)])}>
             Add group
           </Button>
         ) : null}
@@ -134,18 +148,19 @@ function Question({ node, place, onChange }: QuestionProps) {
 
 function FactField({ part }: { part: Part<string> }) {
   const { list: fields, isLoading, failure } = useFields();
+  const { facts } = useContext(VocabularyContext);
   const { error, ...field } = bind(part);
   return (
     <SelectField
       {...field}
-      label="Fact"
+      label="Field"
       error={error ?? failure}
       isInvalid={error !== undefined}
       isLoading={isLoading}
       options={[
-        { label: 'Work item or page', options: FACTS },
+        { label: 'Common', options: facts },
         {
-          label: 'Field of the work item',
+          label: 'All fields of the work item',
           options: fields.map(({ id, name }) => ({ value: factOfField(id), label: name })),
         },
       ]}
@@ -156,7 +171,16 @@ function FactField({ part }: { part: Part<string> }) {
 
 /** Finds projects and spaces by name; other values are typed as the product shows them. */
 function ValuesField({ part, fact }: { part: Part<readonly string[]>; fact: string }) {
+  const known = useContext(VocabularyContext).values[fact];
   if (fact === 'project') return <KeysField part={part} label="Projects" search="choices/projects" />;
   if (fact === 'space') return <KeysField part={part} label="Spaces" search="choices/spaces" />;
-  return <TextsField part={part} label="Values" isList={false} />;
+  return (
+    <TextsField
+      part={part}
+      label="Values"
+      options={known?.map(toOption)}
+      placeholder={known && 'Choose or type'}
+      isList={false}
+    />
+  );
 }

@@ -50,14 +50,19 @@ export function toCondition(node: Node): Condition {
 }
 
 /** New nodes get their paths when the condition is read again. */
-export const newQuestion = (): QuestionNode => ({
+export const newQuestion = (fact = 'project'): QuestionNode => ({
   type: 'question',
   negated: false,
   path: '',
-  question: { op: 'is', fact: 'project', values: [] },
+  question: { op: 'is', fact, values: [] },
 });
-export const newGroup = (): GroupNode => ({ type: 'group', kind: 'any', path: '', of: [newQuestion()] });
-export const newCondition = (): Condition => toCondition({ ...newGroup(), kind: 'all' });
+export const newGroup = (fact?: string): GroupNode => ({
+  type: 'group',
+  kind: 'any',
+  path: '',
+  of: [newQuestion(fact)],
+});
+export const newCondition = (fact?: string): Condition => toCondition({ ...newGroup(fact), kind: 'all' });
 
 export type Comparison = 'is' | 'is-not' | 'exists' | 'is-missing' | 'at-least' | 'below';
 

@@ -13,10 +13,16 @@ const UNITS: readonly Option<Unit>[] = [
   { value: 'days', label: 'days' },
 ];
 
-type DurationProps = { part: Part<number>; label: string; hint?: string; dayMinutes: number };
+type DurationProps = {
+  part: Part<number>;
+  label: string;
+  hint?: string;
+  /** Without it, days aren't offered. */
+  dayMinutes?: number;
+};
 
 /** The form contains minutes; the administrator chooses the unit. */
-export function DurationField({ part, label, hint, dayMinutes }: DurationProps) {
+export function DurationField({ part, label, hint, dayMinutes = Number.NaN }: DurationProps) {
   const [preferred, setPreferred] = useState<Unit>();
   const { amount, unit } = toDuration(part.value, dayMinutes, preferred);
   const [typed, setTyped] = useState(String(amount));
@@ -45,7 +51,7 @@ export function DurationField({ part, label, hint, dayMinutes }: DurationProps) 
           <Select<Option<Unit>>
             aria-label={`Unit of: ${label}`}
             isSearchable={false}
-            options={UNITS}
+            options={UNITS.filter(({ value }) => value !== 'days' || dayMinutes > 0)}
             value={UNITS.find(({ value }) => value === unit)}
             onChange={(option) => (option === null ? undefined : change({ amount, unit: option.value }))}
             menuPosition="fixed"

@@ -31,17 +31,18 @@ export function PartProblem({ part, deep = false }: { part: Place; deep?: boolea
   );
 }
 
-/** Focuses the field of a path, or the closest container that is on the page. */
-export function focusPath(path: string): void {
+/** Focuses the field of a path, or the closest container that is on the page. False if there is neither. */
+export function focusPath(path: string): boolean {
   const found = enclosingPaths(path)
     .map((each) => document.getElementById(each))
     .find((element) => element !== null);
-  if (!found) return;
+  if (!found) return false;
   for (let folded = found.closest('details'); folded; folded = folded.parentElement?.closest('details') ?? null) {
     folded.open = true;
   }
   found.focus();
   found.scrollIntoView({ block: 'center' });
+  return true;
 }
 
 type Labels = Pick<FieldProps, 'label' | 'hint'>;
@@ -257,7 +258,10 @@ export function TextsField({ part, placeholder = TYPING_HINT, options = [], isLi
           value={part.value.map((value) => options.find((option) => option.value === value) ?? { value, label: value })}
           inputValue={typed}
           onInputChange={(text, { action }) => (action === 'input-change' ? setTyped(text) : undefined)}
-          onChange={(chosen) => part.onChange(chosen.map(({ value }) => value))}
+          onChange={(chosen) => {
+            setTyped('');
+            part.onChange(chosen.map(({ value }) => value));
+          }}
           onCreateOption={add}
           onBlur={() => add(typed)}
           formatCreateLabel={(text) => `Add “${text}”`}

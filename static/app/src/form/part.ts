@@ -47,7 +47,11 @@ export function isBlank(form: unknown, path: string): boolean {
 }
 
 /** Drops the faults of values that have changed. */
-export const remainingFaults = (faults: Faults, before: unknown, after: unknown): Faults =>
+export const remainingFaults = <F extends { field: string }>(
+  faults: readonly F[],
+  before: unknown,
+  after: unknown,
+): readonly F[] =>
   faults.filter(({ field }) => {
     // Delivery is valid or invalid as a whole: a missing channel can be fixed by another mode.
     const path = field.replace(/\.delivery\..*$/, '.delivery');

@@ -2,6 +2,7 @@ import type { DelegationView } from '../../../../src/app/contract';
 import type { Input } from '../api';
 import type { People } from '../people/people';
 import { addressOf, isExternal, type Person } from '../people/person';
+import { startOf, toDay } from '../ui/days';
 
 export type Definition = { id: string; name: string };
 
@@ -27,17 +28,6 @@ const PRESET_DAYS: Record<Preset, (now: Date) => number> = {
 
 export const lastDayOf = (preset: Preset, now: Date): string =>
   toDay(new Date(now.getFullYear(), now.getMonth(), now.getDate() + PRESET_DAYS[preset](now)));
-
-export function toDay(date: Date): string {
-  const twoDigits = (number: number) => String(number).padStart(2, '0');
-  return `${date.getFullYear()}-${twoDigits(date.getMonth() + 1)}-${twoDigits(date.getDate())}`;
-}
-
-/** Midnight at the start of a day, or of a later one; undefined when the text is not a day. */
-export function startOf(day: string, daysLater = 0): number | undefined {
-  const [, year, month, date] = /^(\d{4})-(\d{2})-(\d{2})$/.exec(day) ?? [];
-  return date === undefined ? undefined : new Date(Number(year), Number(month) - 1, Number(date) + daysLater).getTime();
-}
 
 export const emptyDraft = (now: Date): Draft => ({
   firstDay: toDay(now),

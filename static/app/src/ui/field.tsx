@@ -40,6 +40,8 @@ export function Field({
 
 export type Option<T = string> = { value: T; label: string };
 
+export const toOption = (text: string): Option => ({ value: text, label: text });
+
 type SelectOptions =
   | 'options'
   | 'placeholder'

@@ -37,6 +37,8 @@ export function FormDialog(props: Props) {
 
   function submit(event: FormEvent) {
     event.preventDefault();
+    // React would pass the event on to the form that opened this dialog.
+    event.stopPropagation();
     if (isReady && !isSending) send();
   }
 
@@ -45,7 +47,7 @@ export function FormDialog(props: Props) {
   }
 
   return (
-    <Modal onClose={close} width={width} autoFocus={firstFocus}>
+    <Modal onClose={close} width={width} shouldCloseOnOverlayClick={width === 'small'} autoFocus={firstFocus}>
       <ModalHeader hasCloseButton>
         <ModalTitle appearance={isSafe ? undefined : appearance}>{title}</ModalTitle>
       </ModalHeader>

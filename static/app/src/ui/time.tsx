@@ -7,6 +7,8 @@ const OTHER_YEAR = new Intl.DateTimeFormat(undefined, { ...TIME, year: 'numeric'
 const LONG = new Intl.DateTimeFormat(undefined, { dateStyle: 'full', timeStyle: 'medium' });
 const DAY = new Intl.DateTimeFormat(undefined, { weekday: 'short', day: 'numeric', month: 'short' });
 
+export const formatDay = (at: number): string => DAY.format(at);
+
 type Props = { at: number };
 
 export function Instant({ at }: Props) {

@@ -1,0 +1,17 @@
+import Avatar from '@atlaskit/avatar';
+import type { ReactElement } from 'react';
+import styles from './face.module.css';
+import type { People } from './people';
+
+type Props = { id: string; people: People; notes?: readonly string[] };
+
+/** A small picture and a name, for lists. */
+export const PersonLine = ({ id, people, notes = [] }: Props): ReactElement => (
+  <div className={styles.line}>
+    <Avatar size="small" src={people.pictureOf(id)} borderColor="transparent" />
+    <span>
+      {people.nameOf(id)}
+      <span className="secondary">{notes.map((note) => ` · ${note}`).join('')}</span>
+    </span>
+  </div>
+);

@@ -1,0 +1,25 @@
+import ChevronIcon from '@atlaskit/icon/core/chevron-right';
+import { type ReactElement, type ReactNode, useState } from 'react';
+import styles from './fold.module.css';
+
+type Props = {
+  title: string;
+  /** Says what is inside. */
+  note?: string;
+  /** The content loads data, so it is left out until the fold opens. */
+  isLazy?: boolean;
+  children: ReactNode;
+};
+
+export function Fold({ title, note, isLazy = false, children }: Props): ReactElement {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details className={styles.fold} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>
+        <ChevronIcon label="" size="small" />
+        <strong>{title}</strong> <span className="secondary">{note}</span>
+      </summary>
+      {isOpen || !isLazy ? children : null}
+    </details>
+  );
+}

@@ -1,0 +1,92 @@
+import MoreIcon from '@atlaskit/icon/core/show-more-horizontal';
+import { type KeyboardEvent, type MouseEvent, type ReactNode, useRef, useState } from 'react';
+import { itemForKey } from './arrow-keys';
+import styles from './menu.module.css';
+
+export type MenuItem = { label: string; choose: () => void };
+
+type Props = {
+  /** Completes “More actions for …”. */
+  name: string;
+  items: readonly (MenuItem | false)[];
+};
+
+/** The ⋯ button, with the keys that the ARIA practices give a menu. */
+export function Menu({ name, items }: Props): ReactNode {
+  const [isOpen, setOpen] = useState(false);
+  const trigger = useRef<HTMLButtonElement>(null);
+  const offered = items.filter((item) => item !== false);
+  if (offered.length === 0) return null;
+
+  function close(): void {
+    trigger.current?.focus();
+    setOpen(false);
+  }
+
+  function move(event: KeyboardEvent): void {
+    if (event.key === 'Escape' || event.key === 'Tab') close();
+    const buttons = [...event.currentTarget.querySelectorAll('button')];
+    const next = itemForKey(
+      buttons,
+      buttons.findIndex((button) => button.matches(':focus')),
+      event.key,
+      'vertical',
+    );
+    if (next === undefined) return;
+    event.preventDefault();
+    next.focus();
+  }
+
+  return (
+    <div className={styles.menu}>
+      <button
+        ref={trigger}
+        type="button"
+        aria-label={`More actions for ${name}`}
+        aria-haspopup="menu"
+        aria-expanded={isOpen}
+        onMouseDown={leaveFocus}
+        onClick={() => (isOpen ? close() : setOpen(true))}
+      >
+        <MoreIcon label="" />
+      </button>
+      {isOpen ? (
+        <div
+          ref={enter}
+          role="menu"
+          aria-label={name}
+          onKeyDown={move}
+          onMouseDown={leaveFocus}
+          onBlur={({ currentTarget, relatedTarget }) => setOpen(currentTarget.contains(relatedTarget))}
+        >
+          {offered.map(({ label, choose }) => (
+            <button
+              key={label}
+              type="button"
+              role="menuitem"
+              tabIndex={-1}
+              onClick={() => {
+                close();
+                choose();
+              }}
+            >
+              {label}
+            </button>
+          ))}
+        </div>
+      ) : null}
+    </div>
+  );
+}
+
+/** Safari doesn't focus a pressed button, so the menu would lose the focus and close before the click. */
+const leaveFocus = (event: MouseEvent): void => event.preventDefault();
+
+/** The frame ends where the page does, so a menu near an edge opens away from it. */
+function enter(menu: HTMLElement | null): void {
+  if (menu === null) return;
+  const { top, bottom, left, height } = menu.getBoundingClientRect();
+  menu.toggleAttribute('data-upward', bottom > window.innerHeight && top > height);
+  menu.toggleAttribute('data-rightward', left < 0);
+  menu.querySelector('button')?.focus();
+}
