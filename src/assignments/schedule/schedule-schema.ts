@@ -76,7 +76,7 @@ const notice = z.discriminatedUnion('topic', [
     changes: z.array(z.object({ ...span.shape, person: maybeAccount })),
     more: z.number(),
   }),
-  z.object({ ...addressed, topic: z.literal('gap'), gaps: z.array(span) }),
+  z.object({ ...addressed, topic: z.literal('gap') }),
   z.object({ ...addressed, topic: z.literal('set-away'), by: account }),
 ]);
 
@@ -113,7 +113,7 @@ const event = z.discriminatedUnion('type', [
   z.object({ type: z.enum(['override.added', 'override.removed']), by: account, override }),
   z.object({ type: z.enum(['swap.requested', 'swap.ended']), by: maybeAccount, swap }),
   z.object({ type: z.literal('shift.started'), who: account }),
-  z.object({ type: z.literal('gaps.found'), gaps: z.array(span) }),
+  z.object({ type: z.literal('gaps.found'), count: z.number(), from: instant }),
   z.object({ type: z.literal('absence.reported'), by: account, who: account }),
   z.object({ type: z.literal('user-group.changed'), by: account, handle: z.optional(z.string()) }),
 ]);

@@ -1,0 +1,57 @@
+import type { AccountId, Instant } from '../../../shared/brand';
+import type { Result } from '../../../shared/result';
+import type { Zones } from '../../../time/zone';
+import type { RotationDraft, Schedule, ScheduleEvent, Shift, Span, Swap, UserGroup } from '../schedule-schema';
+import type { Crew } from './coverage';
+
+export const SWAP_ANSWERS = ['accepted', 'declined', 'cancelled'] as const;
+
+type ByPerson =
+  /** `revision` is the one that the draft began with. */
+  | { type: 'save'; rotation: RotationDraft; revision?: number }
+  /** `timeZone` applies only to a schedule without layers. */
+  | { type: 'import'; shifts: readonly Shift[]; timeZone?: string }
+  | { type: 'override'; shift: Shift }
+  | { type: 'remove-override'; id: number }
+  | { type: 'request-swap'; to: AccountId; span: Span; inReturn?: Span }
+  | { type: 'answer-swap'; id: number; answer: (typeof SWAP_ANSWERS)[number] }
+  | { type: 'report-absence'; who: AccountId; until: Instant }
+  | { type: 'set-user-group'; group?: UserGroup };
+
+export type Command = Readonly<
+  (ByPerson & { by: AccountId }) | { type: 'review' } | { type: 'note-user-group'; problem?: string }
+>;
+
+export type CommandOf<Type extends Command['type']> = Extract<Command, { type: Type }>;
+
+export type Refusal =
+  | 'no-pool'
+  | 'changed-meanwhile'
+  | 'not-available'
+  | 'override-overlaps'
+  | 'override-gone'
+  | 'too-many-overrides'
+  | 'too-many-swaps'
+  | 'not-your-shift'
+  | 'not-their-shift'
+  | 'swap-with-self'
+  | 'swap-overlaps'
+  | 'swap-not-yours'
+  | 'swap-not-available'
+  | `swap-${Exclude<Swap['status'], 'open'> | 'gone'}`;
+
+/** `sequence` is the number of the next event. */
+export type Context = { readonly at: Instant; readonly sequence: number; readonly zones: Zones; readonly crew: Crew };
+
+export type Change = { readonly next: Schedule; readonly events: readonly ScheduleEvent[] };
+export type Decision = Result<Change, Refusal>;
+
+/** Applies a further change, whose events are numbered after those of the first. */
+export function andThen(
+  first: Change,
+  context: Context,
+  step: (schedule: Schedule, context: Context) => Change,
+): Change {
+  const { next, events } = step(first.next, { ...context, sequence: context.sequence + first.events.length });
+  return { next, events: [...first.events, ...events] };
+}

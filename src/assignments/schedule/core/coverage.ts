@@ -1,0 +1,55 @@
+import type { AccountId } from '../../../shared/brand';
+import type { Zone } from '../../../time/zone';
+import type { Override, Schedule, Span } from '../schedule-schema';
+import { toRota } from './rota';
+import { joinBy, overlap, spanOf, splitBy } from './spans';
+
+/** The people of a pool, as far as its schedule depends on them. */
+export type Crew = {
+  readonly lead: AccountId;
+  readonly members: ReadonlySet<AccountId>;
+  readonly absences: ReadonlyMap<AccountId, readonly Span[]>;
+};
+
+/** Who is really on call: the first scheduled person who is available. */
+export type Cover = Span & {
+  readonly person?: AccountId;
+  readonly backups: readonly AccountId[];
+  /** Scheduled first, but away or no longer a member. */
+  readonly missing?: AccountId;
+  readonly override?: Override;
+  /** False for hours that the schedule leaves free on purpose. */
+  readonly isGap: boolean;
+};
+
+export const isAvailable = ({ members, absences }: Crew, person: AccountId, span: Span): boolean =>
+  members.has(person) && !absences.get(person)?.some((absence) => overlap(absence, span));
+
+export function coverageOf(schedule: Schedule, zone: Zone, crew: Crew, span: Span): readonly Cover[] {
+  const { layers, imported } = schedule;
+  const hasRunOut = ({ from }: Span): boolean =>
+    layers.length === 0 && imported.length > 0 && imported.every(({ until }) => until <= from);
+
+  return toRota(schedule, zone)
+    .duties(span)
+    .flatMap(({ people, override, ...duty }) => {
+      const absences = people.flatMap((each) => crew.absences.get(each) ?? []);
+      return splitBy(duty, absences).map((part): Cover => {
+        const [person, ...backups] = people.filter((each) => isAvailable(crew, each, part));
+        const missing = people[0] === person ? undefined : people[0];
+        const isGap = person === undefined && (missing !== undefined || hasRunOut(part));
+        return { ...part, person, backups, missing, override, isGap };
+      });
+    });
+}
+
+export const gapsIn = (coverage: readonly Cover[]): readonly Span[] =>
+  joinBy(coverage.filter(({ isGap }) => isGap).map(spanOf));
+
+type FirstShift = { readonly person?: AccountId; readonly until?: number; readonly next?: AccountId };
+
+/** `until` is missing if nothing changes in the whole coverage. */
+export function firstShiftIn(coverage: readonly Cover[]): FirstShift {
+  const [first, next] = joinBy(coverage, ({ person }) => person);
+  return { person: first?.person, until: next?.from, next: next?.person };
+}

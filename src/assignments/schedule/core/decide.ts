@@ -1,0 +1,124 @@
+import type { AccountId } from '../../../shared/brand';
+import { err, ok } from '../../../shared/result';
+import { NEVER } from '../../../time/instant';
+import type { Schedule, ScheduleEvent, Span } from '../schedule-schema';
+import { andThen, type Change, type Command, type CommandOf, type Context, type Decision } from './command';
+import { isAvailable } from './coverage';
+import { continueRotation } from './layer';
+import { LIMITS } from './limits';
+import { changeNotices, withNotices } from './notices';
+import { review } from './review';
+import { SIGHT_DAYS } from './rota';
+import { daysFrom, overlap } from './spans';
+import { answerSwap, endSwaps, outdateSwaps, requestSwap } from './swaps';
+
+export const emptySchedule = (pool: string): Schedule => ({
+  pool,
+  revision: 0,
+  timeZone: 'UTC',
+  layers: [],
+  holidays: [],
+  imported: [],
+  overrides: [],
+  swaps: [],
+  notices: [],
+  gaps: [],
+  reviewAt: NEVER,
+});
+
+/** Whatever a person changes makes a review due. The caller has checked their rights and the form of their input. */
+export const decide = (schedule: Schedule, command: Command, context: Context): Decision =>
+  apply('by' in command ? { ...schedule, reviewAt: context.at } : schedule, command, context);
+
+function apply(schedule: Schedule, command: Command, context: Context): Decision {
+  switch (command.type) {
+    case 'save':
+      return save(schedule, command, context);
+    case 'import':
+      return ok(importShifts(schedule, command, context));
+    case 'override':
+      return addOverride(schedule, command, context);
+    case 'remove-override':
+      return removeOverride(schedule, command, context);
+    case 'request-swap':
+      return requestSwap(schedule, command, context);
+    case 'answer-swap':
+      return answerSwap(schedule, command, context);
+    case 'review':
+      return ok(review(schedule, context));
+    case 'report-absence': {
+      const { by, who, until } = command;
+      const next = withNotices(schedule, [{ id: context.sequence, topic: 'set-away', to: who, by, until }]);
+      return ok({ next, events: [{ type: 'absence.reported', by, who }] });
+    }
+    case 'set-user-group': {
+      const { by, group } = command;
+      return ok({
+        next: { ...schedule, userGroup: group },
+        events: [{ type: 'user-group.changed', by, handle: group?.handle }],
+      });
+    }
+    case 'note-user-group': {
+      const userGroup = schedule.userGroup && { ...schedule.userGroup, problem: command.problem };
+      return ok({ next: { ...schedule, userGroup }, events: [] });
+    }
+  }
+}
+
+function save(
+  schedule: Schedule,
+  { by, revision = schedule.revision, rotation: draft }: CommandOf<'save'>,
+  context: Context,
+): Decision {
+  if (revision !== schedule.revision) return err('changed-meanwhile');
+  const rotation = continueRotation(schedule, draft, context.zones, context.at);
+  const next = { ...schedule, ...rotation, revision: revision + 1 };
+  return ok(edited(schedule, { next, event: { type: 'rotation.saved', by, rotation } }, context));
+}
+
+function importShifts(
+  schedule: Schedule,
+  { by, shifts, timeZone = schedule.timeZone }: CommandOf<'import'>,
+  context: Context,
+): Change {
+  const imported = shifts.toSorted((one, other) => one.from - other.from);
+  const next = { ...schedule, imported, timeZone: schedule.layers.length === 0 ? timeZone : schedule.timeZone };
+  return edited(schedule, { next, event: { type: 'shifts.imported', by, count: shifts.length } }, context);
+}
+
+function addOverride(schedule: Schedule, { by, shift }: CommandOf<'override'>, context: Context): Decision {
+  const { overrides } = schedule;
+  const override = { ...shift, from: Math.max(shift.from, context.at), id: context.sequence };
+  if (!isAvailable(context.crew, override.person, override)) return err('not-available');
+  if (overrides.some((each) => each.replaces === undefined && overlap(each, override))) return err('override-overlaps');
+  if (overrides.length >= LIMITS.overrides) return err('too-many-overrides');
+  const next = { ...schedule, overrides: [...overrides, override] };
+  return ok(edited(schedule, { next, event: { type: 'override.added', by, override }, span: override }, context));
+}
+
+/** Both sides of a swap go together. */
+function removeOverride(schedule: Schedule, { by, id }: CommandOf<'remove-override'>, context: Context): Decision {
+  const [override, other] = schedule.overrides.filter((each) => each.id === id).sort((a, b) => a.from - b.from);
+  if (override === undefined) return err('override-gone');
+  const next = { ...schedule, overrides: schedule.overrides.filter((each) => each.id !== id) };
+  const span = { from: override.from, until: (other ?? override).until };
+  const removed = edited(schedule, { next, event: { type: 'override.removed', by, override }, span }, context);
+  return ok(andThen(removed, context, (left) => endSwaps(left, (swap) => (swap.id === id ? 'undone' : undefined), by)));
+}
+
+type Edit = {
+  readonly next: Schedule;
+  readonly event: ScheduleEvent & { readonly by: AccountId };
+  readonly span?: Span;
+};
+
+/** Adds what follows from any edit of shifts. */
+function edited(before: Schedule, { next, event, span }: Edit, context: Context): Change {
+  const notices = changeNotices(
+    before,
+    next,
+    { by: event.by, span: span ?? daysFrom(context.at, SIGHT_DAYS) },
+    context,
+  );
+  return outdateSwaps(before, { next: withNotices(next, notices), events: [event] }, context);
+}

@@ -1,0 +1,44 @@
+import type { AccountId } from '../../../shared/brand';
+import type { Notice, Schedule, Span } from '../schedule-schema';
+import type { Context } from './command';
+import { type Duty, SIGHT_DAYS, toRota } from './rota';
+import { contains, daysFrom, joinBy, splitBy } from './spans';
+
+/** Older ones have long been delivered. */
+const KEPT_NOTICES = 100;
+const LISTED_CHANGES = 3;
+
+export const withNotices = (schedule: Schedule, added: readonly Notice[]): Schedule => ({
+  ...schedule,
+  notices: [...schedule.notices, ...added].slice(-Math.max(KEPT_NOTICES, added.length)),
+});
+
+/** One notice for each member, except the editor, who gains or loses a shift that begins within `span`. */
+export function changeNotices(
+  before: Schedule,
+  after: Schedule,
+  { by, span }: { readonly by: AccountId; readonly span: Span },
+  { at, sequence, zones, crew }: Context,
+): readonly Notice[] {
+  const inSight = { from: Math.max(at, span.from), until: daysFrom(span.until, SIGHT_DAYS).until };
+  const dutiesOf = (schedule: Schedule): readonly Duty[] => toRota(schedule, zones(schedule.timeZone)).duties(inSight);
+  const [old, present] = [dutiesOf(before), dutiesOf(after)];
+  const moved = splitBy(inSight, [...old, ...present])
+    .map((part) => ({ ...part, former: firstIn(old, part), person: firstIn(present, part) }))
+    .filter(({ former, person }) => former !== person);
+
+  return [...crew.members].flatMap((to): readonly Notice[] => {
+    const own = moved.filter(({ former, person }) => former === to || person === to);
+    const all = joinBy(own, ({ person }) => person)
+      // A shift that begins at once is announced like any other that begins.
+      .filter(({ from, person }) => from < span.until && !(from === at && person === to))
+      .map(({ from, until, person }) => ({ from, until, person }));
+    const until = all.at(-1)?.until;
+    if (to === by || until === undefined) return [];
+    const changes = all.slice(0, LISTED_CHANGES);
+    return [{ id: sequence, topic: 'shifts-changed', to, until, changes, more: all.length - changes.length }];
+  });
+}
+
+const firstIn = (duties: readonly Duty[], { from }: Span): AccountId | undefined =>
+  duties.find((duty) => contains(duty, from))?.people[0];
