@@ -42,7 +42,7 @@ function checkSpan(field: string, { day, from, to }: Span): Faults {
 /** Times as `HH:MM` compare as text. */
 const overlap = (a: Span, b: Span) => a.day === b.day && a.from < b.to && b.from < a.to;
 
-function isDate(text: string): boolean {
+export function isDate(text: string): boolean {
   const [year, month, day] = (DATE.exec(text) ?? []).slice(1).map(Number);
   if (year === undefined || month === undefined || day === undefined) return false;
   return month >= 1 && month <= 12 && day >= 1 && day <= daysIn(year, month);

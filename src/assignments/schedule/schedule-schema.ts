@@ -77,7 +77,7 @@ const notice = z.discriminatedUnion('topic', [
     more: z.number(),
   }),
   z.object({ ...addressed, topic: z.literal('gap') }),
-  z.object({ ...addressed, topic: z.literal('set-away'), by: account }),
+  z.object({ ...addressed, topic: z.enum(['set-away', 'set-back']), by: account }),
 ]);
 
 const userGroup = z.object({

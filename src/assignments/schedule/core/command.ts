@@ -15,7 +15,7 @@ type ByPerson =
   | { type: 'remove-override'; id: number }
   | { type: 'request-swap'; to: AccountId; span: Span; inReturn?: Span }
   | { type: 'answer-swap'; id: number; answer: (typeof SWAP_ANSWERS)[number] }
-  | { type: 'report-absence'; who: AccountId; until: Instant }
+  | { type: 'report-absence'; who: AccountId; until?: Instant }
   | { type: 'set-user-group'; group?: UserGroup };
 
 export type Command = Readonly<

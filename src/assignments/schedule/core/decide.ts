@@ -9,8 +9,8 @@ import { LIMITS } from './limits';
 import { changeNotices, withNotices } from './notices';
 import { review } from './review';
 import { SIGHT_DAYS } from './rota';
-import { daysFrom, overlap } from './spans';
-import { answerSwap, endSwaps, outdateSwaps, requestSwap } from './swaps';
+import { DAY_MS, daysFrom, overlap } from './spans';
+import { answerSwap, endSwaps, isOpen, outdateSwaps, requestSwap } from './swaps';
 
 export const emptySchedule = (pool: string): Schedule => ({
   pool,
@@ -46,11 +46,8 @@ function apply(schedule: Schedule, command: Command, context: Context): Decision
       return answerSwap(schedule, command, context);
     case 'review':
       return ok(review(schedule, context));
-    case 'report-absence': {
-      const { by, who, until } = command;
-      const next = withNotices(schedule, [{ id: context.sequence, topic: 'set-away', to: who, by, until }]);
-      return ok({ next, events: [{ type: 'absence.reported', by, who }] });
-    }
+    case 'report-absence':
+      return ok(reportAbsence(schedule, command, context));
     case 'set-user-group': {
       const { by, group } = command;
       return ok({
@@ -105,6 +102,18 @@ function removeOverride(schedule: Schedule, { by, id }: CommandOf<'remove-overri
   const removed = edited(schedule, { next, event: { type: 'override.removed', by, override }, span }, context);
   return ok(andThen(removed, context, (left) => endSwaps(left, (swap) => (swap.id === id ? 'undone' : undefined), by)));
 }
+
+/** Replaces an earlier report, which would be wrong if it were sent now. */
+function reportAbsence(schedule: Schedule, { by, who, until }: CommandOf<'report-absence'>, { at, sequence }: Context): Change {
+  const notices = schedule.notices.filter((notice) => !('by' in notice && notice.to === who));
+  const topic = until === undefined ? 'set-back' : 'set-away';
+  const next = withNotices({ ...schedule, notices }, [{ id: sequence, topic, to: who, by, until: until ?? at + DAY_MS }]);
+  return { next, events: [{ type: 'absence.reported', by, who }] };
+}
+
+/** For the schedule of an archived pool. */
+export const retire = (schedule: Schedule): Change =>
+  endSwaps({ ...schedule, notices: [], onCall: undefined, reviewAt: NEVER }, (swap) => (isOpen(swap) ? 'outdated' : undefined));
 
 type Edit = {
   readonly next: Schedule;

@@ -1,0 +1,68 @@
+import type { Answer, Plain } from '../../../shared/answer';
+import type { Rotation, RotationInput, Span, Swap } from '../schedule-schema';
+
+export type { RotationInput, Span };
+
+/** `YYYY-MM-DDTHH:MM` in the schedule's time zone. */
+export type LocalSpan = { from: string; until: string };
+
+export type ShiftView = Span & {
+  person?: string;
+  /** Without a person: false for hours that the schedule leaves free on purpose. */
+  isGap: boolean;
+  /** Scheduled, but not available. Only they, the lead and admins learn `why`. */
+  missing?: { person: string; why?: 'away' | 'left' };
+  override?: { id: number; replaces?: string };
+};
+
+export type OverrideView = Span & { id: number; person: string; replaces?: string };
+export type SwapView = Plain<Swap>;
+
+export type ScheduleView = {
+  poolId: string;
+  viewer: string;
+  mayEdit: boolean;
+  members: readonly string[];
+  revision: number;
+  /** Each layer lists its people from the one whose turn it is. To save it in that order, keep its id. */
+  rotation: Plain<Rotation>;
+  isEmpty: boolean;
+  now: { at: number; person?: string; until?: number; next?: string; backups: readonly string[] };
+  /** Four weeks from Monday. A day begins at the first layer's hand-over time, or else at midnight. */
+  days: readonly Span[];
+  /** From the present one to the end of the days, without holes. */
+  shifts: readonly ShiftView[];
+  /** When no one is on call in those days, on purpose or not. */
+  uncovered: readonly Span[];
+  overrides: readonly OverrideView[];
+  /** The viewer's open requests, made and received. */
+  swaps: readonly SwapView[];
+  imported?: { count: number; until: number };
+  userGroup?: { handle: string; problem?: string };
+};
+
+export type CalendarPreview = Span & {
+  /** As the file writes them, each with the member whom it seems to mean. */
+  names: readonly { name: string; shifts: number; first: Span; person?: string }[];
+};
+
+/** A change that is sent again with the same `requestId` is made once. */
+type Change<Input = unknown> = (input: { poolId: string; requestId?: string } & Input) => Answer<ScheduleView>;
+
+/** `timeZone` applies only to a schedule without layers. */
+type CalendarFile = { text: string; timeZone?: string };
+
+/** Members may read and swap. All else is for the pool's lead and Jira admins. */
+export type ScheduleApi = {
+  'schedule/get': (input: { poolId: string }) => Answer<ScheduleView>;
+  /** With `revision`, it is refused if the rotation was saved since. */
+  'schedule/save': Change<{ rotation: RotationInput; revision?: number }>;
+  'schedule/override': Change<LocalSpan & { person: string }>;
+  'schedule/remove-override': Change<{ id: number }>;
+  'schedule/request-swap': Change<LocalSpan & { person: string; inReturn?: LocalSpan }>;
+  'schedule/answer-swap': Change<{ id: number; answer: 'accepted' | 'declined' | 'cancelled' }>;
+  'schedule/preview-import': (input: { poolId: string } & CalendarFile) => Answer<CalendarPreview>;
+  /** Replaces the shifts of an earlier import. Every name must be listed; one without a person is left out. */
+  'schedule/import': Change<CalendarFile & { names: readonly { name: string; person?: string }[] }>;
+  'schedule/remove-import': Change;
+};

@@ -1,0 +1,66 @@
+import * as z from 'zod/mini';
+import type { Jira } from '../../../atlassian/jira';
+import type { Profiles } from '../../../people/profiles';
+import { type AccountId, type Instant, toAccountId } from '../../../shared/brand';
+import { checkEach, faultIf } from '../../../shared/faults';
+import { parseOrThrow } from '../../../shared/parse';
+import { loadWallClock } from '../../../time/wall-clock';
+import { memberNamed } from '../calendar/match-names';
+import { type NamedShift, readCalendar } from '../calendar/read-calendar';
+import type { Crew } from '../core/coverage';
+import { spanOf } from '../core/spans';
+import type { Schedule, Shift } from '../schedule-schema';
+import { checkMember, checkTimeZone, throwIfAny } from './checks';
+import type { CalendarPreview } from './contract';
+
+type Request = { payload: unknown; schedule: Schedule; crew: Crew; at: Instant };
+export type ImportDeps = { jira: Pick<Jira, 'emails'>; profiles: Pick<Profiles, 'load'> };
+
+const file = z.object({ text: z.string(), timeZone: z.optional(z.string()) });
+const mapping = z.object({
+  names: z.array(z.object({ name: z.string(), person: z.optional(z.pipe(z.string(), z.transform(toAccountId))) })),
+});
+
+async function readFile({ payload, schedule, at }: Request): Promise<{ timeZone: string; shifts: readonly NamedShift[] }> {
+  const given = parseOrThrow(file, payload, 'calendar');
+  const timeZone = (schedule.layers.length === 0 ? given.timeZone : undefined) ?? schedule.timeZone;
+  throwIfAny(checkTimeZone(timeZone, (await loadWallClock()).isTimeZone));
+  return { timeZone, shifts: readCalendar(given.text, timeZone, at) };
+}
+
+export async function previewImport({ jira, profiles }: ImportDeps, request: Request): Promise<CalendarPreview> {
+  const { shifts } = await readFile(request);
+  const accounts: readonly AccountId[] = [...request.crew.members];
+  const hasAddresses = shifts.some(({ name }) => name.includes('@'));
+  const [known, emails] = await Promise.all([profiles.load(accounts), hasAddresses ? jira.emails(accounts) : undefined]);
+  const members = [...known].map(([id, { name }]) => ({ id, name, email: emails?.get(id) }));
+  const firsts = shifts.filter((shift) => shifts.find(({ name }) => name === shift.name) === shift);
+  return {
+    from: Math.min(...shifts.map(({ from }) => from)),
+    until: Math.max(...shifts.map(({ until }) => until)),
+    names: firsts.map(({ name, ...first }) => ({
+      name,
+      first,
+      shifts: shifts.filter((each) => each.name === name).length,
+      person: memberNamed(name, members),
+    })),
+  };
+}
+
+/** The shifts of the file, with the people who were chosen for its names. */
+export async function readImport(request: Request): Promise<{ timeZone: string; shifts: readonly Shift[] }> {
+  const { names } = parseOrThrow(mapping, request.payload, 'names');
+  const { timeZone, shifts: named } = await readFile(request);
+  const people = new Map(names.map(({ name, person }) => [name, person]));
+  const unlisted = named.find(({ name }) => !people.has(name));
+  const shifts = named.flatMap((shift) => {
+    const person = people.get(shift.name);
+    return person === undefined ? [] : [{ ...spanOf(shift), person }];
+  });
+  throwIfAny([
+    ...faultIf(unlisted !== undefined, 'names', `must say who “${unlisted?.name}” is`),
+    ...faultIf(shifts.length === 0, 'names', 'must be matched to at least one person'),
+    ...checkEach('names', names, (field, { person }) => (person === undefined ? [] : checkMember(`${field}.person`, person, request.crew.members))),
+  ]);
+  return { timeZone, shifts };
+}

@@ -1,0 +1,56 @@
+import type { AccountId, Instant } from '../../../shared/brand';
+import type { Zone } from '../../../time/zone';
+import { type Cover, type Crew, coverageOf, firstShiftIn } from '../core/coverage';
+import { dutyDayOf, lineUpOf } from '../core/layer';
+import { hasShifts, SIGHT_DAYS } from '../core/rota';
+import { daysFrom, joinBy, spanOf, weekdayOf } from '../core/spans';
+import { statusAt } from '../core/swaps';
+import type { Schedule, Span } from '../schedule-schema';
+import type { ScheduleView, ShiftView } from './contract';
+
+type Viewing = { viewer: AccountId; mayEdit: boolean; crew: Crew; zone: Zone; at: Instant };
+
+const DAYS = 28;
+
+export function toScheduleView(schedule: Schedule, viewing: Viewing): ScheduleView {
+  const { viewer, mayEdit, crew, zone, at } = viewing;
+  const { timeZone, holidays, layers, imported } = schedule;
+  const days = daysOf(schedule, viewing);
+  const shifts = joinBy(
+    joinBy(days).flatMap((span) => coverageOf(schedule, zone, crew, span)).map((cover) => toShiftView(cover, viewing)),
+    ({ person, missing, override, isGap }) => JSON.stringify([person, missing, override, isGap]),
+  ).filter(({ until }) => until > at);
+  const [present] = coverageOf(schedule, zone, crew, { from: at, until: at + 1 });
+
+  return {
+    poolId: schedule.pool,
+    viewer,
+    mayEdit,
+    members: [...crew.members],
+    revision: schedule.revision,
+    rotation: { timeZone, holidays, layers: layers.map((each) => ({ ...each, people: lineUpOf(each, schedule, zone, at) })) },
+    isEmpty: !hasShifts(schedule),
+    now: { at, backups: present?.backups ?? [], ...firstShiftIn(coverageOf(schedule, zone, crew, daysFrom(at, SIGHT_DAYS))) },
+    days,
+    shifts,
+    uncovered: joinBy(shifts.filter(({ person }) => person === undefined).map(spanOf)),
+    overrides: schedule.overrides.filter(({ until }) => until > at).sort((one, other) => one.from - other.from),
+    swaps: schedule.swaps.filter((swap) => statusAt(swap, at) === 'open' && [swap.by, swap.to].includes(viewer)),
+    imported: imported.length === 0 ? undefined : { count: imported.length, until: Math.max(...imported.map(({ until }) => until)) },
+  };
+}
+
+function daysOf({ layers }: Schedule, { zone, at }: Viewing): readonly Span[] {
+  const time = layers[0]?.handOver ?? '00:00';
+  const today = dutyDayOf(zone, time, at);
+  const startOf = (index: number): Instant => zone.instantOf(today - weekdayOf(today) + 1 + index, time);
+  return Array.from({ length: DAYS }, (_, index) => ({ from: startOf(index), until: startOf(index + 1) }));
+}
+
+function toShiftView({ from, until, person, isGap, missing, override }: Cover, { viewer, mayEdit, crew }: Viewing): ShiftView {
+  if (missing === undefined) {
+    return { from, until, person, isGap, override: override && { id: override.id, replaces: override.replaces } };
+  }
+  const why = crew.members.has(missing) ? 'away' : 'left';
+  return { from, until, person, isGap, missing: { person: missing, why: mayEdit || viewer === missing ? why : undefined } };
+}

@@ -1,0 +1,18 @@
+import type { AccountId } from '../../../shared/brand';
+
+export type KnownMember = { readonly id: AccountId; readonly name: string; readonly email?: string };
+
+const wordsOf = (text: string): readonly string[] =>
+  text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+
+/** The member whom a name in a calendar means: by email address, or by the full name within it. Never one of several. */
+export function memberNamed(name: string, members: readonly KnownMember[]): AccountId | undefined {
+  const words = wordsOf(name);
+  const byEmail = members.filter(({ email }) => email?.toLowerCase() === name.toLowerCase());
+  const byName = members.filter((member) => {
+    const own = wordsOf(member.name);
+    return own.length > 0 && own.every((word) => words.includes(word));
+  });
+  const [only, other] = byEmail.length > 0 ? byEmail : byName;
+  return other === undefined ? only?.id : undefined;
+}

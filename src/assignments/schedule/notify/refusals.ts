@@ -1,0 +1,26 @@
+import type { Refusal } from '../core/command';
+import { LIMITS } from '../core/limits';
+
+/** The same on the page and in Slack. */
+export const REFUSALS: Readonly<Record<Refusal, string>> = {
+  'no-pool': 'This pool no longer exists.',
+  'changed-meanwhile': 'Someone else has saved this rotation in the meantime. Reload the page, then make your change again.',
+  'not-available': 'This person is away for some of that time. Choose someone else, or another time.',
+  'override-overlaps': 'Another override covers some of that time. Remove it first, or choose another time.',
+  'override-gone': 'This override is over or was already removed.',
+  'too-many-overrides': `A schedule can have ${LIMITS.overrides} overrides and swapped shifts. The pool’s lead can remove some.`,
+  'too-many-swaps': `A schedule can have ${LIMITS.openSwaps} open swap requests. Cancel one, or wait for a decision.`,
+  'not-your-shift': 'You aren’t on call at that time. Choose one of your shifts.',
+  'not-their-shift': 'Choose one of their shifts at another time to take in return.',
+  'swap-with-self': 'Choose someone other than yourself.',
+  'swap-overlaps': 'You’ve already asked this person to cover some of that time.',
+  'swap-not-yours': 'Only the person who was asked can accept or decline, and only the requester can cancel.',
+  'swap-not-available': 'One of you isn’t available for the shift they would take. Agree on another time.',
+  'swap-accepted': 'This swap was already accepted.',
+  'swap-declined': 'This swap was already declined.',
+  'swap-cancelled': 'Too late: this request was cancelled.',
+  'swap-expired': 'Too late: the shift is over.',
+  'swap-outdated': 'Too late: the schedule has changed since this request.',
+  'swap-undone': 'This swap was undone.',
+  'swap-gone': 'This request has ended.',
+};
