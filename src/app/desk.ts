@@ -5,6 +5,8 @@ import type { Viewer } from '../approvals/api/viewer';
 import { createDeliveryPreview } from '../approvals/api/views/delivery-preview';
 import type { DelegationChange } from '../approvals/delegation-change';
 import type { InboxOf } from '../approvals/notify/inbox';
+import { createRights } from '../assignments/api/rights';
+import { createScheduleCalls } from '../assignments/schedule/api/calls';
 import type { Confluence } from '../atlassian/confluence';
 import type { Jira } from '../atlassian/jira';
 import type { OwnSettings } from '../delivery/digest/settings';
@@ -31,6 +33,7 @@ import { remedyFor } from '../slack/web-api/remedies';
 import type { Subject } from '../subjects/core/model';
 import type { AdminApi, UserApi } from './contract';
 import type { Engine } from './engine';
+import type { OnCall } from './on-call';
 import type { PeopleParts } from './people';
 
 type Parts = {
@@ -46,6 +49,7 @@ type Parts = {
   mailSettings: MailSettingsStore;
   ownSettings: OwnSettings;
   inboxOf: InboxOf;
+  onCall: OnCall;
   delegationsChanged: DelegationChange;
 };
 
@@ -66,16 +70,26 @@ export function createDesk(ports: Ports, parts: Parts) {
     reachesExternals: mail.isConfigured,
   });
 
+  const scheduleCalls = createScheduleCalls({
+    ...ports,
+    ...parts.onCall,
+    jira,
+    profiles: people.profiles,
+    rights: createRights(jira),
+  });
+
   const userApi = {
     ...createUserApi({ ...ports, ...engine, ...parts, words: WORDS, isAdminOf, audit, previewDelivery }),
     ...createOwnLink(parts),
     ...createOwnDigest(parts),
+    ...scheduleCalls,
   } satisfies Served<UserApi, Viewer>;
 
   const settings = createApprovalSettings(engine);
   const addressOf = async (id: AccountId) => (await jira.emails([id]))?.get(id);
   const adminApi = forAdministrators(jira.isAdmin, {
     ...parts.slack,
+    ...scheduleCalls,
     ...createHistory({ rows, audit, words: WORDS, engine: settings }),
     ...createAccess({
       mail: createMailAdmin({ ...ports, settings: parts.mailSettings, mail, addressOf }),

@@ -13,6 +13,7 @@ import type { SlackClient } from '../slack/web-api/client';
 import type { Pacing } from '../slack/web-api/rate-pacing';
 import type { SubjectAccess } from '../subjects/access';
 import { createEngine } from './engine';
+import { createOnCall } from './on-call';
 import { createPeople } from './people';
 
 export type Given = {
@@ -51,6 +52,8 @@ export function createParts(ports: Ports, given: Given) {
       (await engine.access.accessOf(...about)) === 'yes' ? undefined : true;
     return { inboxOf: createInbox({ clock, rows, byIds, isHiddenFrom, openOf, changesAsked: remarks.changesAsked }) };
   });
+
+  const onCall = createOnCall(ports, { jira, profiles, delegations: engine.delegations });
 
   const { approvals } = engine;
   const engines = [createApprovalsInSlack({ clock, approvals, inboxOf, commentsOf: remarks.commentsIn })];
@@ -102,6 +105,7 @@ export function createParts(ports: Ports, given: Given) {
       mailSettings,
       ownSettings,
       inboxOf,
+      onCall,
       delegationsChanged,
     });
   });

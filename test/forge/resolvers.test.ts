@@ -33,8 +33,21 @@ const step = (more: object = {}) => ({
   ...more,
 });
 
+const SCHEDULE_CALLS = {
+  'schedule/get': true,
+  'schedule/save': true,
+  'schedule/override': true,
+  'schedule/remove-override': true,
+  'schedule/request-swap': true,
+  'schedule/answer-swap': true,
+  'schedule/preview-import': true,
+  'schedule/import': true,
+  'schedule/remove-import': true,
+} as const;
+
 /** A record, so that the compiler reports a missing call. */
 const USER_CALLS: Record<keyof UserApi, true> = {
+  ...SCHEDULE_CALLS,
   'approvals/list': true,
   'approvals/preview': true,
   'approvals/start': true,
@@ -57,6 +70,7 @@ const USER_CALLS: Record<keyof UserApi, true> = {
   'digest/turn-off': true,
 };
 const ADMIN_CALLS: Record<keyof AdminApi, true> = {
+  ...SCHEDULE_CALLS,
   'slack/get': true,
   'slack/save-app': true,
   'slack/replace-signing-secret': true,

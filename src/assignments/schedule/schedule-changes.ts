@@ -56,8 +56,14 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
       return err('no-pool');
     }
     const crew = await crewOf(pool);
-    const current = stored ?? (await records.create(id, newCommand(), { next: emptySchedule(poolId), events: [] })).stored;
-    const applied = await records.change(id, commandId, (schedule, now) => decide(schedule, command, { ...now, zones, crew }), { current });
+    const current =
+      stored ?? (await records.create(id, newCommand(), { next: emptySchedule(poolId), events: [] })).stored;
+    const applied = await records.change(
+      id,
+      commandId,
+      (schedule, now) => decide(schedule, command, { ...now, zones, crew }),
+      { current },
+    );
     return applied?.ok ? ok(applied.value.stored) : err(applied?.error ?? 'no-pool');
   }
 
@@ -66,7 +72,9 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
     if (!applied.ok) return applied;
     const { id } = applied.value;
     // The change stands: the sweep finds what it owes.
-    await queue.push('relay', { id }).catch((error: unknown) => log.warn('relay-not-queued', { record: id, ...describeError(error) }));
+    await queue
+      .push('relay', { id })
+      .catch((error: unknown) => log.warn('relay-not-queued', { record: id, ...describeError(error) }));
     return applied;
   }
 

@@ -19,14 +19,24 @@ import type { ScheduleApi, ScheduleView } from './contract';
 import type { ImportDeps } from './import';
 import { toScheduleView } from './view';
 
-type Deps = Pick<Ports, 'clock' | 'correlation'> & ImportDeps & { rights: Rights; pools: Pick<Pools, 'load'>; changes: ScheduleChanges };
+type Deps = Pick<Ports, 'clock' | 'correlation'> &
+  ImportDeps & { rights: Rights; pools: Pick<Pools, 'load'>; changes: ScheduleChanges };
 
 type Caller = { readonly accountId: AccountId };
 type Call<T> = (caller: Caller, payload: unknown) => Promise<Answer<T>>;
 type Role = 'member' | 'lead';
 
 /** A call whose caller has the role that it needs. */
-type Request = { payload: unknown; viewer: AccountId; mayEdit: boolean; pool: Pool; schedule: Schedule; crew: Crew; zone: Zone; at: Instant };
+type Request = {
+  payload: unknown;
+  viewer: AccountId;
+  mayEdit: boolean;
+  pool: Pool;
+  schedule: Schedule;
+  crew: Crew;
+  zone: Zone;
+  at: Instant;
+};
 
 const poolInput = z.object({ poolId: z.string().check(z.regex(/^[a-zA-Z0-9-]{1,60}$/)) });
 const requestInput = z.object({ requestId: z.optional(z.string().check(z.maxLength(100))) });
@@ -65,7 +75,9 @@ export function createScheduleCalls(deps: Deps): Served<ScheduleApi, Caller> {
       const applied = await changes.handle(request.pool.id, await commandOf(request), id);
       if (!applied.ok) return refused(REFUSALS[applied.error]);
       const { state } = applied.value;
-      return answered(toScheduleView(state, { ...request, zone: (await loadZones())(state.timeZone), at: clock.now() }));
+      return answered(
+        toScheduleView(state, { ...request, zone: (await loadZones())(state.timeZone), at: clock.now() }),
+      );
     });
 
   return {
@@ -83,7 +95,11 @@ export function createScheduleCalls(deps: Deps): Served<ScheduleApi, Caller> {
       return { type: 'override', by, shift: { ...readSpan(local, zone, at), person } };
     }),
 
-    'schedule/remove-override': change('lead', ({ payload, viewer: by }) => ({ type: 'remove-override', by, ...parseOrThrow(idInput, payload, 'override') })),
+    'schedule/remove-override': change('lead', ({ payload, viewer: by }) => ({
+      type: 'remove-override',
+      by,
+      ...parseOrThrow(idInput, payload, 'override'),
+    })),
 
     'schedule/request-swap': change('member', ({ payload, viewer: by, crew, zone, at }) => {
       const { person: to, inReturn: offered, ...local } = parseOrThrow(swapInput, payload, 'swap');
@@ -92,7 +108,11 @@ export function createScheduleCalls(deps: Deps): Served<ScheduleApi, Caller> {
       return { type: 'request-swap', by, to, span: readSpan(local, zone, at), inReturn };
     }),
 
-    'schedule/answer-swap': change('member', ({ payload, viewer: by }) => ({ type: 'answer-swap', by, ...parseOrThrow(answerInput, payload, 'swap') })),
+    'schedule/answer-swap': change('member', ({ payload, viewer: by }) => ({
+      type: 'answer-swap',
+      by,
+      ...parseOrThrow(answerInput, payload, 'swap'),
+    })),
 
     'schedule/preview-import': call('lead', async (request) => {
       const { previewImport } = await import('./import');

@@ -28,12 +28,21 @@ export const checkTimeZone = (name: string, isTimeZone: IsTimeZone): Faults =>
 const checkDate = (field: string, date: string): Faults =>
   faultIf(!isDate(date) || !date.startsWith('20'), field, 'must be a date in this century, such as 2027-01-04');
 
-const checkTime = (field: string, time: string): Faults => faultIf(!TIME.test(time), field, 'must be a time from 00:00 to 23:59');
+const checkTime = (field: string, time: string): Faults =>
+  faultIf(!TIME.test(time), field, 'must be a time from 00:00 to 23:59');
 
-export const checkRotation = ({ timeZone, layers, holidays }: RotationDraft, members: Members, isTimeZone: IsTimeZone): Faults => [
+export const checkRotation = (
+  { timeZone, layers, holidays }: RotationDraft,
+  members: Members,
+  isTimeZone: IsTimeZone,
+): Faults => [
   ...checkTimeZone(timeZone, isTimeZone),
   ...checkCount('layers', layers, { max: LIMITS.layers, one: 'layer', many: 'layers' }),
-  ...checkOnce('layers', layers.map(({ id }, index) => id ?? String(index + 1)), '.id'),
+  ...checkOnce(
+    'layers',
+    layers.map(({ id }, index) => id ?? String(index + 1)),
+    '.id',
+  ),
   ...checkEach('layers', layers, (field, layer) => checkLayer(field, layer, members)),
   ...checkCount('holidays', holidays, { max: LIMITS.holidays, one: 'holiday', many: 'holidays' }),
   ...checkEach('holidays', holidays, checkDate),
@@ -46,7 +55,11 @@ function checkLayer(field: string, layer: RotationDraft['layers'][number], membe
     ...checkCount(`${field}.people`, people, { min: 1, max: LIMITS.peoplePerLayer, one: 'person', many: 'people' }),
     ...checkEach(`${field}.people`, people, (path, person) => checkMember(path, person, members)),
     ...checkOnce(`${field}.people`, people),
-    ...faultIf(current !== undefined && !people.includes(current), `${field}.current`, 'must be one of the layer’s people'),
+    ...faultIf(
+      current !== undefined && !people.includes(current),
+      `${field}.current`,
+      'must be one of the layer’s people',
+    ),
     ...checkDate(`${field}.start`, layer.start),
     ...checkTime(`${field}.handOver`, layer.handOver),
     ...(end === undefined ? [] : checkTime(`${field}.end`, end)),

@@ -21,7 +21,11 @@ const mapping = z.object({
   names: z.array(z.object({ name: z.string(), person: z.optional(z.pipe(z.string(), z.transform(toAccountId))) })),
 });
 
-async function readFile({ payload, schedule, at }: Request): Promise<{ timeZone: string; shifts: readonly NamedShift[] }> {
+async function readFile({
+  payload,
+  schedule,
+  at,
+}: Request): Promise<{ timeZone: string; shifts: readonly NamedShift[] }> {
   const given = parseOrThrow(file, payload, 'calendar');
   const timeZone = (schedule.layers.length === 0 ? given.timeZone : undefined) ?? schedule.timeZone;
   throwIfAny(checkTimeZone(timeZone, (await loadWallClock()).isTimeZone));
@@ -32,7 +36,10 @@ export async function previewImport({ jira, profiles }: ImportDeps, request: Req
   const { shifts } = await readFile(request);
   const accounts: readonly AccountId[] = [...request.crew.members];
   const hasAddresses = shifts.some(({ name }) => name.includes('@'));
-  const [known, emails] = await Promise.all([profiles.load(accounts), hasAddresses ? jira.emails(accounts) : undefined]);
+  const [known, emails] = await Promise.all([
+    profiles.load(accounts),
+    hasAddresses ? jira.emails(accounts) : undefined,
+  ]);
   const members = [...known].map(([id, { name }]) => ({ id, name, email: emails?.get(id) }));
   const firsts = shifts.filter((shift) => shifts.find(({ name }) => name === shift.name) === shift);
   return {
@@ -60,7 +67,9 @@ export async function readImport(request: Request): Promise<{ timeZone: string; 
   throwIfAny([
     ...faultIf(unlisted !== undefined, 'names', `must say who “${unlisted?.name}” is`),
     ...faultIf(shifts.length === 0, 'names', 'must be matched to at least one person'),
-    ...checkEach('names', names, (field, { person }) => (person === undefined ? [] : checkMember(`${field}.person`, person, request.crew.members))),
+    ...checkEach('names', names, (field, { person }) =>
+      person === undefined ? [] : checkMember(`${field}.person`, person, request.crew.members),
+    ),
   ]);
   return { timeZone, shifts };
 }

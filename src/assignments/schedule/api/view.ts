@@ -17,7 +17,9 @@ export function toScheduleView(schedule: Schedule, viewing: Viewing): ScheduleVi
   const { timeZone, holidays, layers, imported } = schedule;
   const days = daysOf(schedule, viewing);
   const shifts = joinBy(
-    joinBy(days).flatMap((span) => coverageOf(schedule, zone, crew, span)).map((cover) => toShiftView(cover, viewing)),
+    joinBy(days)
+      .flatMap((span) => coverageOf(schedule, zone, crew, span))
+      .map((cover) => toShiftView(cover, viewing)),
     ({ person, missing, override, isGap }) => JSON.stringify([person, missing, override, isGap]),
   ).filter(({ until }) => until > at);
   const [present] = coverageOf(schedule, zone, crew, { from: at, until: at + 1 });
@@ -28,15 +30,26 @@ export function toScheduleView(schedule: Schedule, viewing: Viewing): ScheduleVi
     mayEdit,
     members: [...crew.members],
     revision: schedule.revision,
-    rotation: { timeZone, holidays, layers: layers.map((each) => ({ ...each, people: lineUpOf(each, schedule, zone, at) })) },
+    rotation: {
+      timeZone,
+      holidays,
+      layers: layers.map((each) => ({ ...each, people: lineUpOf(each, schedule, zone, at) })),
+    },
     isEmpty: !hasShifts(schedule),
-    now: { at, backups: present?.backups ?? [], ...firstShiftIn(coverageOf(schedule, zone, crew, daysFrom(at, SIGHT_DAYS))) },
+    now: {
+      at,
+      backups: present?.backups ?? [],
+      ...firstShiftIn(coverageOf(schedule, zone, crew, daysFrom(at, SIGHT_DAYS))),
+    },
     days,
     shifts,
     uncovered: joinBy(shifts.filter(({ person }) => person === undefined).map(spanOf)),
     overrides: schedule.overrides.filter(({ until }) => until > at).sort((one, other) => one.from - other.from),
     swaps: schedule.swaps.filter((swap) => statusAt(swap, at) === 'open' && [swap.by, swap.to].includes(viewer)),
-    imported: imported.length === 0 ? undefined : { count: imported.length, until: Math.max(...imported.map(({ until }) => until)) },
+    imported:
+      imported.length === 0
+        ? undefined
+        : { count: imported.length, until: Math.max(...imported.map(({ until }) => until)) },
   };
 }
 
@@ -47,10 +60,19 @@ function daysOf({ layers }: Schedule, { zone, at }: Viewing): readonly Span[] {
   return Array.from({ length: DAYS }, (_, index) => ({ from: startOf(index), until: startOf(index + 1) }));
 }
 
-function toShiftView({ from, until, person, isGap, missing, override }: Cover, { viewer, mayEdit, crew }: Viewing): ShiftView {
+function toShiftView(
+  { from, until, person, isGap, missing, override }: Cover,
+  { viewer, mayEdit, crew }: Viewing,
+): ShiftView {
   if (missing === undefined) {
     return { from, until, person, isGap, override: override && { id: override.id, replaces: override.replaces } };
   }
   const why = crew.members.has(missing) ? 'away' : 'left';
-  return { from, until, person, isGap, missing: { person: missing, why: mayEdit || viewer === missing ? why : undefined } };
+  return {
+    from,
+    until,
+    person,
+    isGap,
+    missing: { person: missing, why: mayEdit || viewer === missing ? why : undefined },
+  };
 }

@@ -3,7 +3,11 @@ import type { AccountId } from '../../../shared/brand';
 export type KnownMember = { readonly id: AccountId; readonly name: string; readonly email?: string };
 
 const wordsOf = (text: string): readonly string[] =>
-  text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+  text
+    .normalize('NFD')
+    .replace(/\p{M}/gu, '')
+    .toLowerCase()
+    .match(/[\p{L}\p{N}]+/gu) ?? [];
 
 /** The member whom a name in a calendar means: by email address, or by the full name within it. Never one of several. */
 export function memberNamed(name: string, members: readonly KnownMember[]): AccountId | undefined {

@@ -9,7 +9,8 @@ export const quoted = (text: string): string => `“${text.length > 60 ? `${text
 
 const MAX_LINE_CHARS = 5_000;
 const TIMED = /^(DTSTART|DTEND|EXDATE|RECURRENCE-ID)\b/;
-const USED = /^(UID|SEQUENCE|STATUS|SUMMARY|ATTENDEE|DURATION|RRULE|RDATE|EXRULE|DTSTART|DTEND|EXDATE|RECURRENCE-ID)[;:]/;
+const USED =
+  /^(UID|SEQUENCE|STATUS|SUMMARY|ATTENDEE|DURATION|RRULE|RDATE|EXRULE|DTSTART|DTEND|EXDATE|RECURRENCE-ID)[;:]/;
 const UNSUPPORTED = /^(RDATE|EXRULE|RECURRENCE-ID.*THISANDFUTURE|RRULE.*(SECONDLY|MINUTELY|BY(SECOND|MINUTE)=\d+,))/i;
 const TIME = /^(\d{4})(\d\d)(\d\d)(T([01]\d|2[0-3])[0-5]\d[0-5]\dZ?)?$/;
 
@@ -22,16 +23,21 @@ type Lines = readonly string[];
 export function normalizeCalendar(text: string, timeZone: string): string {
   const lines = linesOf(text);
   const events = componentsIn(lines, 'VEVENT').map((event) =>
-    withoutAlarms(event).filter((line) => USED.test(line)).map((line) => normalizeLine(line, timeZone)),
+    withoutAlarms(event)
+      .filter((line) => USED.test(line))
+      .map((line) => normalizeLine(line, timeZone)),
   );
   return wrap('VCALENDAR', [
     ...componentsIn(lines, 'VTIMEZONE').flatMap((zone) => wrap('VTIMEZONE', zone)),
-    ...groupedByUid(events).flatMap(withOwnIds).flatMap((event) => wrap('VEVENT', event)),
+    ...groupedByUid(events)
+      .flatMap(withOwnIds)
+      .flatMap((event) => wrap('VEVENT', event)),
   ]).join('\r\n');
 }
 
 function linesOf(text: string): Lines {
-  if (text.length > LIMITS.calendarChars) throw unreadable(`is larger than ${LIMITS.calendarChars / 1_000} KB. Export a shorter period`);
+  if (text.length > LIMITS.calendarChars)
+    throw unreadable(`is larger than ${LIMITS.calendarChars / 1_000} KB. Export a shorter period`);
   if (text.includes('\uFFFD')) throw unreadable('has characters that were lost. Save it with the encoding UTF-8');
   const lines = text
     .normalize()
@@ -67,12 +73,18 @@ function withoutAlarms(event: Lines): Lines {
 
 function normalizeLine(line: string, timeZone: string): string {
   if (line.length > MAX_LINE_CHARS) throw unreadable(`has a line that is too long: ${quoted(line)}. Shorten it`);
-  if (UNSUPPORTED.test(line)) throw unreadable(`repeats an event in a way that Baton can’t read: ${quoted(line)}. Use single events`);
+  if (UNSUPPORTED.test(line))
+    throw unreadable(`repeats an event in a way that Baton can’t read: ${quoted(line)}. Use single events`);
   // The copy shows whether the library has dropped the rule.
   if (line.startsWith('RRULE')) return `${line}\r\nX-RULE:${line}`;
   if (!TIMED.test(line)) return line;
 
-  if (!line.slice(line.lastIndexOf(':') + 1).split(',').every(isTime)) {
+  if (
+    !line
+      .slice(line.lastIndexOf(':') + 1)
+      .split(',')
+      .every(isTime)
+  ) {
     throw unreadable(`has an invalid date: ${quoted(line)}. Write it like 20270108T090000`);
   }
   return /T\d{6}$/.test(line) && !/;TZID=/i.test(line) ? line.replace(TIMED, `$1;TZID=${timeZone}`) : line;
@@ -96,7 +108,10 @@ function withOwnIds(events: readonly Lines[], series: number): readonly Lines[] 
   const has = (name: string): boolean => events.some((event) => lineOf(event, name) !== undefined);
   const areRevisions = has('UID') && new Set(events.map((event) => lineOf(event, 'SEQUENCE'))).size > 1;
   const isOne = has('RECURRENCE-ID') ? has('RRULE') : areRevisions;
-  return events.map((event, index) => [`UID:${series}-${isOne ? 0 : index}`, ...event.filter((line) => !line.startsWith('UID'))]);
+  return events.map((event, index) => [
+    `UID:${series}-${isOne ? 0 : index}`,
+    ...event.filter((line) => !line.startsWith('UID')),
+  ]);
 }
 
 const lineOf = (event: Lines, name: string): string | undefined => event.find((line) => line.startsWith(name));

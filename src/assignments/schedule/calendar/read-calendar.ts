@@ -1,4 +1,11 @@
-import { type DateWithTimeZone, type EventInstance, expandRecurringEvent, type ParameterValue, sync, type VEvent } from 'node-ical';
+import {
+  type DateWithTimeZone,
+  type EventInstance,
+  expandRecurringEvent,
+  type ParameterValue,
+  sync,
+  type VEvent,
+} from 'node-ical';
 import { Temporal } from 'temporal-polyfill';
 import type { Instant } from '../../../shared/brand';
 import { isTimeZone } from '../../../time/wall-clock';
@@ -24,7 +31,9 @@ export function readCalendar(text: string, timeZone: string, at: Instant): reado
   for (const event of events) {
     for (const shift of shiftsOf(event, timeZone, year)) shifts.set(JSON.stringify(shift), shift);
     if (shifts.size > LIMITS.importedShifts) {
-      throw unreadable(`has more than ${LIMITS.importedShifts.toLocaleString('en-US')} shifts in the next 12 months. Export a shorter period`);
+      throw unreadable(
+        `has more than ${LIMITS.importedShifts.toLocaleString('en-US')} shifts in the next 12 months. Export a shorter period`,
+      );
     }
   }
   if (shifts.size === 0) throw unreadable('has no shifts in the next 12 months. Export a current calendar');
@@ -42,22 +51,31 @@ function orRefuse<T>(problem: string, read: () => T): T {
 
 function eventsIn(calendar: string): readonly VEvent[] {
   const components = orRefuse('has an event that can’t be read. Export it again', () => sync.parseICS(calendar));
-  return Object.values(components).flatMap((each) => (each?.type === 'VEVENT' && each.status !== 'CANCELLED' ? [each] : []));
+  return Object.values(components).flatMap((each) =>
+    each?.type === 'VEVENT' && each.status !== 'CANCELLED' ? [each] : [],
+  );
 }
 
 function shiftsOf(event: VEvent, timeZone: string, year: Span): readonly NamedShift[] {
   const title = quoted(textOf(event.summary));
-  if (!(event.start instanceof Date && event.end instanceof Date)) throw unreadable(`needs one start and one end for the event ${title}`);
+  if (!(event.start instanceof Date && event.end instanceof Date))
+    throw unreadable(`needs one start and one end for the event ${title}`);
   const badRule = `has a repeat rule that Baton can’t read in the event ${title}. Correct it, or use single events`;
-  if (event.RULE !== undefined && (typeof event.RULE !== 'string' || event.rrule === undefined)) throw unreadable(badRule);
+  if (event.RULE !== undefined && (typeof event.RULE !== 'string' || event.rrule === undefined))
+    throw unreadable(badRule);
 
   // A day more at each end, because the library compares whole days in the zone of the process.
   const range = { from: new Date(year.from - DAY_MS), to: new Date(year.until + DAY_MS) };
-  return orRefuse(badRule, () => expandRecurringEvent(event, { ...range, expandOngoing: true, maxIterations: MAX_REPEATS }))
+  return orRefuse(badRule, () =>
+    expandRecurringEvent(event, { ...range, expandOngoing: true, maxIterations: MAX_REPEATS }),
+  )
     .filter((instance) => instance.event.status !== 'CANCELLED')
     .flatMap((instance) => {
       const { from, until } = spanOfInstance(instance, timeZone);
-      if (until <= from) throw unreadable(`needs an end after the start for the event ${title} on ${instance.start.toISOString().slice(0, 10)}`);
+      if (until <= from)
+        throw unreadable(
+          `needs an end after the start for the event ${title} on ${instance.start.toISOString().slice(0, 10)}`,
+        );
       return namesOf(instance).map((name) => ({ from, until: Math.min(until, year.until), name }));
     })
     .filter((shift) => overlap(shift, year));
@@ -77,7 +95,8 @@ function spanOfInstance({ start, end, isFullDay, event }: EventInstance, timeZon
 
 /** The library gives a whole day as midnight in the zone of the process. */
 const midnightOf = (date: Date, timeZone: string): Instant =>
-  new Temporal.PlainDate(date.getFullYear(), date.getMonth() + 1, date.getDate()).toZonedDateTime(timeZone).epochMilliseconds;
+  new Temporal.PlainDate(date.getFullYear(), date.getMonth() + 1, date.getDate()).toZonedDateTime(timeZone)
+    .epochMilliseconds;
 
 /** The library has translated the names that Windows uses. */
 function zoneOf({ tz = '' }: DateWithTimeZone): string {
@@ -89,7 +108,11 @@ function namesOf({ event, summary }: EventInstance): readonly string[] {
   const addresses = [event.attendee ?? []]
     .flat()
     .filter((each) => typeof each === 'string' || each.params.PARTSTAT !== 'DECLINED')
-    .map((each) => textOf(each).toLowerCase().replace(/^mailto:/, ''));
+    .map((each) =>
+      textOf(each)
+        .toLowerCase()
+        .replace(/^mailto:/, ''),
+    );
   return addresses.length > 0 ? addresses : [textOf(summary)];
 }
 

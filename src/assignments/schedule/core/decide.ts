@@ -104,16 +104,24 @@ function removeOverride(schedule: Schedule, { by, id }: CommandOf<'remove-overri
 }
 
 /** Replaces an earlier report, which would be wrong if it were sent now. */
-function reportAbsence(schedule: Schedule, { by, who, until }: CommandOf<'report-absence'>, { at, sequence }: Context): Change {
+function reportAbsence(
+  schedule: Schedule,
+  { by, who, until }: CommandOf<'report-absence'>,
+  { at, sequence }: Context,
+): Change {
   const notices = schedule.notices.filter((notice) => !('by' in notice && notice.to === who));
   const topic = until === undefined ? 'set-back' : 'set-away';
-  const next = withNotices({ ...schedule, notices }, [{ id: sequence, topic, to: who, by, until: until ?? at + DAY_MS }]);
+  const next = withNotices({ ...schedule, notices }, [
+    { id: sequence, topic, to: who, by, until: until ?? at + DAY_MS },
+  ]);
   return { next, events: [{ type: 'absence.reported', by, who }] };
 }
 
 /** For the schedule of an archived pool. */
 export const retire = (schedule: Schedule): Change =>
-  endSwaps({ ...schedule, notices: [], onCall: undefined, reviewAt: NEVER }, (swap) => (isOpen(swap) ? 'outdated' : undefined));
+  endSwaps({ ...schedule, notices: [], onCall: undefined, reviewAt: NEVER }, (swap) =>
+    isOpen(swap) ? 'outdated' : undefined,
+  );
 
 type Edit = {
   readonly next: Schedule;

@@ -76,7 +76,7 @@ export function answerSwap(
   if (swap === undefined) return err('swap-gone');
   if (by !== (answer === 'cancelled' ? swap.by : swap.to)) return err('swap-not-yours');
   const status = statusAt(swap, context.at);
-  if (status !== 'open') return err(`swap-${status}`);
+  if (status !== 'open') return err(`swap-${status}` as const);
 
   const { next, events } = endSwaps(schedule, (each) => (each === swap ? answer : undefined), by);
   if (answer !== 'accepted') return ok({ next, events });

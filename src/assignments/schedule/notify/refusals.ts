@@ -4,7 +4,8 @@ import { LIMITS } from '../core/limits';
 /** The same on the page and in Slack. */
 export const REFUSALS: Readonly<Record<Refusal, string>> = {
   'no-pool': 'This pool no longer exists.',
-  'changed-meanwhile': 'Someone else has saved this rotation in the meantime. Reload the page, then make your change again.',
+  'changed-meanwhile':
+    'Someone else has saved this rotation in the meantime. Reload the page, then make your change again.',
   'not-available': 'This person is away for some of that time. Choose someone else, or another time.',
   'override-overlaps': 'Another override covers some of that time. Remove it first, or choose another time.',
   'override-gone': 'This override is over or was already removed.',

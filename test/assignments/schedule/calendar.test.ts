@@ -1,0 +1,119 @@
+import { describe, expect, it } from 'vitest';
+import { memberNamed } from '../../../src/assignments/schedule/calendar/match-names';
+import { type NamedShift, readCalendar } from '../../../src/assignments/schedule/calendar/read-calendar';
+import { IDA, JON, KIM, span, time } from './given-schedule';
+
+const calendar = (...events: readonly (readonly string[])[]): string =>
+  ['BEGIN:VCALENDAR', ...events.flatMap((lines) => ['BEGIN:VEVENT', ...lines, 'END:VEVENT']), 'END:VCALENDAR'].join(
+    '\r\n',
+  );
+const read = (text: string): readonly NamedShift[] => readCalendar(text, 'Europe/Helsinki', time('2027-02-01'));
+
+const hours = (date: string, zone = ''): string[] => [`DTSTART${zone}:${date}T090000`, `DTEND${zone}:${date}T170000`];
+const SHIFT = ['UID:a', 'SUMMARY:Ida', ...hours('20270301')];
+const MEMBERS = [
+  { id: IDA, name: 'Ida Mäkelä', email: 'I.Makela@harbor.example' },
+  { id: JON, name: 'Jon Berg', email: 'jberg@harbor.example' },
+  { id: KIM, name: 'Kim Berg' },
+];
+
+describe('situations from real teams', () => {
+  it('A calendar file with long lines and whole-day duties', () => {
+    const attendee = 'ATTENDEE;ROLE=REQ-PARTICIPANT;PARTSTAT=ACCEPTED;CN=Harbor support:mailto:';
+    const shifts = read(
+      calendar(
+        [
+          'UID:a',
+          'DTSTART;VALUE=DATE:20270212',
+          'DTEND;VALUE=DATE:20270213',
+          `${attendee}i.`,
+          ' makela@harbor.example',
+        ],
+        ['UID:b', 'DTSTART;VALUE=DATE:20270213', 'DTEND;VALUE=DATE:20270214', `${attendee}jb`, ' erg@harbor.example'],
+      ),
+    );
+
+    expect(shifts).toMatchObject([
+      span('2027-02-11T22:00', '2027-02-12T22:00'),
+      span('2027-02-12T22:00', '2027-02-13T22:00'),
+    ]);
+    expect(shifts.map(({ name }) => memberNamed(name, MEMBERS))).toEqual([IDA, JON]);
+  });
+});
+
+describe('reading a calendar', () => {
+  it.each([
+    ['no zone, in that of the schedule', '', '07:00'],
+    ['a zone', ';TZID=Asia/Tokyo', '00:00'],
+    ['a zone as Windows names it', ';TZID=Eastern Standard Time', '14:00'],
+  ])('reads a time with %s', (_, zone, utc) => {
+    expect(read(calendar(hours('20270301', zone)))[0]?.from).toBe(time(`2027-03-01T${utc}`));
+  });
+
+  it('leaves no hour uncovered when the clocks go back', () => {
+    const shifts = read(calendar(['DTSTART:20271018T090000', 'DTEND:20271025T090000', 'RRULE:FREQ=WEEKLY;COUNT=3']));
+
+    expect([shifts[1]?.until, shifts[2]?.from]).toEqual([time('2027-11-01T07:00'), time('2027-11-01T07:00')]);
+  });
+
+  it('follows the excluded, moved and cancelled dates of a rule', () => {
+    const shifts = read(
+      calendar(
+        [...SHIFT, 'RRULE:FREQ=DAILY;COUNT=4', 'EXDATE:20270302T090000'],
+        ['UID:a', 'RECURRENCE-ID:20270303T090000', 'SUMMARY:Jon', ...hours('20270310')],
+        ['UID:a', 'RECURRENCE-ID:20270304T090000', 'STATUS:CANCELLED', ...hours('20270304')],
+      ),
+    );
+
+    expect(shifts).toMatchObject([
+      { name: 'Ida', from: time('2027-03-01T07:00') },
+      { name: 'Jon', from: time('2027-03-10T07:00') },
+    ]);
+  });
+
+  it('keeps events that share a UID, unless one revises the other', () => {
+    const other = ['UID:a', ...hours('20270302')];
+
+    expect(read(calendar(SHIFT, other))).toHaveLength(2);
+    expect(read(calendar(SHIFT, [...other, 'SEQUENCE:1']))).toMatchObject([{ from: time('2027-03-02T07:00') }]);
+  });
+
+  it('ignores attendees who declined, and those of an alarm', () => {
+    const alarm = ['BEGIN:VALARM', 'ATTENDEE:mailto:a@harbor.example', 'END:VALARM'];
+
+    expect(read(calendar([...SHIFT, 'ATTENDEE;PARTSTAT=DECLINED:mailto:b@harbor.example', ...alarm]))).toMatchObject([
+      { name: 'Ida' },
+    ]);
+  });
+
+  it('reads a file with a byte order mark, trailing spaces and blank lines', () => {
+    expect(read(`\uFEFF${calendar(SHIFT).replaceAll('\r\n', ' \n\n')}`)).toEqual(read(calendar(SHIFT)));
+  });
+
+  it.each([
+    ['isn’t a calendar', 'Name,From,Until'],
+    ['is incomplete', calendar(SHIFT).slice(0, -20)],
+    ['is larger than 400 KB', calendar(SHIFT).padEnd(400_001)],
+    ['names the unknown time zone “Moon/Tycho”', calendar(hours('20270301', ';TZID=Moon/Tycho'))],
+    ['has an invalid date: “DTSTART:20270230T090000”', calendar(hours('20270230'))],
+    ['needs an end after the start for the event “Ida” on 2027-03-01', calendar(SHIFT.slice(0, -1))],
+    ['needs one start and one end', calendar(['SUMMARY:Ida'])],
+    ['has a repeat rule that Baton can’t read in the event “Ida”', calendar([...SHIFT, 'RRULE:FREQ=OFTEN'])],
+    ['repeats an event in a way', calendar([...SHIFT, 'RDATE:20270305T090000'])],
+    ['has more than 1,000 shifts', calendar([...SHIFT, 'RRULE:FREQ=HOURLY;COUNT=1001'])],
+    ['has no shifts in the next 12 months', calendar(hours('20260301'))],
+  ])('refuses a file that %s', (problem, text) => {
+    expect(() => read(text)).toThrow(problem);
+  });
+});
+
+describe('matching a name', () => {
+  it.each([
+    ['On call: MAKELA, Ida', IDA],
+    ['kim.berg@elsewhere.example', KIM],
+    ['Berg', undefined],
+    ['Jon Berg for Kim Berg', undefined],
+  ])('takes “%s” for %s', (name, member) => {
+    expect(memberNamed(name, MEMBERS)).toBe(member);
+  });
+});

@@ -1,0 +1,197 @@
+import { describe, expect, it } from 'vitest';
+import type { CommandOf, Refusal } from '../../../src/assignments/schedule/core/command';
+import { LIMITS } from '../../../src/assignments/schedule/core/limits';
+import { daysFrom } from '../../../src/assignments/schedule/core/spans';
+import type { AccountId } from '../../../src/shared/brand';
+import { NEVER } from '../../../src/time/instant';
+import { GivenSchedule, IDA, JON, KIM, LEAD, LEO, layer, span, time } from './given-schedule';
+
+describe('saving a rotation', () => {
+  it('passes the turn to the next in line when the person on call is removed', () => {
+    const given = new GivenSchedule();
+    given.save([layer({ people: [KIM, JON] })]);
+
+    expect(given.onCall('2027-02-03', '2027-02-08')).toEqual([JON, KIM]);
+  });
+
+  it('gives the present turn to the person who is named for it', () => {
+    const given = new GivenSchedule();
+    given.save([layer({ current: KIM })]);
+
+    expect(given.onCall('2027-02-03', '2027-02-08')).toEqual([KIM, IDA]);
+  });
+
+  it('refuses a draft of an older revision', () => {
+    expect(new GivenSchedule().save([], {}, 0)).toBe('changed-meanwhile');
+  });
+
+  it('tells only the people whose shifts change', () => {
+    const given = new GivenSchedule();
+    given.save([layer({ people: [IDA, LEO, KIM] })]);
+
+    expect(given.notices.map(({ to }) => to)).toEqual([JON, LEO]);
+  });
+});
+
+describe('an override', () => {
+  it('tells both people, however far ahead it is', () => {
+    const given = new GivenSchedule();
+    given.override(LEO, '2027-06-08', '2027-06-09');
+
+    const changes = [{ ...span('2027-06-08', '2027-06-09'), person: LEO }];
+    expect(given.notices).toMatchObject([
+      { to: IDA, changes },
+      { to: LEO, changes },
+    ]);
+  });
+
+  it('may touch another, but not overlap it', () => {
+    const given = new GivenSchedule();
+    given.override(LEO, '2027-02-04', '2027-02-05');
+
+    expect(given.override(KIM, '2027-02-04T23:59', '2027-02-06')).toBe('override-overlaps');
+    expect(given.override(KIM, '2027-02-05', '2027-02-06')).toBeUndefined();
+  });
+
+  it('is refused for a person who is away', () => {
+    const given = new GivenSchedule();
+    given.absences.set(LEO, [span('2027-02-04T12:00', '2027-02-09')]);
+
+    expect(given.override(LEO, '2027-02-04', '2027-02-05')).toBe('not-available');
+  });
+
+  it('is refused past the limit', () => {
+    const given = new GivenSchedule([]);
+    const refusals = Array.from({ length: LIMITS.overrides + 1 }, (_, day) =>
+      given.run({ type: 'override', by: LEAD, shift: { ...daysFrom(daysFrom(given.now, day).until, 1), person: LEO } }),
+    );
+
+    expect(refusals.slice(-2)).toEqual([undefined, 'too-many-overrides']);
+  });
+});
+
+describe('a swap', () => {
+  const THURSDAY = span('2027-02-04', '2027-02-05');
+  const NEXT_TUESDAY = span('2027-02-09', '2027-02-10');
+  const request = { type: 'request-swap', by: IDA, to: JON, span: THURSDAY } as const;
+  /** The save is the first event. */
+  const ID = 2;
+
+  function requested(more: Partial<CommandOf<'request-swap'>> = {}): GivenSchedule {
+    const given = new GivenSchedule();
+    given.run({ ...request, ...more });
+    return given;
+  }
+  const accept = (given: GivenSchedule, by: AccountId = JON, id = ID): Refusal | undefined =>
+    given.run({ type: 'answer-swap', id, by, answer: 'accepted' });
+
+  it('changes both shifts once it is accepted, and both back when it is undone', () => {
+    const given = requested({ inReturn: NEXT_TUESDAY });
+    expect(given.onCall('2027-02-04', '2027-02-09')).toEqual([IDA, JON]);
+
+    accept(given);
+    expect(given.onCall('2027-02-04', '2027-02-09')).toEqual([JON, IDA]);
+
+    given.run({ type: 'remove-override', by: LEAD, id: ID });
+    expect(given.onCall('2027-02-04', '2027-02-09')).toEqual([IDA, JON]);
+    expect(accept(given)).toBe('swap-undone');
+  });
+
+  it('leaves the shifts of other people alone', () => {
+    const given = requested({ to: LEO, span: span('2027-02-07', '2027-02-09') });
+    accept(given, LEO);
+
+    expect(given.onCall('2027-02-07', '2027-02-08')).toEqual([LEO, JON]);
+  });
+
+  it.each([
+    ['swap-with-self', { to: IDA }],
+    ['not-your-shift', { span: NEXT_TUESDAY }],
+    ['not-their-shift', { to: KIM, inReturn: NEXT_TUESDAY }],
+    ['swap-overlaps', {}],
+  ])('is refused as %s', (refusal, more) => {
+    expect(requested().run({ ...request, ...more })).toBe(refusal);
+  });
+
+  it.each([IDA, LEAD])('cannot be accepted by %s, who was not asked', (by) => {
+    expect(accept(requested(), by)).toBe('swap-not-yours');
+  });
+
+  it('goes to the first of several people who accepts', () => {
+    const given = requested();
+    given.run({ ...request, to: KIM });
+
+    expect([accept(given, KIM, ID + 1), accept(given)]).toEqual([undefined, 'swap-outdated']);
+  });
+
+  it('ends when an override touches its shift, but not for another', () => {
+    const [touched, untouched] = [requested(), requested()];
+    touched.override(LEO, '2027-02-04T18:00', '2027-02-06');
+    untouched.override(LEO, '2027-02-05', '2027-02-06');
+
+    expect([accept(touched), accept(untouched)]).toEqual(['swap-outdated', undefined]);
+  });
+
+  it('cannot be accepted after its shift, even before a review', () => {
+    const given = requested();
+    given.now = THURSDAY.until;
+
+    expect(accept(given)).toBe('swap-expired');
+  });
+
+  it('ends when the person asked leaves the pool', () => {
+    const given = requested();
+    given.members.delete(JON);
+    expect(accept(given)).toBe('swap-not-available');
+
+    given.review('2027-02-03');
+    expect(accept(given)).toBe('swap-outdated');
+  });
+});
+
+describe('a review', () => {
+  it('announces each shift once, and is due again at the hand-over', () => {
+    const given = new GivenSchedule();
+
+    expect(given.review('2027-02-03')).toEqual(['ida: shift-started']);
+    expect(given.review('2027-02-07T23:30')).toEqual([]);
+    expect(given.state.reviewAt).toBe(time('2027-02-08'));
+    expect(given.review('2027-02-08')).toEqual(['jon: shift-started']);
+  });
+
+  it('announces the backup of a person who is away, and reports no gap', () => {
+    const given = new GivenSchedule([layer(), layer({ people: [LEO] })]);
+    given.absences.set(IDA, [span('2027-02-03', '2027-02-05')]);
+
+    expect(given.review('2027-02-03')).toEqual(['leo: shift-started']);
+  });
+
+  it('reports a gap a week ahead, and again only if it grows', () => {
+    const given = new GivenSchedule();
+    given.absences.set(JON, [span('2027-02-10T12:00', '2027-02-11')]);
+
+    expect(given.review('2027-02-03')).toEqual(['ida: shift-started']);
+    expect(given.review('2027-02-04')).toEqual(['lead: gap']);
+    expect(given.review('2027-02-05')).toEqual([]);
+    given.absences.set(JON, [span('2027-02-10T12:00', '2027-02-12')]);
+    expect(given.review('2027-02-06')).toEqual(['lead: gap']);
+  });
+
+  it('reports the end of imported shifts once', () => {
+    const given = new GivenSchedule([]);
+    given.run({ type: 'import', by: LEAD, shifts: [{ ...span('2027-02-05', '2027-02-06'), person: LEO }] });
+
+    expect([given.review('2027-02-03'), given.review('2027-02-20')]).toEqual([['lead: gap'], []]);
+  });
+
+  it('does not report hours that are free on purpose', () => {
+    expect(new GivenSchedule([layer({ handOver: '09:00', end: '17:00' })]).review('2027-02-03')).toEqual([]);
+  });
+
+  it('is never due for an empty schedule', () => {
+    const given = new GivenSchedule([]);
+    given.review('2027-02-03');
+
+    expect(given.state.reviewAt).toBe(NEVER);
+  });
+});
