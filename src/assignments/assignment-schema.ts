@@ -38,6 +38,7 @@ const routing = z.object({
   pool: z.string(),
   poolName: z.string(),
   lead: account,
+  isOnCall: flag,
   takesBack: flag,
   comments: flag,
 });
@@ -127,6 +128,8 @@ const ask = z.object({
 const write = z.object({
   status: z.enum(['owed', 'done', 'forbidden']),
   since: instant,
+  /** Set while it is forbidden. */
+  retryAt: z.optional(instant),
   /** The assignees that it may replace; null for none. Any other is a person's choice. */
   replaces: z.array(z.nullable(account)),
 });

@@ -6,7 +6,7 @@ import { err, ok, type Result } from '../shared/result';
 import type { Assignment, AssignmentEvent } from './assignment-schema';
 import type { Command, Refusal } from './core/command';
 import { decide } from './core/decide';
-import { createAlarm } from './router/alarm';
+import { createAlarm, INDEX_LAG_SECONDS } from './router/alarm';
 import { assignmentCodec, type Scope, type StoredAssignment } from './store';
 
 type Options = ChangeOptions<Assignment, AssignmentEvent>;
@@ -55,7 +55,7 @@ export function createAssignments(ports: Pick<Ports, 'store' | 'clock' | 'queue'
   }
 
   /** Has the router look at open work again, after a change of a pool, a schedule, a table or an absence. */
-  const review = (scope: Scope): Promise<void> => queued(queue.push('commands', { type: 'review-routing', scope }));
+  const review = (scope: Scope): Promise<void> => queued(queue.push('commands', { type: 'review-routing', scope }, INDEX_LAG_SECONDS));
 
   return { handle, handleAll, review, records, load: records.load };
 }

@@ -68,15 +68,18 @@ export function createAssignmentQueries(store: Store) {
     return { ids: page.rows.map(({ key }) => key), cursor: page.cursor };
   }
 
-  /** By priority and age. Each is read again by key, because the index lags behind. */
-  async function allIn(list: List, scope: Scope, most = MOST_LISTED): Promise<readonly StoredAssignment[]> {
+  /** By priority and age. The index lags behind. */
+  async function idsIn(list: List, scope: Scope, most = Number.POSITIVE_INFINITY): Promise<readonly string[]> {
     const ids = new Set<string>();
     for await (const rows of pagesOf(store, queryOf(list, scope))) {
       for (const { key } of rows) ids.add(key);
       if (ids.size >= most) break;
     }
-    return (await byIds([...ids])).filter(({ state }) => listOf(state) === list);
+    return [...ids].slice(0, most);
   }
+
+  const allIn = async (list: List, scope: Scope, most = MOST_LISTED): Promise<readonly StoredAssignment[]> =>
+    (await byIds(await idsIn(list, scope, most))).filter(({ state }) => listOf(state) === list);
 
   /** What is due at `at`, and when the next falls due, if that is before `to`. */
   async function due(at: Instant, to: Instant, most: number): Promise<{ ids: readonly string[]; nextAt?: Instant }> {
@@ -94,6 +97,7 @@ export function createAssignmentQueries(store: Store) {
   return {
     byIds,
     inList,
+    idsIn,
     due,
     waitingIn: (pool: string, most?: number): Promise<readonly StoredAssignment[]> => allIn('waiting', { pool }, most),
     offeredTo: async (person: AccountId): Promise<readonly StoredAssignment[]> =>

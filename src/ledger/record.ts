@@ -36,6 +36,9 @@ export type Codec<S, E> = {
 
 export type CommandId = { readonly id: string; readonly correlation: string };
 
+/** A change that can be repeated safely needs no id. */
+type Cause = { readonly id?: string; readonly correlation: string };
+
 type Decided<S, E> = { readonly next: S; readonly events: readonly E[] };
 
 /** Pure. `sequence` is the number of the first new event. */
@@ -73,7 +76,7 @@ export function createRecords<S, E>({ store, clock, codec }: { store: Store; clo
   }
 
   /** Returns the existing record if the id is taken. */
-  async function create(id: string, command: CommandId, decided: Decided<S, E>): Promise<Applied<S, E>> {
+  async function create(id: string, command: Cause, decided: Decided<S, E>): Promise<Applied<S, E>> {
     const blank = { id, version: 0, sequence: 0, owed: [], commands: [], state: decided.next };
     const stored = advance<S, E>(blank, decided, command, clock.now());
     if ((await store.createEntity(entity, id, toWrite(stored).value)) === 'created') return { stored, repeated: false };
@@ -114,6 +117,11 @@ export function createRecords<S, E>({ store, clock, codec }: { store: Store; clo
     return outcome === 'committed' ? ok({ stored: next, repeated: false }) : 'conflict';
   }
 
+  /** A change that no command asked for, as a conditional write that can be committed together with others. */
+  function stage(stored: Stored<S, E>, decided: Decided<S, E>, correlation: string): EntityWrite {
+    return { ...toWrite(advance(stored, decided, { correlation }, clock.now())), ifVersion: stored.version };
+  }
+
   /** Removes relayed events from the record and writes their audit entries in the same commit. */
   async function strike(paid: Stored<S, E>, sequences: ReadonlySet<number>, proof: readonly EntityWrite[]) {
     for (let attempt = 0; attempt < ATTEMPTS; attempt += 1) {
@@ -128,13 +136,13 @@ export function createRecords<S, E>({ store, clock, codec }: { store: Store; clo
     throw new ConflictError(`${entity} ${paid.id} changed ${ATTEMPTS} times while its events were struck off`);
   }
 
-  return { load, create, change, strike, parse: codec.parse };
+  return { load, create, change, stage, strike, parse: codec.parse };
 }
 
 function advance<S, E>(
   stored: Stored<S, E>,
   { next, events }: Decided<S, E>,
-  command: CommandId,
+  command: Cause,
   at: Instant,
 ): Stored<S, E> {
   const added = events.map((event, index) => ({
@@ -149,6 +157,6 @@ function advance<S, E>(
     sequence: stored.sequence + events.length,
     state: next,
     owed: [...stored.owed, ...added],
-    commands: [...stored.commands, command.id].slice(-REMEMBERED_COMMANDS),
+    commands: command.id === undefined ? stored.commands : [...stored.commands, command.id].slice(-REMEMBERED_COMMANDS),
   };
 }

@@ -108,6 +108,10 @@ const FACT_OF = new Map([
   ['priority', 'priority'],
 ]);
 
+/** The field that a fact comes from. Undefined for the project, which is part of the key. */
+export const fieldOf = (fact: string): string | undefined =>
+  fact.startsWith('field:') ? fact.slice('field:'.length) : [...FACT_OF].find(([, name]) => name === fact)?.[0];
+
 const factsOf = (values: ReadonlyMap<string, readonly string[]>): Facts =>
   Object.fromEntries(
     [...values].flatMap(([field, found]) => {

@@ -84,6 +84,6 @@ export function dueAt(assignment: Assignment): Instant | undefined {
       return escalation === undefined ? Math.min(phase.retryAt, phase.escalateAt) : phase.retryAt;
     case 'suggested':
     case undefined:
-      return undefined;
+      return write?.retryAt;
   }
 }

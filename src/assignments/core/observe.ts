@@ -1,6 +1,6 @@
-import type { AccountId } from '../../shared/brand';
+import type { AccountId, Instant } from '../../shared/brand';
 import type { Assignment, Item } from '../assignment-schema';
-import { isStarted, isUnwritten, progressOf } from './assignment';
+import { isStarted, isUnwritten, nomineeOf, progressOf } from './assignment';
 import { emit, endSearch, followJira, set, setSearch, startSearch, type Transition, withdraw } from './transition';
 
 /** Brings an assignment in line with its work item as Jira shows it now. */
@@ -12,12 +12,12 @@ export function observe(t: Transition, item: Item): Transition {
 
   const isManual = isManualChange(before, item);
   const chooser = before.unread?.assigned?.to === item.assignee ? before.unread?.assigned?.by : undefined;
-  if (before.closed !== undefined || before.item.space !== item.space) {
-    const open = set(seen, { closed: undefined });
-    // Workflows and moves often empty the assignee. That is no release.
-    if (isManual && item.assignee !== undefined) return override(open, chooser);
-    return before.closed === undefined ? move(open, by) : reopen(open, by);
-  }
+  const hasArrived = before.closed !== undefined || before.item.space !== item.space;
+  const open = set(seen, { closed: undefined });
+  // Workflows and moves often empty the assignee. That is no release.
+  if (hasArrived && isManual && item.assignee !== undefined) return override(open, chooser);
+  if (before.closed !== undefined) return reopen(open, by);
+  if (hasArrived) return move(open, by);
 
   const checked = before.item.security === item.security ? seen : setSearch(seen, { hiddenFrom: undefined });
   return noteProgress(isManual ? overrideOrTakeBack(checked, chooser) : confirmIfWritten(checked), before, by);
@@ -79,8 +79,25 @@ const confirmIfWritten = (t: Transition): Transition =>
 /** Jira shows the holder as the assignee. */
 export function confirmWrite(t: Transition): Transition {
   const { item, holder, write } = t.next;
-  const written = set(t, { item: { ...item, assignee: holder?.id }, write: write && { ...write, status: 'done' } });
+  const written = set(t, { item: { ...item, assignee: holder?.id }, write: write && { ...write, status: 'done', retryAt: undefined } });
   return emit(written, { type: 'assignment.written', to: holder?.id });
+}
+
+/** Jira does not let Baton assign. That is reported once. */
+export function forbidWrite(t: Transition, retryAt: Instant): Transition {
+  const { write, holder } = t.next;
+  const forbidden = set(t, { write: write && { ...write, status: 'forbidden', retryAt } });
+  return write?.status === 'owed' ? emit(forbidden, { type: 'assignment.forbidden', to: holder?.id }) : forbidden;
+}
+
+/** Baton cannot tell a hidden work item from a deleted one. Its search pauses until Jira shows it again. */
+export function hide(t: Transition, until: Instant): Transition {
+  const { postponed, escalation, closed } = t.next;
+  if (closed !== undefined) return set(t, { unread: undefined, postponed: undefined });
+  const hidden = set(t, { postponed: { since: postponed?.since ?? t.at, until, isHidden: true } });
+  if (nomineeOf(t.next) === undefined && escalation === undefined) return hidden;
+  const paused = setSearch(set(hidden, { escalation: undefined }), { phase: { type: 'due' } });
+  return emit(paused, { type: 'assignment.withdrawn', because: 'hidden' });
 }
 
 const PROGRESS_EVENTS = {

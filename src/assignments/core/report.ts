@@ -43,27 +43,33 @@ export function open(report: Report, space: Pick<RoutedSpace, 'siteUrl' | 'since
  * events never matters. Undefined if there is nothing new.
  */
 export function applyReport(t: Transition, report: Report): Transition | undefined {
-  const { item: known, search, postponed, closed, unread } = t.next;
-  const { item, by, replaced, isOwn, isIncomplete } = report;
+  const { item: known, postponed, closed, unread } = t.next;
+  const { item, by, replaced, isOwn } = report;
   if (closed?.isDeleted) return undefined;
   if (isOwn && replaced !== undefined) return giveBack(t, report);
-
-  const isNewer = item.updatedAt > known.updatedAt;
-  const mayUnblock = search?.phase.type === 'waiting' ? isNewer : postponed?.isHidden;
-  const isDifferent = COMPARED.some((name) => item[name] !== known[name]) || (isNewer && replaced !== undefined);
-  if (!isDifferent && !isIncomplete && !mayUnblock) return undefined;
+  if (!isNews(t.next, report)) return undefined;
 
   const isLatest = replaced !== undefined && item.updatedAt >= (unread?.assigned?.at ?? 0);
   const assigned = isLatest ? { at: item.updatedAt, to: item.assignee, by } : unread?.assigned;
   const noted = set(t, { unread: { by: item.updatedAt < known.updatedAt ? unread?.by : by, assigned } });
-  if (isNewer && !mayUnblock && continues(t.next, report)) return observe(noted, { ...known, ...item });
+  if (continues(t.next, report)) return observe(noted, { ...known, ...item });
   return postponed?.isHidden ? set(noted, { postponed: { ...postponed, until: t.at } }) : noted;
 }
 
 const COMPARED = ['key', 'title', 'space', 'assignee', 'progress'] as const;
 
+function isNews({ item: known, search, postponed, unread }: Assignment, report: Report): boolean {
+  const { item, replaced, arrival, isIncomplete } = report;
+  if (isIncomplete || arrival !== undefined || postponed?.isHidden) return true;
+  if (COMPARED.some((name) => item[name] !== known[name])) return true;
+  // An edit can change the rule for work that waits, and can outdate what the router is reading.
+  const isSensitive = replaced !== undefined || search?.phase.type === 'waiting' || unread !== undefined;
+  return isSensitive && item.updatedAt > known.updatedAt;
+}
+
 function continues(assignment: Assignment, { item, replaced, isIncomplete }: Report): boolean {
-  const { item: known, unread, postponed } = assignment;
+  const { item: known, unread, postponed, search } = assignment;
+  if (item.updatedAt <= known.updatedAt || search?.phase.type === 'waiting') return false;
   if (isIncomplete || unread !== undefined || postponed !== undefined || isUnwritten(assignment)) return false;
   return item.space === known.space && (replaced ?? item).assignee === known.assignee;
 }

@@ -57,6 +57,7 @@ function adopt(t: Transition, { table, index, rule, team, demand, search, hidden
     pool: team.id,
     poolName: team.name,
     lead: team.lead,
+    isOnCall: rule.strategy === 'on-call' || undefined,
     takesBack: rule.takesBack || undefined,
     comments: rule.comments || undefined,
   };

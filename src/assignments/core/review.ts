@@ -2,13 +2,13 @@ import type { AccountId } from '../../shared/brand';
 import { isStarted, isUnwritten } from './assignment';
 import type { Departure } from './codes';
 import type { Team } from './team';
-import { emit, escalate, followJira, reject, set, setSearch, startSearch, type Transition } from './transition';
+import { emit, escalate, followJira, reject, set, setSearch, startSearch, type Transition, withdraw } from './transition';
 
 /** What the router knows about the people around one work item. */
 export type Roster = {
   /** By pool id. */
   readonly teams: ReadonlyMap<string, Team>;
-  /** These two also cover its holder and its nominee if they are in no pool. */
+  /** Among its holder, its nominee and a person who was named for it. */
   readonly inactive: ReadonlySet<AccountId>;
   readonly away: ReadonlySet<AccountId>;
   /** Jira has just said that they may not see it. */
@@ -21,6 +21,15 @@ const PROFILE_AGE_MS = 86_400_000;
 /** Ends an offer whose time is over, and takes work from people who cannot keep it. */
 export const review = (t: Transition, roster: Roster): Transition =>
   reviewHolder(reviewNominee(followPool(t, roster), roster), roster);
+
+/** Where routing is off, offers are withdrawn and work does not count as load. */
+export function followSwitch(t: Transition, isOn: boolean): Transition {
+  const { withdrawn, search, closed, holder, escalation } = t.next;
+  if (closed !== undefined || isOn !== (withdrawn === 'turned-off')) return t;
+  if (isOn) return set(t, { withdrawn: undefined });
+  const hasButtons = search !== undefined || escalation !== undefined || holder?.round !== undefined;
+  return hasButtons ? withdraw(t, 'turned-off') : set(t, { withdrawn: 'turned-off' });
+}
 
 /** `pool` is the one that Baton chose them from. */
 export function departureOf(person: AccountId, pool: string | undefined, roster: Roster): Departure | undefined {

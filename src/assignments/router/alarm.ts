@@ -5,6 +5,8 @@ import type { Instant } from '../../shared/brand';
 const WINDOW_SECONDS = 3;
 /** How long a change may take to show in the router's work list. */
 export const INDEX_LAG_SECONDS = 3;
+/** More than the time between two sweeps, each of which wakes the router if anything falls due that soon. */
+export const LOOK_AHEAD_MS = 6 * 60_000;
 const WINDOW_KEY = 'router:window';
 const ALARM_KEY = 'router:alarm';
 const TTL_SECONDS = 3_600;
@@ -32,6 +34,7 @@ export function createAlarm({ store, clock, queue }: Pick<Ports, 'store' | 'cloc
 
     /** Does nothing if an earlier alarm is set, whose run will set the next. */
     async at(dueAt: Instant): Promise<void> {
+      if (dueAt > clock.now() + LOOK_AHEAD_MS) return;
       const set = await read(ALARM_KEY);
       const now = clock.now();
       const delaySeconds = Math.max(INDEX_LAG_SECONDS, Math.ceil((dueAt - now) / 1_000));

@@ -1,0 +1,105 @@
+import type { WorkItem } from '../../atlassian/jira-work-items';
+import { untilWritten } from '../../ledger/document';
+import type { Ports } from '../../ports';
+import { toAccountId } from '../../shared/brand';
+import { inParallel } from '../../shared/parallel';
+import { NEVER } from '../../time/instant';
+import type { Assignments } from '../assignments';
+import { assignmentId, dueAt } from '../core/assignment';
+import { close } from '../core/observe';
+import { applyReport, open, type Report } from '../core/report';
+import { begin, type Now, type Transition } from '../core/transition';
+import { parseSpace, spaceRef } from '../definition/space-row';
+import type { RoutedSpace } from '../definition/table-schema';
+import { createAlarm } from '../router/alarm';
+import { createAssignmentQueries, type StoredAssignment } from '../store';
+import type { RoutingEvent, WorkItemEvent } from './event';
+import { toReportedItem } from './item';
+
+type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'correlation'> & { assignments: Pick<Assignments, 'records'> };
+
+export type Intake = {
+  /** `rows` holds what `refsOf` names. */
+  event(event: RoutingEvent, rows: ReadonlyMap<string, unknown>): Promise<void>;
+  /** Takes in work items that a search has found. */
+  found(space: RoutedSpace, items: readonly WorkItem[]): Promise<void>;
+};
+
+/** Both return undefined if there is nothing to store. */
+type Update = { create?(now: Now): Transition | undefined; change(t: Transition): Transition | undefined };
+
+const AT_ONCE = 4;
+
+/** Notes what Jira reports in the work item's own record, and wakes the router. It never calls Jira. */
+export function createIntake(deps: Deps): Intake {
+  const { store, clock, queue, correlation } = deps;
+  const { records } = deps.assignments;
+  const alarm = createAlarm(deps);
+
+  /** Returns what was stored. */
+  function update(id: string, current: StoredAssignment | undefined, how: Update): Promise<Transition | false> {
+    let stored = current;
+    return untilWritten<Transition | false>(id, async () => {
+      const now = { at: clock.now(), sequence: (stored?.sequence ?? 0) + 1 };
+      const t = stored === undefined ? how.create?.(now) : how.change(begin(stored.state, now));
+      if (t === undefined) return false;
+      if (await write(id, stored, t)) return t;
+      stored = await records.load(id);
+      return undefined;
+    });
+  }
+
+  const write = async (id: string, stored: StoredAssignment | undefined, t: Transition): Promise<boolean> =>
+    stored === undefined
+      ? !(await records.create(id, { correlation }, t)).repeated
+      : (await store.commit([records.stage(stored, t, correlation)])) === 'committed';
+
+  return {
+    async event(event, rows) {
+      if (!('issue' in event)) {
+        return queue.push('commands', { type: 'review-routing', scope: { space: event.project.id }, reads: true });
+      }
+      const id = assignmentId(event.issue.id);
+      const space = parseSpace(rows.get(spaceRef(event.issue.fields.project.id).key));
+      const how: Update =
+        event.eventType === 'avi:jira:deleted:issue'
+          ? { change: (t) => close(t, { by: event.atlassianId ?? undefined, isDeleted: true }) }
+          : reporting(toReport(event, space), space);
+      const t = await update(id, rows.has(id) ? records.parse(rows.get(id)) : undefined, how);
+      // In a burst, the events of a change that leaves the router nothing to do wait for the sweep.
+      if (t && (t.events.length > 0 || (dueAt(t.next) ?? NEVER) <= t.at)) await alarm.soon([id]);
+    },
+
+    async found(space, items) {
+      const stored = await createAssignmentQueries(store).byIds(items.map(({ id }) => assignmentId(id)));
+      const known = new Map(stored.map((each) => [each.id, each]));
+      const changed = await inParallel(AT_ONCE, items, async (item) => {
+        const id = assignmentId(item.id);
+        return (await update(id, known.get(id), reporting({ item: toReportedItem(item, space) }, space))) ? [id] : [];
+      });
+      if (changed.flat().length > 0) await alarm.now(changed.flat());
+    },
+  };
+}
+
+const reporting = (report: Report, space: RoutedSpace | undefined): Update => ({
+  create: (now) => (space?.isOn ? open(report, space, now) : undefined),
+  change: (t) => applyReport(t, report),
+});
+
+function toReport({ issue, changelog, atlassianId, selfGenerated }: WorkItemEvent, space: RoutedSpace | undefined): Report {
+  const changeOf = (...names: readonly (string | undefined)[]) =>
+    changelog?.items.find(({ field, fieldId }) => names.includes(field) || names.includes(fieldId ?? field));
+  const assignee = changeOf('assignee');
+  const formerStatus = changeOf('status')?.from ?? '';
+  const wasClosed = space?.doneStatuses.includes(formerStatus) || space?.statusMap[formerStatus] === 'closed';
+  const reopened = wasClosed ? 'reopened' : undefined;
+  return {
+    item: toReportedItem(issue, space),
+    by: atlassianId ?? undefined,
+    isOwn: selfGenerated,
+    replaced: assignee && { assignee: assignee.from ? toAccountId(assignee.from) : undefined },
+    arrival: changeOf('Key', 'project') === undefined ? reopened : 'moved',
+    isIncomplete: changeOf('Flagged', space?.flagField, 'security') !== undefined,
+  };
+}

@@ -1,0 +1,59 @@
+import type { WorkItem } from '../../atlassian/jira-work-items';
+import type { Instant } from '../../shared/brand';
+import { asRecord } from '../../shared/parse';
+import { factsOf } from '../../subjects/core/condition';
+import { personOf, textsOf } from '../../subjects/field-value';
+import { fieldOf, toWorkItemState } from '../../subjects/work-item';
+import type { Item } from '../assignment-schema';
+import type { Progress } from '../core/codes';
+import type { ItemFacts } from '../core/match';
+import type { Report } from '../core/report';
+import type { RoutedSpace, Rule } from '../definition/table-schema';
+
+/** The fields that every event carries. */
+export const REPORTED_FIELDS = ['summary', 'project', 'status', 'assignee', 'created', 'updated'] as const;
+
+const BY_CATEGORY: ReadonlyMap<unknown, Progress> = new Map([
+  ['indeterminate', 'in-progress'],
+  ['done', 'closed'],
+]);
+
+/** Everything that routing reads of a work item in this space. */
+export function fieldsFor(space: Pick<RoutedSpace, 'flagField'> | undefined, rules: readonly Rule[]): readonly string[] {
+  const facts = rules.flatMap(({ when, skillsFrom }) => [...(when ? factsOf(when) : []), skillsFrom ?? '']);
+  const own = [...facts.map(fieldOf), space?.flagField].filter((field) => field !== undefined);
+  return [...new Set([...REPORTED_FIELDS, 'security', 'priority', 'reporter', 'parent', 'components', ...own])];
+}
+
+/** Of a project, a status, a parent or a security level. */
+export function idOf(value: unknown): string | undefined {
+  const { id } = asRecord(value);
+  return typeof id === 'string' || typeof id === 'number' ? String(id) : undefined;
+}
+
+const instantOf = (value: unknown): Instant => Date.parse(String(value)) || 0;
+
+export function toReportedItem({ id, key, fields }: WorkItem, space: RoutedSpace | undefined): Report['item'] {
+  const category = asRecord(asRecord(fields.status).statusCategory).key;
+  return {
+    id,
+    key,
+    title: textsOf(fields.summary)[0] ?? key,
+    space: idOf(fields.project) ?? 'none',
+    createdAt: instantOf(fields.created),
+    updatedAt: instantOf(fields.updated),
+    assignee: personOf(fields.assignee),
+    progress: space?.statusMap[idOf(fields.status) ?? ''] ?? BY_CATEGORY.get(category) ?? 'to-do',
+  };
+}
+
+export const toItem = (workItem: WorkItem, space: RoutedSpace | undefined): Item => ({
+  ...toReportedItem(workItem, space),
+  isFlagged: textsOf(workItem.fields[space?.flagField ?? '']).length > 0 || undefined,
+  security: idOf(workItem.fields.security),
+});
+
+export const toItemFacts = (workItem: WorkItem): ItemFacts => ({
+  facts: toWorkItemState(workItem, '').facts,
+  reporter: personOf(workItem.fields.reporter),
+});

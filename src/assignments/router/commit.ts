@@ -1,0 +1,94 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { AccountId } from '../../shared/brand';
+import { inChunks, inParallel } from '../../shared/parallel';
+import type { Ask } from '../assignment-schema';
+import { IDLE } from '../core/team';
+import { set } from '../core/transition';
+import { MAX_BUNDLE_MEMBERS } from '../notify/bundles';
+import type { StoredStep } from './plan';
+import type { Run } from './run';
+import { type StoredWorker, toWorkerWrite } from './workers';
+
+const WRITES_PER_COMMIT = 25;
+/** More asks of one kind for one person become one message. */
+const SINGLE_ASKS = 3;
+const AT_ONCE = 4;
+
+/** The message that a step adds. */
+const newAskOf = ({ stored, transition }: StoredStep): Ask | undefined =>
+  transition.next.asks.findLast(({ round }) => round > stored.sequence);
+
+/** Stores the bundles that these steps need, and returns the steps with their asks in them. */
+export async function bundleAsks({ bundles, ids }: Run, steps: readonly StoredStep[]): Promise<readonly StoredStep[]> {
+  const groups = new Map<string, { readonly id: string; readonly ask: Ask }[]>();
+  for (const step of steps) {
+    const ask = newAskOf(step);
+    // A person's own words have no place in a list, and urgent work must not hide in one.
+    if (ask === undefined || step.transition.next.search?.reason !== undefined) continue;
+    const key = `${ask.kind} ${ask.to} ${step.transition.next.routing?.isOnCall}`;
+    groups.set(key, groups.get(key) ?? []).get(key)?.push({ id: step.stored.id, ask });
+  }
+
+  const bundleOf = new Map<Ask, string>();
+  const lists = [...groups.values()].flatMap((group) => inChunks(MAX_BUNDLE_MEMBERS, group));
+  await inParallel(AT_ONCE, lists, async (list) => {
+    const [first] = list;
+    if (first === undefined || list.length <= SINGLE_ASKS) return;
+    const id = ids.next('bdl');
+    const members = list.map((each) => ({ id: each.id, round: each.ask.round }));
+    await bundles.create({ id, kind: first.ask.kind, to: first.ask.to, members });
+    for (const { ask } of list) bundleOf.set(ask, id);
+  });
+  return steps.map((step) => {
+    const asks = step.transition.next.asks.map((ask) => (bundleOf.has(ask) ? { ...ask, bundle: bundleOf.get(ask) } : ask));
+    return { ...step, transition: set(step.transition, { asks }) };
+  });
+}
+
+/**
+ * Stores each work item together with the people whose load it changes, and yields the steps that are done. It stops at
+ * the first conflict, because later steps count on the loads that earlier ones left.
+ */
+export async function* commitSteps(
+  { store, assignments, correlation }: Run,
+  steps: readonly StoredStep[],
+  loaded: ReadonlyMap<AccountId, StoredWorker>,
+): AsyncGenerator<StoredStep> {
+  const versions = new Map([...loaded].map(([id, { version }]) => [id, version]));
+  const changed = new Set(steps.filter(isChange));
+
+  // A transaction cannot create a row conditionally.
+  const missing = [...workersIn(steps).keys()].filter((id) => !versions.has(id));
+  await inParallel(AT_ONCE, missing, (id) => {
+    const { entity, key, value } = toWorkerWrite(id, IDLE, 0);
+    return store.createEntity(entity, key, value);
+  });
+
+  for (const batch of inTransactions([...changed])) {
+    const workers = [...workersIn(batch)];
+    const outcome = await store.commit([
+      ...batch.map(({ stored, transition }) => assignments.records.stage(stored, transition, correlation)),
+      ...workers.map(([id, worker]) => toWorkerWrite(id, worker, versions.get(id) ?? 1)),
+    ]);
+    if (outcome === 'conflict') return;
+    for (const [id] of workers) versions.set(id, (versions.get(id) ?? 1) + 1);
+    yield* batch;
+  }
+  yield* steps.filter((step) => !changed.has(step));
+}
+
+const isChange = ({ stored, transition }: StoredStep): boolean =>
+  transition.events.length > 0 || !isDeepStrictEqual(JSON.parse(JSON.stringify(transition.next)), stored.state);
+
+/** Each as the last of these steps leaves them. */
+const workersIn = (steps: readonly StoredStep[]): StoredStep['workers'] => new Map(steps.flatMap(({ workers }) => [...workers]));
+
+function inTransactions(steps: readonly StoredStep[]): readonly (readonly StoredStep[])[] {
+  const batches: StoredStep[][] = [];
+  for (const step of steps) {
+    const last = batches.at(-1);
+    if (last !== undefined && last.length + 1 + workersIn([...last, step]).size <= WRITES_PER_COMMIT) last.push(step);
+    else batches.push([step]);
+  }
+  return batches;
+}

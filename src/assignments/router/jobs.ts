@@ -1,0 +1,81 @@
+import { inParallel } from '../../shared/parallel';
+import type { Assignment } from '../assignment-schema';
+import { assignmentId, nomineeOf, spaceKeyOf } from '../core/assignment';
+import type { Match } from '../core/match';
+import { followSwitch, type Roster, review } from '../core/review';
+import { type Job, needsPerson } from '../core/step';
+import { type Transition, withdraw } from '../core/transition';
+import { idOf, toItemFacts } from '../jira/item';
+import type { StoredAssignment } from '../store';
+import type { Run } from './run';
+import type { Synced } from './sync';
+
+export type StoredJob = Job & { readonly stored: StoredAssignment };
+
+const NO_ROSTER: Roster = { teams: new Map(), inactive: new Set(), away: new Set(), hiddenFrom: [] };
+const AT_ONCE = 8;
+
+/** Looks up the rule and the people that each work item's next step depends on. */
+export const prepareJobs = (run: Run, all: readonly Synced[]): Promise<readonly StoredJob[]> =>
+  inParallel(AT_ONCE, all, async (synced) => {
+    const { stored, transition } = synced;
+    try {
+      return { stored, ...(await prepare(run, synced)) };
+    } catch (error) {
+      return { stored, ...settled(run.postpone(transition, error, stored.state.postponed?.since)) };
+    }
+  });
+
+const settled = (transition: Transition): Job => ({ transition, roster: NO_ROSTER });
+
+async function prepare(run: Run, synced: Synced): Promise<Job> {
+  const { space } = await run.tableIn(synced.transition.next.item.space);
+  const switched = followSwitch(synced.transition, space?.isOn === true);
+  const { closed, postponed, routing, search } = switched.next;
+  if (!space?.isOn || closed !== undefined || postponed !== undefined) return settled(switched);
+  if (routing === undefined && search === undefined) return settled(switched);
+  if (routing === undefined && !(await run.isLicensed())) return settled(withdraw(switched, 'not-licensed'));
+
+  const t = review(switched, await rosterOf(run, switched.next, synced));
+  if (!needsPerson(t.next)) return settled(t);
+  const match = await matchOf(run, t.next, synced);
+  // Without the work item's fields it stays due, and the next pass reads them.
+  if (match === undefined) return settled(synced.workItem === undefined ? t : withdraw(t, 'no-rule'));
+  const roster = await rosterOf(run, t.next, synced, match);
+  return { transition: t, roster, match: { ...match, table: space.tableVersion } };
+}
+
+/** A round keeps its rule. Only work that waits follows an edit. */
+async function matchOf(run: Run, { item, search, routing }: Assignment, { workItem }: Synced): Promise<Match | undefined> {
+  const { space, rules, match } = await run.tableIn(item.space);
+  const rule = routing && routing.table === space?.tableVersion ? rules[routing.rule] : undefined;
+  const kept = routing && rule && search?.demand && { index: routing.rule, rule, demand: search.demand };
+  if (workItem === undefined || (kept !== undefined && search?.phase.type !== 'waiting')) return kept;
+
+  const found = match(toItemFacts(workItem));
+  const parentId = idOf(workItem.fields.parent);
+  if (parentId === undefined || !found?.rule.prefer.includes('parent')) return found;
+  const parent = (await run.assignments.records.load(assignmentId(parentId)))?.state;
+  return { ...found, demand: { ...found.demand, parentHolder: parent && (parent.holder?.id ?? nomineeOf(parent)) } };
+}
+
+async function rosterOf(run: Run, state: Assignment, { hiddenFrom = [] }: Synced, match?: Match): Promise<Roster> {
+  const { item, routing, holder, search } = state;
+  const pools = match === undefined ? [routing?.pool] : [search?.pool, match.rule.pool, match.rule.fallbackPool];
+  const teams = given(await inParallel(AT_ONCE, given([...pools, holder?.pool]), (id) => run.team(id, spaceKeyOf(item))));
+  const members = teams.flatMap((team) => team.members);
+  const people = await inParallel(
+    AT_ONCE,
+    given([holder?.id, nomineeOf(state), search?.to]),
+    async (id) => members.find((member) => member.id === id) ?? run.presenceOf(id),
+  );
+  return {
+    teams: new Map(teams.map((team) => [team.id, team])),
+    inactive: new Set(people.filter(({ isActive }) => !isActive).map(({ id }) => id)),
+    away: new Set(people.filter(({ isAway }) => isAway).map(({ id }) => id)),
+    hiddenFrom,
+  };
+}
+
+/** Each once. */
+const given = <T>(all: readonly (T | undefined)[]): readonly T[] => [...new Set(all)].filter((each) => each !== undefined);

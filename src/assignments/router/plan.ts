@@ -1,0 +1,57 @@
+import type { AccountId } from '../../shared/brand';
+import { inChunks, inParallel } from '../../shared/parallel';
+import { compareJobs, type Step, takeSteps } from '../core/step';
+import type { Workers } from '../core/team';
+import { setSearch } from '../core/transition';
+import type { StoredJob } from './jobs';
+import type { Run } from './run';
+
+export type StoredStep = StoredJob & Step;
+
+/** One refusal changes all later choices, so only a few are checked at a time. */
+const CHECKED_AT_ONCE = 10;
+
+/**
+ * Decides the jobs in order. Asking Jira who may see a work item costs 3 points per person, so it is asked only about
+ * those who are chosen. Jobs for which the time runs out are left out.
+ */
+export async function planSteps(run: Run, jobs: readonly StoredJob[], before: Workers): Promise<readonly StoredStep[]> {
+  const workers = new Map(before);
+  const planned: StoredStep[] = [];
+  for (const some of inChunks(CHECKED_AT_ONCE, jobs.toSorted(compareJobs))) {
+    if (planned.length > 0 && run.isLate() && some.every(({ match }) => match !== undefined)) break;
+    for (const step of await checkedSteps(run, some, workers)) {
+      planned.push(step);
+      for (const [id, worker] of step.workers) workers.set(id, worker);
+    }
+  }
+  return planned;
+}
+
+async function checkedSteps(run: Run, jobs: readonly StoredJob[], workers: Workers): Promise<readonly StoredStep[]> {
+  const steps = takeSteps(jobs, workers);
+  const checked = await inParallel(CHECKED_AT_ONCE, [...jobs.entries()], ([n, job]) => check(run, job, chosenIn(steps[n])));
+  if (checked.every((job, n) => job === jobs[n])) return steps;
+  // Refusals are stored with the work item, so the next run goes on from here.
+  return run.isLate() ? takeSteps(checked.map((job) => ({ ...job, match: undefined })), workers) : checkedSteps(run, checked, workers);
+}
+
+function chosenIn(step: Step | undefined): AccountId | undefined {
+  const resolved = step?.transition.events.findLast((event) => event.type === 'assignment.resolved');
+  return resolved?.outcome === 'shadow' ? undefined : resolved?.to;
+}
+
+/** Returns the same job if the choice stands. */
+async function check(run: Run, job: StoredJob, chosen: AccountId | undefined): Promise<StoredJob> {
+  const { transition, roster, stored } = job;
+  try {
+    if (chosen === undefined || (await run.maySee(transition.next, chosen))) return job;
+    return {
+      ...job,
+      transition: setSearch(transition, { hiddenFrom: [...(transition.next.search?.hiddenFrom ?? []), chosen] }),
+      roster: { ...roster, hiddenFrom: [...roster.hiddenFrom, chosen] },
+    };
+  } catch (error) {
+    return { ...job, match: undefined, transition: run.postpone(transition, error, stored.state.postponed?.since) };
+  }
+}

@@ -1,0 +1,29 @@
+import type { Ports } from '../../ports';
+import { inChunks } from '../../shared/parallel';
+
+const PER_TASK = 10;
+/** At this pace, a burst uses less than half of what Forge's store allows in a minute. */
+const SECONDS_PER_RECORD = 0.24;
+const LONGEST_DELAY_SECONDS = 900;
+/** Until when earlier runs have queued relays. Without this note, they only come sooner. */
+const BOOKED_KEY = 'router:relays';
+
+/** Queues the relays of a run. `urgent` records go at once, and so do all if they are few. */
+export async function queueRelays(
+  { store, clock, queue }: Pick<Ports, 'store' | 'clock' | 'queue'>,
+  urgent: readonly string[],
+  others: readonly string[] = [],
+): Promise<void> {
+  const [first, paced] = others.length <= PER_TASK ? [[...urgent, ...others], []] : [urgent, others];
+  // Forge repeats the task of a single record if it fails. For several, the sweep does.
+  const tasks = inChunks(PER_TASK, first).map((ids) => ({ task: { id: ids.length === 1 ? ids[0] : ids } }));
+  if (tasks.length > 0) await queue.pushAll('relay', tasks);
+  if (paced.length === 0) return;
+
+  const now = clock.now();
+  const bookedUntil = Number((await store.getMany([{ key: BOOKED_KEY }])).get(BOOKED_KEY) ?? 0);
+  const delayOf = (nth: number): number =>
+    Math.min(Math.round(Math.max(0, bookedUntil - now) / 1_000 + nth * SECONDS_PER_RECORD), LONGEST_DELAY_SECONDS);
+  await queue.pushAll('relay', inChunks(PER_TASK, paced).map((id, n) => ({ task: { id }, delaySeconds: delayOf(n * PER_TASK) })));
+  await store.setMany([{ key: BOOKED_KEY, value: now + delayOf(paced.length) * 1_000 }], LONGEST_DELAY_SECONDS);
+}

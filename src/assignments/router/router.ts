@@ -1,0 +1,132 @@
+import { createLease } from '../../ledger/lease';
+import type { AccountId, Instant } from '../../shared/brand';
+import { ConflictError, describeError, UnreadableError } from '../../shared/errors';
+import { inParallel } from '../../shared/parallel';
+import { NEVER } from '../../time/instant';
+import { carriersOf, dueAt } from '../core/assignment';
+import { relievedOf } from '../core/step';
+import type { StoredAssignment } from '../store';
+import { createAlarm, LOOK_AHEAD_MS } from './alarm';
+import { bundleAsks, commitSteps } from './commit';
+import { prepareJobs, type StoredJob } from './jobs';
+import { planSteps, type StoredStep } from './plan';
+import { queueRelays } from './relays';
+import { openRun, type RouterDeps, type Run } from './run';
+import { createSync, type Sync } from './sync';
+import { loadWorkers } from './workers';
+
+/** Assignments to look at besides those that are due. With `reads`, they are compared with Jira. */
+export type Errand = { readonly ids?: readonly string[]; readonly reads?: boolean };
+
+export type Router = {
+  /** Returns the ids of the errand that it did not get to. */
+  run(errand: Errand): Promise<readonly string[]>;
+};
+
+const MOST_PER_RUN = 500;
+/** A work item can need several: one that moves it, one that chooses a person, one that writes to Jira. */
+const PASSES = 5;
+/** Of each pool, when a place becomes free. */
+const MOST_WOKEN = 200;
+
+/**
+ * Does whatever is due: reads Jira, chooses people and writes assignees. One runs at a time, so that a burst is decided
+ * in order, and no two parts of Baton write the same assignee.
+ */
+export function createRouter(deps: RouterDeps): Router {
+  const hold = createLease(deps);
+  const alarm = createAlarm(deps);
+
+  async function work({ ids = [], reads = false }: Errand, done: Map<string, StoredStep>): Promise<Instant> {
+    const run = openRun(deps);
+    const sync = createSync(run);
+    const due = await run.queries.due(run.at, run.at + LOOK_AHEAD_MS, MOST_PER_RUN);
+    const reread = new Set(reads ? ids : []);
+    let left: ReadonlySet<string> = new Set([...ids, ...due.ids]);
+
+    for (let passes = 0; passes < PASSES && left.size > 0; passes += 1) {
+      left = await pass(run, sync, { ids: left, reread, done });
+      if (run.isLate()) break;
+    }
+    const next = [...done.values()].map(({ transition }) => dueAt(transition.next) ?? NEVER);
+    return left.size > 0 ? run.at : Math.min(due.nextAt ?? NEVER, ...next);
+  }
+
+  return {
+    async run(errand) {
+      const { ids = [] } = errand;
+      const done = new Map<string, StoredStep>();
+      try {
+        await alarm.at(await hold('route', () => work(errand, done)));
+      } catch (error) {
+        if (!(error instanceof ConflictError)) throw error;
+        await alarm.soon([]);
+      } finally {
+        await relay(deps, [...done.values()]);
+      }
+      return ids.filter((id) => !done.has(id));
+    },
+  };
+}
+
+type Pass = { readonly ids: ReadonlySet<string>; readonly reread: Set<string>; readonly done: Map<string, StoredStep> };
+
+/** Returns the assignments that need another pass. */
+async function pass(run: Run, sync: Sync, { ids, reread, done }: Pass): Promise<ReadonlySet<string>> {
+  const loaded = await loadReadable(run, [...ids]);
+  const own = await prepareJobs(run, await sync(loaded, reread));
+  const relieved = new Set(own.flatMap(({ transition }) => relievedOf(transition.next)));
+  const woken = await loadReadable(run, (await waitingFor(run, relieved)).filter((id) => !ids.has(id)));
+  const jobs = [...own, ...(await prepareJobs(run, await sync(woken, reread)))];
+
+  const workers = await loadWorkers(run.store, jobs.flatMap(peopleIn));
+  const steps = await bundleAsks(run, await planSteps(run, jobs, workers));
+  const left = new Set([...loaded, ...woken].map(({ id }) => id));
+  for await (const step of commitSteps(run, steps, workers)) {
+    const { id } = step.stored;
+    done.set(id, step);
+    reread.delete(id);
+    if ((dueAt(step.transition.next) ?? NEVER) > run.at) left.delete(id);
+  }
+  return left;
+}
+
+/** One record that cannot be read must not stop the routing of a whole site. */
+async function loadReadable({ store, log, assignments }: Run, ids: readonly string[]): Promise<readonly StoredAssignment[]> {
+  const values = await store.getMany(ids.map((key) => ({ entity: 'assignment', key })));
+  return [...values].flatMap(([record, value]) => {
+    try {
+      return [assignments.records.parse(value)];
+    } catch (error) {
+      if (!(error instanceof UnreadableError)) throw error;
+      log.error('assignment-unreadable', { record, ...describeError(error) });
+      return [];
+    }
+  });
+}
+
+/** The most urgent work that waits in the pools of these people. */
+async function waitingFor({ queries, pools }: Run, people: ReadonlySet<AccountId>): Promise<readonly string[]> {
+  if (people.size === 0 || (await queries.idsIn('waiting', {}, 1)).length === 0) return [];
+  const theirs = (await pools.all()).filter(({ members }) => members.some(({ id }) => people.has(id)));
+  return [...new Set((await inParallel(4, theirs, ({ id }) => queries.idsIn('waiting', { pool: id }, MOST_WOKEN))).flat())];
+}
+
+function peopleIn({ transition: { next }, roster }: StoredJob): readonly AccountId[] {
+  const members = [...roster.teams.values()].flatMap((team) => team.members.map(({ id }) => id));
+  const others = [next.search?.to, next.item.assignee].filter((id) => id !== undefined);
+  return [...members, ...others, ...next.counted, ...carriersOf(next)];
+}
+
+/** Bundles go first, because each tells a person of many work items, and so does work for people on call. */
+function relay(deps: RouterDeps, steps: readonly StoredStep[]): Promise<void> {
+  const owing = steps.filter(({ stored, transition }) => stored.owed.length + transition.events.length > 0);
+  const urgent = new Set(
+    owing.flatMap((step) => {
+      const firstOwed = step.stored.owed[0]?.sequence ?? step.stored.sequence + 1;
+      const ask = step.transition.next.asks.findLast(({ round }) => round >= firstOwed);
+      return ask?.bundle ?? (ask !== undefined && step.transition.next.routing?.isOnCall ? step.stored.id : []);
+    }),
+  );
+  return queueRelays(deps, [...urgent], owing.map(({ stored }) => stored.id).filter((id) => !urgent.has(id)));
+}

@@ -1,0 +1,74 @@
+import type { Jira } from '../../atlassian/jira';
+import { retryAt } from '../../ledger/judge';
+import type { Ports } from '../../ports';
+import type { AccountId } from '../../shared/brand';
+import { describeError } from '../../shared/errors';
+import { lazily, lazilyFor } from '../../shared/lazily';
+import type { SubjectAccess } from '../../subjects/access';
+import type { Assignment } from '../assignment-schema';
+import type { Assignments } from '../assignments';
+import { subjectOf } from '../core/assignment';
+import { tableOf } from '../core/match';
+import { set, type Transition } from '../core/transition';
+import type { Assignable } from '../definition/assignable';
+import type { Pools } from '../definition/pools';
+import type { Tables } from '../definition/tables';
+import { fieldsFor } from '../jira/item';
+import type { Bundles } from '../notify/bundles';
+import type { AssignmentQueries } from '../store';
+import type { Teams } from './teams';
+
+export type RouterDeps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'ids' | 'correlation' | 'isLicensed'> & {
+  jira: Pick<Jira, 'workItems' | 'assign'>;
+  access: Pick<SubjectAccess, 'accessOf'>;
+  assignments: Pick<Assignments, 'records'>;
+  queries: AssignmentQueries;
+  tables: Pick<Tables, 'space' | 'rules'>;
+  pools: Pick<Pools, 'all'>;
+  assignable: Pick<Assignable, 'refused'>;
+  teams: Teams;
+  bundles: Pick<Bundles, 'create'>;
+};
+
+/** No call to Jira begins after this time, so that a run ends within its lease. */
+const WORK_MS = 12_000;
+
+/** One run of the router. It looks everything up once, and decides as of the instant at which it began. */
+export function openRun(deps: RouterDeps) {
+  const { clock, log, tables, teams, access } = deps;
+  const at = clock.now();
+
+  return {
+    ...deps,
+    at,
+    isLate: (): boolean => clock.now() > at + WORK_MS,
+    isLicensed: lazily(deps.isLicensed),
+
+    /** Without rules for a space in which routing is off, or was never set up. */
+    tableIn: lazilyFor(async (spaceId: string) => {
+      const space = await tables.space(spaceId);
+      const rules = space?.isOn ? await tables.rules(space) : [];
+      return { space, rules, fields: fieldsFor(space, rules), match: tableOf(rules, space?.priorities ?? []) };
+    }),
+    team: once(async (poolId: string, spaceKey: string) => (await teams.load(poolId, spaceKey))?.(at)),
+    presenceOf: once((id: AccountId) => teams.presenceOf(id, at)),
+    maySee: lazilyFor(
+      async (assignment: Assignment, id: AccountId) => (await access.accessOf(subjectOf(assignment), id)) === 'yes',
+      ({ item }, id) => `${item.key} ${item.security} ${id}`,
+    ),
+
+    /** A work item that fails is put off by itself, so that it holds up no other. */
+    postpone(t: Transition, error: unknown, since = at): Transition {
+      log.warn('routing-postponed', { workItem: t.next.item.id, ...describeError(error) });
+      return set(t, { postponed: { ...t.next.postponed, since, until: retryAt(since, clock.now(), { error }) } });
+    },
+  };
+}
+
+export type Run = ReturnType<typeof openRun>;
+
+/** Remembers failures too: hundreds of work items must not each repeat a call that Jira has just refused. */
+function once<A extends readonly string[], T>(load: (...about: A) => Promise<T>): (...about: A) => Promise<T> {
+  const started = lazilyFor(async (...about: A) => ({ result: load(...about) }));
+  return async (...about) => (await started(...about)).result;
+}

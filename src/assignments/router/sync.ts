@@ -1,0 +1,130 @@
+import type { WorkItem } from '../../atlassian/jira-work-items';
+import { retryAt } from '../../ledger/judge';
+import type { AccountId } from '../../shared/brand';
+import { TransientError } from '../../shared/errors';
+import { inParallel } from '../../shared/parallel';
+import type { Assignment } from '../assignment-schema';
+import { carriersOf, isUnwritten, offerOf, spaceKeyOf } from '../core/assignment';
+import { confirmWrite, forbidWrite, hide, observe } from '../core/observe';
+import { refuseHolder } from '../core/review';
+import { begin, type Transition } from '../core/transition';
+import { idOf, toItem } from '../jira/item';
+import type { StoredAssignment } from '../store';
+import type { Run } from './run';
+
+/** An assignment after Jira was read and written, as far as that was needed. */
+export type Synced = {
+  readonly stored: StoredAssignment;
+  readonly transition: Transition;
+  /** With all fields that the rules of its space ask for. */
+  readonly workItem?: WorkItem;
+  /** Its holder or nominee, if they have lost access. */
+  readonly hiddenFrom?: readonly AccountId[];
+};
+
+/** `reread` names assignments to compare with Jira although no change is known. */
+export type Sync = (all: readonly StoredAssignment[], reread: ReadonlySet<string>) => Promise<readonly Synced[]>;
+
+/** Jira takes 50 a second. The rest stay due for the next run. */
+const WRITES_PER_RUN = 40;
+const AT_ONCE = 8;
+const DAY_MS = 86_400_000;
+/** How long Jira may answer with a state older than that of its own event. */
+const READ_LAG_MS = 60_000;
+
+/** Reads work items and writes their assignees. What it has no time for is left out of the result. */
+export function createSync(run: Run): Sync {
+  const { jira, at } = run;
+  /** By record and version, so that deciding again after a conflict repeats no call. */
+  const done = new Map<string, Synced>();
+  const keyOf = ({ id, version }: StoredAssignment): string => `${id}@${version}`;
+  let writes = 0;
+
+  const unchanged = (stored: StoredAssignment): Synced => ({
+    stored,
+    transition: begin(stored.state, { at, sequence: stored.sequence + 1 }),
+  });
+
+  async function needsRead(state: Assignment): Promise<boolean> {
+    const { postponed, unread, write, search, routing, item } = state;
+    if (postponed !== undefined) return postponed.until <= at;
+    if (unread !== undefined || (isUnwritten(state) && (write?.retryAt ?? at) <= at)) return true;
+    if (search?.phase.type === 'waiting') return routing?.table !== (await run.tableIn(item.space)).space?.tableVersion;
+    return search?.phase.type === 'due' || (offerOf(state)?.until ?? Number.POSITIVE_INFINITY) <= at;
+  }
+
+  async function readAll(all: readonly StoredAssignment[]): Promise<void> {
+    const tables = await inParallel(AT_ONCE, all, ({ state }) => run.tableIn(state.item.space));
+    const fields = [...new Set([...new Set(tables)].flatMap((table) => table.fields))];
+    const fetched = jira.workItems(all.map(({ state }) => state.item.id), fields).then((items) => new Map(items.map((each) => [each.id, each])));
+
+    await inParallel(AT_ONCE, all, async (stored) => {
+      const before = unchanged(stored);
+      try {
+        const synced = await syncOne(before, (await fetched).get(stored.state.item.id));
+        done.set(keyOf(stored), synced);
+      } catch (error) {
+        done.set(keyOf(stored), { stored, transition: run.postpone(before.transition, error, stored.state.postponed?.since) });
+      }
+    });
+  }
+
+  const hidden = (t: Transition, since = at): Transition => hide(t, retryAt(since, at, { longestMs: 30 * DAY_MS }));
+
+  async function syncOne({ stored, transition }: Synced, workItem: WorkItem | undefined): Promise<Synced> {
+    const { item: known, postponed } = stored.state;
+    if (workItem === undefined) return { stored, transition: hidden(transition, postponed?.since) };
+    const item = toItem(workItem, (await run.tableIn(idOf(workItem.fields.project) ?? known.space)).space);
+    if (item.updatedAt < known.updatedAt && at - known.updatedAt < READ_LAG_MS) throw new TransientError('jira lags');
+
+    const seen = observe(transition, item);
+    const isRestricted = item.security !== known.security && item.security !== undefined;
+    const hiddenFrom = isRestricted && seen.next.routing !== undefined ? await withoutAccess(seen.next) : [];
+    return {
+      stored,
+      transition: isUnwritten(seen.next) && !run.isLate() ? await write(seen, postponed?.since) : seen,
+      // After a move, other rules need other fields.
+      workItem: item.space === known.space ? workItem : undefined,
+      hiddenFrom,
+    };
+  }
+
+  async function withoutAccess(state: Assignment): Promise<readonly AccountId[]> {
+    return (await inParallel(2, carriersOf(state), async (id) => ((await run.maySee(state, id)) ? [] : [id]))).flat();
+  }
+
+  async function write(t: Transition, failingSince: number | undefined): Promise<Transition> {
+    const { holder, item, write: owed } = t.next;
+    // Jira checks who may be assigned in the space, but not who may see this work item.
+    const isUnchecked = item.security !== undefined || holder?.how === 'chosen' || holder?.how === 'taken-over';
+    if (holder !== undefined && holder.how !== 'jira' && isUnchecked && !(await run.maySee(t.next, holder.id))) {
+      return refuseHolder(t, 'cannot-see');
+    }
+    switch (await jira.assign(item.id, holder?.id)) {
+      case 'assigned':
+        return confirmWrite(t);
+      case 'not-assignable':
+        if (holder !== undefined) await run.assignable.refused(spaceKeyOf(item), holder.id);
+        return refuseHolder(t, 'not-assignable');
+      case 'forbidden':
+        return forbidWrite(t, retryAt(owed?.since ?? at, at, { longestMs: DAY_MS }));
+      case 'not-found':
+        return hidden(t, failingSince);
+    }
+  }
+
+  function mayWrite(): boolean {
+    writes += 1;
+    return writes <= WRITES_PER_RUN;
+  }
+
+  return async (all, reread) => {
+    const toRead: StoredAssignment[] = [];
+    for (const stored of all.filter((each) => !done.has(keyOf(each)))) {
+      if (!reread.has(stored.id) && !(await needsRead(stored.state))) done.set(keyOf(stored), unchanged(stored));
+      else if (!isUnwritten(stored.state) || mayWrite()) toRead.push(stored);
+    }
+    if (toRead.length > 0) await readAll(toRead);
+    return all.flatMap((stored) => done.get(keyOf(stored)) ?? []);
+  };
+}

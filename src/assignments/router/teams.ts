@@ -1,0 +1,107 @@
+import type { Absence } from '../../people/core/absence';
+import type { Delegations } from '../../people/delegations';
+import type { Profiles } from '../../people/profiles';
+import type { AccountId, Instant } from '../../shared/brand';
+import { nameKey } from '../../shared/names';
+import { type Calendar, loadWorkingTime, type WorkingTime } from '../../time/calendar';
+import { NEVER } from '../../time/instant';
+import type { Team } from '../core/team';
+import type { Assignable } from '../definition/assignable';
+import type { Pool } from '../definition/pool-schema';
+import type { Pools } from '../definition/pools';
+import type { Rota } from '../schedule/core/rota';
+import type { Schedules } from '../schedule/schedules';
+
+type Deps = {
+  pools: Pick<Pools, 'load'>;
+  schedules: Pick<Schedules, 'rotaOf'>;
+  assignable: Pick<Assignable, 'among'>;
+  profiles: Pick<Profiles, 'activeOf'>;
+  delegations: Pick<Delegations, 'absencesOf'>;
+};
+
+export type Presence = { readonly id: AccountId; readonly isActive: boolean; readonly isAway: boolean };
+
+export type Teams = {
+  /** The pool as it is set up today, at any instant. Undefined for a pool that does not exist. */
+  load(poolId: string, spaceKey: string): Promise<((at: Instant) => Team) | undefined>;
+  /** For a person in no pool. */
+  presenceOf(id: AccountId, at: Instant): Promise<Presence>;
+};
+
+type Facts = {
+  readonly pool: Pool;
+  readonly rota: Rota | undefined;
+  readonly active: ReadonlyMap<AccountId, boolean>;
+  readonly assignable: ReadonlySet<AccountId>;
+  readonly absences: ReadonlyMap<AccountId, readonly Absence[]>;
+  readonly time: WorkingTime;
+};
+
+/** Puts together what pools, schedules, absences and Jira say about people. */
+export function createTeams(deps: Deps): Teams {
+  const { pools, schedules, profiles, delegations } = deps;
+  return {
+    async load(poolId, spaceKey) {
+      const pool = await pools.load(poolId);
+      if (pool === undefined) return undefined;
+      const ids = pool.members.map(({ id }) => id);
+      const [rota, active, assignable, absences, time] = await Promise.all([
+        schedules.rotaOf(poolId),
+        profiles.activeOf(ids),
+        deps.assignable.among(spaceKey, ids),
+        delegations.absencesOf(ids),
+        loadWorkingTime(),
+      ]);
+      return (at) => teamAt({ pool, rota, active, assignable, absences, time }, at);
+    },
+
+    async presenceOf(id, at) {
+      const [active, absences] = await Promise.all([profiles.activeOf([id]), delegations.absencesOf([id])]);
+      return { id, isActive: active.get(id) === true, isAway: absenceAt(absences.get(id), at) !== undefined };
+    },
+  };
+}
+
+const absenceAt = (absences: readonly Absence[] | undefined, at: Instant): Absence | undefined =>
+  absences?.find(({ from, until }) => from <= at && at < until);
+
+export function teamAt({ pool, rota, active, assignable, absences, time }: Facts, at: Instant): Team {
+  const people = new Map(pool.people.map((each) => [each.id, each]));
+  const add = workingTimeFrom(time, at);
+  const after: Team['after'] = (id, minutes) => add(people.get(id)?.hours ?? pool.hours, minutes);
+  const onCall = rota?.at(at);
+
+  const members = pool.members.map(({ id, joinedAt }): Team['members'][number] => {
+    const { skills = [], capacity = pool.capacity, sharePercent = 100 } = people.get(id) ?? {};
+    const returns = (absences.get(id) ?? []).map(({ until }) => until).filter((until) => until <= at);
+    const layer = onCall?.people.indexOf(id);
+    return {
+      id,
+      isActive: active.get(id) === true,
+      isAssignable: assignable.has(id),
+      isAway: absenceAt(absences.get(id), at) !== undefined,
+      isWorking: after(id, 0) <= at,
+      layer: layer === -1 ? undefined : layer,
+      skills: new Set(skills.map(nameKey)),
+      capacity: Math.ceil((capacity * sharePercent) / 100),
+      backAt: Math.max(joinedAt <= at ? joinedAt : 0, ...returns),
+    };
+  });
+  const returnsAt = members.map(({ id }) => absenceAt(absences.get(id), at)?.until ?? after(id, 0));
+  const changesAt = Math.min(onCall?.until ?? NEVER, ...returnsAt.filter((each) => each > at));
+  return { id: pool.id, name: pool.name, lead: pool.lead, members, changesAt, after };
+}
+
+/** Remembers its answers, because most members share their hours. */
+function workingTimeFrom(time: WorkingTime, at: Instant): (hours: Calendar | undefined, minutes: number) => Instant {
+  const known = new Map<Calendar | undefined, Map<number, Instant>>();
+  return (hours, minutes) => {
+    const answers = known.get(hours) ?? new Map<number, Instant>();
+    // Adding nothing would count the end of a working day as part of it, so this adds a millisecond.
+    const answer =
+      answers.get(minutes) ?? (minutes === 0 ? Math.round(time.after(hours, at, 1 / 60_000)) - 1 : time.after(hours, at, minutes));
+    known.set(hours, answers.set(minutes, answer));
+    return answer;
+  };
+}

@@ -1,0 +1,23 @@
+import * as z from 'zod/mini';
+
+const maybeText = z.optional(z.string());
+
+/** What routing puts in the queue `commands`. */
+export const routingTask = z.discriminatedUnion('type', [
+  z.object({ type: z.literal('route'), ids: z.optional(z.array(z.string())) }),
+  z.object({
+    type: z.literal('review-routing'),
+    scope: z.object({ pool: maybeText, space: maybeText, person: maybeText }),
+    reads: z.optional(z.boolean()),
+  }),
+  z.object({
+    type: z.literal('review-assignments'),
+    ids: z.array(z.string()),
+    reads: z.optional(z.boolean()),
+    tries: z._default(z.number(), 0),
+  }),
+  z.object({ type: z.literal('search-space'), space: z.string(), what: z.enum(['changed', 'missed', 'assigned']), cursor: maybeText }),
+  z.object({ type: z.literal('refresh-routing'), scope: z.object({ pool: maybeText, space: maybeText }) }),
+]);
+
+export type RoutingTask = z.output<typeof routingTask>;
