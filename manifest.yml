@@ -537,6 +537,9 @@ modules:
     - key: sweep
       function: run-sweep
       interval: fiveMinute
+    - key: hourly
+      function: run-hourly
+      interval: hour
     - key: daily
       function: run-daily
       interval: day
@@ -586,6 +589,8 @@ modules:
       handler: index.runDelivery
     - key: run-sweep
       handler: sweep.runSweep
+    - key: run-hourly
+      handler: index.runHourly
     - key: run-daily
       handler: index.runDaily
     - key: pre-uninstall

@@ -2,7 +2,7 @@ import './forge/jitless';
 
 export { cancelApprovalAction, readApprovalAction, startApprovalAction } from './forge/actions';
 export { approvalGate } from './forge/gate';
-export { preUninstall, productEvents, runCommand, runDaily, runDelivery, runRelay } from './forge/handlers';
+export { preUninstall, productEvents, runCommand, runDaily, runDelivery, runHourly, runRelay } from './forge/handlers';
 export { approvalStatus } from './forge/issue-status';
 export { adminResolver, userResolver } from './forge/resolvers';
 export { approvalsApi, externalPage, slackOauth } from './forge/web';

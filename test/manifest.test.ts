@@ -86,6 +86,8 @@ const jiraCalls = (jira: Jira): CallsOf<Jira> => ({
   project: () => jira.project('SHOP'),
   statusesOf: () => jira.statusesOf('SHOP'),
   priorities: () => jira.priorities(),
+  rightsOn: () => jira.rightsOn('1'),
+  workItemsAsUser: () => jira.workItemsAsUser(['1'], ['summary']),
   flagField: () => jira.flagField(),
 });
 

@@ -5,6 +5,7 @@ import type { Viewer } from '../approvals/api/viewer';
 import { createDeliveryPreview } from '../approvals/api/views/delivery-preview';
 import type { DelegationChange } from '../approvals/delegation-change';
 import type { InboxOf } from '../approvals/notify/inbox';
+import { createPanelApi } from '../assignments/api/panel';
 import { createRights } from '../assignments/api/rights';
 import { createScheduleCalls } from '../assignments/schedule/api/calls';
 import type { Confluence } from '../atlassian/confluence';
@@ -35,9 +36,11 @@ import type { AdminApi, UserApi } from './contract';
 import type { Engine } from './engine';
 import type { OnCall } from './on-call';
 import type { PeopleParts } from './people';
+import type { Routing } from './routing';
 
 type Parts = {
   engine: Engine;
+  routing: Routing;
   jira: Jira;
   confluence: Confluence;
   people: PeopleParts;
@@ -80,6 +83,7 @@ export function createDesk(ports: Ports, parts: Parts) {
 
   const userApi = {
     ...createUserApi({ ...ports, ...engine, ...parts, words: WORDS, isAdminOf, audit, previewDelivery }),
+    ...createPanelApi({ ...ports, ...parts.routing, jira, profiles: people.profiles }),
     ...createOwnLink(parts),
     ...createOwnDigest(parts),
     ...scheduleCalls,

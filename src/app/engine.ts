@@ -51,7 +51,6 @@ export function createEngine(
     const { readWithHistory: readStory } = subjects;
     return createSubjectChanges({
       ...parts,
-      store,
       register,
       scopes: createScopeLists({ store, startedBy: definitions.startedBy }),
       upkeep,

@@ -4,6 +4,7 @@ import type { Store } from '../ports';
 
 /** After this long, a relay task counts as lost. */
 const LOST_KICK_MS = 30_000;
+const SWEEP_MS = 5 * 60_000;
 
 /** Everything that the sweep looks for. It reads only keys, so that it needs no schema and no engine. */
 export function createLeftovers(store: Pick<Store, 'query'>): readonly Leftover[] {
@@ -18,6 +19,28 @@ export function createLeftovers(store: Pick<Store, 'query'>): readonly Leftover[
       name: 'due-approvals',
       queue: 'commands',
       find: searchIndex(store, { entity: 'approval', index: 'by-due' }, (upkeep) => ({ type: 'upkeep', upkeep })),
+    },
+    {
+      name: 'owed-assignments',
+      queue: 'relay',
+      graceMs: LOST_KICK_MS,
+      find: searchIndex(store, { entity: 'assignment', index: 'by-owed' }, (id) => ({ id })),
+    },
+    {
+      name: 'due-assignments',
+      queue: 'commands',
+      graceMs: -SWEEP_MS,
+      // One task is enough: the router finds the rest, and sets itself an alarm for what is not due yet.
+      async find(to, cursor) {
+        const page = await store.query({
+          entity: 'assignment',
+          index: 'by-due',
+          range: { from: 1, to },
+          limit: 1,
+          cursor,
+        });
+        return page.rows.length > 0 ? { tasks: [{ type: 'route' }] } : { tasks: [], cursor: page.cursor };
+      },
     },
     {
       name: 'due-notifications',

@@ -42,6 +42,10 @@ export function createParts(ports: Ports, given: Given) {
   const { profiles, directory } = people;
   const { find } = directory;
   const engine = createEngine(ports, { jira, confluence, profiles });
+  const routing = lazily(async () => {
+    const { access, delegations } = engine;
+    return (await import('./routing')).createRouting(ports, { jira, profiles, access, delegations });
+  });
   const ownSettings = onDemand(async () => (await import('./own-settings')).openOwnSettings(ports));
 
   const remarks = onDemand(async () => (await import('./remarks')).createRemarks(ports, engine));
@@ -62,6 +66,7 @@ export function createParts(ports: Ports, given: Given) {
   const targets = createTargets({ ...ports, engines, rows, refreshRow });
 
   async function delegationsChanged(whose: PersonId): Promise<void> {
+    await (await routing()).assignments.review({ person: whose });
     const { createDelegationChange } = await import('../approvals/delegation-change');
     await createDelegationChange({ rows, queue, upkeep: engine.upkeep })(whose);
   }
@@ -97,6 +102,7 @@ export function createParts(ports: Ports, given: Given) {
     const products = { engine, jira, confluence };
     const slackParts = { connections, slack, deliveryTargets };
     return createDesk(ports, {
+      routing: await routing(),
       people,
       ...products,
       ...slackParts,
@@ -116,12 +122,13 @@ export function createParts(ports: Ports, given: Given) {
   const personalData = onDemand(async () => (await import('./privacy')).createPrivacy(ports, connections));
   const tasks = lazily(async () => {
     const { createTasks } = await import('./tasks');
-    return createTasks({ ports, engine, notifications, bridge: given.slack, digests, personalData });
+    return createTasks({ ports, engine, routing, notifications, bridge: given.slack, digests, personalData });
   });
 
   return {
     delegationsChanged,
     engine,
+    routing,
     engines,
     targets,
     rows,

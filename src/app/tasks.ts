@@ -1,4 +1,6 @@
 import * as z from 'zod/mini';
+import { parseRoutingEvent, refsOf } from '../assignments/jira/event';
+import { routingTask } from '../assignments/task-schema';
 import { PER_TASK } from '../ledger/sweep';
 import type { Ports } from '../ports';
 import type { PersonalData } from '../privacy/personal-data';
@@ -13,6 +15,7 @@ import { parseSubjectEvent, subjectTask } from '../subjects/product-event';
 import type { DigestSender } from './digest';
 import type { Engine } from './engine';
 import type { Notifications } from './notifications';
+import type { Routing } from './routing';
 
 const accounts = z.array(z.pipe(z.string(), z.transform(toAccountId)));
 const approval = z.pipe(z.string(), z.transform(toApprovalId));
@@ -20,6 +23,7 @@ const approval = z.pipe(z.string(), z.transform(toApprovalId));
 /** Everything that waits in the queue `commands`. */
 const commandTask = z.discriminatedUnion('type', [
   subjectTask,
+  routingTask,
   /** Earlier versions queued one approval at a time. */
   z.object({ type: z.literal('upkeep'), upkeep: z.union([approval, z.array(approval)]) }),
   /** Approvals with an approver whose delegations have changed. */
@@ -54,6 +58,7 @@ const relayTask = z.object({ id: z.union([z.string(), z.array(z.string())]) });
 export function createTasks({
   ports,
   engine,
+  routing,
   notifications,
   bridge,
   digests,
@@ -61,22 +66,35 @@ export function createTasks({
 }: {
   ports: Ports;
   engine: Engine;
+  routing: () => Promise<Routing>;
   notifications: () => Promise<Notifications>;
   bridge: Pick<Bridge, 'runTask'>;
   digests: () => Promise<DigestSender>;
   personalData: PersonalData;
 }) {
-  const { clock, queue, log } = ports;
+  const { clock, store, queue, log } = ports;
   const { definitions, upkeep, changes } = engine;
+
+  /** Most changes concern neither engine. One read tells, because Jira can send thousands a minute. */
+  async function productEvent(payload: unknown): Promise<void> {
+    const event = parseSubjectEvent(payload);
+    if (event.type === 'unsupported') return log.info('event-ignored', { eventType: event.eventType });
+    const routed = parseRoutingEvent(payload);
+    const routingRefs = routed === undefined ? [] : refsOf(routed);
+    const rows = await store.getMany([...(await changes.refsOf(event)), ...routingRefs]);
+
+    const forRouting = async () => {
+      if (routed && routingRefs.some(({ key }) => rows.has(key))) await (await routing()).intake.event(routed, rows);
+    };
+    await inParallel(2, [forRouting, () => forApprovals(event, rows)], (work) => work());
+  }
 
   /**
    * Handled at once, because a bulk change would fill the queue and keep people's decisions out of it. What fails or takes
    * long goes there, since Forge gives tasks more time than events.
    */
-  async function productEvent(payload: unknown): Promise<void> {
-    const event = parseSubjectEvent(payload);
-    if (event.type === 'unsupported') return log.info('event-ignored', { eventType: event.eventType });
-    if (!(await changes.isConcerned(event))) return;
+  async function forApprovals(event: KnownSubjectEvent, rows: ReadonlyMap<string, unknown>): Promise<void> {
+    if (!(await changes.isConcerned(event, rows))) return;
     if (event.type === 'project-deleted') return queue.push('commands', { ...event });
     try {
       await handleEvent(event, clock.now() + EVENT_MS);
@@ -116,6 +134,12 @@ export function createTasks({
         return bridge.runTask(task.slack);
       case 'personal-data':
         return personalData.runStep(task.version);
+      case 'route':
+      case 'review-routing':
+      case 'review-assignments':
+      case 'search-space':
+      case 'refresh-routing':
+        return (await routing()).upkeep.run(task);
       case undefined:
         return log.error('task-unknown');
     }
@@ -145,7 +169,9 @@ export function createTasks({
     runCommand,
     runRelay,
     runDelivery,
+    hourly: async () => (await routing()).upkeep.hourly(),
     daily: definitions.relist,
+    checkRouting: async () => (await routing()).upkeep.daily(),
     reportPersonalData: personalData.daily,
   };
 }

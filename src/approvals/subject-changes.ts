@@ -1,4 +1,4 @@
-import type { Clock, Log, Store } from '../ports';
+import type { Clock, Log, StoreRef } from '../ports';
 import type { AccountId, ApprovalId, Instant } from '../shared/brand';
 import { TransientError } from '../shared/errors';
 import { inParallel } from '../shared/parallel';
@@ -25,7 +25,6 @@ type Deps = {
   clock: Clock;
   log: Log;
   correlation: string;
-  store: Pick<Store, 'getMany'>;
   register: Register;
   approvals: Pick<Approvals, 'begin' | 'handle'>;
   byIds: (ids: SubjectEntry['approvals']) => Promise<readonly StoredApproval[]>;
@@ -68,18 +67,20 @@ const DAY_MS = 86_400_000;
 
 /** Applies a product event to the approvals of its subject, and starts automatic ones. */
 export function createSubjectChanges(deps: Deps) {
-  const { clock, log, correlation, store, register, approvals, byIds, pending, definitions, scopes, upkeep } = deps;
+  const { clock, log, correlation, register, approvals, byIds, pending, definitions, scopes, upkeep } = deps;
   const { readStory, activeOf, ownAccount, putProperty } = deps;
 
-  /** Most changes concern no approval and no definition. One read tells, because Jira can send thousands a minute. */
-  async function isConcerned(event: KnownSubjectEvent): Promise<boolean> {
+  /** The rows that tell whether an event concerns an approval or a definition. */
+  const refsOf = async (event: KnownSubjectEvent): Promise<readonly StoreRef[]> => [
+    ...entriesOf(event),
+    ...scopes.refs(['automatic']),
+  ];
+
+  async function isConcerned(event: KnownSubjectEvent, values: ReadonlyMap<string, unknown>): Promise<boolean> {
     if (event.type === 'project-deleted') return true;
     const { subject } = event;
-    const { copyOf, properties }: Partial<SubjectChange> = event;
-    if (approvalIn(properties) !== undefined) return true;
-    const related = [subject, ...(copyOf === undefined ? [] : [{ ...subject, id: copyOf }])].map(entryRef);
-    const values = await store.getMany([...related, ...scopes.refs(['automatic'])]);
-    if (related.some(({ key }) => parseEntry(values.get(key)).approvals.length > 0)) return true;
+    if (event.type === 'subject-changed' && approvalIn(event.properties) !== undefined) return true;
+    if (entriesOf(event).some(({ key }) => parseEntry(values.get(key)).approvals.length > 0)) return true;
     if (event.type === 'subject-deleted') return false;
     const place = { kind: subject.kind, container: event.container };
     return (await scopes.idsFor(place, 'automatic', values)).length > 0;
@@ -216,7 +217,7 @@ export function createSubjectChanges(deps: Deps) {
     return people.find((each) => active.get(each) === true) ?? owner;
   }
 
-  return { isConcerned, changed, deleted, projectDeleted };
+  return { refsOf, isConcerned, changed, deleted, projectDeleted };
 }
 
 /** The approval that the work item's property names, which manifest.yml has Jira add to its events. */
@@ -232,3 +233,11 @@ function namesOtherApproval(properties: SubjectChange['properties'], { approvals
 /** Archived approvals still count at the gate. */
 const isAffected = (approval: StoredApproval['state']) =>
   approval.status === 'pending' || (approval.status === 'approved' && approval.shelved?.as !== 'deleted');
+
+/** Of the subject, and of what it was copied from. */
+function entriesOf(event: KnownSubjectEvent): readonly StoreRef[] {
+  if (event.type === 'project-deleted') return [];
+  const { subject } = event;
+  const copyOf = event.type === 'subject-changed' ? event.copyOf : undefined;
+  return [subject, ...(copyOf === undefined ? [] : [{ ...subject, id: copyOf }])].map(entryRef);
+}

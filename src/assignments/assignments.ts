@@ -55,7 +55,8 @@ export function createAssignments(ports: Pick<Ports, 'store' | 'clock' | 'queue'
   }
 
   /** Has the router look at open work again, after a change of a pool, a schedule, a table or an absence. */
-  const review = (scope: Scope): Promise<void> => queued(queue.push('commands', { type: 'review-routing', scope }, INDEX_LAG_SECONDS));
+  const review = (scope: Scope): Promise<void> =>
+    queued(queue.push('commands', { type: 'review-routing', scope }, INDEX_LAG_SECONDS));
 
   return { handle, handleAll, review, records, load: records.load };
 }

@@ -16,7 +16,12 @@ export const routingTask = z.discriminatedUnion('type', [
     reads: z.optional(z.boolean()),
     tries: z._default(z.number(), 0),
   }),
-  z.object({ type: z.literal('search-space'), space: z.string(), what: z.enum(['changed', 'missed', 'assigned']), cursor: maybeText }),
+  z.object({
+    type: z.literal('search-space'),
+    space: z.string(),
+    what: z.enum(['changed', 'missed', 'assigned']),
+    cursor: maybeText,
+  }),
   z.object({ type: z.literal('refresh-routing'), scope: z.object({ pool: maybeText, space: maybeText }) }),
 ]);
 

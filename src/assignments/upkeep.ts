@@ -64,7 +64,8 @@ export function createUpkeep(deps: Deps): Upkeep {
 
   /** For a person: their offers, and the work that may be waiting for them. */
   async function idsIn(scope: Scope): Promise<readonly string[]> {
-    if (scope.person === undefined) return (await inParallel(1, OPEN_LISTS, (list) => queries.idsIn(list, scope))).flat();
+    if (scope.person === undefined)
+      return (await inParallel(1, OPEN_LISTS, (list) => queries.idsIn(list, scope))).flat();
     const theirs = (await pools.all()).filter(({ members }) => members.some(({ id }) => id === scope.person));
     const waiting = await inParallel(1, theirs, ({ id }) => queries.idsIn('waiting', { pool: id }));
     return [...(await queries.idsIn('offered', scope)), ...waiting.flat()];
@@ -82,14 +83,20 @@ export function createUpkeep(deps: Deps): Upkeep {
     const space = await tables.space(task.space);
     if (!space?.isOn) return;
     const jql = `project = ${space.id} AND ${SEARCHES[task.what]} ORDER BY created ASC`;
-    const { items, cursor } = await jira.searchWorkItems({ jql, fields: REPORTED_FIELDS, limit: PAGE, cursor: task.cursor });
+    const { items, cursor } = await jira.searchWorkItems({
+      jql,
+      fields: REPORTED_FIELDS,
+      limit: PAGE,
+      cursor: task.cursor,
+    });
     await intake.found(space, items);
     if (cursor !== undefined) await spread([{ ...task, cursor }], PAUSE_SECONDS);
   }
 
   async function refresh({ scope }: Of<'refresh-routing'>): Promise<void> {
     if (scope.space !== undefined) await tables.refresh(scope.space);
-    if (scope.pool !== undefined && (await pools.refresh(scope.pool))) await spread([{ type: 'review-routing', scope }]);
+    if (scope.pool !== undefined && (await pools.refresh(scope.pool)))
+      await spread([{ type: 'review-routing', scope }]);
   }
 
   /** Jira refuses for good if a space or a group is deleted, or hidden from Baton. */
@@ -122,7 +129,8 @@ export function createUpkeep(deps: Deps): Upkeep {
       }
     },
 
-    hourly: async () => spread((await routedSpaces()).map((space) => ({ type: 'search-space', space, what: 'changed' }))),
+    hourly: async () =>
+      spread((await routedSpaces()).map((space) => ({ type: 'search-space', space, what: 'changed' }))),
 
     async daily() {
       const withGroups = (await pools.all()).filter(({ groups }) => groups.length > 0);

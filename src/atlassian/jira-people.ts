@@ -113,6 +113,15 @@ export function jiraPeople(calls: Calls) {
     searchAccounts: async (text: string, as: 'asUser' | 'asApp' = 'asUser'): Promise<readonly AccountId[]> =>
       (await search(text, as)).map(({ accountId }) => accountId),
 
+    /** What the current person may do with a work item. `isAdmin` is true for admins of Jira and of its project. */
+    async rightsOn(issueId: string): Promise<{ isAdmin: boolean; mayAssign: boolean }> {
+      const permissions = 'ADMINISTER,ADMINISTER_PROJECTS,ASSIGN_ISSUES';
+      const granted = grantedIn(await calls.asUserIfVisible(getJira(['mypermissions'], { permissions, issueId })));
+      return {
+        isAdmin: granted.some((each) => each.startsWith('ADMINISTER')),
+        mayAssign: granted.includes('ASSIGN_ISSUES'),
+      };
+    },
     isAdmin: () => has('ADMINISTER'),
     isProjectAdmin: (idOrKey: string) => has('ADMINISTER_PROJECTS', inProject(idOrKey)),
   };

@@ -47,10 +47,14 @@ export type FoundWorkItem = WorkItem & { readonly history?: WorkItemHistory };
 /** `cursor` is undefined after the last work item. */
 export type FoundWorkItems = { readonly items: readonly FoundWorkItem[]; readonly cursor?: string };
 
-/** The calls that routing makes. All run as the app. */
+/** The calls that routing makes. They run as the app, unless their name says otherwise. */
 export function jiraRouting(calls: Calls) {
-  async function fetchChunk(ids: readonly string[], fields: readonly string[]): Promise<readonly WorkItem[]> {
-    const body = await calls.asApp(post(['issue', 'bulkfetch'], { issueIdsOrKeys: ids, fields }));
+  async function fetchChunk(
+    ids: readonly string[],
+    fields: readonly string[],
+    send = calls.asApp,
+  ): Promise<readonly WorkItem[]> {
+    const body = await send(post(['issue', 'bulkfetch'], { issueIdsOrKeys: ids, fields }));
     const { issues, issueErrors } = readOrThrow(fetched, body, 'jira work items');
     // Jira lists only retriable failures here. Leaving those work items out would make them look deleted.
     if (issueErrors.length > 0) throw new TransientError('jira bulkfetch incomplete');
@@ -78,6 +82,10 @@ export function jiraRouting(calls: Calls) {
       const chunks = inChunks(PAGE, [...new Set(ids)]);
       return (await inParallel(AT_ONCE, chunks, (chunk) => fetchChunk(chunk, fields))).flat();
     },
+
+    /** At most 100. Work items that the current person may not see are missing. */
+    workItemsAsUser: async (ids: readonly string[], fields: readonly string[]): Promise<readonly WorkItem[]> =>
+      ids.length === 0 ? [] : fetchChunk(ids, fields, calls.asUser),
 
     /** Reads as many pages as `limit` takes. Jira's search index can lag behind recent changes. */
     async searchWorkItems(search: WorkItemSearch): Promise<FoundWorkItems> {

@@ -10,11 +10,21 @@ export const runCommand = (event: AsyncEvent) => consume(event, (app) => app.tas
 export const runRelay = (event: AsyncEvent) => consume(event, (app) => app.tasks.runRelay(event.body));
 export const runDelivery = (event: AsyncEvent) => consume(event, (app) => app.tasks.runDelivery(event.body));
 
+export async function runHourly() {
+  await openInvocation().app.tasks.hourly();
+  return { statusCode: 204 };
+}
+
 export async function runDaily() {
   const { app } = openInvocation();
   await inParallel(
-    3,
-    [async () => (await app.slackAdmin()).daily(), app.tasks.daily, app.tasks.reportPersonalData],
+    4,
+    [
+      async () => (await app.slackAdmin()).daily(),
+      app.tasks.daily,
+      app.tasks.checkRouting,
+      app.tasks.reportPersonalData,
+    ],
     (work) => work(),
   );
   return { statusCode: 204 };

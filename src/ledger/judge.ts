@@ -35,7 +35,11 @@ export function judge(error: unknown, attempts: number, now: Instant): Verdict {
 }
 
 /** For work that is never given up: it waits as long again as it has been failing, or as long as it was asked to. */
-export function retryAt(since: Instant, now: Instant, { error, longestMs = LONGEST_DELAY_MS }: { error?: unknown; longestMs?: number }): Instant {
+export function retryAt(
+  since: Instant,
+  now: Instant,
+  { error, longestMs = LONGEST_DELAY_MS }: { error?: unknown; longestMs?: number },
+): Instant {
   const asked = error instanceof TransientError ? error.retryAfterMs : undefined;
   return now + Math.max(asked ?? Math.min(now - since, longestMs), FIRST_DELAY_MS);
 }

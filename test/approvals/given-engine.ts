@@ -115,7 +115,6 @@ export function givenEngine(first: Partial<World> = {}, around: Around = async (
   };
   const changes = () =>
     createSubjectChanges({
-      store,
       scopes: createScopeLists({ store, startedBy: definitions.automaticFor }),
       log,
       correlation,

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Definition } from '../../src/approvals/core/definition';
 import { TransientError } from '../../src/shared/errors';
+import type { KnownSubjectEvent } from '../../src/subjects/core/model';
 import {
   ADA,
   BEN,
@@ -159,14 +160,14 @@ describe('a product event', () => {
     ['one does everywhere', [automatic()], { ...changed, container: 'SHOP' }, true],
     ['one does everywhere, but the subject is deleted', [automatic()], deleted, false],
   ])('is judged by the definitions if the subject has no approval: %s', async (_what, definitions, event, expected) => {
-    expect(await givenEngine({ definitions }).changes().isConcerned(event)).toBe(expected);
+    expect(await isConcerned(givenEngine({ definitions }), event)).toBe(expected);
   });
 
   it.each([changed, deleted])('concerns a subject with an approval: $type', async (event) => {
     const engine = givenEngine();
     await engine.start();
 
-    expect(await engine.changes().isConcerned(event)).toBe(true);
+    expect(await isConcerned(engine, event)).toBe(true);
   });
 
   it('costs one read', async () => {
@@ -175,10 +176,10 @@ describe('a product event', () => {
       calls.push(operation);
       return effect();
     });
-    await engine.changes().isConcerned(changed);
+    await isConcerned(engine, changed);
     calls.length = 0;
 
-    await engine.changes().isConcerned(changed);
+    await isConcerned(engine, changed);
 
     expect(calls).toEqual(['getMany']);
   });
@@ -233,3 +234,7 @@ describe('a subject deletion', () => {
     await expect(engine.changes().deleted(SUBJECT, 'deleted:1')).resolves.toBeUndefined();
   });
 });
+
+async function isConcerned({ changes, store }: ReturnType<typeof givenEngine>, event: KnownSubjectEvent) {
+  return changes().isConcerned(event, await store.getMany(await changes().refsOf(event)));
+}

@@ -48,6 +48,10 @@ const SCHEDULE_CALLS = {
 /** A record, so that the compiler reports a missing call. */
 const USER_CALLS: Record<keyof UserApi, true> = {
   ...SCHEDULE_CALLS,
+  'assignments/view': true,
+  'assignments/act': true,
+  'assignments/pools': true,
+  'assignments/offers': true,
   'approvals/list': true,
   'approvals/preview': true,
   'approvals/start': true,

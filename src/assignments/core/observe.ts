@@ -79,7 +79,10 @@ const confirmIfWritten = (t: Transition): Transition =>
 /** Jira shows the holder as the assignee. */
 export function confirmWrite(t: Transition): Transition {
   const { item, holder, write } = t.next;
-  const written = set(t, { item: { ...item, assignee: holder?.id }, write: write && { ...write, status: 'done', retryAt: undefined } });
+  const written = set(t, {
+    item: { ...item, assignee: holder?.id },
+    write: write && { ...write, status: 'done', retryAt: undefined },
+  });
   return emit(written, { type: 'assignment.written', to: holder?.id });
 }
 

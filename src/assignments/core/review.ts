@@ -2,7 +2,17 @@ import type { AccountId } from '../../shared/brand';
 import { isStarted, isUnwritten } from './assignment';
 import type { Departure } from './codes';
 import type { Team } from './team';
-import { emit, escalate, followJira, reject, set, setSearch, startSearch, type Transition, withdraw } from './transition';
+import {
+  emit,
+  escalate,
+  followJira,
+  reject,
+  set,
+  setSearch,
+  startSearch,
+  type Transition,
+  withdraw,
+} from './transition';
 
 /** What the router knows about the people around one work item. */
 export type Roster = {

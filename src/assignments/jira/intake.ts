@@ -87,7 +87,10 @@ const reporting = (report: Report, space: RoutedSpace | undefined): Update => ({
   change: (t) => applyReport(t, report),
 });
 
-function toReport({ issue, changelog, atlassianId, selfGenerated }: WorkItemEvent, space: RoutedSpace | undefined): Report {
+function toReport(
+  { issue, changelog, atlassianId, selfGenerated }: WorkItemEvent,
+  space: RoutedSpace | undefined,
+): Report {
   const changeOf = (...names: readonly (string | undefined)[]) =>
     changelog?.items.find(({ field, fieldId }) => names.includes(field) || names.includes(fieldId ?? field));
   const assignee = changeOf('assignee');

@@ -19,7 +19,10 @@ const BY_CATEGORY: ReadonlyMap<unknown, Progress> = new Map([
 ]);
 
 /** Everything that routing reads of a work item in this space. */
-export function fieldsFor(space: Pick<RoutedSpace, 'flagField'> | undefined, rules: readonly Rule[]): readonly string[] {
+export function fieldsFor(
+  space: Pick<RoutedSpace, 'flagField'> | undefined,
+  rules: readonly Rule[],
+): readonly string[] {
   const facts = rules.flatMap(({ when, skillsFrom }) => [...(when ? factsOf(when) : []), skillsFrom ?? '']);
   const own = [...facts.map(fieldOf), space?.flagField].filter((field) => field !== undefined);
   return [...new Set([...REPORTED_FIELDS, 'security', 'priority', 'reporter', 'parent', 'components', ...own])];

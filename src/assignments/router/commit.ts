@@ -26,7 +26,10 @@ export async function bundleAsks({ bundles, ids }: Run, steps: readonly StoredSt
     // A person's own words have no place in a list, and urgent work must not hide in one.
     if (ask === undefined || step.transition.next.search?.reason !== undefined) continue;
     const key = `${ask.kind} ${ask.to} ${step.transition.next.routing?.isOnCall}`;
-    groups.set(key, groups.get(key) ?? []).get(key)?.push({ id: step.stored.id, ask });
+    groups
+      .set(key, groups.get(key) ?? [])
+      .get(key)
+      ?.push({ id: step.stored.id, ask });
   }
 
   const bundleOf = new Map<Ask, string>();
@@ -40,7 +43,9 @@ export async function bundleAsks({ bundles, ids }: Run, steps: readonly StoredSt
     for (const { ask } of list) bundleOf.set(ask, id);
   });
   return steps.map((step) => {
-    const asks = step.transition.next.asks.map((ask) => (bundleOf.has(ask) ? { ...ask, bundle: bundleOf.get(ask) } : ask));
+    const asks = step.transition.next.asks.map((ask) =>
+      bundleOf.has(ask) ? { ...ask, bundle: bundleOf.get(ask) } : ask,
+    );
     return { ...step, transition: set(step.transition, { asks }) };
   });
 }
@@ -81,7 +86,8 @@ const isChange = ({ stored, transition }: StoredStep): boolean =>
   transition.events.length > 0 || !isDeepStrictEqual(JSON.parse(JSON.stringify(transition.next)), stored.state);
 
 /** Each as the last of these steps leaves them. */
-const workersIn = (steps: readonly StoredStep[]): StoredStep['workers'] => new Map(steps.flatMap(({ workers }) => [...workers]));
+const workersIn = (steps: readonly StoredStep[]): StoredStep['workers'] =>
+  new Map(steps.flatMap(({ workers }) => [...workers]));
 
 function inTransactions(steps: readonly StoredStep[]): readonly (readonly StoredStep[])[] {
   const batches: StoredStep[][] = [];

@@ -46,7 +46,11 @@ async function prepare(run: Run, synced: Synced): Promise<Job> {
 }
 
 /** A round keeps its rule. Only work that waits follows an edit. */
-async function matchOf(run: Run, { item, search, routing }: Assignment, { workItem }: Synced): Promise<Match | undefined> {
+async function matchOf(
+  run: Run,
+  { item, search, routing }: Assignment,
+  { workItem }: Synced,
+): Promise<Match | undefined> {
   const { space, rules, match } = await run.tableIn(item.space);
   const rule = routing && routing.table === space?.tableVersion ? rules[routing.rule] : undefined;
   const kept = routing && rule && search?.demand && { index: routing.rule, rule, demand: search.demand };
@@ -62,7 +66,9 @@ async function matchOf(run: Run, { item, search, routing }: Assignment, { workIt
 async function rosterOf(run: Run, state: Assignment, { hiddenFrom = [] }: Synced, match?: Match): Promise<Roster> {
   const { item, routing, holder, search } = state;
   const pools = match === undefined ? [routing?.pool] : [search?.pool, match.rule.pool, match.rule.fallbackPool];
-  const teams = given(await inParallel(AT_ONCE, given([...pools, holder?.pool]), (id) => run.team(id, spaceKeyOf(item))));
+  const teams = given(
+    await inParallel(AT_ONCE, given([...pools, holder?.pool]), (id) => run.team(id, spaceKeyOf(item))),
+  );
   const members = teams.flatMap((team) => team.members);
   const people = await inParallel(
     AT_ONCE,
@@ -78,4 +84,5 @@ async function rosterOf(run: Run, state: Assignment, { hiddenFrom = [] }: Synced
 }
 
 /** Each once. */
-const given = <T>(all: readonly (T | undefined)[]): readonly T[] => [...new Set(all)].filter((each) => each !== undefined);
+const given = <T>(all: readonly (T | undefined)[]): readonly T[] =>
+  [...new Set(all)].filter((each) => each !== undefined);

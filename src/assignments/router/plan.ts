@@ -30,10 +30,17 @@ export async function planSteps(run: Run, jobs: readonly StoredJob[], before: Wo
 
 async function checkedSteps(run: Run, jobs: readonly StoredJob[], workers: Workers): Promise<readonly StoredStep[]> {
   const steps = takeSteps(jobs, workers);
-  const checked = await inParallel(CHECKED_AT_ONCE, [...jobs.entries()], ([n, job]) => check(run, job, chosenIn(steps[n])));
+  const checked = await inParallel(CHECKED_AT_ONCE, [...jobs.entries()], ([n, job]) =>
+    check(run, job, chosenIn(steps[n])),
+  );
   if (checked.every((job, n) => job === jobs[n])) return steps;
   // Refusals are stored with the work item, so the next run goes on from here.
-  return run.isLate() ? takeSteps(checked.map((job) => ({ ...job, match: undefined })), workers) : checkedSteps(run, checked, workers);
+  return run.isLate()
+    ? takeSteps(
+        checked.map((job) => ({ ...job, match: undefined })),
+        workers,
+      )
+    : checkedSteps(run, checked, workers);
 }
 
 function chosenIn(step: Step | undefined): AccountId | undefined {

@@ -24,6 +24,9 @@ export async function queueRelays(
   const bookedUntil = Number((await store.getMany([{ key: BOOKED_KEY }])).get(BOOKED_KEY) ?? 0);
   const delayOf = (nth: number): number =>
     Math.min(Math.round(Math.max(0, bookedUntil - now) / 1_000 + nth * SECONDS_PER_RECORD), LONGEST_DELAY_SECONDS);
-  await queue.pushAll('relay', inChunks(PER_TASK, paced).map((id, n) => ({ task: { id }, delaySeconds: delayOf(n * PER_TASK) })));
+  await queue.pushAll(
+    'relay',
+    inChunks(PER_TASK, paced).map((id, n) => ({ task: { id }, delaySeconds: delayOf(n * PER_TASK) })),
+  );
   await store.setMany([{ key: BOOKED_KEY, value: now + delayOf(paced.length) * 1_000 }], LONGEST_DELAY_SECONDS);
 }

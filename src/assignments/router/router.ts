@@ -76,7 +76,10 @@ async function pass(run: Run, sync: Sync, { ids, reread, done }: Pass): Promise<
   const loaded = await loadReadable(run, [...ids]);
   const own = await prepareJobs(run, await sync(loaded, reread));
   const relieved = new Set(own.flatMap(({ transition }) => relievedOf(transition.next)));
-  const woken = await loadReadable(run, (await waitingFor(run, relieved)).filter((id) => !ids.has(id)));
+  const woken = await loadReadable(
+    run,
+    (await waitingFor(run, relieved)).filter((id) => !ids.has(id)),
+  );
   const jobs = [...own, ...(await prepareJobs(run, await sync(woken, reread)))];
 
   const workers = await loadWorkers(run.store, jobs.flatMap(peopleIn));
@@ -92,7 +95,10 @@ async function pass(run: Run, sync: Sync, { ids, reread, done }: Pass): Promise<
 }
 
 /** One record that cannot be read must not stop the routing of a whole site. */
-async function loadReadable({ store, log, assignments }: Run, ids: readonly string[]): Promise<readonly StoredAssignment[]> {
+async function loadReadable(
+  { store, log, assignments }: Run,
+  ids: readonly string[],
+): Promise<readonly StoredAssignment[]> {
   const values = await store.getMany(ids.map((key) => ({ entity: 'assignment', key })));
   return [...values].flatMap(([record, value]) => {
     try {
@@ -109,7 +115,9 @@ async function loadReadable({ store, log, assignments }: Run, ids: readonly stri
 async function waitingFor({ queries, pools }: Run, people: ReadonlySet<AccountId>): Promise<readonly string[]> {
   if (people.size === 0 || (await queries.idsIn('waiting', {}, 1)).length === 0) return [];
   const theirs = (await pools.all()).filter(({ members }) => members.some(({ id }) => people.has(id)));
-  return [...new Set((await inParallel(4, theirs, ({ id }) => queries.idsIn('waiting', { pool: id }, MOST_WOKEN))).flat())];
+  return [
+    ...new Set((await inParallel(4, theirs, ({ id }) => queries.idsIn('waiting', { pool: id }, MOST_WOKEN))).flat()),
+  ];
 }
 
 function peopleIn({ transition: { next }, roster }: StoredJob): readonly AccountId[] {
@@ -128,5 +136,9 @@ function relay(deps: RouterDeps, steps: readonly StoredStep[]): Promise<void> {
       return ask?.bundle ?? (ask !== undefined && step.transition.next.routing?.isOnCall ? step.stored.id : []);
     }),
   );
-  return queueRelays(deps, [...urgent], owing.map(({ stored }) => stored.id).filter((id) => !urgent.has(id)));
+  return queueRelays(
+    deps,
+    [...urgent],
+    owing.map(({ stored }) => stored.id).filter((id) => !urgent.has(id)),
+  );
 }

@@ -3,7 +3,7 @@ import { retryAt } from '../../ledger/judge';
 import type { AccountId } from '../../shared/brand';
 import { TransientError } from '../../shared/errors';
 import { inParallel } from '../../shared/parallel';
-import type { Assignment } from '../assignment-schema';
+import type { Assignment, Item } from '../assignment-schema';
 import { carriersOf, isUnwritten, offerOf, spaceKeyOf } from '../core/assignment';
 import { confirmWrite, forbidWrite, hide, observe } from '../core/observe';
 import { refuseHolder } from '../core/review';
@@ -56,7 +56,12 @@ export function createSync(run: Run): Sync {
   async function readAll(all: readonly StoredAssignment[]): Promise<void> {
     const tables = await inParallel(AT_ONCE, all, ({ state }) => run.tableIn(state.item.space));
     const fields = [...new Set([...new Set(tables)].flatMap((table) => table.fields))];
-    const fetched = jira.workItems(all.map(({ state }) => state.item.id), fields).then((items) => new Map(items.map((each) => [each.id, each])));
+    const fetched = jira
+      .workItems(
+        all.map(({ state }) => state.item.id),
+        fields,
+      )
+      .then((items) => new Map(items.map((each) => [each.id, each])));
 
     await inParallel(AT_ONCE, all, async (stored) => {
       const before = unchanged(stored);
@@ -64,22 +69,27 @@ export function createSync(run: Run): Sync {
         const synced = await syncOne(before, (await fetched).get(stored.state.item.id));
         done.set(keyOf(stored), synced);
       } catch (error) {
-        done.set(keyOf(stored), { stored, transition: run.postpone(before.transition, error, stored.state.postponed?.since) });
+        done.set(keyOf(stored), {
+          stored,
+          transition: run.postpone(before.transition, error, stored.state.postponed?.since),
+        });
       }
     });
   }
 
   const hidden = (t: Transition, since = at): Transition => hide(t, retryAt(since, at, { longestMs: 30 * DAY_MS }));
 
+  const lagsBehind = (read: Item, known: Item): boolean =>
+    read.updatedAt < known.updatedAt && at - known.updatedAt < READ_LAG_MS;
+
   async function syncOne({ stored, transition }: Synced, workItem: WorkItem | undefined): Promise<Synced> {
     const { item: known, postponed } = stored.state;
     if (workItem === undefined) return { stored, transition: hidden(transition, postponed?.since) };
     const item = toItem(workItem, (await run.tableIn(idOf(workItem.fields.project) ?? known.space)).space);
-    if (item.updatedAt < known.updatedAt && at - known.updatedAt < READ_LAG_MS) throw new TransientError('jira lags');
+    if (lagsBehind(item, known)) throw new TransientError('jira lags');
 
     const seen = observe(transition, item);
-    const isRestricted = item.security !== known.security && item.security !== undefined;
-    const hiddenFrom = isRestricted && seen.next.routing !== undefined ? await withoutAccess(seen.next) : [];
+    const hiddenFrom = item.security === known.security ? [] : await withoutAccess(seen.next);
     return {
       stored,
       transition: isUnwritten(seen.next) && !run.isLate() ? await write(seen, postponed?.since) : seen,
@@ -90,6 +100,7 @@ export function createSync(run: Run): Sync {
   }
 
   async function withoutAccess(state: Assignment): Promise<readonly AccountId[]> {
+    if (state.item.security === undefined || state.routing === undefined) return [];
     return (await inParallel(2, carriersOf(state), async (id) => ((await run.maySee(state, id)) ? [] : [id]))).flat();
   }
 

@@ -100,7 +100,8 @@ function workingTimeFrom(time: WorkingTime, at: Instant): (hours: Calendar | und
     const answers = known.get(hours) ?? new Map<number, Instant>();
     // Adding nothing would count the end of a working day as part of it, so this adds a millisecond.
     const answer =
-      answers.get(minutes) ?? (minutes === 0 ? Math.round(time.after(hours, at, 1 / 60_000)) - 1 : time.after(hours, at, minutes));
+      answers.get(minutes) ??
+      (minutes === 0 ? Math.round(time.after(hours, at, 1 / 60_000)) - 1 : time.after(hours, at, minutes));
     known.set(hours, answers.set(minutes, answer));
     return answer;
   };

@@ -1,0 +1,39 @@
+import { createAssignments } from '../assignments/assignments';
+import { createAssignmentQueries } from '../assignments/store';
+import type { Jira } from '../atlassian/jira';
+import type { Profiles } from '../people/profiles';
+import type { Ports } from '../ports';
+import { onDemand } from '../shared/lazily';
+import type { Engine } from './engine';
+
+type Parts = Pick<Engine, 'access' | 'delegations'> & { jira: Jira; profiles: Profiles };
+
+/** The assignments engine. A click needs only its records; the rest is loaded on demand. */
+export function createRouting(ports: Ports, parts: Parts) {
+  const deps = {
+    ...ports,
+    ...parts,
+    assignments: createAssignments(ports),
+    queries: createAssignmentQueries(ports.store),
+  };
+  const setup = {
+    pools: onDemand(async () => (await import('../assignments/definition/pools')).createPools(deps)),
+    tables: onDemand(async () => (await import('../assignments/definition/tables')).createTables(deps)),
+    assignable: onDemand(async () => (await import('../assignments/definition/assignable')).createAssignable(deps)),
+    schedules: onDemand(async () => (await import('../assignments/schedule/schedules')).createSchedules(deps)),
+  };
+  const teams = onDemand(async () => (await import('../assignments/router/teams')).createTeams({ ...deps, ...setup }));
+  const intake = onDemand(async () => (await import('../assignments/jira/intake')).createIntake(deps));
+  const router = onDemand(async () => {
+    const { createRouter } = await import('../assignments/router/router');
+    const { createBundles } = await import('../assignments/notify/bundles');
+    return createRouter({ ...deps, ...setup, teams, bundles: createBundles(ports) });
+  });
+  const upkeep = onDemand(async () =>
+    (await import('../assignments/upkeep')).createUpkeep({ ...deps, ...setup, intake, router }),
+  );
+
+  return { assignments: deps.assignments, queries: deps.queries, ...setup, teams, intake, upkeep };
+}
+
+export type Routing = ReturnType<typeof createRouting>;
