@@ -160,7 +160,7 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
       const after = await storeOutcome(row, (present) =>
         failed({ ...present, attempts, hidden }, verdict, at, snapshot.isAwaited(row)),
       );
-      if (after !== undefined && after.retryAt > at) reader.retryAt(after.retryAt);
+      if (after !== undefined && needsTask(after, at)) reader.retryAt(after.retryAt);
       return after;
     }
   }
@@ -191,6 +191,10 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
 
   return deliverRow;
 }
+
+/** A dead row that is still tried can wait for the sweep. */
+const needsTask = ({ retryAt, progress }: Notification, at: Instant): boolean =>
+  retryAt > at && progress.status !== 'dead';
 
 /** Claims the row if it can be acted on now. If it only has to wait, that is stored without a claim. */
 function claimIfDue(

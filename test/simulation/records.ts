@@ -98,7 +98,7 @@ const auditEntry = z.object({
 });
 
 /** Updates that are due from then on wait for their workspace to be connected again, or for nothing. */
-export const NOT_DUE = 8e15;
+const NOT_DUE = 8e15;
 
 type Kept = z.infer<typeof approval>;
 export type KeptStep = z.infer<typeof step>;
@@ -138,3 +138,6 @@ export function recordsIn(sandbox: Sandbox): Records {
 
 export const isPropertyOwed = ({ kind, status, dueAt }: KeptRow): boolean =>
   kind === 'state-property' && status === 'dead' && dueAt < NOT_DUE;
+
+/** Without refused properties, which are tried for longer than a day. */
+export const isDue = (row: KeptRow): boolean => row.dueAt < NOT_DUE && !isPropertyOwed(row);

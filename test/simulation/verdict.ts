@@ -16,7 +16,7 @@ import { productPromises } from './promises/products';
 import { refusalPromises } from './promises/refusals';
 import { startPromises } from './promises/starts';
 import { subjectPromises } from './promises/subjects';
-import { NOT_DUE, type Records, recordsIn } from './records';
+import { isDue, type Records, recordsIn } from './records';
 import { repeatably } from './repeatable';
 import type { SeenMessage } from './slack-message';
 import { openStage, type Stage, type StageOptions } from './stage';
@@ -135,8 +135,7 @@ async function passSixHours({ stage: { sandbox } }: Day): Promise<void> {
   }
 }
 
-const isOwing = ({ approvals, rows }: Records) =>
-  approvals.some(({ owed }) => owed.length > 0) || rows.some(({ dueAt }) => dueAt < NOT_DUE);
+const isOwing = ({ approvals, rows }: Records) => approvals.some(({ owed }) => owed.length > 0) || rows.some(isDue);
 
 /** A click makes the app find a message again whose posting was not confirmed. */
 async function clickUnknown(day: Day, evidence: Evidence): Promise<void> {

@@ -1,5 +1,5 @@
 import { handleOf, OUTSIDERS } from '../cast';
-import { isPropertyOwed, type KeptApprover, type KeptEntry, type KeptRow, type KeptStep, NOT_DUE } from '../records';
+import { isDue, type KeptApprover, type KeptEntry, type KeptRow, type KeptStep } from '../records';
 import { OWNER_ACCOUNT } from '../world-log';
 import { askingOf, askingsOf, type Case, type Evidence, nameOf, postsOf } from './evidence';
 import { isAsking } from './messages';
@@ -10,8 +10,7 @@ const AT_REST = ['sent', 'updated', 'fallen-back', 'suppressed', 'dead'];
 export function noticePromises(evidence: Evidence, shown: ReadonlySet<string>): string[] {
   const { records, cases } = evidence;
   const restless = records.rows.filter(({ status, claim }) => !AT_REST.includes(status) || claim !== undefined);
-  // A property that the product refused is tried for longer than a day.
-  const listed = records.rows.filter((row) => row.dueAt < NOT_DUE && !isPropertyOwed(row));
+  const listed = records.rows.filter(isDue);
   const hidden = records.rows.filter(({ key, status }) => status === 'dead' && !shown.has(key));
   const mute = records.rows.filter(
     ({ status, progress: { reason } }) => ['fallen-back', 'suppressed', 'dead'].includes(status) && !reason,
