@@ -21,6 +21,7 @@ import type { SlackIdentity } from '../people/trust';
 import type { Ports } from '../ports';
 import { type SlackTeamId, toApprovalId } from '../shared/brand';
 import { lazily } from '../shared/lazily';
+import { mayReadTitles } from '../slack/connections/confirmed-channels';
 import type { Connection, Connections } from '../slack/connections/connections';
 import { createMembership } from '../slack/connections/membership';
 import { defaultOf, isUsable } from '../slack/connections/model';
@@ -60,7 +61,11 @@ export function createNotifications(ports: Ports, parts: Parts) {
     const { connections: all, settings } = await connections.all();
     const first = defaultOf(all);
     const usable = [...all.filter((each) => each === first), ...all.filter((each) => each !== first && isUsable(each))];
-    const workspaces = usable.map(({ team, defaultChannel: channel }) => ({ team, channel }));
+    const workspaces = usable.map((each) => ({
+      team: each.team,
+      channel: each.defaultChannel,
+      isUnconfirmed: (id: string) => !mayReadTitles(each, id),
+    }));
     return { mode: settings.delivery, workspaces };
   }
 

@@ -65,6 +65,8 @@ export function createSlackAdmin(ports: Ports, parts: Parts) {
     selfCheck: createSelfCheck({ clientOf, find, reasonText, ids, inboundCheck }),
     inboundCheck,
     connected: health.connected,
+    contacts: health.contacts,
+    channelsOf: health.channelsOf,
     lookAtChannels: health.lookAtChannels,
   });
 

@@ -4,13 +4,14 @@ import type { NotificationStore } from '../delivery/store';
 import { createAudit } from '../ledger/audit';
 import type { Profiles } from '../people/profiles';
 import type { Ports } from '../ports';
-import { type AccountId, type SlackTeamId, toAccountId } from '../shared/brand';
+import type { SlackTeamId } from '../shared/brand';
 import { describeError } from '../shared/errors';
 import { inChunks, inParallel } from '../shared/parallel';
 import { ok } from '../shared/result';
 import { moveChannel } from '../slack/connections/changes';
 import { createChannelsInUse } from '../slack/connections/channels-in-use';
 import type { Connection } from '../slack/connections/connections';
+import { type Contacts, findContacts } from '../slack/connections/contacts';
 import { createConnectionHealth } from '../slack/connections/health';
 import { isUsable } from '../slack/connections/model';
 import type { ConnectionEvent, SlackTask } from '../slack/requests/tasks';
@@ -25,10 +26,6 @@ type Parts = Omit<NotifierParts, 'clock'> & {
   rows: Pick<NotificationStore, 'load' | 'replace'>;
 };
 
-const RECENT_CHANGES = 50;
-/** Other changes in the same list are made by people for themselves. */
-const ADMIN_CHANGES = ['slack-settings.changed', 'act-trust.changed'];
-const MAX_CONTACTS = 10;
 const ROWS_PER_TASK = 100;
 /** Thousands of late updates must not use up the limits of a minute. */
 const PAUSE_SECONDS = 30;
@@ -48,23 +45,13 @@ export function createSlackHealth(
     log,
     connections,
     clientOf: plainClientOf,
-    contactsOf,
+    contactsOf: async () => (await contacts()).accounts,
     contactMethod,
   });
 
-  /**
-   * Jira does not tell an app who its administrators are. Those who have saved settings or definitions are some; the one
-   * who connected the workspace comes first, but may have left.
-   */
-  async function contactsOf({ installedBy }: Connection): Promise<readonly AccountId[]> {
-    const { entries } = await audit.latest('settings', RECENT_CHANGES);
-    const savers = entries.filter(({ actor, event }) => actor !== 'system' && ADMIN_CHANGES.includes(event.type));
-    const owners = (await definitions.list()).map(({ owner }) => owner);
-    const known = installedBy === undefined ? [] : [installedBy];
-    const all = [...new Set([...known, ...savers.map(({ actor }) => toAccountId(actor)), ...owners])];
-    const some = all.slice(0, MAX_CONTACTS);
-    const active = await profiles.activeOf(some);
-    return some.filter((each) => active.get(each) === true);
+  function contacts(): Promise<Contacts> {
+    const owners = async () => (await definitions.list()).map(({ owner }) => owner);
+    return findContacts({ connections, audit, profiles, owners });
   }
 
   /** The channels that definitions name in this workspace. */
@@ -149,7 +136,7 @@ export function createSlackHealth(
     }
   }
 
-  return { ...health, connected, lookAtChannels, daily, handleEvent };
+  return { ...health, connected, contacts, channelsOf, lookAtChannels, daily, handleEvent };
 }
 
 export type SlackHealth = ReturnType<typeof createSlackHealth>;

@@ -30,6 +30,8 @@ const WORDS: Record<string, string> = {
   'asked-later': 'This person was asked after the message had been posted in the channel.',
   'linked-since': 'It was said since who this person is in Slack.',
   'subject-restricted': 'Not everyone may see it, so each person was asked directly instead of in the channel.',
+  'channel-not-confirmed':
+    'No admin has confirmed that the channel’s members may read titles. Confirm it under Health.',
   'no-channel':
     'No channel is chosen. Choose a default channel for the workspace in the Slack section of Baton’s settings.',
   'workspace-not-connected':

@@ -150,6 +150,16 @@ export type PeopleApi = {
 /** `isShared`: people from other companies are in it. */
 export type SlackChannelView = { id: string; name: string; kind: 'public' | 'private'; isShared?: true };
 
+/** `isConfirmed`: its members may read titles. Otherwise people get direct messages instead. */
+export type ChannelUseView = Omit<SlackChannelView, 'kind'> & {
+  teamId: string;
+  workspace: string;
+  isConfirmed: boolean;
+};
+
+/** The people who are told about a lost connection. `isChosen` is false while Baton picks them. */
+export type ContactsView = { accounts: readonly string[]; isChosen: boolean };
+
 export type ConnectionView = {
   teamId: string;
   /** The name in Slack; `name` is the one that administrators chose. */
@@ -232,9 +242,16 @@ export type SlackApi = {
     complete: boolean;
   }>;
   'slack/check-channel': (input: { teamId: string; channel: string }) => Answer<SlackChannelView & { joins: boolean }>;
-  /** Agrees that people from other companies read what is asked in this channel. */
+  /** Agrees that the members of this channel read titles there, also those from other companies. */
   'slack/confirm-channel': (input: { teamId: string; channel: string }) => Answer<SlackView>;
-  /** Joins a public channel if necessary; null removes the default channel. */
+  /** Removes that confirmation. */
+  'slack/stop-channel': (input: { teamId: string; channel: string }) => Answer<SlackView>;
+  /** Channels that are in use or confirmed. */
+  'slack/channels-in-use': () => Answer<readonly ChannelUseView[]>;
+  'slack/contacts': () => Answer<ContactsView>;
+  /** An empty list lets Baton pick them again. */
+  'slack/save-contacts': (input: { accounts: readonly string[] }) => Answer<ContactsView>;
+  /** Confirms a channel of this company, and joins it if necessary; null removes the default channel. */
   'slack/set-channel': (input: { teamId: string; channel: string | null }) => Answer<SlackView>;
 };
 

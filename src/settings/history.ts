@@ -105,6 +105,8 @@ const SLACK: Readonly<Record<string, string>> = {
   name: 'Name of a Slack workspace',
   'default-channel': 'Default channel',
   'shared-channel': 'Channel with people from other companies',
+  'confirmed-channel': 'Confirmed channel',
+  contacts: 'Contacts for lost connections',
   'default-workspace': 'Default workspace',
   'client-id': 'Client ID of the Slack app',
   'client-secret': 'New client secret of the Slack app',

@@ -55,6 +55,8 @@ async function givenSettings({
       inboundCheck,
       connected: async (team) => void given.connected.push(team),
       lookAtChannels: async () => {},
+      channelsOf: async () => [],
+      contacts: async () => ({ accounts: [], isChosen: false }),
       ...more,
     });
   const call = <Call extends SlackCall>(name: Call, payload: unknown = {}) => api()[name](ADMIN, payload);

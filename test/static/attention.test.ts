@@ -57,7 +57,9 @@ describe('the attention list', () => {
       dead: [dead('ben')],
     });
 
-    expect(items.map(({ title, link }) => [title, 'route' in link ? link.route : link.url])).toEqual([
+    expect(
+      items.map(({ title, link }) => [title, link !== undefined && 'route' in link ? link.route : link.url]),
+    ).toEqual([
       ['Lighthouse', 'slack'],
       ['Mail service', 'mail'],
       ['People who were not reached', 'history'],

@@ -71,7 +71,13 @@ export type DefinitionsApi = {
    * `definition` is the form or an exported file. Every fault has its path. With `version`, saving is refused if the
    * definition has changed since that version; without it, the stored one is replaced.
    */
-  'definitions/save': (input: { id?: string; version?: number; definition: unknown }) => Answer<DefinitionView>;
+  'definitions/save': (input: {
+    id?: string;
+    version?: number;
+    definition: unknown;
+    /** By default, saving confirms that the members of its channels may read titles. False refuses unconfirmed ones. */
+    confirmsChannels?: boolean;
+  }) => Answer<DefinitionView>;
   'definitions/check': (input: { definition: unknown }) => Answer<{ faults: readonly Fault[] }>;
   'definitions/archive': (input: { id: string; archived: boolean }) => Answer<DefinitionSummary>;
   'definitions/export': (input: { id: string }) => Answer<{ fileName: string; json: string }>;

@@ -39,6 +39,7 @@ const idInput = z.object({ id: definitionId });
 const saveInput = z.object({
   id: z.optional(definitionId),
   version: z.optional(z.number()),
+  confirmsChannels: z._default(z.boolean(), true),
   definition: draftInput,
 });
 const checkInput = z.object({ definition: draftInput });
@@ -56,7 +57,7 @@ const dryRunInput = z.object({
 /** The definitions page. */
 export function createDefinitionCalls(parts: Parts): Served<DefinitionsApi, Administrator> {
   const { definitions, deliveryTargets, subjects, dryRun, previewDelivery } = parts;
-  const { look, enter } = createDeliveryCheck({ deliveryTargets });
+  const { look, lookConfirmed, enter, confirm } = createDeliveryCheck({ deliveryTargets });
 
   async function list(_caller: unknown, payload: unknown): Promise<Answer<readonly DefinitionSummary[]>> {
     const { archived = false } = parseOrThrow(listInput, payload, 'definition query');
@@ -73,15 +74,16 @@ export function createDefinitionCalls(parts: Parts): Served<DefinitionsApi, Admi
 
   /** Ignores the id in an imported file, which may come from another site. */
   async function save({ accountId }: Administrator, payload: unknown): Promise<Answer<DefinitionView>> {
-    const { id, version, definition } = parseOrThrow(saveInput, payload, 'definition');
+    const { id, version, definition, confirmsChannels } = parseOrThrow(saveInput, payload, 'definition');
     const read = await undefinedIfUnanswered(async () => {
-      const looked = await readDraft(definition, look);
+      const looked = await readDraft(definition, confirmsChannels ? look : lookConfirmed);
       return looked.ok ? enter(looked.value) : looked;
     });
     if (read === undefined) return SLACK_UNANSWERED;
     if (!read.ok) return refusedFor(read.error);
 
     if (await isTaken(read.value.name, id)) return refusedFor([NAME_TAKEN]);
+    if (confirmsChannels) await confirm(read.value, accountId);
     const saved = await definitions.save({ ...read.value, id }, accountId, version);
     if (saved.ok) return answered(toDefinitionView({ definition: saved.value, state: 'active' }));
     switch (saved.error.type) {

@@ -1,4 +1,5 @@
 import type { Delivery } from '../../delivery/core/delivery';
+import type { AccountId } from '../../shared/brand';
 import type { InputIssue } from '../../shared/errors';
 import { inParallel } from '../../shared/parallel';
 import { err, ok, type Result } from '../../shared/result';
@@ -6,8 +7,8 @@ import type { DeliveryTarget, DeliveryTargets } from '../../slack/connections/de
 import type { Draft } from '../core/definition';
 import { checkDelivery } from '../definition/check/step';
 
-/** Both throw if Slack does not answer. */
-export type Parts = { deliveryTargets: Pick<DeliveryTargets, 'look' | 'enter'> };
+/** Looking and entering throw if Slack does not answer. */
+export type Parts = { deliveryTargets: Pick<DeliveryTargets, 'look' | 'lookConfirmed' | 'enter' | 'confirm'> };
 
 type Unsaved = Omit<Draft, 'id'>;
 type PlacedDelivery = { readonly path: string; readonly delivery: Delivery };
@@ -18,6 +19,7 @@ const AT_ONCE = 4;
 export function createDeliveryCheck({ deliveryTargets }: Parts) {
   /** Changes nothing in Slack. Returns the draft with Slack's names, and with the workspace of each channel. */
   const look = (draft: Unsaved) => settle(draft, deliveryTargets.look);
+  const lookConfirmed: typeof look = (draft) => settle(draft, deliveryTargets.lookConfirmed);
   /** Also joins each public channel. */
   const enter = (draft: Unsaved) => settle(draft, deliveryTargets.enter);
 
@@ -46,7 +48,11 @@ export function createDeliveryCheck({ deliveryTargets }: Parts) {
     return ok(withDeliveries(draft, settled));
   }
 
-  return { look, enter };
+  async function confirm(draft: Unsaved, by: AccountId): Promise<void> {
+    for (const { delivery } of deliveriesIn(draft)) await deliveryTargets.confirm(delivery, by);
+  }
+
+  return { look, lookConfirmed, enter, confirm };
 }
 
 const deliveriesIn = ({ steps, terms }: Unsaved): readonly PlacedDelivery[] => [

@@ -21,6 +21,8 @@ export type Site = {
   readonly workspaces: readonly {
     readonly team: SlackTeamId;
     readonly channel?: ChannelMessage['channel'] | undefined;
+    /** Whether an administrator has yet to confirm that the members of a channel may read titles. */
+    readonly isUnconfirmed?: (channel: string) => boolean;
   }[];
 };
 
@@ -39,6 +41,7 @@ export function deliveryFor(delivery: Delivery | undefined, { mode: usual, works
   const found = workspace === undefined ? first : workspaces.find(({ team }) => team === workspace);
   if (found === undefined) return { mode, place: err('workspace-not-connected') };
   const where = channel ?? found.channel;
+  if (where !== undefined && found.isUnconfirmed?.(where.id)) return { mode, place: err('channel-not-confirmed') };
   return { mode, place: where === undefined ? err('no-channel') : ok({ team: found.team, channel: where }) };
 }
 

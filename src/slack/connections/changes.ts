@@ -1,6 +1,8 @@
 import type { SlackTeamId } from '../../shared/brand';
 import { err, ok, type Result } from '../../shared/result';
+import { withoutTitles, withTitles } from './confirmed-channels';
 import {
+  type Channel,
   type Connection,
   type ConnectionState,
   defaultOf,
@@ -22,9 +24,26 @@ export function connectWorkspace(secrets: SlackSecrets, installed: Installed): C
   const { connections } = secrets;
   const present = connections.find(({ team }) => team === installed.team);
   if (present !== undefined) {
-    const { name, isDefault, defaultChannel, movedChannels, confirmedChannels, teamName } = present;
+    const {
+      name,
+      isDefault,
+      defaultChannel,
+      movedChannels,
+      confirmedChannels,
+      titleChannels,
+      sharedChannels,
+      teamName,
+    } = present;
     const renamed = name === teamName ? installed.teamName : name;
-    const kept = { name: renamed, isDefault, defaultChannel, movedChannels, confirmedChannels };
+    const kept = {
+      name: renamed,
+      isDefault,
+      defaultChannel,
+      movedChannels,
+      confirmedChannels,
+      titleChannels,
+      sharedChannels,
+    };
     const again: Connection = { ...installed, ...kept, state: { status: 'healthy' } };
     return ok({ ...secrets, connections: connections.map((each) => (each === present ? again : each)) });
   }
@@ -49,7 +68,16 @@ export function changeWorkspace(
   secrets: SlackSecrets,
   team: SlackTeamId,
   changes: Partial<
-    Pick<Connection, 'name' | 'defaultChannel' | 'lostChannels' | 'sharedChannels' | 'confirmedChannels' | 'lastToldAt'>
+    Pick<
+      Connection,
+      | 'name'
+      | 'defaultChannel'
+      | 'lostChannels'
+      | 'sharedChannels'
+      | 'confirmedChannels'
+      | 'titleChannels'
+      | 'lastToldAt'
+    >
   >,
 ): Changed {
   return changeOne(secrets, team, (each) => ({ ...each, ...changes }));
@@ -67,23 +95,27 @@ export function setDefaultChannel(
   team: SlackTeamId,
   channel: Connection['defaultChannel'],
 ): Changed {
-  const changed = changeWorkspace(secrets, team, { defaultChannel: channel });
+  const changed = changeOne(secrets, team, (each) => ({
+    ...(channel === undefined ? each : withTitles(each, channel)),
+    defaultChannel: channel,
+  }));
   return changed.ok && lacksChannel(changed.value) && !lacksChannel(secrets) ? err('channel-needed') : changed;
 }
 
-/** An administrator agrees that people from other companies read what is asked in this channel. */
-export const confirmChannel = (secrets: SlackSecrets, team: SlackTeamId, channel: Channel): Changed =>
+/** An administrator agrees that the members of a channel read titles there: those of other companies too, if it has any. */
+export const confirmChannel = (secrets: SlackSecrets, team: SlackTeamId, channel: Channel, isShared = false): Changed =>
   changeOne(secrets, team, (each) => {
     const others = (all: readonly Channel[] = []) => all.filter(({ id }) => id !== channel.id);
     const { confirmedChannels, sharedChannels } = each;
     return {
-      ...each,
-      confirmedChannels: [...others(confirmedChannels), channel],
+      ...withTitles(each, channel),
+      confirmedChannels: isShared ? [...others(confirmedChannels), channel] : confirmedChannels,
       sharedChannels: others(sharedChannels),
     };
   });
 
-type Channel = NonNullable<Connection['defaultChannel']>;
+export const stopChannel = (secrets: SlackSecrets, team: SlackTeamId, id: string): Changed =>
+  changeOne(secrets, team, (each) => withoutTitles(each, id));
 
 /** Everything that names the former ID means the same channel. */
 export function moveChannel(secrets: SlackSecrets, team: SlackTeamId, { from, to }: ChannelMove): Changed {

@@ -6,10 +6,10 @@ import { ok } from '../../shared/result';
 import type { SlackClient } from '../web-api/client';
 import { changeWorkspace } from './changes';
 import { type ChannelVerdict, enterChannel, isUnconfirmed } from './channels';
+import { presentId } from './confirmed-channels';
 import type { Connection, Connections } from './connections';
-import { isUsable } from './model';
+import { type Channel, isUsable } from './model';
 
-type Channel = NonNullable<Connection['defaultChannel']>;
 type Deps = {
   log: Log;
   connections: Pick<Connections, 'byTeam' | 'change'>;
@@ -30,10 +30,12 @@ export function createChannelsInUse({ log, connections, clientOf, channelsOf }: 
     try {
       const connection = await connections.byTeam(team);
       if (connection === undefined || !isUsable(connection)) return;
-      const found = await findingsIn(connection);
-      if (isSame(found, connection)) return;
+      const channels = inUse(connection, await channelsOf(connection));
+      const found = await findingsIn(connection, channels);
+      if (isSame(found, connection) && connection.titleChannels !== undefined) return;
       await connections.change((present) => {
-        const changed = changeWorkspace(present, team, found);
+        const { titleChannels = channels } = present.connections.find((each) => each.team === team) ?? {};
+        const changed = changeWorkspace(present, team, { ...found, titleChannels });
         return changed.ok ? changed : ok(present);
       });
     } catch (error) {
@@ -41,10 +43,7 @@ export function createChannelsInUse({ log, connections, clientOf, channelsOf }: 
     }
   };
 
-  async function findingsIn(connection: Connection): Promise<Findings> {
-    const { defaultChannel } = connection;
-    const named = [...(defaultChannel === undefined ? [] : [defaultChannel]), ...(await channelsOf(connection))];
-    const channels = [...new Map(named.map((each) => [each.id, each])).values()];
+  async function findingsIn(connection: Connection, channels: readonly Channel[]): Promise<Findings> {
     const verdicts = await inParallel(AT_ONCE, channels, ({ id }) => verdictOn(connection, id));
     const found = verdicts.flatMap((each) => (each?.ok ? [each.channel] : []));
     const shared = found.filter(({ isShared }) => isShared === true).map(({ id, name }) => ({ id, name }));
@@ -64,6 +63,12 @@ export function createChannelsInUse({ log, connections, clientOf, channelsOf }: 
       throw error;
     }
   }
+}
+
+/** The default channel and the named ones, each once. */
+export function inUse(connection: Connection, named: readonly Channel[]): readonly Channel[] {
+  const all = [connection.defaultChannel ?? [], named].flat();
+  return [...new Map(all.map((each) => [presentId(connection, each.id), each])).values()];
 }
 
 type Findings = Required<Pick<Connection, 'lostChannels' | 'confirmedChannels' | 'sharedChannels'>>;

@@ -1,17 +1,19 @@
 import type { Delivery } from '../../delivery/core/delivery';
+import type { AccountId } from '../../shared/brand';
 import { PermanentError } from '../../shared/errors';
 import { err, ok, type Result } from '../../shared/result';
 import type { SlackClient } from '../web-api/client';
 import { remedyFor } from '../web-api/remedies';
+import { confirmChannel } from './changes';
 import { type ChannelVerdict, checkChannel, enterChannel, isUnconfirmed, sharedText } from './channels';
+import { mayReadTitles } from './confirmed-channels';
 import type { Connections } from './connections';
-import { type Connection, defaultOf, isUsable } from './model';
+import { type Channel, type Connection, defaultOf, isUsable } from './model';
 
-type Channel = NonNullable<Connection['defaultChannel']>;
 type Client = Pick<SlackClient, 'channelInfo' | 'joinChannel'>;
 type Ask = typeof checkChannel;
 type Deps = {
-  connections: Pick<Connections, 'all'>;
+  connections: Pick<Connections, 'all' | 'change'>;
   clientOf: (connection: Connection) => Client;
 };
 
@@ -73,10 +75,36 @@ export function createDeliveryTargets({ connections, clientOf }: Deps) {
     if (connection === undefined || !isUsable(connection)) return {};
     const { team, name, defaultChannel } = connection;
     const channel = delivery.mode === 'direct' ? undefined : (delivery.channel ?? defaultChannel);
-    return { workspace: { team, name }, channel };
+    return {
+      workspace: { team, name },
+      channel: channel && mayReadTitles(connection, channel.id) ? channel : undefined,
+    };
   }
 
-  return { look, enter, describe };
+  /** Like `look`, but also refuses a channel of the delivery's own that no administrator has confirmed. */
+  async function lookConfirmed(delivery: Delivery): Promise<Result<DeliveryTarget, DeliveryFault>> {
+    const found = await look(delivery);
+    if (!found.ok || (await unconfirmedIn(delivery)) === undefined) return found;
+    const readers = `everyone in #${found.value.channel?.name} can read the titles of work items and pages there`;
+    return err({ at: 'channel', problem: `must be confirmed: ${readers}. Choose it again to confirm` });
+  }
+
+  async function confirm(delivery: Delivery, by: AccountId): Promise<void> {
+    const place = await unconfirmedIn(delivery);
+    if (place !== undefined)
+      await connections.change((present) => confirmChannel(present, place.team, place.channel), by);
+  }
+
+  async function unconfirmedIn(
+    delivery: Delivery,
+  ): Promise<{ team: Connection['team']; channel: Channel } | undefined> {
+    const { mode, channel } = delivery;
+    const connection = connectionFor((await connections.all()).connections, delivery);
+    if (mode === 'direct' || channel === undefined || connection === undefined) return undefined;
+    return mayReadTitles(connection, channel.id) ? undefined : { team: connection.team, channel };
+  }
+
+  return { look, lookConfirmed, enter, confirm, describe };
 }
 
 export type DeliveryTargets = ReturnType<typeof createDeliveryTargets>;

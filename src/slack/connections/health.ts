@@ -20,7 +20,7 @@ type Deps = {
   /** A client without `watch`, because its refusals are judged here. */
   clientOf: (connection: Connection) => Pick<SlackClient, 'whoAmI'>;
   /** The administrators to tell about a lost connection. */
-  contactsOf: (connection: Connection) => Promise<readonly AccountId[]>;
+  contactsOf: () => Promise<readonly AccountId[]>;
   /** Returns a way to notify a contact without this connection, or undefined if there is none. */
   contactMethod: (contact: AccountId, connection: Connection) => Promise<(() => Promise<void>) | undefined>;
 };
@@ -99,7 +99,7 @@ export function createConnectionHealth({ clock, log, connections, clientOf, cont
     const { team } = connection;
     if (!isNotificationDue(connection, clock.now())) return;
     try {
-      const ways = await Promise.all((await contactsOf(connection)).map((each) => contactMethod(each, connection)));
+      const ways = await Promise.all((await contactsOf()).map((each) => contactMethod(each, connection)));
       const notifications = ways.flatMap((each) => (each === undefined ? [] : [each]));
       if (notifications.length === 0) return log.warn('slack-contacts-not-told', { team, error: 'no-way' });
       if ((await claimNotification(team)) === undefined) return;

@@ -39,6 +39,8 @@ const connection = z.object({
   defaultChannel: z.optional(channel),
   /** Channels in which people are asked although Baton could not post there when it last looked. */
   lostChannels: z.optional(z.array(channel)),
+  /** Channels whose members may read titles, as administrators confirmed. Undefined until channels were looked at. */
+  titleChannels: z.optional(z.array(channel)),
   /** Channels with people from other companies that administrators agreed to. Undefined until channels were looked at. */
   confirmedChannels: z.optional(z.array(channel)),
   /** Channels in which people are asked, and other companies read it, without such an agreement. */
@@ -94,10 +96,13 @@ const secrets = {
   parked: z._default(z.array(z.object({ attempt: z.string(), until: z.number(), installed })), []),
   /** Stored here, so that a click needs only one read. */
   settings: z._default(settings, DEFAULT_SETTINGS),
+  /** The people whom administrators chose to be told about a lost connection. */
+  contacts: z.optional(z.array(z.pipe(z.string(), z.transform(toAccountId)))),
   trail: z.optional(trail),
 };
 const second = z.object({ v: z.literal(2), ...secrets });
 
+export type Channel = Readonly<z.output<typeof channel>>;
 export type Installed = DeepReadonly<z.output<typeof installed>>;
 export type Connection = DeepReadonly<z.output<typeof connection>>;
 export type ConnectionState = Connection['state'];

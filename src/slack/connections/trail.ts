@@ -1,4 +1,4 @@
-import type { Connection, SlackSecrets, SlackSettings } from './model';
+import type { Channel, Connection, SlackSecrets, SlackSettings } from './model';
 
 /** A change by an administrator. Secrets are never included, only that they changed. */
 type SlackChange = {
@@ -10,6 +10,8 @@ type SlackChange = {
     | 'name'
     | 'default-channel'
     | 'shared-channel'
+    | 'confirmed-channel'
+    | 'contacts'
     | 'default-workspace'
     | 'client-id'
     | 'client-secret'
@@ -34,6 +36,7 @@ export function changesBetween(before: SlackSecrets, after: SlackSecrets): reado
     }),
     ...defaultOf(before, after),
     ...credentialsOf(before, after),
+    ...(String(before.contacts ?? []) === String(after.contacts ?? []) ? [] : [{ what: 'contacts' } as const]),
   ];
   return changed.map((each) => ({ type: 'slack-settings.changed', ...each }));
 }
@@ -52,13 +55,23 @@ function workspaceOf(before: Connection | undefined, after: Connection | undefin
     ...(before.installedAt === after.installedAt ? [] : [{ what: 'access', about } as const]),
     ...difference({ what: 'name' }, before.name, after.name),
     ...difference({ what: 'default-channel', about }, channelOf(before), channelOf(after)),
-    ...confirmedSince(before, after).map(({ name }) => ({ what: 'shared-channel', about, after: `#${name}` }) as const),
+    ...added(before.confirmedChannels, after.confirmedChannels).map(
+      (name): About => ({ what: 'shared-channel', about, after: name }),
+    ),
+    ...added(before.titleChannels, after.titleChannels).map(
+      (name): About => ({ what: 'confirmed-channel', about, after: name }),
+    ),
+    ...added(after.titleChannels, before.titleChannels).map(
+      (name): About => ({ what: 'confirmed-channel', about, before: name }),
+    ),
   ];
 }
 
 /** The first look at channels confirms those in use automatically, which is not reported. */
-const confirmedSince = ({ confirmedChannels: before }: Connection, { confirmedChannels: after = [] }: Connection) =>
-  before === undefined ? [] : after.filter(({ id }) => !before.some((each) => each.id === id));
+const added = (before: readonly Channel[] | undefined, after: readonly Channel[] = []): readonly string[] =>
+  before === undefined
+    ? []
+    : after.filter(({ id }) => !before.some((each) => each.id === id)).map(({ name }) => `#${name}`);
 
 /** The first workspace becomes the default automatically, which is not reported. */
 function defaultOf(before: SlackSecrets, after: SlackSecrets): readonly About[] {

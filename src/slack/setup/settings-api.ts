@@ -3,7 +3,14 @@ import { DELIVERY_MODES } from '../../delivery/core/delivery';
 import type { Clock, Store } from '../../ports';
 import type { SlackApi, SlackCheckView, SlackView } from '../../settings/contract';
 import { type Answer, type Answered, answered, type Refused, refused, type Served } from '../../shared/answer';
-import { type AccountId, type Instant, type SlackTeamId, toSlackTeamId } from '../../shared/brand';
+import {
+  ACCOUNT_ID,
+  type AccountId,
+  type Instant,
+  type SlackTeamId,
+  toAccountId,
+  toSlackTeamId,
+} from '../../shared/brand';
 import { ConflictError, PermanentError, TransientError, UnknownOutcomeError } from '../../shared/errors';
 import { parseOrThrow } from '../../shared/parse';
 import { ok, type Result } from '../../shared/result';
@@ -17,15 +24,16 @@ import {
   sharedText,
 } from '../connections/channels';
 import type { Connection, Connections } from '../connections/connections';
+import { type Contacts, MAX_CONTACTS } from '../connections/contacts';
 import * as credentials from '../connections/credentials';
 import type { InboundCheck } from '../connections/inbound-check';
-import { isUsable, MAX_CONNECTIONS, type SlackSecrets } from '../connections/model';
+import { type Channel, isUsable, MAX_CONNECTIONS, type SlackSecrets } from '../connections/model';
 import type { SlackClient } from '../web-api/client';
 import { remedyFor } from '../web-api/remedies';
 import type { SlackAddresses } from './app-manifest';
 import { type OAuth, toInstalled } from './oauth';
 import { inboundLine, type SelfCheck } from './self-check';
-import { toAttemptView, toSlackView } from './settings-view';
+import { toAttemptView, toChannelViews, toSlackView } from './settings-view';
 
 export type SlackSettingsDeps = {
   store: Store;
@@ -42,6 +50,9 @@ export type SlackSettingsDeps = {
   connected: (team: SlackTeamId) => Promise<void>;
   /** Finds out which channels in use Baton cannot post in. */
   lookAtChannels: (team: SlackTeamId) => Promise<void>;
+  /** The channels that engines name in this workspace. */
+  channelsOf: (connection: Connection) => Promise<readonly Channel[]>;
+  contacts: () => Promise<Contacts>;
 };
 
 type Caller = { accountId: AccountId };
@@ -69,6 +80,7 @@ const teamId = z.pipe(
 const channel = matching(/^[CG][A-Z0-9]{1,30}$/, 'must be the id of a channel, such as C0123456789');
 const attempt = z.object({ attempt: matching(/^[0-9a-f]{64}$/, 'must be the id of an attempt'), token: text(200) });
 const workspace = z.object({ teamId });
+const contact = z.pipe(matching(ACCOUNT_ID, 'must be an account ID'), z.transform(toAccountId));
 const nothing = z.unknown();
 
 const INPUTS = {
@@ -103,6 +115,12 @@ const INPUTS = {
   'slack/channels': z.object({ teamId, query: text(300) }),
   'slack/check-channel': z.object({ teamId, channel }),
   'slack/confirm-channel': z.object({ teamId, channel }),
+  'slack/stop-channel': z.object({ teamId, channel }),
+  'slack/channels-in-use': nothing,
+  'slack/contacts': nothing,
+  'slack/save-contacts': z.object({
+    accounts: z.array(contact).check(z.maxLength(MAX_CONTACTS, `must be at most ${MAX_CONTACTS} people`)),
+  }),
   'slack/set-channel': z.object({ teamId, channel: z.nullable(channel) }),
 } satisfies Record<keyof SlackApi, z.ZodMiniType>;
 
@@ -116,7 +134,7 @@ type Calls = {
 /** The Slack section of the settings page. The caller has checked that the user is an administrator. */
 export function createSlackSettings(deps: SlackSettingsDeps): SlackSettingsApi {
   const { store, clock, connections, oauth, addresses, whoAmI, clientOf, selfCheck, inboundCheck } = deps;
-  const { connected, lookAtChannels } = deps;
+  const { connected, lookAtChannels, channelsOf, contacts } = deps;
 
   async function view(): Promise<Answer<SlackView>> {
     const [secrets, urls, refusal] = await Promise.all([connections.all(), addresses(), inboundCheck.refused()]);
@@ -190,7 +208,7 @@ export function createSlackSettings(deps: SlackSettingsDeps): SlackSettingsApi {
 
   /** The first look confirms the channels that are in use already, so it comes before any choice. */
   async function lookedAt(connection: Connection): Promise<Connection> {
-    if (connection.confirmedChannels !== undefined) return connection;
+    if (connection.titleChannels !== undefined) return connection;
     await lookAtChannels(connection.team);
     return (await connections.byTeam(connection.team)) ?? connection;
   }
@@ -199,8 +217,13 @@ export function createSlackSettings(deps: SlackSettingsDeps): SlackSettingsApi {
     const verdict = await checkChannel(clientOf(connection), id);
     if (!verdict.ok) return channelRefused(verdict);
     await lookedAt(connection);
-    const { id: present, name } = verdict.channel;
-    return change(by, (secrets) => changes.confirmChannel(secrets, connection.team, { id: present, name }));
+    const { id: present, name, isShared } = verdict.channel;
+    return change(by, (secrets) => changes.confirmChannel(secrets, connection.team, { id: present, name }, isShared));
+  }
+
+  async function stopChannel(connection: Connection, id: string, by: AccountId): Promise<Answer<SlackView>> {
+    if ((await lookedAt(connection)).titleChannels === undefined) return refusedFor('slack-busy');
+    return change(by, (secrets) => changes.stopChannel(secrets, connection.team, id));
   }
 
   return serve({
@@ -246,6 +269,19 @@ export function createSlackSettings(deps: SlackSettingsDeps): SlackSettingsApi {
       withConnection(team, (found) => confirmChannel(found, id, by)),
     'slack/set-channel': ({ teamId: team, channel: id }, by) =>
       withConnection(team, (found) => setChannel(found, id, by)),
+    'slack/stop-channel': ({ teamId: team, channel: id }, by) =>
+      withConnection(team, (found) => stopChannel(found, id, by)),
+    async 'slack/channels-in-use'() {
+      const { connections: all } = await connections.all();
+      const views = await Promise.all(all.map(async (each) => toChannelViews(each, await channelsOf(each))));
+      return answered(views.flat());
+    },
+
+    'slack/contacts': async () => answered(await contacts()),
+    async 'slack/save-contacts'({ accounts }, by) {
+      await connections.change((present) => ok({ ...present, contacts: accounts }), by);
+      return answered(await contacts());
+    },
   });
 }
 

@@ -1,11 +1,12 @@
-import type { SlackAttemptView, SlackView, SlackWarning } from '../../settings/contract';
+import type { ChannelUseView, SlackAttemptView, SlackView, SlackWarning } from '../../settings/contract';
 import type { Instant } from '../../shared/brand';
 import { lacksChannel } from '../connections/changes';
-import { sharedText } from '../connections/channels';
+import { inUse } from '../connections/channels-in-use';
+import { hasChannel, mayReadTitles } from '../connections/confirmed-channels';
 import type { Connection, SlackSecrets } from '../connections/connections';
 import { isOfFormerApp } from '../connections/credentials';
 import type { Refusal } from '../connections/inbound-check';
-import { defaultOf, isUsable, MAX_CONNECTIONS } from '../connections/model';
+import { type Channel, defaultOf, isUsable, MAX_CONNECTIONS } from '../connections/model';
 import { remedyFor } from '../web-api/remedies';
 import {
   appManifest,
@@ -52,6 +53,18 @@ export function toSlackView(
     settings,
     warnings: warningsOf(secrets, at, refused),
   };
+}
+
+export function toChannelViews(connection: Connection, named: readonly Channel[]): readonly ChannelUseView[] {
+  const { team, name: workspace, titleChannels = [], sharedChannels: shared = [], confirmedChannels = [] } = connection;
+  return inUse(connection, [...named, ...titleChannels]).map(({ id, name }) => ({
+    id,
+    name,
+    teamId: team,
+    workspace,
+    isConfirmed: mayReadTitles(connection, id),
+    isShared: hasChannel(connection, [...shared, ...confirmedChannels], id) || undefined,
+  }));
 }
 
 export function toAttemptView(progress: Progress): SlackAttemptView {
@@ -141,8 +154,12 @@ function lostChannels(connection: Connection): readonly SlackWarning[] {
 function sharedChannels(connection: Connection): readonly SlackWarning[] {
   const { name: about, sharedChannels: shared = [] } = connection;
   if (!isUsable(connection)) return [];
-  const remedy = 'Choose another channel, or choose this one again to confirm.';
-  return shared.map(({ name }) => ({ about, text: sharedText(name), remedy }));
+  const remedy = 'Choose another channel, or confirm this one under Health.';
+  return shared.map(({ name }) => ({
+    about,
+    text: `People from other companies are in #${name} now, so Baton sends direct messages instead.`,
+    remedy,
+  }));
 }
 
 function formerApp(connection: Connection, secrets: SlackSecrets, remedy: string): readonly SlackWarning[] {

@@ -16,7 +16,7 @@ type Setting = {
   readonly archived?: boolean;
   readonly visible?: boolean;
   readonly approvals?: readonly Approval[];
-  readonly deliveryTargets?: DeliveryCheckParts['deliveryTargets'];
+  readonly deliveryTargets?: Partial<DeliveryCheckParts['deliveryTargets']>;
 };
 
 /** The calls over fakes that record what they are asked. */
@@ -54,7 +54,13 @@ export function givenAdmin(setting: Setting = {}) {
       return { automatic: { defined: false, applies: false }, steps: [] };
     },
     previewDelivery: async () => ({ where: 'direct message', to: new Map() }),
-    deliveryTargets: setting.deliveryTargets ?? { look: async () => ok({}), enter: async () => ok({}) },
+    deliveryTargets: {
+      look: async () => ok({}),
+      lookConfirmed: async () => ok({}),
+      enter: async () => ok({}),
+      confirm: async () => {},
+      ...setting.deliveryTargets,
+    },
     jira: {
       findGroups: async (text) => [{ id: 'g-1', name: `like ${text}` }],
       projectRoles: async (project) => [{ id: '7', name: `Leads of ${project}` }],

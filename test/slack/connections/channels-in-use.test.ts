@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { confirmChannel } from '../../../src/slack/connections/changes';
 import { createChannelsInUse } from '../../../src/slack/connections/channels-in-use';
+import { mayReadTitles } from '../../../src/slack/connections/confirmed-channels';
 import type { Connection } from '../../../src/slack/connections/model';
 import { workspace } from '../../sandbox/slack/given-slack';
 import { accepted, connection, givenConnections, givenTwin, team } from './given-connections';
@@ -56,9 +57,26 @@ it('finds channels that were shared later, until an administrator confirms them'
 
   await look();
   const before = await present();
-  accepted(await open().change((secrets) => confirmChannel(secrets, team('T1'), OPEN)));
+  accepted(await open().change((secrets) => confirmChannel(secrets, team('T1'), OPEN, true)));
   await look();
 
   expect(before).toMatchObject({ sharedChannels: [OPEN] });
   expect(await present()).toMatchObject({ confirmedChannels: [OPEN], sharedChannels: [] });
+});
+
+it('lets only the channels in use at the first look read titles without a confirmation', async () => {
+  const named = [SECRET];
+  const { look, present } = await given({ defaultChannel: OPEN }, named);
+
+  await look();
+  named.push(PUBLIC);
+  await look();
+
+  expect((await present())?.titleChannels).toEqual([OPEN, SECRET]);
+});
+
+it('keeps a confirmation when Slack changes the ID of the channel', () => {
+  const moved = { titleChannels: [SECRET], movedChannels: { [SECRET.id]: 'CNEW' } };
+
+  expect([SECRET.id, 'CNEW', OPEN.id].map((id) => mayReadTitles(moved, id))).toEqual([true, true, false]);
 });

@@ -22,7 +22,7 @@ function givenTargets({ scopes = SCOPES, connections = [ACME, HARBOUR], client }
   const other = { ...neighbour, app: { ...neighbour.app, scopes } };
   const twin = givenTwin({ workspaces: [{ ...base, channels }, other] });
   const deliveryTargets = createDeliveryTargets({
-    connections: { all: async () => ({ ...NO_SECRETS, connections }) },
+    connections: { all: async () => ({ ...NO_SECRETS, connections }), change: () => expect.unreachable() },
     clientOf: client === undefined ? twin.clientOf : () => client,
   });
   return { ...twin, deliveryTargets };

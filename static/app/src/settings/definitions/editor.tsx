@@ -210,7 +210,7 @@ function Actions({ saved, editor, close, goTo }: ActionsProps) {
   function send(target: Partial<Saved> = {}) {
     if (isBroken) return focusPath(JSON_FIELD);
     save.mutate(
-      { ...target, definition: form },
+      { ...target, definition: form, confirmsChannels: false },
       { onSuccess: (answer) => (answer.ok ? close() : show(answer.faults)) },
     );
   }

@@ -1,4 +1,11 @@
-import type { ApiView, AttentionEntry, MailView, NotificationView, SlackView } from '../../../../../src/app/contract';
+import type {
+  ApiView,
+  AttentionEntry,
+  ChannelUseView,
+  MailView,
+  NotificationView,
+  SlackView,
+} from '../../../../../src/app/contract';
 
 /** Where to fix it: a page of the settings, or the work item or page. */
 type Link = { route: 'slack' | 'mail' | 'automation' | 'history'; label: string } | { url: string };
@@ -11,13 +18,15 @@ export type AttentionItem = {
   since?: number;
   text: string;
   remedy?: string;
-  link: Link;
+  /** Missing if it is fixed on this page. */
+  link?: Link;
 };
 
 /** The parts that could be loaded. */
 export type Findings = {
   stuck?: readonly AttentionEntry[];
   slack?: Pick<SlackView, 'connections' | 'warnings'>;
+  channels?: readonly ChannelUseView[];
   mail?: MailView;
   api?: Pick<ApiView, 'token'>;
   /** Undelivered notifications, newest first; only the first page of them. */
@@ -29,8 +38,12 @@ const MAX_SECRET_AGE_MS = 90 * DAY_MS;
 const RECENT_MS = 7 * DAY_MS;
 
 /** The items with the widest effect come first, single approvals last. */
-export const toItems = ({ stuck = [], slack, mail, api, dead = [] }: Findings, now: number): AttentionItem[] => [
+export const toItems = (
+  { stuck = [], slack, channels = [], mail, api, dead = [] }: Findings,
+  now: number,
+): AttentionItem[] => [
   ...(slack === undefined ? [] : slackItems(slack)),
+  ...channels.filter(({ isConfirmed }) => !isConfirmed).map(channelItem),
   ...(mail === undefined ? [] : mailItems(mail, now)),
   ...undeliveredItems(dead, now),
   ...tokenItems(api?.token, now),
@@ -50,6 +63,14 @@ function slackItems({ connections, warnings }: NonNullable<Findings['slack']>): 
     link,
   }));
 }
+
+const channelItem = ({ teamId, id, name, workspace }: ChannelUseView): AttentionItem => ({
+  id: `channel ${teamId} ${id}`,
+  title: `#${name}`,
+  context: workspace,
+  text: 'This channel isn’t confirmed, so people get direct messages instead.',
+  remedy: 'Confirm it under Slack channels below, or choose another channel.',
+});
 
 function mailItems(mail: MailView, now: number): AttentionItem[] {
   const item = { id: 'mail', title: 'Mail service', link: { route: 'mail', label: 'Open mail settings' } } as const;

@@ -1,5 +1,6 @@
 import Button from '@atlaskit/button/new';
 import type { UseQueryResult } from '@tanstack/react-query';
+import type { ReactElement } from 'react';
 import type { Answer } from '../../../../../src/app/contract';
 import { ask, openTab, useAnswer } from '../../api';
 import { useNavigation } from '../../frame/navigation';
@@ -8,6 +9,8 @@ import styles from '../../ui/layout.module.css';
 import { usePages } from '../../ui/table';
 import { Instant, useNow } from '../../ui/time';
 import { type AttentionItem, toItems } from './attention-items';
+import { Channels } from './channels';
+import { Contacts } from './contacts';
 
 export function Health() {
   const { goTo } = useNavigation();
@@ -15,7 +18,9 @@ export function Health() {
   const stuck = usePages(['approvals/stuck', 'pages'], (cursor) => ask('approvals/stuck', { cursor }));
   const dead = useAnswer('notifications/list', { status: 'dead' });
   const [slack, mail, api] = [useAnswer('slack/get'), useAnswer('mail/get'), useAnswer('api/get')];
-  const queries = [stuck, dead, slack, mail, api];
+  const [inUse, contacts] = [useAnswer('slack/channels-in-use'), useAnswer('slack/contacts')];
+  const channels = answerOf(inUse) ?? [];
+  const queries = [stuck, dead, slack, mail, api, inUse, contacts];
   const pages = stuck.data?.pages ?? [];
   const now = useNow();
   if (queries.some(({ isPending }) => isPending)) return <Loading what="what needs attention" />;
@@ -24,6 +29,7 @@ export function Health() {
     {
       stuck: pages.flatMap((page) => (page.ok ? page.value.rows : [])),
       slack: answerOf(slack),
+      channels,
       mail: answerOf(mail),
       api: answerOf(api),
       dead: answerOf(dead)?.rows,
@@ -31,7 +37,7 @@ export function Health() {
     now,
   );
   const hasFailed = queries.some(({ isError }) => isError);
-  const answers = [...pages, ...[dead, slack, mail, api].map(({ data }) => data)];
+  const answers = [...pages, ...[dead, slack, mail, api, inUse, contacts].map(({ data }) => data)];
   const refused = answers.find((answer) => answer?.ok === false);
   const refetch = () => void Promise.all(queries.map((query) => query.refetch()));
   return (
@@ -62,6 +68,10 @@ export function Health() {
           </Button>
         </div>
       ) : null}
+      <div className={styles.stack}>
+        {channels.length === 0 ? null : <Channels channels={channels} />}
+        {contacts.data?.ok ? <Contacts contacts={contacts.data.value} /> : null}
+      </div>
     </>
   );
 }
@@ -74,15 +84,7 @@ const Item = ({ item: { title, context, since, text, remedy, link }, goTo }: Ite
   <li className="card">
     <div className="card-title">
       <h2>{title}</h2>
-      {'route' in link ? (
-        <Button spacing="compact" onClick={() => goTo(link.route)}>
-          {link.label}
-        </Button>
-      ) : (
-        <Button spacing="compact" aria-label={`Open ${title}`} onClick={() => openTab(link.url)}>
-          Open
-        </Button>
-      )}
+      {link === undefined ? null : <OpenButton title={title} link={link} goTo={goTo} />}
     </div>
     {context === undefined && since === undefined ? null : (
       <p className="subtle">
@@ -99,3 +101,16 @@ const Item = ({ item: { title, context, since, text, remedy, link }, goTo }: Ite
     {remedy === undefined ? null : <p className={styles.note}>{remedy}</p>}
   </li>
 );
+
+type OpenProps = Required<Pick<AttentionItem, 'title' | 'link'>> & Pick<ItemProps, 'goTo'>;
+
+const OpenButton = ({ title, link, goTo }: OpenProps): ReactElement =>
+  'route' in link ? (
+    <Button spacing="compact" onClick={() => goTo(link.route)}>
+      {link.label}
+    </Button>
+  ) : (
+    <Button spacing="compact" aria-label={`Open ${title}`} onClick={() => openTab(link.url)}>
+      Open
+    </Button>
+  );

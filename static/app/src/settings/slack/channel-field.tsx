@@ -1,7 +1,7 @@
 import { AsyncSelect } from '@atlaskit/select';
 import { useRef, useState } from 'react';
 import type { SlackChannelView } from '../../../../../src/app/contract';
-import { ask, load, useSlackChange, whenAccepted } from '../../api';
+import { ask, load, useAnswer, useChange, whenAccepted } from '../../api';
 import { Outcome } from '../../ui/feedback';
 import { Field, type FieldProps } from '../../ui/field';
 import { FormDialog } from '../../ui/form-dialog';
@@ -22,7 +22,8 @@ const PAUSE_MS = 500;
 export function ChannelField({ teamId, isBusy, chosen, onChange, hint, error, ...field }: Props) {
   const [failure, setFailure] = useState<string>();
   const [isCut, setCut] = useState(false);
-  const [shared, setShared] = useState<Channel>();
+  const [unconfirmed, setUnconfirmed] = useState<Channel>();
+  const { data: inUse } = useAnswer('slack/channels-in-use');
   const timer = useRef<number>(undefined);
 
   async function search(query: string): Promise<Option[]> {
@@ -38,6 +39,12 @@ export function ChannelField({ teamId, isBusy, chosen, onChange, hint, error, ..
       window.clearTimeout(timer.current);
       timer.current = window.setTimeout(() => search(query).then(resolve, reject), PAUSE_MS);
     });
+
+  function choose(channel: Channel | undefined): void {
+    const known = inUse?.ok ? inUse.value.find((each) => each.teamId === teamId && each.id === channel?.id) : undefined;
+    if (channel === undefined || (known?.isConfirmed && !channel.isShared)) onChange(channel);
+    else setUnconfirmed(channel);
+  }
 
   const cutHint = 'There are more channels than can be shown: type more of the name, or paste the link of the channel.';
   return (
@@ -55,47 +62,59 @@ export function ChannelField({ teamId, isBusy, chosen, onChange, hint, error, ..
             noOptionsMessage={({ inputValue }) => (inputValue === '' ? 'Type a name' : 'No channel found')}
             loadOptions={searchLater}
             value={chosen === undefined ? null : toOption(chosen)}
-            onChange={(option) => (option?.channel.isShared ? setShared : onChange)(option?.channel)}
+            onChange={(option) => choose(option?.channel)}
             menuPosition="fixed"
           />
         )}
       </Field>
-      {shared === undefined ? null : (
-        <SharedDialog teamId={teamId} channel={shared} choose={onChange} close={() => setShared(undefined)} />
+      {unconfirmed === undefined ? null : (
+        <ConfirmChannel
+          teamId={teamId}
+          channel={unconfirmed}
+          choose={onChange}
+          close={() => setUnconfirmed(undefined)}
+        />
       )}
     </>
   );
 }
 
-/** Asks before people from other companies can read what is asked. */
-function SharedDialog({ teamId, channel, choose, close }: SharedProps) {
-  const change = useSlackChange('slack/confirm-channel', `#${channel.name} is confirmed`);
+/** Asks before the members of a channel can read titles there. */
+export function ConfirmChannel({ teamId, channel, choose, close }: ConfirmProps) {
+  const change = useChange('slack/confirm-channel', {
+    done: `#${channel.name} is confirmed`,
+    updates: 'slack/get',
+    outdates: ['slack/channels-in-use'],
+  });
   const { id, name } = channel;
   return (
     <FormDialog
       title={`Use #${name}?`}
       confirm="Use this channel"
-      cancel="Choose another"
-      appearance="warning"
+      appearance={channel.isShared ? 'warning' : undefined}
       isSending={change.isPending}
       send={() =>
         change.mutate(
           { teamId, channel: id },
           whenAccepted(() => {
             close();
-            choose({ id, name });
+            choose?.({ id, name });
           }),
         )
       }
       close={close}
     >
-      <p>People from other companies are in this channel. They can read the titles of work items and pages there.</p>
+      {channel.isShared ? <p>People from other companies are in this channel.</p> : null}
+      <p>
+        Everyone in #{name} will be able to read the titles of work items and pages there, even without access to Jira
+        or Confluence.
+      </p>
       <Outcome change={change} what="The channel was not confirmed" />
     </FormDialog>
   );
 }
 
-type SharedProps = { teamId: string; channel: Channel; choose: (channel: Channel) => void; close: () => void };
+type ConfirmProps = { teamId: string; channel: Channel; choose?: (channel: Channel) => void; close: () => void };
 
 const toOption = (channel: Channel, kind?: SlackChannelView['kind']): Option => ({
   value: channel.id,

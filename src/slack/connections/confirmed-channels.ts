@@ -1,0 +1,28 @@
+import type { Channel, Connection } from './model';
+
+type Confirmations = Pick<Connection, 'titleChannels' | 'sharedChannels' | 'movedChannels'>;
+
+/** Definitions keep the ID that a channel had when they were saved. */
+export const presentId = ({ movedChannels }: Confirmations, id: string): string => movedChannels?.[id] ?? id;
+
+export const hasChannel = (connection: Confirmations, channels: readonly Channel[] | undefined, id: string): boolean =>
+  channels?.some((each) => presentId(connection, each.id) === presentId(connection, id)) === true;
+
+/** A confirmation does not cover people from other companies who have joined since. */
+export function mayReadTitles(connection: Confirmations, id: string): boolean {
+  const { titleChannels, sharedChannels } = connection;
+  if (hasChannel(connection, sharedChannels, id)) return false;
+  return titleChannels === undefined || hasChannel(connection, titleChannels, id);
+}
+
+/** Before the first look at channels, all of them count as confirmed already. */
+export function withTitles(connection: Connection, channel: Channel): Connection {
+  const { titleChannels } = connection;
+  if (titleChannels === undefined || hasChannel(connection, titleChannels, channel.id)) return connection;
+  return { ...connection, titleChannels: [...titleChannels, channel] };
+}
+
+export function withoutTitles(connection: Connection, id: string): Connection {
+  const isOther = (each: Channel): boolean => !hasChannel(connection, [each], id);
+  return { ...connection, titleChannels: connection.titleChannels?.filter(isOther) };
+}
