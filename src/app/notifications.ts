@@ -11,6 +11,7 @@ import { createDelivery } from '../delivery/deliver';
 import type { Pauses } from '../delivery/deliver-batch';
 import type { Notifier } from '../delivery/engine';
 import { createRedirect } from '../delivery/redirect';
+import { withSlackCopies } from '../delivery/slack-copies';
 import type { NotificationStore } from '../delivery/store';
 import { createEmailSurface, createSlackSurface, createSubjectSurface } from '../delivery/surfaces';
 import { createRelay } from '../ledger/relay';
@@ -29,6 +30,7 @@ import { engineOf } from '../slack/engine';
 import type { SlackClient } from '../slack/web-api/client';
 import type { Pacing } from '../slack/web-api/rate-pacing';
 import type { Engine } from './engine';
+import type { PeopleParts } from './people';
 import type { Remarks } from './remarks';
 
 type Parts = {
@@ -41,6 +43,7 @@ type Parts = {
   pacing: Pacing;
   mail: MailApi;
   linkKey: LinkKey;
+  slackUserWith: PeopleParts['slackUserWith'];
   remarks: Remarks;
   trustOf: SlackIdentity['trustOf'];
 };
@@ -85,12 +88,13 @@ export function createNotifications(ports: Ports, parts: Parts) {
       ...createSubjectSurface(subjects),
     },
   });
+  const tell = withSlackCopies(delivery.tell, { ...ports, rows, slackUserWith: parts.slackUserWith });
   const relay = createRelay({
     records: approvals.records,
     explain: toAuditEntry,
     log: ports.log,
     prepare: upkeep.prepare,
-    handOn: (stored, owed: readonly NumberedEvent[]) => delivery.tell(snapshot(stored), plan(stored.state, owed)),
+    handOn: (stored, owed: readonly NumberedEvent[]) => tell(snapshot(stored), plan(stored.state, owed)),
   });
 
   const ofApprovals: Notifier = {

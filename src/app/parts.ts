@@ -74,8 +74,11 @@ export function createParts(ports: Ports, given: Given) {
   const health = onDemand(async () => {
     const { createSlackHealth } = await import('./slack-health');
     const { definitions } = engine;
+    const pools = onDemand(async () =>
+      (await import('../assignments/definition/pools')).createPools({ ...ports, jira }),
+    );
     const ways = { connections, plainClientOf, clientOf, find, jira, mail };
-    return createSlackHealth(ports, { ...ways, definitions, profiles, rows });
+    return createSlackHealth(ports, { ...ways, definitions, pools, profiles, rows });
   });
   const linkKey = onDemand(async () => (await import('../approvals/external/link')).createLinkKey(ports));
 
@@ -83,7 +86,7 @@ export function createParts(ports: Ports, given: Given) {
     const { createNotifications } = await import('./notifications');
     const slackParts = { connections, clientOf, pacing };
     const { trustOf } = people.trust;
-    const told = { remarks, trustOf };
+    const told = { remarks, trustOf, slackUserWith: people.slackUserWith };
     return createNotifications(ports, { engine, jira, rows, directory, ...slackParts, mail, linkKey, ...told });
   });
   const digests = lazily(async () => {

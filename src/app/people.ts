@@ -2,6 +2,7 @@ import type { Jira } from '../atlassian/jira';
 import type { NotificationStore } from '../delivery/store';
 import { createReadAhead } from '../ledger/read-ahead';
 import { type AccountSearch, createPersonResolver } from '../people/account-search';
+import { linkMismatchOf } from '../people/core/identity';
 import type { People, SlackPair } from '../people/core/model';
 import type { Directory } from '../people/directory';
 import { createLinks, createRelinkScheduler } from '../people/links';
@@ -119,6 +120,16 @@ export function createPeople(ports: Ports, { jira, connections, clientOf, pacing
     return (await Promise.all((await workspaces()).map(askIn))).find((name) => name !== undefined);
   }
 
+  /** The member or guest who has confirmed this address, unless administrators do not trust addresses. */
+  async function slackUserWith(email: string): Promise<SlackPair | undefined> {
+    if ((await actTrust.actTrust()) !== 'email-match') return undefined;
+    for (const { team, personByEmail } of await workspaces()) {
+      const member = await personByEmail(email);
+      if (member?.emailConfirmed && linkMismatchOf(member, team) === undefined) return { team, user: member.id };
+    }
+    return undefined;
+  }
+
   const workspaceNames = async () => {
     const { connections: all } = await connections.all();
     return new Map(all.map(({ team, name }) => [team as string, name]));
@@ -161,6 +172,7 @@ export function createPeople(ports: Ports, { jira, connections, clientOf, pacing
     resolvePerson: createPersonResolver({ jira: searchedByApp, profiles, nameInSlack }),
     workspaceNames,
     memberOf,
+    slackUserWith,
     slackNames,
     codes,
     pageUrl,

@@ -1,3 +1,4 @@
+import type { Pools } from '../assignments/definition/pools';
 import { WHEN_CONNECTED } from '../delivery/core/progress';
 import { dueRows, inTasks } from '../delivery/due';
 import type { NotificationStore } from '../delivery/store';
@@ -22,6 +23,7 @@ import { createOwnerNotifier, type Parts as NotifierParts } from './owner-notifi
 type Parts = Omit<NotifierParts, 'clock'> & {
   plainClientOf: (connection: Connection) => SlackClient;
   definitions: Pick<Engine['definitions'], 'list'>;
+  pools: Pick<Pools, 'all'>;
   profiles: Pick<Profiles, 'activeOf'>;
   rows: Pick<NotificationStore, 'load' | 'replace'>;
 };
@@ -35,7 +37,7 @@ const AT_ONCE = 4;
 /** Judges Slack connections, tells administrators about lost ones, and catches up on those that are back. */
 export function createSlackHealth(
   { clock, log, queue, store }: Ports,
-  { plainClientOf, definitions, profiles, rows, ...parts }: Parts,
+  { plainClientOf, definitions, pools, profiles, rows, ...parts }: Parts,
 ) {
   const { connections } = parts;
   const contactMethod = createOwnerNotifier({ clock, ...parts });
@@ -54,16 +56,20 @@ export function createSlackHealth(
     return findContacts({ connections, audit, profiles, owners });
   }
 
-  /** The channels that definitions name in this workspace. */
+  /** The channels that definitions and pools name in this workspace. */
   async function channelsOf({ team, isDefault }: Connection) {
     const deliveries = (await definitions.list()).flatMap(({ terms, steps }) => [
       terms.delivery,
       ...steps.map(({ delivery }) => delivery),
     ]);
-    return deliveries.flatMap((each) => {
+    const ofDefinitions = deliveries.flatMap((each) => {
       const isHere = each?.workspace === undefined ? isDefault : each.workspace === team;
       return isHere && each?.mode !== 'direct' && each?.channel !== undefined ? [each.channel] : [];
     });
+    const ofPools = (await pools.all()).flatMap(({ channel }) =>
+      channel?.workspace === team ? [{ id: channel.id, name: channel.name }] : [],
+    );
+    return [...ofDefinitions, ...ofPools];
   }
   const lookAtChannels = createChannelsInUse({ log, connections, clientOf: plainClientOf, channelsOf });
 

@@ -1,4 +1,5 @@
 import { judge, type Verdict } from '../ledger/judge';
+import { waitReasonOf } from '../mail/mail-api';
 import type { People } from '../people/core/model';
 import type { Clock, Log, Wait } from '../ports';
 import type { Instant } from '../shared/brand';
@@ -44,7 +45,13 @@ type Turn =
 
 type Attempt =
   | { readonly type: 'arrived'; readonly slack: SlackMessage | undefined; readonly hidden: true | undefined }
-  | { readonly type: 'failed'; readonly verdict: Verdict; readonly at: Instant; readonly hidden: true | undefined };
+  | {
+      readonly type: 'failed';
+      readonly verdict: Verdict;
+      readonly at: Instant;
+      readonly hidden: true | undefined;
+      readonly waitsFor: string | undefined;
+    };
 
 export type Deps = {
   clock: Clock;
@@ -154,11 +161,11 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
         };
         return storeOutcome(row, (present) => delivered(present, shown));
       }
-      const { verdict, at, hidden } = tried;
+      const { verdict, at, hidden, waitsFor } = tried;
       if (verdict.type === 'again') continue;
 
       const after = await storeOutcome(row, (present) =>
-        failed({ ...present, attempts, hidden }, verdict, at, snapshot.isAwaited(row)),
+        failed({ ...present, attempts, hidden, waitsFor }, verdict, at, snapshot.isAwaited(row)),
       );
       if (after !== undefined && needsTask(after, at)) reader.retryAt(after.retryAt);
       return after;
@@ -177,7 +184,7 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
       const verdict = spread(row, judge(error, row.attempts, at), at);
       const { key: notification, attempts, claim } = row;
       log.warn('delivery-failed', { notification, doing: claim?.doing, attempts, verdict, ...describeError(error) });
-      return { type: 'failed', verdict, at, hidden };
+      return { type: 'failed', verdict, at, hidden, waitsFor: waitReasonOf(error) };
     }
   }
 

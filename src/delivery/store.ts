@@ -51,6 +51,7 @@ const data = z.object({
   ]),
   attempts: z.number(),
   retryAt: z.number(),
+  waitsFor: z.optional(reason),
   slack: z.optional(z.union([direct, inChannel])),
   astray: z.optional(z.literal(true)),
   former: z.optional(z.array(direct)),

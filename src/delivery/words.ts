@@ -48,6 +48,7 @@ const WORDS: Record<string, string> = {
   'needs-mail-api': 'Jira sends email only about a work item. Choose a mail service under Email in Baton’s settings.',
   'mail-key-refused':
     'The mail service does not accept its key. Enter it anew in the Mail section of Baton’s settings.',
+  'mail-plan-used': 'The plan of your mail service is used up. Upgrade it there; Baton tries again every four hours.',
   'mail-rate-limited': 'The mail service takes no more mail for now.',
   'mail-unanswered': 'The mail service did not answer, so the mail was not sent a second time.',
   'mail-not-reached': 'The mail service could not be reached.',

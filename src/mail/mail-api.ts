@@ -82,6 +82,10 @@ function limitError({ status, retryAfterMs }: MailAnswer, word: string | undefin
   return new TransientError('mail-rate-limited', { retryAfterMs: retryAfterMs ?? DEFAULT_WAIT_MS });
 }
 
+/** The code of the limit, if that is what the mail service refused an email for. */
+export const waitReasonOf = (error: unknown): string | undefined =>
+  ['mail-plan-used', 'mail-rate-limited'].find((code) => error instanceof TransientError && error.message === code);
+
 /** The service has already received a request with this idempotency key. */
 function duplicateError(word: string | undefined): Error | undefined {
   if (word === 'concurrent_idempotent_requests') return new TransientError(word);

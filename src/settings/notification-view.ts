@@ -1,6 +1,6 @@
 import { TOLD_IN_CHANNEL } from '../delivery/core/channel';
 import type { Notification } from '../delivery/core/model';
-import { isExternal } from '../shared/brand';
+import { isMailedOnly } from '../delivery/core/progress';
 import type { NoticeView, NotificationView } from './contract';
 import type { NotificationAbout } from './engine';
 
@@ -61,20 +61,20 @@ const personalSurface = (row: Notification) => (isMailed(row) ? 'email' : 'slack
 const isToldInChannel = ({ progress }: Notification) =>
   progress.status === 'suppressed' && progress.reason === TOLD_IN_CHANNEL;
 
-/** People without an account are only reached by email. */
-const isMailed = ({ progress, recipient }: Notification) =>
-  (recipient !== undefined && isExternal(recipient)) ||
-  progress.status === 'fallen-back' ||
-  (progress.status === 'pending' && progress.fallback !== undefined);
+const isMailed = (row: Notification): boolean =>
+  isMailedOnly(row) ||
+  row.progress.status === 'fallen-back' ||
+  (row.progress.status === 'pending' && row.progress.fallback !== undefined);
 
 const statusOf = ({ progress, claim }: Notification) =>
   progress.status === 'pending' && claim !== undefined ? 'sending' : progress.status;
 
-function reasonOf({ progress, directly, slack }: Notification, words: Words): string | undefined {
+function reasonOf({ progress, directly, slack, waitsFor }: Notification, words: Words): string | undefined {
   if (progress.status === 'dead' && slack?.posted !== undefined) {
     return `The message was sent, but couldn’t be updated. ${words.reason(progress.reason)}`;
   }
   if ('reason' in progress) return words.reason(progress.reason);
-  if (progress.status === 'pending' && progress.fallback !== undefined) return words.reason(progress.fallback);
+  const delays = progress.status === 'pending' ? [progress.fallback ?? [], waitsFor ?? []].flat() : [];
+  if (delays.length > 0) return delays.map((each) => words.reason(each)).join(' ');
   return directly === undefined ? undefined : `Told directly instead of in the channel. ${words.reason(directly)}`;
 }

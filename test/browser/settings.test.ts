@@ -26,6 +26,7 @@ async function follow(link: Locator): Promise<Page> {
 async function chooseChannel(within: Locator, field: string, name: string): Promise<void> {
   await within.getByRole('combobox', { name: field }).fill(name);
   await opened.page.getByRole('option', { name: `#${name}`, exact: true }).click();
+  await opened.page.getByRole('button', { name: 'Use this channel' }).click();
 }
 
 it('creates a definition from the gallery, tries it in a dry run and starts it', async () => {
@@ -213,4 +214,24 @@ it('shows approvals in the issue context, which is on every work item', async ()
   await page.goto(addressOf('approval-context', sandbox, 'ada', { issueKey: 'SHOP-1' }));
 
   await page.getByRole('button', { name: 'Start approval' }).waitFor();
+});
+
+it('stops and confirms a channel, and edits the contacts under Health', async () => {
+  const story = storyOf(opened.sandbox);
+  await story.admin('slack/set-channel', { teamId: TEAM, channel: 'C0RELEASE' });
+  const page = await openTab('Health');
+  const warning = page.getByText('This channel isn’t confirmed');
+
+  await page.getByRole('button', { name: 'Stop using #releases' }).click();
+  await warning.waitFor();
+  await page.getByRole('button', { name: 'Confirm #releases' }).click();
+  await page.getByRole('button', { name: 'Use this channel' }).click();
+  await warning.waitFor({ state: 'detached' });
+  await page.getByRole('button', { name: 'Edit contacts' }).click();
+  await page.getByRole('combobox', { name: 'Contacts' }).fill('Ben');
+  await page.getByRole('option', { name: 'Ben Castle' }).click();
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
+
+  await page.getByText('Ada Brook, Ben Castle', { exact: true }).waitFor();
+  expect(await story.admin('slack/contacts')).toMatchObject({ value: { isChosen: true } });
 });

@@ -1,5 +1,6 @@
-import { expect, it } from 'vitest';
-import { openStory, RETURN_POLICY as place, type Story } from '../support/story';
+import { describe, expect, it } from 'vitest';
+import { buttonsOf, wordsOf } from '../support/slack-reading';
+import { accepted, openStory, RETURN_POLICY as place, type Story, step, TEAM } from '../support/story';
 
 const SUPPLIER = 'signatory@supplier.example';
 
@@ -98,4 +99,55 @@ it('emails once when the mail service is rate-limited and then fails', async () 
   expect(story.sandbox.faults.list()).toEqual([]);
   expect(mailsTo(story)).toHaveLength(1);
   expect(await story.history('dead')).toEqual([]);
+});
+
+describe('an external approver who is in the Slack workspace', () => {
+  const MARA = 'mara@agency.example';
+  const posts = ({ sandbox }: Story) => sandbox.slack.messages(TEAM).filter(({ botId }) => botId !== undefined);
+  const mailed = ({ sandbox }: Story) => sandbox.mail.all().map(({ to }) => to.address);
+
+  async function ask(email: string, prepare: (story: Story) => unknown = () => {}): Promise<Story> {
+    const story = await openStory();
+    await story.define('Artwork', [step([], { asks: { type: 'external', emails: [email] } })]);
+    await prepare(story);
+    await story.start('Artwork');
+    await story.settle(10);
+    return story;
+  }
+
+  it('gets one message beside the email, whose link decides and then goes away', async () => {
+    const story = await ask(MARA);
+    const hers = () =>
+      story.sandbox.slack.open({ team: TEAM, user: 'U0MARA001' }).conversations.flatMap(({ messages }) => messages);
+    const buttons = hers().flatMap(buttonsOf);
+    expect(buttons).toHaveLength(1);
+
+    await submit(story, buttons[0]?.url ?? '', { decision: 'approve' });
+
+    expect(mailed(story)).toEqual([MARA]);
+    expect(hers().map(wordsOf)).toEqual([expect.stringContaining('You approved')]);
+    expect(hers().flatMap(buttonsOf)).toEqual([]);
+  });
+
+  it('gets no link in Slack if deciding from there is off', async () => {
+    const settings = { actWithoutLogin: false, actionButtons: true, delivery: 'direct' };
+    const story = await ask(MARA, async ({ admin }) => accepted(await admin('slack/save-settings', settings)));
+
+    expect(posts(story).map(wordsOf)).toEqual([expect.stringContaining('use the link in the email')]);
+    expect(posts(story).flatMap(buttonsOf)).toEqual([]);
+  });
+
+  const failing = (method: string) => (story: Story) =>
+    story.sandbox.faults.add([{ at: `slack:${method}`, kind: 'slack-error', error: 'restricted_action', times: 9 }]);
+
+  it.each([
+    ['the address is a bot’s', 'robot@lighthouse.example', undefined],
+    ['addresses are not trusted', MARA, ({ admin }: Story) => admin('people/save-settings', { actTrust: 'admin' })],
+    ['Slack refuses the lookup', MARA, failing('users.lookupByEmail')],
+    ['Slack refuses the message', MARA, failing('chat.postMessage')],
+  ])('gets one email and nothing else if %s', async (_case, email, prepare) => {
+    const story = await ask(email, prepare);
+
+    expect([mailed(story), posts(story)]).toEqual([[email], []]);
+  });
 });

@@ -58,7 +58,7 @@ describe('the attention list', () => {
     });
 
     expect(
-      items.map(({ title, link }) => [title, link !== undefined && 'route' in link ? link.route : link.url]),
+      items.map(({ title, link }) => [title, link !== undefined && 'route' in link ? link.route : link?.url]),
     ).toEqual([
       ['Lighthouse', 'slack'],
       ['Mail service', 'mail'],

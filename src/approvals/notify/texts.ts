@@ -10,7 +10,7 @@ import { type Destination, renderMail, renderMention } from '../mail/words';
 import { renderChannelOutcome, renderChannelRequest } from '../slack/channel-message';
 import { renderHiddenRequest } from '../slack/hidden';
 import { renderNotice, renderReminder } from '../slack/notices';
-import { renderRequest } from '../slack/request';
+import { renderExternalRequest, renderRequest } from '../slack/request';
 import { withoutContent } from './hidden';
 import { adfOfOutcome } from './outcome-comment';
 import { PROPERTY, toSubjectProperty } from './state-property';
@@ -46,6 +46,14 @@ export const createTexts =
 
     return {
       async slack(told, behavior) {
+        const { recipient, step, round, key: token } = told.row;
+        if (recipient !== undefined && isExternal(recipient)) {
+          const { url } = await destinationFor(told.row);
+          return renderExternalRequest(
+            { approval, sequence, step, round, recipient, token, people: told.people, behavior },
+            url,
+          );
+        }
         return messageFor({ ...(await shownTo(told.row)), sequence, ...told }, behavior);
       },
       async email({ row, people }) {

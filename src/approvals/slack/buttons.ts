@@ -99,6 +99,14 @@ const decisionLink = (subject: Subject, kind: DecisionKind): Button => ({
   accessibility_label: plain(`${DECISION_LABEL[kind]} ${shortNameOf(subject)} in ${productOf(subject)}`, 75).text,
 });
 
+export const decisionPageButton = (url: string): Button => ({
+  type: 'button',
+  action_id: OPEN,
+  text: label('Review and decide'),
+  style: 'primary',
+  url,
+});
+
 export function openButton(subject: Subject): Button {
   return {
     type: 'button',

@@ -23,7 +23,7 @@ import { currentApprovers, deciderOf, readersOf } from '../core/steps';
 import { DECIDED } from '../core/words';
 import { readerSeat } from '../notify/settled';
 import { closingTexts, partsIn } from '../notify/words';
-import { requestButtons } from './buttons';
+import { decisionPageButton, requestButtons } from './buttons';
 import { askingHeadline, headlineOfStep, OUTCOME_HEADLINE, SUPERSEDED } from './headlines';
 
 export type Request = {
@@ -63,6 +63,30 @@ export function renderRequest(request: Request): Message {
     ...addedByBlocks(request, seat),
     ...undoBlocks(request, step),
     { ...actions(request, seat), block_id: `actions-${sequence}` },
+  ];
+  return { text: summary(request, headline, step), blocks };
+}
+
+/** An external approver can't open the subject, and decides on the page that the email links to. */
+export function renderExternalRequest(request: Request, url: string): Message {
+  const { approval, step: index, behavior } = request;
+  const step = approval.steps[index];
+  const seat = seatOf(request, step);
+  const headline = headlineOf(request, step, seat);
+  const howToDecide: KnownBlock[] =
+    behavior?.actWithoutLogin === false || behavior?.actionButtons === false
+      ? [section('To decide, use the link in the email that Baton sent you.')]
+      : [
+          { type: 'actions', elements: [decisionPageButton(url)] },
+          ...context([
+            mrkdwn('You don’t need an account. Don’t forward this message: anyone with the link can decide as you.'),
+          ]),
+        ];
+  const blocks: KnownBlock[] = [
+    header(`${headline}: ${approval.definition.name}`),
+    section(nameOfSubject(approval.subject)),
+    ...(step === undefined ? [] : progress(request, step, seat)),
+    ...(seat === undefined ? [] : howToDecide),
   ];
   return { text: summary(request, headline, step), blocks };
 }

@@ -70,6 +70,9 @@ export type Planned = {
   readonly isKept?: true;
 };
 
+/** The topic of the request in Slack that a person without an account gets beside the email. */
+export const SLACK_COPY = 'slack-copy';
+
 /** One row of the history: one thing told to one reader in one place, from the first attempt to the last update. */
 export type Notification = Planned & {
   readonly key: string;
@@ -90,6 +93,8 @@ export type Notification = Planned & {
   readonly attempts: number;
   /** When the next attempt is due, if one is owed. */
   readonly retryAt: Instant;
+  /** Why the mail service asked to wait until then. */
+  readonly waitsFor?: Reason;
   readonly slack?: SlackMessage;
   /** It went to a Slack user who is not the reader, and still has to be taken back there. */
   readonly misdelivered?: true;

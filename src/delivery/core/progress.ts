@@ -4,7 +4,7 @@ import type { Person } from '../../people/core/model';
 import { type Instant, isExternal } from '../../shared/brand';
 import { besideChannel, type ChannelAsked, TOLD_IN_CHANNEL, turnedDown } from './channel';
 import { deliveredBefore, takenBack } from './misdelivered';
-import type { Doing, Notification, Progress, Reason, SlackMessage } from './model';
+import { type Doing, type Notification, type Progress, type Reason, SLACK_COPY, type SlackMessage } from './model';
 
 /** What a notification needs next, seen from its row alone. */
 export type Next =
@@ -24,8 +24,9 @@ const FIRST_ROUTE: Record<Notification['kind'], Doing> = {
   effect: 'effect',
 };
 
-/** People without an account have no other address than their email. */
-const isMailedOnly = ({ recipient }: Notification) => recipient !== undefined && isExternal(recipient);
+/** The rows of people without an account have one route: email, or Slack for the copy beside it. */
+const isToExternal = ({ recipient }: Notification): boolean => recipient !== undefined && isExternal(recipient);
+export const isMailedOnly = (row: Notification): boolean => isToExternal(row) && row.topic !== SLACK_COPY;
 
 /** The reason on a row whose post or email was never answered. */
 export const NOT_SEEN: Reason = 'answer-not-seen';
@@ -94,6 +95,7 @@ export const putOff = (row: Notification, until: Instant): Notification => ({ ..
 export const claimed = (row: Notification, doing: Doing, at: Instant): Notification => ({
   ...row,
   claim: takeClaim(doing, at),
+  waitsFor: undefined,
   attempts: row.attempts + 1,
 });
 
@@ -149,7 +151,7 @@ export function givenUp(row: Notification, reason: Reason, at: Instant, isAwaite
   const isDeadEnd = row.progress.fallback !== undefined || (row.lost !== undefined && !isAwaited);
   if (isDeadEnd) return { ...rest, progress: { status: 'dead', reason } };
   if (row.kind === 'channel-request') return turnedDown(rest, reason, at);
-  return row.recipient === undefined || isMailedOnly(row)
+  return row.recipient === undefined || isToExternal(row)
     ? { ...rest, progress: { status: 'dead', reason } }
     : { ...rest, attempts: 0, retryAt: at, progress: { status: 'pending', fallback: reason } };
 }

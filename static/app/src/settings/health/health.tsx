@@ -50,25 +50,26 @@ export function Health() {
       </div>
       {hasFailed ? <Problem what="Couldn’t load everything" retry={refetch} /> : null}
       {refused?.ok === false ? <Refusal reason={refused.error} /> : null}
-      {items.length === 0 && !hasFailed && refused === undefined ? (
-        <Empty title="Nothing needs you">
-          What is set up works, everybody was reached of late, and every running approval has someone who can decide it.
-        </Empty>
-      ) : (
-        <ul className={styles.stack}>
-          {items.map((item) => (
-            <Item key={item.id} item={item} goTo={goTo} />
-          ))}
-        </ul>
-      )}
-      {stuck.hasNextPage ? (
-        <div className="centered">
-          <Button isLoading={stuck.isFetchingNextPage} onClick={() => stuck.fetchNextPage()}>
-            Load more
-          </Button>
-        </div>
-      ) : null}
       <div className={styles.stack}>
+        {items.length === 0 && !hasFailed && refused === undefined ? (
+          <Empty title="Nothing needs you">
+            What is set up works, everybody was reached of late, and every running approval has someone who can decide
+            it.
+          </Empty>
+        ) : (
+          <ul className={styles.stack}>
+            {items.map((item) => (
+              <Item key={item.id} item={item} goTo={goTo} />
+            ))}
+          </ul>
+        )}
+        {stuck.hasNextPage ? (
+          <div className="centered">
+            <Button isLoading={stuck.isFetchingNextPage} onClick={() => stuck.fetchNextPage()}>
+              Load more
+            </Button>
+          </div>
+        ) : null}
         {channels.length === 0 ? null : <Channels channels={channels} />}
         {contacts.data?.ok ? <Contacts contacts={contacts.data.value} /> : null}
       </div>
