@@ -28,22 +28,22 @@ function checkParts(field: string, condition: Condition): Faults {
     case 'not':
       return checkParts(`${field}.of`, condition.of);
     case 'is':
-      return [...checkFact(field, condition.fact), ...checkValues(`${field}.values`, condition.values)];
+      return [...checkFact(`${field}.fact`, condition.fact), ...checkValues(`${field}.values`, condition.values)];
     case 'exists':
-      return checkFact(field, condition.fact);
+      return checkFact(`${field}.fact`, condition.fact);
     case 'at-least':
     case 'below':
       return [
-        ...checkFact(field, condition.fact),
+        ...checkFact(`${field}.fact`, condition.fact),
         ...faultIf(!Number.isFinite(condition.value), `${field}.value`, 'must be a number'),
       ];
   }
 }
 
-const checkFact = (field: string, fact: string): Faults =>
+export const checkFact = (field: string, fact: string): Faults =>
   faultIf(
     !FACTS.has(fact) && !(fact.startsWith('field:') && isFieldId(fact.slice('field:'.length))),
-    `${field}.fact`,
+    field,
     `must be one of ${[...FACTS].join(', ')}, or field: and the id of a field`,
   );
 

@@ -5,4 +5,3 @@ export const MAX_RULES = 200;
 export const MAX_TABLE_KIB = 200;
 /** Leaves room for the members of its groups. */
 export const MAX_POOL_KIB = 180;
-export const MAX_NAME_CHARS = 80;

@@ -9,6 +9,7 @@ import { inParallel } from '../../shared/parallel';
 import { type DeepReadonly, readOrThrow } from '../../shared/parse';
 import { err, ok, type Result } from '../../shared/result';
 import { type Catalog, commitCatalog, loadCatalog } from './catalog';
+import { changesBetween } from './changes';
 import { MAX_MEMBERS, MAX_POOLS } from './limits';
 import { type Pool, type PoolDraft, pool as poolSchema } from './pool-schema';
 
@@ -111,7 +112,7 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
       // A group that outgrew the limit is read only in part, which does not show who has left.
       if (found.length > MAX_MEMBERS) return false;
       const pool = { ...present.pool, members: withJoinTimes(found, present.pool, clock.now()) };
-      if (onlyIn(pool, present.pool).length + onlyIn(present.pool, pool).length === 0) return false;
+      if (changesBetween(present.pool, pool).changes.length === 0) return false;
       const writes = toWrites('pool.changed', present, { ...present, pool }, 'system');
       return (await store.commit(writes)) === 'committed' || undefined;
     });
@@ -122,7 +123,7 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
     const version = (before?.version ?? 0) + 1;
     const state = type === 'pool.archived' ? 'archived' : 'active';
     const value = { version, state, name: pool.name, data: { v: 1, pool, revision, savedBy } };
-    const event = { type, name: pool.name };
+    const event = { type, name: pool.name, pool, ...changesBetween(before?.pool ?? pool, pool) };
     return [
       { entity: 'pool', key: pool.id, value, ifVersion: before?.version },
       toAuditWrite({
@@ -173,6 +174,3 @@ function withJoinTimes(members: readonly AccountId[], before: Pool | undefined, 
   const known = new Map(before?.members.map(({ id, joinedAt }) => [id, joinedAt]));
   return members.map((id) => ({ id, joinedAt: known.get(id) ?? (before === undefined ? 0 : now) }));
 }
-
-const onlyIn = (one: Pool, other: Pool): Pool['members'] =>
-  one.members.filter(({ id }) => !other.members.some((each) => each.id === id));

@@ -1,0 +1,110 @@
+import type * as z from 'zod/mini';
+import { checkCount, checkEach, checkOnce, checkText, checkWhole, type Faults, faultIf } from '../../../shared/faults';
+import { nameKey, tidy } from '../../../shared/names';
+import { cutIssues, toIssues } from '../../../shared/parse';
+import { err, ok, type Result } from '../../../shared/result';
+import { checkAccount, checkSlackChannel, checkSlackTeam } from '../../../shared/shapes';
+import { checkCondition, checkFact } from '../../../subjects/check-condition';
+import type { Calendar, WorkingTime } from '../../../time/calendar';
+import { checkCalendar } from '../../../time/check-calendar';
+import { MAX_MEMBERS, MAX_POOL_KIB, MAX_RULES, MAX_TABLE_KIB } from '../limits';
+import { type PoolDraft, poolDraft } from '../pool-schema';
+import { type Rule, type TableDraft, tableDraft } from '../table-schema';
+
+const MAX_NAME_CHARS = 80;
+const MAX_GROUP_CHARS = 255;
+const MAX_GROUPS = 20;
+const MAX_SKILLS = 50;
+const MAX_CAPACITY = 1_000;
+const MAX_STATUSES = 200;
+const MAX_ACCEPT_MINUTES = 7 * 24 * 60;
+
+/** Finds the faults that need no call to Jira or Slack. */
+export function readPool(input: unknown, { isTimeZone }: WorkingTime): Result<PoolDraft, Faults> {
+  const checkHours = (field: string, hours: Calendar | undefined): Faults =>
+    hours === undefined ? [] : checkCalendar(field, hours, isTimeZone);
+  const checkSize = (value: unknown): Faults =>
+    faultIf(kibOf(value) > MAX_POOL_KIB, 'people', `must fit into ${MAX_POOL_KIB} KiB. Use the pool’s working hours for more people, or split the pool`);
+
+  return read<PoolDraft>(poolDraft, input, checkSize, ({ name, lead, people, groups, capacity, hours, channel }) => [
+    ...checkName('name', name),
+    ...checkAccount('lead', lead),
+    ...checkWhole('capacity', capacity, 1, MAX_CAPACITY),
+    ...checkHours('hours', hours),
+    ...checkPoolSize('people', people.length),
+    ...checkOnce('people', idsOf(people)),
+    ...checkEach('people', people, (field, person) => [
+      ...checkAccount(field, person.id),
+      ...checkSkills(`${field}.skills`, person.skills),
+      ...checkWhole(`${field}.capacity`, person.capacity ?? 1, 1, MAX_CAPACITY),
+      ...checkWhole(`${field}.sharePercent`, person.sharePercent, 1, 100),
+      ...checkHours(`${field}.hours`, person.hours),
+    ]),
+    ...checkCount('groups', groups, { max: MAX_GROUPS, one: 'group', many: 'groups' }),
+    ...checkOnce('groups', idsOf(groups)),
+    ...checkEach('groups', groups, (field, group) => [
+      ...checkText(`${field}.id`, group.id, MAX_GROUP_CHARS),
+      ...checkText(`${field}.name`, group.name, MAX_GROUP_CHARS),
+    ]),
+    ...(channel ? [...checkSlackChannel('channel', channel.id), ...checkSlackTeam('channel.workspace', channel.workspace)] : []),
+  ]);
+}
+
+export const checkPoolSize = (field: string, size: number): Faults =>
+  faultIf(size > MAX_MEMBERS, field, `must add up to at most ${MAX_MEMBERS} members. Remove some, or split the pool`);
+
+/** `pools` are the ids of the active pools. */
+export function readTable(input: unknown, pools: readonly string[]): Result<TableDraft, Faults> {
+  const checkSize = (value: unknown): Faults =>
+    faultIf(kibOf(value) > MAX_TABLE_KIB, 'rules', `must fit into ${MAX_TABLE_KIB} KiB. Remove rules, or shorten their conditions`);
+
+  return read<TableDraft>(tableDraft, input, checkSize, ({ rules, statusMap }) => [
+    ...faultIf(rules.length > MAX_RULES, 'rules', `must be at most ${MAX_RULES}. Combine or remove some`),
+    ...faultIf(
+      rules.length === 0 || rules.at(-1)?.when !== undefined,
+      'rules',
+      'must end with a rule for everything else. Add a last rule without conditions',
+    ),
+    ...checkEach('rules', rules, (field, rule) => checkRule(field, rule, pools)),
+    ...checkCount('statusMap', Object.keys(statusMap), { max: MAX_STATUSES, one: 'status', many: 'statuses' }),
+    ...faultIf(!Object.keys(statusMap).every((id) => /^\d{1,18}$/.test(id)), 'statusMap', 'must name statuses by their ID'),
+  ]);
+}
+
+function checkRule(field: string, rule: Rule, pools: readonly string[]): Faults {
+  const checkPool = (member: string, id: string | undefined): Faults =>
+    faultIf(id !== undefined && !pools.includes(id), `${field}.${member}`, 'must be an active pool. Choose one from the list');
+  return [
+    ...checkName(`${field}.name`, rule.name),
+    ...(rule.when === undefined ? [] : checkCondition(`${field}.when`, rule.when)),
+    ...checkPool('pool', rule.pool),
+    ...checkPool('fallbackPool', rule.fallbackPool),
+    ...faultIf(rule.fallbackPool === rule.pool, `${field}.fallbackPool`, 'must differ from the rule’s pool'),
+    ...checkSkills(`${field}.skills`, rule.skills),
+    ...(rule.skillsFrom === undefined ? [] : checkFact(`${field}.skillsFrom`, rule.skillsFrom)),
+    ...checkOnce(`${field}.prefer`, rule.prefer),
+    ...checkWhole(`${field}.acceptMinutes`, rule.acceptMinutes, 1, MAX_ACCEPT_MINUTES),
+  ];
+}
+
+type Check<T> = (value: T) => Faults;
+
+function read<T>(schema: z.ZodMiniType<T>, input: unknown, checkSize: Check<unknown>, check: Check<T>): Result<T, Faults> {
+  const parsed = schema.safeParse(input);
+  if (!parsed.success) return err(toIssues(parsed.error.issues));
+  const tooLarge = checkSize(parsed.data);
+  const faults = tooLarge.length > 0 ? tooLarge : check(parsed.data);
+  return faults.length > 0 ? err(cutIssues(faults)) : ok(parsed.data);
+}
+
+/** A name of invisible characters counts as empty. */
+const checkName = (field: string, name: string): Faults => checkText(field, tidy(name) && name, MAX_NAME_CHARS);
+
+const checkSkills = (field: string, skills: readonly string[]): Faults => [
+  ...checkCount(field, skills, { max: MAX_SKILLS, one: 'skill', many: 'skills' }),
+  ...checkEach(field, skills, checkName),
+  ...checkOnce(field, skills.map(nameKey)),
+];
+
+const idsOf = (list: readonly { readonly id: string }[]): readonly string[] => list.map(({ id }) => id);
+const kibOf = (value: unknown): number => Buffer.byteLength(JSON.stringify(value)) / 1_024;

@@ -1,0 +1,199 @@
+import type { Jira } from '../../../atlassian/jira';
+import type { RoutingPermission } from '../../../atlassian/jira-routing';
+import type { Directory } from '../../../people/directory';
+import type { Profile, Profiles } from '../../../people/profiles';
+import type { Ports } from '../../../ports';
+import type { AccountId } from '../../../shared/brand';
+import { describeError, PermanentError, TransientError, UnknownOutcomeError } from '../../../shared/errors';
+import { lazilyFor } from '../../../shared/lazily';
+import { nameKey } from '../../../shared/names';
+import { formatUtc } from '../../../time/instant';
+import type { RoutingWarning } from '../../api/contract';
+import type { Schedules } from '../../schedule/schedules';
+import type { Assignable } from '../assignable';
+import type { Pool, PoolDraft } from '../pool-schema';
+import type { Pools } from '../pools';
+import type { RoutedSpace, Rule, TableDraft } from '../table-schema';
+import type { Tables } from '../tables';
+import { unknownNames, unreachableRules } from './conditions';
+
+type Deps = Pick<Ports, 'clock' | 'log'> & {
+  jira: Pick<Jira, 'missingPermissions' | 'statusesOf' | 'priorities' | 'fields'>;
+  profiles: Pick<Profiles, 'load'>;
+  directory: Pick<Directory, 'find'>;
+  schedules: Pick<Schedules, 'rotaOf'>;
+  assignable: Assignable;
+  pools: Pools;
+  tables: Tables;
+};
+
+type Space = Pick<RoutedSpace, 'id' | 'key'>;
+type Found = readonly RoutingWarning[];
+type Texts = readonly string[];
+/** A pool with its active members. */
+type Staffed = PoolDraft & { readonly active: readonly Profile[] };
+
+/** A draft is checked often, so it uses cached permissions. A save looks them up again. */
+export type Occasion = 'draft' | 'save';
+
+/** What would keep work from reaching people, but is no reason to refuse a save. */
+export type Warnings = {
+  ofPool(pool: PoolDraft & { readonly id?: string }, members: readonly AccountId[], occasion: Occasion): Promise<Found>;
+  ofTable(space: Space, table: TableDraft, occasion: Occasion): Promise<Found>;
+};
+
+const PERMISSIONS: Record<RoutingPermission, string> = {
+  BROWSE_PROJECTS: '“Browse projects”',
+  ASSIGN_ISSUES: '“Assign issues”',
+  EDIT_ISSUES: '“Edit issues”',
+};
+const GAPS_WITHIN_MS = 28 * 86_400_000;
+/** A resolver has 25 seconds, and the save comes after the checks. */
+const CHECKS_MS = 10_000;
+const MAX_NAMED = 3;
+const INCOMPLETE = 'Baton couldn’t finish its checks in Jira and Slack. Check again in a few minutes.';
+
+export function createWarnings(deps: Deps): Warnings {
+  const { clock, log, jira, profiles, directory, schedules, assignable, pools, tables } = deps;
+
+  async function activeAmong(ids: readonly AccountId[]): Promise<readonly Profile[]> {
+    const found = await profiles.load(ids);
+    return ids.flatMap((id) => found.get(id) ?? []).filter(({ active }) => active);
+  }
+
+  async function notInSlack({ active, channel }: Staffed): Promise<readonly Profile[]> {
+    const people = await directory.find(active.map(({ accountId }) => accountId), channel?.workspace);
+    return active.filter(({ accountId }) => people.get(accountId)?.slack.type === 'none');
+  }
+
+  async function notAssignable({ key }: Space, { active }: Staffed, occasion: Occasion): Promise<Texts> {
+    const allowed = await assignable.among(key, active.map(({ accountId }) => accountId), occasion === 'save' ? 0 : undefined);
+    const others = active.filter(({ accountId }) => !allowed.has(accountId));
+    return textIf(others.length > 0, `${namesOf(others)} can’t be assigned in ${key}. Give them the “Assignable user” permission there, then save again.`);
+  }
+
+  async function* poolWarnings(...[draft, members, occasion]: Parameters<Warnings['ofPool']>): AsyncGenerator<Found> {
+    const pool = { ...draft, active: await activeAmong(members) };
+    yield draft.people.flatMap(({ id, viaGroup }, index) =>
+      viaGroup || pool.active.some(({ accountId }) => accountId === id)
+        ? []
+        : at(`people[${index}]`, ['This account is deactivated and gets no work. Remove it from the pool.']),
+    );
+    const unlinked = await notInSlack(pool);
+    yield at('people', textIf(unlinked.length > 0, slackText(namesOf(unlinked))));
+    for (const id of (await pools.listed()).find((each) => each.id === draft.id)?.spaces ?? []) {
+      const space = await tables.space(id);
+      if (space === undefined) continue;
+      const rules = (await tables.rules(space)).filter((rule) => usesOf(rule).some(([, used]) => used === draft.id));
+      const skills = new Set(rules.flatMap((rule) => missingSkills(rule, pool, `the rule in ${space.key}`)));
+      yield at('people', [...skills, ...(await notAssignable(space, pool, occasion))]);
+    }
+  }
+
+  async function spaceWarnings(space: Space, { rules, statusMap }: TableDraft): Promise<Found> {
+    const [missing, statuses, priority, fields] = await Promise.all([
+      jira.missingPermissions(space.id),
+      jira.statusesOf(space.id),
+      jira.priorities(),
+      jira.fields(),
+    ]);
+    const permissions = `${missing.length === 1 ? 'permission' : 'permissions'} ${listOf(missing.map((each) => PERMISSIONS[each]))}`;
+    const hasLostStatus = Object.keys(statusMap).some((id) => !statuses.some((each) => each.id === id));
+    return [
+      ...at('space', textIf(missing.length > 0, `Baton needs the ${permissions} in ${space.key}. In the permission scheme, add the role “atlassian-addons-project-access”.`)),
+      ...at('statusMap', textIf(hasLostStatus, `A mapped status no longer exists in ${space.key}. Map the status that replaced it.`)),
+      ...unknownNames(rules, { priority, status: statuses.map(({ name }) => name), fields: fields.map(({ id }) => id) }),
+    ];
+  }
+
+  async function memberTexts(space: Space, pool: Staffed, occasion: Occasion): Promise<Texts> {
+    if (pool.active.length === 0) return [`${pool.name} has no active members. Add people to it, or choose another pool.`];
+    const isUnreachable = (await notInSlack(pool)).length === pool.active.length;
+    return [...textIf(isUnreachable, slackText(`any member of ${pool.name}`)), ...(await notAssignable(space, pool, occasion))];
+  }
+
+  async function gapTexts({ id, name }: Pool): Promise<Texts> {
+    const rota = await schedules.rotaOf(id);
+    if (rota === undefined) return [`${name} has no on-call schedule. Add a rotation, or choose people another way.`];
+    const [gap] = rota.gaps(clock.now(), clock.now() + GAPS_WITHIN_MS);
+    if (gap === undefined) return [];
+    return [`Nobody in ${name} is on call from ${formatUtc(gap.from)} to ${formatUtc(gap.until)}, so work would wait. Add someone to the schedule.`];
+  }
+
+  const staffed = lazilyFor(async (id: string) => {
+    const pool = await pools.load(id);
+    return pool && { ...pool, active: await activeAmong(pool.members.map((each) => each.id)) };
+  });
+
+  /** What concerns a whole pool stands only at the first rule that uses it. */
+  async function* tableWarnings(space: Space, table: TableDraft, occasion: Occasion): AsyncGenerator<Found> {
+    const { rules } = table;
+    yield unreachableRules(rules, space.key);
+    yield at(`rules[${rules.length - 1}].mode`, textIf(rules.at(-1)?.mode === 'off', 'Work items that match no other rule aren’t routed. Turn this rule on to route them.'));
+    yield await spaceWarnings(space, table);
+    const uses = rules.flatMap((rule, index) => usesOf(rule).map(([member, id]) => ({ rule, field: `rules[${index}]`, member, id })));
+    for (const use of uses) {
+      const pool = await staffed(use.id);
+      if (pool === undefined) continue;
+      const ofPool = uses.filter(({ id }) => id === use.id);
+      yield at(`${use.field}.skills`, missingSkills(use.rule, pool, 'the rule'));
+      if (use === ofPool[0]) yield at(`${use.field}.${use.member}`, await memberTexts(space, pool, occasion));
+      if (use === ofPool.find(({ rule, member }) => rule.strategy === 'on-call' && member === 'pool')) {
+        yield at(`${use.field}.strategy`, await gapTexts(pool));
+      }
+    }
+  }
+
+  /** A slow or failing product ends the checks, and a warning at `field` says so. */
+  async function collect(field: string, checks: AsyncGenerator<Found>): Promise<Found> {
+    const until = clock.now() + CHECKS_MS;
+    const found: RoutingWarning[] = [];
+    try {
+      for await (const some of checks) {
+        found.push(...some);
+        if (clock.now() > until) throw new TransientError('checks timed out');
+      }
+      return found;
+    } catch (error) {
+      if (![TransientError, PermanentError, UnknownOutcomeError].some((kind) => error instanceof kind)) throw error;
+      log.warn('routing-checks-incomplete', describeError(error));
+      return [...found, { field, text: INCOMPLETE }];
+    }
+  }
+
+  return {
+    ofPool: (...about) => collect('people', poolWarnings(...about)),
+    ofTable: (...about) => collect('space', tableWarnings(...about)),
+  };
+}
+
+/** The pools that a rule gives work to, each after the member that names it. */
+const usesOf = ({ mode, pool, fallbackPool }: Rule): readonly (readonly [string, string])[] =>
+  Object.entries({ pool, fallbackPool }).flatMap(([member, id]) => (mode === 'off' || id === undefined ? [] : [[member, id] as const]));
+
+function missingSkills({ skills }: Rule, { name, people, active }: Staffed, rule: string): Texts {
+  if (skills.length === 0) return [];
+  const held = people
+    .filter(({ id }) => active.some(({ accountId }) => accountId === id))
+    .map((person) => new Set(person.skills.map(nameKey)));
+  const isHeld = (wanted: Texts): boolean => {
+    const keys = wanted.map(nameKey);
+    return held.some((own) => keys.every((key) => own.has(key)));
+  };
+  const unknown = skills.find((skill) => !isHeld([skill]));
+  const lack = unknown === undefined ? `all of ${listOf(skills.map((skill) => `“${skill}”`))}` : `the skill “${unknown}”`;
+  return textIf(!isHeld(skills), `Nobody in ${name} has ${lack}. Update a member’s skills, or change ${rule}.`);
+}
+
+const slackText = (whom: string): string =>
+  `Baton can’t reach ${whom} in Slack, so they get offers by email. An admin can link them under People.`;
+
+function namesOf(people: readonly Profile[]): string {
+  const names = people.map(({ name }) => name);
+  const more = names.length - MAX_NAMED;
+  return listOf(more > 1 ? [...names.slice(0, MAX_NAMED), `${more} others`] : names);
+}
+
+const listOf = (texts: Texts): string => new Intl.ListFormat('en-US').format(texts);
+const textIf = (isSo: boolean, text: string): Texts => (isSo ? [text] : []);
+const at = (field: string, texts: Texts): Found => texts.map((text) => ({ field, text }));
