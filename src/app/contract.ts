@@ -5,18 +5,27 @@
  */
 
 import type { ApprovalsApi, AttentionApi, ChoicesApi, DefinitionsApi, DelegationsApi } from '../approvals/api/contract';
+import type { RoutingSettingsApi } from '../assignments/api/contract';
 import type { AssignmentsApi } from '../assignments/api/panel-contract';
 import type { ScheduleApi } from '../assignments/schedule/api/contract';
 import type { AccessApi, DigestApi, HistoryApi, LinkApi, PeopleApi, SlackApi } from '../settings/contract';
 
 export type * from '../approvals/api/contract';
+export type * from '../assignments/api/contract';
 export type * from '../assignments/api/panel-contract';
 export type * from '../assignments/schedule/api/contract';
 export type * from '../settings/contract';
 export type * from '../shared/answer';
 
 /** The issue panel, the page's byline and the page "My approvals". */
-export type UserApi = ApprovalsApi & AssignmentsApi & DelegationsApi & LinkApi & DigestApi & ScheduleApi;
+export type UserApi = ApprovalsApi &
+  RoutingSettingsApi &
+  Pick<ChoicesApi, 'choices/fields' | 'choices/groups'> &
+  AssignmentsApi &
+  DelegationsApi &
+  LinkApi &
+  DigestApi &
+  ScheduleApi;
 
 /** The settings page. Every call is refused unless the caller is a Jira administrator. */
 export type AdminApi = DefinitionsApi &
@@ -26,4 +35,5 @@ export type AdminApi = DefinitionsApi &
   AccessApi &
   PeopleApi &
   SlackApi &
+  RoutingSettingsApi &
   ScheduleApi;

@@ -1,5 +1,6 @@
 import { createAdminApi } from '../approvals/api/admin';
 import { createUserApi } from '../approvals/api/api';
+import { createChoices } from '../approvals/api/choices';
 import { createApprovalSettings } from '../approvals/api/settings';
 import type { Viewer } from '../approvals/api/viewer';
 import { createDeliveryPreview } from '../approvals/api/views/delivery-preview';
@@ -7,6 +8,7 @@ import type { DelegationChange } from '../approvals/delegation-change';
 import type { InboxOf } from '../approvals/notify/inbox';
 import { createPanelApi } from '../assignments/api/panel';
 import { createRights } from '../assignments/api/rights';
+import { routingChangeWords } from '../assignments/definition/changes';
 import { createScheduleCalls } from '../assignments/schedule/api/calls';
 import type { Confluence } from '../atlassian/confluence';
 import type { Jira } from '../atlassian/jira';
@@ -37,6 +39,7 @@ import type { Engine } from './engine';
 import type { OnCall } from './on-call';
 import type { PeopleParts } from './people';
 import type { Routing } from './routing';
+import { createRoutingSettings } from './routing-settings';
 
 type Parts = {
   engine: Engine;
@@ -81,7 +84,13 @@ export function createDesk(ports: Ports, parts: Parts) {
     rights: createRights(jira),
   });
 
+  const routingSettings = createRoutingSettings(ports, parts);
+  const choices = createChoices(parts);
+
   const userApi = {
+    'choices/fields': choices['choices/fields'],
+    'choices/groups': choices['choices/groups'],
+    ...routingSettings,
     ...createUserApi({ ...ports, ...engine, ...parts, words: WORDS, isAdminOf, audit, previewDelivery }),
     ...createPanelApi({ ...ports, ...parts.routing, jira, profiles: people.profiles }),
     ...createOwnLink(parts),
@@ -93,8 +102,9 @@ export function createDesk(ports: Ports, parts: Parts) {
   const addressOf = async (id: AccountId) => (await jira.emails([id]))?.get(id);
   const adminApi = forAdministrators(jira.isAdmin, {
     ...parts.slack,
+    ...routingSettings,
     ...scheduleCalls,
-    ...createHistory({ rows, audit, words: WORDS, engine: settings }),
+    ...createHistory({ rows, audit, words: WORDS, engine: settings, engineWords: [routingChangeWords] }),
     ...createAccess({
       mail: createMailAdmin({ ...ports, settings: parts.mailSettings, mail, addressOf }),
       tokens: createApiTokens(ports),

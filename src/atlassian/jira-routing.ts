@@ -42,6 +42,8 @@ export type WorkItemSearch = {
   readonly cursor?: string;
   /** Adds `history` to each work item. */
   readonly changelog?: boolean;
+  /** Finds only what the current person may see. */
+  readonly as?: 'asUser';
 };
 export type FoundWorkItem = WorkItem & { readonly history?: WorkItemHistory };
 /** `cursor` is undefined after the last work item. */
@@ -69,7 +71,11 @@ export function jiraRouting(calls: Calls) {
       nextPageToken: search.cursor,
       expand: search.changelog ? 'changelog' : undefined,
     });
-    const { issues, nextPageToken } = readOrThrow(searchPage, await calls.asApp(request), 'jira search');
+    const { issues, nextPageToken } = readOrThrow(
+      searchPage,
+      await calls[search.as ?? 'asApp'](request),
+      'jira search',
+    );
     return {
       items: issues.map(({ changelog: changes, ...item }) => ({ ...item, history: changes && toHistory(changes) })),
       cursor: nextPageToken ?? undefined,

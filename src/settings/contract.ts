@@ -42,7 +42,7 @@ export type SettingChangeView = {
   at: number;
   by?: string;
   what: string;
-  /** The account whose link changed. */
+  /** The person whom the change is about. */
   person?: string;
   before?: string;
   after?: string;

@@ -7,11 +7,15 @@ import type { HistoryApi, SettingChangeView } from './contract';
 import type { EngineSettings } from './engine';
 import { toNotificationView, type Words } from './notification-view';
 
+/** The lines of the audit log for an event of an engine's own settings; none for other events. */
+export type ChangeWords = (event: AuditEntry['event']) => readonly Omit<SettingChangeView, 'at' | 'by'>[];
+
 type Parts = {
   rows: Pick<NotificationStore, 'list'>;
   audit: Pick<Audit, 'latest'>;
   engine: Pick<EngineSettings, 'describe'>;
   words: Words;
+  engineWords?: readonly ChangeWords[];
 };
 
 const PAGE = 50;
@@ -22,7 +26,13 @@ const listInput = z.object({
   cursor: z.optional(z.string()),
 });
 
-export const createHistory = ({ rows, audit, engine, words }: Parts): Served<HistoryApi, unknown> => ({
+export const createHistory = ({
+  rows,
+  audit,
+  engine,
+  words,
+  engineWords = [],
+}: Parts): Served<HistoryApi, unknown> => ({
   async 'notifications/list'(_caller, payload) {
     const { status, cursor } = parseOrThrow(listInput, payload, 'history query');
     const page = await rows.list({ limit: PAGE, status, cursor });
@@ -33,17 +43,22 @@ export const createHistory = ({ rows, audit, engine, words }: Parts): Served<His
     });
   },
 
-  'settings/changes': async () => answered((await audit.latest('settings', PAGE)).entries.flatMap(toChangeViews)),
+  'settings/changes': async () =>
+    answered((await audit.latest('settings', PAGE)).entries.flatMap((each) => toChangeViews(each, engineWords))),
 
   async 'settings/history'(_caller, payload) {
     const page = await audit.latest('settings', PAGE, parseOrThrow(pageInput, payload, 'query').cursor);
-    return answered({ rows: page.entries.flatMap(toChangeViews), cursor: page.cursor });
+    return answered({ rows: page.entries.flatMap((each) => toChangeViews(each, engineWords)), cursor: page.cursor });
   },
 });
 
-function toChangeViews({ at, actor, event }: AuditEntry): readonly SettingChangeView[] {
+function toChangeViews(
+  { at, actor, event }: AuditEntry,
+  engineWords: readonly ChangeWords[],
+): readonly SettingChangeView[] {
   const change = changeWords(event);
-  return change === undefined ? [] : [{ at, by: actor === 'system' ? undefined : actor, ...change }];
+  const lines = change === undefined ? engineWords.flatMap((words) => words(event)) : [change];
+  return lines.map((line) => ({ at, by: actor === 'system' ? undefined : actor, ...line }));
 }
 
 const trust = z.enum(['verified', 'admin', 'email-match']);

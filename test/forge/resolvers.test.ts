@@ -46,7 +46,29 @@ const SCHEDULE_CALLS = {
 } as const;
 
 /** A record, so that the compiler reports a missing call. */
+const ROUTING_CALLS = {
+  'pools/list': true,
+  'pools/get': true,
+  'pools/check': true,
+  'pools/save': true,
+  'pools/archive': true,
+  'pools/refresh': true,
+  'pools/set-away': true,
+  'pools/workspaces': true,
+  'pools/channels': true,
+  'pools/confirm-channel': true,
+  'routing/spaces': true,
+  'routing/get': true,
+  'routing/versions': true,
+  'routing/check': true,
+  'routing/save': true,
+  'routing/switch': true,
+  'routing/test': true,
+} as const;
 const USER_CALLS: Record<keyof UserApi, true> = {
+  ...ROUTING_CALLS,
+  'choices/fields': true,
+  'choices/groups': true,
   ...SCHEDULE_CALLS,
   'assignments/view': true,
   'assignments/act': true,
@@ -74,6 +96,7 @@ const USER_CALLS: Record<keyof UserApi, true> = {
   'digest/turn-off': true,
 };
 const ADMIN_CALLS: Record<keyof AdminApi, true> = {
+  ...ROUTING_CALLS,
   ...SCHEDULE_CALLS,
   'slack/get': true,
   'slack/save-app': true,

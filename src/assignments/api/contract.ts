@@ -107,7 +107,7 @@ export type PoolsApi = {
   'pools/set-away': (input: { id: string; person: string; until: number | null }) => Answer<PoolView>;
 };
 
-/** For leads and admins. Only admins find private channels and confirm those shared with other companies. */
+/** For leads and admins. Only admins find private channels and confirm that titles may be posted in a channel. */
 export type PoolChannelsApi = {
   /** The default workspace first. */
   'pools/workspaces': () => Answer<readonly { teamId: string; name: string }[]>;

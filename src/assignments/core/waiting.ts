@@ -9,7 +9,7 @@ type Waiting = Extract<Search['phase'], { type: 'waiting' }>;
 
 /** Why none of the candidates can take a work item. */
 export function obstacleOf(
-  { holder }: Assignment,
+  { holder }: Pick<Assignment, 'holder'>,
   candidates: readonly RankedCandidate[],
   strategy: Strategy,
 ): Obstacle {

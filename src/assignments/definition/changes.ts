@@ -49,7 +49,12 @@ const aspectsOf = ({ name, groups, capacity, hours, channel }: Pool): Aspects =>
 
 function aspectsOfMember({ people }: Pool, person: string): Aspects {
   const { skills = [], capacity, hours, sharePercent = 100 } = people.find(({ id }) => id === person) ?? {};
-  return { skills: skills.join(', '), capacity: capacity?.toString(), hours: hours && hoursText(hours), share: `${sharePercent}%` };
+  return {
+    skills: skills.join(', '),
+    capacity: capacity?.toString(),
+    hours: hours && hoursText(hours),
+    share: `${sharePercent}%`,
+  };
 }
 
 function hoursText({ timeZone, hours, holidays }: NonNullable<Pool['hours']>): string {

@@ -36,7 +36,10 @@ export function idOf(value: unknown): string | undefined {
 
 const instantOf = (value: unknown): Instant => Date.parse(String(value)) || 0;
 
-export function toReportedItem({ id, key, fields }: WorkItem, space: RoutedSpace | undefined): Report['item'] {
+export function toReportedItem(
+  { id, key, fields }: WorkItem,
+  space: Pick<RoutedSpace, 'statusMap'> | undefined,
+): Report['item'] {
   const category = asRecord(asRecord(fields.status).statusCategory).key;
   return {
     id,

@@ -25,7 +25,10 @@ export function unreachableRules(rules: readonly Rule[], spaceKey: string): read
   });
 }
 
-function whyUnreachable(given: readonly Formula[], earlier: readonly Earlier[]): Omit<RoutingWarning, 'field'> | undefined {
+function whyUnreachable(
+  given: readonly Formula[],
+  earlier: readonly Earlier[],
+): Omit<RoutingWarning, 'field'> | undefined {
   const budget = { steps: STEPS_PER_RULE };
   const isCoveredBy = (others: readonly Earlier[]): boolean =>
     !isSatisfiable([...given, ...others.map(({ fails }) => fails)], budget);
@@ -48,7 +51,9 @@ export function unknownNames(rules: readonly Rule[], known: Vocabulary): readonl
     if (mode === 'off') return [];
     return Object.entries({ when: unknownIn(when, known), skillsFrom: unknownField(skillsFrom, known) }).flatMap(
       ([member, [first]]) =>
-        first === undefined ? [] : [{ field: `rules[${index}].${member}`, text: `This space has no ${first}. Choose another.` }],
+        first === undefined
+          ? []
+          : [{ field: `rules[${index}].${member}`, text: `This space has no ${first}. Choose another.` }],
     );
   });
 }

@@ -24,7 +24,11 @@ export function readPool(input: unknown, { isTimeZone }: WorkingTime): Result<Po
   const checkHours = (field: string, hours: Calendar | undefined): Faults =>
     hours === undefined ? [] : checkCalendar(field, hours, isTimeZone);
   const checkSize = (value: unknown): Faults =>
-    faultIf(kibOf(value) > MAX_POOL_KIB, 'people', `must fit into ${MAX_POOL_KIB} KiB. Use the pool’s working hours for more people, or split the pool`);
+    faultIf(
+      kibOf(value) > MAX_POOL_KIB,
+      'people',
+      `must fit into ${MAX_POOL_KIB} KiB. Use the pool’s working hours for more people, or split the pool`,
+    );
 
   return read<PoolDraft>(poolDraft, input, checkSize, ({ name, lead, people, groups, capacity, hours, channel }) => [
     ...checkName('name', name),
@@ -46,7 +50,9 @@ export function readPool(input: unknown, { isTimeZone }: WorkingTime): Result<Po
       ...checkText(`${field}.id`, group.id, MAX_GROUP_CHARS),
       ...checkText(`${field}.name`, group.name, MAX_GROUP_CHARS),
     ]),
-    ...(channel ? [...checkSlackChannel('channel', channel.id), ...checkSlackTeam('channel.workspace', channel.workspace)] : []),
+    ...(channel
+      ? [...checkSlackChannel('channel', channel.id), ...checkSlackTeam('channel.workspace', channel.workspace)]
+      : []),
   ]);
 }
 
@@ -56,7 +62,11 @@ export const checkPoolSize = (field: string, size: number): Faults =>
 /** `pools` are the ids of the active pools. */
 export function readTable(input: unknown, pools: readonly string[]): Result<TableDraft, Faults> {
   const checkSize = (value: unknown): Faults =>
-    faultIf(kibOf(value) > MAX_TABLE_KIB, 'rules', `must fit into ${MAX_TABLE_KIB} KiB. Remove rules, or shorten their conditions`);
+    faultIf(
+      kibOf(value) > MAX_TABLE_KIB,
+      'rules',
+      `must fit into ${MAX_TABLE_KIB} KiB. Remove rules, or shorten their conditions`,
+    );
 
   return read<TableDraft>(tableDraft, input, checkSize, ({ rules, statusMap }) => [
     ...faultIf(rules.length > MAX_RULES, 'rules', `must be at most ${MAX_RULES}. Combine or remove some`),
@@ -67,13 +77,21 @@ export function readTable(input: unknown, pools: readonly string[]): Result<Tabl
     ),
     ...checkEach('rules', rules, (field, rule) => checkRule(field, rule, pools)),
     ...checkCount('statusMap', Object.keys(statusMap), { max: MAX_STATUSES, one: 'status', many: 'statuses' }),
-    ...faultIf(!Object.keys(statusMap).every((id) => /^\d{1,18}$/.test(id)), 'statusMap', 'must name statuses by their ID'),
+    ...faultIf(
+      !Object.keys(statusMap).every((id) => /^\d{1,18}$/.test(id)),
+      'statusMap',
+      'must name statuses by their ID',
+    ),
   ]);
 }
 
 function checkRule(field: string, rule: Rule, pools: readonly string[]): Faults {
   const checkPool = (member: string, id: string | undefined): Faults =>
-    faultIf(id !== undefined && !pools.includes(id), `${field}.${member}`, 'must be an active pool. Choose one from the list');
+    faultIf(
+      id !== undefined && !pools.includes(id),
+      `${field}.${member}`,
+      'must be an active pool. Choose one from the list',
+    );
   return [
     ...checkName(`${field}.name`, rule.name),
     ...(rule.when === undefined ? [] : checkCondition(`${field}.when`, rule.when)),
@@ -89,7 +107,12 @@ function checkRule(field: string, rule: Rule, pools: readonly string[]): Faults 
 
 type Check<T> = (value: T) => Faults;
 
-function read<T>(schema: z.ZodMiniType<T>, input: unknown, checkSize: Check<unknown>, check: Check<T>): Result<T, Faults> {
+function read<T>(
+  schema: z.ZodMiniType<T>,
+  input: unknown,
+  checkSize: Check<unknown>,
+  check: Check<T>,
+): Result<T, Faults> {
   const parsed = schema.safeParse(input);
   if (!parsed.success) return err(toIssues(parsed.error.issues));
   const tooLarge = checkSize(parsed.data);

@@ -62,14 +62,24 @@ export function createWarnings(deps: Deps): Warnings {
   }
 
   async function notInSlack({ active, channel }: Staffed): Promise<readonly Profile[]> {
-    const people = await directory.find(active.map(({ accountId }) => accountId), channel?.workspace);
+    const people = await directory.find(
+      active.map(({ accountId }) => accountId),
+      channel?.workspace,
+    );
     return active.filter(({ accountId }) => people.get(accountId)?.slack.type === 'none');
   }
 
   async function notAssignable({ key }: Space, { active }: Staffed, occasion: Occasion): Promise<Texts> {
-    const allowed = await assignable.among(key, active.map(({ accountId }) => accountId), occasion === 'save' ? 0 : undefined);
+    const allowed = await assignable.among(
+      key,
+      active.map(({ accountId }) => accountId),
+      occasion === 'save' ? 0 : undefined,
+    );
     const others = active.filter(({ accountId }) => !allowed.has(accountId));
-    return textIf(others.length > 0, `${namesOf(others)} can’t be assigned in ${key}. Give them the “Assignable user” permission there, then save again.`);
+    return textIf(
+      others.length > 0,
+      `${namesOf(others)} can’t be assigned in ${key}. Give them the “Assignable user” permission there, then save again.`,
+    );
   }
 
   async function* poolWarnings(...[draft, members, occasion]: Parameters<Warnings['ofPool']>): AsyncGenerator<Found> {
@@ -100,16 +110,33 @@ export function createWarnings(deps: Deps): Warnings {
     const permissions = `${missing.length === 1 ? 'permission' : 'permissions'} ${listOf(missing.map((each) => PERMISSIONS[each]))}`;
     const hasLostStatus = Object.keys(statusMap).some((id) => !statuses.some((each) => each.id === id));
     return [
-      ...at('space', textIf(missing.length > 0, `Baton needs the ${permissions} in ${space.key}. In the permission scheme, add the role “atlassian-addons-project-access”.`)),
-      ...at('statusMap', textIf(hasLostStatus, `A mapped status no longer exists in ${space.key}. Map the status that replaced it.`)),
-      ...unknownNames(rules, { priority, status: statuses.map(({ name }) => name), fields: fields.map(({ id }) => id) }),
+      ...at(
+        'space',
+        textIf(
+          missing.length > 0,
+          `Baton needs the ${permissions} in ${space.key}. In the permission scheme, add the role “atlassian-addons-project-access”.`,
+        ),
+      ),
+      ...at(
+        'statusMap',
+        textIf(hasLostStatus, `A mapped status no longer exists in ${space.key}. Map the status that replaced it.`),
+      ),
+      ...unknownNames(rules, {
+        priority,
+        status: statuses.map(({ name }) => name),
+        fields: fields.map(({ id }) => id),
+      }),
     ];
   }
 
   async function memberTexts(space: Space, pool: Staffed, occasion: Occasion): Promise<Texts> {
-    if (pool.active.length === 0) return [`${pool.name} has no active members. Add people to it, or choose another pool.`];
+    if (pool.active.length === 0)
+      return [`${pool.name} has no active members. Add people to it, or choose another pool.`];
     const isUnreachable = (await notInSlack(pool)).length === pool.active.length;
-    return [...textIf(isUnreachable, slackText(`any member of ${pool.name}`)), ...(await notAssignable(space, pool, occasion))];
+    return [
+      ...textIf(isUnreachable, slackText(`any member of ${pool.name}`)),
+      ...(await notAssignable(space, pool, occasion)),
+    ];
   }
 
   async function gapTexts({ id, name }: Pool): Promise<Texts> {
@@ -117,7 +144,9 @@ export function createWarnings(deps: Deps): Warnings {
     if (rota === undefined) return [`${name} has no on-call schedule. Add a rotation, or choose people another way.`];
     const [gap] = rota.gaps(clock.now(), clock.now() + GAPS_WITHIN_MS);
     if (gap === undefined) return [];
-    return [`Nobody in ${name} is on call from ${formatUtc(gap.from)} to ${formatUtc(gap.until)}, so work would wait. Add someone to the schedule.`];
+    return [
+      `Nobody in ${name} is on call from ${formatUtc(gap.from)} to ${formatUtc(gap.until)}, so work would wait. Add someone to the schedule.`,
+    ];
   }
 
   const staffed = lazilyFor(async (id: string) => {
@@ -129,9 +158,17 @@ export function createWarnings(deps: Deps): Warnings {
   async function* tableWarnings(space: Space, table: TableDraft, occasion: Occasion): AsyncGenerator<Found> {
     const { rules } = table;
     yield unreachableRules(rules, space.key);
-    yield at(`rules[${rules.length - 1}].mode`, textIf(rules.at(-1)?.mode === 'off', 'Work items that match no other rule aren’t routed. Turn this rule on to route them.'));
+    yield at(
+      `rules[${rules.length - 1}].mode`,
+      textIf(
+        rules.at(-1)?.mode === 'off',
+        'Work items that match no other rule aren’t routed. Turn this rule on to route them.',
+      ),
+    );
     yield await spaceWarnings(space, table);
-    const uses = rules.flatMap((rule, index) => usesOf(rule).map(([member, id]) => ({ rule, field: `rules[${index}]`, member, id })));
+    const uses = rules.flatMap((rule, index) =>
+      usesOf(rule).map(([member, id]) => ({ rule, field: `rules[${index}]`, member, id })),
+    );
     for (const use of uses) {
       const pool = await staffed(use.id);
       if (pool === undefined) continue;
@@ -169,7 +206,9 @@ export function createWarnings(deps: Deps): Warnings {
 
 /** The pools that a rule gives work to, each after the member that names it. */
 const usesOf = ({ mode, pool, fallbackPool }: Rule): readonly (readonly [string, string])[] =>
-  Object.entries({ pool, fallbackPool }).flatMap(([member, id]) => (mode === 'off' || id === undefined ? [] : [[member, id] as const]));
+  Object.entries({ pool, fallbackPool }).flatMap(([member, id]) =>
+    mode === 'off' || id === undefined ? [] : [[member, id] as const],
+  );
 
 function missingSkills({ skills }: Rule, { name, people, active }: Staffed, rule: string): Texts {
   if (skills.length === 0) return [];
@@ -181,7 +220,8 @@ function missingSkills({ skills }: Rule, { name, people, active }: Staffed, rule
     return held.some((own) => keys.every((key) => own.has(key)));
   };
   const unknown = skills.find((skill) => !isHeld([skill]));
-  const lack = unknown === undefined ? `all of ${listOf(skills.map((skill) => `“${skill}”`))}` : `the skill “${unknown}”`;
+  const lack =
+    unknown === undefined ? `all of ${listOf(skills.map((skill) => `“${skill}”`))}` : `the skill “${unknown}”`;
   return textIf(!isHeld(skills), `Nobody in ${name} has ${lack}. Update a member’s skills, or change ${rule}.`);
 }
 

@@ -1,0 +1,44 @@
+import type { RoutingSettingsApi } from '../assignments/api/contract';
+import { createPoolChannels } from '../assignments/api/pool-channels';
+import { createPoolsApi } from '../assignments/api/pools';
+import { createRights } from '../assignments/api/rights';
+import type { Caller, SettingsParts } from '../assignments/api/settings-parts';
+import { createTablesApi } from '../assignments/api/tables';
+import type { Jira } from '../atlassian/jira';
+import type { Ports } from '../ports';
+import type { Served } from '../shared/answer';
+import type { AccountId } from '../shared/brand';
+import { onDemand } from '../shared/lazily';
+import type { Engine } from './engine';
+import type { OnCall } from './on-call';
+import type { PeopleParts } from './people';
+import type { Routing } from './routing';
+
+type Parts = Pick<SettingsParts, 'connections' | 'slack' | 'deliveryTargets'> & {
+  jira: Jira;
+  engine: Pick<Engine, 'delegations'>;
+  people: Pick<PeopleParts, 'profiles' | 'directory'>;
+  routing: Routing;
+  onCall: OnCall;
+  delegationsChanged: (whose: AccountId) => Promise<void>;
+};
+
+/** The calls of the pages for pools and routing rules. */
+export function createRoutingSettings(ports: Ports, given: Parts): Served<RoutingSettingsApi, Caller> {
+  const { jira, engine, people, routing, onCall, delegationsChanged } = given;
+  const deps = { ...ports, ...given, ...people, ...routing, delegations: engine.delegations };
+  const parts: SettingsParts = {
+    ...deps,
+    rights: createRights(jira),
+    warnings: onDemand(async () => (await import('../assignments/definition/check/warnings')).createWarnings(deps)),
+    async poolChanged(pool) {
+      await routing.assignments.review({ pool });
+      await onCall.changes.refresh(pool);
+    },
+    async absenceChanged(pool, absence) {
+      await onCall.changes.reportAbsence(pool, absence);
+      await delegationsChanged(absence.who);
+    },
+  };
+  return { ...createPoolsApi(parts), ...createPoolChannels(parts), ...createTablesApi(parts) };
+}

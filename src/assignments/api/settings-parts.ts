@@ -1,0 +1,46 @@
+import type { Jira } from '../../atlassian/jira';
+import type { Delegations } from '../../people/delegations';
+import type { Profiles } from '../../people/profiles';
+import type { Ports } from '../../ports';
+import { type Refused, refused } from '../../shared/answer';
+import type { AccountId, Instant } from '../../shared/brand';
+import type { Connections } from '../../slack/connections/connections';
+import type { DeliveryTargets } from '../../slack/connections/delivery-targets';
+import type { SlackSettingsApi } from '../../slack/setup/settings-api';
+import type { Assignments } from '../assignments';
+import type { Assignable } from '../definition/assignable';
+import type { Warnings } from '../definition/check/warnings';
+import type { Pools } from '../definition/pools';
+import type { Tables } from '../definition/tables';
+import type { Schedules } from '../schedule/schedules';
+import type { Rights } from './rights';
+
+export type Caller = { readonly accountId: AccountId };
+
+export type SettingsParts = Pick<Ports, 'store' | 'clock'> & {
+  jira: Pick<Jira, 'project' | 'statusesOf' | 'searchWorkItems'>;
+  profiles: Profiles;
+  delegations: Pick<Delegations, 'absencesOf' | 'setAway' | 'setBack'>;
+  connections: Pick<Connections, 'all'>;
+  slack: Pick<SlackSettingsApi, 'slack/channels' | 'slack/confirm-channel'>;
+  deliveryTargets: Pick<DeliveryTargets, 'look' | 'enter' | 'describe'>;
+  rights: Rights;
+  pools: Pools;
+  tables: Tables;
+  assignable: Assignable;
+  schedules: Schedules;
+  warnings: Warnings;
+  assignments: Pick<Assignments, 'review'>;
+  poolChanged(id: string): Promise<void>;
+  /** `until` is missing when the member is back. */
+  absenceChanged(pool: string, absence: { who: AccountId; by: AccountId; until?: Instant }): Promise<void>;
+};
+
+/** Refuses a save that would overwrite a newer version. */
+export async function savedFirst(profiles: Profiles, by: AccountId | undefined): Promise<Refused> {
+  const name = by && (await profiles.load([by])).get(by)?.name;
+  return refused(
+    `${name ?? 'Someone'} saved a newer version while you were editing. Reload it, then make your changes again.`,
+    'version',
+  );
+}

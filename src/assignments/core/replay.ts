@@ -1,0 +1,82 @@
+import type { AccountId, Instant } from '../../shared/brand';
+import type { Worker } from '../router/workers';
+import type { Obstacle } from './codes';
+import type { Match } from './match';
+import { route } from './route';
+import { candidatesOf, IDLE, nextTurnAt, type Team, withTurn, withWork } from './team';
+import { obstacleOf } from './waiting';
+
+export type PastItem = {
+  readonly id: string;
+  readonly parent?: string;
+  readonly createdAt: Instant;
+  /** How long it counts as load; infinite if it is still open. */
+  readonly openMs: number;
+  /** Missing if Baton would leave it with `assignee`. */
+  readonly match?: Match;
+  readonly assignee?: AccountId;
+};
+
+export type Outcome = { readonly to?: AccountId; readonly obstacle?: Obstacle };
+
+type TeamAt = (pool: string, at: Instant) => Team | undefined;
+type Held = { readonly id: string; readonly by: AccountId; readonly until: Instant };
+
+/** Longer than a weekend with holidays. */
+const LONGEST_WAIT_MS = 7 * 86_400_000;
+
+/**
+ * Routes work items in the order of time, starting with no load. Every offer is accepted, and work that cannot be taken
+ * waits for the next shift or free place. Returns the outcomes by id.
+ */
+export function replay(items: readonly PastItem[], teamAt: TeamAt): ReadonlyMap<string, Outcome> {
+  const outcomes = new Map<string, Outcome>();
+  const workers = new Map<AccountId, Worker>();
+  const open = new Set<Held>();
+  const urgencyOf = ({ match }: PastItem): number => match?.demand.urgency ?? -1;
+  const pending = new Set(items.toSorted((a, b) => urgencyOf(a) - urgencyOf(b) || a.createdAt - b.createdAt));
+
+  function settle(item: PastItem, outcome: Outcome, at: Instant): void {
+    pending.delete(item);
+    outcomes.set(item.id, outcome);
+    if (outcome.to === undefined) return;
+    workers.set(outcome.to, withWork(workers.get(outcome.to) ?? IDLE, item.id, true));
+    open.add({ id: item.id, by: outcome.to, until: at + item.openMs });
+  }
+
+  function choose({ id, parent = '' }: PastItem, { rule, demand }: Match, at: Instant): Outcome {
+    const team = teamAt(rule.pool, at);
+    if (team === undefined) return { obstacle: 'no-members' };
+    const candidates = candidatesOf(team, workers, id);
+    const parentHolder = rule.prefer.includes('parent') ? outcomes.get(parent)?.to : undefined;
+    const choice = route({ ...demand, parentHolder, strategy: rule.strategy }, candidates, at);
+    const person = choice.chosen?.id;
+    if (person === undefined) return { obstacle: obstacleOf({}, choice.candidates, rule.strategy) };
+    const turn = { person, queue: team.id, at: nextTurnAt(candidates, at), topics: demand.topics };
+    workers.set(person, withTurn(workers.get(person) ?? IDLE, turn));
+    return { to: person };
+  }
+
+  function advanceTo(at: Instant): void {
+    for (const held of [...open].filter(({ until }) => until <= at)) {
+      open.delete(held);
+      workers.set(held.by, withWork(workers.get(held.by) ?? IDLE, held.id, false));
+    }
+    for (const item of [...pending].filter(({ createdAt }) => createdAt <= at)) {
+      const outcome = item.match === undefined ? { to: item.assignee } : choose(item, item.match, at);
+      if (outcome.obstacle !== 'unavailable' || at >= item.createdAt + LONGEST_WAIT_MS) settle(item, outcome, at);
+    }
+  }
+
+  function nextAfter(at: Instant): Instant {
+    const ofItems = [...pending].flatMap(({ createdAt, match }) =>
+      createdAt > at || match === undefined
+        ? [createdAt]
+        : [createdAt + LONGEST_WAIT_MS, teamAt(match.rule.pool, at)?.changesAt ?? at],
+    );
+    return Math.min(...[...ofItems, ...[...open].map(({ until }) => until + 1)].filter((each) => each > at));
+  }
+
+  for (let at = nextAfter(Number.NEGATIVE_INFINITY); pending.size > 0; at = nextAfter(at)) advanceTo(at);
+  return outcomes;
+}
