@@ -1,6 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { createSandbox, type Sandbox } from './sandbox';
+import { routingWorld } from './world/checkout';
 
 const { PORT = '8787', SANDBOX_DB = '.sandbox/baton.sqlite' } = process.env;
 /** Variables that the app or the sandbox's Slack reads. */
@@ -23,6 +24,7 @@ async function open(port: number): Promise<Sandbox> {
     database: SANDBOX_DB,
     clock: 'running',
     port,
+    world: routingWorld,
     env: Object.fromEntries(FORWARDED.flatMap((name) => (process.env[name] ? [[name, process.env[name]]] : []))),
   });
 }

@@ -23,6 +23,7 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
   const manual = options.clock !== 'running';
   const documents = openDocuments(options.database ?? ':memory:');
   const stored = documents.collection<{ world: World; seed: number }>('sandbox');
+  const reopened = stored.get('world');
   const clock = createStoredClock(documents, {
     mode: manual ? 'manual' : 'running',
     at: options.startAt ?? START,
@@ -54,8 +55,14 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
     seedParts(parts);
     const { signingSecret } = parts;
     const slackRefused = deps.env.SLACK_API_URL === undefined ? {} : { slackRefused: deps.log };
-    if (options.prepare !== false) await setUpApp(world, { invoke, signingSecret, ...slackRefused });
+    if (options.prepare !== false) await setUpApp(world, { invoke, now: clock.now(), signingSecret, ...slackRefused });
     stored.put('world', { world, seed });
+  }
+
+  /** A database with the plain default world starts over with the world of this start, which may have more. */
+  function worldToRestore(): World {
+    const isDefault = JSON.stringify(parts.world.people) === JSON.stringify(defaultWorld.people);
+    return isDefault && parts.world === reopened?.world ? (options.world ?? parts.world) : parts.world;
   }
 
   const nextDueAt = () => {
@@ -158,7 +165,7 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
       parts.host.deliveryStore.clear();
       start();
     },
-    async reset({ seed = parts.seed, world = parts.world } = {}) {
+    async reset({ seed = parts.seed, world = worldToRestore() } = {}) {
       await stop();
       faults.clear();
       await initialize(world, seed);
@@ -181,9 +188,8 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
   try {
     const { port } = options;
     if (port !== undefined) server = await serve({ port, sandbox, host: () => parts.host, deps, changes });
-    const existing = stored.get('world');
-    if (existing === undefined) await initialize(options.world ?? defaultWorld, options.seed ?? 1);
-    else parts = createParts(deps, existing);
+    if (reopened === undefined) await initialize(options.world ?? defaultWorld, options.seed ?? 1);
+    else parts = createParts(deps, reopened);
   } catch (error) {
     await server?.close();
     documents.close();

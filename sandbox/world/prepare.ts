@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { SANDBOX_MAIL_KEY } from '../mail/api';
+import { setUpRouting } from './checkout';
 import { DEFINITIONS } from './definitions';
 import type { World } from './world';
 
@@ -7,22 +8,27 @@ type Invoke = (call: { module: string; functionKey: string; accountId: string; p
 
 type Deps = {
   invoke: Invoke;
+  now: number;
   signingSecret: string;
   /** Called instead of failing when another Slack emulator rejects the sandbox's token. */
   slackRefused?: (reason: string) => void;
 };
 
-const answer = z.union([z.object({ ok: z.literal(true) }), z.object({ ok: z.literal(false), error: z.string() })]);
+const answer = z.union([
+  z.object({ ok: z.literal(true), value: z.unknown() }),
+  z.object({ ok: z.literal(false), error: z.string() }),
+]);
 
 /** Sets up the app as an administrator would, through the same calls as the settings page. */
-export async function setUpApp(world: World, { invoke, signingSecret, slackRefused }: Deps): Promise<void> {
+export async function setUpApp(world: World, { invoke, now, signingSecret, slackRefused }: Deps): Promise<void> {
   const admin = world.people.find((person) => person.admin);
   if (admin === undefined) return;
   const { accountId } = admin;
 
-  async function call(functionKey: string, payload: unknown): Promise<void> {
+  async function call(functionKey: string, payload: unknown): Promise<unknown> {
     const reply = answer.parse(await invoke({ module: 'settings', functionKey, accountId, payload }));
     if (!reply.ok) throw new Error(`${functionKey} was refused: ${reply.error}`);
+    return reply.value;
   }
 
   const botToken = world.workspaces[0]?.app.token;
@@ -40,4 +46,5 @@ export async function setUpApp(world: World, { invoke, signingSecret, slackRefus
     if (people.some((first) => accountOf(first) === undefined)) continue;
     await call('definitions/save', { definition: { name, ...build((first) => accountOf(first) ?? first) } });
   }
+  if (world.routing) await setUpRouting(call, now);
 }

@@ -16,6 +16,8 @@ export type World = {
   spaces: readonly Space[];
   pages: readonly WikiPage[];
   workspaces: readonly Workspace[];
+  /** Sets up the pool Checkout and the rules of SHOP. Needs the people of `routingWorld`. */
+  routing?: boolean;
 };
 
 export type Person = {
@@ -118,10 +120,10 @@ export const defaultWorld: World = {
   workspaces: defaultWorkspaces,
 };
 
-function accountId(handle: string): string {
+export function accountId(handle: string): string {
   return `712020:${handle}-4f0b-4b51-9d2c-7c1e5a6b0000`;
 }
 
-function person(handle: string, name: string, { admin = false } = {}): Person {
+export function person(handle: string, name: string, { admin = false } = {}): Person {
   return { accountId: accountId(handle), name, email: `${handle}@lighthouse.example`, admin, active: true };
 }

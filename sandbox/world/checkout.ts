@@ -1,0 +1,69 @@
+import { z } from 'zod';
+import { accountId, defaultWorld, person, type World } from './world';
+
+const MEMBERS = [
+  { handle: 'sam', name: 'Sam Reyes', skills: ['Payments', 'Cart'] },
+  { handle: 'priya', name: 'Priya Nair', skills: ['Payments', 'Search'] },
+  { handle: 'ines', name: 'Ines Moreau', skills: ['Cart', 'French'], sharePercent: 50 },
+  { handle: 'tom', name: 'Tom Okafor', skills: ['Shipping', 'Search'] },
+  { handle: 'lena', name: 'Lena Vogt', skills: ['Shipping', 'German'] },
+];
+const TIME_ZONE = 'UTC';
+const DAY_MS = 86_400_000;
+
+const slackUsers = MEMBERS.map(({ handle, name }) => ({
+  userId: `${`U0${handle.toUpperCase()}`.padEnd(8, '0')}1`,
+  name,
+  email: person(handle, name).email,
+}));
+
+/** The world of `npm start`: the default world with the Checkout team. Priya administers SHOP, but not Jira. */
+export const routingWorld: World = {
+  ...defaultWorld,
+  routing: true,
+  people: [...defaultWorld.people, ...MEMBERS.map(({ handle, name }) => person(handle, name))],
+  roles: defaultWorld.roles.map((role) =>
+    role.name === 'Administrators'
+      ? { ...role, actors: [...role.actors, { projectId: '10000', accountId: accountId('priya') }] }
+      : role,
+  ),
+  workspaces: defaultWorld.workspaces.map((workspace, index) =>
+    index === 0 ? { ...workspace, members: [...workspace.members, ...slackUsers] } : workspace,
+  ),
+};
+
+const POOL = {
+  name: 'Checkout',
+  lead: accountId('ada'),
+  people: MEMBERS.map(({ handle, skills, sharePercent }) => ({ id: accountId(handle), skills, sharePercent })),
+  capacity: 8,
+  hours: { timeZone: TIME_ZONE, hours: [1, 2, 3, 4, 5].map((day) => ({ day, from: '09:00', to: '17:00' })) },
+};
+
+const IS_URGENT_BUG = {
+  op: 'all',
+  of: [
+    { op: 'is', fact: 'type', values: ['Bug'] },
+    { op: 'is', fact: 'priority', values: ['Highest', 'High'] },
+  ],
+};
+
+/** Saves the pool, its rotation and the rules of SHOP. */
+export async function setUpRouting(
+  call: (name: string, payload: unknown) => Promise<unknown>,
+  now: number,
+): Promise<void> {
+  const { id: pool } = z.object({ id: z.string() }).parse(await call('pools/save', { pool: POOL }));
+
+  // The turns began yesterday, so Sam is on call and Priya is the backup for the next five days at least.
+  const start = new Date(now - DAY_MS).toISOString().slice(0, 10);
+  const people = POOL.people.map(({ id }) => id);
+  const layers = people.slice(0, 2).map((current) => ({ people, start, handOver: '09:00', current }));
+  await call('schedule/save', { poolId: pool, rotation: { timeZone: TIME_ZONE, layers } });
+
+  const rules = [
+    { name: 'Urgent bugs', when: IS_URGENT_BUG, pool, strategy: 'on-call' },
+    { name: 'Everything else', pool, strategy: 'least-loaded' },
+  ];
+  await call('routing/save', { space: 'SHOP', version: 0, table: { rules } });
+}

@@ -1,0 +1,48 @@
+import type { SandboxOptions } from '../../sandbox/sandbox';
+import { routingWorld } from '../../sandbox/world/checkout';
+import { accountId } from '../../sandbox/world/world';
+import type { Answered, UserApi } from '../../src/app/contract';
+import { wordsOf } from './slack-reading';
+import { accepted, openStory, type Story } from './story';
+
+type Reply<Call extends keyof UserApi> = Promise<Answered<UserApi[Call]>>;
+
+/** People are named by their first name in lower case. */
+export type Checkout = Story & {
+  /** The id of the pool. */
+  pool: string;
+  call<Call extends keyof UserApi>(by: string, name: Call, payload?: unknown): Reply<Call>;
+  /** Changes the pool. */
+  editPool(changes: object, by?: string): Reply<'pools/save'>;
+  /** The words of their Slack messages, oldest first. */
+  slackOf(who: string): readonly string[];
+};
+
+/** Monday, 12 October 2026, within the pool's working hours. */
+const START = Date.UTC(2026, 9, 12, 10);
+
+/** The company of `npm start`, with the pool Checkout and the rules of SHOP. */
+export async function openCheckout(options: SandboxOptions = {}): Promise<Checkout> {
+  const story = await openStory({ world: routingWorld, startAt: START, ...options });
+  const { sandbox } = story;
+  await sandbox.drain();
+
+  const call = <Call extends keyof UserApi>(by: string, functionKey: Call, payload: unknown = {}): Reply<Call> =>
+    sandbox.invoke({ module: 'my-approvals', functionKey, payload, accountId: accountId(by) }) as Reply<Call>;
+  const id = accepted(await call('ada', 'pools/list')).pools[0]?.id ?? 'none';
+
+  return {
+    ...story,
+    pool: id,
+    call,
+    async editPool(changes, by = 'ada') {
+      const { version, draft } = accepted(await call('ada', 'pools/get', { id }));
+      return call(by, 'pools/save', { id, version, pool: { ...draft, ...changes } });
+    },
+    slackOf(who) {
+      const { teamId: team = '', members = [] } = routingWorld.workspaces[0] ?? {};
+      const user = members.find(({ email }) => email.startsWith(`${who}@`))?.userId ?? who;
+      return sandbox.slack.open({ team, user }).conversations.flatMap(({ messages }) => messages.map(wordsOf));
+    },
+  };
+}
