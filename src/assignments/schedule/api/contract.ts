@@ -37,11 +37,11 @@ export type ScheduleView = {
   overrides: readonly OverrideView[];
   /** The viewer's open requests, made and received. */
   swaps: readonly SwapView[];
-  imported?: { count: number; until: number };
+  hasImport: boolean;
   userGroup?: { handle: string; problem?: string };
 };
 
-export type CalendarPreview = Span & {
+export type CalendarPreview = {
   /** As the file writes them, each with the member whom it seems to mean. */
   names: readonly { name: string; shifts: number; first: Span; person?: string }[];
 };

@@ -43,8 +43,6 @@ export async function previewImport({ jira, profiles }: ImportDeps, request: Req
   const members = [...known].map(([id, { name }]) => ({ id, name, email: emails?.get(id) }));
   const firsts = shifts.filter((shift) => shifts.find(({ name }) => name === shift.name) === shift);
   return {
-    from: Math.min(...shifts.map(({ from }) => from)),
-    until: Math.max(...shifts.map(({ until }) => until)),
     names: firsts.map(({ name, ...first }) => ({
       name,
       first,

@@ -46,10 +46,7 @@ export function toScheduleView(schedule: Schedule, viewing: Viewing): ScheduleVi
     uncovered: joinBy(shifts.filter(({ person }) => person === undefined).map(spanOf)),
     overrides: schedule.overrides.filter(({ until }) => until > at).sort((one, other) => one.from - other.from),
     swaps: schedule.swaps.filter((swap) => statusAt(swap, at) === 'open' && [swap.by, swap.to].includes(viewer)),
-    imported:
-      imported.length === 0
-        ? undefined
-        : { count: imported.length, until: Math.max(...imported.map(({ until }) => until)) },
+    hasImport: imported.length > 0,
   };
 }
 

@@ -73,7 +73,7 @@ const TimeField = ({ part, label }: { part: Part<string>; label: string }) => (
   />
 );
 
-function HolidaysField({ part }: { part: Part<readonly string[]> }) {
+export function HolidaysField({ part }: { part: Part<readonly string[]> }) {
   const { id: path, error, value, onChange } = bind(part, { deep: true });
   return (
     <Field id={path} label="Holidays" hint="Choose a date to add it." error={error}>

@@ -1,0 +1,128 @@
+import Avatar from '@atlaskit/avatar';
+import Button from '@atlaskit/button/new';
+import { useQuery } from '@tanstack/react-query';
+import { type ReactElement, type ReactNode, useState } from 'react';
+import type { ScheduleView, Span } from '../../../../../src/app/contract';
+import { query } from '../../api';
+import { usePeople } from '../../people/people';
+import { Answered, Empty } from '../../ui/feedback';
+import layout from '../../ui/layout.module.css';
+import { Menu } from '../../ui/menu';
+import { Overrides, SwapRequest } from './changes';
+import { ImportDialog, RemoveImportDialog } from './import-dialog';
+import styles from './on-call.module.css';
+import { RotationDialog } from './rotation-dialog';
+import { accountsIn, type DialogProps, isShiftOf, remainderOf, type ScheduleProps } from './schedule';
+import { OverrideDialog, SwapDialog } from './shift-dialogs';
+import { timesIn } from './times';
+import { Weeks } from './weeks';
+
+const RELOAD_MS = 60_000;
+const DAY_MS = 86_400_000;
+
+type Dialog = (props: DialogProps & { span: Span }) => ReactElement;
+type Props = ScheduleProps & { open: (dialog: Dialog, span?: Span) => void };
+
+export function OnCall({ poolId }: { poolId: string }): ReactElement {
+  const schedule = useQuery({ ...query('schedule/get', { poolId }), refetchInterval: RELOAD_MS });
+  return (
+    <Answered query={schedule} what="the schedule">
+      {(view) => <Schedule key={poolId} view={view} />}
+    </Answered>
+  );
+}
+
+function Schedule({ view }: { view: ScheduleView }): ReactElement {
+  const [opened, setOpened] = useState<{ Dialog: Dialog; span: Span }>();
+  const props: Props = {
+    view,
+    people: usePeople(accountsIn(view)),
+    times: timesIn(view.rotation.timeZone),
+    open: (Dialog, span = { from: view.now.at, until: view.now.at + DAY_MS }) => setOpened({ Dialog, span }),
+  };
+  return (
+    <>
+      {view.isEmpty ? (
+        <NoRotation {...props} />
+      ) : (
+        <div className={layout.stack}>
+          <div className={styles.row}>
+            <Now {...props} />
+            <Tools {...props} />
+          </div>
+          {view.swaps.map((swap) => (
+            <SwapRequest key={swap.id} {...props} swap={swap} />
+          ))}
+          <Weeks {...props} choose={(shift) => props.open(view.mayEdit ? OverrideDialog : SwapDialog, shift)} />
+          <Uncovered {...props} />
+          <Overrides {...props} />
+        </div>
+      )}
+      {opened && <opened.Dialog {...props} span={opened.span} close={() => setOpened(undefined)} />}
+    </>
+  );
+}
+
+function NoRotation({ view, open }: Props): ReactElement {
+  const buttons = (
+    <div className="actions">
+      <Button appearance="primary" onClick={() => open(RotationDialog)}>
+        Add rotation
+      </Button>
+      <Button onClick={() => open(ImportDialog)}>Import calendar</Button>
+    </div>
+  );
+  return (
+    <Empty title="No rotation yet" action={view.mayEdit && buttons}>
+      {view.mayEdit
+        ? 'With a rotation, rules can offer urgent work to the person on call.'
+        : 'The pool’s lead can add one.'}
+    </Empty>
+  );
+}
+
+function Now({ view, people, times }: Props): ReactElement {
+  const { person, until, next, backups } = view.now;
+  const name = person === undefined ? 'Nobody' : people.nameOf(person);
+  return (
+    <div className={layout.inline}>
+      {person !== undefined && <Avatar src={people.pictureOf(person)} />}
+      <div>
+        <h2>{person === view.viewer ? 'You’re' : `${name} is`} on call</h2>
+        <p className="secondary">
+          {until !== undefined && `Until ${times.moment(until)}. `}
+          {next !== undefined && `Then ${people.nameOf(next)}. `}
+          {backups.length > 0 && `Backup: ${backups.map(people.nameOf).join(', ')}.`}
+        </p>
+      </div>
+    </div>
+  );
+}
+
+function Tools({ view, open }: Props): ReactElement {
+  const own = view.shifts.find((shift) => isShiftOf(shift, view.viewer));
+  const more = [
+    { label: 'Add override', choose: () => open(OverrideDialog) },
+    { label: 'Import calendar', choose: () => open(ImportDialog) },
+    view.hasImport && { label: 'Remove imported shifts', choose: () => open(RemoveImportDialog) },
+  ];
+  return (
+    <div className={layout.inline}>
+      {view.mayEdit && <Button onClick={() => open(RotationDialog)}>Edit rotation</Button>}
+      {view.members.includes(view.viewer) && <Button onClick={() => open(SwapDialog, own)}>Swap shifts</Button>}
+      {view.mayEdit && <Menu name="the schedule" items={more} />}
+    </div>
+  );
+}
+
+function Uncovered({ view, times }: Props): ReactNode {
+  const [first, ...others] = view.uncovered;
+  if (first === undefined) return null;
+  const more = others.length === 1 ? 'once more' : `${others.length} more times`;
+  return (
+    <p className="warning">
+      Nobody is on call from {times.span(remainderOf(first, view))}
+      {others.length > 0 && `, and ${more} in these weeks`}. Work for the person on call waits during that time.
+    </p>
+  );
+}

@@ -1,0 +1,37 @@
+import type { ScheduleApi, ScheduleView, ShiftView, Span } from '../../../../../src/app/contract';
+import { useChange } from '../../api';
+import type { People } from '../../people/people';
+import type { Option } from '../../ui/field';
+import type { Times } from './times';
+
+/** A schedule with what it takes to put it into words. */
+export type ScheduleProps = { view: ScheduleView; people: People; times: Times };
+export type DialogProps = ScheduleProps & { close: () => void };
+
+export const useScheduleChange = <C extends keyof ScheduleApi>(
+  call: C,
+  done?: string,
+): ReturnType<typeof useChange<C>> => useChange(call, { done, outdates: ['schedule/get'] });
+
+export const accountsIn = ({ members, rotation, shifts, overrides, swaps }: ScheduleView): (string | undefined)[] => [
+  ...members,
+  ...rotation.layers.flatMap(({ people }) => people),
+  ...shifts.map(({ missing }) => missing?.person),
+  ...overrides.flatMap(({ person, replaces }) => [person, replaces]),
+  ...swaps.flatMap(({ by, to }) => [by, to]),
+];
+
+export const memberOptions = ({ view, people }: ScheduleProps, except: readonly string[] = []): Option[] =>
+  view.members
+    .filter((id) => !except.includes(id))
+    .map((id) => ({ value: id, label: people.nameOf(id) }))
+    .sort((one, other) => one.label.localeCompare(other.label));
+
+/** Also if they are away for it. */
+export const isShiftOf = ({ person, missing }: ShiftView, account: string): boolean =>
+  person === account || missing?.person === account;
+
+export const remainderOf = ({ from, until }: Span, { now }: ScheduleView): Span => ({
+  from: Math.max(from, now.at),
+  until,
+});

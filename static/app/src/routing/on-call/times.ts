@@ -1,0 +1,36 @@
+import type { LocalSpan, Span } from '../../../../../src/app/contract';
+
+/** Times as the clocks of a schedule's time zone show them. */
+export type Times = {
+  date(at: number): string;
+  weekday(at: number): string;
+  time(at: number): string;
+  moment(at: number): string;
+  span(span: Span): string;
+  /** For inputs. */
+  local(span: Span): LocalSpan;
+  /** Such as “Berlin time”. */
+  name: string;
+};
+
+export const ownTimeZone = (): string => Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+const DATE = { month: 'short', day: 'numeric' } as const;
+const TIME = { hour: 'numeric', minute: '2-digit' } as const;
+
+export function timesIn(timeZone: string): Times {
+  const format = (options: Intl.DateTimeFormatOptions, language?: string): ((at: number) => string) =>
+    new Intl.DateTimeFormat(language, { ...options, timeZone }).format;
+  const moment = format({ weekday: 'short', ...DATE, ...TIME });
+  // Swedish writes dates and times as ISO 8601 does.
+  const iso = format({ dateStyle: 'short', timeStyle: 'short' }, 'sv-SE');
+  return {
+    date: format(DATE),
+    weekday: format({ weekday: 'short' }),
+    time: format(TIME),
+    moment,
+    span: ({ from, until }) => `${moment(from)} to ${moment(until)}`,
+    local: ({ from, until }) => ({ from: iso(from).replace(' ', 'T'), until: iso(until).replace(' ', 'T') }),
+    name: timeZone.includes('/') ? `${timeZone.replace(/.*\//, '').replaceAll('_', ' ')} time` : timeZone,
+  };
+}
