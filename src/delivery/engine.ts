@@ -29,8 +29,8 @@ export type Snapshot = {
   accessSeenAt?(planned: Planned): Instant | undefined;
   /** A short digest of what a message shows. With it, events that leave the message as it is cause no update. */
   digestOf?(planned: Planned): string | undefined;
-  /** Whether the update of a message that shows the sequence `shown` has to ask again for its reader's access. */
-  isAccessInDoubt?(reader: AccountId, shown: number): boolean;
+  /** Whether the update of a message has to ask again whether its readers may see the subject. */
+  isAccessInDoubt?(row: Pick<Notification, 'recipient' | 'shown'>): boolean;
   /** The notice to send, once, if the reader of this request cannot open the subject. */
   accessNoticeFor?(request: Planned): Planned | undefined;
   readonly texts: Texts;

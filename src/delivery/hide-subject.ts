@@ -17,17 +17,23 @@ export async function isSubjectHidden(
   if (subject === undefined) return undefined;
   const { kind, claim, recipient } = row;
   const isNew = claim?.doing === 'post' || claim?.doing === 'email';
-  if (kind === 'channel-request' && isNew) await requireOpen(access, subject);
-  // It may have been restricted since the channel was asked.
-  if (kind === 'channel-outcome' && isNew) return !(await access.isOpen(subject)) || undefined;
+  if (!isNew && row.hidden === undefined && !isAccessInDoubt?.(row)) return undefined;
+  if (kind === 'channel-request' || kind === 'channel-outcome') {
+    return isHiddenFromChannel(access, subject, { isNewRequest: isNew && kind === 'channel-request' });
+  }
   if (recipient === undefined || isExternal(recipient)) return undefined;
-  if (!isNew && row.hidden === undefined && !isAccessInDoubt?.(recipient, row.shown)) return undefined;
   return (await access.accessOf(subject, recipient)) === 'yes' ? undefined : true;
 }
 
-/** Refused like a channel that cannot be used, so each person gets a direct message. */
-async function requireOpen(access: SubjectAccess, subject: Subject): Promise<void> {
-  if (!(await access.isOpen(subject))) throw new PermanentError('subject-restricted');
+/** A new request is refused like a channel that cannot be used, so each person gets a direct message. */
+async function isHiddenFromChannel(
+  access: SubjectAccess,
+  subject: Subject,
+  { isNewRequest }: { isNewRequest: boolean },
+): Promise<true | undefined> {
+  if (await access.isOpen(subject)) return undefined;
+  if (isNewRequest) throw new PermanentError('subject-restricted');
+  return true;
 }
 
 const JUST_SEEN_MS = 120_000;

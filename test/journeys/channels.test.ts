@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
 import { choicesOf, wordsOf } from '../support/slack-reading';
 import { accepted, openStory, PEOPLE, RELEASES, type Story, step, TEAM } from '../support/story';
 
@@ -110,4 +111,21 @@ it('shows comments in the details only to people who take part', async () => {
   const seenBy = (user: string) => JSON.stringify(story.sandbox.slack.open({ team: TEAM, user }).views);
   expect(seenBy(cleo.slack)).toContain('The price is a secret.');
   expect(seenBy(MARA_THE_GUEST)).not.toMatch(/secret|approved/);
+});
+
+it('keeps later edits of a restricted work item out of the channel, and counts only people with access', async () => {
+  const story = await askIn(RELEASES);
+  story.sandbox.jira.restrict(
+    'SHOP-1',
+    { users: [ada.accountId, cleo.accountId, APP_ACCOUNT.accountId] },
+    ada.accountId,
+  );
+  await story.editItem('SHOP-1', ada.accountId, { summary: 'Secret merger' });
+
+  await press(story, RELEASES, ben.slack);
+  await press(story, RELEASES, cleo.slack);
+  await story.settle(1);
+
+  expect(JSON.stringify([postsIn(story, RELEASES), await story.openHome('ben')])).not.toContain('Secret merger');
+  expect(wordsOf(requestIn(story, RELEASES))).toContain('1 of 2');
 });

@@ -22,7 +22,8 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   isAwaited: (planned) => isAwaited(approval, planned),
   accountsIn: (all) => accountsIn(approval, all),
   // New content goes only to readers who may still see the subject.
-  isAccessInDoubt: (reader, shown) => hasLostAccess(approval, reader) || shown < (approval.changedFrom ?? 0),
+  isAccessInDoubt: ({ recipient, shown }) =>
+    shown < (approval.changedFrom ?? 0) || (recipient !== undefined && hasLostAccess(approval, recipient)),
   accessNoticeFor: (request) => accessNoticeFor(approval, request),
   texts,
 });

@@ -13,6 +13,7 @@ import { DECISION_LABEL } from '../core/labels';
 import { type Approval, type DecisionKind, MAX_COMMENT_CHARS } from '../core/model';
 import { type Seat, seatOf } from '../core/seat';
 import { isEscalatedTo, readersOf } from '../core/steps';
+import { withoutContent } from '../notify/hidden';
 import { COMMENT, OPTIONS, refused } from './answers';
 import { kindOf } from './commands';
 import { namedIn, renderDetails } from './details';
@@ -44,13 +45,13 @@ export async function formFor(
   if (approval.outdatedAt !== undefined) return err(refused('outdated', about));
   const { approver } = seat.value;
   const more = approver.id === by ? [] : delegateFacts(approval, seat.value, by, await known([approver.id]));
-  return ok(decisionForm(approval, seat.value, kind, more));
+  return ok(decisionForm(message?.hidden ? withoutContent(approval) : approval, seat.value, kind, more));
 }
 
 function detailsRefusal(approval: Approval, { by, message }: Pick<UserAction, 'by' | 'message'>): Refused | undefined {
   const isPersonal = message !== undefined && message.kind !== 'channel-request';
   if (!isPersonal && !isParticipant(approval, by)) return refused('not-involved');
-  const isHidden = isPersonal ? message.hidden : hasLostAccess(approval, by);
+  const isHidden = message?.hidden ?? (!isPersonal && hasLostAccess(approval, by));
   return isHidden ? refused('no-access') : undefined;
 }
 

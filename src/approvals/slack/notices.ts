@@ -14,6 +14,7 @@ import {
 } from '../../slack/ui/elements';
 import { clip, escapeMrkdwn, LIMITS } from '../../slack/ui/limits';
 import type { Message } from '../../slack/web-api/client';
+import { hiddenSubject } from '../../subjects/core/model';
 import type { Approval, Step } from '../core/model';
 import { isUndecided } from '../core/steps';
 import { awaitsModerator } from '../core/vote';
@@ -101,12 +102,13 @@ function message(
   buttons: readonly Button[] = [],
 ): Message {
   const { subject, definition } = approval;
+  const isHidden = subject.title === hiddenSubject(subject).title;
   const text = `${headline}: ${definition.name} for ${nameOfSubject(subject)}`;
   return {
     text: escapeMrkdwn(clip(text, LIMITS.fallbackText), LIMITS.fallbackText),
     blocks: [
       header(`${headline}: ${definition.name}`),
-      section(nameOfSubject(subject)),
+      section(isHidden ? `About ${nameOfSubject(subject)}` : nameOfSubject(subject)),
       ...blocks,
       { type: 'actions', elements: [...buttons, openButton(subject)] },
     ],
