@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { besideChannel, type ChannelAsked, unknownMembers, withAudience } from '../../src/delivery/core/channel';
+import {
+  besideChannel,
+  type ChannelAsked,
+  openChannelOutcomes,
+  unknownMembers,
+  withAudience,
+} from '../../src/delivery/core/channel';
 import type { Way } from '../../src/delivery/core/delivery';
 import type { Notification } from '../../src/delivery/core/model';
 import { addressed } from '../../src/delivery/core/progress';
@@ -158,4 +164,19 @@ it('keeps what was known of the audience when more becomes known', () => {
   expect(grown.audience).toEqual({ members: [ADA, CLEO], others: [BEN] });
   expect([withAudience(grown, grown.audience), withAudience(row, undefined)]).toEqual([grown, row]);
   expect(withAudience(grown, { members: [BEN], others: [] })).toBe(grown);
+});
+
+it('replies with the outcome under a posted request rather than a later one that is still waiting', () => {
+  const place = { team: toSlackTeamId('T1'), channel: { id: 'C1', name: 'releases' } };
+  const requests = [
+    notification({ slack: { ...place, posted: { channel: 'C1', ts: '1.0' } }, progress: { status: 'sent' } }),
+    notification({ slack: place }),
+  ];
+  const outcomes = [0, 1].map((step) => ({ kind: 'channel-outcome', step, round: 0 }) as const);
+
+  const open = openChannelOutcomes(outcomes, ({ kind, step }) =>
+    kind === 'channel-request' ? requests[step] : undefined,
+  );
+
+  expect(open).toEqual([outcomes[0]]);
 });

@@ -61,19 +61,27 @@ export function openChannelRequests(
 /** If several steps asked in one channel, the outcome is posted below the last of them. */
 export function openChannelOutcomes(all: readonly Planned[], existing: Existing): readonly Planned[] {
   const outcomes = all.filter(({ kind }) => kind === 'channel-outcome');
-  const channelOf = (each: Planned) => channelUnder(existing({ ...each, kind: 'channel-request' }));
-  return outcomes.filter((each, index) => {
+  const requestOf = (each: Planned) => existing({ ...each, kind: 'channel-request' });
+  const channelOf = (each: Planned) => channelUnder(requestOf(each));
+  return outcomes.filter((each) => {
     if (existing(each) !== undefined) return true;
     const channel = channelOf(each);
-    return channel !== undefined && !outcomes.slice(index + 1).some((later) => channelOf(later) === channel);
+    const rivals = outcomes.filter((other) => channelOf(other) === channel);
+    if (channel === undefined || rivals.some((other) => existing(other) !== undefined)) return false;
+    // A request that is still waiting will be suppressed, and its reply with it.
+    return each === (rivals.findLast((other) => isUnderWay(requestOf(other))) ?? rivals.at(-1));
   });
 }
+
+/** Posted, or being posted. */
+const isUnderWay = (request: Notification | undefined): boolean =>
+  request?.slack?.posted !== undefined || request?.claim !== undefined;
 
 /** Undefined if the channel has no message, and will not get one. */
 function channelUnder(request: Notification | undefined): string | undefined {
   const slack = request?.slack;
   if (request === undefined || slack?.channel === undefined) return undefined;
-  const isPosted = slack.posted !== undefined || request.claim !== undefined || isCarried(request);
+  const isPosted = isUnderWay(request) || isCarried(request);
   return isPosted ? `${slack.team}:${slack.channel.id}` : undefined;
 }
 
