@@ -1,8 +1,14 @@
 import { expect, it } from 'vitest';
 import { accountOf } from './cast';
 import { playSeed } from './days';
-import { misread, pretended, rewritten, tampered, twice } from './defects';
+import { misread, pretended, rewritten, type Tamper, tampered, twice } from './defects';
 import { isHandler, testDefects } from './guarding';
+
+/** Jira seems to say that everyone is active and may see every work item. */
+const showAllWorkItems: Tamper = async (call) => {
+  const account = /\/viewissue\/search\?.*accountId=([^&]+)/.exec(call.where)?.[1];
+  return account === undefined ? call.send() : Response.json([{ accountId: decodeURIComponent(account) }]);
+};
 
 it.each([2, 8])('tells the same story of day %i twice', async (seed) => {
   const [first, again] = [await playSeed(seed), await playSeed(seed)];
@@ -86,18 +92,13 @@ testDefects([
     name: 'names subjects to people who may not see them',
     from: 1,
     sign: /who may not see it, is told the name of/,
-    change: {
-      async calls(call) {
-        const account = /\/viewissue\/search\?.*accountId=([^&]+)/.exec(call.where)?.[1];
-        return account === undefined ? call.send() : Response.json([{ accountId: decodeURIComponent(account) }]);
-      },
-    },
+    change: { calls: showAllWorkItems },
   },
   {
     name: 'does not check decisions',
-    from: 123,
-    sign: /counts, without a right/,
-    change: { calls: misread(/\/user\/bulk/, '"active":false', '"active":true') },
+    from: 1,
+    sign: /counts, without (a right|access)/,
+    change: { calls: showAllWorkItems },
   },
   {
     name: 'accepts any token of the web API',

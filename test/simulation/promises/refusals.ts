@@ -70,7 +70,7 @@ function refusedAnswers({ day, cases }: Evidence): Attempt[] {
     const each = cases.find(({ kept }) => kept.approval.id === approvalId);
     if (each === undefined || to === undefined || !isRefusedDecision(asked) || answer?.ok !== false) return [];
     if (typeof step !== 'number' || typeof kind !== 'string' || !BUTTONS.includes(kind)) return [];
-    if (isOutOfReach(day, { handle, subject: each.kept.approval.subject.id, to })) return [];
+    if (isOutOfReach(day, { handle, subject: each.kept.approval.subject.id, from: sentAt, to })) return [];
     // An entry is stored some time after it was made.
     const from = each.entries.filter(({ at }) => at < sentAt - STORING_MS).length;
     const comment = payload.comment !== undefined;
@@ -83,9 +83,18 @@ function refusedAnswers({ day, cases }: Evidence): Attempt[] {
 const isRefusedDecision = ({ functionKey, answer, errand }: Asked) =>
   functionKey === 'approvals/decide' && answer?.ok === false && !isFault(answer) && !isStruck(errand);
 
-function isOutOfReach({ world }: Evidence['day'], at: { handle: string; subject: string; to: number }): boolean {
+function isOutOfReach(
+  { world }: Evidence['day'],
+  at: { handle: string; subject: string; from: number; to: number },
+): boolean {
   const goneAt = world.gone.get(at.subject) ?? Number.POSITIVE_INFINITY;
-  return goneAt <= at.to || world.readers.get(at.subject)?.at(at.to).includes(at.handle) === false;
+  return (
+    goneAt <= at.to ||
+    world.readers
+      .get(at.subject)
+      ?.between(at.from, at.to)
+      .some((people) => !people.includes(at.handle)) === true
+  );
 }
 
 /** The longest an invocation may take. */
