@@ -74,9 +74,7 @@ export function createParts(ports: Ports, given: Given) {
   const health = onDemand(async () => {
     const { createSlackHealth } = await import('./slack-health');
     const { definitions } = engine;
-    const pools = onDemand(async () =>
-      (await import('../assignments/definition/pools')).createPools({ ...ports, jira }),
-    );
+    const pools = onDemand(async () => (await routing()).pools);
     const ways = { connections, plainClientOf, clientOf, find, jira, mail };
     return createSlackHealth(ports, { ...ways, definitions, pools, profiles, rows });
   });

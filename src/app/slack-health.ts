@@ -67,7 +67,7 @@ export function createSlackHealth(
       return isHere && each?.mode !== 'direct' && each?.channel !== undefined ? [each.channel] : [];
     });
     const ofPools = (await pools.all()).flatMap(({ channel }) =>
-      channel?.workspace === team ? [{ id: channel.id, name: channel.name }] : [],
+      channel?.workspace === team ? [{ id: channel.id, name: channel.name, isByLead: true }] : [],
     );
     return [...ofDefinitions, ...ofPools];
   }

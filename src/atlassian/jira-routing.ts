@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import type { ProductRequest } from '../ports';
-import type { AccountId } from '../shared/brand';
+import { type AccountId, isFormer } from '../shared/brand';
 import { TransientError } from '../shared/errors';
 import { inChunks, inParallel } from '../shared/parallel';
 import { readOrThrow } from '../shared/parse';
@@ -107,6 +107,7 @@ export function jiraRouting(calls: Calls) {
 
     /** Asks about one person, because without an account id Jira only looks at the site's first 1,000 users. */
     async isAssignable(projectKey: string, accountId: AccountId): Promise<boolean> {
+      if (isFormer(accountId)) return false;
       const request = getJira(['user', 'assignable', 'search'], { project: projectKey, accountId });
       const body = (await calls.asAppIfFound(request)) ?? [];
       return readOrThrow(users, body, 'jira assignable users').some((each) => each.accountId === accountId);

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { openCheckout } from '../support/checkout';
 import { accepted, openStory, PEOPLE, RELEASES, type Story, step, TEAM } from '../support/story';
 
 const releases = { teamId: TEAM, channel: RELEASES };
@@ -60,4 +61,14 @@ it('needs a new confirmation once another company has joined the channel', async
   expect(await whereBenIsAsked()).toEqual(['direct']);
   accepted(await story.admin('slack/confirm-channel', releases));
   expect(await listed()).toMatchObject([{ isShared: true, isConfirmed: true }]);
+});
+
+it('lists the channel of a pool as not confirmed', async () => {
+  await story.sandbox.close();
+  const shop = await openCheckout();
+  story = shop;
+
+  accepted(await shop.editPool({ channel: { ...delivery.channel, workspace: TEAM } }));
+
+  expect(await listed()).toContainEqual(expect.objectContaining({ name: 'releases', isConfirmed: false }));
 });

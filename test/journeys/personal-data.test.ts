@@ -1,4 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { accountId } from '../../sandbox/world/world';
+import { openCheckout } from '../support/checkout';
 import { accepted, openStory, PEOPLE, type Story, step, TEAM } from '../support/story';
 
 const { ada, ben, cleo } = PEOPLE;
@@ -103,6 +105,34 @@ describe('a closed account', () => {
     expect((await story.approval('ben')).state).toBe('approved');
     expect(keysWith(ada.accountId)).toEqual([]);
   });
+});
+
+it('erases a member of a pool and keeps routing to the others', async () => {
+  await story.sandbox.close();
+  const shop = await openCheckout();
+  story = shop;
+  const sam = accountId('sam');
+  const entitiesWith = (text: string) =>
+    everything().flatMap((row) => (JSON.stringify(row).includes(text) ? (row.entity ?? []) : []));
+  await shop.createItem(ada.accountId, {
+    summary: 'Cart is down',
+    issuetype: { name: 'Bug' },
+    priority: { name: 'Highest' },
+  });
+  await shop.settle(1);
+  expect(entitiesWith(sam)).toEqual(expect.arrayContaining(['assignment', 'pool', 'schedule', 'worker']));
+
+  shop.sandbox.closeAccount(sam);
+  await days(3);
+  await shop.createItem(ada.accountId, { summary: 'Tidy the cart' });
+  await shop.settle(1);
+
+  expect(entitiesWith(sam)).toEqual([]);
+  expect(shop.stored('assignment').at(-1)?.value).toMatchObject({
+    state: 'offered',
+    person: expect.stringMatching(/^712020:/),
+  });
+  expect(await shop.editPool({ name: 'Cart' })).toMatchObject({ ok: true });
 });
 
 it('revokes the Slack token at an uninstall, even if Slack fails at first', async () => {

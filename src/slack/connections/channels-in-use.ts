@@ -14,8 +14,8 @@ type Deps = {
   log: Log;
   connections: Pick<Connections, 'byTeam' | 'change'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'channelInfo' | 'joinChannel'>;
-  /** The channels that definitions name in this workspace. */
-  channelsOf: (connection: Connection) => Promise<readonly Channel[]>;
+  /** The channels that engines name in this workspace. Only an administrator's choice can count as confirmed. */
+  channelsOf: (connection: Connection) => Promise<readonly (Channel & { readonly isByLead?: boolean })[]>;
 };
 
 const AT_ONCE = 4;
@@ -30,11 +30,13 @@ export function createChannelsInUse({ log, connections, clientOf, channelsOf }: 
     try {
       const connection = await connections.byTeam(team);
       if (connection === undefined || !isUsable(connection)) return;
-      const channels = inUse(connection, await channelsOf(connection));
-      const found = await findingsIn(connection, channels);
+      const named = await channelsOf(connection);
+      const byAdmins = named.filter(({ isByLead }) => !isByLead);
+      const found = await findingsIn(connection, inUse(connection, named));
       if (isSame(found, connection) && connection.titleChannels !== undefined) return;
       await connections.change((present) => {
-        const { titleChannels = channels } = present.connections.find((each) => each.team === team) ?? {};
+        const { titleChannels = inUse(connection, byAdmins) } =
+          present.connections.find((each) => each.team === team) ?? {};
         const changed = changeWorkspace(present, team, { ...found, titleChannels });
         return changed.ok ? changed : ok(present);
       });

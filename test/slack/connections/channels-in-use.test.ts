@@ -64,8 +64,8 @@ it('finds channels that were shared later, until an administrator confirms them'
   expect(await present()).toMatchObject({ confirmedChannels: [OPEN], sharedChannels: [] });
 });
 
-it('lets only the channels in use at the first look read titles without a confirmation', async () => {
-  const named = [SECRET];
+it('counts as confirmed only the channels that administrators chose before the first look', async () => {
+  const named = [SECRET, { ...PUBLIC, isByLead: true }];
   const { look, present } = await given({ defaultChannel: OPEN }, named);
 
   await look();
