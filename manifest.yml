@@ -313,6 +313,13 @@ modules:
         - { path: definitions, type: string, searchAlias: batonDefinitions }
         - { path: approved, type: string, searchAlias: batonApproved }
         - { path: openApprovers, type: user, searchAlias: batonOpenApprover }
+    - key: assignment-state
+      entityType: issue
+      propertyKey: baton-assignment
+      values:
+        - { path: state, type: string, searchAlias: batonWork }
+        - { path: pool, type: string, searchAlias: batonPool }
+        - { path: offeredTo, type: user, searchAlias: batonOfferedTo }
   automation:actionProvider:
     - key: approval-actions
       actions:

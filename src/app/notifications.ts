@@ -5,6 +5,7 @@ import { snapshotOf } from '../approvals/notify/snapshot';
 import { createTexts } from '../approvals/notify/texts';
 import { approvalButtons } from '../approvals/slack/actions';
 import type { StoredApproval } from '../approvals/store';
+import { assignmentButtons, bundleButtons } from '../assignments/slack/actions';
 import type { Jira } from '../atlassian/jira';
 import type { Site } from '../delivery/core/delivery';
 import { createDelivery } from '../delivery/deliver';
@@ -21,7 +22,7 @@ import { createPreferences } from '../people/preferences';
 import type { SlackIdentity } from '../people/trust';
 import type { Ports } from '../ports';
 import { type SlackTeamId, toApprovalId } from '../shared/brand';
-import { lazily } from '../shared/lazily';
+import { lazily, onDemand } from '../shared/lazily';
 import { mayReadTitles } from '../slack/connections/confirmed-channels';
 import type { Connection, Connections } from '../slack/connections/connections';
 import { createMembership } from '../slack/connections/membership';
@@ -32,9 +33,11 @@ import type { Pacing } from '../slack/web-api/rate-pacing';
 import type { Engine } from './engine';
 import type { PeopleParts } from './people';
 import type { Remarks } from './remarks';
+import type { Routing } from './routing';
 
 type Parts = {
   engine: Engine;
+  routing: () => Promise<Routing>;
   jira: Jira;
   rows: NotificationStore;
   directory: Directory;
@@ -105,9 +108,19 @@ export function createNotifications(ports: Ports, parts: Parts) {
     relayFor: async () => relay.run,
   };
 
+  const work = async () => ({ ...ports, ...(await parts.routing()), tell: delivery.tell, directory, subjects, access });
+  const bundles = onDemand(async () =>
+    (await import('../assignments/notify/bundle-notifier')).createBundleNotifier(await work()),
+  );
+  const ofAssignments = onDemand(async () =>
+    (await import('../assignments/notify/notifier')).createAssignmentNotifier({ ...(await work()), bundles }),
+  );
+
   /** By the prefix of their records' ids. */
   const notifiers: readonly { prefix: string; notifier: Notifier }[] = [
     { prefix: approvalButtons.prefix, notifier: ofApprovals },
+    { prefix: assignmentButtons.prefix, notifier: ofAssignments },
+    { prefix: bundleButtons.prefix, notifier: bundles },
   ];
 
   /** Returns the function that relays each record of one task, whatever engines they belong to. */

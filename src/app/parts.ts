@@ -15,6 +15,7 @@ import type { SubjectAccess } from '../subjects/access';
 import { createEngine } from './engine';
 import { createOnCall } from './on-call';
 import { createPeople } from './people';
+import { createWorkInSlack } from './work-in-slack';
 
 export type Given = {
   config: Config;
@@ -60,7 +61,10 @@ export function createParts(ports: Ports, given: Given) {
   const onCall = createOnCall(ports, { jira, profiles, delegations: engine.delegations });
 
   const { approvals } = engine;
-  const engines = [createApprovalsInSlack({ clock, approvals, inboxOf, commentsOf: remarks.commentsIn })];
+  const engines = [
+    createApprovalsInSlack({ clock, approvals, inboxOf, commentsOf: remarks.commentsIn }),
+    ...createWorkInSlack(ports, { engine, people, rows, routing }),
+  ];
 
   const refreshRow = ({ key, record }: Notification) => queue.push('delivery', { record, rows: [key] });
   const targets = createTargets({ ...ports, engines, rows, refreshRow });
@@ -84,7 +88,7 @@ export function createParts(ports: Ports, given: Given) {
     const { createNotifications } = await import('./notifications');
     const slackParts = { connections, clientOf, pacing };
     const { trustOf } = people.trust;
-    const told = { remarks, trustOf, slackUserWith: people.slackUserWith };
+    const told = { remarks, trustOf, routing, slackUserWith: people.slackUserWith };
     return createNotifications(ports, { engine, jira, rows, directory, ...slackParts, mail, linkKey, ...told });
   });
   const digests = lazily(async () => {

@@ -1,4 +1,5 @@
 import { approvalButtons } from '../approvals/slack/actions';
+import { assignmentButtons, bundleButtons } from '../assignments/slack/actions';
 import type { Ports } from '../ports';
 import { isExternal } from '../shared/brand';
 import { onDemand } from '../shared/lazily';
@@ -19,7 +20,7 @@ export function createSlackBridge(ports: Ports, { parts, ...slack }: Given) {
   return createBridge({
     ...ports,
     ...slack,
-    buttons: [approvalButtons],
+    buttons: [approvalButtons, assignmentButtons, bundleButtons],
     engines: async () => (await parts()).engines,
     find: async (token) => (await parts()).targets.find(token),
     enqueue: createEnqueue(queue),

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { type InboxOf, NOTHING_WAITS, peopleIn, type Task } from '../delivery/core/inbox';
+import { countText, type InboxOf, NOTHING_WAITS, peopleIn, type Task } from '../delivery/core/inbox';
 import type { People } from '../people/core/model';
 import type { Clock, Log } from '../ports';
 import {
@@ -49,7 +49,7 @@ const form = z.object({
 
 const HELP = [
   '*What you can type*',
-  `\`${COMMAND} list\` shows what waits for you.`,
+  `\`${COMMAND}\` or \`${COMMAND} list\` shows what waits for you.`,
   `\`${COMMAND} away until friday\` or \`until 16 oct\` marks you as away. Name your first day back.`,
   `\`${COMMAND} back\` makes you available again.`,
   `\`${COMMAND} link\` connects your Slack user to your Atlassian account.`,
@@ -75,12 +75,12 @@ export function createCommands({ clock, log, senders, inboxOf, knownIn, linkCode
       userTeam: toSlackTeamId(data.team_id),
       enterprise: data.enterprise_id || undefined,
     };
-    return ephemeral(await textFor(nameKey(data.text), sender, context));
+    return ephemeral(await textFor(nameKey(data.text) || 'list', sender, context));
   };
 
   async function textFor(typed: string, sender: Sender, { connections }: RequestContext): Promise<readonly string[]> {
     const [word = '', ...rest] = typed.split(' ');
-    if (['', 'help'].includes(word)) return [HELP];
+    if (word === 'help') return [HELP];
     if (!SUBCOMMANDS.includes(word)) return [unknown(word), HELP];
     try {
       const found = await senders.check(sender, connections);
@@ -112,7 +112,7 @@ export function createCommands({ clock, log, senders, inboxOf, knownIn, linkCode
     const more = tasks.length - shown.length;
     const people = await knownIn(team, peopleIn(shown));
     return [
-      '*Waiting for you*',
+      `*Waiting for you: ${countText(tasks)}*`,
       ...shown.map((each) => lineOf(each, people)),
       ...(more > 0 ? [`… and ${more} more`] : []),
     ];

@@ -18,7 +18,7 @@ export type SlackEngine = SlackButtons & {
   parse(stored: unknown): SlackRecord | Promise<SlackRecord>;
   /** Carries out a command from the queue, where an earlier version may have put it. */
   run(record: string, command: unknown, id: CommandId): Promise<Outcome>;
-  inbox(account: AccountId): Promise<Inbox>;
+  inbox?(account: AccountId): Promise<Inbox>;
 };
 
 /** Enough to open a modal, so its module must be quick to load. */

@@ -109,7 +109,7 @@ describe.each([
 });
 
 describe('/baton', () => {
-  it.each(['', 'help', 'HELP', 'dance', 'list-all', '  ', '🚀', '__proto__'])('shows help for “%s”', async (text) => {
+  it.each(['help', 'HELP', 'dance', 'list-all', '🚀', '__proto__'])('shows help for “%s”', async (text) => {
     const { command, did } = givenBridge();
 
     expect(textIn(await command(text))).toContain('*What you can type*');
@@ -125,8 +125,8 @@ describe('/baton', () => {
     expect(textIn(await command(''))).not.toContain('does not know');
   });
 
-  it.each(['list', ' LIST ', 'list please'])('ignores case and further words in “%s”', async (text) => {
-    expect(textIn(await givenBridge().command(text))).toContain('*Waiting for you*');
+  it.each(['', '  ', 'list', ' LIST ', 'list please'])('lists what is waiting for “%s”', async (text) => {
+    expect(textIn(await givenBridge().command(text))).toContain('*Waiting for you: 1 approval*');
   });
 
   it('refuses bots and disconnected workspaces', async () => {

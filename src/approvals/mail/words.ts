@@ -1,5 +1,6 @@
 import type { Notification } from '../../delivery/core/model';
 import type { Mail } from '../../mail/mail-api';
+import { oneLine, subjectLine } from '../../mail/text';
 import type { People } from '../../people/core/model';
 import { emailOf, type Instant, isExternal, type PersonId } from '../../shared/brand';
 import { type Html, html } from '../../shared/html';
@@ -49,8 +50,6 @@ const OWN_LINK = 'The link is yours alone: anyone who has it can decide in your 
 
 const HEADLINE = { approval: 'Approval requested', vote: 'Vote requested', again: 'Asked again' };
 
-const MAX_SUBJECT_CHARS = 200;
-
 /**
  * A mail service recognizes a retry by its text, so the email describes the time of the notification, not of the
  * attempt.
@@ -61,7 +60,7 @@ export function renderMail(input: MailInput, destination: Destination): Mail {
   const warnings =
     destination.place === 'decision-page' ? [OWN_LINK, `It works until ${formatUtc(destination.until)}.`] : [];
   return {
-    subject: clip(headline),
+    subject: subjectLine(headline),
     text: [
       ...sentences,
       '',
@@ -170,14 +169,6 @@ const nameOf = (people: People, id: PersonId): string | undefined =>
 
 const aboutOf = ({ subject }: Approval): string =>
   oneLine([subject.key, subject.title].filter((part) => part !== '').join(' '));
-
-/** User input must not look like lines of our own. */
-const oneLine = (text: string): string => text.replace(/[\s\p{Cc}]+/gu, ' ').trim();
-
-const clip = (text: string): string => {
-  const characters = [...text];
-  return characters.length <= MAX_SUBJECT_CHARS ? text : `${characters.slice(0, MAX_SUBJECT_CHARS - 1).join('')}…`;
-};
 
 /** The content of an email before it is rendered as text and HTML. */
 type MailContent = {

@@ -7,8 +7,11 @@ import { err, ok } from '../../shared/result';
 import { NEVER } from '../../time/instant';
 import type { Ask, Assignment } from '../assignment-schema';
 import { ASSIGNMENT_PREFIX, assignmentId, isAwaited } from '../core/assignment';
+import { bundleButtons } from '../slack/actions';
+import type { StoredAssignment } from '../store';
+import { isHeld, isUrgent } from './asks';
 
-export const BUNDLE_PREFIX = 'bdl-';
+export const BUNDLE_PREFIX = bundleButtons.prefix;
 export const MAX_BUNDLE_MEMBERS = 500;
 
 /** A member only moves forward, so a late report changes nothing. `new`: its ask has not been seen to name the bundle. */
@@ -19,6 +22,8 @@ const bundle = z.object({
   kind: z.enum(['offer', 'assigned', 'suggestion', 'escalation']),
   to: z.pipe(z.string(), z.transform(toAccountId)),
   at: z.number(),
+  /** Whether a member cannot wait for the end of quiet hours. */
+  isUrgent: z.optional(z.boolean()),
   /** The id of the work item, the round of its ask, and its stage. Tuples, because there can be 500. */
   members: z.array(z.tuple([z.string(), z.number(), z.enum(STAGES)])),
 });
@@ -66,7 +71,7 @@ export type Bundles = {
   /** Call it before the members are stored, and queue its relay after that. */
   create(draft: { id: string; kind: Ask['kind']; to: AccountId; members: readonly Member[] }): Promise<void>;
   /** Notes how far these assignments are, and returns the bundle as it is then. */
-  note(current: StoredBundle, assignments: readonly Assignment[]): Promise<StoredBundle>;
+  note(current: StoredBundle, assignments: readonly StoredAssignment[]): Promise<StoredBundle>;
 };
 
 /** The relay tasks of all members may write at the same time, and one of them wins each round. */
@@ -101,9 +106,18 @@ export function createBundles({ store, clock, correlation }: Pick<Ports, 'store'
 export const membersAt = ({ members }: Bundle, wanted: Stage): readonly Member[] =>
   members.flatMap(([item, round, stage]) => (stage === wanted ? [{ id: assignmentId(item), round }] : []));
 
+/** What its message is about: the members that wait for an answer, and after that those that the reader holds. */
+export function currentMembers(state: Bundle): readonly Member[] {
+  const open = membersAt(state, 'open');
+  return open.length > 0 ? open : membersAt(state, 'held');
+}
+
+export const isForLead = ({ kind }: Pick<Ask, 'kind'>): boolean => kind === 'suggestion' || kind === 'escalation';
+
 /** The same bundle if no member has moved forward. */
-function advanced(id: string, state: Bundle, assignments: readonly Assignment[]): Bundle {
-  const byItem = new Map(assignments.map((each) => [each.item.id, each]));
+function advanced(id: string, state: Bundle, assignments: readonly StoredAssignment[]): Bundle {
+  const own = assignments.map((each) => each.state).filter(({ asks }) => asks.some((ask) => ask.bundle === id));
+  const byItem = new Map(own.map((each) => [each.item.id, each]));
   const members = state.members.map((member) => {
     const [item, round, before] = member;
     const assignment = byItem.get(item);
@@ -111,10 +125,11 @@ function advanced(id: string, state: Bundle, assignments: readonly Assignment[])
     const stage = stageOf(assignment, round);
     return STAGES.indexOf(stage) > STAGES.indexOf(before) ? ([item, round, stage] as const) : member;
   });
-  return members.every((member, index) => member === state.members[index]) ? state : { ...state, members };
+  if (members.every((member, index) => member === state.members[index])) return state;
+  return { ...state, members, isUrgent: state.isUrgent || own.some((each) => isUrgent(each, state.kind)) };
 }
 
-function stageOf(assignment: Assignment, round: number): Stage {
+export function stageOf(assignment: Assignment, round: number): Stage {
   if (isAwaited(assignment, { round })) return 'open';
-  return assignment.holder?.round === round && assignment.closed === undefined ? 'held' : 'ended';
+  return isHeld(assignment, round) ? 'held' : 'ended';
 }

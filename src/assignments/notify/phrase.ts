@@ -1,4 +1,5 @@
 import type { Sentence } from '../../delivery/core/inbox';
+import type { People } from '../../people/core/model';
 import { type AccountId, type Instant, toAccountId } from '../../shared/brand';
 import type { Phrase } from '../api/panel-contract';
 
@@ -28,3 +29,10 @@ export const toSentence =
   (parts: Phrase, time: Format['time']): Sentence =>
   (person, text) =>
     written(parts, { person, text, time });
+
+/** Names instead of mentions, for email and screen readers. */
+export const plainFormat = (people: People, time: Format['time'], text: Format['text'] = String): Format => ({
+  text,
+  person: (id) => text(people.get(id)?.name ?? 'a colleague'),
+  time,
+});

@@ -1,3 +1,4 @@
+import type { Noun } from '../../delivery/core/inbox';
 import type { AccountId } from '../../shared/brand';
 import type { Phrase } from '../api/panel-contract';
 import type { Assignment } from '../assignment-schema';
@@ -97,3 +98,10 @@ function tooLateText(assignment: Assignment, reader: AccountId): Phrase {
   if (holder !== undefined) return phrase`Too late: ${{ person: holder.id }} has ${item.key} now.`;
   return [`Too late: Baton is ${search ? 'looking for someone else for' : 'no longer routing'} ${item.key}.`];
 }
+
+export const WORK_ITEM: Noun = { one: 'work item', many: 'work items' };
+
+export const workItems = (count: number): string => `${count} ${count === 1 ? WORK_ITEM.one : WORK_ITEM.many}`;
+
+/** A person's reason, to follow a sentence. */
+export const quoted = (reason: string | undefined): string => (reason === undefined ? '' : ` “${reason}”`);

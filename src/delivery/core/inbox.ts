@@ -23,7 +23,8 @@ export type OpenItem = {
 
 /** Something that waits for one person. */
 export type Task = OpenItem & {
-  readonly requester: PersonId;
+  /** Missing if Baton itself asks. */
+  readonly requester?: PersonId;
   readonly since: Instant;
   readonly dueAt?: Instant;
   /** The person whose delegate the reader is. */
@@ -37,8 +38,16 @@ export type Task = OpenItem & {
 /** Something that a person asked for. */
 export type Requested = OpenItem & { readonly waitsForOthers: boolean };
 
+/** A section of App Home that asks for nothing. */
+export type Overview = { readonly title: string; readonly lines: readonly Sentence[] };
+
 /** Everything open that concerns one person. */
-export type Inbox = { readonly tasks: readonly Task[]; readonly requests: readonly Requested[] };
+export type Inbox = {
+  readonly tasks: readonly Task[];
+  readonly requests: readonly Requested[];
+  /** Read only where they are shown. */
+  readonly overviews?: readonly (() => Promise<Overview>)[];
+};
 
 export type InboxOf = (account: AccountId) => Promise<Inbox>;
 
@@ -52,13 +61,14 @@ const urgencyOf = ({ dueAt, holdsUp }: Task): Instant => (holdsUp ? 0 : (dueAt ?
 
 /** The inboxes of all engines as one, the most urgent tasks first. */
 export async function inboxIn(
-  engines: readonly { inbox(account: AccountId): Promise<Inbox> }[],
+  engines: readonly { inbox?(account: AccountId): Promise<Inbox> }[],
   account: AccountId,
 ): Promise<Inbox> {
-  const all = await Promise.all(engines.map((engine) => engine.inbox(account)));
+  const all = await Promise.all(engines.flatMap((engine) => engine.inbox?.(account) ?? []));
   return {
     tasks: all.flatMap(({ tasks }) => tasks).sort(mostUrgentFirst),
     requests: all.flatMap(({ requests }) => requests),
+    overviews: all.flatMap(({ overviews = [] }) => overviews),
   };
 }
 
@@ -81,9 +91,20 @@ export function namedIn(sentences: readonly Sentence[]): readonly PersonId[] {
 export const peopleIn = (tasks: readonly Task[]): readonly PersonId[] => [
   ...new Set(
     tasks.flatMap(({ requester, inPlaceOf, lines }) => [
-      requester,
-      ...(inPlaceOf === undefined ? [] : [inPlaceOf]),
+      ...[requester, inPlaceOf].filter((id) => id !== undefined),
       ...namedIn(lines),
     ]),
   ),
 ];
+
+/** “3 approvals and 1 work item”. */
+export function countText(items: readonly OpenItem[]): string {
+  const counts = new Map<string, { readonly one: string; readonly count: number }>();
+  for (const { noun } of items) {
+    counts.set(noun.many, { one: noun.one, count: (counts.get(noun.many)?.count ?? 0) + 1 });
+  }
+  return joined([...counts].map(([many, { one, count }]) => `${count} ${count === 1 ? one : many}`));
+}
+
+export const joined = (parts: readonly string[]): string =>
+  parts.length > 1 ? `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}` : parts.join('');

@@ -1,5 +1,6 @@
 import type { Jira } from '../../atlassian/jira';
 import type { Mail, MailApi } from '../../mail/mail-api';
+import { oneLine } from '../../mail/text';
 import { emailOf, type Instant, isExternal, type PersonId } from '../../shared/brand';
 import { PermanentError } from '../../shared/errors';
 import { html } from '../../shared/html';
@@ -64,7 +65,7 @@ function factsOf(task: Task, { account, people, timeZone }: DigestContent): stri
     isExternal(id) ? emailOf(id) : (people.get(id)?.name ?? unknown);
   const facts = [
     title,
-    `asked by ${requester === account ? 'you' : person(requester)}`,
+    ...(requester === undefined ? [] : [`asked by ${requester === account ? 'you' : person(requester)}`]),
     `since ${timeIn(timeZone, since)}`,
     ...(dueAt === undefined ? [] : [`due ${timeIn(timeZone, dueAt)}`]),
     ...(inPlaceOf === undefined ? [] : [`in place of ${person(inPlaceOf)}`]),
@@ -77,9 +78,6 @@ function factsOf(task: Task, { account, people, timeZone }: DigestContent): stri
   );
   return oneLine([`${facts.join(', ')}.`, ...more].join(' '));
 }
-
-/** Keeps text that people typed from looking like a line of Baton's own. */
-const oneLine = (text: string): string => text.replace(/[\s\p{Cc}]+/gu, ' ').trim();
 
 const timeIn = (timeZone: string, at: Instant): string =>
   new Intl.DateTimeFormat('en-GB', {

@@ -1,4 +1,5 @@
 import type { KnownBlock } from '@slack/types';
+import type { PersonId } from '../../shared/brand';
 import { PermanentError, TransientError } from '../../shared/errors';
 import type { Connection, Connections } from '../../slack/connections/connections';
 import { isUsable } from '../../slack/connections/model';
@@ -51,9 +52,10 @@ const QUOTED_CHARS = 2_500;
 function lineOf(task: Task, { account, people, groups }: DigestContent): string {
   const shown = groups.flatMap(({ tasks }) => tasks).length;
   const { title, requester, since, dueAt, inPlaceOf, lines } = task;
+  const nameOf = (id: PersonId): string => (id === account ? 'you' : personIn(people, id));
+  const asked = requester === undefined ? 'Waiting' : `Asked by ${nameOf(requester)},`;
   const facts = [
-    `Asked by ${requester === account ? 'you' : personIn(people, requester)}`,
-    `since ${when(since)}`,
+    `${asked} since ${when(since)}`,
     ...(dueAt === undefined ? [] : [`due ${when(dueAt)}`]),
     ...(inPlaceOf === undefined ? [] : [`in place of ${personIn(people, inPlaceOf)}`]),
   ];

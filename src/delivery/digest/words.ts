@@ -1,6 +1,6 @@
 import type { DigestOutcome, DigestPlan } from '../core/digest';
 import { quietEndFor } from '../core/digest-plan';
-import type { OpenItem } from '../core/inbox';
+import { countText, joined, type OpenItem } from '../core/inbox';
 import type { Reason } from '../core/model';
 import type { Preferences } from '../core/quiet';
 import { type DigestContent, type Due, SHOWN_IN_DIGEST } from './content';
@@ -99,15 +99,3 @@ export const moreText = ({ tasks }: DigestContent): readonly string[] =>
 
 export const startedText = (requests: readonly OpenItem[]): string =>
   `${countText(requests)} that you started ${requests.length === 1 ? 'waits' : 'wait'} for others.`;
-
-/** “3 approvals and 1 errand”. */
-function countText(items: readonly OpenItem[]): string {
-  const counts = new Map<string, { readonly one: string; readonly count: number }>();
-  for (const { noun } of items) {
-    counts.set(noun.many, { one: noun.one, count: (counts.get(noun.many)?.count ?? 0) + 1 });
-  }
-  return joined([...counts].map(([many, { one, count }]) => `${count} ${count === 1 ? one : many}`));
-}
-
-const joined = (parts: readonly string[]): string =>
-  parts.length > 1 ? `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}` : parts.join('');

@@ -83,6 +83,7 @@ export function createHome(deps: Deps) {
       trust,
       at: clock.now(),
       inbox,
+      overviews: await Promise.all((inbox.overviews ?? []).map((load) => load())),
       delegations: delegating,
       preferences: settings,
       people: await knownIn(team, namesIn(inbox, delegating)),

@@ -1,5 +1,5 @@
 import type { Button, HomeView, KnownBlock } from '@slack/types';
-import { type Inbox, NOTHING_WAITS, type OpenItem, type Task } from '../../delivery/core/inbox';
+import { type Inbox, NOTHING_WAITS, type OpenItem, type Overview, type Task } from '../../delivery/core/inbox';
 import type { Preferences } from '../../delivery/core/quiet';
 import { isAwayBy } from '../../people/core/absence';
 import type { DelegationRule } from '../../people/core/delegation';
@@ -35,6 +35,7 @@ export type HomeContent =
       readonly trust: Trust;
       readonly at: Instant;
       readonly inbox: Inbox;
+      readonly overviews?: readonly Overview[];
       readonly delegations: readonly DelegationRule[];
       readonly preferences: Preferences | undefined;
       readonly people: People;
@@ -73,6 +74,7 @@ function ofPerson(content: Linked): KnownBlock[] {
     ...tasks.slice(0, SHOWN_TASKS).flatMap((task) => taskBlocks(task, content)),
     ...moreThan(SHOWN_TASKS, tasks),
     ...requestBlocks(content),
+    ...overviewBlocks(content),
     { type: 'divider' },
     ...awayBlocks(content),
     ...settingsBlocks(content),
@@ -93,7 +95,9 @@ function taskBlocks(task: Task, { account, people, behavior }: Linked): KnownBlo
       : text([escapeMrkdwn(name, 255), ...lines.map((line) => sentenceIn(people, line))].join('\n')),
     ...context([
       plain(title, 150),
-      mrkdwn(`Asked by ${requester === account ? 'you' : personIn(people, requester)}`),
+      ...(requester === undefined
+        ? []
+        : [mrkdwn(`Asked by ${requester === account ? 'you' : personIn(people, requester)}`)]),
       ...(progress === undefined ? [] : [plain(progress, 300)]),
       ...(inPlaceOf === undefined ? [] : [mrkdwn(`*Delegated to you* by ${personIn(people, inPlaceOf)}`)]),
       ...(dueAt === undefined ? [] : [mrkdwn(`Due ${when(dueAt)}`)]),
@@ -101,6 +105,12 @@ function taskBlocks(task: Task, { account, people, behavior }: Linked): KnownBlo
     actions(buttons(behavior)),
   ];
 }
+
+const overviewBlocks = ({ overviews = [], people }: Linked): KnownBlock[] =>
+  overviews.flatMap(({ title, lines }) => [
+    header(title),
+    text(lines.map((line) => sentenceIn(people, line)).join('\n')),
+  ]);
 
 function requestBlocks({ inbox: { requests }, behavior }: Linked): KnownBlock[] {
   if (requests.length === 0) return [];

@@ -62,7 +62,7 @@ export function personIn(people: People, id: PersonId): string {
   if (isExternal(id)) return escapeMrkdwn(emailOf(id), 80);
   const person = people.get(id);
   if (person?.slack.type === 'user') return `<@${person.slack.user}>`;
-  return person?.name === undefined ? 'another approver' : escapeMrkdwn(person.name, 80);
+  return person?.name === undefined ? 'a colleague' : escapeMrkdwn(person.name, 80);
 }
 
 export const sentenceIn = (people: People, sentence: Sentence, quoteChars = 500): string =>

@@ -304,7 +304,7 @@ describe('a submitted form', () => {
 
     const answer = await submit('decide-approve', send);
 
-    expect(viewIn(answer)).toContain('You approved OPS-1. Next: another approver.');
+    expect(viewIn(answer)).toContain('You approved OPS-1. Next: a colleague.');
     expect(log.events()).toContain('names-not-read');
   });
 

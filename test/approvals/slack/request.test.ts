@@ -177,7 +177,7 @@ it('names people without a Slack user, and unknown people generically', () => {
   const unknown = renderRequest(request(decided, { people: new Map() }));
 
   expect(contextOf(named)[1]).toMatchObject([expect.stringContaining(' Cleo Dale approved ')]);
-  expect(contextOf(unknown)[1]).toMatchObject([expect.stringContaining(' another approver approved ')]);
+  expect(contextOf(unknown)[1]).toMatchObject([expect.stringContaining(' a colleague approved ')]);
 });
 
 it.each<[string, Terms, string]>([

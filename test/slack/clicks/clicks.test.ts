@@ -55,7 +55,7 @@ describe('a click by the person who was asked', () => {
 
     await click();
 
-    expect(told).toEqual(['You approved OPS-1. Next: another approver, <@U-cleo> and 2 more.']);
+    expect(told).toEqual(['You approved OPS-1. Next: a colleague, <@U-cleo> and 2 more.']);
     expect(did).toContain('names 2');
   });
 

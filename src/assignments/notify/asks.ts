@@ -1,0 +1,162 @@
+import type { AccountId, Instant } from '../../shared/brand';
+import type { Phrase } from '../api/panel-contract';
+import type { Ask, Assignment, Holder } from '../assignment-schema';
+import { isAwaited, type Offer, offerOf } from '../core/assignment';
+import type { Why } from '../core/codes';
+import type { Statement } from './content';
+import { phrase } from './phrase';
+import { departureText, forbiddenText, obstacleText, poolNameOf, quoted, WHY } from './words';
+
+export const ASK_LABEL: Record<Ask['kind'], string> = {
+  offer: 'Work offered',
+  assigned: 'Assigned to you',
+  suggestion: 'Assignee suggested',
+  escalation: 'Assignee needed',
+};
+
+export const ENDED_LABEL: Record<Ask['kind'], string> = {
+  offer: 'Offer ended',
+  assigned: 'No longer assigned to you',
+  suggestion: 'Suggestion ended',
+  escalation: 'No action needed',
+};
+
+/** Undefined for a channel. */
+type Reader = AccountId | undefined;
+
+/** Whether the person whom this round asked or told still has the work item. */
+export const isHeld = ({ holder, closed }: Assignment, round: number): boolean =>
+  holder?.round === round && closed === undefined;
+
+/** The time to accept runs during quiet hours too, and on-call work cannot wait for the morning. */
+export const isUrgent = ({ routing }: Assignment, kind: Ask['kind']): boolean =>
+  kind === 'offer' || routing?.isOnCall === true;
+
+/** When the router learned from Jira that the person whom it asked in this round may see the work item. */
+export function accessSeenAt(assignment: Assignment, { kind, round }: Ask): Instant | undefined {
+  const { holder, write } = assignment;
+  const offer = offerOf(assignment);
+  if (offer?.round === round) return offer.at;
+  if (kind !== 'assigned' || holder?.round !== round) return undefined;
+  // A person who was chosen by name is checked only when the assignee is written.
+  return holder.how !== 'chosen' || write?.status === 'done' ? holder.since : undefined;
+}
+
+/** What the message of an ask says now. */
+export function askStatement(assignment: Assignment, ask: Pick<Ask, 'kind' | 'round'>, reader: Reader): Statement {
+  const { holder } = assignment;
+  if (holder !== undefined && isHeld(assignment, ask.round)) return held(assignment, holder, ask.kind, reader);
+  if (!isAwaited(assignment, ask)) return { label: endedLabel(assignment, ask), body: [standing(assignment, reader)] };
+  const offer = offerOf(assignment);
+  if (offer?.round === ask.round) return offered(assignment, offer, reader);
+
+  const label = ASK_LABEL[ask.kind];
+  const facts = [poolNameOf(assignment)];
+  const need = needText(assignment);
+  return ask.kind === 'suggestion'
+    ? { label, facts, body: [need], buttons: ['confirm', 'choose-other'] }
+    : { label, facts, body: [phrase`${need} ${remedyText(assignment)}`], buttons: ['assign', 'take-over'] };
+}
+
+function offered(assignment: Assignment, { to, why, until }: Offer, reader: Reader): Statement {
+  const request = phrase`accept or reassign by ${{ at: until }}.`;
+  const body =
+    reader === undefined
+      ? [phrase`${{ person: to }}, please ${request}`]
+      : [wishText(assignment), phrase`Please ${request}`].filter((each) => each.length > 0);
+  return { label: ASK_LABEL.offer, body, facts: factsOf(assignment, why), buttons: ['accept', 'reassign'] };
+}
+
+/** Who passed the work on, and why. Empty if Baton routed it by itself. */
+export function wishText({ search }: Assignment): Phrase {
+  if (search?.by === undefined || (search.reason === undefined && search.to === undefined)) return [];
+  const end = search.reason === undefined ? '.' : `:${quoted(search.reason)}`;
+  return phrase`${{ person: search.by }} asks you to take over${end}`;
+}
+
+const factsOf = (assignment: Assignment, why: Why | undefined): readonly string[] => [
+  ...(assignment.routing === undefined ? [] : [assignment.routing.poolName]),
+  ...(why === undefined || why === 'named' ? [] : [`Why you: ${WHY[why].you}`]),
+];
+
+/** Why the lead is asked. */
+function needText(assignment: Assignment): Phrase {
+  const { search, escalation, holder } = assignment;
+  const phase = search?.phase;
+  if (phase?.type === 'suggested')
+    return phrase`Baton suggests ${{ person: phase.to }} because ${WHY[phase.why].they}.`;
+  if (escalation === undefined) return [];
+  if (escalation.because !== 'holder-gone') return obstacleText(escalation.because, assignment);
+  const left = departureText(escalation.departure ?? 'left-pool', assignment);
+  return phrase`${holder ? { person: holder.id } : 'The assignee'} ${left} with this work in progress.`;
+}
+
+/** The same for lists, which have no room for a time. */
+export const briefNeedText = (assignment: Assignment): Phrase =>
+  assignment.escalation?.because === 'unavailable'
+    ? [`Everyone in ${poolNameOf(assignment)} is busy or not available.`]
+    : needText(assignment);
+
+function remedyText({ escalation }: Assignment): string {
+  const because = escalation?.because;
+  if (because === 'unavailable') return 'Baton keeps trying, or you can choose an assignee.';
+  if (because === 'holder-gone') return 'Please choose who continues.';
+  return `Please choose an assignee${because === 'not-accepted' ? '' : ', or update the pool'}.`;
+}
+
+/** A space without routing takes no commands. */
+export const isTurnedOff = ({ withdrawn }: Assignment): boolean => withdrawn === 'turned-off';
+
+function held(assignment: Assignment, holder: Holder, kind: Ask['kind'], reader: Reader): Statement {
+  const accepted = reader === undefined ? 'Accepted' : 'You accepted';
+  return {
+    label: kind === 'offer' ? accepted : ASK_LABEL.assigned,
+    body: [...originOf(assignment, holder), heldText(assignment, holder, reader)],
+    facts: factsOf(assignment, reader && holder.why),
+    buttons: isTurnedOff(assignment) ? [] : ['reassign'],
+  };
+}
+
+function originOf({ routing }: Assignment, { how, by }: Holder): readonly Phrase[] {
+  if (how === 'chosen' && by !== undefined) return [phrase`${{ person: by }} chose you for this work item.`];
+  return how === 'taken-back' && routing ? [[`The rule “${routing.ruleName}” replaced a choice made in Jira.`]] : [];
+}
+
+function heldText(assignment: Assignment, holder: Holder, reader: Reader): Phrase {
+  if (assignment.search === undefined) return holderText(assignment, holder, reader);
+  const stays = reader === undefined ? phrase`${{ person: holder.id }} stays` : 'You stay';
+  return phrase`${standing(assignment, reader)} ${stays} the assignee until someone accepts.`;
+}
+
+function holderText(assignment: Assignment, { id }: Holder, reader: Reader): Phrase {
+  const status = assignment.write?.status ?? 'done';
+  if (status === 'done') return phrase`${id === reader ? 'You’re' : phrase`${{ person: id }} is`} now the assignee.`;
+  const delay = status === 'owed' ? 'Updating Jira…' : `Jira doesn’t show this yet. ${forbiddenText(assignment)}`;
+  return id === reader ? [delay] : phrase`${{ person: id }} has this work item. ${delay}`;
+}
+
+function endedLabel({ closed, holder, search }: Assignment, { kind, round }: Pick<Ask, 'kind' | 'round'>): string {
+  if (closed !== undefined && (kind !== 'offer' || holder?.round === round)) return 'Closed';
+  const isSettled = holder !== undefined && search === undefined;
+  return isSettled && kind !== 'offer' ? 'Assigned' : ENDED_LABEL[kind];
+}
+
+/** Where the work item is now. */
+export function standing(assignment: Assignment, reader: Reader): Phrase {
+  const { closed, search, holder, released } = assignment;
+  const offer = offerOf(assignment);
+  if (closed?.isDeleted) return ['This work item was deleted.'];
+  if (closed !== undefined) return phrase`${actor(closed.by, reader)} closed this work item.`;
+  if (offer !== undefined) {
+    return phrase`Baton offered this work item to ${offer.to === reader ? 'you in a newer message' : { person: offer.to }}.`;
+  }
+  if (search !== undefined) return ['Baton is looking for someone else.'];
+  if (holder !== undefined) return holderText(assignment, holder, reader);
+  if (released !== undefined) return phrase`${actor(released.by, reader)} removed the assignee.`;
+  return [isTurnedOff(assignment) ? 'Routing was turned off in this space.' : 'Baton no longer routes this work item.'];
+}
+
+function actor(by: AccountId | undefined, reader: Reader): Phrase[number] {
+  if (by === undefined) return 'Someone';
+  return by === reader ? 'You' : { person: by };
+}

@@ -1,0 +1,78 @@
+import type { Planned } from '../../delivery/core/model';
+import type { Notifier, Snapshot, Tell } from '../../delivery/engine';
+import type { Directory } from '../../people/directory';
+import { createAssignmentQueries, type StoredAssignment } from '../store';
+import { bundleContent } from './bundle-content';
+import { type Deps as ListDeps, listedIn } from './bundle-list';
+import { createBundles, membersAt, type StoredBundle } from './bundles';
+import { textsOf } from './texts';
+
+type Deps = ListDeps & { correlation: string; tell: Tell; directory: Pick<Directory, 'find'> };
+
+export type BundleNotifier = Notifier & {
+  /** Brings the bundle and its message up to these assignments, which need not all be members. */
+  membersChanged(id: string, assignments: readonly StoredAssignment[]): Promise<void>;
+};
+
+/** Posts the message of a bundle and keeps it up to date. Its members have the audit entries. */
+export function createBundleNotifier(deps: Deps): BundleNotifier {
+  const { store, tell, directory } = deps;
+  const { records, note } = createBundles(deps);
+  const { byIds } = createAssignmentQueries(store);
+
+  function snapshotOf(stored: StoredBundle): Snapshot {
+    const { id, sequence, state } = stored;
+    const isOpen = membersAt(state, 'open').length > 0;
+    const isNews = isOpen || (state.kind === 'assigned' && membersAt(state, 'held').length > 0);
+    return {
+      record: id,
+      sequence,
+      groupOf: () => undefined,
+      settledReason: () => (isNews ? undefined : 'settled-before-sent'),
+      isAwaited: () => isOpen,
+      isUrgent: () => state.isUrgent === true,
+      accountsIn: () => [state.to],
+      texts: textsOf(directory, async ({ claim }) =>
+        bundleContent(state, await listedIn(deps, stored, claim?.doing !== 'update')),
+      ),
+    };
+  }
+
+  async function withAllMembers(stored: StoredBundle): Promise<StoredBundle> {
+    return note(stored, await byIds(membersAt(stored.state, 'new').map(({ id }) => id)));
+  }
+
+  async function show(stored: StoredBundle): Promise<void> {
+    const { state, owed } = stored;
+    if (owed.length === 0) return;
+    const row: Planned = { kind: 'request', step: 0, round: 0, recipient: state.to, topic: state.kind };
+    const hasMembers = membersAt(state, 'new').length < state.members.length;
+    if (hasMembers) await tell(snapshotOf(stored), { told: [row], updated: [] });
+    await records.strike(stored, new Set(owed.map(({ sequence }) => sequence)), []);
+  }
+
+  async function relay(id: string): Promise<void> {
+    const stored = await records.load(id);
+    if (stored === undefined) return;
+    if (!isUntold(stored)) return show(stored);
+    await show(await withAllMembers(stored));
+    // Members that changed in the meantime have left the message to this relay.
+    await relay(id);
+  }
+
+  return {
+    relayFor: async () => relay,
+    async snapshot(id) {
+      const stored = await records.load(id);
+      return stored && snapshotOf(stored);
+    },
+    async membersChanged(id, assignments) {
+      const stored = await records.load(id);
+      const noted = stored && (await note(stored, assignments));
+      if (noted !== undefined && !isUntold(noted)) await show(noted);
+    },
+  };
+}
+
+/** The first message waits for the bundle's own relay, which counts all members. */
+const isUntold = ({ owed }: StoredBundle): boolean => owed.some(({ event }) => event.type === 'bundle.created');

@@ -1,0 +1,44 @@
+import * as z from 'zod/mini';
+import type { Planned } from '../../delivery/core/model';
+import { auditKey } from '../../ledger/audit';
+import { keyPart, untilWritten, writeNext } from '../../ledger/document';
+import type { Ports } from '../../ports';
+import { readOrThrow } from '../../shared/parse';
+import type { Tables } from '../definition/tables';
+import type { StoredAssignment } from '../store';
+import { type Events, noticeRow } from './plan';
+
+export type Deps = Pick<Ports, 'store' | 'clock'> & { tables: Pick<Tables, 'space'> };
+
+const DAY_MS = 86_400_000;
+
+const lease = z.optional(
+  z.object({ version: z.number(), data: z.object({ v: z.literal(1), until: z.number(), event: z.string() }) }),
+);
+
+/** Tells the lead and the person who saved the table that Baton may not assign: once a day for each space. */
+export async function forbiddenNotices(
+  deps: Deps,
+  { id, state }: StoredAssignment,
+  events: Events,
+): Promise<readonly Planned[]> {
+  const sequence = events.find(({ event }) => event.type === 'assignment.forbidden')?.sequence;
+  if (sequence === undefined) return [];
+  const { space } = state.item;
+  const readers = new Set([state.routing?.lead, (await deps.tables.space(space))?.savedBy]);
+  const rows: Planned[] = [];
+  for (const to of [...readers].filter((each) => each !== undefined)) {
+    const isFirst = await takeDay(deps, `forbidden:${space}:${keyPart(to)}`, auditKey(id, sequence));
+    if (isFirst) rows.push(noticeRow({ topic: 'forbidden', to }, sequence));
+  }
+  return rows;
+}
+
+/** The first event holds the lease for a day, and still holds it when it is relayed again. */
+const takeDay = ({ store, clock }: Deps, key: string, event: string): Promise<boolean> =>
+  untilWritten(key, async () => {
+    const held = readOrThrow(lease, await store.getEntity('lease', key), 'lease');
+    if (held !== undefined && clock.now() < held.data.until) return held.data.event === event;
+    const data = { v: 1, until: clock.now() + DAY_MS, event };
+    return (await writeNext(store, { entity: 'lease', key, version: held?.version ?? 0 }, { data })) || undefined;
+  });

@@ -1,0 +1,94 @@
+import type { Planned } from '../../delivery/core/model';
+import type { Notifier, Snapshot, Tell } from '../../delivery/engine';
+import { writeProperty } from '../../delivery/surfaces';
+import { type AuditEntry, createAudit, toEntry } from '../../ledger/audit';
+import { createRecords, type Owed } from '../../ledger/record';
+import { createRelay } from '../../ledger/relay';
+import type { Directory } from '../../people/directory';
+import type { Ports } from '../../ports';
+import { describeError, UnreadableError } from '../../shared/errors';
+import { lazilyFor } from '../../shared/lazily';
+import type { Subjects } from '../../subjects/subjects';
+import type { AssignmentEvent } from '../assignment-schema';
+import type { Pools } from '../definition/pools';
+import { assignmentCodec, type StoredAssignment } from '../store';
+import type { BundleNotifier } from './bundle-notifier';
+import { type Deps as ForbiddenDeps, forbiddenNotices } from './forbidden';
+import { type Events, plan } from './plan';
+import { changesProperty } from './property';
+import { createSnapshots } from './snapshot';
+
+type Deps = ForbiddenDeps & {
+  log: Ports['log'];
+  tell: Tell;
+  directory: Pick<Directory, 'find'>;
+  subjects: Pick<Subjects, 'putProperty'>;
+  pools: Pick<Pools, 'load'>;
+  bundles: Pick<BundleNotifier, 'membersChanged'>;
+};
+
+/** Turns the events of assignments into messages, the property in Jira and audit entries. */
+export function createAssignmentNotifier(deps: Deps): Notifier {
+  const { store, clock, log, tell, directory, subjects, pools, bundles } = deps;
+  const records = createRecords({ store, clock, codec: assignmentCodec });
+  const poolOf = lazilyFor(pools.load);
+  const snapshotOf = createSnapshots({ directory, audit: createAudit(deps), poolOf, load: records.load });
+
+  async function notify(stored: StoredAssignment, events: Events): Promise<void> {
+    const snapshot = await snapshotOf(stored);
+    const { told, updated } = plan(stored.state, events);
+    await tell(snapshot, { told: [...told, ...(await forbiddenNotices(deps, stored, events))], updated });
+    if (changesProperty(stored.state, events)) await updateProperty(snapshot);
+  }
+
+  /** A row costs two writes, so the property gets one only if it has to be retried or shown as failed. */
+  async function updateProperty(snapshot: Snapshot): Promise<void> {
+    try {
+      await writeProperty(subjects, snapshot);
+    } catch (error) {
+      log.warn('property-not-written', { record: snapshot.record, ...describeError(error) });
+      const row: Planned = { kind: 'state-property', step: 0, round: snapshot.sequence };
+      await tell(snapshot, { told: [row], updated: [] });
+    }
+  }
+
+  async function relayFor(ids: readonly string[]): Promise<(id: string) => Promise<void>> {
+    const values = await store.getMany([...new Set(ids)].map((key) => ({ entity: 'assignment', key })));
+    const batch = [...values.values()].flatMap(readable);
+    const noteBatch = lazilyFor((bundle: string) => bundles.membersChanged(bundle, batch));
+
+    async function handOn(stored: StoredAssignment, events: Events): Promise<void> {
+      await notify(stored, events);
+      for (const bundle of stored.state.asks.flatMap((ask) => ask.bundle ?? [])) {
+        await (batch.includes(stored) ? noteBatch(bundle) : bundles.membersChanged(bundle, [stored]));
+      }
+    }
+
+    const relay = createRelay({ records, handOn, explain, log });
+    const byId = new Map(batch.map((stored) => [stored.id, stored]));
+    return (id) => relay.run(id, byId.get(id));
+  }
+
+  return {
+    relayFor,
+    async snapshot(id) {
+      const stored = await records.load(id);
+      return stored && snapshotOf(stored);
+    },
+  };
+}
+
+/** An unreadable record fails in its own relay, and not for the whole task. */
+function readable(value: unknown): readonly StoredAssignment[] {
+  try {
+    return [assignmentCodec.parse(value)];
+  } catch (error) {
+    if (error instanceof UnreadableError) return [];
+    throw error;
+  }
+}
+
+function explain({ id }: StoredAssignment, owed: Owed<AssignmentEvent>): AuditEntry {
+  const by = 'by' in owed.event ? owed.event.by : undefined;
+  return { ...toEntry(id, owed, by ?? 'system'), list: 'assignment' };
+}

@@ -1,0 +1,51 @@
+import type { Planned } from '../../delivery/core/model';
+import type { Plan } from '../../delivery/engine';
+import type { Owed } from '../../ledger/record';
+import type { Ask, Assignment, AssignmentEvent } from '../assignment-schema';
+import { type Notice, noticeOf } from './notices';
+
+export type Events = readonly Pick<Owed<AssignmentEvent>, 'sequence' | 'event'>[];
+
+/** The notifications that these events cause or may change. A bundle plans its own message. */
+export function plan(assignment: Assignment, events: Events): Plan {
+  const own = assignment.asks.filter(({ bundle }) => bundle === undefined);
+  const isNew = ({ round }: Ask): boolean => events.some(({ sequence }) => sequence === round);
+  return {
+    told: [...own.filter(isNew).flatMap(rowsOf), ...noticesOf(assignment, events), ...commentsOf(assignment, events)],
+    updated: own.filter((ask) => !isNew(ask)).flatMap(rowsOf),
+  };
+}
+
+/** Each ask is a step of its own, because each can go to another channel. */
+function rowsOf({ kind: topic, round, to }: Ask): readonly Planned[] {
+  const direct: Planned = { kind: 'request', step: round, round, recipient: to };
+  return topic === 'offer' ? [{ kind: 'channel-request', step: round, round }, direct] : [{ ...direct, topic }];
+}
+
+/** The round of a notice is the sequence of its event. */
+export const noticeRow = ({ topic, to }: Notice, round: number): Planned => ({
+  kind: 'notice',
+  step: 0,
+  round,
+  topic,
+  recipient: to,
+});
+
+/** A refused choice is followed by events that would tell the chooser the same again. */
+function noticesOf(assignment: Assignment, events: Events): readonly Planned[] {
+  const all = events.flatMap(({ sequence, event }) => {
+    const notice = noticeOf(assignment, event);
+    return notice === undefined ? [] : [noticeRow(notice, sequence)];
+  });
+  const refusals = all.filter(({ topic }) => topic === 'refused');
+  return all.filter(
+    (each) => refusals.includes(each) || !refusals.some(({ recipient }) => recipient === each.recipient),
+  );
+}
+
+/** One for each holder whom a rule chose. */
+function commentsOf({ routing, holder }: Assignment, events: Events): readonly Planned[] {
+  if (!routing?.comments || holder?.round === undefined || holder.why === 'named') return [];
+  const isWritten = events.some(({ event }) => event.type === 'assignment.written' && event.to === holder.id);
+  return isWritten ? [{ kind: 'outcome-comment', step: 0, round: holder.round }] : [];
+}

@@ -1,0 +1,62 @@
+import type { AccountId } from '../../shared/brand';
+import type { Assignment, AssignmentEvent } from '../assignment-schema';
+import { offerOf, type State, stateOf } from '../core/assignment';
+import type { Events } from './plan';
+
+/** manifest.yml gives `state`, `pool` and `offeredTo` their names in JQL. */
+type Property = {
+  readonly state: State;
+  readonly pool?: string;
+  readonly rule?: string;
+  readonly version?: number;
+  readonly offeredTo?: AccountId;
+  readonly acceptBy?: string;
+};
+
+export function propertyOf(assignment: Assignment): { readonly key: string; readonly value: Property } {
+  const { routing } = assignment;
+  const offer = offerOf(assignment);
+  const value = {
+    state: stateOf(assignment),
+    pool: routing?.poolName,
+    rule: routing?.ruleName,
+    version: routing?.table,
+    offeredTo: offer?.to,
+    acceptBy: offer && new Date(offer.until).toISOString(),
+  };
+  return { key: 'baton-assignment', value };
+}
+
+/** Judged by the events, because storing the last value or reading it from Jira costs more than a needless write. */
+export function changesProperty(assignment: Assignment, events: Events): boolean {
+  const { routing, closed, postponed, withdrawn } = assignment;
+  if (routing === undefined || closed?.isDeleted || postponed?.isHidden || withdrawn === 'hidden') return false;
+  return events.some(({ event }) => isChange(assignment, event));
+}
+
+function isChange({ asks }: Assignment, event: AssignmentEvent): boolean {
+  switch (event.type) {
+    case 'assignment.escalated':
+    case 'assignment.written':
+    case 'assignment.forbidden':
+      return false;
+    case 'assignment.requested':
+      return event.cause === 'reopened';
+    case 'assignment.reassigned': {
+      // From one holder to another, nothing changes unless an offer ends.
+      const lastOfferedTo = asks.findLast(({ kind }) => kind === 'offer')?.to ?? event.from;
+      return event.from === undefined || lastOfferedTo !== event.from;
+    }
+    // An override is also the only event of a work item that was reopened with a new assignee.
+    case 'assignment.overridden':
+    case 'assignment.resolved':
+    case 'assignment.accepted':
+    case 'assignment.rejected':
+    case 'assignment.withdrawn':
+    case 'assignment.started':
+    case 'assignment.blocked':
+    case 'assignment.stopped':
+    case 'assignment.closed':
+      return true;
+  }
+}

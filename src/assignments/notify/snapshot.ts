@@ -1,0 +1,138 @@
+import { type AdfDocument, document, paragraph, text } from '../../atlassian/adf';
+import type { Delivery } from '../../delivery/core/delivery';
+import type { Notification, Planned } from '../../delivery/core/model';
+import type { Snapshot, Told } from '../../delivery/engine';
+import type { Audit } from '../../ledger/audit';
+import type { Directory } from '../../people/directory';
+import { type AccountId, isExternal } from '../../shared/brand';
+import { readOrThrow } from '../../shared/parse';
+import { type Ask, type Assignment, type AssignmentEvent, assignmentEvent } from '../assignment-schema';
+import { isAwaited, offerOf, subjectOf } from '../core/assignment';
+import type { Pools } from '../definition/pools';
+import type { StoredAssignment } from '../store';
+import { accessSeenAt, askStatement, isHeld, isUrgent } from './asks';
+import { about, aboutHidden, type Content, type Statement } from './content';
+import { isOutdated, noticeStatement } from './notices';
+import { propertyOf } from './property';
+import { digestOf, textsOf } from './texts';
+import { WHY } from './words';
+
+type Deps = {
+  directory: Pick<Directory, 'find'>;
+  audit: Pick<Audit, 'read'>;
+  poolOf: Pools['load'];
+  load: (id: string) => Promise<StoredAssignment | undefined>;
+};
+
+/** An assignment as delivery sees it. */
+export function createSnapshots({
+  directory,
+  audit,
+  poolOf,
+  load,
+}: Deps): (stored: StoredAssignment) => Promise<Snapshot> {
+  /** Where the open offer is posted. A message that exists stays where it is. */
+  async function deliveryOf(assignment: Assignment): Promise<Delivery> {
+    const { routing, asks } = assignment;
+    const isOwnOffer = offerOf(assignment) !== undefined && asks.at(-1)?.bundle === undefined;
+    const channel = routing && isOwnOffer ? (await poolOf(routing.pool))?.channel : undefined;
+    if (channel === undefined) return DIRECT;
+    return { mode: 'channel', workspace: channel.workspace, channel: { id: channel.id, name: channel.name } };
+  }
+
+  async function eventOf({ id, owed }: StoredAssignment, sequence: number): Promise<AssignmentEvent> {
+    const entry = owed.find((each) => each.sequence === sequence) ?? (await audit.read(id, [sequence])).get(sequence);
+    return readOrThrow(assignmentEvent, entry?.event, 'event of a notice');
+  }
+
+  async function contentOf(stored: StoredAssignment, row: Notification): Promise<Content> {
+    const reader = readerOf(row);
+    const statement =
+      row.kind === 'notice' && reader !== undefined
+        ? noticeStatement(stored.state, await eventOf(stored, row.round), reader)
+        : statementOf(stored.state, row);
+    return shownIn(row, stored.state, statement);
+  }
+
+  return async function snapshotOf(stored) {
+    const { id, sequence, state } = stored;
+    const delivery = await deliveryOf(state);
+    return {
+      ...rulesOf(state),
+      record: id,
+      sequence,
+      subject: subjectOf(state),
+      groupOf(round) {
+        const ask = state.asks.find((each) => each.round === round);
+        const where = offerOf(state)?.round === round ? delivery : DIRECT;
+        return ask && { readers: new Map([[ask.to, round]]), round, delivery: where };
+      },
+      texts: {
+        ...textsOf(directory, (row) => contentOf(stored, row)),
+        comment: (told) => commentOf(state, told),
+        property: async () => propertyOf(((await load(id)) ?? stored).state),
+      },
+    };
+  };
+}
+
+const DIRECT: Delivery = { mode: 'direct' };
+
+const isRequest = ({ kind }: Planned): boolean => kind === 'request' || kind === 'channel-request';
+
+const askOf = ({ asks }: Assignment, row: Planned): Ask | undefined =>
+  isRequest(row) ? asks.find(({ round }) => round === row.round) : undefined;
+
+const readerOf = ({ recipient }: Planned): AccountId | undefined =>
+  recipient === undefined || isExternal(recipient) ? undefined : recipient;
+
+const rulesOf = (state: Assignment): Omit<Snapshot, 'record' | 'sequence' | 'groupOf' | 'texts'> => ({
+  isAwaited: (row) => isRequest(row) && isAwaited(state, row),
+  settledReason: (row) => (isSettled(state, row) ? 'settled-before-sent' : undefined),
+  accountsIn: (all) =>
+    [...new Set([state.holder?.id, offerOf(state)?.to, ...all.map(readerOf)])].filter((id) => id !== undefined),
+  isUrgent(row) {
+    const ask = askOf(state, row);
+    return ask !== undefined && isUrgent(state, ask.kind);
+  },
+  accessSeenAt(row) {
+    const ask = askOf(state, row);
+    return ask === undefined || isRestrictedIn(row, state) ? undefined : accessSeenAt(state, ask);
+  },
+  isAccessInDoubt: ({ recipient }) =>
+    state.item.security !== undefined || state.search?.hiddenFrom?.some((id) => id === recipient) === true,
+  digestOf: (row) => (isRequest(row) ? digestOf(about(state, statementOf(state, row))) : undefined),
+});
+
+function isSettled(assignment: Assignment, row: Planned): boolean {
+  if (row.kind === 'notice') return isOutdated(assignment, row.topic, row.recipient ?? '');
+  if (row.kind === 'outcome-comment' || row.topic === 'assigned') return !isHeld(assignment, row.round);
+  return isRequest(row) && !isAwaited(assignment, row);
+}
+
+/** An ask that the assignment no longer lists ended long ago. */
+const statementOf = (assignment: Assignment, row: Planned): Statement =>
+  askStatement(assignment, askOf(assignment, row) ?? { kind: 'offer', round: row.round }, readerOf(row));
+
+const isRestrictedIn = ({ kind }: Planned, { item }: Assignment): boolean =>
+  kind === 'channel-request' && item.security !== undefined;
+
+/** A work item may have been moved or restricted since its message was posted. Then the update tells nothing new. */
+function shownIn(row: Notification, assignment: Assignment, statement: Statement): Content {
+  if (row.hidden) return aboutHidden(assignment, statement);
+  const headline = `${statement.label}: ${row.subjectKey}`;
+  const hasEnded = isRequest(row) && statement.buttons === undefined;
+  if (hasEnded && row.subjectKey !== assignment.item.key) {
+    return { headline, body: [['This work item moved to another space.']] };
+  }
+  const content = about(assignment, statement);
+  if (!isRestrictedIn(row, assignment)) return content;
+  return { ...content, headline, body: hasEnded ? [['This work item is now restricted.']] : content.body };
+}
+
+/** Names the person without a mention, for which Jira would send them another email. */
+function commentOf({ holder, routing }: Assignment, { people }: Told): AdfDocument {
+  const name = (holder && people.get(holder.id)?.name) ?? 'the assignee';
+  const why = WHY[holder?.why ?? 'named'].they;
+  return document(paragraph(...text(`Assigned to ${name} because ${why}. Rule: ${routing?.ruleName}.`)));
+}

@@ -1,0 +1,51 @@
+import type { Done, Refused } from '../../slack/engine';
+import { when } from '../../slack/ui/elements';
+import { refusedBy } from '../../slack/words';
+import type { Phrase } from '../api/panel-contract';
+import type { Assignment } from '../assignment-schema';
+import type { Refusal } from '../core/command';
+import { phrase, toSentence } from '../notify/phrase';
+import { refusalText } from '../notify/words';
+import { INPUT, type Order } from './orders';
+
+export const queuedText = (atHome: boolean): string =>
+  `Baton is working on it. ${atHome ? 'This page' : 'The message'} will show the result in a moment.`;
+
+/** `name` is the key of a work item, or a number of them. */
+export function doneText({ type, to }: Order, name: string): Phrase {
+  switch (type) {
+    case 'accept':
+      return [`You accepted ${name}.`];
+    case 'reassign':
+      return to
+        ? phrase`Baton is offering ${name} to ${{ person: to }}.`
+        : [`Baton is looking for someone else for ${name}.`];
+    case 'assign':
+      return phrase`You assigned ${name} ${to ? phrase`to ${{ person: to }}` : 'as suggested'}.`;
+    case 'take-over':
+      return [`You took over ${name}.`];
+  }
+}
+
+export const done = (text: Phrase, isShown = true): Done => ({ text: toSentence(text, when), isShown });
+
+const CORRECTED_AT: Partial<Record<Refusal, string>> = {
+  'reason-required': INPUT.reason,
+  'reason-too-long': INPUT.reason,
+  'same-person': INPUT.who,
+};
+
+export function refused(
+  code: Refusal | 'not-found',
+  assignment: Assignment | undefined,
+  { by, reason }: Order,
+): Refused {
+  if (code === 'not-found' || assignment === undefined) return refusedBy('message-unknown');
+  return {
+    code,
+    text: toSentence(refusalText(code, assignment, by), when),
+    forEveryone: code === 'closed' || code === 'too-late',
+    input: CORRECTED_AT[code],
+    written: reason,
+  };
+}

@@ -1,0 +1,97 @@
+import type { CommandId } from '../../ledger/record';
+import type { Ports } from '../../ports';
+import { describeError } from '../../shared/errors';
+import { readOrThrow } from '../../shared/parse';
+import { err, ok } from '../../shared/result';
+import type { Outcome, Refused, SlackRecord } from '../../slack/engine';
+import { type Deps as ListDeps, listedIn } from '../notify/bundle-list';
+import { type Bundle, createBundles, isForLead, type Member, membersAt, type StoredBundle } from '../notify/bundles';
+import { phrase } from '../notify/phrase';
+import { workItems } from '../notify/words';
+import { createAssignmentQueries, type StoredAssignment } from '../store';
+import { done, doneText, queuedText, refused } from './answers';
+import type { Clicks, Deps } from './engine';
+import { ALL_ITEMS, INPUT, type Order, order, orderOf, withAccount } from './orders';
+
+/** More take longer than Slack waits. */
+const MOST_AT_ONCE = 8;
+
+const TOO_LATE: Refused = {
+  code: 'too-late',
+  text: () => 'Too late: none of these work items is waiting for you now.',
+  forEveryone: true,
+};
+
+/** The buttons and forms of a bundle's message. Each member takes or refuses the command by itself. */
+export function createBundleClicks(deps: Deps & ListDeps & Pick<Ports, 'correlation' | 'queue' | 'log'>): Clicks {
+  const { assignments, accountOf, forms, store, queue, log } = deps;
+  const { records, note } = createBundles(deps);
+
+  /** The relays of the members do the same, but those of many members take minutes. */
+  async function showAtOnce(id: string, changed: readonly StoredAssignment[]): Promise<void> {
+    try {
+      const stored = await records.load(id);
+      if (stored !== undefined && (await note(stored, changed)) !== stored) await queue.push('relay', { id });
+    } catch (error) {
+      log.warn('bundle-not-updated', { record: id, ...describeError(error) });
+    }
+  }
+
+  async function carryOut(bundle: string, given: Order, commandId: CommandId): Promise<Outcome> {
+    const command = await withAccount(given, accountOf);
+    if (!command.ok) return command;
+    const rounds = new Map(given.members?.map(({ id, round }) => [id, round]));
+    const stored = await createAssignmentQueries(store).byIds([...rounds.keys()]);
+    const results = await assignments.handleAll(
+      stored.map((current) => ({
+        id: current.id,
+        current,
+        command: { ...command.value, round: rounds.get(current.id) },
+      })),
+      commandId,
+    );
+    const refusals = results.flatMap((each, index) =>
+      each.ok ? [] : [refused(each.error, stored[index]?.state, given)],
+    );
+    if (refusals.length === results.length) {
+      return err(refusals.find(({ forEveryone }) => !forEveryone) ?? { ...TOO_LATE, written: given.reason });
+    }
+    await showAtOnce(
+      bundle,
+      results.flatMap((each) => (each.ok ? [each.value] : [])),
+    );
+    const text = doneText(command.value, workItems(results.length - refusals.length));
+    if (refusals.length > 0)
+      return ok(done(phrase`${text} Baton couldn’t change ${workItems(refusals.length)}.`, false));
+    // A hand-over leaves the list as it is until the next person accepts.
+    return ok(done(text, given.type !== 'reassign'));
+  }
+
+  const toRecord = (stored: StoredBundle): SlackRecord => ({
+    id: stored.id,
+    accountsAsked: () => [stored.state.to],
+    commandFor(action) {
+      const given = orderOf(action);
+      if (!given.ok) return given;
+      const chosen = action.entries?.get(INPUT.items)?.chosen ?? [ALL_ITEMS];
+      const isAll = chosen.includes(ALL_ITEMS) && !isForLead(stored.state);
+      const members = membersFor(stored.state, action.action).filter(({ id }) => isAll || chosen.includes(id));
+      const what = { ...given.value, members };
+      const isSlow = members.length > MOST_AT_ONCE || what.other !== undefined;
+      return ok({ what, queuedText, isSlow, run: (commandId) => carryOut(stored.id, what, commandId) });
+    },
+    async formFor({ action }) {
+      const count = membersFor(stored.state, action).length;
+      const listed = count === 0 ? [] : await listedIn(deps, stored);
+      return listed.length === 0 ? err(TOO_LATE) : ok(await forms.forBundle(action, listed, count));
+    },
+  });
+
+  return {
+    parse: async (stored) => toRecord(records.parse(stored)),
+    run: (id, what, commandId) => carryOut(id, readOrThrow(order, what, 'Slack command'), commandId),
+  };
+}
+
+const membersFor = (bundle: Bundle, action: string): readonly Member[] =>
+  membersAt(bundle, action === 'reassign' ? 'held' : 'open');

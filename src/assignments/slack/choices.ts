@@ -1,0 +1,74 @@
+import type { PlainTextOption } from '@slack/types';
+import type { Profiles } from '../../people/profiles';
+import type { Ports } from '../../ports';
+import type { AccountId } from '../../shared/brand';
+import { plain } from '../../slack/ui/elements';
+import type { Assignment } from '../assignment-schema';
+import { spaceKeyOf } from '../core/assignment';
+import type { Team } from '../core/team';
+import type { Pools } from '../definition/pools';
+import type { Teams } from '../router/teams';
+import { loadWorkers } from '../router/workers';
+import { WHO } from './orders';
+
+export type Deps = Pick<Ports, 'store' | 'clock'> & {
+  pools: Pick<Pools, 'listed'>;
+  profiles: Pick<Profiles, 'load'>;
+  teams: Pick<Teams, 'load'>;
+};
+
+type Colleague = Team['members'][number] & { readonly name: string };
+
+/** Slack's limit. People who do not fit can be chosen as "someone else". */
+const MAX_OPTIONS = 100;
+
+export const option = (value: string, text: string): PlainTextOption => ({ value, text: plain(text, 75) });
+
+/** Where these work items can be passed on: to a colleague in their pool, or to another pool. */
+export async function destinationsOf(
+  deps: Deps,
+  all: readonly Assignment[],
+  except: readonly (AccountId | undefined)[],
+): Promise<PlainTextOption[]> {
+  const [people, pools] = await Promise.all([colleaguesOf(deps, all), deps.pools.listed()]);
+  const others = pools.filter(({ id }) => all.some(({ routing }) => routing?.pool !== id)).slice(0, MAX_OPTIONS - 1);
+  return [
+    ...people
+      .filter(({ id, isAway }) => !isAway && !except.includes(id))
+      .slice(0, MAX_OPTIONS - 1 - others.length)
+      .map(({ id, name }) => option(`${WHO.person}${id}`, name)),
+    ...others.map(({ id, name }) => option(`${WHO.pool}${id}`, `Pool: ${name}`)),
+  ];
+}
+
+/** For the lead, to whom load and absence are notes and no limits. */
+export async function assigneesOf(deps: Deps, all: readonly Assignment[]): Promise<PlainTextOption[]> {
+  const people = (await colleaguesOf(deps, all)).slice(0, MAX_OPTIONS - 1);
+  const workers = await loadWorkers(
+    deps.store,
+    people.map(({ id }) => id),
+  );
+  return people.map(({ id, name, capacity, isAway }) => {
+    const load = `${workers.get(id)?.open.length ?? 0} of ${capacity} open`;
+    return option(`${WHO.person}${id}`, [name, load, ...(isAway ? ['away'] : [])].join(' · '));
+  });
+}
+
+/** The members of their pools whom Jira would take as the assignee, by name. */
+async function colleaguesOf(
+  { teams, profiles, clock }: Deps,
+  all: readonly Assignment[],
+): Promise<readonly Colleague[]> {
+  const spaceByPool = new Map(all.flatMap(({ routing, item }) => (routing ? [[routing.pool, spaceKeyOf(item)]] : [])));
+  const found = await Promise.all([...spaceByPool].map(([pool, space]) => teams.load(pool, space)));
+  const members = new Map(
+    found.flatMap((teamAt) => teamAt?.(clock.now()).members ?? []).map((each) => [each.id, each]),
+  );
+  const known = await profiles.load([...members.keys()]);
+  return [...members.values()]
+    .flatMap((member) => {
+      const name = known.get(member.id)?.name;
+      return name && member.isActive && member.isAssignable ? [{ ...member, name }] : [];
+    })
+    .sort((a, b) => a.name.localeCompare(b.name, 'en'));
+}

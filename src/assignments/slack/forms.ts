@@ -1,0 +1,119 @@
+import type { InputBlock, KnownBlock, ModalView, PlainTextOption } from '@slack/types';
+import type { AccountId } from '../../shared/brand';
+import { label, section } from '../../slack/ui/elements';
+import { input, title } from '../../slack/ui/views';
+import type { Assignment } from '../assignment-schema';
+import { assignmentId, isStarted, offerOf } from '../core/assignment';
+import { MAX_REASON_CHARS } from '../core/command';
+import { nameOf } from '../notify/content';
+import { poolNameOf, workItems } from '../notify/words';
+import { FORM_TITLE, type FormId } from './actions';
+import { assigneesOf, type Deps, destinationsOf, option } from './choices';
+import { ALL_ITEMS, INPUT, type Order, WHO } from './orders';
+
+export type WorkForms = {
+  forAssignment(assignment: Assignment, order: Pick<Order, 'type'>, needsReason: boolean): Promise<ModalView>;
+  /** `listed` are the first of the `count` members that the form is about. */
+  forBundle(form: string, listed: readonly Assignment[], count: number): Promise<ModalView>;
+};
+
+const SUBMIT: Record<FormId, string> = {
+  reassign: 'Reassign',
+  assign: 'Assign',
+  'take-over': 'Take over',
+  choose: 'Confirm',
+};
+const SEEN_BY_NEXT = 'The next person sees your reason.';
+const SEEN_BY_HOLDER = 'The current assignee sees your reason.';
+
+export function createWorkForms(deps: Deps): WorkForms {
+  async function destination(all: readonly Assignment[], name: string, pool: string): Promise<InputBlock[]> {
+    const options = await destinationsOf(deps, all, all.flatMap(involvedIn));
+    return whoInputs(name, options, option(WHO.next, `Next person in ${pool}`));
+  }
+
+  return {
+    async forAssignment(assignment, { type }, needsReason) {
+      const { item, holder } = assignment;
+      if (type === 'reassign') {
+        const who = await destination([assignment], item.key, poolNameOf(assignment));
+        return modal(type, [...who, reasonInput(needsReason, needsReason ? SEEN_BY_NEXT : undefined)]);
+      }
+      const reason = reasonInput(needsReason, holder && SEEN_BY_HOLDER);
+      return type === 'assign'
+        ? modal(type, [...whoInputs(item.key, await assigneesOf(deps, [assignment])), reason])
+        : modal('take-over', [section(`You’ll become the assignee of ${item.key}.`), reason]);
+    },
+
+    async forBundle(form, listed, count) {
+      const items = listed.map(({ item }) => option(assignmentId(item.id), nameOf(item)));
+      if (form === 'assign') {
+        const areSuggested = listed.every(({ search }) => search?.phase.type === 'suggested');
+        const suggested = areSuggested ? option(WHO.next, 'The person Baton suggests for each') : undefined;
+        const who = whoInputs('them', await assigneesOf(deps, listed), suggested);
+        return modal(form, [itemsInput(items, items), ...who, reasonInput(listed.some(isStarted))]);
+      }
+      const which = itemsInput(count > 1 ? [option(ALL_ITEMS, `All ${workItems(count)}`), ...items] : items);
+      return form === 'reassign'
+        ? modal(form, [which, ...(await destination(listed, 'them', 'the pool')), reasonInput(true, SEEN_BY_NEXT)])
+        : modal('choose', [which, answerInput()]);
+    },
+  };
+}
+
+const involvedIn = (assignment: Assignment): readonly (AccountId | undefined)[] => [
+  assignment.holder?.id,
+  offerOf(assignment)?.to,
+];
+
+const modal = (form: FormId, blocks: KnownBlock[]): ModalView => ({
+  type: 'modal',
+  title: title(FORM_TITLE[form]),
+  submit: label(SUBMIT[form]),
+  close: label('Cancel'),
+  blocks,
+});
+
+function whoInputs(name: string, choices: readonly PlainTextOption[], preselected?: PlainTextOption): InputBlock[] {
+  const question = `Who should take ${name}?`;
+  const anyone = { type: 'users_select', action_id: INPUT.other, placeholder: label('Anyone in Slack') } as const;
+  const options = [...(preselected === undefined ? [] : [preselected]), ...choices];
+  if (options.length === 0) return [input(INPUT.other, question, anyone)];
+  const placeholder = label('Choose a person');
+  const select = {
+    type: 'static_select',
+    action_id: INPUT.who,
+    options,
+    placeholder,
+    initial_option: preselected,
+  } as const;
+  return [
+    { ...input(INPUT.who, question, select), optional: preselected === undefined },
+    { ...input(INPUT.other, 'Or someone else', anyone), optional: true, hint: label('Replaces the choice above.') },
+  ];
+}
+
+const reasonInput = (isRequired: boolean, hint?: string): InputBlock => ({
+  ...input(INPUT.reason, 'Reason', { type: 'plain_text_input', action_id: INPUT.reason, max_length: MAX_REASON_CHARS }),
+  optional: !isRequired,
+  hint: hint === undefined ? undefined : label(hint),
+});
+
+const itemsInput = (options: PlainTextOption[], preselected?: PlainTextOption[]): InputBlock =>
+  input(INPUT.items, 'Work items', {
+    type: 'multi_static_select',
+    action_id: INPUT.items,
+    options,
+    initial_options: preselected,
+  });
+
+function answerInput(): InputBlock {
+  const accept = option('accept', 'Accept them');
+  const options = [accept, option('reassign', 'Reassign them to the next person in the pool')];
+  return input(INPUT.answer, 'What do you want to do?', {
+    type: 'radio_buttons',
+    action_id: INPUT.answer,
+    options,
+    initial_option: accept,
+  });
+}
