@@ -27,7 +27,9 @@ export function createIntegrations(ports: Ports, { engine, jira, profiles, linkK
 
   const readSubject = (subject: SubjectKey) => subjects.read(subject);
   const readAsCaller = (subject: SubjectKey) => subjects.load(subject);
-  const isActive = async (id: AccountId) => (await profiles.load([id])).get(id)?.active === true;
+  /** A refusal does not rest on the cache: the account may have been activated since. */
+  const isActive = async (id: AccountId): Promise<boolean> =>
+    (await profiles.activeOf([id])).get(id) === true || (await profiles.activeOf([id], 0)).get(id) === true;
   const namesOf = async (ids: readonly AccountId[]) =>
     new Map([...(await profiles.load(ids))].map(([id, { name }]) => [id, name]));
 

@@ -71,3 +71,15 @@ it('starts, reads and cancels approvals in automation rules with the rights of t
   expect(await automate('cancel-approval', { approvalId }, 'ben')).toMatchObject({ outcome: 'failed' });
   expect(await automate('cancel-approval', { approvalId }, 'cleo')).toMatchObject({ output: { state: 'cancelled' } });
 });
+
+it('accepts a requester as soon as their account is active again', async () => {
+  const story = await openStory();
+  const { url, secret } = accepted(await story.admin('api/create-token'));
+  const start = async () => (await callApi(story, url, secret, { ...START, requester: cleo.accountId })).status;
+  story.sandbox.jira.setActive(cleo.accountId, false);
+  expect(await start()).toBe(400);
+
+  story.sandbox.jira.setActive(cleo.accountId, true);
+
+  expect(await start()).toBe(200);
+});
