@@ -221,6 +221,7 @@ modules:
             - { title: Get started, route: get-started }
             - { title: Health, route: health }
             - { title: Approvals, route: approvals }
+            - { title: Routing, route: routing }
         - header: Messages
           pages:
             - { title: Slack, route: slack }
@@ -255,6 +256,7 @@ modules:
         function: user-resolver
       pages:
         - { title: My approvals, route: approvals }
+        - { title: My pools, route: pools }
   jira:projectSettingsPage:
     - key: space-routing
       title: Routing

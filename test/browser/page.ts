@@ -1,7 +1,7 @@
 import { type Browser, chromium, type FrameLocator, type Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, inject } from 'vitest';
 import { createSandbox, type Sandbox } from '../../sandbox/sandbox';
-import { PEOPLE, type PersonName } from '../support/story';
+import { accountId } from '../../sandbox/world/world';
 
 type Opened = { readonly sandbox: Sandbox; readonly page: Page };
 type Options = {
@@ -50,9 +50,9 @@ export function pageForEach({ path = '/', open = openSandbox, allowed = /^$/ }: 
   };
 }
 
-/** The address of a module of the app as this person sees it. */
-export function addressOf(module: string, { url }: Sandbox, by: PersonName, more: Record<string, string> = {}): string {
-  return `${url}/apps/${module}/?${new URLSearchParams({ accountId: PEOPLE[by].accountId, ...more })}`;
+/** The address of a module of the app as the person with this first name sees it. */
+export function addressOf(module: string, { url }: Sandbox, by: string, more: Record<string, string> = {}): string {
+  return `${url}/apps/${module}/?${new URLSearchParams({ accountId: accountId(by), ...more })}`;
 }
 
 /** Starts an approval in the panel of a work item or the byline of a page. */
@@ -63,3 +63,13 @@ export async function startApproval(panel: Page | FrameLocator, definition: stri
   await panel.getByText(definition, { exact: true }).last().click();
   await dialog.getByRole('button', { name: 'Start', exact: true }).click();
 }
+
+/** Types into a select and chooses the option with that text. */
+export async function choose(page: Page, field: string, option: string): Promise<void> {
+  await page.getByRole('combobox', { name: field }).fill(option);
+  await page.getByRole('option', { name: option }).first().click();
+}
+
+/** Presses a button by keyboard. The page ignores a click right after another one in the same place. */
+export const press = (page: Page, name: string): Promise<void> =>
+  page.getByRole('button', { name, exact: true }).last().press('Enter');

@@ -10,9 +10,14 @@ export const pageIdOf = (place: string): string | undefined => /^page-(\d+)$/.ex
 
 export const MY_APPROVALS = 'my-approvals';
 
+/** The route below My approvals; undefined for other places. */
+export const globalRouteOf = (place: string): string | undefined =>
+  place.startsWith(MY_APPROVALS) ? place.slice(MY_APPROVALS.length + 1) : undefined;
+
 /** Keeps links to the sandbox site on this page. */
 export function toLocal(url: string): string {
-  if (/^https:\/\/[^/]+\/jira\/apps\//.test(url)) return hrefOf(MY_APPROVALS);
+  const below = /^https:\/\/[^/]+\/jira\/apps\/[^/]+\/[^/?#]+([^?#]*)/.exec(url)?.[1];
+  if (below !== undefined) return hrefOf(`${MY_APPROVALS}${below}`);
   const key = /\/browse\/([A-Z][A-Z0-9_]*-\d+)/.exec(url)?.[1];
   if (key !== undefined) return hrefOf(key);
   const pageId = /\/wiki\/(?:spaces\/[^/]+\/)?pages\/(?:viewpage\.action\?pageId=)?(\d+)/.exec(url)?.[1];

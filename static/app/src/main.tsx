@@ -18,11 +18,12 @@ const actionPage = async () => (await import('./action/action-page')).ActionPage
 
 /** By module type, or by module key where a type has several pages. Each page has its own chunk, so that the panel does not load the settings. */
 const PAGES: Record<string, ((context: PageContext) => Promise<ComponentType>) | undefined> = {
-  'jira:issuePanel': async () => (await import('./panel/panel-page')).PanelPage,
-  'jira:issueContext': async () => (await import('./panel/panel-page')).PanelPage,
-  'confluence:contentBylineItem': async () => (await import('./panel/panel-page')).PanelPage,
+  'jira:issuePanel': async () => (await import('./panel/panel-page')).WorkItemPanel,
+  'jira:issueContext': async () => (await import('./panel/panel-page')).WorkItemPanel,
+  'confluence:contentBylineItem': async () => (await import('./panel/panel-page')).PagePanel,
   'jira:globalPage': async () => (await import('./my-approvals/global-page')).loadGlobalPage(),
   'jira:adminPage': async ({ module }) => (await import('./settings/settings-page')).loadSettings(module),
+  'jira:projectSettingsPage': async ({ space = '' }) => (await import('./routing/space-page')).spacePageOf(space),
   'start-approval': actionPage,
   'cancel-approval': actionPage,
   'read-approval': actionPage,

@@ -31,8 +31,12 @@ export function Frame({ title, surface, query, route, onRoute }: Props & Partial
 }
 
 /** A module with subpages, which Jira lists in its sidebar. */
-export function FrameWithSidebar({ world, ...frame }: Props & { world: World }): ReactElement {
-  const [route, setRoute] = useState('');
+export function FrameWithSidebar({
+  world,
+  first = '',
+  ...frame
+}: Props & { world: World; first?: string }): ReactElement {
+  const [route, setRoute] = useState(first);
   const sections = world.surfaces.find(({ key }) => key === frame.surface)?.sections ?? [];
   return (
     <div className="with-sidebar">
@@ -44,7 +48,7 @@ export function FrameWithSidebar({ world, ...frame }: Props & { world: World }):
               <button
                 key={page.route}
                 type="button"
-                aria-current={page.route === route ? 'page' : undefined}
+                aria-current={page.route === route.split('/')[0] ? 'page' : undefined}
                 onClick={() => setRoute(page.route)}
               >
                 {page.title}

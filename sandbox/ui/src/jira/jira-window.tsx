@@ -2,7 +2,7 @@ import { useId, useState } from 'react';
 import type { WorkItem, World } from '../api';
 import { ConfluenceView } from '../confluence/confluence-view';
 import { Tabs } from '../parts';
-import { MY_APPROVALS, pageIdOf, usePlace } from '../places';
+import { globalRouteOf, pageIdOf, usePlace } from '../places';
 import { Frame, FrameWithSidebar } from './frame';
 import { WorkItemView } from './work-item';
 
@@ -38,7 +38,14 @@ export function JiraWindow({ world, items }: Props) {
       id: 'mine',
       label: 'My approvals',
       content: () => (
-        <FrameWithSidebar world={world} title="My approvals" surface="my-approvals" query={{ accountId: viewerId }} />
+        <FrameWithSidebar
+          world={world}
+          key={place}
+          first={globalRouteOf(place)}
+          title="My approvals"
+          surface="my-approvals"
+          query={{ accountId: viewerId }}
+        />
       ),
     },
     {
@@ -95,6 +102,6 @@ export function JiraWindow({ world, items }: Props) {
 }
 
 function tabOf(place: string, pageId: string | undefined): string {
-  if (place === MY_APPROVALS) return 'mine';
+  if (globalRouteOf(place) !== undefined) return 'mine';
   return pageId === undefined ? 'item' : 'confluence';
 }

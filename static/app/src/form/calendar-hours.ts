@@ -74,7 +74,7 @@ export function describeHours({ timeZone, hours }: Calendar): string {
   return [
     ...(isRange ? [`${names[0]} to ${names.at(-1)}`] : names),
     ...(periods.size === 1 ? periods : []),
-    `${timeZone.split('/').at(-1)?.replaceAll('_', ' ')} time`,
+    timeZone === 'UTC' ? timeZone : `${timeZone.split('/').at(-1)?.replaceAll('_', ' ')} time`,
   ].join(', ');
 }
 

@@ -24,7 +24,7 @@ import styles from './form.module.css';
 import type { Part, Place } from './part';
 
 export type Vocabulary = {
-  /** Offered above the fields; a new question starts with the first. */
+  /** Offered above the fields; a new question starts with the first that its group doesn't use. */
   facts: readonly Option[];
   /** Known values by fact. Others can be typed. */
   values: Readonly<Record<string, readonly string[] | undefined>>;
@@ -59,7 +59,9 @@ type GroupProps = { node: GroupNode; place: Place; depth: number; onChange: (nod
 
 function Group({ node, place, depth, onChange }: GroupProps) {
   const { of, path } = node;
-  const firstFact = useContext(VocabularyContext).facts[0]?.value;
+  const facts = useContext(VocabularyContext).facts.map(({ value }) => value);
+  const used = of.map((item) => item.type === 'question' && item.question.fact);
+  const nextFact = facts.find((fact) => !used.includes(fact)) ?? facts[0];
   const isSingle = depth === 1 && of.length === 1 && node.kind === 'all';
   const setItems = (next: readonly Node[]) => onChange({ ...node, of: next });
   return (
@@ -89,11 +91,11 @@ function Group({ node, place, depth, onChange }: GroupProps) {
       </ol>
       <PartProblem part={{ ...place, path: `${path}.of` }} />
       <div className="actions">
-        <Button spacing="compact" onClick={() => setItems([...of, newQuestion(firstFact)])}>
+        <Button spacing="compact" onClick={() => setItems([...of, newQuestion(nextFact)])}>
           Add condition
         </Button>
         {depth < MAX_DEPTH ? (
-          <Button spacing="compact" onClick={() => setItems([...of, newGroup(firstFact)])}>
+          <Button spacing="compact" onClick={() => setItems([...of, newGroup(nextFact)])}>
             Add group
           </Button>
         ) : null}

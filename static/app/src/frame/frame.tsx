@@ -28,7 +28,7 @@ type Props = {
 
 /** Shows the open page of a module. A page with unsaved changes stays until the viewer agrees to leave it. */
 export function Frame({ pages, routes, hasTabs = false }: Props): ReactElement {
-  const route = useSyncExternalStore(routes.subscribe, routes.current);
+  const [route, ...below] = useSyncExternalStore(routes.subscribe, routes.current).split('/');
   const wanted = pages.find((page) => page.route === route) ?? pages[0];
   const [shown, show] = useState(wanted);
   const [unsavedForms, setUnsavedForms] = useState(0);
@@ -42,7 +42,7 @@ export function Frame({ pages, routes, hasTabs = false }: Props): ReactElement {
 
   const content = <Content key={shown.route} page={shown} />;
   return (
-    <NavigationContext.Provider value={{ goTo: routes.open, isUnsaved, holdPage }}>
+    <NavigationContext.Provider value={{ below, goTo: routes.open, isUnsaved, holdPage }}>
       <main className={styles.frame}>
         {hasTabs ? (
           <Tabs

@@ -33,9 +33,11 @@ export async function sidebarRoutes(): Promise<Routes> {
   return { ...routes, open: (route) => history.push(`/${route}`) };
 }
 
-const routeOf = (pathname: string): string => pathname.split('/').find((part) => part !== '') ?? '';
+const routeOf = (pathname: string): string => pathname.replace(/^\//, '');
 
 type Navigation = {
+  /** The parts of the address after the page's route. */
+  below: readonly string[];
   goTo: (route: string) => void;
   isUnsaved: boolean;
   /** Counts a form as unsaved until the returned function is called. */

@@ -9,6 +9,7 @@ const PAGES: readonly [Page, ...Page[]] = [
     title: 'My approvals',
     load: async () => (await import('./my-approvals-page')).MyApprovalsPage,
   },
+  { route: 'pools', title: 'My pools', load: async () => (await import('../routing/my-pools')).MyPools },
 ];
 
 export async function loadGlobalPage(): Promise<ComponentType> {

@@ -2,6 +2,7 @@ import { Delegations } from './delegations';
 import { Digest } from './digest';
 import { Inbox } from './inbox';
 import styles from './my-approvals.module.css';
+import { Offers } from './offers';
 import { SlackLink } from './slack-link';
 
 const SECTIONS = [
@@ -13,6 +14,7 @@ const SECTIONS = [
 
 export const MyApprovalsPage = () => (
   <div className={styles.page}>
+    <Offers />
     {SECTIONS.map(({ id, title, Content }) => (
       <section key={id} aria-labelledby={id}>
         <h2 id={id}>{title}</h2>

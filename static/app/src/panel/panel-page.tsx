@@ -1,7 +1,7 @@
 import Button from '@atlaskit/button/new';
 import { ModalTransition } from '@atlaskit/modal-dialog';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { useMemo, useState } from 'react';
+import { type ReactElement, useMemo, useState } from 'react';
 import type { Answer, ApprovalView, SubjectView } from '../../../../src/app/contract';
 import { ask } from '../api';
 import { MoreActions } from '../approval/actions';
@@ -19,6 +19,7 @@ import { DecideButtons, UndoLine } from '../approval/decide';
 import { requestIn } from '../approval/decision';
 import { History } from '../approval/history';
 import { CloseVote, Resubmit } from '../approval/turn';
+import { Assignment } from '../assignment/assignment-card';
 import { type People, usePeople } from '../people/people';
 import { Answered, Empty } from '../ui/feedback';
 import { useInPlace } from '../ui/in-place';
@@ -27,8 +28,22 @@ import { StartDialog } from './start-dialog';
 
 const REFRESH_MS = 3_000;
 
+/** The assignment comes last, so that it moves no button when it arrives. */
+export const WorkItemPanel = (): ReactElement => (
+  <main className={styles.panel}>
+    <Approvals />
+    <Assignment />
+  </main>
+);
+
+export const PagePanel = (): ReactElement => (
+  <main className={styles.panel}>
+    <Approvals />
+  </main>
+);
+
 /** The approvals of the work item or page that the viewer has open. */
-export function PanelPage() {
+function Approvals(): ReactElement {
   const queries = useQueryClient();
   const queryKey = ['approvals/list'];
   const subject = useQuery({
@@ -76,7 +91,7 @@ function Panel({ view }: { view: SubjectView }) {
     </ul>
   );
   return (
-    <main className={styles.panel}>
+    <>
       <header>
         <p className="subtle" role="status">
           {summarize(approvals)}
@@ -104,7 +119,7 @@ function Panel({ view }: { view: SubjectView }) {
           {toList(archived, 'Archived approvals')}
         </details>
       )}
-    </main>
+    </>
   );
 }
 

@@ -6,6 +6,12 @@ import { localRoutes, sidebarRoutes } from '../frame/navigation';
 /** A new page also needs its line under `sections` in manifest.yml. */
 const PAGES: readonly [Page, ...Page[]] = [
   { route: 'approvals', title: 'Approvals', load: async () => (await import('./definitions/definitions')).Definitions },
+  {
+    route: 'routing',
+    title: 'Routing',
+    hasOwnHeading: true,
+    load: async () => (await import('../routing/routing-page')).RoutingPage,
+  },
   { route: 'health', title: 'Health', load: async () => (await import('./health/health')).Health },
   { route: 'slack', title: 'Slack', load: async () => (await import('./slack/slack')).Slack },
   { route: 'mail', title: 'Email', load: async () => (await import('./mail/mail')).Mail },

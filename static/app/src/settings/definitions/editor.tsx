@@ -47,7 +47,7 @@ export function Editor({ saved, initial, blanks = [], close }: Props) {
   const open = blanks.filter(({ field }) => isBlank(form, field) && !faults.some((fault) => fault.field === field));
 
   function goTo(field: string) {
-    if (isBroken) return focusPath(JSON_FIELD);
+    if (isBroken) return void focusPath(JSON_FIELD);
     setView('form');
     // The form may not be on the page yet.
     setTimeout(() => focusPath(field));
@@ -208,7 +208,7 @@ function Actions({ saved, editor, close, goTo }: ActionsProps) {
 
   /** Without a version, this replaces what someone else has saved. */
   function send(target: Partial<Saved> = {}) {
-    if (isBroken) return focusPath(JSON_FIELD);
+    if (isBroken) return void focusPath(JSON_FIELD);
     save.mutate(
       { ...target, definition: form, confirmsChannels: false },
       { onSuccess: (answer) => (answer.ok ? close() : show(answer.faults)) },

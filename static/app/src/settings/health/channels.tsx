@@ -3,9 +3,9 @@ import Lozenge from '@atlaskit/lozenge';
 import { type ReactElement, useState } from 'react';
 import type { ChannelUseView } from '../../../../../src/app/contract';
 import { useChange } from '../../api';
+import { ConfirmChannel } from '../../form/channel-picker';
 import { Outcome } from '../../ui/feedback';
 import { Table } from '../../ui/table';
-import { ConfirmChannel } from '../slack/channel-field';
 
 export const Channels = ({ channels }: { channels: readonly ChannelUseView[] }): ReactElement => (
   <section className="card">

@@ -1,44 +1,11 @@
-import { AsyncSelect } from '@atlaskit/select';
-import { useRef, useState } from 'react';
-import type { SlackChannelView } from '../../../../../src/app/contract';
-import { ask, load, useAnswer, useChange, whenAccepted } from '../../api';
-import { Outcome } from '../../ui/feedback';
-import { Field, type FieldProps } from '../../ui/field';
-import { FormDialog } from '../../ui/form-dialog';
+import { type ReactElement, useState } from 'react';
+import { useAnswer } from '../../api';
+import { type Channel, ChannelPicker, type ChannelPickerProps, ConfirmChannel } from '../../form/channel-picker';
 
-type Channel = Pick<SlackChannelView, 'id' | 'name' | 'isShared'>;
-type Option = { value: string; label: string; channel: Channel };
-type Props = FieldProps & {
-  teamId: string;
-  isBusy?: boolean;
-  chosen: Channel | undefined;
-  onChange: (channel: Channel | undefined) => void;
-};
-
-/** Slack limits searches per minute, so a search waits until typing pauses. */
-const PAUSE_MS = 500;
-
-/** Finds a channel of one workspace by name, id or link. */
-export function ChannelField({ teamId, isBusy, chosen, onChange, hint, error, ...field }: Props) {
-  const [failure, setFailure] = useState<string>();
-  const [isCut, setCut] = useState(false);
+/** An admin confirms each channel the first time they choose it. */
+export function ChannelField({ teamId, onChange, ...picker }: ChannelPickerProps): ReactElement {
   const [unconfirmed, setUnconfirmed] = useState<Channel>();
   const { data: inUse } = useAnswer('slack/channels-in-use');
-  const timer = useRef<number>(undefined);
-
-  async function search(query: string): Promise<Option[]> {
-    const answer = await load(['slack/channels', teamId, query], () => ask('slack/channels', { teamId, query }));
-    setFailure(answer.ok ? undefined : answer.error);
-    if (!answer.ok) throw new Error(answer.error);
-    setCut(!answer.value.complete);
-    return answer.value.channels.map(({ id, name, kind, isShared }) => toOption({ id, name, isShared }, kind));
-  }
-
-  const searchLater = (query: string) =>
-    new Promise<Option[]>((resolve, reject) => {
-      window.clearTimeout(timer.current);
-      timer.current = window.setTimeout(() => search(query).then(resolve, reject), PAUSE_MS);
-    });
 
   function choose(channel: Channel | undefined): void {
     const known = inUse?.ok ? inUse.value.find((each) => each.teamId === teamId && each.id === channel?.id) : undefined;
@@ -46,27 +13,9 @@ export function ChannelField({ teamId, isBusy, chosen, onChange, hint, error, ..
     else setUnconfirmed(channel);
   }
 
-  const cutHint = 'There are more channels than can be shown: type more of the name, or paste the link of the channel.';
   return (
     <>
-      <Field {...field} hint={isCut ? cutHint : hint} error={error ?? failure}>
-        {({ id, 'aria-describedby': noteId }) => (
-          <AsyncSelect<Option>
-            inputId={id}
-            aria-describedby={noteId}
-            cacheOptions
-            isClearable
-            isLoading={isBusy}
-            isInvalid={error !== undefined}
-            placeholder="Type a name, or paste the link of the channel"
-            noOptionsMessage={({ inputValue }) => (inputValue === '' ? 'Type a name' : 'No channel found')}
-            loadOptions={searchLater}
-            value={chosen === undefined ? null : toOption(chosen)}
-            onChange={(option) => choose(option?.channel)}
-            menuPosition="fixed"
-          />
-        )}
-      </Field>
+      <ChannelPicker {...picker} teamId={teamId} onChange={choose} />
       {unconfirmed === undefined ? null : (
         <ConfirmChannel
           teamId={teamId}
@@ -78,46 +27,3 @@ export function ChannelField({ teamId, isBusy, chosen, onChange, hint, error, ..
     </>
   );
 }
-
-/** Asks before the members of a channel can read titles there. */
-export function ConfirmChannel({ teamId, channel, choose, close }: ConfirmProps) {
-  const change = useChange('slack/confirm-channel', {
-    done: `#${channel.name} is confirmed`,
-    updates: 'slack/get',
-    outdates: ['slack/channels-in-use'],
-  });
-  const { id, name } = channel;
-  return (
-    <FormDialog
-      title={`Use #${name}?`}
-      confirm="Use this channel"
-      appearance={channel.isShared ? 'warning' : undefined}
-      isSending={change.isPending}
-      send={() =>
-        change.mutate(
-          { teamId, channel: id },
-          whenAccepted(() => {
-            close();
-            choose?.({ id, name });
-          }),
-        )
-      }
-      close={close}
-    >
-      {channel.isShared ? <p>People from other companies are in this channel.</p> : null}
-      <p>
-        Everyone in #{name} will be able to read the titles of work items and pages there, even without access to Jira
-        or Confluence.
-      </p>
-      <Outcome change={change} what="The channel was not confirmed" />
-    </FormDialog>
-  );
-}
-
-type ConfirmProps = { teamId: string; channel: Channel; choose?: (channel: Channel) => void; close: () => void };
-
-const toOption = (channel: Channel, kind?: SlackChannelView['kind']): Option => ({
-  value: channel.id,
-  label: `${kind === 'private' ? `${channel.name} (private)` : `#${channel.name}`}${channel.isShared ? ' (with other companies)' : ''}`,
-  channel,
-});

@@ -1,0 +1,127 @@
+import Button from '@atlaskit/button/new';
+import { useQuery } from '@tanstack/react-query';
+import { type ReactElement, useState } from 'react';
+import type { BackTestView, TableInput } from '../../../../../src/assignments/api/contract';
+import { openTab, query } from '../../api';
+import { type People, usePeople } from '../../people/people';
+import { PersonLine } from '../../people/person-line';
+import { count } from '../../ui/duration';
+import { Answered, Empty } from '../../ui/feedback';
+import { Fold } from '../../ui/fold';
+import styles from './back-test.module.css';
+
+type Props = { space: string; table: TableInput; isDraft: boolean; showRules: () => void };
+
+/** Who would have got the latest work items of a space under these rules. */
+export function BackTest({ space, table, isDraft, showRules }: Props): ReactElement {
+  const hasRules = table.rules.length > 0;
+  const test = useQuery({
+    ...query('routing/test', { space, table }),
+    enabled: hasRules,
+    staleTime: 60_000,
+    refetchOnWindowFocus: false,
+  });
+  if (!hasRules || (test.data?.ok === false && test.data.faults !== undefined)) {
+    return (
+      <Empty
+        title={hasRules ? 'Fix the errors in your rules first' : 'No rules to test yet'}
+        action={<Button onClick={showRules}>Edit rules</Button>}
+      >
+        The test shows who would get the latest work items in {space}.
+      </Empty>
+    );
+  }
+  return (
+    <Answered query={test} what="the test">
+      {(result) => <TestResult result={result} rules={isDraft ? 'your draft' : 'the published rules'} />}
+    </Answered>
+  );
+}
+
+function TestResult({ result, rules }: { result: BackTestView; rules: string }): ReactElement {
+  const { tested, changes, people: loads, matches } = result;
+  const people = usePeople([...loads.map(({ id }) => id), ...changes.flatMap(({ before, after }) => [before, after])]);
+  if (tested === 0)
+    return <Empty title="No work items to test with">Create a few in this space, then come back.</Empty>;
+  const longest = Math.max(1, ...loads.flatMap(({ before, after }) => [before, after]));
+  const widthOf = (number: number): { width: string } => ({ width: `${(100 * number) / longest}%` });
+  return (
+    <>
+      <h2 className={styles.headline}>{headlineOf(result)}</h2>
+      <p className="secondary">This only tests {rules}, with today’s people. Nothing changes in Jira.</p>
+      <div className={styles.columns}>
+        <section aria-label="Work items per person">
+          <h3>Work items per person</h3>
+          <ul className={styles.loads}>
+            {loads.map(({ id, before, after }) => (
+              <li key={id}>
+                <PersonLine id={id} people={people} />
+                <span className={styles.bars}>
+                  <span className={styles.before} style={widthOf(before)} />
+                  <span className={styles.after} style={widthOf(after)} />
+                </span>
+                <span>
+                  {before} → <strong>{after}</strong>
+                </span>
+              </li>
+            ))}
+          </ul>
+          <p className={styles.legend}>
+            <span className={styles.before} /> In Jira now <span className={styles.after} /> With {rules}
+          </p>
+          <Fold title="Work items per rule">
+            <ol>
+              {matches
+                .map((number, index) => `Rule ${index + 1}: ${count(number, 'work item')}`)
+                .map((text) => (
+                  <li key={text}>{text}</li>
+                ))}
+            </ol>
+          </Fold>
+        </section>
+        {changes.length === 0 ? null : <ChangedItems changes={changes} people={people} />}
+      </div>
+    </>
+  );
+}
+
+function headlineOf({ tested, changes }: BackTestView): string {
+  const ofAll = `of the last ${count(tested, 'work item')}`;
+  const waiting = changes.filter(({ obstacle }) => obstacle !== undefined).length;
+  if (changes.length === 0) return 'Nothing would change';
+  if (waiting === changes.length) return `Nobody could take ${waiting} ${ofAll}`;
+  return `${changes.length - waiting} ${ofAll} would go to someone else${waiting === 0 ? '' : `, and nobody could take ${waiting}`}`;
+}
+
+const SHOWN_AT_FIRST = 6;
+
+function ChangedItems({ changes, people }: Pick<BackTestView, 'changes'> & { people: People }): ReactElement {
+  const [shown, setShown] = useState(SHOWN_AT_FIRST);
+  const nameOf = (id: string | undefined): string => (id === undefined ? 'Unassigned' : people.nameOf(id));
+  return (
+    <section aria-label="What changes">
+      <h3>What changes</h3>
+      <ul className={styles.changes}>
+        {changes.slice(0, shown).map(({ key, title, url, before, after, rule, obstacle }) => (
+          <li key={key}>
+            <p>
+              <button type="button" className="link" onClick={() => openTab(url)}>
+                {key}
+              </button>{' '}
+              {title}
+            </p>
+            <span className="secondary">
+              {nameOf(before)} → {obstacle === undefined ? nameOf(after) : <span className="warning">{obstacle}</span>}
+            </span>
+            <span className="secondary">{rule === undefined ? 'No rule' : `Rule ${rule + 1}`}</span>
+          </li>
+        ))}
+      </ul>
+      {changes.length > shown ? (
+        <Button appearance="subtle" onClick={() => setShown(changes.length)}>
+          Show all {changes.length}
+        </Button>
+      ) : null}
+    </section>
+  );
+}

@@ -1,0 +1,15 @@
+import ErrorIcon from '@atlaskit/icon/core/status-error';
+import WarningIcon from '@atlaskit/icon/core/status-warning';
+import type { ReactElement, ReactNode } from 'react';
+import styles from './routing.module.css';
+
+type Props = { text: string; isFault?: boolean; children?: ReactNode };
+
+/** A problem, shown where it is. The children are the buttons that fix it. */
+export const Notice = ({ text, isFault = false, children }: Props): ReactElement => (
+  <div className={styles.notice} data-fault={isFault} role="status">
+    {isFault ? <ErrorIcon label="Error" /> : <WarningIcon label="Warning" />}
+    <p>{text}</p>
+    {children}
+  </div>
+);

@@ -1,0 +1,59 @@
+import type { ReactElement } from 'react';
+import type { MemberView } from '../../../../../src/assignments/api/contract';
+import { usePeople } from '../../people/people';
+import { PersonLine } from '../../people/person-line';
+import { Menu, type MenuItem } from '../../ui/menu';
+import { formatDay } from '../../ui/time';
+import styles from './load-bars.module.css';
+
+type Props = {
+  members: readonly MemberView[];
+  actionsFor?: (member: MemberView, name: string) => readonly (MenuItem | false)[];
+};
+
+/** A bar is as long as the person's capacity, so half-time looks half as long. */
+export function LoadBars({ members, actionsFor }: Props): ReactElement {
+  const people = usePeople(members.map(({ id }) => id));
+  const longest = Math.max(1, ...members.map(({ capacity }) => capacity));
+  return (
+    <ul className={styles.members} aria-label="Open work per person">
+      {members.map((each) => {
+        const { id, skills, open, capacity } = each;
+        const name = people.nameOf(id);
+        return (
+          <li key={id} aria-label={name}>
+            <PersonLine id={id} people={people} notes={notesOn(each)} />
+            <span className={styles.skills}>{skills.join(', ')}</span>
+            <span className={styles.bar} style={{ width: `${(100 * capacity) / longest}%` }}>
+              <span data-tone={toneOf(each)} style={{ width: `${(100 * open) / Math.max(1, open, capacity)}%` }} />
+            </span>
+            <span className="secondary">
+              {open} of {capacity} open
+            </span>
+            <Menu name={name} items={actionsFor?.(each, name) ?? []} />
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+const STATUSES: Record<MemberView['status'], string> = {
+  available: '',
+  'not-available': 'Not available',
+  away: 'Away',
+  'off-shift': 'Off hours',
+  inactive: 'Deactivated',
+};
+
+const notesOn = ({ isOnCall, status, backAt, sharePercent }: MemberView): readonly string[] =>
+  [
+    isOnCall ? 'On call' : '',
+    backAt === undefined ? STATUSES[status] : `Away, back ${formatDay(backAt)}`,
+    sharePercent === 100 ? '' : `${sharePercent}% share`,
+  ].filter((note) => note !== '');
+
+function toneOf({ status, open, capacity }: MemberView): 'absent' | 'busy' | 'available' {
+  if (status !== 'available') return 'absent';
+  return open >= capacity ? 'busy' : 'available';
+}

@@ -1,0 +1,147 @@
+import { type ReactElement, type ReactNode, useState } from 'react';
+import type { PoolInput } from '../../../../../src/assignments/api/contract';
+import { useAnswer, type Value } from '../../api';
+import { CalendarFields } from '../../form/calendar';
+import { describeHours, localHours } from '../../form/calendar-hours';
+import { type Channel, ChannelPicker, ConfirmChannel } from '../../form/channel-picker';
+import { bind, NumberField, OptionalPart, PeopleField, PersonField, SearchField, TextsField } from '../../form/fields';
+import form from '../../form/form.module.css';
+import { items, member, type Part } from '../../form/part';
+import { Answered } from '../../ui/feedback';
+import { SelectField, toOption } from '../../ui/field';
+import { Fold } from '../../ui/fold';
+import { TextField } from '../../ui/text-field';
+import { namedIn, withNamed } from './pool-draft';
+
+type Props = { part: Part<PoolInput> };
+
+export function PoolFields({ part }: Props): ReactElement {
+  const { hours, channel } = part.value;
+  return (
+    <>
+      <div className={form.columns}>
+        <TextField {...bind(member(part, 'name'))} label="Name" />
+        <PersonField part={member(part, 'lead')} label="Lead" hint="Decides when nobody accepts." />
+      </div>
+      <PeopleField
+        label="People"
+        part={{
+          ...member(part, 'people'),
+          value: namedIn(part.value),
+          onChange: (ids) => part.onChange(withNamed(part.value, ids)),
+        }}
+      />
+      <div className={form.columns}>
+        <SearchField
+          part={member(part, 'groups')}
+          label="Jira groups"
+          hint="Their members are in the pool too."
+          search="choices/groups"
+        />
+        <NumberField
+          part={member(part, 'capacity')}
+          label="Capacity"
+          hint="Per person, counted over all pools."
+          unit="open work items"
+          min={1}
+        />
+      </div>
+      <Fold title="Hours and holidays" note={hours === undefined ? 'Any time' : describeHours(hours)}>
+        <OptionalPart part={member(part, 'hours')} label="Offer work only during working hours" create={localHours}>
+          {(calendar) => <CalendarFields part={calendar} />}
+        </OptionalPart>
+      </Fold>
+      <Fold
+        title="Slack"
+        note={channel === undefined ? 'Offers arrive as direct messages' : `Offers go to #${channel.name}`}
+      >
+        <Answered query={useAnswer('pools/workspaces')} what="the Slack workspaces">
+          {(workspaces) => <PoolChannel part={member(part, 'channel')} workspaces={workspaces} />}
+        </Answered>
+      </Fold>
+    </>
+  );
+}
+
+type ChannelProps = { part: Part<PoolInput['channel']>; workspaces: Value<'pools/workspaces'> };
+
+function PoolChannel({ part, workspaces }: ChannelProps): ReactElement {
+  const [teamId, setTeamId] = useState(part.value?.workspace ?? workspaces[0]?.teamId);
+  const [unconfirmed, setUnconfirmed] = useState<Channel>();
+  const list = useAnswer('pools/list', {}).data;
+  const isAdmin = list?.ok === true && list.value.mayCreate;
+  if (teamId === undefined)
+    return <p>Slack isn’t connected, so offers arrive by email. A Jira admin can connect it.</p>;
+  const { id, error } = bind(part, { deep: true });
+  const choose = (channel: Channel | undefined): void =>
+    part.onChange(channel && { id: channel.id, name: channel.name, workspace: teamId });
+  return (
+    <>
+      {workspaces.every((workspace) => workspace.teamId === teamId) ? null : (
+        <SelectField
+          label="Workspace"
+          options={workspaces.map(({ teamId: value, name }) => ({ value, label: name }))}
+          value={teamId}
+          onChange={(next) => {
+            setTeamId(next);
+            part.onChange(undefined);
+          }}
+        />
+      )}
+      <ChannelPicker
+        key={teamId}
+        api="pools"
+        id={id}
+        teamId={teamId}
+        label="Channel"
+        hint={`Offers go here${isAdmin ? '' : ' once a Jira admin confirms it'}. Leave it empty for direct messages.`}
+        error={error}
+        chosen={part.value}
+        onChange={(channel) => (isAdmin && channel !== undefined ? setUnconfirmed : choose)(channel)}
+      />
+      {unconfirmed === undefined ? null : (
+        <ConfirmChannel
+          api="pools"
+          teamId={teamId}
+          channel={unconfirmed}
+          choose={choose}
+          close={() => setUnconfirmed(undefined)}
+        />
+      )}
+    </>
+  );
+}
+
+export function MemberFields({ part, id, skills }: Props & { id: string; skills: readonly string[] }): ReactNode {
+  const entry = items(member(part, 'people')).find(({ value }) => value.id === id);
+  if (entry === undefined) return null;
+  const { capacity, hours } = part.value;
+  return (
+    <>
+      <TextsField
+        part={member(entry, 'skills')}
+        label="Skills"
+        hint="Rules can require them."
+        options={skills.map(toOption)}
+      />
+      <NumberField
+        part={member(entry, 'sharePercent')}
+        label="Share of work"
+        hint="Enter 50 for half-time, which also halves the capacity."
+        unit="%"
+        min={1}
+        max={100}
+      />
+      <OptionalPart
+        part={member(entry, 'capacity')}
+        label={`Own capacity, instead of the pool’s ${capacity}`}
+        create={() => capacity}
+      >
+        {(own) => <NumberField part={own} label="Capacity" unit="open work items" />}
+      </OptionalPart>
+      <OptionalPart part={member(entry, 'hours')} label="Own hours and holidays" create={() => hours ?? localHours()}>
+        {(calendar) => <CalendarFields part={calendar} />}
+      </OptionalPart>
+    </>
+  );
+}

@@ -1,0 +1,183 @@
+import Button from '@atlaskit/button/new';
+import { useQuery } from '@tanstack/react-query';
+import { type ReactElement, useState } from 'react';
+import type { PoolInput, PoolView } from '../../../../../src/assignments/api/contract';
+import { query, useAnswer, useChange, whenAccepted } from '../../api';
+import { describeHours } from '../../form/calendar-hours';
+import { usePeople } from '../../people/people';
+import { startOf, toDay } from '../../ui/days';
+import { count } from '../../ui/duration';
+import { Answered, Outcome } from '../../ui/feedback';
+import { FormDialog } from '../../ui/form-dialog';
+import { Menu } from '../../ui/menu';
+import { refusalAt } from '../../ui/refusals';
+import { TextField } from '../../ui/text-field';
+import { Notice } from '../notice';
+import styles from '../routing.module.css';
+import { LoadBars } from './load-bars';
+import { POOL_READS, PoolDialog } from './pool-dialog';
+import { withEntryFor } from './pool-draft';
+import { MemberFields, PoolFields } from './pool-fields';
+
+type Props = { id: string; space?: string; mayArchive: boolean };
+
+/** The members of a pool and their open work. Its lead and Jira admins can change it here. */
+export const Pool = ({ id, space, mayArchive }: Props): ReactElement => (
+  <Answered query={useAnswer('pools/get', { id, space })} what="the pool">
+    {(pool) =>
+      pool.draft === undefined ? (
+        <ReadOnlyPool pool={pool} />
+      ) : (
+        <EditablePool pool={pool} draft={pool.draft} mayArchive={mayArchive} />
+      )
+    }
+  </Answered>
+);
+
+function ReadOnlyPool({ pool: { lead, members } }: { pool: PoolView }): ReactElement {
+  const { nameOf } = usePeople([lead]);
+  return (
+    <>
+      <p className="secondary">{nameOf(lead)} leads this pool and can change it.</p>
+      <LoadBars members={members} />
+    </>
+  );
+}
+
+type Dialog = { type: 'pool' | 'archive' } | { type: 'member' | 'away'; person: string; name: string };
+type EditableProps = { pool: PoolView; draft: PoolInput };
+
+function EditablePool({ pool, draft, mayArchive }: EditableProps & Pick<Props, 'mayArchive'>): ReactElement {
+  const { id, lead, members } = pool;
+  const [dialog, open] = useState<Dialog>();
+  const { nameOf } = usePeople([lead]);
+  const check = useQuery({ ...query('pools/check', { id, pool: draft }), staleTime: 60_000 }).data;
+  const refresh = useChange('pools/refresh', {
+    done: ({ name, size }) => `${name} has ${count(size, 'member')}`,
+    outdates: [...POOL_READS, 'pools/check'],
+  });
+  const setBack = useChange('pools/set-away', { done: 'The absence has ended', outdates: POOL_READS });
+  const facts = [
+    `Led by ${nameOf(lead)}`,
+    draft.hours === undefined ? 'Works at any time' : describeHours(draft.hours),
+    draft.channel && `#${draft.channel.name}`,
+  ];
+  return (
+    <>
+      <div className={styles.bar}>
+        <p className="secondary">{facts.filter(Boolean).join(' · ')}</p>
+        {draft.groups.length === 0 ? null : (
+          <Button isLoading={refresh.isPending} onClick={() => refresh.mutate({ id })}>
+            Refresh members
+          </Button>
+        )}
+        <Button onClick={() => open({ type: 'pool' })}>Edit pool</Button>
+        <Menu
+          name={pool.name}
+          items={[mayArchive && { label: 'Archive pool', choose: () => open({ type: 'archive' }) }]}
+        />
+      </div>
+      {check?.ok
+        ? check.value.warnings.map(({ field, text }) => <Notice key={`${field} ${text}`} text={text} />)
+        : null}
+      <Outcome change={refresh} what="Couldn’t refresh the members" />
+      <Outcome change={setBack} what="Couldn’t end the absence" />
+      <LoadBars
+        members={members}
+        actionsFor={({ id: person, status }, name) => [
+          { label: 'Edit skills and capacity', choose: () => open({ type: 'member', person, name }) },
+          status !== 'inactive' && {
+            label: status === 'away' ? 'Change first day back' : 'Set away',
+            choose: () => open({ type: 'away', person, name }),
+          },
+          status === 'away' && { label: 'End absence', choose: () => setBack.mutate({ id, person, until: null }) },
+        ]}
+      />
+      {dialog === undefined ? null : (
+        <OpenDialog dialog={dialog} pool={pool} draft={draft} close={() => open(undefined)} />
+      )}
+    </>
+  );
+}
+
+type DialogProps = { pool: PoolView; close: () => void };
+
+function OpenDialog({ dialog, pool, draft, close }: EditableProps & DialogProps & { dialog: Dialog }): ReactElement {
+  switch (dialog.type) {
+    case 'pool':
+      return (
+        <PoolDialog title={`Edit ${pool.name}`} saved={pool} initial={draft} close={close}>
+          {(part) => <PoolFields part={part} />}
+        </PoolDialog>
+      );
+    case 'member':
+      return (
+        <PoolDialog
+          title={`${dialog.name} in ${pool.name}`}
+          saved={pool}
+          initial={withEntryFor(draft, dialog.person)}
+          close={close}
+        >
+          {(part) => <MemberFields part={part} id={dialog.person} skills={pool.skills} />}
+        </PoolDialog>
+      );
+    case 'away':
+      return <AwayDialog pool={pool} person={dialog.person} name={dialog.name} close={close} />;
+    case 'archive':
+      return <ArchiveDialog pool={pool} close={close} />;
+  }
+}
+
+function AwayDialog({
+  pool: { id, members },
+  person,
+  name,
+  close,
+}: DialogProps & { person: string; name: string }): ReactElement {
+  const tomorrow = new Date().setHours(24, 0, 0, 0);
+  const [day, setDay] = useState(toDay(new Date(members.find((each) => each.id === person)?.backAt ?? tomorrow)));
+  const change = useChange('pools/set-away', { done: `${name} is away`, outdates: POOL_READS });
+  const until = startOf(day);
+  const send = (): void => {
+    if (until !== undefined) change.mutate({ id, person, until }, whenAccepted(close));
+  };
+  return (
+    <FormDialog
+      title={`Set ${name} away`}
+      confirm="Set away"
+      cancel="Cancel"
+      isReady={until !== undefined}
+      isSending={change.isPending}
+      send={send}
+      close={close}
+    >
+      <p>Baton tells {name}, and offers new work to others. Colleagues only see “Not available”.</p>
+      <TextField
+        type="date"
+        label="First day back"
+        min={toDay(new Date(tomorrow))}
+        error={refusalAt(change.data, 'until')}
+        value={day}
+        onChange={setDay}
+      />
+      <Outcome change={{ ...change, mutate: send }} what="Couldn’t save the absence" inputs={['until']} />
+    </FormDialog>
+  );
+}
+
+function ArchiveDialog({ pool: { id, name }, close }: DialogProps): ReactElement {
+  const change = useChange('pools/archive', { done: `${name} is archived`, outdates: ['pools/list', 'routing/check'] });
+  return (
+    <FormDialog
+      title={`Archive ${name}?`}
+      confirm="Archive"
+      appearance="danger"
+      isSending={change.isPending}
+      send={() => change.mutate({ id }, whenAccepted(close))}
+      close={close}
+    >
+      <p>Rules can no longer use this pool. You can’t undo this.</p>
+      <Outcome change={change} what="Couldn’t archive the pool" />
+    </FormDialog>
+  );
+}

@@ -1,0 +1,61 @@
+import type { Choice } from '../../../../../src/app/contract';
+import type { RuleInput, TableInput } from '../../../../../src/assignments/api/contract';
+import type { Condition } from '../../../../../src/subjects/core/condition';
+import { describeCondition } from '../../form/describe-condition';
+import { moved } from '../../form/lists';
+import { isSame } from '../../form/part';
+
+/** The key follows a rule that changes places. A published rule has its published index as its key. */
+export type RuleRow = { key: number; rule: RuleInput };
+export type TableDraft = { rows: readonly RuleRow[]; statusMap: TableInput['statusMap'] };
+
+export const draftOf = ({ rules, statusMap }: TableInput): TableDraft => ({
+  rows: rules.map((rule, key) => ({ key, rule })),
+  statusMap,
+});
+
+export const tableOf = ({ rows, statusMap }: TableDraft): TableInput => ({
+  rules: rows.map(({ rule }) => rule),
+  statusMap,
+});
+
+export const catchAllFor = (pool: string): RuleInput => ({
+  name: 'Everything else',
+  pool,
+  strategy: 'least-loaded',
+  mode: 'automatic',
+  skills: [],
+  prefer: [],
+  excludesReporter: false,
+  needsAcceptance: true,
+  acceptMinutes: 30,
+  takesBack: false,
+  comments: false,
+});
+
+/** Added rules count down, so that none is taken for a published rule that was deleted. */
+export const unusedKey = (rows: readonly RuleRow[]): number => Math.min(0, ...rows.map(({ key }) => key)) - 1;
+
+/** The last rule catches everything, so it stays last. */
+export const withRuleMoved = (rows: readonly RuleRow[], from: number, to: number): readonly RuleRow[] =>
+  Math.max(from, to) >= rows.length - 1 ? rows : moved(rows, from, to - from);
+
+/** Each added, edited or deleted rule counts once, and so do a new order and a new status map. */
+export function countChanges(published: TableInput, draft: TableDraft): number {
+  if (isSame(published, tableOf(draft))) return 0;
+  const { rows, statusMap } = draft;
+  const kept = rows.map(({ key }) => key).filter((key) => key in published.rules);
+  const addedOrEdited = rows.filter(({ key, rule }) => !isSame(rule, published.rules[key])).length;
+  const deleted = published.rules.length - kept.length;
+  const isReordered = kept.some((key, index) => key < (kept[index - 1] ?? key));
+  return addedOrEdited + deleted + Number(isReordered) + Number(!isSame(statusMap, published.statusMap));
+}
+
+const MAX_NAME_CHARS = 80;
+
+/** A rule is named after its condition until the admin names it. */
+export function withCondition(rule: RuleInput, when: Condition, fields: readonly Choice[]): RuleInput {
+  const nameOf = (condition: Condition): string => describeCondition(condition, fields).slice(0, MAX_NAME_CHARS).trim();
+  const hasOwnName = rule.when !== undefined && rule.name !== nameOf(rule.when);
+  return { ...rule, when, name: hasOwnName ? rule.name : nameOf(when) };
+}

@@ -1,0 +1,98 @@
+import Button from '@atlaskit/button/new';
+import AddIcon from '@atlaskit/icon/core/add';
+import type { ReactElement, ReactNode } from 'react';
+import type { TableView } from '../../../../../src/assignments/api/contract';
+import { newCondition } from '../../form/condition';
+import { Empty } from '../../ui/feedback';
+import { Notice } from '../notice';
+import { NoPools, type PoolList } from '../pools/pool-chooser';
+import { catchAllFor, draftOf, withCondition } from './draft';
+import { RoutingSwitch } from './routing-switch';
+import { RuleList } from './rule-list';
+import styles from './rules.module.css';
+import { StatusMap } from './status-map';
+import type { TableEditor } from './table-editor';
+import { Versions } from './versions';
+import { describeFault } from './words';
+
+type Props = { view: TableView; editor: TableEditor; list: PoolList };
+
+export function Rules({ view, editor, list }: Props): ReactElement {
+  const { draft, faults, warnings } = editor;
+  const space = view.space.key;
+  const last = draft.rows.at(-1)?.rule;
+  if (last === undefined) return <NoRules view={view} editor={editor} list={list} />;
+
+  const isGeneral = ({ field }: { field: string }): boolean => !field.startsWith('rules[');
+  const add = (): void =>
+    editor.addRule(withCondition(catchAllFor(last.pool), newCondition('type'), []), draft.rows.length - 1);
+  return (
+    <>
+      <RoutingSwitch space={view.space} />
+      {faults
+        .filter(isGeneral)
+        .map(describeFault)
+        .map((text) => (
+          <Notice key={text} text={text} isFault />
+        ))}
+      {warnings.filter(isGeneral).map(({ text }) => (
+        <Notice key={text} text={text} />
+      ))}
+      <CheckFailure check={editor.check} />
+      <RuleList space={space} editor={editor} pools={list.pools} />
+      <Button appearance="subtle" iconBefore={AddIcon} onClick={add}>
+        Add rule
+      </Button>
+      <div className={styles.folds}>
+        <StatusMap
+          statuses={view.statuses}
+          map={draft.statusMap}
+          onChange={(statusMap) => editor.edit({ ...draft, statusMap })}
+        />
+        {view.saved === undefined ? null : (
+          <Versions
+            space={space}
+            latest={view.saved}
+            hasDraft={editor.changes > 0}
+            restore={(table) => editor.replace(draftOf(table))}
+          />
+        )}
+      </div>
+    </>
+  );
+}
+
+function NoRules({
+  view,
+  editor,
+  list: {
+    pools: [pool],
+    mayCreate,
+  },
+}: Props): ReactElement {
+  const begin = (poolId: string): void => editor.addRule(catchAllFor(poolId), 0);
+  if (pool === undefined) return <NoPools mayCreate={mayCreate} onCreated={begin} />;
+  return (
+    <Empty
+      title={`No routing in ${view.space.name} yet`}
+      action={
+        <Button appearance="primary" onClick={() => begin(pool.id)}>
+          Set up routing
+        </Button>
+      }
+    >
+      Rules offer each new work item to the right person. Nothing changes until you publish them.
+    </Empty>
+  );
+}
+
+function CheckFailure({ check: { data, isError, refetch } }: Pick<TableEditor, 'check'>): ReactNode {
+  if (data?.ok === false) return <Notice text={data.error} isFault />;
+  return isError ? (
+    <Notice text="Couldn’t check the rules.">
+      <Button spacing="compact" onClick={() => refetch()}>
+        Try again
+      </Button>
+    </Notice>
+  ) : null;
+}

@@ -1,0 +1,54 @@
+import type { ReactElement } from 'react';
+import type { TableInput, TableView } from '../../../../../src/assignments/api/contract';
+import form from '../../form/form.module.css';
+import { type Option, SelectField } from '../../ui/field';
+import { Fold } from '../../ui/fold';
+
+type Overrides = TableInput['statusMap'];
+type Progress = Overrides[string];
+type Status = TableView['statuses'][number];
+
+const PROGRESSES: readonly Option<Progress>[] = [
+  { value: 'to-do', label: 'Not started' },
+  { value: 'in-progress', label: 'In progress' },
+  { value: 'blocked', label: 'Blocked' },
+  { value: 'closed', label: 'Closed' },
+];
+
+const BY_CATEGORY: Record<Status['category'], Progress> = {
+  new: 'to-do',
+  indeterminate: 'in-progress',
+  done: 'closed',
+};
+
+type Props = { statuses: readonly Status[]; map: Overrides; onChange: (map: Overrides) => void };
+
+export function StatusMap({ statuses, map, onChange }: Props): ReactElement {
+  const progressOf = ({ id, category }: Status, overrides: Overrides): Progress =>
+    overrides[id] ?? BY_CATEGORY[category];
+  const differing = (overrides: Overrides): readonly Status[] =>
+    statuses.filter((status) => progressOf(status, overrides) !== BY_CATEGORY[status.category]);
+  /** Drops what the category says anyway, and statuses that the space no longer has. */
+  const change = (next: Overrides): void =>
+    onChange(Object.fromEntries(differing(next).map((status) => [status.id, progressOf(status, next)])));
+  const exceptions = differing(map)
+    .map(({ name }) => name)
+    .join(', ');
+  return (
+    <Fold title="Statuses" note={`Follow Jira’s categories${exceptions && `, except ${exceptions}`}`}>
+      <p className="secondary">Closed work doesn’t count toward capacity. Flagged work counts as blocked.</p>
+      <div className={form.columns}>
+        {statuses.map((status) => (
+          <SelectField
+            key={status.id}
+            label={status.name}
+            isSearchable={false}
+            options={PROGRESSES}
+            value={progressOf(status, map)}
+            onChange={(progress) => change({ ...map, [status.id]: progress })}
+          />
+        ))}
+      </div>
+    </Fold>
+  );
+}

@@ -1,0 +1,98 @@
+import { type UseQueryResult, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import type { Answer } from '../../../../../src/app/contract';
+import type { RoutingCheck, RuleInput, TableInput, TableView } from '../../../../../src/assignments/api/contract';
+import { queries, query, useChange, type Value } from '../../api';
+import { remainingFaults } from '../../form/part';
+import { useUnsaved } from '../../frame/navigation';
+import { countChanges, draftOf, type TableDraft, tableOf, unusedKey } from './draft';
+
+export type TableEditor = RoutingCheck & {
+  draft: TableDraft;
+  table: TableInput;
+  changes: number;
+  /** The key of the rule whose form is open. */
+  openKey: number | undefined;
+  check: UseQueryResult<Answer<RoutingCheck>>;
+  save: ReturnType<typeof useChange<'routing/save'>>;
+  /** For edits that move no rule. They are checked when the form closes, because each check asks Jira. */
+  edit: (draft: TableDraft) => void;
+  /** Replaces the draft and checks it. */
+  replace: (draft: TableDraft) => void;
+  openRule: (key: number | undefined) => void;
+  /** Inserts a rule and opens its form. */
+  addRule: (rule: RuleInput, index: number) => void;
+  discard: () => void;
+  publish: (options?: { overwrites: boolean }) => void;
+};
+
+type State = {
+  /** The version that the draft started from. */
+  base: TableView;
+  draft: TableDraft;
+  /** The table that the problems on the page belong to. */
+  checked?: TableInput;
+  openKey?: number;
+};
+
+const startFrom = (base: TableView): State => ({ base, draft: draftOf(base.table), checked: base.table });
+
+export function useTableEditor(latest: TableView): TableEditor {
+  const [state, setState] = useState(() => startFrom(latest));
+  const { base, draft, checked, openKey } = state;
+  const space = latest.space.key;
+  const table = tableOf(draft);
+  const changes = countChanges(base.table, draft);
+  useUnsaved(changes > 0);
+
+  const checkOf = (checking: TableInput): ReturnType<typeof query<'routing/check'>> =>
+    query('routing/check', { space, table: checking });
+  const check = useQuery({ ...checkOf(checked ?? table), enabled: Boolean(checked?.rules.length), staleTime: 60_000 });
+  const save = useChange('routing/save', {
+    done: 'The rules are published',
+    outdates: ['routing/spaces', 'routing/versions', 'pools/list'],
+  });
+  const found = checked !== undefined && check.data?.ok ? check.data.value : { faults: [], warnings: [] };
+  const remember = (about: TableInput, value: RoutingCheck): void =>
+    void queries.setQueryData(checkOf(about).queryKey, { ok: true, value });
+
+  function showAnswer(answer: Answer<Value<'routing/save'>>): void {
+    if (!answer.ok) {
+      if (answer.faults !== undefined) remember(table, { faults: answer.faults, warnings: [] });
+      setState((present) => ({ ...present, checked: tableOf(present.draft) }));
+      if (answer.field === 'version') void queries.invalidateQueries({ queryKey: ['routing/get'] });
+      return;
+    }
+    remember(answer.value.table, { faults: [], warnings: answer.value.warnings });
+    queries.setQueryData(query('routing/get', { space }).queryKey, answer);
+    // Edits made while the answer was on its way stay a draft.
+    setState((present) => (present.draft === draft ? startFrom(answer.value) : { ...present, base: answer.value }));
+  }
+
+  return {
+    draft,
+    table,
+    changes,
+    openKey,
+    check,
+    save,
+    faults: remainingFaults(found.faults, checked, table),
+    warnings: remainingFaults(found.warnings, checked, table),
+    edit: (next) => setState({ ...state, draft: next }),
+    replace: (next) => setState({ base, draft: next, checked: tableOf(next) }),
+    openRule: (key) => setState({ ...state, openKey: key, checked: table }),
+    addRule(rule, index) {
+      const key = unusedKey(draft.rows);
+      setState({ base, draft: { ...draft, rows: draft.rows.toSpliced(index, 0, { key, rule }) }, openKey: key });
+    },
+    discard() {
+      save.reset();
+      setState(startFrom(latest));
+    },
+    publish: (options) =>
+      save.mutate(
+        { space, version: (options?.overwrites ? latest : base).space.version, table },
+        { onSuccess: showAnswer },
+      ),
+  };
+}

@@ -1,0 +1,38 @@
+import { useQuery } from '@tanstack/react-query';
+import { readJira } from '../../api';
+import { factOfField } from '../../form/condition';
+import type { Vocabulary } from '../../form/condition-field';
+import type { Option } from '../../ui/field';
+
+const COMPONENTS = factOfField('components');
+
+const RULE_FACTS: readonly Option[] = [
+  { value: 'type', label: 'Type' },
+  { value: 'priority', label: 'Priority' },
+  { value: COMPONENTS, label: 'Components' },
+  { value: 'label', label: 'Label' },
+];
+
+/** What conditions in a space can be about. If Jira doesn't answer, values can still be typed. */
+export function useVocabulary(space: string): Vocabulary {
+  const { data: values = {} } = useQuery({
+    queryKey: ['vocabulary', space],
+    queryFn: () => readValues(space),
+    staleTime: 5 * 60_000,
+  });
+  return { facts: RULE_FACTS, values };
+}
+
+async function readValues(space: string): Promise<Vocabulary['values']> {
+  const [project, priorities] = await Promise.all([
+    readJira(`/rest/api/3/project/${encodeURIComponent(space)}`),
+    readJira('/rest/api/3/priority'),
+  ]);
+  const { issueTypes, components } = Object(project);
+  return { type: namesIn(issueTypes), priority: namesIn(priorities), [COMPONENTS]: namesIn(components) };
+}
+
+const namesIn = (list: unknown): readonly string[] | undefined =>
+  Array.isArray(list)
+    ? list.map((each): unknown => Object(each).name).filter((name) => typeof name === 'string')
+    : undefined;

@@ -1,0 +1,21 @@
+import type { ComponentType } from 'react';
+import { AdminsOnly } from '../frame/admins-only';
+import { Frame, type Page } from '../frame/frame';
+import { localRoutes } from '../frame/navigation';
+import { SpaceRouting } from './space-routing';
+
+/** Routing in the settings of one space, for its admins. */
+export function spacePageOf(space: string): ComponentType {
+  const routes = localRoutes();
+  const page: Page = {
+    route: 'routing',
+    title: 'Routing',
+    hasOwnHeading: true,
+    load: async () => () => <SpaceRouting space={space} />,
+  };
+  return () => (
+    <AdminsOnly space={space}>
+      <Frame pages={[page]} routes={routes} />
+    </AdminsOnly>
+  );
+}

@@ -1,0 +1,80 @@
+import { useQuery } from '@tanstack/react-query';
+import { type ReactElement, type ReactNode, useState } from 'react';
+import type { TableView } from '../../../../src/assignments/api/contract';
+import { query, useAnswer } from '../api';
+import { PageHeading } from '../frame/page-heading';
+import { Answered } from '../ui/feedback';
+import { Tabs } from '../ui/tab-list';
+import { BackTest } from './back-test/back-test';
+import { OnCall } from './on-call/on-call';
+import { Pool } from './pools/pool';
+import { PoolChooser, type PoolList } from './pools/pool-chooser';
+import { PublishButtons, PublishOutcome } from './rules/publish';
+import { Rules } from './rules/rules';
+import { useTableEditor } from './rules/table-editor';
+
+const TABS = [
+  { id: 'rules', label: 'Rules' },
+  { id: 'pools', label: 'Pools' },
+  { id: 'on-call', label: 'On call' },
+  { id: 'test', label: 'Test' },
+];
+
+type Props = { space: string; chooser?: ReactNode };
+
+export function SpaceRouting({ space, chooser }: Props): ReactElement {
+  // A draft must not start from a cached version.
+  const table = useQuery({ ...query('routing/get', { space }), gcTime: 0, staleTime: Number.POSITIVE_INFINITY });
+  const pools = useAnswer('pools/list', { space });
+  return (
+    <>
+      {table.data?.ok && pools.data?.ok ? null : <PageHeading title={`Routing in ${space}`}>{chooser}</PageHeading>}
+      <Answered query={table} what="the rules">
+        {(view) => (
+          <Answered query={pools} what="the pools">
+            {(list) => <SpaceTabs view={view} list={list} chooser={chooser} />}
+          </Answered>
+        )}
+      </Answered>
+    </>
+  );
+}
+
+type TabsProps = { view: TableView; list: PoolList; chooser: ReactNode };
+
+/** The draft lives above the tabs, so that it can be tested, and a pool added, before it is published. */
+function SpaceTabs({ view, list, chooser }: TabsProps): ReactElement {
+  const [tab, setTab] = useState('rules');
+  const [poolId, choosePool] = useState(view.table.rules[0]?.pool);
+  const editor = useTableEditor(view);
+  const space = view.space.key;
+  const choice = { list, space, poolId, choosePool };
+  const showRules = (): void => setTab('rules');
+  return (
+    <>
+      <PageHeading title={`Routing in ${space}`}>
+        {chooser}
+        <PublishButtons editor={editor} showRules={showRules} />
+      </PageHeading>
+      <PublishOutcome editor={editor} />
+      <Tabs label="Routing" tabs={TABS} open={tab} onOpen={setTab}>
+        {tab === 'rules' ? <Rules view={view} editor={editor} list={list} /> : null}
+        {tab === 'pools' ? (
+          <PoolChooser {...choice}>{(id) => <Pool id={id} space={space} mayArchive={list.mayCreate} />}</PoolChooser>
+        ) : null}
+        {tab === 'on-call' ? <PoolChooser {...choice}>{(id) => <OnCall poolId={id} />}</PoolChooser> : null}
+        {tab === 'test' ? (
+          <BackTest
+            space={space}
+            table={editor.table}
+            isDraft={editor.changes > 0}
+            showRules={() => {
+              editor.openRule(undefined);
+              showRules();
+            }}
+          />
+        ) : null}
+      </Tabs>
+    </>
+  );
+}

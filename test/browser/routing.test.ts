@@ -1,0 +1,124 @@
+import type { Page } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
+import { accountId } from '../../sandbox/world/world';
+import type { TableView } from '../../src/app/contract';
+import { type Checkout, openCheckout } from '../support/checkout';
+import { accepted } from '../support/story';
+import { addressOf, choose, pageForEach, press } from './page';
+
+let checkout: Checkout;
+const opened = pageForEach({
+  path: '/mail',
+  async open() {
+    checkout = await openCheckout({ port: 0, log: () => undefined });
+    return checkout.sandbox;
+  },
+});
+
+async function open(module: string, by: string, { route = '', ...query }: Record<string, string> = {}): Promise<Page> {
+  await opened.page.goto(`${addressOf(module, opened.sandbox, by, query)}#/${route}`);
+  return opened.page;
+}
+
+describe('rules', () => {
+  const published = async (): Promise<TableView> =>
+    accepted(await checkout.call('ada', 'routing/get', { space: 'SHOP' }));
+
+  it('lets the admin of a space add a rule, fix its problems, test it and publish it', async () => {
+    const page = await open('space-routing', 'priya', { project: 'SHOP' });
+    const second = page.getByRole('listitem', { name: 'Rule 2' });
+    await press(page, 'Add rule');
+    await press(page, 'Publish');
+    await second.getByText('Condition must name at least one value.').waitFor();
+    await choose(page, 'Values', 'Bug');
+
+    await page.getByRole('button', { name: 'Move rule 2' }).press('ArrowUp');
+    await second.getByText('Never runs').waitFor();
+    expect(await page.locator(':focus').getAttribute('aria-label')).toBe('Move rule 1');
+    await press(page, 'Move above rule 1');
+    await page.getByRole('tab', { name: 'Test' }).click();
+    await page.getByText('This only tests your draft').waitFor();
+    expect((await published()).space.version).toBe(1);
+    await press(page, 'Publish');
+
+    await page.getByText('Version 2, published by Priya Nair').waitFor();
+    expect((await published()).table.rules).toMatchObject([{ strategy: 'on-call' }, { name: 'Type is Bug' }, {}]);
+  });
+
+  it('keeps a draft when routing is stopped, and asks before it replaces what another admin published', async () => {
+    const page = await open('administration', 'ada', { route: 'routing' });
+    await press(page, 'More actions for rule 1');
+    await page.keyboard.press('End');
+    await page.keyboard.press('Enter');
+    const { table } = await published();
+    const rules = table.rules.map((rule) => ({ ...rule, acceptMinutes: 45 }));
+    accepted(await checkout.call('priya', 'routing/save', { space: 'SHOP', version: 1, table: { ...table, rules } }));
+    await press(page, 'Stop routing');
+    await page.getByRole('dialog').getByRole('button', { name: 'Stop routing' }).click();
+    await page.getByRole('button', { name: 'Resume routing' }).waitFor();
+
+    await press(page, 'Publish');
+    await press(page, 'Replace their rules');
+
+    await page.getByText('Version 3, published by Ada Brook').waitFor();
+    expect(await published()).toMatchObject({ space: { isOn: false }, table: { rules: table.rules.slice(1) } });
+  });
+});
+
+describe('My pools', () => {
+  it('lets the lead edit a member and set them away, which colleagues see as not available', async () => {
+    accepted(await checkout.editPool({ lead: accountId('lena') }));
+    const page = await open('my-approvals', 'lena', { route: 'pools' });
+    const tom = page.getByRole('listitem', { name: 'Tom Okafor' });
+    await press(page, 'More actions for Tom Okafor');
+    await page.getByRole('menuitem', { name: 'Edit' }).press('Enter');
+    await page.getByLabel('Share of work').fill('25');
+    await press(page, 'Save');
+    await tom.getByText('0 of 2 open').waitFor();
+    await press(page, 'More actions for Tom Okafor');
+    await page.getByRole('menuitem', { name: 'Set away' }).press('Enter');
+    await press(page, 'Set away');
+    await tom.getByText('Away, back').waitFor();
+
+    await open('my-approvals', 'ines', { route: 'pools' });
+
+    await tom.getByText('Not available').waitFor();
+    expect(await page.getByRole('button').count()).toBe(0);
+  });
+
+  it('opens the schedule that a message links to', async () => {
+    const page = await open('my-approvals', 'sam', { route: `pools/${checkout.pool}/on-call` });
+
+    await page.getByRole('heading', { name: 'You’re on call' }).waitFor();
+  });
+});
+
+describe('an assignment', () => {
+  const BUG = { summary: 'Voucher is applied twice', issuetype: { name: 'Bug' }, priority: { name: 'Highest' } };
+
+  it('is explained, accepted and handed over in the panel, then accepted in My approvals', async () => {
+    const id = await checkout.createItem(accountId('ben'), BUG);
+    const issueKey = checkout.sandbox.jira.workItem(id)?.key ?? '';
+    await checkout.sandbox.travel(10_000);
+    const page = await open('approval-context', 'sam', { issueKey });
+    await page.getByText('Why Sam Reyes?').click();
+    expect(await page.getByRole('list', { name: 'Candidates' }).getByRole('listitem').count()).toBe(5);
+    await press(page, 'Accept');
+    await page.getByText('You’re the assignee').waitFor();
+
+    await press(page, 'Reassign…');
+    await choose(page, 'Offer it to', 'A specific person');
+    await choose(page, 'Person', 'Tom');
+    await page.getByLabel('Reason').fill('Tom wrote this part');
+    await press(page, 'Reassign');
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    await checkout.sandbox.travel(10_000);
+    await page.getByText('Waiting for Tom Okafor to accept').waitFor();
+
+    await open('my-approvals', 'tom');
+    await press(page, `Accept ${issueKey}`);
+    await page.getByText('You accepted').waitFor();
+    await checkout.sandbox.travel(10_000);
+    expect(checkout.sandbox.jira.workItem(issueKey)?.assignee).toBe(accountId('tom'));
+  });
+});

@@ -1,0 +1,86 @@
+import { describe, expect, it } from 'vitest';
+import type { TableInput } from '../../src/assignments/api/contract';
+import type { Condition } from '../../src/subjects/core/condition';
+import { describeCondition } from '../../static/app/src/form/describe-condition';
+import { namedIn, newPool, withEntryFor, withNamed } from '../../static/app/src/routing/pools/pool-draft';
+import {
+  catchAllFor,
+  countChanges,
+  draftOf,
+  unusedKey,
+  withCondition,
+  withRuleMoved,
+} from '../../static/app/src/routing/rules/draft';
+
+const is = (fact: string, ...values: string[]): Condition => ({ op: 'is', fact, values });
+const BUG = is('type', 'Bug');
+const HIGH = is('priority', 'High');
+
+describe('a condition in words', () => {
+  it.each<[string, Condition]>([
+    ['Type is Bug or Task', is('type', 'Bug', 'Task')],
+    ['Type is not Bug', { op: 'not', of: BUG }],
+    ['Label is a, b, c, d, or 2 others', is('label', ...'abcdef')],
+    ['Cost has no value', { op: 'not', of: { op: 'exists', fact: 'field:cost' } }],
+    ['Cost is not below 5', { op: 'not', of: { op: 'below', fact: 'field:cost', value: 5 } }],
+    [
+      'Type is Bug and (Priority is High or Label is vip)',
+      { op: 'all', of: [BUG, { op: 'any', of: [HIGH, is('label', 'vip')] }] },
+    ],
+    ['not (Type is Bug and Priority is High)', { op: 'not', of: { op: 'all', of: [BUG, HIGH] } }],
+  ])('reads “%s”', (text, condition) => {
+    expect(describeCondition(condition, [{ id: 'cost', name: 'Cost' }])).toBe(text);
+  });
+});
+
+describe('a draft of rules', () => {
+  const rest = catchAllFor('checkout');
+  const bugs = withCondition(rest, BUG, []);
+  const published: TableInput = { rules: [bugs, withCondition(rest, HIGH, []), rest], statusMap: {} };
+  const draft = draftOf(published);
+  const { rows } = draft;
+
+  it.each([
+    ['nothing', 0, {}],
+    ['a new order', 1, { rows: withRuleMoved(rows, 0, 1) }],
+    [
+      'an added rule, but not the rules that it pushes down,',
+      1,
+      { rows: [{ key: unusedKey(rows), rule: bugs }, ...rows] },
+    ],
+    ['a deleted rule and a mapped status', 2, { rows: rows.slice(1), statusMap: { 3: 'blocked' as const } }],
+    ['a rule that was deleted and entered again', 0, { rows: rows.with(0, { key: -1, rule: bugs }) }],
+  ])('counts %s as %i', (_, changes, edit) => {
+    expect(countChanges(published, { ...draft, ...edit })).toBe(changes);
+  });
+
+  it.each([
+    [1, 2],
+    [2, 0],
+    [0, -1],
+  ])('refuses the move from index %i to %i', (from, to) => {
+    expect(withRuleMoved(rows, from, to)).toEqual(rows);
+  });
+
+  it('names a rule after its condition until the admin names it', () => {
+    expect(withCondition(bugs, HIGH, []).name).toBe('Priority is High');
+    expect(withCondition({ ...bugs, name: 'Urgent' }, HIGH, []).name).toBe('Urgent');
+  });
+});
+
+describe('a draft of a pool', () => {
+  const sam = { id: 'sam', skills: ['Finnish'], sharePercent: 50 };
+  const pool = withEntryFor({ ...newPool(undefined), people: [sam] }, 'tom');
+
+  it('describes a member of a group without adding them by name', () => {
+    expect(namedIn(pool)).toEqual(['sam']);
+  });
+
+  it('keeps the entries of people who stay and of members of groups', () => {
+    expect(withNamed(pool, ['sam', 'ines']).people).toMatchObject([sam, { id: 'ines' }, { id: 'tom', viaGroup: true }]);
+  });
+
+  it('keeps one entry when a member of a group is added by name', () => {
+    expect(withNamed(pool, ['tom']).people).toEqual([{ id: 'tom', skills: [], sharePercent: 100 }]);
+  });
+});
