@@ -5,6 +5,7 @@ import * as chat from './chat';
 import { openConversation } from './conversations';
 import { listUsers, lookupByEmail, userInfo } from './people';
 import { PER_MINUTE } from './rates';
+import { createUserGroup, listUserGroups, setUserGroupMembers } from './user-groups';
 import { openView, publishView, pushView, updateView } from './views';
 
 export type Method = {
@@ -37,6 +38,12 @@ export const METHODS: ReadonlyMap<string, Method> = new Map([
   ['conversations.members', { scopes: READ, perMinute: tier4, takesJson: false, run: membersOf }],
   ['conversations.open', { scopes: OPEN, perMinute: tier3, takesJson: true, run: openConversation }],
   ['team.info', { scopes: ['team:read'], perMinute: tier3, takesJson: true, run: teamInfo }],
+  ['usergroups.create', { scopes: ['usergroups:write'], perMinute: tier2, takesJson: true, run: createUserGroup }],
+  ['usergroups.list', { scopes: ['usergroups:read'], perMinute: tier2, takesJson: false, run: listUserGroups }],
+  [
+    'usergroups.users.update',
+    { scopes: ['usergroups:write'], perMinute: tier2, takesJson: true, run: setUserGroupMembers },
+  ],
   ['users.conversations', { scopes: READ, perMinute: tier2, takesJson: false, run: conversationsOf }],
   ['users.info', { scopes: ['users:read'], perMinute: tier4, takesJson: false, run: userInfo }],
   ['users.list', { scopes: ['users:read'], perMinute: tier2, takesJson: false, run: listUsers }],

@@ -66,6 +66,8 @@ export const SCOPE_DESCRIPTIONS: Readonly<Record<string, string>> = {
   'mpim:write': 'Start group direct messages with people',
   'reactions:read': 'View emoji reactions in conversations that it is in',
   'team:read': 'View the name, e-mail domain and icon of the workspace',
+  'usergroups:read': 'View user groups in the workspace',
+  'usergroups:write': 'Create and manage user groups',
   'users:read': 'View people in the workspace',
   'users:read.email': 'View e-mail addresses of people in the workspace',
 };

@@ -67,3 +67,13 @@ export type ResponseUrl = {
 
 /** An installation for a whole organization, started in `team`. */
 export type OrganizationInstall = { token: string; team: string; scopes: readonly string[] };
+
+/** As the web API returns it. */
+export type UserGroup = {
+  id: string;
+  team_id: string;
+  name: string;
+  handle: string;
+  description: string;
+  users: readonly string[];
+};

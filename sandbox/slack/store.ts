@@ -3,7 +3,7 @@ import type { SandboxClock } from '../clock';
 import type { Documents } from '../documents';
 import type { Workspace } from '../world/world';
 import type { Channel, SlackMessage, SlackView } from './model';
-import type { AppSettings, Code, OrganizationInstall, ResponseUrl, Trigger, WaitingEvent } from './records';
+import type { AppSettings, Code, OrganizationInstall, ResponseUrl, Trigger, UserGroup, WaitingEvent } from './records';
 
 export type Member = Workspace['members'][number];
 /** A member of this workspace, or of another one that shares a channel. */
@@ -26,6 +26,7 @@ export function createStore(documents: Documents, clock: SandboxClock) {
   const events = documents.collection<WaitingEvent>('slack-event');
   const formerSecrets = documents.collection<{ until: number }>('slack-former-secret');
   const settings = documents.collection<Partial<AppSettings>>('slack-app');
+  const userGroups = documents.collection<UserGroup>('slack-user-group');
   const messagesOf = (team: string) => documents.collection<SlackMessage>(`slack-message:${team}`);
 
   const nextId = (prefix: string) =>
@@ -64,7 +65,7 @@ export function createStore(documents: Documents, clock: SandboxClock) {
     for (const { teamId } of workspaces.all()) messagesOf(teamId).clear();
     const all = [
       ...[workspaces, organizations, revoked, channels, directMessages, rates, counts],
-      ...[views, triggers, responseUrls, codes, events, settings, formerSecrets],
+      ...[views, triggers, responseUrls, codes, events, settings, formerSecrets, userGroups],
     ];
     for (const collection of all) collection.clear();
   }
@@ -117,6 +118,7 @@ export function createStore(documents: Documents, clock: SandboxClock) {
     events,
     settings,
     formerSecrets,
+    userGroups,
     putChannel,
     rates,
     counts,

@@ -8,6 +8,8 @@ const SCOPES = [
   'groups:read',
   'channels:join',
   'commands',
+  'usergroups:read',
+  'usergroups:write',
 ];
 
 const BOT = 'U0BATON01';

@@ -12,7 +12,7 @@ import {
   question,
   TEAM,
 } from '../sandbox/slack/given-slack';
-import { readContract } from '../support/contracts';
+import { readContract, UNDESCRIBED_METHODS } from '../support/contracts';
 
 type Documented = {
   methods: Record<
@@ -43,9 +43,10 @@ describe.skipIf(methods === undefined || tiers === undefined)(
       const documented = methods?.[name];
       const perMinute = { Tier1: 1, Tier2: 20, Tier3: 50, Tier4: 100 }[tiers?.[name] ?? ''] ?? expect.any(Number);
 
+      expect(method.perMinute).toEqual(perMinute);
+      if (UNDESCRIBED_METHODS.includes(name)) return;
       expect([...method.scopes].sort()).toEqual([...(documented?.scope.bot ?? [])].sort());
       expect(method.takesJson).toBe(documented?.json_input_supported === true);
-      expect(method.perMinute).toEqual(perMinute);
     });
 
     it('the members of each answer', async () => {

@@ -13,3 +13,6 @@ export function readContract(path: string): unknown | undefined {
   process.stderr.write(`skipped: the contract ${path} is not in CONTRACTS_DIR\n`);
   return undefined;
 }
+
+/** Slack methods that `slack/methods.json` does not describe. Only their rate limits can be checked. */
+export const UNDESCRIBED_METHODS: readonly string[] = ['usergroups.create', 'usergroups.users.update'];

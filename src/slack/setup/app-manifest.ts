@@ -18,12 +18,17 @@ export const SCOPES: readonly { readonly scope: string; readonly why: string }[]
   { scope: 'groups:read', why: 'Does the same for the private channels that Baton was invited to.' },
   { scope: 'channels:join', why: 'Joins a public channel that an administrator has chosen.' },
   { scope: 'commands', why: 'Adds the command /baton.' },
+  { scope: 'usergroups:read', why: 'Optional. Finds the user group of a pool’s person on call.' },
+  { scope: 'usergroups:write', why: 'Optional. Creates that group and keeps the person on call in it.' },
 ];
+
+/** The person who installs the app may leave these out. */
+const OPTIONAL_SCOPES = ['usergroups:read', 'usergroups:write'];
 
 export const scopeNames = (): readonly string[] => SCOPES.map(({ scope }) => scope);
 
 export const missingScopes = (granted: readonly string[]): readonly string[] =>
-  scopeNames().filter((scope) => !granted.includes(scope));
+  scopeNames().filter((scope) => !granted.includes(scope) && !OPTIONAL_SCOPES.includes(scope));
 
 const EVENTS = ['app_home_opened', 'app_uninstalled', 'tokens_revoked', 'channel_id_changed', 'channel_shared'];
 
@@ -48,7 +53,7 @@ export function appManifest({ interactions, events, commands, oauth }: SlackAddr
         },
       ],
     },
-    oauth_config: { redirect_urls: [oauth], scopes: { bot: scopeNames() } },
+    oauth_config: { redirect_urls: [oauth], scopes: { bot: scopeNames(), bot_optional: OPTIONAL_SCOPES } },
     settings: {
       event_subscriptions: { request_url: events, bot_events: EVENTS },
       interactivity: { is_enabled: true, request_url: interactions },

@@ -77,6 +77,24 @@ export function createSlackClient(
       return readOrThrow(shapes.channelMembers, answer, 'conversations.members');
     },
 
+    async listUserGroups(): Promise<readonly shapes.SlackUserGroup[]> {
+      return readOrThrow(shapes.userGroups, await read('usergroups.list'), 'usergroups.list').usergroups;
+    },
+
+    /** Safe to repeat, because Slack refuses a second group with the same name. */
+    async createUserGroup(group: {
+      name: string;
+      handle: string;
+      description: string;
+    }): Promise<shapes.SlackUserGroup> {
+      const answer = await call('usergroups.create', group, 'repeatable');
+      return readOrThrow(shapes.oneUserGroup, answer, 'usergroups.create').usergroup;
+    },
+
+    async setUserGroupMembers(usergroup: string, users: readonly SlackUserId[]): Promise<void> {
+      await call('usergroups.users.update', { usergroup, users: users.join() }, 'repeatable');
+    },
+
     whoAmI: async () => readOrThrow(shapes.identity, await read('auth.test'), 'auth.test'),
 
     /** Whether the token is now invalid; it may have been before. */

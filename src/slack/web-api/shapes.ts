@@ -160,3 +160,8 @@ export const identity = z.lazy(() =>
 );
 
 export const revoked = z.object({ revoked: z.boolean() });
+
+const userGroup = z.lazy(() => z.object({ id: z.string(), handle: textOrNone, description: textOrNone }));
+export type SlackUserGroup = z.output<typeof userGroup>;
+export const oneUserGroup = z.lazy(() => z.object({ usergroup: userGroup }));
+export const userGroups = z.lazy(() => z.object({ usergroups: z.array(userGroup) }));

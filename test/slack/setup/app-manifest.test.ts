@@ -47,7 +47,10 @@ it('sends each kind of request to its own address', () => {
 });
 
 it('asks for exactly the explained scopes', () => {
-  expect(MANIFEST.oauth_config.scopes).toEqual({ bot: scopeNames() });
+  expect(MANIFEST.oauth_config.scopes).toEqual({
+    bot: scopeNames(),
+    bot_optional: ['usergroups:read', 'usergroups:write'],
+  });
   expect(new Set(scopeNames()).size).toBe(SCOPES.length);
   expect(SCOPES.every(({ why }) => /^[A-Z].*\.$/.test(why))).toBe(true);
 });
@@ -76,4 +79,5 @@ it.each(MANIFEST.settings.event_subscriptions.bot_events)('subscribes to %s, whi
 
 it('lists the missing scopes', () => {
   expect(missingScopes([...scopeNames().slice(1), 'dnd:read'])).toEqual(['chat:write']);
+  expect(missingScopes(scopeNames().filter((scope) => !scope.startsWith('usergroups:')))).toEqual([]);
 });
