@@ -10,6 +10,7 @@ import { createPanelApi } from '../assignments/api/panel';
 import { createRights } from '../assignments/api/rights';
 import { routingChangeWords } from '../assignments/definition/changes';
 import { createScheduleCalls } from '../assignments/schedule/api/calls';
+import { describeScheduleRows, scheduleChangeWords } from '../assignments/schedule/history';
 import type { Confluence } from '../atlassian/confluence';
 import type { Jira } from '../atlassian/jira';
 import type { OwnSettings } from '../delivery/digest/settings';
@@ -23,6 +24,7 @@ import type { Ports } from '../ports';
 import { createAccess } from '../settings/access';
 import { type Administrator, forAdministrators } from '../settings/administrator';
 import { createApiTokens } from '../settings/api-token';
+import type { EngineSettings } from '../settings/engine';
 import { createHistory } from '../settings/history';
 import { createOwnDigest } from '../settings/own-digest';
 import { createOwnLink } from '../settings/own-link';
@@ -79,6 +81,7 @@ export function createDesk(ports: Ports, parts: Parts) {
   const scheduleCalls = createScheduleCalls({
     ...ports,
     ...parts.onCall,
+    pools: parts.routing.pools,
     jira,
     profiles: people.profiles,
     rights: createRights(jira),
@@ -99,12 +102,20 @@ export function createDesk(ports: Ports, parts: Parts) {
   } satisfies Served<UserApi, Viewer>;
 
   const settings = createApprovalSettings(engine);
+  const describe: EngineSettings['describe'] = async (some) =>
+    new Map([...(await settings.describe(some)), ...(await describeScheduleRows(parts.routing.pools, some))]);
   const addressOf = async (id: AccountId) => (await jira.emails([id]))?.get(id);
   const adminApi = forAdministrators(jira.isAdmin, {
     ...parts.slack,
     ...routingSettings,
     ...scheduleCalls,
-    ...createHistory({ rows, audit, words: WORDS, engine: settings, engineWords: [routingChangeWords] }),
+    ...createHistory({
+      rows,
+      audit,
+      words: WORDS,
+      engine: { describe },
+      engineWords: [routingChangeWords, scheduleChangeWords],
+    }),
     ...createAccess({
       mail: createMailAdmin({ ...ports, settings: parts.mailSettings, mail, addressOf }),
       tokens: createApiTokens(ports),

@@ -43,6 +43,17 @@ export function createLeftovers(store: Pick<Store, 'query'>): readonly Leftover[
       },
     },
     {
+      name: 'due-schedules',
+      queue: 'relay',
+      find: searchIndex(store, { entity: 'schedule', index: 'by-due' }, (id) => ({ id })),
+    },
+    {
+      name: 'owed-schedules',
+      queue: 'relay',
+      graceMs: LOST_KICK_MS,
+      find: searchIndex(store, { entity: 'schedule', index: 'by-owed' }, (id) => ({ id })),
+    },
+    {
       name: 'due-notifications',
       queue: 'delivery',
       async find(before, cursor) {

@@ -31,6 +31,7 @@ import { engineOf } from '../slack/engine';
 import type { SlackClient } from '../slack/web-api/client';
 import type { Pacing } from '../slack/web-api/rate-pacing';
 import type { Engine } from './engine';
+import type { OnCall } from './on-call';
 import type { PeopleParts } from './people';
 import type { Remarks } from './remarks';
 import type { Routing } from './routing';
@@ -48,6 +49,7 @@ type Parts = {
   linkKey: LinkKey;
   slackUserWith: PeopleParts['slackUserWith'];
   remarks: Remarks;
+  onCall: OnCall;
   trustOf: SlackIdentity['trustOf'];
 };
 
@@ -121,6 +123,7 @@ export function createNotifications(ports: Ports, parts: Parts) {
     { prefix: approvalButtons.prefix, notifier: ofApprovals },
     { prefix: assignmentButtons.prefix, notifier: ofAssignments },
     { prefix: bundleButtons.prefix, notifier: bundles },
+    { prefix: parts.onCall.inSlack.prefix, notifier: parts.onCall.notifierFor(delivery.tell) },
   ];
 
   /** Returns the function that relays each record of one task, whatever engines they belong to. */

@@ -1,21 +1,54 @@
-import type { Pools } from '../assignments/definition/pools';
 import type { ScheduleChanges } from '../assignments/schedule/schedule-changes';
-import type { Jira } from '../atlassian/jira';
-import type { Profiles } from '../people/profiles';
+import { scheduleButtons } from '../assignments/schedule/slack/buttons';
+import type { UserGroups } from '../assignments/schedule/slack/user-groups';
+import type { Notifier, Tell } from '../delivery/engine';
 import type { Ports } from '../ports';
 import { onDemand } from '../shared/lazily';
+import type { Connection, Connections } from '../slack/connections/connections';
+import type { SlackEngine } from '../slack/engine';
+import type { SlackClient } from '../slack/web-api/client';
 import type { Engine } from './engine';
+import type { PeopleParts } from './people';
+import type { Routing } from './routing';
 
-type Parts = Pick<Engine, 'delegations'> & { jira: Jira; profiles: Profiles };
+type Parts = {
+  engine: Pick<Engine, 'delegations'>;
+  people: Pick<PeopleParts, 'profiles' | 'directory' | 'pageUrl'>;
+  routing: () => Promise<Routing>;
+  connections: Connections;
+  clientOf: (connection: Connection) => SlackClient;
+};
 
-export type OnCall = { readonly pools: Pools; readonly changes: ScheduleChanges };
+export type OnCall = {
+  readonly changes: ScheduleChanges;
+  readonly userGroups: UserGroups;
+  readonly inSlack: SlackEngine;
+  notifierFor(tell: Tell): Notifier;
+};
 
 /** On-call schedules. Every part is loaded on demand. */
-export function createOnCall(ports: Ports, parts: Parts): OnCall {
-  const deps = { ...ports, ...parts };
-  const pools = onDemand(async () => (await import('../assignments/definition/pools')).createPools(deps));
+export function createOnCall(ports: Ports, { engine, people, routing, ...slack }: Parts): OnCall {
+  const pools = onDemand(async () => (await routing()).pools);
+  const deps = { ...ports, ...people, ...slack, pools, delegations: engine.delegations };
   const changes = onDemand(async () =>
-    (await import('../assignments/schedule/schedule-changes')).createScheduleChanges({ ...deps, pools }),
+    (await import('../assignments/schedule/schedule-changes')).createScheduleChanges(deps),
   );
-  return { pools, changes };
+  const userGroups = onDemand(async () =>
+    (await import('../assignments/schedule/slack/user-groups')).createUserGroups({ ...deps, changes }),
+  );
+  const { parse, run } = onDemand(async () =>
+    (await import('../assignments/schedule/slack/engine')).createSwapsInSlack(changes),
+  );
+  return {
+    changes,
+    userGroups,
+    // An inbox lists work items and pages, and a swap has neither.
+    inSlack: { ...scheduleButtons, entity: 'schedule', parse, run, inbox: async () => ({ tasks: [], requests: [] }) },
+    notifierFor: (tell) =>
+      onDemand(async () => {
+        const { createScheduleNotifier } = await import('../assignments/schedule/notify/notifier');
+        const { assignments } = await routing();
+        return createScheduleNotifier({ ...deps, changes, userGroups, assignments, tell });
+      }),
+  };
 }

@@ -58,12 +58,13 @@ export function createParts(ports: Ports, given: Given) {
     return { inboxOf: createInbox({ clock, rows, byIds, isHiddenFrom, openOf, changesAsked: remarks.changesAsked }) };
   });
 
-  const onCall = createOnCall(ports, { jira, profiles, delegations: engine.delegations });
+  const onCall = createOnCall(ports, { engine, people, routing, connections, clientOf });
 
   const { approvals } = engine;
   const engines = [
     createApprovalsInSlack({ clock, approvals, inboxOf, commentsOf: remarks.commentsIn }),
     ...createWorkInSlack(ports, { engine, people, rows, routing }),
+    onCall.inSlack,
   ];
 
   const refreshRow = ({ key, record }: Notification) => queue.push('delivery', { record, rows: [key] });
@@ -88,7 +89,7 @@ export function createParts(ports: Ports, given: Given) {
     const { createNotifications } = await import('./notifications');
     const slackParts = { connections, clientOf, pacing };
     const { trustOf } = people.trust;
-    const told = { remarks, trustOf, routing, slackUserWith: people.slackUserWith };
+    const told = { onCall, remarks, trustOf, routing, slackUserWith: people.slackUserWith };
     return createNotifications(ports, { engine, jira, rows, directory, ...slackParts, mail, linkKey, ...told });
   });
   const digests = lazily(async () => {
@@ -127,7 +128,7 @@ export function createParts(ports: Ports, given: Given) {
   const personalData = onDemand(async () => (await import('./privacy')).createPrivacy(ports, connections));
   const tasks = lazily(async () => {
     const { createTasks } = await import('./tasks');
-    return createTasks({ ports, engine, routing, notifications, bridge: given.slack, digests, personalData });
+    return createTasks({ ports, engine, routing, onCall, notifications, bridge: given.slack, digests, personalData });
   });
 
   return {

@@ -1,4 +1,5 @@
 import { approvalButtons } from '../approvals/slack/actions';
+import { scheduleButtons } from '../assignments/schedule/slack/buttons';
 import { assignmentButtons, bundleButtons } from '../assignments/slack/actions';
 import type { Ports } from '../ports';
 import { isExternal } from '../shared/brand';
@@ -20,7 +21,7 @@ export function createSlackBridge(ports: Ports, { parts, ...slack }: Given) {
   return createBridge({
     ...ports,
     ...slack,
-    buttons: [approvalButtons, assignmentButtons, bundleButtons],
+    buttons: [approvalButtons, assignmentButtons, bundleButtons, scheduleButtons],
     engines: async () => (await parts()).engines,
     find: async (token) => (await parts()).targets.find(token),
     enqueue: createEnqueue(queue),

@@ -15,6 +15,7 @@ import { parseSubjectEvent, subjectTask } from '../subjects/product-event';
 import type { DigestSender } from './digest';
 import type { Engine } from './engine';
 import type { Notifications } from './notifications';
+import type { OnCall } from './on-call';
 import type { Routing } from './routing';
 
 const accounts = z.array(z.pipe(z.string(), z.transform(toAccountId)));
@@ -59,6 +60,7 @@ export function createTasks({
   ports,
   engine,
   routing,
+  onCall,
   notifications,
   bridge,
   digests,
@@ -67,6 +69,7 @@ export function createTasks({
   ports: Ports;
   engine: Engine;
   routing: () => Promise<Routing>;
+  onCall: Pick<OnCall, 'changes'>;
   notifications: () => Promise<Notifications>;
   bridge: Pick<Bridge, 'runTask'>;
   digests: () => Promise<DigestSender>;
@@ -134,8 +137,10 @@ export function createTasks({
         return bridge.runTask(task.slack);
       case 'personal-data':
         return personalData.runStep(task.version);
-      case 'route':
       case 'review-routing':
+        await (await routing()).upkeep.run(task);
+        return task.scope.person === undefined ? undefined : onCall.changes.refreshFor(task.scope.person);
+      case 'route':
       case 'review-assignments':
       case 'search-space':
       case 'refresh-routing':

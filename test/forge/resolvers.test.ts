@@ -43,6 +43,7 @@ const SCHEDULE_CALLS = {
   'schedule/preview-import': true,
   'schedule/import': true,
   'schedule/remove-import': true,
+  'schedule/set-user-group': true,
 } as const;
 
 /** A record, so that the compiler reports a missing call. */

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { Fault } from '../../sandbox/faults';
+import type { ScheduleView } from '../../src/app/contract';
 import { choicesOf, wordsOf } from '../support/slack-reading';
-import { openStory, PEOPLE, type PersonName, RETURN_POLICY, type Story, step } from '../support/story';
+import { accepted, openStory, PEOPLE, type PersonName, RETURN_POLICY, type Story, step } from '../support/story';
 
 type Scenario = {
   name: string;
@@ -188,6 +189,35 @@ const SCENARIOS: readonly Scenario[] = [
       const decisions = story.audited().filter((entry) => JSON.stringify(entry).includes('"decision.made"'));
       return [(await story.approval('ada', RETURN_POLICY)).steps[0]?.state, decisions.length];
     },
+  },
+  {
+    name: 'two people swap a shift',
+    functions: ['run-relay', 'run-command'],
+    async play(story) {
+      const [ben, cleo] = [PEOPLE.ben.accountId, PEOPLE.cleo.accountId];
+      const pool = { name: 'Platform', lead: PEOPLE.ada.accountId, people: [{ id: ben }, { id: cleo }] };
+      const { id: poolId } = accepted(await story.admin('pools/save', { pool }));
+      const layers = [{ people: [ben], start: '2020-01-06', handOver: '09:00' }];
+      await story.admin('schedule/save', { poolId, rotation: { timeZone: 'UTC', layers } });
+      const [from, until] = [1, 2].map((days) =>
+        new Date(story.sandbox.clock.now() + days * 86_400_000).toISOString().slice(0, 16),
+      );
+      const { swaps } = accepted(
+        await story.own<ScheduleView>('schedule/request-swap', 'ben', { poolId, person: cleo, from, until }),
+      );
+      await story.settle(15);
+      if (story.messages('cleo').length > 0) await story.press('cleo', 'accept-swap');
+      else await story.own('schedule/answer-swap', 'cleo', { poolId, id: swaps[0]?.id, answer: 'accepted' });
+      await story.settle();
+    },
+    // Without a mail service, a post that may have been sent ends as failed.
+    outcome: async (story) => ({
+      finished: (await story.history())
+        .flatMap(({ topic, status }) => (['sent', 'updated', 'dead'].includes(status) ? [topic] : []))
+        .sort(),
+      repeated: [story.headlines('ben'), story.headlines('cleo')].filter((all) => new Set(all).size < all.length),
+      stillAsks: story.headlines('cleo').includes('Swap requested: Platform'),
+    }),
   },
   {
     name: 'the gate checks a transition',

@@ -14,7 +14,7 @@ export type Checkout = Story & {
   call<Call extends keyof UserApi>(by: string, name: Call, payload?: unknown): Reply<Call>;
   /** Changes the pool. */
   editPool(changes: object, by?: string): Reply<'pools/save'>;
-  /** The words of their Slack messages, oldest first. */
+  /** The words of their Slack messages, oldest first, without those that the seeded rotation sent. */
   slackOf(who: string): readonly string[];
 };
 
@@ -26,6 +26,8 @@ export async function openCheckout(options: SandboxOptions = {}): Promise<Checko
   const story = await openStory({ world: routingWorld, startAt: START, ...options });
   const { sandbox } = story;
   await sandbox.drain();
+  const { teamId: team = '', members = [] } = routingWorld.workspaces[0] ?? {};
+  const seeded = new Set(sandbox.slack.messages(team).map(({ channel, ts }) => channel + ts));
 
   const call = <Call extends keyof UserApi>(by: string, functionKey: Call, payload: unknown = {}): Reply<Call> =>
     sandbox.invoke({ module: 'my-approvals', functionKey, payload, accountId: accountId(by) }) as Reply<Call>;
@@ -40,9 +42,12 @@ export async function openCheckout(options: SandboxOptions = {}): Promise<Checko
       return call(by, 'pools/save', { id, version, pool: { ...draft, ...changes } });
     },
     slackOf(who) {
-      const { teamId: team = '', members = [] } = routingWorld.workspaces[0] ?? {};
       const user = members.find(({ email }) => email.startsWith(`${who}@`))?.userId ?? who;
-      return sandbox.slack.open({ team, user }).conversations.flatMap(({ messages }) => messages.map(wordsOf));
+      return sandbox.slack
+        .open({ team, user })
+        .conversations.flatMap(({ messages }) => messages)
+        .filter(({ channel, ts }) => !seeded.has(channel + ts))
+        .map(wordsOf);
     },
   };
 }

@@ -15,7 +15,7 @@ import type { Schedule } from './schedule-schema';
 import { type StoredSchedule, scheduleCodec, scheduleId } from './store';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'ids' | 'correlation'> & {
-  pools: Pick<Pools, 'load'>;
+  pools: Pick<Pools, 'load' | 'all'>;
   delegations: Pick<Delegations, 'absencesOf'>;
   profiles: Pick<Profiles, 'activeOf'>;
 };
@@ -33,8 +33,10 @@ export type ScheduleChanges = {
   apply(poolId: string, command: Command, id?: CommandId): Applied;
   /** Tells a member that `by` has marked them as away or, without `until`, as back. */
   reportAbsence(poolId: string, absence: { who: AccountId; by: AccountId; until?: Instant }): Promise<void>;
-  /** After a change of the pool's members or of their absences. */
+  /** Makes a review due, after a change of the pool. */
   refresh(poolId: string): Promise<void>;
+  /** The same for all pools of a person whose absences have changed. */
+  refreshFor(person: string): Promise<void>;
 };
 
 export function createScheduleChanges(deps: Deps): ScheduleChanges {
@@ -69,14 +71,23 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
 
   async function handle(poolId: string, command: Command, commandId?: CommandId): Applied {
     const applied = await apply(poolId, command, commandId);
-    if (!applied.ok) return applied;
-    const { id } = applied.value;
-    // The change stands: the sweep finds what it owes.
-    await queue
-      .push('relay', { id })
-      .catch((error: unknown) => log.warn('relay-not-queued', { record: id, ...describeError(error) }));
+    if (applied.ok) await queueRelay(applied.value.id);
     return applied;
   }
+
+  async function refresh(poolId: string): Promise<void> {
+    const id = scheduleId(poolId);
+    const marked = await records.change(id, newCommand(), (schedule, { at }) =>
+      ok({ next: { ...schedule, reviewAt: at }, events: [] }),
+    );
+    if (marked !== undefined) await queueRelay(id);
+  }
+
+  /** If this fails, the change stands and the sweep takes over. */
+  const queueRelay = (id: string): Promise<void> =>
+    queue
+      .push('relay', { id })
+      .catch((error: unknown) => log.warn('relay-not-queued', { record: id, ...describeError(error) }));
 
   return {
     load: async (poolId) => (await records.load(scheduleId(poolId)))?.state ?? emptySchedule(poolId),
@@ -86,8 +97,11 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
     async reportAbsence(poolId, absence) {
       await handle(poolId, { type: 'report-absence', ...absence });
     },
-    async refresh(poolId) {
-      if ((await records.load(scheduleId(poolId))) !== undefined) await handle(poolId, { type: 'review' });
+    refresh,
+    async refreshFor(person) {
+      for (const { id, members } of await pools.all()) {
+        if (members.some((member) => member.id === person)) await refresh(id);
+      }
     },
   };
 }

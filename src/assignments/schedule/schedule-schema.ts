@@ -107,7 +107,7 @@ const schedule = z.object({
   reviewAt: instant,
 });
 
-const event = z.discriminatedUnion('type', [
+export const scheduleEvent = z.discriminatedUnion('type', [
   z.object({ type: z.literal('rotation.saved'), by: account, rotation }),
   z.object({ type: z.literal('shifts.imported'), by: account, count: z.number() }),
   z.object({ type: z.enum(['override.added', 'override.removed']), by: account, override }),
@@ -124,7 +124,7 @@ export const scheduleRecord = z.object({
     v: z.literal(1),
     sequence: z.number(),
     schedule,
-    owed: z.array(z.object({ sequence: z.number(), at: instant, correlation: z.string(), event })),
+    owed: z.array(z.object({ sequence: z.number(), at: instant, correlation: z.string(), event: scheduleEvent })),
     commands: z.array(z.string()),
   }),
 });
@@ -142,4 +142,4 @@ export type Swap = Shape<typeof swap>;
 export type Notice = Shape<typeof notice>;
 export type UserGroup = Shape<typeof userGroup>;
 export type Schedule = Shape<typeof schedule>;
-export type ScheduleEvent = Shape<typeof event>;
+export type ScheduleEvent = Shape<typeof scheduleEvent>;

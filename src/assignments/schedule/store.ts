@@ -1,11 +1,11 @@
 import type { Codec, Stored } from '../../ledger/record';
 import { readOrThrow } from '../../shared/parse';
-import { SCHEDULE_PREFIX } from './buttons';
 import { type Schedule, type ScheduleEvent, scheduleRecord } from './schedule-schema';
+import { scheduleButtons } from './slack/buttons';
 
 export type StoredSchedule = Stored<Schedule, ScheduleEvent>;
 
-export const scheduleId = (poolId: string): string => `${SCHEDULE_PREFIX}${poolId}`;
+export const scheduleId = (poolId: string): string => `${scheduleButtons.prefix}${poolId}`;
 
 export const scheduleCodec: Codec<Schedule, ScheduleEvent> = {
   entity: 'schedule',
@@ -22,3 +22,5 @@ export const scheduleCodec: Codec<Schedule, ScheduleEvent> = {
     data: { v: 1, sequence, schedule: state, owed, commands },
   }),
 };
+
+export const poolIdOf = (record: string): string => record.slice(scheduleButtons.prefix.length);

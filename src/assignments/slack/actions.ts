@@ -10,6 +10,8 @@ export const BUTTON_LABEL = {
   'take-over': 'Take over…',
   'accept-all': 'Accept all',
   choose: 'Choose…',
+  'accept-swap': 'Accept',
+  'decline-swap': 'Decline',
   'check-access': 'Check again',
 } as const;
 export type ButtonId = keyof typeof BUTTON_LABEL;

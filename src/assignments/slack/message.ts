@@ -13,7 +13,7 @@ import { BUTTON_LABEL, type ButtonId } from './actions';
 
 type Place = { readonly token: string; readonly behavior: SlackBehavior };
 
-const PRIMARY: readonly ButtonId[] = ['accept', 'accept-all', 'confirm', 'assign'];
+const PRIMARY: readonly ButtonId[] = ['accept', 'accept-all', 'accept-swap', 'confirm', 'assign'];
 const ITEMS_PER_SECTION = 5;
 /** Slack refuses messages of more than about 12,000 characters. */
 const NOTE_CHARS = 150;

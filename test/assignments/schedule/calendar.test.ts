@@ -87,7 +87,9 @@ describe('reading a calendar', () => {
   });
 
   it('reads a file with a byte order mark, trailing spaces and blank lines', () => {
-    expect(read(`\uFEFF${calendar(SHIFT).replaceAll('\r\n', ' \n\n')}`)).toEqual(read(calendar(SHIFT)));
+    const text = calendar([...SHIFT, 'ATTENDEE:mailto:jberg@har', ' bor.example']);
+
+    expect(read(`\uFEFF${text.replaceAll('\r\n', ' \n\n')}`)).toEqual(read(text));
   });
 
   it.each([

@@ -14,13 +14,14 @@ import type { Crew } from '../core/coverage';
 import { REFUSALS } from '../notify/refusals';
 import type { ScheduleChanges } from '../schedule-changes';
 import { rotationDraft, type Schedule } from '../schedule-schema';
+import type { UserGroups } from '../slack/user-groups';
 import { checkMember, checkRotation, readSpan, throwIfAny } from './checks';
 import type { ScheduleApi, ScheduleView } from './contract';
 import type { ImportDeps } from './import';
 import { toScheduleView } from './view';
 
 type Deps = Pick<Ports, 'clock' | 'correlation'> &
-  ImportDeps & { rights: Rights; pools: Pick<Pools, 'load'>; changes: ScheduleChanges };
+  ImportDeps & { rights: Rights; pools: Pick<Pools, 'load'>; changes: ScheduleChanges; userGroups: UserGroups };
 
 type Caller = { readonly accountId: AccountId };
 type Call<T> = (caller: Caller, payload: unknown) => Promise<Answer<T>>;
@@ -46,6 +47,12 @@ const shiftInput = z.object({ ...span.shape, person: z.pipe(z.string(), z.transf
 const swapInput = z.object({ ...shiftInput.shape, inReturn: z.optional(span) });
 const idInput = z.object({ id: z.number() });
 const answerInput = z.object({ ...idInput.shape, answer: z.enum(SWAP_ANSWERS) });
+const handleInput = z.object({
+  handle: z.string().check(
+    z.overwrite((text) => text.trim().replace(/^@/, '').toLowerCase()),
+    z.regex(/^[a-z0-9._-]{0,50}$/, 'must be up to 50 letters, digits, periods, hyphens or underscores'),
+  ),
+});
 
 const FORBIDDEN: Record<Role, string> = {
   member: 'Only the pool’s members, its lead and Jira admins can see its schedule.',
@@ -125,6 +132,15 @@ export function createScheduleCalls(deps: Deps): Served<ScheduleApi, Caller> {
     }),
 
     'schedule/remove-import': change('lead', ({ viewer: by }) => ({ type: 'import', by, shifts: [] })),
+
+    'schedule/set-user-group': change('lead', async ({ payload, viewer: by, pool }) => {
+      const { handle } = parseOrThrow(handleInput, payload, 'user group');
+      return {
+        type: 'set-user-group',
+        by,
+        group: handle === '' ? undefined : await deps.userGroups.provide(pool, handle),
+      };
+    }),
   };
 }
 

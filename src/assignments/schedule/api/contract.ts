@@ -65,4 +65,6 @@ export type ScheduleApi = {
   /** Replaces the shifts of an earlier import. Every name must be listed; one without a person is left out. */
   'schedule/import': Change<CalendarFile & { names: readonly { name: string; person?: string }[] }>;
   'schedule/remove-import': Change;
+  /** An empty handle turns it off. */
+  'schedule/set-user-group': Change<{ handle: string }>;
 };

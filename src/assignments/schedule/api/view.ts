@@ -2,19 +2,18 @@ import type { AccountId, Instant } from '../../../shared/brand';
 import type { Zone } from '../../../time/zone';
 import { type Cover, type Crew, coverageOf, firstShiftIn } from '../core/coverage';
 import { dutyDayOf, lineUpOf } from '../core/layer';
-import { hasShifts, SIGHT_DAYS } from '../core/rota';
+import { hasShifts, SHOWN_DAYS, SIGHT_DAYS } from '../core/rota';
 import { daysFrom, joinBy, spanOf, weekdayOf } from '../core/spans';
 import { statusAt } from '../core/swaps';
+import { userGroupProblem } from '../notify/refusals';
 import type { Schedule, Span } from '../schedule-schema';
 import type { ScheduleView, ShiftView } from './contract';
 
 type Viewing = { viewer: AccountId; mayEdit: boolean; crew: Crew; zone: Zone; at: Instant };
 
-const DAYS = 28;
-
 export function toScheduleView(schedule: Schedule, viewing: Viewing): ScheduleView {
   const { viewer, mayEdit, crew, zone, at } = viewing;
-  const { timeZone, holidays, layers, imported } = schedule;
+  const { timeZone, holidays, layers, imported, userGroup } = schedule;
   const days = daysOf(schedule, viewing);
   const shifts = joinBy(
     joinBy(days)
@@ -47,6 +46,10 @@ export function toScheduleView(schedule: Schedule, viewing: Viewing): ScheduleVi
     overrides: schedule.overrides.filter(({ until }) => until > at).sort((one, other) => one.from - other.from),
     swaps: schedule.swaps.filter((swap) => statusAt(swap, at) === 'open' && [swap.by, swap.to].includes(viewer)),
     hasImport: imported.length > 0,
+    userGroup: userGroup && {
+      handle: userGroup.handle,
+      problem: userGroup.problem && userGroupProblem(userGroup.problem),
+    },
   };
 }
 
@@ -54,7 +57,7 @@ function daysOf({ layers }: Schedule, { zone, at }: Viewing): readonly Span[] {
   const time = layers[0]?.handOver ?? '00:00';
   const today = dutyDayOf(zone, time, at);
   const startOf = (index: number): Instant => zone.instantOf(today - weekdayOf(today) + 1 + index, time);
-  return Array.from({ length: DAYS }, (_, index) => ({ from: startOf(index), until: startOf(index + 1) }));
+  return Array.from({ length: SHOWN_DAYS }, (_, index) => ({ from: startOf(index), until: startOf(index + 1) }));
 }
 
 function toShiftView(

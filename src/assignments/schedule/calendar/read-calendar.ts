@@ -111,7 +111,7 @@ function namesOf({ event, summary }: EventInstance): readonly string[] {
     .map((each) =>
       textOf(each)
         .toLowerCase()
-        .replace(/^mailto:/, ''),
+        .replace(/^mailto:| /g, ''),
     );
   return addresses.length > 0 ? addresses : [textOf(summary)];
 }

@@ -19,7 +19,9 @@ type ByPerson =
   | { type: 'set-user-group'; group?: UserGroup };
 
 export type Command = Readonly<
-  (ByPerson & { by: AccountId }) | { type: 'review' } | { type: 'note-user-group'; problem?: string }
+  | (ByPerson & { by: AccountId })
+  | { type: 'review' }
+  | { type: 'note-user-group'; problem?: string; isDueAgain: boolean }
 >;
 
 export type CommandOf<Type extends Command['type']> = Extract<Command, { type: Type }>;

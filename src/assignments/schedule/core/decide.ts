@@ -8,7 +8,7 @@ import { continueRotation } from './layer';
 import { LIMITS } from './limits';
 import { changeNotices, withNotices } from './notices';
 import { review } from './review';
-import { SIGHT_DAYS } from './rota';
+import { SHOWN_DAYS } from './rota';
 import { DAY_MS, daysFrom, overlap } from './spans';
 import { answerSwap, endSwaps, isOpen, outdateSwaps, requestSwap } from './swaps';
 
@@ -57,7 +57,8 @@ function apply(schedule: Schedule, command: Command, context: Context): Decision
     }
     case 'note-user-group': {
       const userGroup = schedule.userGroup && { ...schedule.userGroup, problem: command.problem };
-      return ok({ next: { ...schedule, userGroup }, events: [] });
+      const reviewAt = command.isDueAgain ? context.at : schedule.reviewAt;
+      return ok({ next: { ...schedule, userGroup, reviewAt }, events: [] });
     }
   }
 }
@@ -134,7 +135,7 @@ function edited(before: Schedule, { next, event, span }: Edit, context: Context)
   const notices = changeNotices(
     before,
     next,
-    { by: event.by, span: span ?? daysFrom(context.at, SIGHT_DAYS) },
+    { by: event.by, span: span ?? daysFrom(context.at, SHOWN_DAYS) },
     context,
   );
   return outdateSwaps(before, { next: withNotices(next, notices), events: [event] }, context);

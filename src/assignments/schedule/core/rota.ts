@@ -17,6 +17,8 @@ export type Rota = {
   gaps(from: Instant, to: Instant): readonly Span[];
 };
 
+/** How far ahead people see a schedule and hear of changes to its rotation. */
+export const SHOWN_DAYS = 28;
 /** Longer than the longest turn. */
 export const SIGHT_DAYS = 35;
 

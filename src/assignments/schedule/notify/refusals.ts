@@ -25,3 +25,22 @@ export const REFUSALS: Readonly<Record<Refusal, string>> = {
   'swap-undone': 'This swap was undone.',
   'swap-gone': 'This request has ended.',
 };
+
+const TAKEN = 'Slack already has a group, channel or person with that name. Choose another';
+const PAID_ONLY = 'User groups need a paid Slack plan';
+
+const USER_GROUP_PROBLEMS: Readonly<Record<string, string>> = {
+  'not-connected': 'Ask a Jira admin to connect Slack in Baton’s settings',
+  'no-slack-user': 'Baton can’t find the person on call in Slack. Ask them to type /baton link there',
+  delayed: 'Slack didn’t answer. Baton tries again in five minutes',
+  missing_scope: 'Ask a Jira admin to update the Slack app’s manifest, connect Slack again, and allow user groups',
+  permission_denied: 'Ask a Slack admin to let all members create and edit user groups',
+  handle_already_exists: TAKEN,
+  name_already_exists: TAKEN,
+  paid_teams_only: PAID_ONLY,
+  plan_upgrade_required: PAID_ONLY,
+};
+
+/** Without the final period, like the problem of a field. */
+export const userGroupProblem = (code: string): string =>
+  USER_GROUP_PROBLEMS[code] ?? `Slack answered “${code}”. Check the group in Slack, or choose another handle`;

@@ -15,6 +15,7 @@ import { RotationDialog } from './rotation-dialog';
 import { accountsIn, type DialogProps, isShiftOf, remainderOf, type ScheduleProps } from './schedule';
 import { OverrideDialog, SwapDialog } from './shift-dialogs';
 import { timesIn } from './times';
+import { UserGroupDialog, UserGroupNote } from './user-group';
 import { Weeks } from './weeks';
 
 const RELOAD_MS = 60_000;
@@ -55,6 +56,7 @@ function Schedule({ view }: { view: ScheduleView }): ReactElement {
           ))}
           <Weeks {...props} choose={(shift) => props.open(view.mayEdit ? OverrideDialog : SwapDialog, shift)} />
           <Uncovered {...props} />
+          <UserGroupNote {...props} />
           <Overrides {...props} />
         </div>
       )}
@@ -105,6 +107,7 @@ function Tools({ view, open }: Props): ReactElement {
     { label: 'Add override', choose: () => open(OverrideDialog) },
     { label: 'Import calendar', choose: () => open(ImportDialog) },
     view.hasImport && { label: 'Remove imported shifts', choose: () => open(RemoveImportDialog) },
+    { label: 'Slack user group', choose: () => open(UserGroupDialog) },
   ];
   return (
     <div className={layout.inline}>

@@ -1,0 +1,90 @@
+import * as z from 'zod/mini';
+import type { Notification } from '../../delivery/core/model';
+import { type AuditEntry, toEntry } from '../../ledger/audit';
+import type { Owed } from '../../ledger/record';
+import type { NotificationAbout } from '../../settings/engine';
+import type { ChangeWords } from '../../settings/history';
+import { formatUtc } from '../../time/instant';
+import type { Pools } from '../definition/pools';
+import type { Topic } from './notify/plan';
+import { type ScheduleEvent, type Span, scheduleEvent } from './schedule-schema';
+import { scheduleButtons } from './slack/buttons';
+import { poolIdOf } from './store';
+
+type Line = ReturnType<ChangeWords>[number];
+
+const during = ({ from, until }: Span): string => `${formatUtc(from)} to ${formatUtc(until)}`;
+
+function linesOf(event: ScheduleEvent): readonly Line[] {
+  switch (event.type) {
+    case 'rotation.saved': {
+      const { layers, timeZone } = event.rotation;
+      const each = layers.map(
+        ({ people, every, unit, handOver }) => `team of ${people.length}, ${every}-${unit} turns from ${handOver}`,
+      );
+      return [{ what: 'rotation', after: each.length === 0 ? 'none' : `${each.join('; ')} (${timeZone})` }];
+    }
+    case 'shifts.imported':
+      return [{ what: 'imported shifts', after: String(event.count) }];
+    case 'override.added':
+      return [{ what: 'override', person: event.override.person, after: during(event.override) }];
+    case 'override.removed':
+      return [{ what: 'override', person: event.override.person, before: during(event.override), after: 'removed' }];
+    case 'swap.ended': {
+      const { status, by, to, inReturn } = event.swap;
+      const back = inReturn === undefined ? [] : [{ what: 'swap', person: by, after: during(inReturn) }];
+      return status === 'accepted' ? [{ what: 'swap', person: to, after: during(event.swap) }, ...back] : [];
+    }
+    case 'user-group.changed':
+      return [{ what: 'Slack user group', after: event.handle === undefined ? 'off' : `@${event.handle}` }];
+    case 'swap.requested':
+    case 'shift.started':
+    case 'gaps.found':
+    case 'absence.reported':
+      return [];
+  }
+}
+
+/** Whether people have changed the schedule, as opposed to time passing or a request being made. */
+export const isEdit = (event: ScheduleEvent): boolean => linesOf(event).length > 0;
+
+/** Edits are listed with the changes to settings. */
+export function toAuditEntry(record: string, owed: Owed<ScheduleEvent>, poolName: string): AuditEntry {
+  const { event } = owed;
+  const actor = ('by' in event && event.by) || 'system';
+  return {
+    ...toEntry(record, owed, actor),
+    event: { ...event, poolName },
+    list: isEdit(event) ? 'settings' : undefined,
+  };
+}
+
+const named = z.object({ poolName: z.string() });
+
+export const scheduleChangeWords: ChangeWords = (given) => {
+  const [event, pool] = [scheduleEvent.safeParse(given).data, named.safeParse(given).data];
+  return event && pool
+    ? linesOf(event).map((line) => ({ ...line, what: `On call in ${pool.poolName}: ${line.what}` }))
+    : [];
+};
+
+const TOPICS: Readonly<Record<string, string>> = {
+  'shift-started': 'Shift started',
+  'shifts-changed': 'Shifts changed',
+  gap: 'Nobody on call',
+  'set-away': 'Marked as away',
+  'set-back': 'Marked as back',
+  'swap-request': 'Swap requested',
+  'swap-outcome': 'Outcome of a swap request',
+} satisfies Record<Topic, string>;
+
+/** For the notification history, by key. Rows of other records are left out. */
+export async function describeScheduleRows(
+  pools: Pick<Pools, 'listed'>,
+  rows: readonly Notification[],
+): Promise<ReadonlyMap<string, NotificationAbout>> {
+  const own = rows.filter(({ record }) => record.startsWith(scheduleButtons.prefix));
+  const listed = own.length === 0 ? [] : await pools.listed();
+  const nameOf = (record: string): string => listed.find(({ id }) => id === poolIdOf(record))?.name ?? 'Archived pool';
+  return new Map(own.map(({ key, record, topic = '' }) => [key, { subject: nameOf(record), topic: TOPICS[topic] }]));
+}

@@ -1,0 +1,107 @@
+import type { Planned } from '../../../delivery/core/model';
+import type { Notifier, Snapshot, Tell } from '../../../delivery/engine';
+import { createRecords } from '../../../ledger/record';
+import { createRelay } from '../../../ledger/relay';
+import type { Ports } from '../../../ports';
+import { toAccountId } from '../../../shared/brand';
+import { lazily } from '../../../shared/lazily';
+import type { Assignments } from '../../assignments';
+import type { Pools } from '../../definition/pools';
+import { renderMail } from '../../mail/message';
+import type { Content, Statement } from '../../notify/content';
+import { accountsNamed } from '../../notify/phrase';
+import { renderMessage } from '../../slack/message';
+import { isEdit, toAuditEntry } from '../history';
+import type { ScheduleChanges } from '../schedule-changes';
+import type { UserGroups } from '../slack/user-groups';
+import { poolIdOf, type StoredSchedule, scheduleCodec } from '../store';
+import { plan } from './plan';
+import { OVER, statementOf } from './words';
+
+type Deps = Pick<Ports, 'store' | 'clock' | 'log'> & {
+  tell: Tell;
+  changes: Pick<ScheduleChanges, 'apply'>;
+  pools: Pick<Pools, 'load'>;
+  assignments: Pick<Assignments, 'review'>;
+  userGroups: Pick<UserGroups, 'update'>;
+  /** Of the page "My approvals". */
+  pageUrl: () => Promise<string>;
+};
+
+export function createScheduleNotifier(deps: Deps): Notifier {
+  const { store, clock, log, tell, changes, pools, assignments, userGroups } = deps;
+  const records = createRecords({ store, clock, codec: scheduleCodec });
+  const pageUrl = lazily(deps.pageUrl);
+  const nameOf = async (record: string): Promise<string> =>
+    (await pools.load(poolIdOf(record)))?.name ?? 'Archived pool';
+
+  function snapshotOf({ id, sequence, state }: StoredSchedule, name: string): Snapshot {
+    const at = clock.now();
+    const said = (planned: Planned): Statement | undefined => statementOf(state, planned, at);
+    const isAwaited = (planned: Planned): boolean => said(planned)?.buttons !== undefined;
+    const isNeeded = (planned: Planned): boolean =>
+      planned.topic === 'swap-request' ? isAwaited(planned) : said(planned) !== undefined;
+
+    async function contentOf(planned: Planned): Promise<Content> {
+      const { label, ...statement } = said(planned) ?? OVER;
+      const tab = planned.topic === 'set-away' || planned.topic === 'set-back' ? 'people' : 'on-call';
+      return {
+        ...statement,
+        headline: `${label}: ${name}`,
+        link: { name, url: `${await pageUrl()}/pools/${state.pool}/${tab}` },
+      };
+    }
+
+    return {
+      record: id,
+      sequence,
+      groupOf: () => undefined,
+      settledReason: (planned) => (isNeeded(planned) ? undefined : 'settled-before-sent'),
+      isAwaited,
+      isUrgent: ({ topic }) => topic === 'shift-started',
+      accountsIn: (all) =>
+        all.flatMap((planned) => [
+          ...[planned.recipient ?? []].flat().map(toAccountId),
+          ...accountsNamed(said(planned)?.body.flat() ?? []),
+        ]),
+      texts: {
+        slack: async ({ row, people }, behavior) =>
+          renderMessage(await contentOf(row), { token: row.key, people, behavior }),
+        email: async ({ row, people }) => renderMail(await contentOf(row), people),
+      },
+    };
+  }
+
+  async function relay(record: string): Promise<void> {
+    const name = await nameOf(record);
+    await createRelay({
+      records,
+      log,
+      explain: (stored, owed) => toAuditEntry(stored.id, owed, name),
+      async handOn(stored, owed) {
+        if (owed.some(({ event }) => isEdit(event))) await assignments.review({ pool: stored.state.pool });
+        await tell(snapshotOf(stored, name), plan(stored.state, owed));
+      },
+    }).run(record);
+  }
+
+  /** The sweep also sends the schedules whose review is due. What is owed goes out even if that review fails. */
+  async function reviewAndRelay(record: string): Promise<void> {
+    const schedule = (await records.load(record))?.state;
+    if (schedule === undefined) return;
+    try {
+      if (schedule.reviewAt <= clock.now()) await changes.apply(schedule.pool, { type: 'review' });
+      if (schedule.userGroup !== undefined) await userGroups.update(schedule.pool);
+    } finally {
+      await relay(record);
+    }
+  }
+
+  return {
+    async snapshot(record) {
+      const stored = await records.load(record);
+      return stored && snapshotOf(stored, await nameOf(record));
+    },
+    relayFor: async () => reviewAndRelay,
+  };
+}

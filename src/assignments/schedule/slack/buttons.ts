@@ -1,0 +1,10 @@
+import type { SlackButtons } from '../../../slack/engine';
+
+export const scheduleButtons: SlackButtons = {
+  prefix: 'sch-',
+  actions: new Map([
+    ['accept-swap', { type: 'command' }],
+    ['decline-swap', { type: 'command' }],
+  ]),
+  forms: new Map(),
+};
