@@ -1,0 +1,166 @@
+import { describe, expect, it } from 'vitest';
+import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
+import { read } from '../../support/help-desk';
+import { ACCEPT, ANA, BERT, EVA, givenDesk, LEA } from './given-desk';
+
+const APP = APP_ACCOUNT.accountId;
+const ASSIGN = 'jira:PUT /rest/api/3/issue/{id}/assignee';
+const lost = (event: string) => ({ at: `event:avi:jira:${event}:issue`, kind: 'delay', delayMs: 1e10 }) as const;
+
+describe('writing the assignee', () => {
+  it('waits as long as Jira asks, and says so meanwhile', async () => {
+    const desk = await givenDesk();
+    desk.sandbox.faults.add([{ at: ASSIGN, kind: 'rate-limited', retryAfterSeconds: 120 }]);
+    const id = await desk.held();
+    await desk.story.settle(1);
+    expect([desk.assignee(id), desk.told('ana')]).toEqual([undefined, [expect.stringContaining('Updating Jira')]]);
+
+    await desk.story.settle(1);
+
+    expect([desk.assignee(id), desk.told('ana')]).toEqual([
+      'ana',
+      [expect.stringContaining('You’re now the assignee')],
+    ]);
+  });
+
+  it('does not take its own unanswered write for a choice by hand', async () => {
+    const desk = await givenDesk();
+    const id = await desk.report();
+    desk.sandbox.faults.add([{ at: ASSIGN, kind: 'timeout', effect: 'after' }]);
+    await desk.call('ana', 'assignments/act', { action: ACCEPT, requestId: 'accept-1' }, id);
+    await desk.sandbox.drain();
+
+    await desk.act(id, 'lea', { type: 'assign', to: BERT });
+
+    expect(desk.assignee(id)).toBe('bert');
+  });
+
+  it('leaves a choice by hand whose event was lost', async () => {
+    const desk = await givenDesk();
+    const id = await desk.report();
+    desk.sandbox.faults.add([lost('updated')]);
+    await desk.after(desk.jira.assign(id, EVA, EVA));
+
+    await desk.act(id, 'ana', ACCEPT);
+
+    expect([desk.assignee(id), desk.load('ana')]).toEqual(['eva', 0]);
+  });
+
+  it('gives the work item back to a person who took it between the read and the write', async () => {
+    const desk = await givenDesk();
+    const id = await desk.report();
+    const { fetch } = desk.jira;
+    desk.jira.fetch = async (request, caller) => {
+      if (request.url.endsWith('/assignee')) {
+        desk.jira.fetch = fetch;
+        await desk.jira.assign(id, EVA, EVA);
+      }
+      return fetch(request, caller);
+    };
+
+    await desk.act(id, 'ana', ACCEPT);
+
+    expect([desk.assignee(id), desk.load('ana'), desk.load('eva')]).toEqual(['eva', 0, 1]);
+  });
+
+  it('asks the next person if Jira refuses the first, and skips the first from then on', async () => {
+    const desk = await givenDesk();
+    desk.jira.deny('SHOP', 'ASSIGNABLE_USER', [ANA]);
+
+    expect(desk.asked(await desk.held())).toBe('bert');
+    expect((await desk.notes(await desk.report())).ana).toBe('Can’t be assigned here');
+  });
+
+  it('names a missing permission once, and writes when it is granted', async () => {
+    const desk = await givenDesk();
+    desk.jira.deny('SHOP', 'ASSIGN_ISSUES', [APP]);
+    const id = await desk.held();
+    await desk.story.settle(20);
+    expect(read((await desk.view(id))?.problem)).toContain('“Assign issues” permission');
+    expect(desk.told('lea')).toEqual([expect.stringMatching(/^Access needed/)]);
+
+    desk.jira.deny('SHOP', 'ASSIGN_ISSUES', []);
+    await desk.story.settle(25);
+
+    expect(desk.assignee(id)).toBe('ana');
+  });
+});
+
+describe('access', () => {
+  it('passes over a person who may not see the work item', async () => {
+    const desk = await givenDesk();
+    const id = await desk.create();
+    await desk.after(desk.jira.restrict(id, { users: [APP, BERT, EVA] }, EVA));
+
+    expect([desk.asked(id), desk.told('ana'), (await desk.notes(id)).ana]).toEqual([
+      'bert',
+      [],
+      'Can’t open this work item',
+    ]);
+  });
+
+  it('takes an offer from a person who loses access', async () => {
+    const desk = await givenDesk();
+    const id = await desk.report();
+
+    await desk.after(desk.jira.restrict(id, { users: [APP, BERT, EVA] }, EVA));
+
+    expect([desk.asked(id), desk.buttons('ana')]).toEqual(['bert', []]);
+  });
+
+  it('pauses while Baton cannot see the work item, and goes on when it can', async () => {
+    const desk = await givenDesk();
+    const id = await desk.report();
+    desk.jira.restrict(id, { users: [ANA, EVA] }, EVA);
+    await desk.story.settle(40);
+    expect([desk.asked(id), desk.buttons('ana'), desk.state(id).closed]).toEqual([undefined, [], undefined]);
+
+    await desk.after(desk.jira.restrict(id, undefined, EVA));
+
+    expect(desk.asked(id)).toBe('bert');
+  });
+
+  it.each(['work item', 'space'])('withdraws the offer when its %s is deleted', async (what) => {
+    const desk = await givenDesk();
+    const id = await desk.report();
+
+    await desk.after(what === 'space' ? desk.jira.deleteProject('SHOP', LEA) : desk.jira.delete(id, LEA));
+
+    expect([desk.buttons('ana'), desk.load('ana')]).toEqual([[], 0]);
+  });
+});
+
+describe('events', () => {
+  it('finds a new work item within an hour if its event is lost', async () => {
+    const desk = await givenDesk({ rule: { needsAcceptance: false } });
+    desk.sandbox.faults.add([lost('created')]);
+    const id = await desk.report();
+
+    await desk.story.settle(61);
+
+    expect(desk.assignee(id)).toBe('ana');
+  });
+
+  it('frees the place of a deleted work item within a day if its event is lost', async () => {
+    const desk = await givenDesk();
+    const id = await desk.held();
+    desk.sandbox.faults.add([lost('deleted')]);
+    desk.jira.delete(id, LEA);
+
+    await desk.story.hours(27);
+
+    expect(desk.load('ana')).toBe(0);
+  });
+
+  it('ignores an event that a later one has overtaken', async () => {
+    const desk = await givenDesk();
+    const id = await desk.held();
+    desk.sandbox.faults.add([{ ...lost('updated'), delayMs: 60_000 }]);
+    await desk.after(desk.jira.assign(id, EVA, EVA));
+    await desk.after(desk.jira.assign(id, BERT, EVA));
+
+    await desk.story.settle(2);
+
+    expect(['ana', 'eva', 'bert'].map(desk.load)).toEqual([0, 0, 1]);
+  });
+});

@@ -1,0 +1,197 @@
+import { describe, expect, it } from 'vitest';
+import { berlin, OFFICE_HOURS, read } from '../../support/help-desk';
+import { ACCEPT, ANA, BERT, CHLOE, DECLINE, EVA, givenDesk } from './given-desk';
+
+describe('modes', () => {
+  it('only records its choices in shadow mode, with turns of its own', async () => {
+    const desk = await givenDesk({ rule: { mode: 'shadow' } });
+    const [first, second] = [await desk.report(), await desk.report()];
+
+    expect(read((await desk.view(second))?.explanation?.summary)).toContain('bert would be next');
+    expect([desk.told('ana'), desk.load('ana'), desk.jira.workItem(first)?.properties]).toEqual([[], 0, {}]);
+
+    await desk.rules([{ pool: desk.poolId }]);
+    expect(desk.asked(await desk.report())).toBe('ana');
+  });
+
+  it('assigns a suggested person when the lead confirms', async () => {
+    const desk = await givenDesk({ rule: { mode: 'suggest' } });
+    const id = await desk.report();
+    expect([desk.told('ana'), desk.assignee(id)]).toEqual([[], undefined]);
+
+    await desk.press('lea', 'confirm');
+
+    expect([desk.told('ana'), desk.assignee(id)]).toEqual([[expect.stringMatching(/^Assigned to you/)], 'ana']);
+  });
+
+  it('assigns at once where no acceptance is needed', async () => {
+    const desk = await givenDesk({ rule: { needsAcceptance: false } });
+
+    expect(desk.assignee(await desk.report())).toBe('ana');
+  });
+
+  it('skips a rule that is off', async () => {
+    const desk = await givenDesk();
+    const off = { pool: desk.poolId, mode: 'off', when: { op: 'exists', fact: 'type' } };
+    await desk.rules([off, { pool: desk.poolId }]);
+
+    expect(desk.state(await desk.report()).routing?.rule).toBe(1);
+  });
+
+  it('withdraws offers and routes nothing while the space is turned off', async () => {
+    const desk = await givenDesk();
+    const id = await desk.report();
+
+    await desk.after(desk.story.admin('routing/switch', { space: 'SHOP', isOn: false }));
+    await desk.report();
+
+    expect([desk.buttons('ana'), desk.load('ana'), desk.told('bert'), await desk.view(id)]).toEqual([[], 0, [], null]);
+  });
+
+  it('counts the work that people had before routing began', async () => {
+    expect((await givenDesk()).load('dev')).toBe(1);
+  });
+});
+
+describe('an assignee chosen by hand', () => {
+  it('stands if the work item was created with them', async () => {
+    const desk = await givenDesk();
+    const id = await desk.report({ assignee: { accountId: CHLOE } });
+
+    expect([desk.asked(id), desk.load('chloe')]).toEqual([undefined, 1]);
+  });
+
+  it('is replaced once by a rule that takes back', async () => {
+    const desk = await givenDesk({ rule: { takesBack: true } });
+    const id = await desk.held();
+
+    await desk.after(desk.jira.assign(id, EVA, EVA));
+    expect(desk.assignee(id)).toBe('ana');
+    expect(desk.audit(id)).toContainEqual(expect.objectContaining({ how: 'taken-back', from: EVA, to: ANA }));
+
+    await desk.after(desk.jira.assign(id, EVA, EVA));
+    expect(desk.assignee(id)).toBe('eva');
+  });
+
+  it('stays empty until a person asks for routing', async () => {
+    const desk = await givenDesk();
+    const id = await desk.held();
+    await desk.after(desk.jira.assign(id, undefined, EVA));
+    await desk.story.hours(25);
+    expect((await desk.view(id))?.details.map(read)).toEqual([expect.stringMatching(/^eva removed the assignee/)]);
+
+    await desk.act(id, 'eva', { type: 'route-again' });
+
+    expect(desk.asked(id)).toBe('bert');
+  });
+});
+
+describe('work that is not accepted', () => {
+  it('goes to the fallback pool before the lead', async () => {
+    const desk = await givenDesk({ agents: ['ana'] });
+    await desk.rules([
+      { pool: desk.poolId, fallbackPool: await desk.pool({ name: 'Seniors', people: [{ id: EVA }] }) },
+    ]);
+    const id = await desk.report();
+
+    await desk.act(id, 'ana', DECLINE);
+    expect([desk.asked(id), desk.told('lea')]).toEqual(['eva', []]);
+
+    await desk.act(id, 'eva', DECLINE);
+    expect(desk.told('lea')).toHaveLength(1);
+  });
+
+  it('moves on at once when the person goes away', async () => {
+    const desk = await givenDesk();
+    const id = await desk.report();
+
+    await desk.type('ana', 'away until friday');
+
+    expect(desk.asked(id)).toBe('bert');
+  });
+
+  it('stays with its holder after a hand-over', async () => {
+    const desk = await givenDesk();
+    const id = await desk.held();
+    await desk.act(id, 'ana', { type: 'reassign', to: CHLOE, reason: 'Needs payments access' });
+    expect([desk.asked(id), desk.assignee(id)]).toEqual(['chloe', 'ana']);
+
+    await desk.story.settle(31);
+
+    expect([desk.asked(id), desk.told('ana').at(-1)]).toEqual([undefined, expect.stringMatching(/^Still assigned/)]);
+  });
+});
+
+describe('work that waits', () => {
+  it('is offered by priority before age', async () => {
+    const desk = await givenDesk({ agents: ['ana'], pool: { capacity: 1 } });
+    const [held, old, urgent] = [
+      await desk.held(),
+      await desk.report(),
+      await desk.report({ priority: { name: 'Highest' } }),
+    ];
+
+    await desk.after(desk.jira.close(held, ANA));
+
+    expect([old, urgent].map(desk.asked)).toEqual([undefined, 'ana']);
+  });
+
+  it('follows an edit', async () => {
+    const desk = await givenDesk({ rule: { skillsFrom: 'label' } });
+    const id = await desk.report({ labels: ['Finnish'] });
+
+    await desk.after(desk.story.labelItem(id, EVA, { remove: 'Finnish' }));
+
+    expect(desk.asked(id)).toBe('ana');
+  });
+
+  it('is reported to the lead after the time to accept, in working hours', async () => {
+    const desk = await givenDesk({ startAt: berlin(14, '08:00'), agents: ['ana'], pool: { hours: OFFICE_HOURS } });
+    await desk.type('ana', 'away until friday');
+    const id = await desk.report();
+
+    await desk.until(berlin(14, '09:29'));
+    expect(desk.told('lea')).toEqual([]);
+    await desk.until(berlin(14, '09:31'));
+    expect(desk.told('lea')).toEqual([expect.stringContaining('busy or not available')]);
+
+    await desk.type('ana', 'back');
+    expect(desk.asked(id)).toBe('ana');
+  });
+});
+
+describe('progress', () => {
+  it('follows the status and the flag', async () => {
+    const desk = await givenDesk();
+    const id = await desk.report();
+    const states: unknown[] = [];
+    const changes = [
+      () => desk.act(id, 'ana', ACCEPT),
+      () => desk.jira.start(id, ANA),
+      () => desk.jira.flag(id, true, ANA),
+      () => desk.jira.flag(id, false, ANA),
+      () => desk.jira.close(id, ANA),
+    ];
+
+    for (const change of changes) {
+      await desk.after(change());
+      states.push(desk.jira.workItem(id)?.properties['baton-assignment']);
+    }
+
+    expect(states).toMatchObject(
+      ['claimed', 'in-progress', 'blocked', 'in-progress', 'closed'].map((state) => ({ state })),
+    );
+  });
+
+  it('follows the status map of the space', async () => {
+    const desk = await givenDesk();
+    const table = await desk.story.admin('routing/get', { space: 'SHOP' });
+    const review = table.ok ? table.value.statuses.find(({ name }) => name === 'In review')?.id : undefined;
+    await desk.rules([{ pool: desk.poolId }], { statusMap: { [String(review)]: 'blocked' } });
+    const id = await desk.held();
+
+    await desk.after(desk.jira.start(id, BERT));
+
+    expect((await desk.view(id))?.state).toBe('blocked');
+  });
+});

@@ -1,0 +1,277 @@
+import { describe, expect, it } from 'vitest';
+import { offerOf } from '../../../src/assignments/core/assignment';
+import { berlin, nameOf, OFFICE_HOURS, read, SUPPORT_GROUP } from '../../support/help-desk';
+import { ACCEPT, ANA, BERT, CHLOE, DECLINE, EVA, givenDesk, LEA } from './given-desk';
+
+const AGENTS = ['ana', 'bert', 'chloe'];
+const TWO = ['ana', 'bert'];
+const MINUTE_MS = 60_000;
+
+describe('nights and weekends', () => {
+  it('wakes no one on Sunday at 03:00, and offers the work on Monday at 09:00', async () => {
+    const desk = await givenDesk({ startAt: berlin(20, '03:00'), pool: { hours: OFFICE_HOURS } });
+    const id = await desk.report();
+    expect(await desk.notes(id, 'lea')).toEqual({ ana: 'Off shift', bert: 'Off shift', chloe: 'Off shift' });
+
+    await desk.story.hours(29);
+    await desk.until(berlin(21, '08:59'));
+    expect([...AGENTS, 'lea'].flatMap(desk.told)).toEqual([]);
+    expect(desk.assignee(id)).toBeUndefined();
+
+    await desk.after(desk.until(berlin(21, '09:00')));
+    expect(desk.asked(id)).toBe('ana');
+  });
+
+  it('spreads eighteen work items evenly on Monday morning, the oldest first', async () => {
+    const desk = await givenDesk({
+      startAt: berlin(21, '08:00'),
+      pool: { hours: OFFICE_HOURS },
+      rule: { strategy: 'least-loaded' },
+    });
+    const ids = await desk.reportMany(18);
+
+    await desk.until(berlin(21, '09:01'));
+
+    expect(ids.slice(0, 4).map(desk.asked)).toEqual([...AGENTS, 'ana']);
+    expect(AGENTS.map(desk.load)).toEqual([6, 6, 6]);
+    expect(desk.told('bert')).toEqual([expect.stringContaining('6 work items')]);
+  });
+
+  it('counts ten minutes on Friday and twenty on Monday', async () => {
+    const desk = await givenDesk({ startAt: berlin(18, '16:40'), pool: { hours: OFFICE_HOURS } });
+    await desk.until(berlin(18, '16:50'));
+    const id = await desk.report();
+    expect(offerOf(desk.state(id))?.until).toBe(berlin(21, '09:20'));
+
+    await desk.story.hours(64);
+    await desk.until(berlin(21, '09:19'));
+    expect([...AGENTS, 'lea'].flatMap(desk.told)).toHaveLength(1);
+
+    await desk.after(desk.until(berlin(21, '09:20')));
+    expect(desk.asked(id)).toBe('bert');
+  });
+
+  it('lets the time run on for the person on call', async () => {
+    const desk = await givenDesk({ startAt: berlin(18, '16:40'), pool: { hours: OFFICE_HOURS } });
+    await desk.onCall(desk.poolId, 'chloe');
+    await desk.rules([{ pool: desk.poolId, strategy: 'on-call' }]);
+    await desk.until(berlin(18, '16:50'));
+
+    expect(offerOf(desk.state(await desk.report()))).toMatchObject({ to: CHLOE, until: berlin(18, '17:20') });
+  });
+});
+
+describe('capacity', () => {
+  it('gives the place of a closed duplicate to the work that waits', async () => {
+    const desk = await givenDesk({ agents: TWO, pool: { capacity: 1 } });
+    const [original, duplicate, waiting] = [await desk.held(), await desk.report(), await desk.report()];
+    expect(await desk.notes(waiting)).toEqual({ ana: 'Busy, 1 of 1 open', bert: 'Busy, 1 of 1 open' });
+
+    await desk.after(desk.jira.close(duplicate, LEA, 'Duplicate'));
+
+    expect(desk.told('bert')[0]).toMatch(/^Offer ended.*Lea closed this work item\.$/);
+    expect([desk.asked(waiting), desk.load('bert'), desk.assignee(original)]).toEqual(['bert', 1, 'ana']);
+  });
+
+  it.each([1, 2, 3, 4, 5])(
+    'gives the last place to one of two work items that arrive together (seed %i)',
+    async (seed) => {
+      const desk = await givenDesk({ seed, agents: ['bert'], pool: { capacity: 1 } });
+      desk.sandbox.faults.add([{ at: 'queue:deliver:commands', kind: 'duplicate', times: 4 }]);
+      const ids = await Promise.all([desk.create(), desk.create()]);
+
+      for (let n = 0; n < 3; n += 1) await Promise.all([1, 2, 3, 4].map(desk.sandbox.step));
+      await desk.story.settle(1);
+
+      expect(ids.map(desk.asked).sort()).toEqual(['bert', undefined]);
+      expect(desk.load('bert')).toBe(1);
+    },
+  );
+
+  it('gives a half-time colleague half as much', async () => {
+    const people = [{ id: ANA }, { id: BERT }, { id: CHLOE, sharePercent: 50 }];
+    const desk = await givenDesk({ pool: { people }, rule: { strategy: 'least-loaded' } });
+
+    await desk.reportMany(10);
+    expect(AGENTS.map(desk.load)).toEqual([4, 4, 2]);
+
+    const last = (await desk.reportMany(16)).at(-1) ?? '';
+    expect(await desk.notes(last)).toEqual({
+      ana: 'Busy, 10 of 10 open',
+      bert: 'Busy, 10 of 10 open',
+      chloe: 'Busy, 5 of 5 open',
+    });
+  });
+});
+
+describe('people', () => {
+  it('passes on what a leaver has not started, and asks the lead about the rest', async () => {
+    const desk = await givenDesk({ pool: { people: [], groups: [SUPPORT_GROUP] } });
+    await desk.type('bert', 'away until friday');
+    const [accepted, started, closed, offered] = [
+      await desk.held(),
+      await desk.held(),
+      await desk.held(),
+      await desk.report(),
+    ];
+    await desk.after(Promise.all([desk.jira.start(started, ANA), desk.jira.close(closed, ANA)]));
+    await desk.type('bert', 'back');
+
+    desk.jira.setMembers(SUPPORT_GROUP.id, [BERT]);
+    await desk.after(desk.call('lea', 'pools/refresh', { id: desk.poolId }));
+
+    expect([offered, accepted, started, closed].map(desk.asked)).toEqual(['bert', 'bert', undefined, undefined]);
+    expect([started, closed].map(desk.assignee)).toEqual(['ana', 'ana']);
+    expect(desk.told('lea')).toContainEqual(expect.stringContaining('Ana left Support with this work in progress'));
+    expect(desk.told('lea')).toContainEqual(expect.stringContaining('Ana left Support, so Baton offered'));
+  });
+
+  it('tells the lead once that a skill is missing, and routes as soon as a member has it', async () => {
+    const desk = await givenDesk({ agents: TWO, rule: { skillsFrom: 'label' } });
+    const id = await desk.report({ labels: ['Finnish'] });
+    expect(desk.told('lea')).toEqual([expect.stringContaining('has the skill “Finnish”')]);
+
+    await desk.story.settle(60);
+    expect([desk.told('lea').length, desk.asked(id)]).toEqual([1, undefined]);
+
+    await desk.pool({ people: [{ id: ANA }, { id: BERT, skills: ['finnish'] }] }, desk.poolId);
+    expect([desk.asked(id), desk.buttons('lea')]).toEqual(['bert', []]);
+  });
+
+  it('asks everyone once, then the lead, whatever is edited in between', async () => {
+    const desk = await givenDesk();
+    const id = await desk.report();
+    await desk.until(berlin(14, '09:35'));
+    await desk.act(id, 'ana', DECLINE);
+    await desk.after(desk.story.labelItem(id, EVA, { add: 'checkout' }));
+    expect(offerOf(desk.state(id))).toMatchObject({ to: BERT, until: berlin(14, '10:05') });
+
+    await desk.after(desk.until(berlin(14, '10:05')));
+    await desk.act(id, 'chloe', DECLINE);
+    expect(desk.told('lea')).toEqual([expect.stringContaining('Nobody in Support accepted')]);
+
+    await desk.story.settle(120);
+    expect([...AGENTS, 'lea'].map((name) => desk.told(name).length)).toEqual([1, 1, 1, 1]);
+  });
+
+  it.each([
+    ['ana', false, AGENTS],
+    ['lea', false, AGENTS],
+    ['ana', true, ['bert', 'chloe', 'bert']],
+  ])(
+    'chooses the same people for work that %s reports, unless reporters are excluded: %s',
+    async (by, excludesReporter, order) => {
+      const desk = await givenDesk({ rule: { excludesReporter } });
+
+      expect((await desk.reportMany(3, by)).map(desk.asked)).toEqual(order);
+    },
+  );
+
+  it('records who was asked and who answered how fast, and leaves bystanders out', async () => {
+    const desk = await givenDesk();
+    await desk.until(berlin(14, '10:00'));
+    const id = await desk.report();
+    await desk.story.labelItem(id, EVA, { add: 'seen' });
+    await desk.until(berlin(14, '10:40'));
+    await desk.act(id, 'bert', ACCEPT);
+
+    const minute = (at: unknown) => Math.floor((Number(at) - berlin(14, '10:00')) / MINUTE_MS);
+    expect(desk.audit(id).map(({ type, at, to, who, by }) => [minute(at), type, nameOf(to ?? who ?? by)])).toEqual([
+      [0, 'assignment.requested', undefined],
+      [0, 'assignment.resolved', 'ana'],
+      [30, 'assignment.rejected', 'ana'],
+      [30, 'assignment.resolved', 'bert'],
+      [40, 'assignment.accepted', 'bert'],
+      [40, 'assignment.written', 'bert'],
+    ]);
+    expect(TWO.map(desk.load)).toEqual([0, 1]);
+  });
+});
+
+describe('work items', () => {
+  it('follows the first rule that matches, and names the later ones', async () => {
+    const desk = await givenDesk();
+    const ruleFor = async (name: string, id: string, fact: string) => ({
+      when: { op: 'is', fact, values: [name] },
+      pool: await desk.pool({ name, people: [{ id }] }),
+    });
+    const [payments, urgent] = [
+      await ruleFor('Payments', BERT, 'field:components'),
+      await ruleFor('Highest', CHLOE, 'priority'),
+    ];
+    const both = { components: [{ name: 'Payments' }], priority: { name: 'Highest' } };
+
+    await desk.rules([payments, urgent, { pool: desk.poolId }]);
+    expect((await desk.view(await desk.report(both)))?.explanation).toMatchObject({
+      chosen: BERT,
+      source: 'Rule 1, version 2. Rules 2 and 3 match too, but come later.',
+    });
+
+    await desk.rules([urgent, payments, { pool: desk.poolId }]);
+    expect(desk.asked(await desk.report(both))).toBe('chloe');
+  });
+
+  it('stands down for a senior engineer who takes over in Jira', async () => {
+    const desk = await givenDesk();
+    const id = await desk.report();
+
+    await desk.after(desk.jira.assign(id, EVA, EVA));
+    expect(desk.told('ana')).toEqual([expect.stringContaining('Eva is now the assignee')]);
+    expect([desk.buttons('ana'), desk.load('ana')]).toEqual([[], 0]);
+
+    await desk.story.editItem(id, EVA, { priority: { name: 'Highest' } });
+    await desk.story.hours(25);
+    expect(desk.assignee(id)).toBe('eva');
+    expect(desk.audit(id).at(-1)).toMatchObject({ type: 'assignment.overridden', to: EVA, by: EVA });
+    expect(await desk.act(id, 'ana', ACCEPT)).toMatchObject({ error: 'Too late: Eva has SHOP-3 now.' });
+  });
+
+  it('uses one turn for one work item with five events', async () => {
+    const desk = await givenDesk();
+    desk.sandbox.faults.add([{ at: 'event:avi:jira:created:issue', kind: 'duplicate' }]);
+    const id = await desk.create();
+    for (const add of ['sprint', 'rank', 'text']) await desk.story.labelItem(id, EVA, { add });
+
+    expect([id, await desk.report(), await desk.report()].map(desk.asked)).toEqual(AGENTS);
+    expect(desk.told('ana')).toHaveLength(1);
+  });
+
+  it('gives reopened work back to its holder without using a turn, unless they are away', async () => {
+    const desk = await givenDesk();
+    const [anas, berts] = [await desk.held(), await desk.held()];
+    await desk.after(Promise.all([desk.jira.close(anas, ANA), desk.jira.close(berts, BERT)]));
+    await desk.type('ana', 'away until friday');
+
+    await desk.after(desk.jira.reopen(anas, EVA));
+    await desk.after(desk.jira.reopen(berts, EVA));
+
+    expect([desk.asked(anas), (await desk.notes(anas)).ana]).toEqual(['chloe', 'Not available']);
+    expect(await desk.view(berts)).toMatchObject({ state: 'claimed', holder: BERT });
+    expect(desk.asked(await desk.report())).toBe('bert');
+  });
+
+  it('sends a sub-task to the holder of its parent, or else by the usual order', async () => {
+    const desk = await givenDesk({ agents: TWO, rule: { prefer: ['parent'] } });
+    await desk.report({ assignee: { accountId: BERT } });
+    const subtaskOf = (key: string) => desk.report({ issuetype: { name: 'Sub-task' }, parent: { key } });
+
+    const { explanation } = (await desk.view(await subtaskOf('SHOP-3'))) ?? {};
+    expect(read(explanation?.summary)).toContain('bert was next because they work on the parent item');
+    expect(desk.asked(await subtaskOf('SHOP-2'))).toBe('ana');
+
+    await desk.type('bert', 'away until friday');
+    expect(desk.asked(await subtaskOf('SHOP-3'))).toBe('ana');
+  });
+
+  it('routes moved work by the table of its new space, with one history under both keys', async () => {
+    const desk = await givenDesk();
+    await desk.rules([{ pool: await desk.pool({ name: 'Warehouse', people: [{ id: CHLOE }] }) }], { space: 'WARE' });
+    const id = await desk.held();
+
+    await desk.after(desk.jira.move(id, 'WARE', EVA));
+
+    expect([desk.asked(id), desk.load('ana')]).toEqual(['chloe', 0]);
+    expect(desk.told('ana')).toEqual([expect.stringContaining('moved to WARE')]);
+    expect(desk.audit(id).flatMap(({ key }) => key ?? [])).toEqual(['SHOP-3', 'WARE-1']);
+  });
+});
