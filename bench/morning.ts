@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
-import { unitsOf } from '../sandbox/forge/kvs/rates';
 import { PEOPLE, SHOP_1, type Story, step } from '../test/support/story';
 import { atMost, counted, holds, type Section } from './budget';
 import { accountOf, crowd, crowdOf, itemOf } from './crowd';
+import { isServed, watchStore } from './load';
 
 const MINUTE_MS = 60_000;
 const MOST_MINUTES = 60;
@@ -106,33 +106,4 @@ async function put({ sandbox }: Story, entityName: string, key: string, value: u
   sandbox.clock.advance(MINUTE_MS);
   const { status } = await write();
   if (status >= 300) throw new Error(`${entityName} ${key} was refused with ${status}`);
-}
-
-async function isServed(story: Story): Promise<boolean> {
-  try {
-    await story.start('Release approval');
-    const { told } = await story.press('ben', 'approve');
-    return told?.startsWith('You approved') === true;
-  } catch {
-    return false;
-  }
-}
-
-/** Listens to everything that the store is asked from now on. */
-function watchStore({ sandbox }: Story) {
-  const seen = { refused: 0, busiest: 0 };
-  let minute = { at: 0, reads: 0, writes: 0 };
-  const { handle } = sandbox.kvs;
-  sandbox.kvs.handle = async (installation, path, body) => {
-    const answer = await handle(installation, path, body);
-    const at = Math.floor(sandbox.clock.now() / MINUTE_MS);
-    if (at !== minute.at) minute = { at, reads: 0, writes: 0 };
-    const { reads, readBytes, writes, writeBytes } = answer.usage;
-    if (reads > 0) minute.reads += unitsOf(readBytes);
-    if (writes > 0) minute.writes += unitsOf(writeBytes);
-    seen.busiest = Math.max(seen.busiest, minute.reads, minute.writes);
-    if (answer.status === 429) seen.refused += 1;
-    return answer;
-  };
-  return seen;
 }

@@ -9,6 +9,8 @@ import { countMorning } from './morning';
 import { countNotifications } from './notifications';
 import { countPages } from './pages';
 import { record } from './recording';
+import { countAssignment, countBurst } from './routing';
+import { raceRules } from './rules';
 import { countThousand } from './thousand';
 import { raceWarm } from './warm';
 
@@ -17,8 +19,9 @@ console.info = () => {};
 console.warn = () => {};
 console.error = () => {};
 
-/** `npm run bench cold` measures only the first request of a cold process. */
-const isColdOnly = process.argv[2] === 'cold';
+/** `cold` measures only the first request of a cold process, and `routing` only assignments. */
+const [, , only] = process.argv;
+const routing = [raceRules, countAssignment, countBurst];
 const counted = [
   countClicks,
   countNotifications,
@@ -31,11 +34,14 @@ const counted = [
 ];
 
 const sections: Section[] = [];
-for (const part of isColdOnly ? [] : counted) sections.push(...(await part()));
-await withBundles(async (bundles) => {
-  const recording = await record();
-  if (!isColdOnly) sections.push(...(await raceWarm(recording, bundles)));
-  sections.push(...(await raceCold(recording, bundles)));
-  printBundles(bundles);
-});
+const parts = [...(only === undefined ? counted : []), ...(only === 'cold' ? [] : routing)];
+for (const part of parts) sections.push(...(await part()));
+if (only !== 'routing') {
+  await withBundles(async (bundles) => {
+    const recording = await record();
+    if (only === undefined) sections.push(...(await raceWarm(recording, bundles)));
+    sections.push(...(await raceCold(recording, bundles)));
+    printBundles(bundles);
+  });
+}
 printBudgets(sections);

@@ -1,0 +1,74 @@
+import { expect, it } from 'vitest';
+import type { Assignment } from '../../../src/assignments/assignment-schema';
+import type { Command } from '../../../src/assignments/core/command';
+import { decide, refusalOf } from '../../../src/assignments/core/decide';
+import { toAccountId } from '../../../src/shared/brand';
+import { assignment, HOUR_MS, item, NOW } from './given-assignment';
+
+const [ana, bert, lea] = [toAccountId('ana'), toAccountId('bert'), toAccountId('lea')];
+const phase = { type: 'offered', round: 2, to: ana, why: 'round-robin', at: NOW, until: NOW + HOUR_MS } as const;
+const offered = assignment({ search: { cause: 'created', since: NOW, phase } });
+const held = assignment({ item: item({ assignee: ana }), holder: { id: ana, since: NOW, how: 'accepted', round: 2 } });
+const started = { ...held, item: item({ assignee: ana, progress: 'in-progress' }) };
+const reason = 'Needs payments access';
+
+function applied(state: Assignment, command: Command) {
+  const decided = decide(state, command, { at: NOW, sequence: 3 });
+  if (!decided.ok) throw new Error(decided.error);
+  return decided.value;
+}
+
+it.each<[string, Assignment, Command, string]>([
+  ['accepting another’s offer, even as an admin', offered, { type: 'accept', by: lea, isAdmin: true }, 'not-asked'],
+  ['declining another’s offer', offered, { type: 'reassign', by: bert, mayAssign: true }, 'not-asked'],
+  ['an answer to an earlier offer', offered, { type: 'reassign', by: ana, round: 1 }, 'too-late'],
+  ['accepting twice', held, { type: 'accept', by: ana, round: 2 }, 'too-late'],
+  ['closed work', { ...held, closed: { at: NOW } }, { type: 'take-over', by: lea }, 'closed'],
+  ['a hand-over with a blank reason', held, { type: 'reassign', by: ana, reason: ' ' }, 'reason-required'],
+  ['a long reason', held, { type: 'reassign', by: ana, reason: 'x'.repeat(301) }, 'reason-too-long'],
+  ['a hand-over to the holder', held, { type: 'reassign', by: lea, to: ana, reason }, 'same-person'],
+  ['a colleague who assigns', offered, { type: 'assign', by: bert, to: bert, mayAssign: true }, 'not-allowed'],
+  ['taking over without Jira’s permission', held, { type: 'take-over', by: bert }, 'not-allowed'],
+  ['routing again without Jira’s permission', held, { type: 'route-again', by: bert }, 'not-allowed'],
+  [
+    'a colleague who takes work in progress',
+    started,
+    { type: 'take-over', by: bert, mayAssign: true, reason },
+    'in-progress',
+  ],
+  [
+    'a lead who moves work in progress without a reason',
+    started,
+    { type: 'assign', by: lea, to: bert },
+    'reason-required',
+  ],
+  ['routing work in progress again', started, { type: 'route-again', by: lea }, 'in-progress'],
+])('refuses %s', (_what, state, command, refusal) => {
+  expect(refusalOf(state, command)).toBe(refusal);
+});
+
+it('records a take-over as that, not as an acceptance', () => {
+  expect(applied(offered, { type: 'take-over', by: bert, mayAssign: true }).events).toMatchObject([
+    { type: 'assignment.reassigned', to: bert, how: 'taken-over' },
+  ]);
+});
+
+it('keeps the holder during a hand-over, and does not ask them', () => {
+  expect(applied(started, { type: 'reassign', by: ana, round: 2, reason }).next).toMatchObject({
+    holder: { id: ana },
+    asked: [ana],
+    search: { cause: 'hand-over', pool: 'support', reason },
+  });
+});
+
+it('lets the lead choose a person outside the pool, who is told', () => {
+  expect(applied(started, { type: 'assign', by: lea, to: bert, reason }).next).toMatchObject({
+    holder: { id: bert, how: 'chosen' },
+    write: { status: 'owed', replaces: [ana] },
+    asks: [{ kind: 'assigned', to: bert }],
+  });
+});
+
+it('begins a new round when routed again', () => {
+  expect(applied({ ...offered, asked: [bert] }, { type: 'route-again', by: lea }).next.asked).toEqual([]);
+});

@@ -1,0 +1,219 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import type { Assignment, AssignmentEvent } from '../../../src/assignments/assignment-schema';
+import { carriersOf, dueAt, isStarted, isUnwritten, offerOf } from '../../../src/assignments/core/assignment';
+import { PROGRESSES, STRATEGIES } from '../../../src/assignments/core/codes';
+import { decide } from '../../../src/assignments/core/decide';
+import { confirmWrite, observe } from '../../../src/assignments/core/observe';
+import { review } from '../../../src/assignments/core/review';
+import { compareJobs, needsPerson, takeSteps } from '../../../src/assignments/core/step';
+import type { Team } from '../../../src/assignments/core/team';
+import { begin, startSearch, type Transition } from '../../../src/assignments/core/transition';
+import { rule as ruleSchema } from '../../../src/assignments/definition/table-schema';
+import type { Worker } from '../../../src/assignments/router/workers';
+import { assignmentCodec } from '../../../src/assignments/store';
+import { type AccountId, toAccountId } from '../../../src/shared/brand';
+import { NEVER } from '../../../src/time/instant';
+import { assignment, candidate, item, NOW } from './given-assignment';
+
+const PEOPLE = ['ana', 'bert', 'chloe', 'lea'].map(toAccountId);
+const LEAD = toAccountId('lea');
+const ITEMS = 4;
+
+const mostly = fc.nat(5).map((n) => n > 0);
+const maybe = <T>(value: fc.Arbitrary<T>) => fc.option(value, { nil: undefined, freq: 3 });
+const person = fc.constantFrom(...PEOPLE);
+const nth = fc.nat(ITEMS - 1);
+const member = fc.record({
+  isActive: mostly,
+  isAssignable: mostly,
+  isAway: mostly.map((is) => !is),
+  isWorking: mostly,
+  layer: maybe(fc.nat(1)),
+  capacity: fc.integer({ min: 1, max: 3 }),
+  skills: mostly.map((has) => new Set(has ? ['german'] : [])),
+});
+/** People and Jira act between the runs of the router, each of which meets other shifts and absences. */
+const happening = fc.oneof(
+  fc.record({ members: fc.array(member, { minLength: 2, maxLength: 4 }), minutes: fc.constantFrom(0, 10, 40) }),
+  fc.record({ nth, command: fc.record({ type: fc.constant('accept' as const), by: person }) }),
+  fc.record({
+    nth,
+    command: fc.record({
+      type: fc.constantFrom('reassign', 'assign', 'take-over', 'route-again'),
+      by: person,
+      to: maybe(person),
+      reason: maybe(fc.constant('Busy')),
+      mayAssign: mostly,
+    }),
+  }),
+  fc.record({
+    nth,
+    edit: fc.oneof(fc.record({ assignee: maybe(person) }), fc.record({ progress: fc.constantFrom(...PROGRESSES) })),
+  }),
+);
+const story = fc.record({
+  rule: fc.record({
+    strategy: fc.constantFrom(...STRATEGIES),
+    needsAcceptance: mostly,
+    mode: fc.constantFrom('automatic', 'automatic', 'suggest'),
+  }),
+  happenings: fc.array(happening, { minLength: 20, maxLength: 60 }),
+});
+type Story = typeof story extends fc.Arbitrary<infer T> ? T : never;
+
+/** One change of one assignment. `team` is set for changes by the router. */
+type Moment = Transition & {
+  before: Assignment;
+  earlier: readonly AssignmentEvent[];
+  team?: Team;
+  workers: ReadonlyMap<AccountId, Worker>;
+};
+
+function play({ rule: draft, happenings }: Story): readonly Moment[] {
+  const match = {
+    table: 1,
+    index: 0,
+    rule: ruleSchema.parse({ name: 'All', pool: 'support', ...draft }),
+    demand: { urgency: 0, skills: ['German'] },
+  };
+  const moments: Moment[] = [];
+  const workers = new Map<AccountId, Worker>();
+  const all = Array.from({ length: ITEMS }, (_, n) =>
+    begin(assignment({ item: item({ id: `${n}` }) }), { at: NOW, sequence: 1 }),
+  ).map((t) => startSearch(t, { cause: 'created' }));
+  let at = NOW;
+  const open = (n: number) => begin(all[n]?.next ?? assignment(), { at, sequence: all[n]?.sequence ?? 0 });
+
+  function keep(t: Transition, team?: Team) {
+    const n = Number(t.next.item.id);
+    const earlier = all[n]?.events ?? [];
+    moments.push({ ...t, before: open(n).next, earlier, team, workers: new Map(workers) });
+    all[n] = { ...t, events: [...earlier, ...t.events] };
+  }
+
+  function run(members: Team['members']) {
+    const team = {
+      id: 'support',
+      name: 'Support',
+      lead: LEAD,
+      members,
+      changesAt: NEVER,
+      after: (_: AccountId, minutes: number) => at + minutes * 60_000,
+    };
+    const those = (is: (each: Team['members'][number]) => boolean) => new Set(members.filter(is).map(({ id }) => id));
+    const roster = {
+      teams: new Map([[team.id, team]]),
+      inactive: those((each) => !each.isActive),
+      away: those((each) => each.isAway),
+      hiddenFrom: [],
+    };
+    const jobs = all
+      .map((_, n) => open(n))
+      .map((t) => (isUnwritten(t.next) ? confirmWrite(t) : t))
+      .map((t) => (t.next.closed ? t : review(t, roster)))
+      .map((transition) => ({ transition, roster, match: needsPerson(transition.next) ? match : undefined }));
+    for (const step of takeSteps(jobs.sort(compareJobs), workers)) {
+      for (const [id, worker] of step.workers) workers.set(id, worker);
+      keep(step.transition, team);
+    }
+  }
+
+  for (const each of happenings) {
+    if ('members' in each) {
+      at += each.minutes * 60_000;
+      run(each.members.map((facts, n) => candidate(String(PEOPLE[n]), facts)));
+    } else if ('edit' in each) {
+      keep(observe(open(each.nth), { ...open(each.nth).next.item, ...each.edit }));
+    } else {
+      const decided = decide(open(each.nth).next, each.command, open(each.nth));
+      if (decided.ok) keep(decided.value);
+    }
+  }
+  return moments;
+}
+
+/** Checks every moment of random stories that `applies` to, and that there are enough of them. */
+function always(applies: (moment: Moment) => unknown, check: (moment: Moment) => void) {
+  let checked = 0;
+  fc.assert(
+    fc.property(story, (each) => {
+      const moments = play(each).filter(applies);
+      checked += moments.length;
+      moments.forEach(check);
+    }),
+    { numRuns: 200 },
+  );
+  expect(checked).toBeGreaterThan(10);
+}
+
+const choiceIn = ({ events }: Moment) =>
+  events
+    .filter((event) => event.type === 'assignment.resolved')
+    .find(({ to, why }) => to !== undefined && why !== 'named');
+const has =
+  (type: AssignmentEvent['type']) =>
+  ({ events }: Moment) =>
+    events.some((event) => event.type === type);
+
+it('chooses only members who can take the work, within their capacity', () => {
+  always(choiceIn, (moment) => {
+    const chosen = moment.team?.members.find(({ id }) => id === choiceIn(moment)?.to) ?? candidate('outsider');
+    expect(chosen).toMatchObject({ isActive: true, isAssignable: true, isAway: false, skills: new Set(['german']) });
+    expect(chosen.isWorking || (moment.next.routing?.isOnCall && chosen.layer !== undefined)).toBe(true);
+    expect(moment.workers.get(chosen.id)?.open.length).toBeLessThanOrEqual(chosen.capacity);
+  });
+});
+
+it('asks each person at most once in a round', () => {
+  always(choiceIn, (moment) => {
+    const history = [...moment.earlier, ...moment.events];
+    const round = history.slice(history.findLastIndex(({ type }) => type === 'assignment.requested'));
+    expect(
+      round.filter((event) => event.type === 'assignment.resolved' && event.to === choiceIn(moment)?.to),
+    ).toHaveLength(1);
+  });
+});
+
+it('lets only the person who was asked accept', () => {
+  always(has('assignment.accepted'), ({ before, next }) => expect(next.holder?.id).toBe(offerOf(before)?.to));
+});
+
+it('moves work in progress only with a reason, unless it was reopened', () => {
+  always(
+    (moment) =>
+      isStarted(moment.before) && has('assignment.reassigned')(moment) && moment.before.search?.cause !== 'reopened',
+    ({ events }) =>
+      expect(events).toContainEqual(expect.objectContaining({ type: 'assignment.reassigned', reason: 'Busy' })),
+  );
+});
+
+it('leaves a choice by hand alone, an emptied assignee too', () => {
+  always(
+    ({ team, earlier }) => team && earlier.at(-1)?.type === 'assignment.overridden',
+    ({ before, next }) => expect([next.holder?.id, next.search]).toEqual([before.item.assignee, undefined]),
+  );
+});
+
+it('counts a work item for exactly the people who have it, and leaves nothing due but a write', () => {
+  always(
+    ({ team }) => team,
+    ({ next, workers, at }) => {
+      expect(PEOPLE.filter((id) => workers.get(id)?.open.includes(next.item.id))).toEqual(carriersOf(next).toSorted());
+      expect(isUnwritten(next) || (dueAt(next) ?? NEVER) > at).toBe(true);
+    },
+  );
+});
+
+it('reads back every state and event as it was stored', () => {
+  always(
+    ({ events }) => events.length > 0,
+    ({ next: state, events, at }) => {
+      const owed = events.map((event, sequence) => ({ event, sequence, at, correlation: 'test' }));
+      const stored = { id: `asg-${state.item.id}`, version: 1, sequence: 1, state, owed, commands: [] };
+      expect(
+        assignmentCodec.parse(JSON.parse(JSON.stringify({ ...assignmentCodec.write(stored), version: 1 }))),
+      ).toEqual(stored);
+    },
+  );
+});

@@ -1,0 +1,102 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { STRATEGIES } from '../../../src/assignments/core/codes';
+import { type Candidate, type Request, route } from '../../../src/assignments/core/route';
+import { nextTurnAt } from '../../../src/assignments/core/team';
+import { toAccountId } from '../../../src/shared/brand';
+import { candidate, HOUR_MS, NOW } from './given-assignment';
+
+const ANA = toAccountId('ana');
+const IN_TURN = { strategy: 'round-robin' } as const;
+const BY_LOAD = { strategy: 'least-loaded' } as const;
+
+/** Who gets the next work items. */
+function deal(count: number, request: Request, people: readonly Candidate[], at = NOW) {
+  let pool = people;
+  return Array.from({ length: count }, () => {
+    const { chosen } = route(request, pool, at);
+    const turnAt = nextTurnAt(pool, at);
+    pool = pool.map((each) =>
+      each.id === chosen?.id ? { ...each, open: each.open + 1, turnAt, headStart: chosen.headStart } : each,
+    );
+    return chosen?.id;
+  });
+}
+
+it.each<[string, Partial<Candidate>, Partial<Request>]>([
+  ['inactive', { isActive: false }, {}],
+  ['not-assignable', { isAssignable: false }, {}],
+  ['cannot-see', {}, { hiddenFrom: [ANA] }],
+  ['reporter', {}, { excluded: ANA }],
+  ['asked', {}, { asked: [ANA] }],
+  ['lacks-skill', { skills: new Set(['german']) }, { skills: ['German', 'Finnish'] }],
+  ['away', { isAway: true }, {}],
+  ['off-shift', { isWorking: false, layer: 0 }, {}],
+  ['off-shift', {}, { strategy: 'on-call' }],
+  ['at-capacity', { open: 10 }, { parentHolder: ANA }],
+])('passes over a person as %s', (exclusion, person, request) => {
+  const { chosen, candidates } = route({ ...IN_TURN, ...request }, [candidate('ana', person)], NOW);
+
+  expect([chosen, candidates[0]?.[3]]).toEqual([undefined, exclusion]);
+});
+
+it.each<[string, Request, Partial<Candidate>, Partial<Candidate>]>([
+  ['the older turn', IN_TURN, { turnAt: 2 }, { turnAt: 1, open: 9 }],
+  ['the smaller share of the capacity', BY_LOAD, { open: 2, capacity: 4 }, { open: 4 }],
+  ['fewer open work items at the same share', BY_LOAD, { open: 4 }, { open: 2, capacity: 5, turnAt: 9 }],
+  ['the older turn at the same load', BY_LOAD, { turnAt: 2 }, { turnAt: 1 }],
+  ['the first layer, at any hour', { strategy: 'on-call' }, { layer: 1 }, { layer: 0, isWorking: false, open: 9 }],
+  [
+    'the component to the reporter',
+    { ...BY_LOAD, topics: ['component:cart', 'reporter:eva'] },
+    { topics: { 'reporter:eva': 2 } },
+    { topics: { 'component:cart': 1 }, open: 9 },
+  ],
+])('prefers %s', (_what, request, ana, bert) => {
+  expect(route(request, [candidate('ana', ana), candidate('bert', bert)], NOW).chosen?.id).toBe('bert');
+});
+
+it('skips people who have left the company, although it is their turn', () => {
+  const pool = [
+    candidate('ana', { turnAt: 4 }),
+    candidate('bert', { turnAt: 2, isActive: false }),
+    candidate('chloe', { turnAt: 3 }),
+    candidate('dev', { turnAt: 1, isActive: false }),
+  ];
+
+  expect(deal(2, IN_TURN, pool)).toEqual(['chloe', 'ana']);
+});
+
+const afterVacation = [
+  candidate('ana', { capacity: 20, turnAt: 1, backAt: NOW - 60_000 }),
+  ...['bert', 'chloe', 'dev'].map((name, n) =>
+    candidate(name, { capacity: 20, open: 6, turnAt: NOW - 17 * HOUR_MS + n }),
+  ),
+];
+
+it.each([IN_TURN, BY_LOAD])('lets a person back from vacation join the end of the round: $strategy', (request) => {
+  expect(deal(8, request, afterVacation)).toEqual(['bert', 'chloe', 'dev', 'ana', 'bert', 'chloe', 'dev', 'ana']);
+});
+
+it('lets them catch up evenly over five days', () => {
+  const inARow = (days: number) =>
+    deal(8, BY_LOAD, afterVacation, NOW + days * 24 * HOUR_MS).indexOf(toAccountId('bert'));
+
+  expect([0, 2.5, 5].map(inARow)).toEqual([0, 3, 6]);
+});
+
+it('gives the same answer in whatever order the pool is listed', () => {
+  const person = fc.record({
+    open: fc.nat(3),
+    turnAt: fc.nat(2),
+    layer: fc.nat(1),
+    isAway: fc.boolean(),
+    backAt: fc.constantFrom(0, NOW),
+  });
+  fc.assert(
+    fc.property(fc.array(person), fc.constantFrom(...STRATEGIES), (people, strategy) => {
+      const pool = people.map((each, n) => candidate(`person${n}`, each));
+      expect(route({ strategy }, pool.toReversed(), NOW)).toEqual(route({ strategy }, pool, NOW));
+    }),
+  );
+});
