@@ -6,7 +6,7 @@ import { measured, sum } from './usage';
 
 const agentsOf = (count: number): readonly string[] => Array.from({ length: count }, (_, n) => `agent${n + 10}`);
 
-/** One work item from its event until it is accepted in Slack and written in Jira, and then a day in which nothing happens. */
+/** One work item from its event until it is accepted in Slack and written in Jira, and then a week in which nothing happens. */
 export async function countAssignment(): Promise<readonly Section[]> {
   const desk = await openHelpDesk({ agents: agentsOf(10) });
   await desk.rules([{ pool: await desk.pool({ capacity: 50 }), strategy: 'least-loaded' }]);
@@ -23,7 +23,7 @@ export async function countAssignment(): Promise<readonly Section[]> {
 
   async function idlePoints(): Promise<number> {
     await desk.story.hours(3);
-    return (await measured(desk.sandbox, () => desk.story.hours(48))).usage.points / 2;
+    return (await measured(desk.sandbox, () => desk.story.hours(7 * 24))).usage.points / 7;
   }
   const few = await idlePoints();
   for (let n = 0; n < 100; n += 1) await routeOne();
@@ -38,7 +38,7 @@ export async function countAssignment(): Promise<readonly Section[]> {
         counted('invocations', usage.invocations),
         counted('KB written', round(usage.writeBytes / 1_000, 1)),
         atMost('REST points a day for each further open assignment', round((many - few) / 100), 1.1),
-        counted('REST points a day for the space, its pool and 12 open assignments', few),
+        counted('REST points a day for the space, its pool and 12 open assignments', round(few, 0)),
       ],
     },
   ];
