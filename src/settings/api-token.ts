@@ -1,6 +1,7 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
 import * as z from 'zod/mini';
-import type { Clock, Ids, Store } from '../ports';
+import { createLease } from '../ledger/lease';
+import type { Ports } from '../ports';
 import { type AccountId, type Instant, toAccountId } from '../shared/brand';
 import { readOrThrow } from '../shared/parse';
 
@@ -18,13 +19,21 @@ type Kept = NonNullable<z.infer<typeof stored>['token']>;
 
 const BEARER = /^Bearer +(baton_[\w-]{20,100}) *$/i;
 
-export function createApiTokens({ store, clock, ids }: { store: Store; clock: Clock; ids: Ids }) {
+export function createApiTokens({ store, clock, ids, log }: Pick<Ports, 'store' | 'clock' | 'ids' | 'log'>) {
+  const hold = createLease({ store, clock, log });
+  /** Erasure rewrites the secret too, and must not bring back a token that was just revoked. */
+  const exclusively = (work: () => Promise<void>): Promise<void> => hold(KEY, work);
+  const write = (token?: Kept): Promise<void> => exclusively(() => store.setSecret(KEY, { v: 1, token }));
+
   async function read(): Promise<Kept | undefined> {
     const value = await store.getSecret(KEY);
     return value === undefined ? undefined : readOrThrow(stored, value, 'stored API token').token;
   }
 
   return {
+    key: KEY,
+    exclusively,
+
     async load(): Promise<ApiToken | undefined> {
       const kept = await read();
       return kept === undefined ? undefined : toView(kept);
@@ -34,11 +43,11 @@ export function createApiTokens({ store, clock, ids }: { store: Store; clock: Cl
     async create(createdBy: AccountId): Promise<ApiToken & { readonly secret: string }> {
       const secret = `baton_${digestOf(ids.next('token') + ids.next('token')).toString('base64url')}`;
       const view = { createdAt: clock.now(), createdBy };
-      await store.setSecret(KEY, { v: 1, token: { ...view, sha256: digestOf(secret).toString('base64url') } });
+      await write({ ...view, sha256: digestOf(secret).toString('base64url') });
       return { ...view, secret };
     },
 
-    revoke: (): Promise<void> => store.setSecret(KEY, { v: 1 }),
+    revoke: (): Promise<void> => write(),
 
     /** Returns the token if the header holds the valid one. */
     async verify(authorization: readonly string[]): Promise<ApiToken | undefined> {

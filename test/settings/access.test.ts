@@ -3,7 +3,7 @@ import type { MailView } from '../../src/app/contract';
 import { createAccess } from '../../src/settings/access';
 import { createApiTokens } from '../../src/settings/api-token';
 import { BEN, RITA } from '../support/builders';
-import { fakeClock, fakeIds, START } from '../support/fake-ports';
+import { fakeClock, fakeIds, fakeLog, START } from '../support/fake-ports';
 import { createMemoryStore } from '../support/memory-store';
 
 const ADMIN = { accountId: RITA, siteUrl: 'https://lighthouse.example' };
@@ -17,7 +17,7 @@ function given(view: MailView = { configured: false }) {
       save: async () => ({ ok: true, value: view }),
       test: async (to) => ({ ok: true, value: { sentTo: to } }),
     },
-    tokens: createApiTokens({ store: createMemoryStore({ clock }), clock, ids: fakeIds() }),
+    tokens: createApiTokens({ store: createMemoryStore({ clock }), clock, ids: fakeIds(), log: fakeLog() }),
     apiUrl: async () => URL_OF_API,
     engine: { needingMail: async () => ['Supplier contract'] },
   });
@@ -50,4 +50,11 @@ it('shows the API token once, and creates it in the name of the caller', async (
   });
   expect(await api['api/get'](ADMIN, {})).toEqual({ ok: true, value: { url: URL_OF_API, token } });
   expect(await api['api/revoke-token'](ADMIN, {})).toEqual({ ok: true, value: { url: URL_OF_API } });
+});
+
+it('does not report a token as revoked while its secret is being rewritten', async () => {
+  const clock = fakeClock();
+  const tokens = createApiTokens({ store: createMemoryStore({ clock }), clock, ids: fakeIds(), log: fakeLog() });
+
+  await expect(tokens.exclusively(tokens.revoke)).rejects.toThrow('is held');
 });

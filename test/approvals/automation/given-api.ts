@@ -22,7 +22,7 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE]) {
   const approvals = createApprovals({ isLicensed: licensed, store, clock, log, queue: fakeQueue(), register });
   const queries = createApprovalQueries(store);
   const ids = fakeIds();
-  const tokens = createApiTokens({ store, clock, ids });
+  const tokens = createApiTokens({ store, clock, ids, log });
 
   const workItem = subjectState();
   const travel: SubjectState = { ...subjectState(), subject: page(), content: { version: 3, parts: { title: 'T' } } };
