@@ -17,6 +17,8 @@ import type { SettingsParts } from './settings-parts';
 
 const TESTED = 200;
 const AT_ONCE = 2;
+/** A resolver has 25 seconds. */
+const LONGEST_MS = 20_000;
 const WEEK_MS = 7 * 86_400_000;
 
 const OBSTACLES: Partial<Record<Obstacle, string>> = {
@@ -34,6 +36,8 @@ export async function runBackTest(
   project: Project,
   { rules, statusMap }: TableDraft,
 ): Promise<Answer<BackTestView>> {
+  const deadline = parts.clock.now() + LONGEST_MS;
+  const isLate = (): boolean => parts.clock.now() > deadline;
   const [space, found] = await Promise.all([parts.tables.lookUp(project), latestItems(parts, project, rules)]);
   if (found === undefined)
     return refused(`To test rules, you need the “Browse projects” permission in ${project.key}.`);
@@ -48,7 +52,8 @@ export async function runBackTest(
   const ageMs = parts.clock.now() - Math.min(...items.map(({ createdAt }) => createdAt));
   const shiftMs = Math.floor(ageMs / WEEK_MS) * WEEK_MS;
   const shifted = items.toReversed().map((item) => ({ ...item, createdAt: item.createdAt + shiftMs }));
-  const outcomes = replay(shifted, (pool, at) => teams.get(pool)?.(at));
+  const outcomes = replay(shifted, (pool, at) => (isLate() ? undefined : teams.get(pool)?.(at)));
+  if (isLate()) return refused('The test took too long. Try again, or turn off some rules in the draft.');
   const results = items.map(({ id, match, shown }): BackTestItem => {
     const { to, obstacle } = outcomes.get(id) ?? {};
     return {
@@ -106,7 +111,10 @@ async function loadTeam(
   const stored = await parts.pools.load(poolId);
   if (stored === undefined) return undefined;
   const ids = stored.members.map(({ id }) => id);
-  const pool = { ...stored, members: ids.map((id) => ({ id, joinedAt: 0 })) };
+  // Working time is computed once for each calendar object, so people with equal hours share one.
+  const calendars = new Map(stored.people.map(({ hours }) => [JSON.stringify(hours), hours]));
+  const people = stored.people.map((each) => ({ ...each, hours: calendars.get(JSON.stringify(each.hours)) }));
+  const pool = { ...stored, people, members: ids.map((id) => ({ id, joinedAt: 0 })) };
   const [rota, active, assignable, time] = await Promise.all([
     parts.schedules.rotaOf(poolId),
     parts.profiles.activeOf(ids),
