@@ -120,6 +120,11 @@ describe('warnings', () => {
     ]);
   });
 
+  it('say so if Jira did not answer a check, and let the save through', async () => {
+    shop.sandbox.faults.add([{ at: 'jira:GET /rest/api/3/user/assignable/search', kind: 'rate-limited' }]);
+    expect(await warningsOf({})).toEqual([warning('space', 'couldn’t finish its checks')]);
+  });
+
   it('name unknown priorities, fields and skills', async () => {
     expect(
       await warningsOf(

@@ -1,0 +1,112 @@
+import { describe, expect, it } from 'vitest';
+import { createAssignable } from '../../../src/assignments/definition/assignable';
+import { poolDraft } from '../../../src/assignments/definition/pool-schema';
+import { createPools } from '../../../src/assignments/definition/pools';
+import { tableDraft } from '../../../src/assignments/definition/table-schema';
+import { createTables } from '../../../src/assignments/definition/tables';
+import { type AccountId, toAccountId } from '../../../src/shared/brand';
+import { TransientError } from '../../../src/shared/errors';
+import { fakeClock, fakeIds } from '../../support/fake-ports';
+import { createMemoryStore } from '../../support/memory-store';
+
+const DAY_MS = 86_400_000;
+const [ADA, BEN] = [toAccountId('ada'), toAccountId('ben')];
+const POOL = 'pool-1';
+const draft = poolDraft.parse({ name: 'Checkout', lead: ADA, groups: [{ id: 'group', name: 'checkout' }] });
+const table = tableDraft.parse({ rules: [{ name: 'All', pool: POOL, strategy: 'round-robin' }] });
+const FIRST_SAVE = { project: { id: '1', key: 'SHOP', name: 'Shop' }, table, opened: 0, by: ADA };
+
+/** Jira lets only Ada be assigned. */
+async function givenPool() {
+  const clock = fakeClock();
+  const site = { group: [ADA], key: 'SHOP', asked: [] as AccountId[], throttled: '' };
+  const jira = {
+    membersOf: async () => site.group,
+    project: async () => ({ ...FIRST_SAVE.project, key: site.key }),
+    statusesOf: async () => [],
+    priorities: async () => [],
+    flagField: async () => undefined,
+    siteUrl: async () => 'https://shop.example',
+    async isAssignable(_: string, id: AccountId) {
+      if (id === site.throttled) throw new TransientError('429');
+      site.asked.push(id);
+      return id === ADA;
+    },
+  };
+  const deps = { clock, jira, store: createMemoryStore({ clock, lagMs: DAY_MS }), ids: fakeIds(), correlation: 'test' };
+  const pools = createPools(deps);
+  await pools.save({ draft, members: site.group, by: ADA });
+  return { clock, site, pools, tables: createTables(deps), assignable: createAssignable(deps) };
+}
+
+describe('saves at the same time', () => {
+  it('store one first version of a table', async () => {
+    const { tables } = await givenPool();
+    const saved = await Promise.all([tables.save(FIRST_SAVE), tables.save({ ...FIRST_SAVE, by: BEN })]);
+    expect(saved).toMatchObject([{ ok: true }, { error: { type: 'changed', by: ADA } }]);
+  });
+
+  it('never leave a rule with an archived pool', async () => {
+    const { tables, pools } = await givenPool();
+    const results = await Promise.all([tables.save(FIRST_SAVE), pools.archive(POOL, ADA)]);
+    expect(results.filter(({ ok }) => ok)).toHaveLength(1);
+  });
+
+  it('create one pool for a double click', async () => {
+    const { pools } = await givenPool();
+    const save = { draft: { ...draft, name: 'Triage' }, members: [ADA], by: ADA };
+    expect(await Promise.all([pools.save(save), pools.save(save)])).toMatchObject([{ ok: true }, { ok: false }]);
+  });
+});
+
+describe('a refresh', () => {
+  it('notes when a person joined', async () => {
+    const { pools, site, clock } = await givenPool();
+    site.group = [ADA, BEN];
+    expect([await pools.refresh(POOL), await pools.refresh(POOL)]).toEqual([true, false]);
+    expect((await pools.load(POOL))?.members.map(({ joinedAt }) => joinedAt)).toEqual([0, clock.now()]);
+  });
+
+  it('keeps the members if a group has outgrown the limit', async () => {
+    const { pools, site } = await givenPool();
+    site.group = Array.from({ length: 201 }, (_, n) => toAccountId(`p${n}`));
+    await pools.refresh(POOL);
+    expect((await pools.load(POOL))?.members).toMatchObject([{ id: ADA }]);
+  });
+
+  it('follows a new key of the space without a new version', async () => {
+    const { tables, site } = await givenPool();
+    await tables.save(FIRST_SAVE);
+    site.key = 'STORE';
+    await tables.refresh('1');
+    expect(await tables.spaces()).toMatchObject([{ key: 'STORE', tableVersion: 1 }]);
+  });
+});
+
+describe('who can be assigned', () => {
+  it('is cached for a week, and a no for a day', async () => {
+    const { assignable, site, clock } = await givenPool();
+    const asked: AccountId[][] = [];
+    for (const days of [0, 0.5, 0.5, 6]) {
+      clock.advance(days * DAY_MS);
+      expect([...(await assignable.among('SHOP', [ADA, BEN]))]).toEqual([ADA]);
+      asked.push(site.asked.splice(0));
+    }
+    expect(asked).toEqual([[ADA, BEN], [], [BEN], [ADA, BEN]]);
+  });
+
+  it('excludes a person whom Jira has refused', async () => {
+    const { assignable } = await givenPool();
+    await assignable.among('SHOP', [ADA]);
+    await assignable.refused('SHOP', ADA);
+    expect((await assignable.among('SHOP', [ADA])).size).toBe(0);
+  });
+
+  it('keeps the answers from before Jira throttled', async () => {
+    const { assignable, site } = await givenPool();
+    site.throttled = BEN;
+    await expect(assignable.among('SHOP', [ADA, BEN])).rejects.toThrow(TransientError);
+    await assignable.among('SHOP', [ADA]);
+    expect(site.asked).toEqual([ADA]);
+  });
+});
