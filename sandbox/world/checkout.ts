@@ -1,17 +1,19 @@
 import { z } from 'zod';
 import { accountId, defaultWorld, person, type World } from './world';
 
-const MEMBERS = [
+export const CHECKOUT_TEAM = [
   { handle: 'sam', name: 'Sam Reyes', skills: ['Payments', 'Cart'] },
   { handle: 'priya', name: 'Priya Nair', skills: ['Payments', 'Search'] },
   { handle: 'ines', name: 'Ines Moreau', skills: ['Cart', 'French'], sharePercent: 50 },
   { handle: 'tom', name: 'Tom Okafor', skills: ['Shipping', 'Search'] },
   { handle: 'lena', name: 'Lena Vogt', skills: ['Shipping', 'German'] },
 ];
+/** The priorities of bugs that go to the person on call. */
+export const URGENT = ['Highest', 'High'];
 const TIME_ZONE = 'UTC';
 const DAY_MS = 86_400_000;
 
-const slackUsers = MEMBERS.map(({ handle, name }) => ({
+const slackUsers = CHECKOUT_TEAM.map(({ handle, name }) => ({
   userId: `${`U0${handle.toUpperCase()}`.padEnd(8, '0')}1`,
   name,
   email: person(handle, name).email,
@@ -21,7 +23,7 @@ const slackUsers = MEMBERS.map(({ handle, name }) => ({
 export const routingWorld: World = {
   ...defaultWorld,
   routing: true,
-  people: [...defaultWorld.people, ...MEMBERS.map(({ handle, name }) => person(handle, name))],
+  people: [...defaultWorld.people, ...CHECKOUT_TEAM.map(({ handle, name }) => person(handle, name))],
   roles: defaultWorld.roles.map((role) =>
     role.name === 'Administrators'
       ? { ...role, actors: [...role.actors, { projectId: '10000', accountId: accountId('priya') }] }
@@ -35,7 +37,7 @@ export const routingWorld: World = {
 const POOL = {
   name: 'Checkout',
   lead: accountId('ada'),
-  people: MEMBERS.map(({ handle, skills, sharePercent }) => ({ id: accountId(handle), skills, sharePercent })),
+  people: CHECKOUT_TEAM.map(({ handle, skills, sharePercent }) => ({ id: accountId(handle), skills, sharePercent })),
   capacity: 8,
   hours: { timeZone: TIME_ZONE, hours: [1, 2, 3, 4, 5].map((day) => ({ day, from: '09:00', to: '17:00' })) },
 };
@@ -44,7 +46,7 @@ const IS_URGENT_BUG = {
   op: 'all',
   of: [
     { op: 'is', fact: 'type', values: ['Bug'] },
-    { op: 'is', fact: 'priority', values: ['Highest', 'High'] },
+    { op: 'is', fact: 'priority', values: URGENT },
   ],
 };
 

@@ -42,11 +42,14 @@ function App() {
         }}
       />
       <main>
-        <Story key={generation} sandbox={{ items: items.data, pages, screens }} />
-        <div className="stage">
-          <JiraWindow key={generation} world={world.data} items={items.data} />
-          <SlackWindow world={world.data} screens={screens} />
-        </div>
+        <Story key={generation} sandbox={{ items: items.data, people: world.data.people, pages, screens }}>
+          {(chapter) => (
+            <div className="stage">
+              <JiraWindow world={world.data} items={items.data} />
+              <SlackWindow world={world.data} screens={screens} involves={chapter?.involves} />
+            </div>
+          )}
+        </Story>
         <Backstage />
       </main>
       <Flags />

@@ -9,14 +9,21 @@ import { Home, Modal } from './views';
 
 type Workspace = World['workspaces'][number];
 
-/** The members of one workspace, side by side. */
-export function SlackWindow({ world, screens }: { world: World; screens: readonly Screen[] }) {
+type Props = { world: World; screens: readonly Screen[]; involves?: (screen: Screen) => boolean };
+
+/** Members of one workspace, side by side: those in the open story, and those who have been asked something. */
+export function SlackWindow({ world, screens, involves = () => true }: Props) {
   const [chosen, choose] = useState<string>();
+  const [showsAll, setShowsAll] = useState(false);
+  // The window last used stays, so that it doesn't vanish with the click that settles its request.
+  const [lastUsed, setLastUsed] = useState<string>();
   const uninstall = useAction(uninstallApp);
   const workspace = world.workspaces.find(({ teamId }) => teamId === chosen) ?? world.workspaces[0];
   if (workspace === undefined) return null;
   const { teamId, name, installed, members } = workspace;
   const others = world.people.filter((person) => !members.some((member) => member.name === person.name));
+  const all = screens.filter(({ team }) => team.id === teamId);
+  const involved = all.filter((screen) => involves(screen) || isAsked(screen) || screen.user.id === lastUsed);
   return (
     <section className="slack" aria-label="Slack">
       {world.workspaces.length < 2 ? null : (
@@ -31,6 +38,11 @@ export function SlackWindow({ world, screens }: { world: World; screens: readonl
               {each.name}
             </button>
           ))}
+          {involved.length < all.length ? (
+            <button type="button" aria-pressed={showsAll} onClick={() => setShowsAll(!showsAll)}>
+              Show everyone
+            </button>
+          ) : null}
           {installed ? (
             <button type="button" disabled={uninstall.isPending} onClick={() => uninstall.mutate(teamId)}>
               Remove Baton from {name}
@@ -41,11 +53,14 @@ export function SlackWindow({ world, screens }: { world: World; screens: readonl
         </nav>
       )}
       <div className="panes">
-        {screens
-          .filter(({ team }) => team.id === teamId)
-          .map((screen) => (
-            <SlackPane key={`${screen.team.id}:${screen.user.id}`} screen={screen} workspace={workspace} />
-          ))}
+        {(showsAll ? all : involved).map((screen) => (
+          <SlackPane
+            key={`${screen.team.id}:${screen.user.id}`}
+            screen={screen}
+            workspace={workspace}
+            onUse={setLastUsed}
+          />
+        ))}
       </div>
       {others.length > 0 && installed ? (
         <p className="quiet">
@@ -56,10 +71,17 @@ export function SlackWindow({ world, screens }: { world: World; screens: readonl
   );
 }
 
+const isAsked = ({ conversations }: Screen): boolean =>
+  conversations.some(
+    ({ kind, messages }) => kind === 'dm' && messages.some(({ blocks }) => openDecisions(blocks).length > 0),
+  );
+
 const HOME = 'home';
 
+type PaneProps = { screen: Screen; workspace: Workspace; onUse: (userId: string) => void };
+
 /** Slack as one member sees it. Opens the conversation with the latest message until the visitor chooses another. */
-function SlackPane({ screen, workspace }: { screen: Screen; workspace: Workspace }) {
+function SlackPane({ screen, workspace, onUse }: PaneProps) {
   const { team, user, conversations } = screen;
   const member = { team: team.id, user: user.id };
   const [chosen, choose] = useState<string>();
@@ -74,7 +96,7 @@ function SlackPane({ screen, workspace }: { screen: Screen; workspace: Workspace
   const nameOf = (userId: string) => screen.names[userId] ?? userId;
   const shared = { member, directory, nameOf };
   return (
-    <section className="pane" aria-label={`Slack of ${user.name}`}>
+    <section className="pane" aria-label={`Slack of ${user.name}`} onClickCapture={() => onUse(user.id)}>
       <div className="pane-bar">
         <Portrait name={user.name} />
         <strong>{user.name}</strong>

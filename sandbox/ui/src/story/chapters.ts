@@ -1,24 +1,27 @@
+import { bugChapter, isOutsideTeam } from './bug';
 import {
   type ApprovalRef,
+  type Chapter,
   hasDecided,
   isApproved,
   isReported,
   isStarted,
   messagesTo,
   type SandboxView,
+  type Step,
 } from './progress';
 
-export type Step = { title: string; hint: string; done: boolean };
-export type Chapter = { id: string; title: string; steps: readonly Step[] };
-
 /** Stories to try, with the progress of each. */
-export const chaptersOf = (sandbox: SandboxView): readonly Chapter[] => [
-  { id: 'release', title: 'A release', steps: release(sandbox) },
-  { id: 'policy', title: 'A policy page', steps: policy(sandbox) },
-  { id: 'vote', title: 'A vote', steps: vote(sandbox) },
-  { id: 'supplier', title: 'A supplier', steps: supplier(sandbox) },
-  { id: 'away', title: 'Someone is away', steps: away(sandbox) },
-];
+export function chaptersOf(sandbox: SandboxView): readonly Chapter[] {
+  const approvals = [
+    { id: 'release', title: 'A release', steps: release(sandbox) },
+    { id: 'policy', title: 'A policy page', steps: policy(sandbox) },
+    { id: 'vote', title: 'A vote', steps: vote(sandbox) },
+    { id: 'supplier', title: 'A supplier', steps: supplier(sandbox) },
+    { id: 'away', title: 'Someone is away', steps: away(sandbox) },
+  ].map((each) => ({ ...each, involves: isOutsideTeam }));
+  return [...approvals, bugChapter(sandbox)].filter((each) => each !== undefined);
+}
 
 function release(sandbox: SandboxView): Step[] {
   const approval = { definition: 'Release approval', subject: 'SHOP-1' };

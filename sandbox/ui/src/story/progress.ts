@@ -1,9 +1,14 @@
-import type { ConfluencePage, WorkItem } from '../api';
+import type { ConfluencePage, WorkItem, World } from '../api';
 import { openDecisions } from '../slack/elements';
 import type { Screen, SlackMessage } from '../slack/schema';
 
+export type Step = { title: string; hint: string; done: boolean };
+/** `involves` chooses the Slack windows that are shown beside it. */
+export type Chapter = { id: string; title: string; steps: readonly Step[]; involves: (screen: Screen) => boolean };
+
 /** The stories derive their progress from what people see. */
 export type SandboxView = {
+  people: World['people'];
   items: readonly WorkItem[];
   pages: readonly ConfluencePage[];
   screens: readonly Screen[];

@@ -1,10 +1,13 @@
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Tabs } from '../parts';
-import { type Chapter, chaptersOf, type Step } from './chapters';
-import type { SandboxView } from './progress';
+import { chaptersOf } from './chapters';
+import type { Chapter, SandboxView, Step } from './progress';
+
+/** `children` draws the stage for the open story. */
+type Props = { sandbox: SandboxView; children: (chapter: Chapter | undefined) => ReactNode };
 
 /** Opens the first unfinished story, and stays there until the visitor chooses another. */
-export function Story({ sandbox }: { sandbox: SandboxView }) {
+export function Story({ sandbox, children }: Props): ReactNode {
   const chapters = chaptersOf(sandbox);
   const next = chapters.find((chapter) => !isFinished(chapter));
   const [open, choose] = useState(next?.id ?? chapters[0]?.id ?? '');
@@ -19,11 +22,14 @@ export function Story({ sandbox }: { sandbox: SandboxView }) {
     ),
   }));
   return (
-    <section className="window" aria-label="Stories">
-      <div className="window-body">
-        <Tabs label="Stories to try" tabs={tabs} open={open} onOpen={choose} />
-      </div>
-    </section>
+    <>
+      <section className="window" aria-label="Stories">
+        <div className="window-body">
+          <Tabs label="Stories to try" tabs={tabs} open={open} onOpen={choose} />
+        </div>
+      </section>
+      {children(chapters.find(({ id }) => id === open))}
+    </>
   );
 }
 

@@ -1,0 +1,74 @@
+import { z } from 'zod';
+import { CHECKOUT_TEAM, URGENT } from '../../../world/checkout';
+import type { Screen } from '../slack/schema';
+import { type Chapter, messagesTo, type SandboxView, type Step } from './progress';
+
+const property = z.object({ state: z.string(), offeredTo: z.string().optional() });
+
+const isInTeam = (name: string | undefined): boolean => CHECKOUT_TEAM.some((each) => each.name === name);
+const firstOf = (name: string): string => name.replace(/ .*/, '');
+
+export const isOutsideTeam = ({ user }: Screen): boolean => !isInTeam(user.name);
+
+/** Follows the latest urgent bug. It involves only people on call, so it works at any hour. */
+export function bugChapter(sandbox: SandboxView): Chapter | undefined {
+  const { items, people } = sandbox;
+  if (!people.some(({ name }) => isInTeam(name))) return undefined;
+  const bug = items.findLast(({ type, priority }) => type === 'Bug' && URGENT.includes(priority));
+  const textsTo = (name: string): readonly string[] =>
+    bug === undefined
+      ? []
+      : messagesTo(sandbox, firstOf(name), { definition: '', subject: bug.key }).map(({ text }) => text);
+  const nameOf = (id: string | undefined): string | undefined => people.find(({ accountId }) => accountId === id)?.name;
+  const { state, offeredTo } = property.safeParse(bug?.properties['baton-assignment']).data ?? {};
+
+  return {
+    id: 'bug',
+    title: 'A bug finds its owner',
+    involves: ({ user }) => ['Sam', 'Priya'].includes(firstOf(user.name)) || textsTo(user.name).length > 0,
+    steps: stepsOf({
+      isReported: bug !== undefined,
+      asked: nameOf(offeredTo),
+      assignee: nameOf(bug?.assignee),
+      isPassedOn: state === 'reassigned',
+      isHandedOver: CHECKOUT_TEAM.some(({ name }) => textsTo(name).some((text) => text.startsWith('Reassigned'))),
+    }),
+  };
+}
+
+type Progress = { isReported: boolean; asked?: string; assignee?: string; isPassedOn: boolean; isHandedOver: boolean };
+
+function stepsOf({ isReported, asked, assignee, isPassedOn, isHandedOver }: Progress): Step[] {
+  const [offered, holder] = [asked, assignee].map((name) => name && firstOf(name));
+  return [
+    {
+      title: 'Report an urgent bug',
+      hint: 'In Jira, press “Report a work item” and create a bug with the priority Highest.',
+      done: isReported,
+    },
+    {
+      title: 'Accept as the person on call',
+      hint: offered
+        ? `Read “Why ${asked}?” on the bug, then press “Accept” in ${offered}’s Slack.`
+        : 'Baton asks them in Slack within seconds, day or night.',
+      done: holder !== undefined || isHandedOver,
+    },
+    {
+      title: 'Reassign the bug',
+      hint: `Press “Reassign…” in ${holder ? `${holder}’s` : 'the same'} message, and give a reason.`,
+      done: isPassedOn || isHandedOver,
+    },
+    {
+      title: 'Accept as the next person',
+      hint: isPassedOn
+        ? `Press “Accept” in ${offered}’s Slack. Until then, ${holder} stays the assignee.`
+        : 'Jira follows, and the first message says who has the bug now.',
+      done: isHandedOver,
+    },
+    {
+      title: 'Change the assignee by hand',
+      hint: 'In Jira, assign the bug to Ben. Baton accepts that, and updates its messages.',
+      done: isHandedOver && !isInTeam(assignee),
+    },
+  ];
+}

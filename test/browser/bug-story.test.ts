@@ -1,0 +1,55 @@
+import type { Locator } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { createSandbox, type Sandbox } from '../../sandbox/sandbox';
+import { routingWorld } from '../../sandbox/world/checkout';
+import { accountId } from '../../sandbox/world/world';
+import { pageForEach } from './page';
+
+const DAY_MS = 86_400_000;
+
+/** At the next midnight, when no member has working hours. */
+async function open(): Promise<Sandbox> {
+  const sandbox = await createSandbox({ world: routingWorld, clock: 'running', port: 0, log: () => undefined });
+  sandbox.clock.advance(DAY_MS - (sandbox.clock.now() % DAY_MS));
+  return sandbox;
+}
+
+const opened = pageForEach({ open });
+
+const slackOf = (name: string): Locator => opened.page.getByRole('region', { name: `Slack of ${name}` });
+const reach = (hint: string): Promise<void> => opened.page.locator('[aria-current="step"]').getByText(hint).waitFor();
+
+it('plays “A bug finds its owner” at night, from the report to a change by hand', async () => {
+  const { page, sandbox } = opened;
+  const [sam, priya] = [slackOf('Sam Reyes'), slackOf('Priya Nair')];
+  await page.getByRole('tab', { name: 'A bug finds its owner' }).click();
+  await page.getByRole('button', { name: 'Report a work item' }).click();
+  const form = page.getByRole('form', { name: 'Report a work item' });
+  await form.getByLabel('Summary').fill('Card payments fail');
+  await form.getByLabel('Priority').selectOption('Highest');
+  await form.getByRole('button', { name: 'Create in SHOP' }).click();
+
+  await reach('Why Sam Reyes?');
+  await page.frameLocator('.work-item iframe').getByText('Why Sam Reyes?').click();
+  await sam.getByRole('button', { name: /^Accept/ }).click();
+  await reach('Sam’s message');
+  expect(sandbox.jira.workItem('SHOP-3')?.assignee).toBe(accountId('sam'));
+
+  await sam.getByRole('button', { name: /^Reassign/ }).click();
+  await sam.getByLabel('Reason').fill('Busy with the outage');
+  await sam.getByRole('dialog').getByRole('button', { name: 'Reassign', exact: true }).click();
+  await reach('Priya’s Slack');
+  await priya.getByRole('button', { name: /^Accept/ }).click();
+  await reach('assign the bug to Ben');
+  await expect.poll(() => sandbox.jira.workItem('SHOP-3')?.assignee).toBe(accountId('priya'));
+
+  await page.getByLabel('Assignee').selectOption({ label: 'Ben Castle' });
+  await priya
+    .getByText(/Ben Castle is now the assignee/)
+    .first()
+    .waitFor();
+  await page.getByText('That is the whole story.').waitFor();
+  expect(await slackOf('Lena Vogt').count()).toBe(0);
+  await page.getByRole('button', { name: 'Show everyone' }).click();
+  await slackOf('Lena Vogt').waitFor();
+});
