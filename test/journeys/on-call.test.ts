@@ -159,6 +159,13 @@ describe('a swap', () => {
     expect((await view()).now).toMatchObject({ until: Date.parse(`${EVENING.from}Z`), next: CLEO });
   });
 
+  it('is shown as void once the rotation no longer has its shift', async () => {
+    const swapped = await call('cleo', 'schedule/answer-swap', { id: await askCleo(), answer: 'accepted' });
+    const edited = await save([{ ...DAILY, end: '17:00' }]);
+
+    expect([swapped, edited].map((answer) => accepted(answer).overrides[0]?.isVoid)).toEqual([false, true]);
+  });
+
   it('changes nothing when it is declined', async () => {
     await askCleo();
     await story.press('cleo', 'decline-swap');

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { CommandOf, Refusal } from '../../../src/assignments/schedule/core/command';
 import { LIMITS } from '../../../src/assignments/schedule/core/limits';
 import { daysFrom } from '../../../src/assignments/schedule/core/spans';
-import type { AccountId } from '../../../src/shared/brand';
+import { type AccountId, toAccountId } from '../../../src/shared/brand';
 import { NEVER } from '../../../src/time/instant';
 import { GivenSchedule, IDA, JON, KIM, LEAD, LEO, layer, span, time } from './given-schedule';
 
@@ -186,6 +186,19 @@ describe('a review', () => {
 
   it('does not report hours that are free on purpose', () => {
     expect(new GivenSchedule([layer({ handOver: '09:00', end: '17:00' })]).review('2027-02-03')).toEqual([]);
+  });
+
+  it('keeps the notices of an import that concerns a whole large pool', () => {
+    const given = new GivenSchedule();
+    const shifts = Array.from({ length: 150 }, (_, hour) => {
+      const from = time('2027-02-09') + hour * 3_600_000;
+      return { from, until: from + 3_600_000, person: toAccountId(`member-${hour}`) };
+    });
+    for (const { person } of shifts) given.members.add(person);
+    given.run({ type: 'import', by: LEAD, shifts });
+    given.review('2027-02-03');
+
+    expect(given.state.notices.filter(({ to }) => to.startsWith('member-'))).toHaveLength(150);
   });
 
   it('is never due for an empty schedule', () => {

@@ -15,7 +15,8 @@ export type ShiftView = Span & {
   override?: { id: number; replaces?: string };
 };
 
-export type OverrideView = Span & { id: number; person: string; replaces?: string };
+/** `isVoid`: later changes have left the person no shift in that time. */
+type OverrideView = Span & { id: number; person: string; replaces?: string; isVoid: boolean };
 export type SwapView = Plain<Swap>;
 
 export type ScheduleView = {

@@ -2,7 +2,7 @@ import type { AccountId, Instant } from '../../../shared/brand';
 import type { Zone } from '../../../time/zone';
 import { type Cover, type Crew, coverageOf, firstShiftIn } from '../core/coverage';
 import { dutyDayOf, lineUpOf } from '../core/layer';
-import { hasShifts, SHOWN_DAYS, SIGHT_DAYS } from '../core/rota';
+import { hasShifts, SHOWN_DAYS, SIGHT_DAYS, toRota } from '../core/rota';
 import { daysFrom, joinBy, spanOf, weekdayOf } from '../core/spans';
 import { statusAt } from '../core/swaps';
 import { userGroupProblem } from '../notify/refusals';
@@ -43,7 +43,7 @@ export function toScheduleView(schedule: Schedule, viewing: Viewing): ScheduleVi
     days,
     shifts,
     uncovered: joinBy(shifts.filter(({ person }) => person === undefined).map(spanOf)),
-    overrides: schedule.overrides.filter(({ until }) => until > at).sort((one, other) => one.from - other.from),
+    overrides: overridesOf(schedule, viewing),
     swaps: schedule.swaps.filter((swap) => statusAt(swap, at) === 'open' && [swap.by, swap.to].includes(viewer)),
     hasImport: imported.length > 0,
     userGroup: userGroup && {
@@ -51,6 +51,14 @@ export function toScheduleView(schedule: Schedule, viewing: Viewing): ScheduleVi
       problem: userGroup.problem && userGroupProblem(userGroup.problem),
     },
   };
+}
+
+function overridesOf(schedule: Schedule, { zone, at }: Viewing): ScheduleView['overrides'] {
+  const rota = toRota(schedule, zone);
+  return schedule.overrides
+    .filter(({ until }) => until > at)
+    .sort((one, other) => one.from - other.from)
+    .map((each) => ({ ...each, isVoid: !rota.duties(each).some(({ people }) => people.includes(each.person)) }));
 }
 
 function daysOf({ layers }: Schedule, { zone, at }: Viewing): readonly Span[] {

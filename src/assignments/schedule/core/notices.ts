@@ -4,14 +4,16 @@ import type { Context } from './command';
 import { type Duty, SIGHT_DAYS, toRota } from './rota';
 import { contains, daysFrom, joinBy, splitBy } from './spans';
 
-/** Older ones have long been delivered. */
-const KEPT_NOTICES = 100;
+const KEPT_CHANGE_NOTICES = 100;
 const LISTED_CHANGES = 3;
 
-export const withNotices = (schedule: Schedule, added: readonly Notice[]): Schedule => ({
-  ...schedule,
-  notices: [...schedule.notices, ...added].slice(-Math.max(KEPT_NOTICES, added.length)),
-});
+/** Only notices of changes can pile up. The oldest make room, but never those of the latest edit. */
+export function withNotices(schedule: Schedule, added: readonly Notice[]): Schedule {
+  const all = [...schedule.notices, ...added];
+  const ofChanges = all.filter(({ topic }) => topic === 'shifts-changed');
+  const dropped = ofChanges.slice(0, -KEPT_CHANGE_NOTICES).filter(({ id }) => id !== ofChanges.at(-1)?.id);
+  return { ...schedule, notices: all.filter((notice) => !dropped.includes(notice)) };
+}
 
 /** One notice for each member, except the editor, who gains or loses a shift that begins within `span`. */
 export function changeNotices(

@@ -2,15 +2,14 @@ import type { Planned } from '../../../delivery/core/model';
 import type { Notifier, Snapshot, Tell } from '../../../delivery/engine';
 import { createRecords } from '../../../ledger/record';
 import { createRelay } from '../../../ledger/relay';
+import type { Directory } from '../../../people/directory';
 import type { Ports } from '../../../ports';
 import { toAccountId } from '../../../shared/brand';
 import { lazily } from '../../../shared/lazily';
 import type { Assignments } from '../../assignments';
 import type { Pools } from '../../definition/pools';
-import { renderMail } from '../../mail/message';
 import type { Content, Statement } from '../../notify/content';
-import { accountsNamed } from '../../notify/phrase';
-import { renderMessage } from '../../slack/message';
+import { textsOf } from '../../notify/texts';
 import { isEdit, toAuditEntry } from '../history';
 import type { ScheduleChanges } from '../schedule-changes';
 import type { UserGroups } from '../slack/user-groups';
@@ -20,6 +19,7 @@ import { OVER, statementOf } from './words';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'log'> & {
   tell: Tell;
+  directory: Pick<Directory, 'find'>;
   changes: Pick<ScheduleChanges, 'apply'>;
   pools: Pick<Pools, 'load'>;
   assignments: Pick<Assignments, 'review'>;
@@ -59,16 +59,8 @@ export function createScheduleNotifier(deps: Deps): Notifier {
       settledReason: (planned) => (isNeeded(planned) ? undefined : 'settled-before-sent'),
       isAwaited,
       isUrgent: ({ topic }) => topic === 'shift-started',
-      accountsIn: (all) =>
-        all.flatMap((planned) => [
-          ...[planned.recipient ?? []].flat().map(toAccountId),
-          ...accountsNamed(said(planned)?.body.flat() ?? []),
-        ]),
-      texts: {
-        slack: async ({ row, people }, behavior) =>
-          renderMessage(await contentOf(row), { token: row.key, people, behavior }),
-        email: async ({ row, people }) => renderMail(await contentOf(row), people),
-      },
+      accountsIn: (all) => all.flatMap(({ recipient }) => recipient ?? []).map(toAccountId),
+      texts: textsOf(deps.directory, contentOf),
     };
   }
 

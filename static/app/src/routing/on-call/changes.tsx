@@ -26,7 +26,8 @@ export function SwapRequest({ swap, view, people, times }: ScheduleProps & { swa
   return (
     <SectionMessage title="Swap requested">
       <p>
-        {isOwn ? `You asked ${people.nameOf(to)}` : `${people.nameOf(by)} asks you`} to cover {times.span(swap)}.
+        {isOwn ? `You asked ${people.nameOf(to)}` : `${people.nameOf(by)} asks you`} to cover {times.span(swap)} (
+        {times.name}).
         {inReturn && ` In return, ${isOwn ? 'you' : 'they'} cover ${times.span(inReturn)}.`}
       </p>
       <div className="actions">
@@ -45,12 +46,16 @@ export function Overrides({ view, people, times }: ScheduleProps): ReactNode {
     <section>
       <h3>Overrides and swaps</h3>
       <ul>
-        {view.overrides.map(({ id, person, replaces, ...span }) => {
+        {view.overrides.map(({ id, person, replaces, isVoid, ...span }) => {
           const [label, notes] =
             replaces === undefined ? ['Remove', []] : ['Undo swap', [`for ${people.nameOf(replaces)}`]];
           return (
             <li key={`${id} ${person}`} className={styles.row}>
-              <PersonLine id={person} people={people} notes={[...notes, times.span(span)]} />
+              <PersonLine
+                id={person}
+                people={people}
+                notes={[...notes, times.span(span), ...(isVoid ? ['no longer applies'] : [])]}
+              />
               {view.mayEdit && (
                 <Tool
                   label={label}

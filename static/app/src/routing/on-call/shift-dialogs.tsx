@@ -49,13 +49,19 @@ export function OverrideDialog(props: Props): ReactElement {
 export function SwapDialog(props: Props): ReactElement {
   const { view, times, close } = props;
   const [draft, setDraft] = useState(() => draftOf(props));
-  const [takenFrom, take] = useState(0);
+  const [offer, setOffer] = useState<{ shift: number; span: LocalSpan }>();
   const ask = useScheduleChange('schedule/request-swap', 'Swap requested');
   const theirs = view.shifts.filter(({ person }) => person === draft.person);
-  const taken = theirs.find(({ from }) => from === takenFrom);
+  const taken = theirs.some(({ from }) => from === offer?.shift) ? offer : undefined;
+
+  function take(shift: number): void {
+    const whole = theirs.find(({ from }) => from === shift);
+    setOffer(whole && { shift, span: times.local(remainderOf(whole, view)) });
+  }
+
   const send = (): void =>
     ask.mutate(
-      { ...draft, inReturn: taken && times.local(taken), poolId: view.poolId, requestId: crypto.randomUUID() },
+      { ...draft, inReturn: taken?.span, poolId: view.poolId, requestId: crypto.randomUUID() },
       whenAccepted(close),
     );
   return (
@@ -84,11 +90,20 @@ export function SwapDialog(props: Props): ReactElement {
             { value: 0, label: 'Nothing' },
             ...theirs.map((shift) => ({ value: shift.from, label: times.span(remainderOf(shift, view)) })),
           ]}
-          value={taken?.from ?? 0}
+          value={taken?.shift ?? 0}
           onChange={take}
         />
       )}
-      <Outcome change={ask} what="Couldn’t send the request" inputs={INPUTS} />
+      {taken && (
+        <SpanFields
+          path="inReturn."
+          hint="All of that shift, or part of it"
+          answer={ask.data}
+          span={taken.span}
+          onChange={(span) => setOffer({ ...taken, span })}
+        />
+      )}
+      <Outcome change={ask} what="Couldn’t send the request" inputs={[...INPUTS, 'inReturn']} />
     </FormDialog>
   );
 }
@@ -102,19 +117,42 @@ type FieldsProps = {
   onChange: (draft: Draft) => void;
 };
 
-function ShiftFields({ label, options, zone, answer, draft, onChange }: FieldsProps): ReactElement {
-  const input = (name: keyof Draft): { value: string; error?: string; onChange: (value: string) => void } => ({
-    value: draft[name],
-    error: refusalAt(answer, name),
-    onChange: (value) => onChange({ ...draft, [name]: value }),
-  });
+const ShiftFields = ({ label, options, zone, answer, draft, onChange }: FieldsProps): ReactElement => (
+  <>
+    <SelectField
+      label={label}
+      placeholder="Choose a member"
+      options={options}
+      error={refusalAt(answer, 'person')}
+      value={draft.person}
+      onChange={(person) => onChange({ ...draft, person })}
+    />
+    <SpanFields hint={zone} answer={answer} span={draft} onChange={(span) => onChange({ ...draft, ...span })} />
+  </>
+);
+
+type SpanProps = Pick<FieldsProps, 'answer'> & {
+  path?: string;
+  hint: string;
+  span: LocalSpan;
+  onChange: (span: LocalSpan) => void;
+};
+
+function SpanFields({ path = '', hint, answer, span, onChange }: SpanProps): ReactElement {
+  const field = (edge: keyof LocalSpan, label: string, note?: string): ReactElement => (
+    <TextField
+      label={label}
+      type="datetime-local"
+      hint={note}
+      error={refusalAt(answer, path + edge)}
+      value={span[edge]}
+      onChange={(value) => onChange({ ...span, [edge]: value })}
+    />
+  );
   return (
-    <>
-      <SelectField label={label} placeholder="Choose a member" options={options} {...input('person')} />
-      <div className={form.columns}>
-        <TextField label="From" type="datetime-local" hint={zone} {...input('from')} />
-        <TextField label="Until" type="datetime-local" {...input('until')} />
-      </div>
-    </>
+    <div className={form.columns}>
+      {field('from', 'From', hint)}
+      {field('until', 'Until')}
+    </div>
   );
 }
