@@ -210,10 +210,9 @@ const SCENARIOS: readonly Scenario[] = [
       else await story.own('schedule/answer-swap', 'cleo', { poolId, id: swaps[0]?.id, answer: 'accepted' });
       await story.settle();
     },
-    // Without a mail service, a post that may have been sent ends as failed.
     outcome: async (story) => ({
       finished: (await story.history())
-        .flatMap(({ topic, status }) => (['sent', 'updated', 'dead'].includes(status) ? [topic] : []))
+        .flatMap(({ topic, status }) => (['sent', 'updated', 'fallen-back'].includes(status) ? [topic] : []))
         .sort(),
       repeated: [story.headlines('ben'), story.headlines('cleo')].filter((all) => new Set(all).size < all.length),
       stillAsks: story.headlines('cleo').includes('Swap requested: Platform'),
