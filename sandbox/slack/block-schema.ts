@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { richText } from './rich-text';
 
 // Maximum lengths and counts: https://docs.slack.dev/reference/block-kit/blocks. Like Slack, refuses unknown properties.
 const plain = (max: number) =>
@@ -158,6 +159,7 @@ const section = z
 
 const everywhere = [
   section,
+  richText,
   z.strictObject({ type: z.literal('header'), block_id: id, text: plain(150) }),
   z.strictObject({ type: z.literal('divider'), block_id: id }),
   z.strictObject({
@@ -227,7 +229,18 @@ export const home = z.strictObject({
 
 /** Valid blocks and elements that the sandbox can't show, and therefore refuses. */
 export const NOT_EMULATED: ReadonlySet<string> = new Set([
-  ...['rich_text', 'table', 'video', 'file', 'call', 'context_actions', 'task_card', 'plan', 'card', 'carousel'],
+  ...[
+    'rich_text_preformatted',
+    'table',
+    'video',
+    'file',
+    'call',
+    'context_actions',
+    'task_card',
+    'plan',
+    'card',
+    'carousel',
+  ],
   ...['data_visualization', 'data_table', 'container'],
   ...['multi_external_select', 'multi_users_select', 'multi_conversations_select'],
   ...['multi_channels_select', 'datetimepicker', 'email_text_input', 'url_text_input', 'number_input'],

@@ -1,8 +1,10 @@
-type Mark = { readonly type: 'strong' } | { readonly type: 'link'; readonly attrs: { readonly href: string } };
+export type AdfMark =
+  | { readonly type: 'strong' | 'em' | 'strike' | 'code' }
+  | { readonly type: 'link'; readonly attrs: { readonly href: string } };
 
 /** The subset of the Atlassian Document Format that Baton writes. https://go.atlassian.com/adf-json-schema */
 export type AdfInline =
-  | { readonly type: 'text'; readonly text: string; readonly marks?: readonly Mark[] }
+  | { readonly type: 'text'; readonly text: string; readonly marks?: readonly AdfMark[] }
   | { readonly type: 'mention'; readonly attrs: { readonly id: string } };
 
 type AdfBlock =

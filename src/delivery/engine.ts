@@ -7,6 +7,7 @@ import type { Message } from '../slack/web-api/client';
 import type { Effect, Subject } from '../subjects/core/model';
 import type { Delivery } from './core/delivery';
 import type { Notification, Planned, Reason } from './core/model';
+import type { Wording } from './templates/catalog';
 
 /** What an engine gives delivery: one of its records at one moment, with all that its notifications depend on. */
 export type Snapshot = {
@@ -45,7 +46,7 @@ export type Group = {
   readonly delivery: Delivery | undefined;
 };
 
-export type Told = { readonly row: Notification; readonly people: People };
+export type Told = { readonly row: Notification; readonly people: People; readonly wording?: Wording };
 
 /**
  * Texts and effects show the record as of the snapshot. The same row always gives the same email. An engine leaves out

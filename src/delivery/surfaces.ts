@@ -51,8 +51,8 @@ export function createSlackSurface({
   behavior: () => Promise<SlackBehavior>;
 }): Pick<Surfaces, 'post' | 'update' | 'retract'> {
   const clientFor = createClientFor({ connections, clientOf });
-  const textOf = async ({ snapshot, row, people }: Telling, team: SlackTeamId) =>
-    snapshot.texts.slack({ row, people: seenIn(team, people) }, await behavior());
+  const textOf = async ({ snapshot, ...told }: Telling, team: SlackTeamId) =>
+    snapshot.texts.slack({ ...told, people: seenIn(team, told.people) }, await behavior());
 
   return {
     async post(telling) {

@@ -1,5 +1,6 @@
 import type { Sandbox } from '../../sandbox/sandbox';
 import type { SlackMessage } from '../../sandbox/slack/slack';
+import { paragraphsOf } from '../support/slack-reading';
 import { CHANNELS, membersOf, slackOf, TEAM, TEAMS } from './cast';
 
 type SeenButton = { readonly id: string; readonly value: string };
@@ -130,6 +131,7 @@ function versionsOf({ postedAt, history, text, blocks }: SlackMessage): readonly
 }
 
 function textsOf(block: Record<string, unknown>): string[] {
+  if (block.type === 'rich_text') return paragraphsOf(block);
   const elements = block.type === 'context' && Array.isArray(block.elements) ? block.elements : [block.text];
   return elements.flatMap((each: unknown) => textOf(each) ?? []);
 }

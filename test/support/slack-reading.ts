@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { type RichTextInline, richText } from '../../sandbox/slack/rich-text';
 
 const text = z.looseObject({ text: z.string() });
 const button = z.looseObject({
@@ -37,12 +38,37 @@ export const choicesOf = (message: Message): string[] =>
     .map(({ action_id }) => action_id)
     .filter((id) => DECIDES.test(id));
 
+function codeOf(element: RichTextInline): string {
+  switch (element.type) {
+    case 'text':
+      return element.text;
+    case 'link':
+      return `<${element.url}|${element.text}>`;
+    case 'user':
+      return `<@${element.user_id}>`;
+    case 'date':
+      return `<!date^${element.timestamp}^${element.format}|${element.fallback}>`;
+  }
+}
+
+/** The paragraphs of a rich text block: text as it is shown, and mentions, dates and links in Slack's codes. */
+export const paragraphsOf = (block: unknown): string[] =>
+  richText
+    .parse(block)
+    .elements.flatMap((each) =>
+      each.type === 'rich_text_list'
+        ? each.elements.map((item) => `• ${item.elements.map(codeOf).join('')}`)
+        : each.elements.map(codeOf).join(''),
+    );
+
 /** The text of a message without its buttons. */
 export const wordsOf = (message: Message): string =>
   z
     .array(block)
     .parse(message.blocks)
-    .flatMap((each) => [each.text, ...(each.elements ?? [])])
+    .flatMap((each) =>
+      each.type === 'rich_text' ? paragraphsOf(each).map((text) => ({ text })) : [each.text, ...(each.elements ?? [])],
+    )
     .flatMap((part) => {
       const parsed = text.safeParse(part);
       return parsed.success ? [parsed.data.text] : [];

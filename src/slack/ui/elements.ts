@@ -7,6 +7,7 @@ import type {
   MrkdwnElement,
   Overflow,
   PlainTextElement,
+  RichTextDate,
   SectionBlock,
 } from '@slack/types';
 import type { OpenItem, Sentence } from '../../delivery/core/inbox';
@@ -86,7 +87,7 @@ export function spokenName(people: People, id: PersonId): string | undefined {
   return isExternal(id) ? emailOf(id) : people.get(id)?.name;
 }
 
-export const when = (at: Instant): string => dated(at, '{date_short_pretty} {time}');
+export const when = (at: Instant): string => dated(at);
 
 /** Names the day by its noon, because Slack shows dates in the device's time zone, where midnight can be a day off. */
 export const dayStartingAt = (midnight: Instant): string => dated(midnight + 12 * 3_600_000, '{date_short_pretty}');
@@ -94,7 +95,12 @@ export const dayStartingAt = (midnight: Instant): string => dated(midnight + 12 
 /** Names the last day itself, because the midnight that ends it belongs to the next day. */
 export const untilDayOf = (at: Instant): string => `until the end of ${dated(at - 1_000, '{date_short_pretty}')}`;
 
-function dated(at: Instant, format: string): string {
+export function dateElement(at: Instant, format = '{date_short_pretty} {time}'): RichTextDate {
   const utc = new Date(at).toISOString().slice(0, 16).replace('T', ' ');
-  return `<!date^${Math.floor(at / 1_000)}^${format}|${utc} UTC>`;
+  return { type: 'date', timestamp: Math.floor(at / 1_000), format, fallback: `${utc} UTC` };
+}
+
+function dated(at: Instant, pattern?: string): string {
+  const { timestamp, format, fallback } = dateElement(at, pattern);
+  return `<!date^${timestamp}^${format}|${fallback}>`;
 }

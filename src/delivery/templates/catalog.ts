@@ -1,0 +1,75 @@
+import type { Value, Variable } from './variables';
+
+/** Both in Mustache syntax. The body may use `*bold*`, `_italic_`, `~struck~`, `` `code` `` and `<https://…|links>`. */
+export type TemplateText = { readonly label: string; readonly body: string };
+
+/** What a site wrote instead of a default. Email has the same text as Slack unless it has its own. */
+export type CustomText = TemplateText & { readonly email?: TemplateText };
+
+/** A site's own texts, by the id of their template. */
+export type Wording = Readonly<Record<string, CustomText>>;
+
+type Entry<Name> = TemplateText & {
+  /** In the editor: "Request to a delegate". */
+  readonly name: string;
+  /** In the editor: "Approver". */
+  readonly reader: string;
+  readonly variables: readonly Name[];
+  /** Where it appears, if not in both direct messages and email. Replies and comments have no label. */
+  readonly only?: 'slack' | 'email' | 'channel' | 'reply' | 'comment';
+  /** What previews show around it. `about` follows the label of a message that has no work item or page. */
+  readonly example?: {
+    readonly about?: string;
+    readonly facts?: readonly string[];
+    readonly buttons?: readonly string[];
+    readonly link?: string;
+  };
+};
+
+/** One type of message with its default text. The id is stored and exported, so it never changes. */
+export type Template = Omit<Entry<string>, 'variables'> & {
+  readonly id: string;
+  readonly variables: Readonly<Record<string, Variable>>;
+};
+
+/** A template with the values for one reader. */
+export type Statement = { readonly template: Template; readonly values: Readonly<Record<string, Value>> };
+
+type Variables = Readonly<Record<string, Variable>>;
+
+export type ValuesOf<V extends Variables> = { readonly [Name in keyof V]?: Parameters<V[Name]['toPhrase']>[0] };
+
+export type Catalog<Type extends string = never, V extends Variables = Variables> = {
+  readonly templates: readonly Template[];
+  /** Ignores values that the template does not list. */
+  say(type: Type, values?: ValuesOf<V>): Statement;
+};
+
+/** The messages of an engine. Their ids are `<prefix>.<type>`. */
+export function defineCatalog<V extends Variables, Type extends string>(
+  prefix: string,
+  variables: V,
+  entries: Readonly<Record<Type, Entry<NoInfer<keyof V & string>>>>,
+): Catalog<Type, V> {
+  const toTemplate = (type: string, entry: Entry<string>): Template => ({
+    ...entry,
+    id: `${prefix}.${type}`,
+    variables: Object.fromEntries(Object.entries(variables).filter(([name]) => entry.variables.includes(name))),
+  });
+
+  return {
+    get templates() {
+      return Object.entries<Entry<string>>(entries).map(([type, entry]) => toTemplate(type, entry));
+    },
+    say(type, given = {}) {
+      const template = toTemplate(type, entries[type]);
+      const values = Object.entries(template.variables).map(([name, { toPhrase }]): [string, Value] => {
+        const value = given[name];
+        return [name, value === undefined ? undefined : toPhrase(value)];
+      });
+      return { template, values: Object.fromEntries(values) };
+    },
+  };
+}
+
+export const hasLabel = ({ only }: Pick<Template, 'only'>): boolean => only !== 'reply' && only !== 'comment';

@@ -1,0 +1,59 @@
+import Mustache, { type TemplateSpans } from 'mustache';
+import { HOLE, type Look, runsOf } from './markup';
+import type { Part, Phrase } from './phrase';
+import type { Value } from './variables';
+
+export type Span = Look & { readonly part: Part };
+export type Line = readonly Span[];
+
+type Values = ReadonlyMap<string, Value>;
+
+/** Throws if a tag or section is not closed. The library's own writer would keep the texts of all sites in memory. */
+export const tokensOf = (source: string): TemplateSpans => new Mustache.Writer().parse(source);
+
+/** The template's own text as strings, and the values of its variables as phrases. */
+function expand(tokens: TemplateSpans, values: Values): readonly (string | Phrase)[] {
+  return tokens.flatMap(([type, name, , , inner]) => {
+    const value = values.get(name) ?? [];
+    if (type === 'text') return [name.replaceAll(HOLE, '')];
+    if (type === 'name' || type === '&') return [value];
+    const isShown = type === (value.length > 0 ? '#' : '^');
+    return isShown && Array.isArray(inner) ? expand(inner, values) : [];
+  });
+}
+
+export const fillLabel = (source: string, values: Values): Phrase => expand(tokensOf(source), values).flat();
+
+/** Leaves out lines that turn out empty. */
+export function fillBody(source: string, values: Values): readonly Line[] {
+  const pieces = expand(tokensOf(source), values);
+  const holes = pieces.filter((piece) => typeof piece !== 'string').values();
+  const filled = (text: string): Phrase =>
+    text.split(HOLE).flatMap((literal, index) => [...(index === 0 ? [] : (holes.next().value ?? [])), literal]);
+  return pieces
+    .map((piece) => (typeof piece === 'string' ? piece : HOLE))
+    .join('')
+    .split('\n')
+    .map((line) => runsOf(line).flatMap(({ text, ...look }) => filled(text).map((part) => ({ ...look, part }))))
+    .flatMap(brokenAtNewlines)
+    .map(trimmed)
+    .filter((line) => line.length > 0);
+}
+
+/** An engine starts a new line within a value with a part of its own; line breaks that people typed start none. */
+function brokenAtNewlines(line: Line): readonly Line[] {
+  const at = line.findIndex(({ part }) => part === '\n');
+  return at < 0 ? [line] : [line.slice(0, at), ...brokenAtNewlines(line.slice(at + 1))];
+}
+
+function trimmed(line: Line): Line {
+  const isVisible = line.map(({ part }) => typeof part !== 'string' || part.trim() !== '');
+  const kept = line.slice(isVisible.indexOf(true), isVisible.lastIndexOf(true) + 1).filter(({ part }) => part !== '');
+  return kept.map(({ part, ...look }, index) => {
+    if (typeof part !== 'string') return { ...look, part };
+    const text = (index === 0 ? part.trimStart() : part).replace(/[\r\n\u2028\u2029]+/g, ' ');
+    return { ...look, part: index === kept.length - 1 ? text.trimEnd() : text };
+  });
+}
+
+export const partsOf = (line: Line): Phrase => line.map(({ part }) => part);

@@ -1,0 +1,17 @@
+import type { Directory } from '../../people/directory';
+import { seenIn } from '../../slack/ui/elements';
+import type { Told } from '../engine';
+import { type Content, partsIn } from './content';
+import { accountsNamed } from './phrase';
+
+/** Looks up the people whom a content names, unless delivery has read them already. */
+export async function withNamedPeople(directory: Pick<Directory, 'find'>, content: Content, told: Told): Promise<Told> {
+  const { row, people } = told;
+  const missing = [...new Set(accountsNamed(partsIn(content)))].filter((id) => !people.has(id));
+  if (missing.length === 0) return told;
+  const found = await directory.find(missing, row.slack?.team);
+  return {
+    ...told,
+    people: new Map([...people, ...(row.slack === undefined ? found : seenIn(row.slack.team, found))]),
+  };
+}
