@@ -24,7 +24,8 @@ async function open(port: number): Promise<Sandbox> {
     database: SANDBOX_DB,
     clock: 'running',
     port,
-    world: routingWorld,
+    // Another Slack emulator doesn't know the Checkout team, whose on-call notices would fill the mailbox.
+    world: process.env.SLACK_API_URL ? undefined : routingWorld,
     env: Object.fromEntries(FORWARDED.flatMap((name) => (process.env[name] ? [[name, process.env[name]]] : []))),
   });
 }
