@@ -5,6 +5,7 @@ import { snapshotOf } from '../approvals/notify/snapshot';
 import { createTexts } from '../approvals/notify/texts';
 import { approvalButtons } from '../approvals/slack/actions';
 import type { StoredApproval } from '../approvals/store';
+import { SUMMARY_PREFIX } from '../assignments/notify/summary-id';
 import { assignmentButtons, bundleButtons } from '../assignments/slack/actions';
 import type { Jira } from '../atlassian/jira';
 import type { Site } from '../delivery/core/delivery';
@@ -49,6 +50,7 @@ type Parts = {
   linkKey: LinkKey;
   slackUserWith: PeopleParts['slackUserWith'];
   remarks: Remarks;
+  pageUrl: PeopleParts['pageUrl'];
   onCall: OnCall;
   trustOf: SlackIdentity['trustOf'];
 };
@@ -118,12 +120,17 @@ export function createNotifications(ports: Ports, parts: Parts) {
     (await import('../assignments/notify/notifier')).createAssignmentNotifier({ ...(await work()), bundles }),
   );
 
+  const summaries = onDemand(async () =>
+    (await import('../assignments/notify/summary')).createSummaries({ ...(await work()), pageUrl: parts.pageUrl }),
+  );
+
   /** By the prefix of their records' ids. */
   const notifiers: readonly { prefix: string; notifier: Notifier }[] = [
     { prefix: approvalButtons.prefix, notifier: ofApprovals },
     { prefix: assignmentButtons.prefix, notifier: ofAssignments },
     { prefix: bundleButtons.prefix, notifier: bundles },
     { prefix: parts.onCall.inSlack.prefix, notifier: parts.onCall.notifierFor(delivery.tell) },
+    { prefix: SUMMARY_PREFIX, notifier: summaries },
   ];
 
   /** Returns the function that relays each record of one task, whatever engines they belong to. */
@@ -144,7 +151,7 @@ export function createNotifications(ports: Ports, parts: Parts) {
     isTheirs: async (account, team, user) => (await parts.trustOf(account, team, user)).trust !== undefined,
   });
 
-  return { delivery, relayFor, redirect };
+  return { delivery, relayFor, summaries, redirect };
 }
 
 export type Notifications = ReturnType<typeof createNotifications>;

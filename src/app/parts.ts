@@ -89,7 +89,7 @@ export function createParts(ports: Ports, given: Given) {
     const { createNotifications } = await import('./notifications');
     const slackParts = { connections, clientOf, pacing };
     const { trustOf } = people.trust;
-    const told = { onCall, remarks, trustOf, routing, slackUserWith: people.slackUserWith };
+    const told = { onCall, remarks, trustOf, routing, slackUserWith: people.slackUserWith, pageUrl: people.pageUrl };
     return createNotifications(ports, { engine, jira, rows, directory, ...slackParts, mail, linkKey, ...told });
   });
   const digests = lazily(async () => {

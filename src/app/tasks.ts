@@ -174,7 +174,10 @@ export function createTasks({
     runCommand,
     runRelay,
     runDelivery,
-    hourly: async () => (await routing()).upkeep.hourly(),
+    async hourly() {
+      await (await routing()).upkeep.hourly();
+      await (await notifications()).summaries.queueDue();
+    },
     daily: definitions.relist,
     checkRouting: async () => (await routing()).upkeep.daily(),
     reportPersonalData: personalData.daily,

@@ -41,3 +41,7 @@ export const pool = z.object({
 
 export type PoolDraft = DeepReadonly<z.output<typeof poolDraft>>;
 export type Pool = DeepReadonly<z.output<typeof pool>>;
+
+/** `own` is the member's entry in `people`, if they have one. */
+export const capacityOf = ({ capacity }: PoolDraft, own: PoolDraft['people'][number] | undefined): number =>
+  Math.ceil(((own?.capacity ?? capacity) * (own?.sharePercent ?? 100)) / 100);

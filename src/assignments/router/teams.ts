@@ -7,7 +7,7 @@ import { type Calendar, loadWorkingTime, type WorkingTime } from '../../time/cal
 import { NEVER } from '../../time/instant';
 import type { Team } from '../core/team';
 import type { Assignable } from '../definition/assignable';
-import type { Pool } from '../definition/pool-schema';
+import { capacityOf, type Pool } from '../definition/pool-schema';
 import type { Pools } from '../definition/pools';
 import type { Rota } from '../schedule/core/rota';
 import type { Schedules } from '../schedule/schedules';
@@ -73,7 +73,7 @@ export function teamAt({ pool, rota, active, assignable, absences, time }: Facts
   const onCall = rota?.at(at);
 
   const members = pool.members.map(({ id, joinedAt }): Team['members'][number] => {
-    const { skills = [], capacity = pool.capacity, sharePercent = 100 } = people.get(id) ?? {};
+    const { skills = [] } = people.get(id) ?? {};
     const returns = (absences.get(id) ?? []).map(({ until }) => until).filter((until) => until <= at);
     const layer = onCall?.people.indexOf(id);
     return {
@@ -84,7 +84,7 @@ export function teamAt({ pool, rota, active, assignable, absences, time }: Facts
       isWorking: after(id, 0) <= at,
       layer: layer === -1 ? undefined : layer,
       skills: new Set(skills.map(nameKey)),
-      capacity: Math.ceil((capacity * sharePercent) / 100),
+      capacity: capacityOf(pool, people.get(id)),
       backAt: Math.max(joinedAt <= at ? joinedAt : 0, ...returns),
     };
   });

@@ -1,0 +1,158 @@
+import type { Notifier, Snapshot, Tell } from '../../delivery/engine';
+import { createAudit } from '../../ledger/audit';
+import type { Directory } from '../../people/directory';
+import { createPreferences } from '../../people/preferences';
+import type { Ports } from '../../ports';
+import type { Instant } from '../../shared/brand';
+import { lazilyFor } from '../../shared/lazily';
+import { inChunks, inParallel } from '../../shared/parallel';
+import { type Calendar, loadWorkingTime } from '../../time/calendar';
+import { loadWallClock } from '../../time/wall-clock';
+import type { Phrase } from '../api/panel-contract';
+import { capacityOf, type Pool } from '../definition/pool-schema';
+import type { Pools } from '../definition/pools';
+import { loadWorkers } from '../router/workers';
+import type { AssignmentQueries } from '../store';
+import type { Content } from './content';
+import { tallyOffers, tallyText } from './offer-tally';
+import { phrase } from './phrase';
+import { SUMMARY_PREFIX, summaryId } from './summary-id';
+import { textsOf } from './texts';
+import { waitingText } from './waiting';
+
+type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> & {
+  tell: Tell;
+  directory: Pick<Directory, 'find'>;
+  pools: Pick<Pools, 'all' | 'load'>;
+  queries: Pick<AssignmentQueries, 'waitingIn'>;
+  pageUrl: () => Promise<string>;
+};
+
+export type Summaries = Notifier & {
+  /** Runs every hour, and queues the summaries of pools whose working day has just begun. */
+  queueDue(): Promise<void>;
+};
+
+/** From the beginning of a pool's previous working day to that of its latest. */
+type Period = { readonly pool: Pool; readonly from: Instant; readonly until: Instant; readonly timeZone: string };
+
+const DAY_MS = 86_400_000;
+/** Two hourly runs, in case one is lost. Both name the same notification. */
+const DUE_MS = 2 * 3_600_000;
+const LOOK_BACK_MS = 8 * DAY_MS;
+const POOLS_PER_TASK = 10;
+const NAMED = 10;
+/** For a pool without working hours, in its lead's time zone. */
+const EVERY_MORNING = [1, 2, 3, 4, 5, 6, 7].map((day) => ({ day, from: '09:00', to: '17:00' }));
+
+/** A lead's summary of each working day on which work was offered or is waiting. It names no work item. */
+export function createSummaries(deps: Deps): Summaries {
+  const { store, clock, queue, tell, directory, pools, queries, pageUrl } = deps;
+  const preferences = createPreferences(deps);
+  const talliesOf = lazilyFor((from: Instant, until: Instant) => tallyOffers(createAudit(deps), from, until));
+  const mornings = lazilyFor((hours: Calendar) => morningsOf(hours, clock.now()));
+
+  async function periodOf(pool: Pool | undefined): Promise<Period | undefined> {
+    if (pool === undefined) return undefined;
+    const hours = pool.hours ?? {
+      timeZone: (await preferences.load(pool.lead))?.timeZone ?? 'UTC',
+      holidays: [],
+      hours: EVERY_MORNING,
+    };
+    const [until, from] = await mornings(hours);
+    return until === undefined
+      ? undefined
+      : { pool, from: from ?? until - LOOK_BACK_MS, until, timeZone: hours.timeZone };
+  }
+
+  const load = async (id: string): Promise<Period | undefined> =>
+    periodOf(await pools.load(id.slice(SUMMARY_PREFIX.length)));
+
+  async function contentOf({ pool, from, until, timeZone }: Period): Promise<Content> {
+    const tally = (await talliesOf(from, until))?.get(pool.id);
+    const dayOf = new Intl.DateTimeFormat('en-US', { timeZone, weekday: 'short', month: 'short', day: 'numeric' })
+      .format;
+    return {
+      headline: `Team summary: ${pool.name}, ${dayOf(until)}`,
+      body: [
+        await waitingText(queries, pool.id),
+        ...(tally === undefined ? [] : [[`Since ${dayOf(from)}, the pool accepted ${tallyText(tally)}.`]]),
+        await loadText(store, pool),
+      ],
+      link: { url: `${await pageUrl()}/pools`, name: pool.name },
+    };
+  }
+
+  /** The summary of an archived pool, of an earlier day, or for a former lead is not sent. */
+  const snapshotOf = (record: string, period: Period | undefined): Snapshot => ({
+    record,
+    sequence: 1,
+    groupOf: () => undefined,
+    settledReason: ({ round, recipient }) =>
+      round === period?.until && recipient === period.pool.lead ? undefined : 'outdated-before-sent',
+    isAwaited: () => false,
+    accountsIn: () => (period === undefined ? [] : [period.pool.lead]),
+    texts: textsOf(directory, async () => {
+      if (period === undefined) throw new TypeError(`summary ${record} has no pool`);
+      return contentOf(period);
+    }),
+  });
+
+  async function relay(id: string): Promise<void> {
+    const period = await load(id);
+    if (period === undefined) return;
+    const { pool, from, until } = period;
+    const hadNoOffers = (await talliesOf(from, until))?.has(pool.id) === false;
+    if (hadNoOffers && (await queries.waitingIn(pool.id, 1)).length === 0) return;
+    await tell(snapshotOf(id, period), {
+      told: [{ kind: 'notice', step: 0, round: until, recipient: pool.lead }],
+      updated: [],
+    });
+  }
+
+  return {
+    relayFor: async () => relay,
+    snapshot: async (id) => snapshotOf(id, await load(id)),
+    async queueDue() {
+      const periods = await inParallel(POOLS_PER_TASK, await pools.all(), periodOf);
+      const due = periods.flatMap((each) =>
+        each && clock.now() - each.until < DUE_MS ? [summaryId(each.pool.id)] : [],
+      );
+      await queue.pushAll(
+        'relay',
+        inChunks(POOLS_PER_TASK, due).map((id) => ({ task: { id } })),
+      );
+    },
+  };
+}
+
+/** When the last working days began, the latest first. */
+async function morningsOf(hours: Calendar, now: Instant): Promise<readonly Instant[]> {
+  const [{ after }, { endOfDay }] = await Promise.all([loadWorkingTime(), loadWallClock()]);
+  // Adding no time would count a shift that ends at midnight as the next day's.
+  const nextMorning = (at: Instant): Instant => after(hours, endOfDay(hours.timeZone, at), 1) - 60_000;
+  const found: Instant[] = [];
+  for (let at = nextMorning(now - LOOK_BACK_MS); at <= now; at = nextMorning(at)) found.unshift(at);
+  return found;
+}
+
+/** The fullest first. */
+async function loadText(store: Deps['store'], pool: Pool): Promise<Phrase> {
+  const ids = pool.members.map(({ id }) => id);
+  const workers = await loadWorkers(store, ids);
+  const loads = ids
+    .map((person) => ({
+      person,
+      open: workers.get(person)?.open.length ?? 0,
+      capacity: capacityOf(
+        pool,
+        pool.people.find(({ id }) => id === person),
+      ),
+    }))
+    .sort((a, b) => b.open * a.capacity - a.open * b.capacity);
+  if (loads.length === 0) return ['The pool has no members.'];
+  const named = loads
+    .slice(0, NAMED)
+    .flatMap(({ person, open, capacity }) => [', ', { person }, ` ${open} of ${capacity}`]);
+  return phrase`Open work: ${named.slice(1)}${loads.length > NAMED ? `, and ${loads.length - NAMED} more` : ''}.`;
+}
