@@ -9,6 +9,7 @@ import type { InboxOf } from '../approvals/notify/inbox';
 import { createPanelApi } from '../assignments/api/panel';
 import { createRights } from '../assignments/api/rights';
 import { routingChangeWords } from '../assignments/definition/changes';
+import { describeWorkRows } from '../assignments/notify/history';
 import { createScheduleCalls } from '../assignments/schedule/api/calls';
 import { describeScheduleRows, scheduleChangeWords } from '../assignments/schedule/history';
 import type { Confluence } from '../atlassian/confluence';
@@ -103,7 +104,11 @@ export function createDesk(ports: Ports, parts: Parts) {
 
   const settings = createApprovalSettings(engine);
   const describe: EngineSettings['describe'] = async (some) =>
-    new Map([...(await settings.describe(some)), ...(await describeScheduleRows(parts.routing.pools, some))]);
+    new Map([
+      ...(await settings.describe(some)),
+      ...(await describeWorkRows(parts.routing.pools, some)),
+      ...(await describeScheduleRows(parts.routing.pools, some)),
+    ]);
   const addressOf = async (id: AccountId) => (await jira.emails([id]))?.get(id);
   const adminApi = forAdministrators(jira.isAdmin, {
     ...parts.slack,

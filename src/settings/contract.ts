@@ -12,6 +12,8 @@ export type NotificationView = {
   key: string;
   createdAt: number;
   kind: Kind;
+  /** What it is, if it is not about an approval. */
+  label?: string;
   topic?: string;
   surface: 'slack-message' | 'slack-channel' | 'email' | 'comment' | 'property' | 'change';
   status: NotificationStatus;

@@ -4,6 +4,8 @@ import type { Notification } from '../delivery/core/model';
 export type NotificationAbout = {
   /** The present name of the subject; without it, the name from when the notification was created. */
   readonly subject?: string;
+  /** What it is, in place of the name of its kind. Set for all that is not about an approval. */
+  readonly label?: string;
   readonly definitionName?: string;
   /** What a notice says or an effect changes, in words. */
   readonly topic?: string;

@@ -19,11 +19,12 @@ export function toNoticeView(row: Notification, words: Words): NoticeView {
 
 /** A row of the notification history. */
 export function toNotificationView(row: Notification, words: Words, about: NotificationAbout = {}): NotificationView {
-  const { subject = row.subjectKey, definitionName, topic } = about;
+  const { subject = row.subjectKey, definitionName, topic, label } = about;
   return {
     key: row.key,
     createdAt: row.createdAt,
     kind: row.kind,
+    label,
     topic,
     surface: surfaceOf(row),
     status: statusOf(row),

@@ -90,7 +90,7 @@ describe('a schedule', () => {
     expect(story.headlines('cleo')).toEqual(['On-call change: Platform', 'You’re on call: Platform']);
     expect(wordsOf(story.message('cleo'))).toMatch(/Until .*2026-10-14 09:00.* Then <@U0BEN0001> takes over/);
     expect(await story.history()).toContainEqual(
-      expect.objectContaining({ recipient: CLEO, subject: 'Platform', topic: 'Shift started' }),
+      expect.objectContaining({ recipient: CLEO, subject: 'Platform', label: 'Shift started' }),
     );
   });
 

@@ -86,5 +86,5 @@ export async function describeScheduleRows(
   const own = rows.filter(({ record }) => record.startsWith(scheduleButtons.prefix));
   const listed = own.length === 0 ? [] : await pools.listed();
   const nameOf = (record: string): string => listed.find(({ id }) => id === poolIdOf(record))?.name ?? 'Archived pool';
-  return new Map(own.map(({ key, record, topic = '' }) => [key, { subject: nameOf(record), topic: TOPICS[topic] }]));
+  return new Map(own.map(({ key, record, topic = '' }) => [key, { subject: nameOf(record), label: TOPICS[topic] }]));
 }

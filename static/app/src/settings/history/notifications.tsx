@@ -88,13 +88,13 @@ function NotificationTable({ rows }: { rows: readonly NotificationView[] }) {
   );
 }
 
-function About({ row: { kind, topic, subject, definitionName = '', approvalId } }: { row: NotificationView }) {
+function About({ row: { kind, label, topic, subject, definitionName = '', approvalId } }: { row: NotificationView }) {
   const name = [subject, definitionName].filter((part) => part !== '').join(' · ');
   return (
     <>
-      {KINDS[kind]}
+      {label ?? KINDS[kind]}
       {topic === undefined ? '' : `: ${topic}`} <span className="subtle">{name}</span>{' '}
-      <ApprovalHistory approvalId={approvalId} name={name} />
+      {label === undefined ? <ApprovalHistory approvalId={approvalId} name={name} /> : null}
     </>
   );
 }
