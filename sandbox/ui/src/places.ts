@@ -18,7 +18,8 @@ export const globalRouteOf = (place: string): string | undefined =>
 export function toLocal(url: string): string {
   const below = /^https:\/\/[^/]+\/jira\/apps\/[^/]+\/[^/?#]+([^?#]*)/.exec(url)?.[1];
   if (below !== undefined) return hrefOf(`${MY_APPROVALS}${below}`);
-  const key = /\/browse\/([A-Z][A-Z0-9_]*-\d+)/.exec(url)?.[1];
+  // There is no search page, so a search by keys leads to its first work item.
+  const key = /(?:\/browse\/|\/issues\/\?jql=key%20in%20\()([A-Z][A-Z0-9_]*-\d+)/.exec(url)?.[1];
   if (key !== undefined) return hrefOf(key);
   const pageId = /\/wiki\/(?:spaces\/[^/]+\/)?pages\/(?:viewpage\.action\?pageId=)?(\d+)/.exec(url)?.[1];
   return pageId === undefined ? url : hrefOfPage(pageId);

@@ -16,8 +16,8 @@ export type Command = Actor & { readonly round?: number } & (
     | { readonly type: 'accept' }
     /** Declines an offer, or starts a hand-over. Without `to` and `pool`, the next person in the pool is asked. */
     | { readonly type: 'reassign'; readonly to?: AccountId; readonly pool?: string; readonly reason?: string }
-    /** A lead or an admin chooses the assignee. Without `to`, they confirm the suggestion. */
-    | { readonly type: 'assign'; readonly to?: AccountId; readonly reason?: string }
+    /** A lead or an admin chooses the assignee, who may be told in a bundle. Without `to`, they confirm the suggestion. */
+    | { readonly type: 'assign'; readonly to?: AccountId; readonly reason?: string; readonly bundle?: string }
     | { readonly type: 'take-over'; readonly reason?: string }
     | { readonly type: 'route-again' }
   );

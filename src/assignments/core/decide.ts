@@ -105,7 +105,9 @@ function assign(t: Transition, command: Of<'assign'>): Decision {
 
   const origin = to === suggestion?.to ? { why: suggestion.why, pool: routing?.pool } : ({ why: 'named' } as const);
   if (to === by) return ok(give(t, { id: to, how: 'chosen', by, ...origin }, reason));
-  return ok(give(ask(t, 'assigned', to), { id: to, how: 'chosen', by, round: t.sequence, ...origin }, reason));
+  return ok(
+    give(ask(t, 'assigned', to, command.bundle), { id: to, how: 'chosen', by, round: t.sequence, ...origin }, reason),
+  );
 }
 
 function takeOver(t: Transition, command: Of<'take-over'>): Decision {

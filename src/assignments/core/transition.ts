@@ -27,8 +27,8 @@ export const setSearch = (t: Transition, patch: Partial<Search>): Transition =>
   set(t, { search: t.next.search && { ...t.next.search, ...patch } });
 
 /** Adds a message, whose round is the sequence of the next event. */
-export const ask = (t: Transition, kind: Ask['kind'], to: AccountId): Transition =>
-  set(t, { asks: [...t.next.asks, { kind, round: t.sequence, to }].slice(-KEPT_ASKS) });
+export const ask = (t: Transition, kind: Ask['kind'], to: AccountId, bundle?: string): Transition =>
+  set(t, { asks: [...t.next.asks, { kind, round: t.sequence, to, bundle }].slice(-KEPT_ASKS) });
 
 export const endSearch = (t: Transition): Transition =>
   set(t, { search: undefined, escalation: undefined, released: undefined, withdrawn: undefined });

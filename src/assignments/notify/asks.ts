@@ -16,7 +16,7 @@ export const ASK_LABEL: Record<Ask['kind'], string> = {
 
 export const ENDED_LABEL: Record<Ask['kind'], string> = {
   offer: 'Offer ended',
-  assigned: 'No longer assigned to you',
+  assigned: 'Assignment ended',
   suggestion: 'Suggestion ended',
   escalation: 'No action needed',
 };

@@ -1,7 +1,7 @@
 import type { Phrase } from '../api/panel-contract';
 import type { Assignment } from '../assignment-schema';
 import { offerOf, subjectOf } from '../core/assignment';
-import { ASK_LABEL, briefNeedText, ENDED_LABEL, isTurnedOff, wishText } from './asks';
+import { ASK_LABEL, briefNeedText, ENDED_LABEL, wishText } from './asks';
 import { type Bundle, currentMembers, isForLead, membersAt } from './bundles';
 import type { Content, Statement } from './content';
 import { phrase } from './phrase';
@@ -15,7 +15,7 @@ export function bundleContent(bundle: Bundle, listed: readonly Assignment[]): Co
     return { headline, body: [['None of these work items is waiting for you now.']] };
   }
   const isOpen = membersAt(bundle, 'open').length > 0;
-  const { label, ...statement } = isOpen ? asking(bundle, listed) : holding(bundle, listed);
+  const { label, ...statement } = isOpen ? asking(bundle, listed) : holding(bundle);
   const headline = `${label}: ${workItems(count)}`;
   const [first] = listed;
   if (first === undefined) {
@@ -23,10 +23,13 @@ export function bundleContent(bundle: Bundle, listed: readonly Assignment[]): Co
     return { headline, body, buttons: ['check-access'] };
   }
   const jql = `key in (${listed.map(({ item }) => item.key).join(',')})`;
+  const notes = listed.map((each) => (isOpen ? noteOn(each, bundle) : []));
+  const isSameNote = listed.length === count && new Set(notes.map((note) => JSON.stringify(note))).size === 1;
   return {
     ...statement,
+    body: [...(isSameNote ? notes.slice(0, 1) : []), ...statement.body].filter((each) => each.length > 0),
     headline,
-    list: listed.map((each) => ({ subject: subjectOf(each), note: isOpen ? noteOn(each, bundle) : [] })),
+    list: listed.map((each, index) => ({ subject: subjectOf(each), note: isSameNote ? [] : (notes[index] ?? []) })),
     facts: factsOf(bundle, count - listed.length, isOpen),
     link: { url: new URL(`/issues/?jql=${encodeURIComponent(jql)}`, first.siteUrl).href, name: workItems(count) },
   };
@@ -40,10 +43,10 @@ function asking(bundle: Bundle, listed: readonly Assignment[]): Statement {
   return { label, body: [phrase`Please accept or reassign${due}.`], buttons: ['accept-all', 'choose'] };
 }
 
-const holding = ({ kind }: Bundle, listed: readonly Assignment[]): Statement => ({
+const holding = ({ kind }: Bundle): Statement => ({
   label: kind === 'offer' ? 'You accepted' : ASK_LABEL.assigned,
   body: [],
-  buttons: listed.every(isTurnedOff) ? [] : ['reassign'],
+  buttons: ['reassign'],
 });
 
 /** The message changes only with the stages of its members, so a note must hold for a whole stage. */

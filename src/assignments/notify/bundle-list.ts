@@ -4,13 +4,13 @@ import type { Ports } from '../../ports';
 import { inParallel } from '../../shared/parallel';
 import type { SubjectAccess } from '../../subjects/access';
 import type { Assignment } from '../assignment-schema';
-import { assignmentId, subjectOf } from '../core/assignment';
+import { assignmentId, isUnwritten, subjectOf } from '../core/assignment';
 import { createAssignmentQueries } from '../store';
 import { currentMembers, isForLead, type StoredBundle, stageOf } from './bundles';
 
 export type Deps = Pick<Ports, 'store' | 'clock'> & { access: Pick<SubjectAccess, 'accessOf'> };
 
-const LISTED = 20;
+export const LISTED = 20;
 const AT_ONCE = 4;
 const KEPT_SECONDS = 86_400;
 
@@ -44,6 +44,8 @@ export async function listedIn(
   function isKnown(each: Assignment): boolean {
     // It may have ended because its reader lost access.
     if (stageOf(each, rounds.get(assignmentId(each.item.id)) ?? 0) === 'ended') return false;
+    // A person who was chosen by name is checked only when the assignee is written.
+    if (each.holder?.how === 'chosen' && isUnwritten(each)) return false;
     if (wasChecked && isJustSeen(state.at, clock.now())) return true;
     return !isNew && each.item.security === undefined && (wasChecked || known?.includes(each.item.id) === true);
   }

@@ -9,9 +9,11 @@ import type { Ask, Assignment } from '../assignment-schema';
 import { ASSIGNMENT_PREFIX, assignmentId, isAwaited } from '../core/assignment';
 import { bundleButtons } from '../slack/actions';
 import type { StoredAssignment } from '../store';
-import { isHeld, isUrgent } from './asks';
+import { isHeld, isTurnedOff, isUrgent } from './asks';
 
 export const BUNDLE_PREFIX = bundleButtons.prefix;
+/** More asks of one kind for one person become one message. */
+export const SINGLE_ASKS = 3;
 export const MAX_BUNDLE_MEMBERS = 500;
 
 /** A member only moves forward, so a late report changes nothing. `new`: its ask has not been seen to name the bundle. */
@@ -119,9 +121,11 @@ function advanced(id: string, state: Bundle, assignments: readonly StoredAssignm
   const own = assignments.map((each) => each.state).filter(({ asks }) => asks.some((ask) => ask.bundle === id));
   const byItem = new Map(own.map((each) => [each.item.id, each]));
   const members = state.members.map((member) => {
-    const [item, round, before] = member;
+    const [item, , before] = member;
     const assignment = byItem.get(item);
-    if (!assignment?.asks.some((ask) => ask.round === round && ask.bundle === id)) return member;
+    // A command that lost a race has a later round than was planned.
+    const round = assignment?.asks.findLast((ask) => ask.bundle === id)?.round;
+    if (assignment === undefined || round === undefined) return member;
     const stage = stageOf(assignment, round);
     return STAGES.indexOf(stage) > STAGES.indexOf(before) ? ([item, round, stage] as const) : member;
   });
@@ -131,5 +135,5 @@ function advanced(id: string, state: Bundle, assignments: readonly StoredAssignm
 
 export function stageOf(assignment: Assignment, round: number): Stage {
   if (isAwaited(assignment, { round })) return 'open';
-  return isHeld(assignment, round) ? 'held' : 'ended';
+  return isHeld(assignment, round) && !isTurnedOff(assignment) ? 'held' : 'ended';
 }

@@ -52,10 +52,11 @@ export function noticeStatement(assignment: Assignment, event: AssignmentEvent, 
 }
 
 function reassigned(assignment: Assignment, event: Of<'assignment.reassigned'>, reader: AccountId): Statement {
-  const { routing, holder } = assignment;
+  const { routing, holder, write } = assignment;
   const { how, by, reason } = event;
   const to = { person: event.to };
-  if (holder?.id !== event.to) return { label: NOTICE_LABEL.reassigned, body: [standing(assignment, reader)] };
+  if (holder?.id !== event.to || write?.status === 'forbidden')
+    return { label: NOTICE_LABEL.reassigned, body: [standing(assignment, reader)] };
   if (how === 'taken-back' && routing !== undefined) {
     const body = [phrase`The rule “${routing.ruleName}” changed the assignee from you to ${to}.`];
     return { label: 'Assignee changed', body };

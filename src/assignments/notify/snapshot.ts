@@ -7,7 +7,7 @@ import type { Directory } from '../../people/directory';
 import { type AccountId, isExternal } from '../../shared/brand';
 import { readOrThrow } from '../../shared/parse';
 import { type Ask, type Assignment, type AssignmentEvent, assignmentEvent } from '../assignment-schema';
-import { isAwaited, offerOf, subjectOf } from '../core/assignment';
+import { isAwaited, offerOf, spaceKeyOf, subjectOf } from '../core/assignment';
 import type { Pools } from '../definition/pools';
 import type { StoredAssignment } from '../store';
 import { accessSeenAt, askStatement, isHeld, isUrgent } from './asks';
@@ -119,14 +119,19 @@ const isRestrictedIn = ({ kind }: Planned, { item }: Assignment): boolean =>
 
 /** A work item may have been moved or restricted since its message was posted. Then the update tells nothing new. */
 function shownIn(row: Notification, assignment: Assignment, statement: Statement): Content {
-  if (row.hidden) return aboutHidden(assignment, statement);
+  const content = about(assignment, statement);
+  if (row.topic === 'forbidden') {
+    const headline = `${statement.label}: ${spaceKeyOf(assignment.item)}`;
+    return { headline, body: statement.body, link: row.hidden ? undefined : content.link };
+  }
+  if (row.hidden && row.recipient !== undefined) return aboutHidden(assignment, statement);
   const headline = `${statement.label}: ${row.subjectKey}`;
   const hasEnded = isRequest(row) && statement.buttons === undefined;
   if (hasEnded && row.subjectKey !== assignment.item.key) {
     return { headline, body: [['This work item moved to another space.']] };
   }
-  const content = about(assignment, statement);
-  if (!isRestrictedIn(row, assignment)) return content;
+  if (!row.hidden) return content;
+  // A channel keeps the buttons, because the person asked there has no other message.
   return { ...content, headline, body: hasEnded ? [['This work item is now restricted.']] : content.body };
 }
 

@@ -4,14 +4,12 @@ import { inChunks, inParallel } from '../../shared/parallel';
 import type { Ask } from '../assignment-schema';
 import { IDLE } from '../core/team';
 import { set } from '../core/transition';
-import { MAX_BUNDLE_MEMBERS } from '../notify/bundles';
+import { MAX_BUNDLE_MEMBERS, SINGLE_ASKS } from '../notify/bundles';
 import type { StoredStep } from './plan';
 import type { Run } from './run';
 import { type StoredWorker, toWorkerWrite } from './workers';
 
 const WRITES_PER_COMMIT = 25;
-/** More asks of one kind for one person become one message. */
-const SINGLE_ASKS = 3;
 const AT_ONCE = 4;
 
 /** The message that a step adds. */

@@ -1,11 +1,21 @@
 import type { CommandId } from '../../ledger/record';
 import type { Ports } from '../../ports';
+import type { AccountId } from '../../shared/brand';
 import { describeError } from '../../shared/errors';
 import { readOrThrow } from '../../shared/parse';
 import { err, ok } from '../../shared/result';
 import type { Outcome, Refused, SlackRecord } from '../../slack/engine';
+import { nomineeOf } from '../core/assignment';
 import { type Deps as ListDeps, listedIn } from '../notify/bundle-list';
-import { type Bundle, createBundles, isForLead, type Member, membersAt, type StoredBundle } from '../notify/bundles';
+import {
+  type Bundle,
+  createBundles,
+  isForLead,
+  type Member,
+  membersAt,
+  SINGLE_ASKS,
+  type StoredBundle,
+} from '../notify/bundles';
 import { phrase } from '../notify/phrase';
 import { workItems } from '../notify/words';
 import { createAssignmentQueries, type StoredAssignment } from '../store';
@@ -16,6 +26,9 @@ import { ALL_ITEMS, INPUT, type Order, order, orderOf, withAccount } from './ord
 /** More take longer than Slack waits. */
 const MOST_AT_ONCE = 8;
 
+/** By then the router has usually written the assignees, or Jira has refused them. */
+const WRITTEN_SECONDS = 10;
+
 const TOO_LATE: Refused = {
   code: 'too-late',
   text: () => 'Too late: none of these work items is waiting for you now.',
@@ -23,9 +36,11 @@ const TOO_LATE: Refused = {
 };
 
 /** The buttons and forms of a bundle's message. Each member takes or refuses the command by itself. */
-export function createBundleClicks(deps: Deps & ListDeps & Pick<Ports, 'correlation' | 'queue' | 'log'>): Clicks {
-  const { assignments, accountOf, forms, store, queue, log } = deps;
-  const { records, note } = createBundles(deps);
+export function createBundleClicks(
+  deps: Deps & ListDeps & Pick<Ports, 'correlation' | 'ids' | 'queue' | 'log'>,
+): Clicks {
+  const { assignments, accountOf, forms, store, ids, queue, log } = deps;
+  const { records, create, note } = createBundles(deps);
 
   /** The relays of the members do the same, but those of many members take minutes. */
   async function showAtOnce(id: string, changed: readonly StoredAssignment[]): Promise<void> {
@@ -37,16 +52,37 @@ export function createBundleClicks(deps: Deps & ListDeps & Pick<Ports, 'correlat
     }
   }
 
+  /** For the people to whom the lead assigns many work items at once. Returns the bundles' ids by assignment. */
+  async function bundlesFor(
+    { type, by, to: chosen }: Order,
+    all: readonly StoredAssignment[],
+  ): Promise<ReadonlyMap<string, string>> {
+    const bundleOf = new Map<string, string>();
+    const assigneeOf = ({ state }: StoredAssignment): AccountId | undefined => chosen ?? nomineeOf(state);
+    for (const to of new Set(type === 'assign' ? all.map(assigneeOf) : [])) {
+      const members = all
+        .filter((each) => assigneeOf(each) === to)
+        .map(({ id, sequence }) => ({ id, round: sequence + 1 }));
+      if (to === undefined || to === by || members.length <= SINGLE_ASKS) continue;
+      const id = ids.next('bdl');
+      await create({ id, kind: 'assigned', to, members });
+      await queue.push('relay', { id }, WRITTEN_SECONDS);
+      for (const member of members) bundleOf.set(member.id, id);
+    }
+    return bundleOf;
+  }
+
   async function carryOut(bundle: string, given: Order, commandId: CommandId): Promise<Outcome> {
     const command = await withAccount(given, accountOf);
     if (!command.ok) return command;
     const rounds = new Map(given.members?.map(({ id, round }) => [id, round]));
     const stored = await createAssignmentQueries(store).byIds([...rounds.keys()]);
+    const bundleOf = await bundlesFor(command.value, stored);
     const results = await assignments.handleAll(
       stored.map((current) => ({
         id: current.id,
         current,
-        command: { ...command.value, round: rounds.get(current.id) },
+        command: { ...command.value, round: rounds.get(current.id), bundle: bundleOf.get(current.id) },
       })),
       commandId,
     );

@@ -76,10 +76,10 @@ const modal = (form: FormId, blocks: KnownBlock[]): ModalView => ({
 
 function whoInputs(name: string, choices: readonly PlainTextOption[], preselected?: PlainTextOption): InputBlock[] {
   const question = `Who should take ${name}?`;
-  const anyone = { type: 'users_select', action_id: INPUT.other, placeholder: label('Anyone in Slack') } as const;
+  const placeholder = label('Choose a person');
+  const anyone = { type: 'users_select', action_id: INPUT.other, placeholder } as const;
   const options = [...(preselected === undefined ? [] : [preselected]), ...choices];
   if (options.length === 0) return [input(INPUT.other, question, anyone)];
-  const placeholder = label('Choose a person');
   const select = {
     type: 'static_select',
     action_id: INPUT.who,

@@ -11,18 +11,18 @@ import { ASSIGNMENT_PREFIX, assignmentId, isAwaited, offerOf, subjectOf } from '
 import type { Pool } from '../definition/pool-schema';
 import type { Pools } from '../definition/pools';
 import { ASK_LABEL, askStatement, briefNeedText, wishText } from '../notify/asks';
-import { type Deps as ListDeps, listedIn } from '../notify/bundle-list';
-import { BUNDLE_PREFIX, createBundles } from '../notify/bundles';
+import { LISTED, type Deps as ListDeps, listedIn } from '../notify/bundle-list';
+import { BUNDLE_PREFIX, createBundles, isForLead, membersAt } from '../notify/bundles';
 import { about } from '../notify/content';
 import { toSentence } from '../notify/phrase';
 import { waitingText } from '../notify/waiting';
 import { WORK_ITEM } from '../notify/words';
-import type { AssignmentQueries, StoredAssignment } from '../store';
+import type { AssignmentQueries } from '../store';
 import { buttonsOf } from './message';
 
 type Deps = ListDeps & {
   correlation: string;
-  queries: Pick<AssignmentQueries, 'byIds' | 'offeredTo' | 'waitingIn'>;
+  queries: Pick<AssignmentQueries, 'byIds' | 'waitingIn'>;
   rows: Pick<NotificationStore, 'inboxOf'>;
   pools: Pick<Pools, 'all'>;
 };
@@ -32,13 +32,14 @@ const SHOWN_POOLS = 10;
 
 /** A person's work for App Home, `/baton` and the digest: their offers, and what they are asked as a lead. */
 export async function workOf(deps: Deps, account: AccountId): Promise<Inbox> {
-  const [offered, pools] = await Promise.all([deps.queries.offeredTo(account), deps.pools.all()]);
+  const [rows, pools] = await Promise.all([deps.rows.inboxOf(account), deps.pools.all()]);
   const led = pools.filter(({ lead }) => lead === account);
-  // The router has checked their access, unless a security level has been set since.
-  const offers = await visibleTo(deps, account, offered, ({ state }) => state.item.security === undefined);
-  const asked = led.length === 0 ? [] : await askedOfLead(deps, account);
-  const tasks = [...new Map([...offers, ...asked].map((each) => [each.item.id, each])).values()].flatMap((each) =>
-    each.asks.filter((ask) => ask.to === account && isAwaited(each, ask)).map((ask) => toTask(each, ask)),
+  const [single, bundled] = await Promise.all([
+    askedAlone(deps, account, rows),
+    inParallel(AT_ONCE, recordsIn(rows, BUNDLE_PREFIX), (id) => askedInBundle(deps, id)),
+  ]);
+  const tasks = [...new Map([...single, ...bundled.flat()].map((each) => [each.item.id, each])).values()].flatMap(
+    (each) => each.asks.filter((ask) => ask.to === account && isAwaited(each, ask)).map((ask) => toTask(each, ask)),
   );
   return { tasks, requests: [], overviews: led.length === 0 ? [] : [() => overviewOf(deps, led)] };
 }
@@ -51,39 +52,42 @@ async function overviewOf({ queries }: Deps, pools: readonly Pool[]): Promise<Ov
   return { title: 'Your pools', lines: more > 0 ? [...lines, () => `… and ${more} more`] : lines };
 }
 
-/** Of a bundle, the members that its message lists. */
-async function askedOfLead(deps: Deps, lead: AccountId): Promise<readonly Assignment[]> {
-  const rows = (await deps.rows.inboxOf(lead)).filter(({ topic }) => topic === 'suggestion' || topic === 'escalation');
-  const idsWith = (prefix: string): string[] => [
-    ...new Set(rows.map(({ record }) => record).filter((id) => id.startsWith(prefix))),
-  ];
+const recordsIn = (rows: readonly Notification[], prefix: string): readonly string[] => [
+  ...new Set(rows.map(({ record }) => record).filter((id) => id.startsWith(prefix))),
+];
+
+/** Jira is not asked again about what a message has shown them, unless it has a security level. */
+async function askedAlone(
+  { queries, access }: Deps,
+  account: AccountId,
+  rows: readonly Notification[],
+): Promise<readonly Assignment[]> {
   const shown = new Set(rows.filter(wasShown).map(({ record }) => record));
-  const single = await deps.queries.byIds(idsWith(ASSIGNMENT_PREFIX));
-  const bundled = await inParallel(AT_ONCE, idsWith(BUNDLE_PREFIX), async (id) => {
-    const bundle = await createBundles(deps).records.load(id);
-    return bundle === undefined ? [] : listedIn(deps, bundle);
-  });
-  const visible = await visibleTo(
-    deps,
-    lead,
-    single,
-    ({ id, state }) => shown.has(id) && state.item.security === undefined,
+  const visible = await inParallel(
+    AT_ONCE,
+    await queries.byIds(recordsIn(rows, ASSIGNMENT_PREFIX)),
+    async ({ id, state }) => {
+      const isKnown = shown.has(id) && state.item.security === undefined;
+      return isKnown || (await access.accessOf(subjectOf(state), account)) === 'yes' ? [state] : [];
+    },
   );
-  return [...visible, ...bundled.flat()];
+  return visible.flat();
 }
 
 const wasShown = ({ shown, hidden }: Notification): boolean => shown > 0 && hidden === undefined;
 
-async function visibleTo(
-  { access }: Deps,
-  account: AccountId,
-  all: readonly StoredAssignment[],
-  isKnown: (stored: StoredAssignment) => boolean,
-): Promise<readonly Assignment[]> {
-  const visible = await inParallel(AT_ONCE, all, async (each) =>
-    isKnown(each) || (await access.accessOf(subjectOf(each.state), account)) === 'yes' ? [each.state] : [],
+/** What its message lists, and further offers as long as nothing casts doubt on the router's check of access. */
+async function askedInBundle(deps: Deps, id: string): Promise<readonly Assignment[]> {
+  const bundle = await createBundles(deps).records.load(id);
+  if (bundle === undefined) return [];
+  const listed = await listedIn(deps, bundle);
+  if (isForLead(bundle.state) || listed.length < LISTED) return listed;
+  const further = await deps.queries.byIds(
+    membersAt(bundle.state, 'open')
+      .slice(LISTED)
+      .map((each) => each.id),
   );
-  return visible.flat();
+  return [...listed, ...further.map(({ state }) => state).filter(({ item }) => item.security === undefined)];
 }
 
 function toTask(assignment: Assignment, ask: Ask): Task {

@@ -25,7 +25,7 @@ export function renderMessage(content: Content, { people, ...place }: Place & { 
   const items = list.map(({ subject, note }) =>
     [`• ${linkToSubject({ subject, title: '' })}`, inMrkdwn(note, NOTE_CHARS)].filter(Boolean).join(' · '),
   );
-  const sections = [body.map((each) => inMrkdwn(each)), ...inChunks(ITEMS_PER_SECTION, items)];
+  const sections = [...body.map((each) => [inMrkdwn(each)]), ...inChunks(ITEMS_PER_SECTION, items)];
   const buttons = buttonsOf(content, place);
   const spoken = [
     `${escapeMrkdwn(headline)}.`,
@@ -37,15 +37,17 @@ export function renderMessage(content: Content, { people, ...place }: Place & { 
     text: clip(spoken.join(' '), LIMITS.fallbackText),
     blocks: [
       header(headline),
-      ...sections.flatMap(sectionOf),
+      ...sections.map(sectionOf),
       ...context(facts.length === 0 ? [] : [plain(facts.join(' · '), 300)]),
       ...(buttons.length === 0 ? [] : [actions(buttons)]),
     ],
   };
 }
 
-const sectionOf = (lines: readonly string[]): KnownBlock[] =>
-  lines.length === 0 ? [] : [{ type: 'section', text: mrkdwn(clip(lines.join('\n'), LIMITS.sectionText)) }];
+const sectionOf = (lines: readonly string[]): KnownBlock => ({
+  type: 'section',
+  text: mrkdwn(clip(lines.join('\n'), LIMITS.sectionText)),
+});
 
 /** Where people must sign in to act, only the link to Jira is left. */
 export function buttonsOf(
