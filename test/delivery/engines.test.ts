@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { createDelivery } from '../../src/delivery/deliver';
+import type { Plan, Snapshot } from '../../src/delivery/engine';
 import { createNotificationStore } from '../../src/delivery/store';
 import { createEmailSurface, createSlackSurface, createSubjectSurface } from '../../src/delivery/surfaces';
 import { createPreferences } from '../../src/people/preferences';
@@ -14,7 +15,7 @@ import { createErrands, planOf } from '../support/tiny-engine';
 const ERRAND = 'errand-1';
 
 /** An engine unrelated to approvals: Rita asks Ben to run an errand. */
-async function given(personOf = personInSlack) {
+async function given(personOf = personInSlack, loadSnapshot?: () => Promise<Snapshot>) {
   const clock = fakeClock();
   const store = createMemoryStore({ clock });
   const errands = createErrands({ store, clock });
@@ -46,7 +47,7 @@ async function given(personOf = personInSlack) {
     site: async () => ({ mode: 'direct', workspaces: [] }),
     membersIn: async () => new Set(),
     people: { refs: () => [], complete: async (ids) => new Map(ids.map((id) => [id, personOf(id)])) },
-    loadSnapshot: errands.snapshot,
+    loadSnapshot: loadSnapshot ?? errands.snapshot,
     surfaces: {
       ...createSlackSurface({
         connections: { byTeam: async () => connection() },
@@ -64,6 +65,7 @@ async function given(personOf = personInSlack) {
 
   return {
     sent,
+    delivery,
     finish: () => errands.slack.run(ERRAND, { type: 'finish', by: BEN }, { id: 'click-1', correlation: 'c-1' }),
     async tell() {
       const [errand, snapshot] = [await errands.load(ERRAND), await errands.snapshot(ERRAND)];
@@ -108,4 +110,37 @@ it('describes notifications in the history in the words of their engine', async 
   expect(await history()).toMatchObject([
     { kind: 'request', status: 'sent', definitionName: 'Water the plants', subject: page().title, recipient: BEN },
   ]);
+});
+
+const TO_BEN: Plan = { told: [{ kind: 'request', step: 0, round: 0, recipient: BEN }], updated: [] };
+
+/** A record without a subject, whose message is its own digest. */
+const saying = (sequence: number, text: string): Snapshot => ({
+  record: ERRAND,
+  sequence,
+  groupOf: () => undefined,
+  settledReason: () => undefined,
+  isAwaited: () => false,
+  accountsIn: () => [BEN],
+  digestOf: () => text,
+  texts: { slack: async () => ({ text, blocks: [] }), email: async () => ({ subject: text, text, html: text }) },
+});
+
+it('skips an update that changes nothing, and corrects an older one that arrives after it', async () => {
+  const { delivery, sent } = await given(personInSlack, async () => saying(3, 'yours'));
+
+  await delivery.tell(saying(1, 'yours'), TO_BEN);
+  await delivery.tell(saying(3, 'yours'), TO_BEN);
+  expect(sent).toEqual(['post: yours']);
+
+  await delivery.tell(saying(2, 'offered'), TO_BEN);
+  expect(sent.at(-1)).toBe('update: yours');
+});
+
+it('emails a message without a subject through the mail service', async () => {
+  const { delivery, sent } = await given(personOutsideSlack);
+
+  await delivery.tell(saying(1, 'Good morning'), TO_BEN);
+
+  expect(sent).toEqual(['ben@lighthouse.example: Good morning']);
 });

@@ -1,0 +1,356 @@
+import { afterEach, describe, expect, it } from 'vitest';
+import { APP_ID } from '../support/atlassian-twins';
+import { accepted, PEOPLE, type PersonName, RELEASES, TEAM } from '../support/story';
+import { openWorkStory, readable, type WorkSetup, type WorkStory } from '../support/work-story';
+
+const [ADA, BEN, CLEO] = [PEOPLE.ada.accountId, PEOPLE.ben.accountId, PEOPLE.cleo.accountId];
+const ITEM = 'SHOP-3 Cart is empty';
+
+let story: WorkStory;
+afterEach(() => story.sandbox.close());
+
+async function reported(setup: WorkSetup = {}, count = 1): Promise<void> {
+  story = await openWorkStory(setup);
+  await story.report(count);
+}
+
+const assignedTo = async (who: string): Promise<number> =>
+  (await story.search(`assignee = "${who}" AND summary ~ "Cart"`, ADA)).length;
+const property = (): unknown => story.sandbox.jira.workItem('SHOP-3')?.properties['baton-assignment'];
+const total = (what: 'restPoints' | 'slackCalls'): number =>
+  story.sandbox.invocations().reduce((sum, each) => sum + each[what], 0);
+
+async function beginQuietHours(who: PersonName): Promise<void> {
+  await story.openHome(who);
+  await story.pressAtHome(who, 'settings');
+  await story.submit(who, { 'quiet-from': '00:00', 'quiet-to': '15:00' });
+}
+
+describe('an offer', () => {
+  it('follows the work item from acceptance through a hand-over', async () => {
+    await reported();
+    expect(story.read('ben')).toEqual([
+      `Work offered: ${ITEM}\nPlease accept or reassign by <time>.\nSupport · Why you: it’s your turn\n[accept] [reassign] [open]`,
+    ]);
+    expect(
+      await story.search(`batonWork = routed AND batonPool = Support AND batonOfferedTo = "${BEN}"`, ADA),
+    ).toHaveLength(1);
+
+    await story.answer('ben', 'accept');
+    expect(story.whispers('ben')).toEqual(['You accepted SHOP-3.']);
+    expect(property()).toEqual({ state: 'claimed', pool: 'Support', rule: 'Everything', version: 1 });
+
+    await story.answer('ben', 'reassign', { reason: 'Ask <!channel>' });
+    expect(story.read('ben')[0]).toContain('to @cleo. You stay the assignee');
+    expect(story.read('cleo')[0]).toContain('@ben asks you to take over: “Ask &lt;!channel&gt;”');
+
+    await story.answer('cleo', 'accept');
+    expect(story.read('ben')).toEqual(
+      ['Offer ended', 'Reassigned'].map((label) => `${label}: ${ITEM}\n@cleo is now the assignee.\n[open]`),
+    );
+    const actors = story.stored('audit').flatMap(({ value }) => (value.list === 'assignment' ? [value.actor] : []));
+    expect(actors).toEqual(expect.arrayContaining(['system', BEN, CLEO]));
+  });
+
+  it('costs ten REST points and one row until the assignee is written', async () => {
+    await reported({ members: ['ben'] });
+    const before = total('restPoints');
+    await story.report();
+    await story.answer('ben', 'accept');
+
+    expect(total('restPoints') - before).toBeLessThanOrEqual(10);
+    expect((await story.history()).filter(({ subject }) => subject === 'SHOP-4')).toMatchObject([
+      { label: 'Work offered', status: 'updated' },
+    ]);
+  });
+
+  it('is not updated when the work starts, and loses its buttons when it is closed', async () => {
+    await reported();
+    await story.answer('ben', 'accept');
+    const before = total('slackCalls');
+    await story.startItem('SHOP-3', BEN);
+    await story.settle(1);
+    expect([total('slackCalls'), property()]).toMatchObject([before, { state: 'in-progress' }]);
+
+    await story.closeItem('SHOP-3', CLEO);
+    await story.settle(1);
+    expect(story.read('ben')).toEqual([`Closed: ${ITEM}\n@cleo closed this work item.\n[open]`]);
+  });
+
+  it('says that Jira is being updated, and retries the property', async () => {
+    await reported();
+    story.sandbox.faults.add([
+      { at: 'jira:PUT /rest/api/3/issue/{id}/assignee', kind: 'rate-limited', retryAfterSeconds: 120 },
+      {
+        at: 'jira:PUT /rest/api/3/issue/{id}/properties/{propertyKey}',
+        kind: 'rate-limited',
+        retryAfterSeconds: 60,
+        times: 2,
+      },
+    ]);
+    await story.answer('ben', 'accept');
+    expect(story.read('ben')[0]).toContain('Updating Jira…');
+    expect(property()).toMatchObject({ state: 'routed' });
+
+    await story.settle(10);
+    expect(story.read('ben')[0]).toContain('You’re now the assignee.');
+    expect(property()).toMatchObject({ state: 'claimed' });
+  });
+
+  it('refuses a form that is sent after the offer has moved on', async () => {
+    await reported();
+    await story.answer('ben', 'reassign');
+    await story.settle(35);
+    await story.submit('ben', {});
+
+    expect(readable(story.modal('ben'))).toContain('Too late: Baton offered SHOP-3 to @cleo on <time>.');
+  });
+
+  it('goes by email to a person without Slack', async () => {
+    await reported({ members: ['dev'] });
+
+    expect(story.mailsTo('dev')).toMatchObject([
+      { subject: `Work offered: ${ITEM}`, text: expect.stringContaining('Accept or reassign in Jira') },
+    ]);
+  });
+
+  it('ignores quiet hours, unlike the escalation that follows', async () => {
+    story = await openWorkStory({ members: ['ben'] });
+    await beginQuietHours('ben');
+    await beginQuietHours('ada');
+    await story.report();
+    await story.settle(40);
+    expect([story.read('ben').length, story.read('ada').length]).toEqual([1, 0]);
+
+    await story.hours(14);
+    expect(story.headlines('ada')).toEqual([`Assignee needed: ${ITEM}`]);
+  });
+
+  it('is posted in the channel of the pool, where only the person asked can accept', async () => {
+    story = await openWorkStory({ pool: { channel: { id: RELEASES, name: 'releases', workspace: TEAM } } });
+    accepted(await story.admin('pools/confirm-channel', { teamId: TEAM, channel: RELEASES }));
+    await story.report();
+    expect(story.read('ben')).toEqual([expect.stringContaining('@ben, please accept or reassign')]);
+
+    await story.answer('cleo', 'accept');
+    expect(story.whispers('cleo')[0]).toContain('This offer is for <@U0BEN0001>.');
+    await story.answer('ben', 'accept');
+    expect(story.read('cleo')).toEqual([`Accepted: ${ITEM}\n@ben is now the assignee.\nSupport\n[reassign] [open]`]);
+
+    story.sandbox.jira.restrict('SHOP-3', { users: [ADA, BEN, APP_ID] }, ADA);
+    await story.closeItem('SHOP-3', BEN);
+    await story.settle(1);
+    expect(story.read('cleo')).toEqual(['Closed: SHOP-3\nThis work item is now restricted.\n[open]']);
+  });
+
+  it('does not say where the work item moved', async () => {
+    await reported();
+    await story.moveToProject('SHOP-3', ADA, 'WARE');
+    await story.settle(1);
+
+    expect(story.read('ben')).toEqual(['Offer ended: SHOP-3\nThis work item moved to another space.\n']);
+  });
+
+  it.each([1, 5])('checks access again if Slack delays the message of %i', async (count) => {
+    story = await openWorkStory({ members: ['ben'] });
+    story.sandbox.faults.add([{ at: 'slack:chat.postMessage', kind: 'rate-limited', retryAfterSeconds: 300 }]);
+    await story.report(count);
+    story.sandbox.jira.hideProject('SHOP', [BEN]);
+    await story.settle(10);
+
+    expect(story.read('ben')).toEqual([expect.stringContaining('[check-access]')]);
+    expect(JSON.stringify([story.messages('ben'), await story.openHome('ben')])).not.toMatch(/Cart|SHOP/);
+  });
+
+  it('is listed beside approvals, and can be accepted in App Home', async () => {
+    await reported();
+    await story.start('Release approval');
+    expect(await story.command('ben', '')).toContain('Waiting for you: 1 work item and 1 approval');
+
+    await story.openHome('ben');
+    await story.pressAtHome('ben', 'accept');
+    await story.settle(1);
+    expect(await assignedTo(BEN)).toBe(1);
+    expect(readable(story.home('ben'))).not.toContain('[accept]');
+  });
+});
+
+describe('a rule', () => {
+  it('leaves no trace in shadow mode', async () => {
+    await reported({ rule: { mode: 'shadow' } });
+
+    expect([property(), await story.history()]).toEqual([undefined, []]);
+  });
+
+  it('comments once if it is set to', async () => {
+    await reported({ rule: { needsAcceptance: false, comments: true } });
+    const comments = story.sandbox.jira.workItem('SHOP-3')?.comments;
+
+    expect(story.headlines('ben')).toEqual([`Assigned to you: ${ITEM}`]);
+    expect(comments).toMatchObject([{ properties: { 'sd.public.comment': { internal: true } } }]);
+    expect(JSON.stringify(comments)).toContain('Assigned to Ben Castle because it’s their turn. Rule: Everything.');
+  });
+});
+
+describe('the holder', () => {
+  it('hears that a hand-over was not accepted, also if the notice has to wait', async () => {
+    await reported();
+    await story.answer('ben', 'accept');
+    await beginQuietHours('ben');
+    await story.answer('ben', 'reassign', { who: `person:${CLEO}`, reason: 'Busy' });
+    await story.answer('cleo', 'reassign', {});
+    await story.hours(14);
+
+    expect(story.headlines('ben')).toEqual([`You accepted: ${ITEM}`, `Still assigned to you: ${ITEM}`]);
+  });
+});
+
+describe('the lead', () => {
+  const SUGGEST = { rule: { mode: 'suggest' } };
+
+  it.each([
+    ['confirm', undefined, BEN],
+    ['choose-other', { who: `person:${CLEO}` }, CLEO],
+    ['choose-other', { who: `person:${CLEO}`, other: PEOPLE.ada.slack }, ADA],
+  ])('answers a suggestion with %s %j', async (action, values, assignee) => {
+    await reported(SUGGEST);
+    expect(story.read('ada')[0]).toContain('Baton suggests @ben because it’s their turn.');
+    await story.answer('ada', action, values);
+
+    expect(await assignedTo(assignee)).toBe(1);
+    expect(story.headlines('ada')).toEqual([`Assigned: ${ITEM}`]);
+  });
+
+  it('does not confirm the suggestion by sending an empty form', async () => {
+    await reported(SUGGEST);
+    await story.answer('ada', 'choose-other');
+
+    expect(JSON.stringify(await story.submit('ada', {}))).toContain('Choose a person.');
+  });
+
+  it('hears if Jira refuses the person they chose', async () => {
+    await reported(SUGGEST);
+    story.sandbox.jira.deny('SHOP', 'ASSIGNABLE_USER', [CLEO]);
+    await story.answer('ada', 'choose-other', { who: `person:${CLEO}` });
+
+    expect(story.read('ada').filter((each) => each.includes('@cleo can’t be assigned in SHOP.'))).toHaveLength(1);
+    expect(story.read('cleo')).toEqual([]);
+  });
+
+  it('sees waiting work in App Home and takes it over', async () => {
+    await reported({ members: ['ben'] });
+    await story.answer('ben', 'reassign', {});
+    expect(readable(await story.openHome('ada'))).toMatch(
+      /Nobody in Support accepted.*Your pools\nSupport · 1 work item waiting since <time>/s,
+    );
+
+    await story.answer('ada', 'take-over', {});
+    expect(await assignedTo(ADA)).toBe(1);
+  });
+
+  it.each([1, 4])('is woken for %i on-call work items that no member can take', async (count) => {
+    story = await openWorkStory({ rule: { strategy: 'on-call' } });
+    await beginQuietHours('ada');
+    await story.report(count);
+    await story.settle(40);
+
+    expect(story.headlines('ada')).toEqual([expect.stringContaining('Assignee needed')]);
+  });
+
+  it('hears who is next after the holder lost access', async () => {
+    await reported();
+    await story.answer('ben', 'accept');
+    story.sandbox.jira.restrict('SHOP-3', { users: [ADA, CLEO, APP_ID] }, ADA);
+    await story.settle(1);
+
+    expect(story.read('ada')[0]).toContain('@ben lost access, so Baton offered this work item to @cleo.');
+    expect(story.headlines('ben')).toEqual(['Offer ended: a work item you can’t open']);
+  });
+
+  it('finds a suggestion in the digest', async () => {
+    await reported(SUGGEST);
+    await story.openHome('ada');
+    await story.pressAtHome('ada', 'digest');
+    await story.submit('ada', { 'digest-wanted': 'on', 'digest-at': '15:00', 'digest-days': ['1'] });
+    await story.hours(14);
+
+    expect(story.read('ada')[1]).toMatch(/^Your open work items.*Assignee suggested.*@ben.*Waiting since <time>/s);
+  });
+
+  it('hears once that Baton may not assign', async () => {
+    story = await openWorkStory({ rule: { needsAcceptance: false } });
+    story.sandbox.jira.deny('SHOP', 'ASSIGN_ISSUES', [APP_ID]);
+    await story.report(3);
+
+    expect(story.headlines('ada')).toEqual(['Access needed: SHOP']);
+    expect(story.read('ben')[0]).toContain('Jira doesn’t show this yet.');
+  });
+
+  it('gets one summary the next morning, and none after a day without offers', async () => {
+    await reported();
+    await story.answer('ben', 'reassign', {});
+    await story.settle(11);
+    await story.answer('cleo', 'accept');
+    await story.hours(52);
+
+    expect(story.read('ada')).toEqual([
+      expect.stringMatching(
+        /^Team summary: Support, Tue, Oct 13\nNothing is waiting.\nSince Mon, Oct 12, the pool accepted 1 of 2 offers, within 12 minutes.\nOpen work: .*@cleo \d of 10/,
+      ),
+    ]);
+  });
+});
+
+describe('a bundle', () => {
+  const BEN_ALONE: WorkSetup = { members: ['ben'], pool: { capacity: 50 } };
+
+  it('lists 20 offers and accepts all that are still open', async () => {
+    await reported(BEN_ALONE, 25);
+    await story.closeItem('SHOP-3', ADA);
+    await story.settle(1);
+    expect(story.read('ben')).toEqual([
+      expect.stringMatching(/^Work offered: 24 work items\n.*\n• SHOP-4 [\s\S]*And 4 more · 1 no longer waiting/),
+    ]);
+
+    expect(await story.command('ben', '')).toContain('Waiting for you: 24 work items');
+
+    await story.answer('ben', 'accept-all');
+    expect(story.headlines('ben')).toEqual(['You accepted: 24 work items']);
+    expect(await assignedTo(BEN)).toBe(24);
+  });
+
+  it('lets its reader accept some, decline the rest, and reassign later', async () => {
+    await reported(BEN_ALONE, 6);
+    await story.answer('ben', 'choose', { items: ['asg-20001', 'asg-20002'] });
+    await story.answer('ben', 'choose', { items: ['all'], answer: 'reassign' });
+    expect(story.headlines('ben')).toEqual(['You accepted: 2 work items']);
+    expect(story.read('ada')[0]).toContain('Assignee needed: 4 work items\nNobody in Support accepted.\n');
+
+    await story.answer('ben', 'reassign', { items: ['asg-20001'], other: PEOPLE.cleo.slack, reason: 'Busy' });
+    await story.answer('cleo', 'accept');
+    await story.answer('ada', 'assign', { other: PEOPLE.cleo.slack });
+    expect([await assignedTo(BEN), await assignedTo(CLEO)]).toEqual([1, 5]);
+    expect(story.headlines('ada')).toEqual(['No action needed: 4 work items']);
+    expect(story.headlines('cleo').slice(1)).toEqual(['Assigned to you: 4 work items']);
+  });
+
+  it('shows a lead only what Jira would', async () => {
+    story = await openWorkStory({ members: ['ben'], pool: { lead: CLEO }, rule: { mode: 'suggest' } });
+    story.sandbox.jira.hideProject('SHOP', [CLEO]);
+    await story.report(4);
+    expect(JSON.stringify([story.messages('cleo'), await story.openHome('cleo')])).not.toMatch(/Cart|SHOP/);
+
+    story.sandbox.jira.hideProject('SHOP', []);
+    await story.answer('cleo', 'check-access');
+    await story.answer('cleo', 'assign', {});
+    expect(await assignedTo(BEN)).toBe(4);
+  });
+
+  it('is one email for a person without Slack', async () => {
+    await reported({ members: ['dev'] }, 4);
+
+    expect(story.mailsTo('dev')).toMatchObject([
+      { subject: 'Work offered: 4 work items', text: expect.stringContaining('- SHOP-6 Cart is empty') },
+    ]);
+  });
+});

@@ -1,0 +1,74 @@
+import type { SandboxOptions } from '../../sandbox/sandbox';
+import { buttonsOf, wordsOf } from './slack-reading';
+import { accepted, openStory, PEOPLE, type PersonName, type Story, TEAM } from './story';
+
+export type WorkSetup = { members?: readonly PersonName[]; pool?: object; rule?: object; options?: SandboxOptions };
+
+export type WorkStory = Story & {
+  /** Ada reports work items at the same moment. The first is SHOP-3. */
+  report(count?: number): Promise<void>;
+  /** Their messages, oldest first, with first names for mentions, without times, and with the buttons' action ids. */
+  read(who: PersonName): readonly string[];
+  /** Presses a button in their newest message that has it, and submits its form with these values. */
+  answer(who: PersonName, actionId: string, values?: Record<string, unknown>): Promise<void>;
+};
+
+/** Monday, 12 October 2026. */
+const START = Date.UTC(2026, 9, 12, 10);
+/** The router waits a few seconds for indexes and for more events. */
+const ROUTER_MS = 20_000;
+
+export const readable = (message: { blocks: readonly unknown[] }): string =>
+  [
+    wordsOf(message),
+    buttonsOf(message)
+      .map(({ action_id }) => `[${action_id}]`)
+      .join(' '),
+  ]
+    .join('\n')
+    .replace(/<@U0([A-Z]+)\d+>/g, (_, name: string) => `@${name.toLowerCase()}`)
+    .replace(/<!date[^>]*>/g, '<time>')
+    .replace(/<http[^|]*\|([^>]*)>/g, '$1');
+
+/** SHOP sends all work to the pool Support, which Ada leads. Ben is asked before Cleo. */
+export async function openWorkStory({
+  members = ['ben', 'cleo'],
+  pool,
+  rule,
+  options,
+}: WorkSetup = {}): Promise<WorkStory> {
+  const story = await openStory({ startAt: START, ...options });
+  const { sandbox } = story;
+  // The work items that the sandbox begins with are older than the table, and so are not routed.
+  await sandbox.travel(ROUTER_MS);
+  const lead = PEOPLE.ada.accountId;
+  const people = members.map((name) => ({ id: PEOPLE[name].accountId }));
+  const { id } = accepted(await story.admin('pools/save', { pool: { name: 'Support', lead, people, ...pool } }));
+  const rules = [{ name: 'Everything', pool: id, strategy: 'round-robin', ...rule }];
+  accepted(await story.admin('routing/save', { space: 'SHOP', version: 0, table: { rules } }));
+  await sandbox.travel(ROUTER_MS);
+
+  return {
+    ...story,
+    async report(count = 1) {
+      const fields = { project: { key: 'SHOP' }, issuetype: { name: 'Bug' }, summary: 'Cart is empty' };
+      for (let n = 0; n < count; n += 1) await sandbox.jira.create(fields, lead);
+      await sandbox.travel(ROUTER_MS);
+    },
+    read: (who) => story.messages(who).map(readable),
+    async answer(who, actionId, values) {
+      const message = story.messages(who).findLast((each) => readable(each).includes(`[${actionId}]`));
+      if (message === undefined) throw new Error(`${who} has no button ${actionId}`);
+      await sandbox.slack.click({
+        team: TEAM,
+        channel: message.channel,
+        ts: message.ts,
+        user: PEOPLE[who].slack,
+        actionId,
+      });
+      await sandbox.drain();
+      if (values !== undefined) await story.submit(who, values);
+      await sandbox.travel(ROUTER_MS);
+    },
+  };
+}
