@@ -111,6 +111,10 @@ app:
         indexes:
           - name: by-digest
             range: [digestAt]
+      - name: template
+        attributes:
+          version: { type: integer }
+          data: { type: any }
       - name: lease
         attributes:
           version: { type: integer }

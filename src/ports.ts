@@ -32,6 +32,7 @@ export const ENTITIES = [
   'pool',
   'schedule',
   'routing-table',
+  'template',
 ] as const;
 export type EntityName = (typeof ENTITIES)[number];
 

@@ -33,6 +33,7 @@ import { createRowDelivery, type Deps as RowDeps } from './deliver-row';
 import { inTasks } from './due';
 import type { Snapshot } from './engine';
 import { notificationKey } from './store';
+import { WORDING, wordingIn } from './templates/store';
 
 export type Deps = RowDeps & {
   log: Log;
@@ -134,7 +135,7 @@ export function createBatchDelivery(deps: Deps) {
     }
   };
 
-  /** One read for the rows, their readers' addresses and preferences, and the pauses that Slack asked for. */
+  /** One read for the rows, their readers' addresses and preferences, Slack's pauses and the site's texts. */
   async function read(snapshot: Snapshot, all: readonly Planned[], present: Site) {
     const { record } = snapshot;
     const teams = present.workspaces.map(({ team }) => team);
@@ -152,6 +153,7 @@ export function createBatchDelivery(deps: Deps) {
         ...reach.flatMap(({ ids, prefer }) => people.refs(ids, prefer)),
         ...preferences.refs(accountsIn(all.map(({ recipient }) => recipient))),
         ...pauses.refs(teams),
+        WORDING,
       ]),
     );
     pauses.learn(teams, values);
@@ -221,6 +223,7 @@ export function createBatchDelivery(deps: Deps) {
       snapshot,
       people: peopleFor(each),
       reader: {
+        wording: wordingIn(values, log),
         address: addressing(each, batch),
         quietUntil:
           account === undefined || snapshot.isUrgent?.(each) ? undefined : preferences.quietOf(account, values),

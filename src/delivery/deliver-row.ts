@@ -15,6 +15,7 @@ import { isJustSeen, isSubjectHidden } from './hide-subject';
 import type { NotificationStore } from './store';
 import { createOutcomeStorage } from './store-outcome';
 import type { Surfaces, Telling } from './surfaces';
+import type { Wording } from './templates/catalog';
 
 /** One row to bring up to the snapshot; `row` is missing if it has yet to be created. */
 export type Target = {
@@ -27,6 +28,7 @@ export type Target = {
 };
 
 type Reader = {
+  readonly wording?: Wording;
   /** The row with its recipient's address, as far as it is known. */
   readonly address: (row: Notification, at: Instant) => Notification;
   readonly quietUntil?: Instant | undefined;
@@ -150,7 +152,7 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
     { people, reader }: { people: People; reader: Reader },
   ): Promise<Notification | undefined> {
     for (let attempts = row.attempts; ; attempts += 1) {
-      const tried = await attempt({ ...row, attempts }, snapshot, people);
+      const tried = await attempt({ row: { ...row, attempts }, snapshot, people, wording: reader.wording });
       if (tried.type === 'arrived') {
         const shown = {
           shown: snapshot.sequence,
@@ -172,13 +174,13 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
     }
   }
 
-  async function attempt(row: Notification, snapshot: Snapshot, people: People): Promise<Attempt> {
+  async function attempt({ row, snapshot, people, wording }: Telling): Promise<Attempt> {
     // Kept after a failure too: lists show the row, and the message may have arrived.
     let { hidden } = row;
     try {
       const isKnown = isJustSeen(snapshot.accessSeenAt?.(row), clock.now());
       hidden = isKnown ? undefined : await isSubjectHidden(access, row, snapshot);
-      return { type: 'arrived', slack: await act({ row: { ...row, hidden }, snapshot, people }), hidden };
+      return { type: 'arrived', slack: await act({ row: { ...row, hidden }, snapshot, people, wording }), hidden };
     } catch (error) {
       const at = clock.now();
       const verdict = spread(row, judge(error, row.attempts, at), at);

@@ -1,4 +1,4 @@
-import type { Value, Variable } from './variables';
+import { SUBJECT_VARIABLES, type Value, type Variable } from './variables';
 
 /** Both in Mustache syntax. The body may use `*bold*`, `_italic_`, `~struck~`, `` `code` `` and `<https://…|links>`. */
 export type TemplateText = { readonly label: string; readonly body: string };
@@ -73,3 +73,14 @@ export function defineCatalog<V extends Variables, Type extends string>(
 }
 
 export const hasLabel = ({ only }: Pick<Template, 'only'>): boolean => only !== 'reply' && only !== 'comment';
+
+export const hasSubject = ({ example }: Template): boolean => example?.about === undefined;
+
+/** A flag has no text of its own; it only turns a part on or off. */
+export type VariableView = { readonly name: string; readonly description: string; readonly isFlag: boolean };
+
+/** All that a site's text may name. */
+export const variablesOf = (template: Template): readonly VariableView[] =>
+  Object.entries({ ...template.variables, ...(hasSubject(template) ? SUBJECT_VARIABLES : {}) }).map(
+    ([name, { description }]) => ({ name, description, isFlag: template.variables[name]?.example === 'flag' }),
+  );

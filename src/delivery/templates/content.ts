@@ -52,9 +52,12 @@ export function compose(content: Content, { row, wording }: Omit<Reading, 'peopl
   const values = valuesOf({ ...content, about }, sight);
   const custom = wording?.[template.id];
   const { label, body } = (surface === 'email' ? custom?.email : undefined) ?? custom ?? template;
+  const lines = fillBody(body, values);
+  // A reply or comment has nothing but its body, and products refuse an empty one.
+  const said = lines.length > 0 || hasLabel(template) ? lines : fillBody(template.body, values);
   return {
     headline: hasLabel(template) ? headlineOf(fillLabel(label, values), about) : [],
-    body: [...fillBody(body, values), ...notes.map((note) => shown(note).map((part) => ({ part })))],
+    body: [...said, ...notes.map((note) => shown(note).map((part) => ({ part })))],
     excerpt: sight.content ? excerpt.trim() : '',
     list,
     facts: facts.map((fact) => shown(phrase`${fact}`)).filter((fact) => fact.length > 0),

@@ -1,0 +1,51 @@
+import type { Answer } from '../../shared/answer';
+import type { SubjectKey } from '../../subjects/core/model';
+import type { CustomText, Template, TemplateText, VariableView } from './catalog';
+import type { Run } from './markup';
+import type { Revision } from './store';
+
+export type { CustomText, TemplateText };
+
+export type TemplateView = Pick<Template, 'id' | 'name' | 'reader' | 'only'> & {
+  group: string;
+  hasLabel: boolean;
+  /** Whether it is about one work item or page. */
+  hasSubject: boolean;
+  variables: readonly VariableView[];
+  standard: TemplateText;
+  /** Missing while the site uses the default. */
+  custom?: CustomText;
+  revision: number;
+};
+
+export type MessagePreview = {
+  surface: 'slack' | 'email' | 'comment';
+  headline: string;
+  body: readonly (readonly Run[])[];
+  facts: readonly string[];
+  /** Buttons in Slack, the link in email. */
+  actions: readonly string[];
+};
+
+export type TemplatePreview = {
+  messages: readonly MessagePreview[];
+  /** The variables on which parts of the text depend. */
+  conditions: readonly { name: string; isOn: boolean }[];
+};
+
+export type TemplatesApi = {
+  'templates/list': () => Answer<readonly TemplateView[]>;
+  /** Without a text, goes back to the default. */
+  'templates/save': (input: { id: string; text?: CustomText; revision?: number }) => Answer<readonly TemplateView[]>;
+  /** Refuses a text that could not be saved. `shown` turns variables on and off. */
+  'templates/preview': (input: {
+    id: string;
+    text: CustomText;
+    subject?: SubjectKey;
+    shown?: Record<string, boolean>;
+  }) => Answer<TemplatePreview>;
+  'templates/history': (input: { id: string }) => Answer<readonly Revision[]>;
+  'templates/export': () => Answer<{ fileName: string; json: string }>;
+  /** Takes an export of templates or of a definition. Returns the names of the templates that it changes. */
+  'templates/import': (input: { json: string; isDryRun?: boolean }) => Answer<readonly string[]>;
+};

@@ -1,0 +1,64 @@
+import { type Instant, toAccountId } from '../../shared/brand';
+import { productOf } from '../../slack/ui/elements';
+import type { Subject } from '../../subjects/core/model';
+import { formatUtc } from '../../time/instant';
+import type { CustomText, Template } from './catalog';
+import { type Content, compose } from './content';
+import type { MessagePreview, TemplatePreview } from './contract';
+import { conditionsIn } from './lint';
+import { formatted, plainFormat, written } from './phrase';
+import type { Value } from './variables';
+
+const HOUR_MS = 3_600_000;
+
+const EXAMPLE: Subject = {
+  kind: 'work-item',
+  id: '1',
+  key: 'DEMO-1',
+  title: 'Release the new checkout',
+  url: '',
+  container: 'DEMO',
+};
+
+type Scene = { readonly at: Instant; readonly subject?: Subject; readonly shown?: Readonly<Record<string, boolean>> };
+
+/** A content with an example for each variable. */
+export function exampleOf(template: Template, { at, subject = EXAMPLE, shown = {} }: Scene): Content {
+  const values = Object.entries(template.variables).map(([name, { example }], index): [string, Value] => {
+    if (!(shown[name] ?? example !== 'flag')) return [name, undefined];
+    if (example === 'time') return [name, [{ at: (Math.ceil(at / HOUR_MS) + 24 + index) * HOUR_MS }]];
+    return [name, example === 'flag' ? [''] : example];
+  });
+  const { about = subject, facts } = template.example ?? {};
+  return { template, values: Object.fromEntries(values), about, facts };
+}
+
+function surfacesOf({ only }: Template): readonly MessagePreview['surface'][] {
+  if (only === undefined) return ['slack', 'email'];
+  return only === 'email' || only === 'comment' ? [only] : ['slack'];
+}
+
+/** Composes a valid text exactly as delivery would. */
+export function previewOf(template: Template, text: CustomText, scene: Scene): TemplatePreview {
+  const { id, only, example } = template;
+  const content = exampleOf(template, scene);
+  const row = { recipient: only === 'channel' || only === 'reply' ? undefined : toAccountId('reader') };
+  const format = plainFormat(new Map(), formatUtc);
+  const actions = { slack: example?.buttons ?? [], email: [example?.link ?? 'Open in Jira'], comment: [] };
+  const sources = [text.label, text.body, text.email?.label, text.email?.body];
+  return {
+    messages: surfacesOf(template).map((surface) => {
+      const { headline, body, facts } = compose(content, { row, wording: { [id]: text } }, surface);
+      return {
+        surface,
+        headline: written(headline, format),
+        body: body.map((line) => line.map(({ part, ...look }) => ({ ...look, text: formatted(part, format) }))),
+        facts: facts.map((fact) => written(fact, format)),
+        actions: actions[surface].map((action) => action.replace('Jira', productOf(scene.subject ?? EXAMPLE))),
+      };
+    }),
+    conditions: conditionsIn(sources.join('\n'))
+      .filter((name) => name in template.variables)
+      .map((name) => ({ name, isOn: content.values[name] !== undefined })),
+  };
+}
