@@ -104,5 +104,5 @@ it('deals out an import of 500 work items evenly, in lists instead of single mes
   await desk.story.settle(4);
 
   expect(AGENTS.map(desk.load)).toEqual([100, 100, 100, 100, 100]);
-  expect(desk.told('sam').length).toBeLessThan(10);
+  expect(AGENTS.map(desk.told)).toEqual(AGENTS.map(() => [expect.stringContaining('100 work items')]));
 });

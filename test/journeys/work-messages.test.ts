@@ -334,6 +334,38 @@ describe('a bundle', () => {
     expect(story.headlines('cleo').slice(1)).toEqual(['Assigned to you: 4 work items']);
   });
 
+  it.each([
+    ['grows within two minutes', 0, ['8']],
+    ['is followed by a new one after that', 2, ['4', '4']],
+  ])('%s', async (_, minutes, counts) => {
+    await reported(BEN_ALONE, 4);
+    await story.settle(minutes);
+    await story.report(4);
+    expect(story.headlines('ben')).toEqual(counts.map((count) => `Work offered: ${count} work items`));
+
+    await story.answer('ben', 'accept-all');
+    expect(await assignedTo(BEN)).toBe(Number(counts[0]));
+  });
+
+  it('accepts no work that the message has yet to show', async () => {
+    await reported(BEN_ALONE, 4);
+    story.sandbox.faults.add([{ at: 'slack:chat.update', kind: 'rate-limited', retryAfterSeconds: 90 }]);
+    await story.report(5);
+    await story.answer('ben', 'accept-all');
+    await story.settle(3);
+
+    expect([await assignedTo(BEN), story.headlines('ben')]).toEqual([4, ['Work offered: 5 work items']]);
+  });
+
+  it('accepts no work that joined while the form was open', async () => {
+    await reported(BEN_ALONE, 4);
+    await story.answer('ben', 'choose');
+    await story.report(5);
+    await story.submit('ben', { items: ['all'] });
+
+    expect(story.headlines('ben')).toEqual(['Work offered: 5 work items']);
+  });
+
   it('shows a lead only what Jira would', async () => {
     story = await openWorkStory({ members: ['ben'], pool: { lead: CLEO }, rule: { mode: 'suggest' } });
     story.sandbox.jira.hideProject('SHOP', [CLEO]);
@@ -346,11 +378,13 @@ describe('a bundle', () => {
     expect(await assignedTo(BEN)).toBe(4);
   });
 
-  it('is one email for a person without Slack', async () => {
+  it('is one email for a person without Slack, and so cannot grow', async () => {
     await reported({ members: ['dev'] }, 4);
+    await story.report(5);
 
     expect(story.mailsTo('dev')).toMatchObject([
       { subject: 'Work offered: 4 work items', text: expect.stringContaining('- SHOP-6 Cart is empty') },
+      { subject: 'Work offered: 5 work items' },
     ]);
   });
 });

@@ -1,10 +1,9 @@
-import type { Planned } from '../../delivery/core/model';
 import type { Notifier, Snapshot, Tell } from '../../delivery/engine';
 import type { Directory } from '../../people/directory';
 import { createAssignmentQueries, type StoredAssignment } from '../store';
 import { bundleContent } from './bundle-content';
 import { type Deps as ListDeps, listedIn } from './bundle-list';
-import { createBundles, membersAt, type StoredBundle } from './bundles';
+import { createBundles, membersAt, messageOf, type StoredBundle } from './bundles';
 import { textsOf } from './texts';
 
 type Deps = ListDeps & { correlation: string; tell: Tell; directory: Pick<Directory, 'find'> };
@@ -45,9 +44,8 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
   async function show(stored: StoredBundle): Promise<void> {
     const { state, owed } = stored;
     if (owed.length === 0) return;
-    const row: Planned = { kind: 'request', step: 0, round: 0, recipient: state.to, topic: state.kind };
     const hasMembers = membersAt(state, 'new').length < state.members.length;
-    if (hasMembers) await tell(snapshotOf(stored), { told: [row], updated: [] });
+    if (hasMembers) await tell(snapshotOf(stored), { told: [messageOf(state)], updated: [] });
     await records.strike(stored, new Set(owed.map(({ sequence }) => sequence)), []);
   }
 
@@ -74,5 +72,5 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
   };
 }
 
-/** The first message waits for the bundle's own relay, which counts all members. */
-const isUntold = ({ owed }: StoredBundle): boolean => owed.some(({ event }) => event.type === 'bundle.created');
+/** New members wait for the bundle's own relay, which counts all of them at once. */
+const isUntold = ({ owed }: StoredBundle): boolean => owed.some(({ event }) => event.type !== 'bundle.changed');

@@ -18,16 +18,17 @@ const newAskOf = ({ stored, transition }: StoredStep): Ask | undefined =>
 
 /** Stores the bundles that these steps need, and returns the steps with their asks in them. */
 export async function bundleAsks({ bundles, ids }: Run, steps: readonly StoredStep[]): Promise<readonly StoredStep[]> {
-  const groups = new Map<string, { readonly id: string; readonly ask: Ask }[]>();
+  const groups = new Map<string, { readonly id: string; readonly ask: Ask; readonly isOnCall?: true }[]>();
   for (const step of steps) {
     const ask = newAskOf(step);
     // A person's own words have no place in a list, and urgent work must not hide in one.
     if (ask === undefined || step.transition.next.search?.reason !== undefined) continue;
-    const key = `${ask.kind} ${ask.to} ${step.transition.next.routing?.isOnCall}`;
+    const isOnCall = step.transition.next.routing?.isOnCall;
+    const key = `${ask.kind} ${ask.to} ${isOnCall}`;
     groups
       .set(key, groups.get(key) ?? [])
       .get(key)
-      ?.push({ id: step.stored.id, ask });
+      ?.push({ id: step.stored.id, ask, isOnCall });
   }
 
   const bundleOf = new Map<Ask, string>();
@@ -35,9 +36,11 @@ export async function bundleAsks({ bundles, ids }: Run, steps: readonly StoredSt
   await inParallel(AT_ONCE, lists, async (list) => {
     const [first] = list;
     if (first === undefined || list.length <= SINGLE_ASKS) return;
-    const id = ids.next('bdl');
     const members = list.map((each) => ({ id: each.id, round: each.ask.round }));
-    await bundles.create({ id, kind: first.ask.kind, to: first.ask.to, members });
+    const draft = { id: ids.next('bdl'), kind: first.ask.kind, to: first.ask.to, members };
+    // Slack does not notify of a list that grows, so on-call work always gets a new one.
+    if (first.isOnCall) await bundles.create(draft);
+    const id = first.isOnCall ? draft.id : await bundles.joinOrCreate(draft);
     for (const { ask } of list) bundleOf.set(ask, id);
   });
   return steps.map((step) => {

@@ -27,7 +27,7 @@ export type RouterDeps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'ids'
   pools: Pick<Pools, 'all'>;
   assignable: Pick<Assignable, 'refused'>;
   teams: Teams;
-  bundles: Pick<Bundles, 'create'>;
+  bundles: Pick<Bundles, 'create' | 'joinOrCreate'>;
 };
 
 /** No call to Jira begins after this time, so that a run ends within its lease. */

@@ -4,11 +4,12 @@ import type { AccountId } from '../../shared/brand';
 import { describeError } from '../../shared/errors';
 import { readOrThrow } from '../../shared/parse';
 import { err, ok } from '../../shared/result';
-import type { Outcome, Refused, SlackRecord } from '../../slack/engine';
+import type { Outcome, Refused, SlackRecord, UserAction } from '../../slack/engine';
 import { nomineeOf } from '../core/assignment';
 import { type Deps as ListDeps, listedIn } from '../notify/bundle-list';
 import {
   type Bundle,
+  completeSince,
   createBundles,
   isForLead,
   type Member,
@@ -109,9 +110,7 @@ export function createBundleClicks(
     commandFor(action) {
       const given = orderOf(action);
       if (!given.ok) return given;
-      const chosen = action.entries?.get(INPUT.items)?.chosen ?? [ALL_ITEMS];
-      const isAll = chosen.includes(ALL_ITEMS) && !isForLead(stored.state);
-      const members = membersFor(stored.state, action.action).filter(({ id }) => isAll || chosen.includes(id));
+      const members = [...chosenIn(stored.state, action)];
       const what = { ...given.value, members };
       const isSlow = members.length > MOST_AT_ONCE || what.other !== undefined;
       return ok({ what, queuedText, isSlow, run: (commandId) => carryOut(stored.id, what, commandId) });
@@ -119,7 +118,9 @@ export function createBundleClicks(
     async formFor({ action }) {
       const count = membersFor(stored.state, action).length;
       const listed = count === 0 ? [] : await listedIn(deps, stored);
-      return listed.length === 0 ? err(TOO_LATE) : ok(await forms.forBundle(action, listed, count));
+      return listed.length === 0
+        ? err(TOO_LATE)
+        : ok(await forms.forBundle(action, listed, count, completeSince(stored.state)));
     },
   });
 
@@ -129,5 +130,15 @@ export function createBundleClicks(
   };
 }
 
-const membersFor = (bundle: Bundle, action: string): readonly Member[] =>
-  membersAt(bundle, action === 'reassign' ? 'held' : 'open');
+const membersFor = (bundle: Bundle, action: string, seen?: number): readonly Member[] =>
+  membersAt(bundle, action === 'reassign' ? 'held' : 'open', seen);
+
+/** "All" means those that the message or the form counted. A lead answers only for what is listed. */
+function chosenIn(bundle: Bundle, { action, entries, message }: UserAction): readonly Member[] {
+  const chosen = entries?.get(INPUT.items)?.chosen;
+  if (chosen === undefined) return membersFor(bundle, action, message?.shown ?? 0);
+  const all = isForLead(bundle) ? undefined : chosen.find((value) => value.startsWith(ALL_ITEMS));
+  return all === undefined
+    ? membersFor(bundle, action).filter(({ id }) => chosen.includes(id))
+    : membersFor(bundle, action, Number(all.slice(ALL_ITEMS.length)));
+}

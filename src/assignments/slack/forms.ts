@@ -13,8 +13,8 @@ import { ALL_ITEMS, INPUT, type Order, WHO } from './orders';
 
 export type WorkForms = {
   forAssignment(assignment: Assignment, order: Pick<Order, 'type'>, needsReason: boolean): Promise<ModalView>;
-  /** `listed` are the first of the `count` members that the form is about. */
-  forBundle(form: string, listed: readonly Assignment[], count: number): Promise<ModalView>;
+  /** `listed` are the first of the `count` members that the form is about, as of the sequence `seen`. */
+  forBundle(form: string, listed: readonly Assignment[], count: number, seen: number): Promise<ModalView>;
 };
 
 const SUBMIT: Record<FormId, string> = {
@@ -45,7 +45,7 @@ export function createWorkForms(deps: Deps): WorkForms {
         : modal('take-over', [section(`You’ll become the assignee of ${item.key}.`), reason]);
     },
 
-    async forBundle(form, listed, count) {
+    async forBundle(form, listed, count, seen) {
       const items = listed.map(({ item }) => option(assignmentId(item.id), nameOf(item)));
       if (form === 'assign') {
         const areSuggested = listed.every(({ search }) => search?.phase.type === 'suggested');
@@ -53,7 +53,9 @@ export function createWorkForms(deps: Deps): WorkForms {
         const who = whoInputs('them', await assigneesOf(deps, listed), suggested);
         return modal(form, [itemsInput(items, items), ...who, reasonInput(listed.some(isStarted))]);
       }
-      const which = itemsInput(count > 1 ? [option(ALL_ITEMS, `All ${workItems(count)}`), ...items] : items);
+      const which = itemsInput(
+        count > 1 ? [option(`${ALL_ITEMS}${seen || ''}`, `All ${workItems(count)}`), ...items] : items,
+      );
       return form === 'reassign'
         ? modal(form, [which, ...(await destination(listed, 'them', 'the pool')), reasonInput(true, SEEN_BY_NEXT)])
         : modal('choose', [which, answerInput()]);

@@ -12,7 +12,7 @@ export const INPUT = { items: 'items', answer: 'answer', who: 'who', other: 'oth
 /** Values of the input `who`. An id follows the last two. */
 export const WHO = { next: 'next', person: 'person:', pool: 'pool:' } as const;
 
-/** The value of the input `items` that stands for all of them. */
+/** The value of the input `items` that stands for all of them. If members joined later, a sequence follows it. */
 export const ALL_ITEMS = 'all';
 
 const account = z.pipe(z.string(), z.transform(toAccountId));
