@@ -194,7 +194,7 @@ app:
 modules:
   jira:issuePanel:
     - key: approval-panel
-      title: Approvals
+      title: Approvals and routing
       resource: app
       icon: resource:app;icon.svg
       viewportSize: medium
@@ -203,8 +203,8 @@ modules:
   # Issue panels show only where they were added; this is on every work item.
   jira:issueContext:
     - key: approval-context
-      title: Approvals
-      label: Approvals
+      title: Approvals and routing
+      label: Approvals and routing
       icon: resource:app;icon.svg
       resource: app
       resolver:

@@ -61,6 +61,7 @@
     tell('showFlag', { id, title, description, type, isAutoDismiss });
     // As in the products, the surrounding page shows the flag, so that it covers nothing in the frame.
     if (window.parent !== window) return true;
+    for (const shown of flags.keys()) closeFlag({ id: shown });
     const flag = document.createElement('div');
     flag.setAttribute('role', type === 'error' || type === 'warning' ? 'alert' : 'status');
     flag.textContent = [title, description].filter(Boolean).join(' – ');

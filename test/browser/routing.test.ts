@@ -73,6 +73,10 @@ describe('My pools', () => {
     await press(page, 'More actions for Tom Okafor');
     await page.getByRole('menuitem', { name: 'Edit' }).press('Enter');
     await page.getByLabel('Share of work').fill('25');
+    // Escape must close the calendar alone.
+    await page.getByLabel('Own hours and holidays').press('Space');
+    await page.getByLabel('Add a holiday').first().click();
+    await page.keyboard.press('Escape');
     await press(page, 'Save');
     await tom.getByText('0 of 2 open').waitFor();
     await press(page, 'More actions for Tom Okafor');

@@ -1,5 +1,5 @@
-import { type ReactElement, type SyntheticEvent, useState } from 'react';
-import type { World } from '../api';
+import { type ReactElement, type SyntheticEvent, useEffect, useState } from 'react';
+import type { WorkItem, World } from '../api';
 
 type Props = { title: string; surface: string; query: Record<string, string> };
 type Routing = { route: string; onRoute: (route: string) => void };
@@ -28,6 +28,17 @@ export function Frame({ title, surface, query, route, onRoute }: Props & Partial
       onLoad={follow}
     />
   );
+}
+
+/** Jira tells the panels of the open work item when its fields change. */
+export function WorkItemFrame({ item, ...frame }: Props & { item: WorkItem }): ReactElement {
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the fields are the cause of the event, not its content.
+  useEffect(() => {
+    const bridge = new BroadcastChannel('sandbox-bridge');
+    bridge.postMessage({ event: 'JIRA_ISSUE_CHANGED', payload: { changes: [{ changeType: 'updated' }] } });
+    bridge.close();
+  }, [item.status, item.assignee]);
+  return <Frame {...frame} />;
 }
 
 /** A module with subpages, which Jira lists in its sidebar. */

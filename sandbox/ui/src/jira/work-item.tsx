@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { call, useAction, type WorkItem } from '../api';
 import { Comments, numbered, Properties } from '../parts';
 import { hrefOf } from '../places';
-import { Frame } from './frame';
+import { WorkItemFrame } from './frame';
 import { ReportForm } from './report-form';
 import { projectOf, WorkItemControls } from './work-item-controls';
 
@@ -50,9 +50,14 @@ const Content = ({ item, viewerId, nameOf }: Omit<Props, 'items'>) => (
     </p>
     <WorkItemControls item={item} viewerId={viewerId} />
     <p>{item.description}</p>
-    <h3>Approvals</h3>
+    <h3>Approvals and routing</h3>
     {item.hasPanel ? (
-      <Frame title="Approvals" surface="approval-panel" query={{ accountId: viewerId, issueKey: item.key }} />
+      <WorkItemFrame
+        item={item}
+        title="Approvals"
+        surface="approval-panel"
+        query={{ accountId: viewerId, issueKey: item.key }}
+      />
     ) : (
       <AddPanel itemKey={item.key} />
     )}

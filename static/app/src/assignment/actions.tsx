@@ -1,7 +1,6 @@
 import Button from '@atlaskit/button/new';
 import { type ReactElement, useState } from 'react';
 import type { AssignmentView } from '../../../../src/assignments/api/panel-contract';
-import type { People } from '../people/people';
 import { Outcome } from '../ui/feedback';
 import { Menu, type MenuItem } from '../ui/menu';
 import { useActing } from './act';
@@ -9,16 +8,18 @@ import { ActionDialog, type ActionDialogProps } from './action-dialog';
 import { ACTION_LABELS, type ActionType } from './view';
 
 const MAX_BUTTONS = 2;
+/** The answers to an offer and to a suggestion. */
+const AWAITED = [ACTION_LABELS.accept, ACTION_LABELS.assign];
 
 /** The likeliest actions are buttons; the others are in the menu. */
-export function AssignmentActions({ view, people }: { view: AssignmentView; people: People }): ReactElement {
+export function AssignmentActions({ view }: { view: AssignmentView }): ReactElement {
   const acting = useActing();
   // The dialog acts on what the viewer saw when they opened it.
   const [dialog, setDialog] = useState<Pick<ActionDialogProps, 'type' | 'view'>>();
   const { round, suggested } = view;
 
-  const direct = (type: ActionType, label = ACTION_LABELS[type]): MenuItem => ({
-    label,
+  const direct = (type: ActionType): MenuItem => ({
+    label: ACTION_LABELS[type],
     choose: () => acting.mutate({ action: { type }, round }),
   });
   const asking = (type: ActionDialogProps['type'], label = ACTION_LABELS[type]): MenuItem => ({
@@ -40,7 +41,7 @@ export function AssignmentActions({ view, people }: { view: AssignmentView; peop
         return [needsReason ? asking(type) : direct(type)];
       case 'assign':
         if (suggested === undefined || needsReason) return [asking(type)];
-        return [direct(type, `Assign ${people.nameOf(suggested)}`), asking(type, 'Choose someone else')];
+        return [direct(type), asking(type, 'Choose someone else')];
     }
   }
 
@@ -52,7 +53,7 @@ export function AssignmentActions({ view, people }: { view: AssignmentView; peop
           {controls.slice(0, MAX_BUTTONS).map(({ label, choose }) => (
             <Button
               key={label}
-              appearance={label === ACTION_LABELS.accept ? 'primary' : 'default'}
+              appearance={AWAITED.includes(label) ? 'primary' : 'default'}
               isLoading={acting.isPending}
               onClick={choose}
             >

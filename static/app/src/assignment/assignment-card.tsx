@@ -1,8 +1,6 @@
 import CheckIcon from '@atlaskit/icon/core/check-circle';
-import { useQuery } from '@tanstack/react-query';
 import type { ReactElement, ReactNode } from 'react';
 import type { AssignmentView, Explanation, Phrase } from '../../../../src/assignments/api/panel-contract';
-import { query } from '../api';
 import { Face } from '../people/face';
 import { type People, usePeople } from '../people/people';
 import { PersonLine } from '../people/person-line';
@@ -11,14 +9,12 @@ import { Fold } from '../ui/fold';
 import { Instant } from '../ui/time';
 import { AssignmentActions } from './actions';
 import styles from './assignment.module.css';
-import { lookAgainMs, peopleNamedIn } from './view';
+import { peopleNamedIn } from './view';
+import { useAssignment } from './watch';
 
 /** Who has the open work item, and why. Takes no room while it loads, because most spaces have no routing. */
 export function Assignment(): ReactNode {
-  const assignment = useQuery({
-    ...query('assignments/view'),
-    refetchInterval: ({ state: { data } }) => data?.ok === true && lookAgainMs(data.value),
-  });
+  const assignment = useAssignment();
   if (assignment.isPending) return null;
   return (
     <Answered query={assignment} what="the assignment">
@@ -55,7 +51,7 @@ function Card({ view }: { view: AssignmentView }): ReactElement {
           <Words phrase={problem} people={people} />
         </p>
       )}
-      <AssignmentActions view={view} people={people} />
+      <AssignmentActions view={view} />
       {explanation === undefined ? null : <Why explanation={explanation} people={people} />}
     </article>
   );

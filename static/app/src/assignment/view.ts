@@ -24,10 +24,13 @@ export function peopleNamedIn({
   return [holder, offeredTo, suggested, explanation?.chosen, ...named];
 }
 
-/** Each look costs reads, so the panel looks as often as a change is likely, and never in spaces without routing. */
-export function lookAgainMs(view: AssignmentView | null): number | false {
+const MAX_PAUSE_MS = 5 * 60_000;
+
+/** Each look costs Jira's REST points, so the panel looks less often the longer nothing changes. */
+export function lookAgainMs(view: AssignmentView | null, unchangedMs: number): number | false {
   if (view === null) return false;
-  if (view.isBusy) return 2_000;
+  const atLeast = (ms: number): number => Math.min(MAX_PAUSE_MS, Math.max(ms, unchangedMs / 10));
+  if (view.isBusy) return atLeast(2_000);
   if (view.state === 'closed') return false;
-  return view.offeredTo === undefined && view.suggested === undefined ? 30_000 : 5_000;
+  return atLeast(view.offeredTo === undefined && view.suggested === undefined ? 30_000 : 5_000);
 }

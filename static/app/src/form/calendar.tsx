@@ -76,13 +76,14 @@ const TimeField = ({ part, label }: { part: Part<string>; label: string }) => (
 export function HolidaysField({ part }: { part: Part<readonly string[]> }) {
   const { id: path, error, value, onChange } = bind(part, { deep: true });
   return (
-    <Field id={path} label="Holidays" hint="Choose a date to add it." error={error}>
+    <Field id={path} label="Holidays" error={error}>
       {({ id }) => (
         <>
           <DatePicker
             id={id}
             label="Add a holiday"
             value=""
+            placeholder="Choose a date"
             isInvalid={error !== undefined}
             shouldShowCalendarButton
             inputLabel="Add a holiday"

@@ -26,10 +26,12 @@ export function localRoutes(first = ''): Routes {
 }
 
 /** Jira's sidebar changes the address and leaves the frame loaded. */
-export async function sidebarRoutes(): Promise<Routes> {
+export async function sidebarRoutes(first: string): Promise<Routes> {
   const history = await view.createHistory();
   const routes = localRoutes(routeOf(history.location.pathname));
   history.listen(({ pathname }) => routes.open(routeOf(pathname)));
+  // Lets the sidebar mark the page that opens at the module's own address.
+  if (routes.current() === '') history.replace(`/${first}${history.location.search}`);
   return { ...routes, open: (route) => history.push(`/${route}`) };
 }
 

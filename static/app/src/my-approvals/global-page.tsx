@@ -13,6 +13,6 @@ const PAGES: readonly [Page, ...Page[]] = [
 ];
 
 export async function loadGlobalPage(): Promise<ComponentType> {
-  const routes = await sidebarRoutes();
+  const routes = await sidebarRoutes(PAGES[0].route);
   return () => <Frame pages={PAGES} routes={routes} />;
 }

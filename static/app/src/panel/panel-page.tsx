@@ -96,11 +96,7 @@ function Panel({ view }: { view: SubjectView }) {
         <p className="subtle" role="status">
           {summarize(approvals)}
         </p>
-        {definitions.length === 0 ? null : (
-          <Button appearance={approvals.length === 0 ? 'primary' : 'default'} onClick={() => setStarting(true)}>
-            Start approval
-          </Button>
-        )}
+        {definitions.length === 0 ? null : <Button onClick={() => setStarting(true)}>Start approval</Button>}
         {slackConnected ? null : (
           <p className={`subtle ${styles.hint}`}>
             Slack is not connected, so people are asked by e-mail. An administrator can connect it.

@@ -5,6 +5,7 @@ import type { SpaceSummary } from '../../../../src/assignments/api/contract';
 import { ask, load, useAnswer } from '../api';
 import { LeaveDialog } from '../frame/leave-dialog';
 import { useNavigation } from '../frame/navigation';
+import { PageHeading } from '../frame/page-heading';
 import { Answered, Empty } from '../ui/feedback';
 import type { Option } from '../ui/field';
 import styles from './routing.module.css';
@@ -15,13 +16,16 @@ export function RoutingPage(): ReactElement {
   const spaces = useAnswer('routing/spaces');
   const projects = useAnswer('choices/projects', { query: '' });
   return (
-    <Answered query={spaces} what="the spaces">
-      {(routed) => (
-        <Answered query={projects} what="the spaces">
-          {(listed) => <ChosenSpace routed={routed} listed={listed} />}
-        </Answered>
-      )}
-    </Answered>
+    <>
+      {spaces.data?.ok && projects.data?.ok ? null : <PageHeading title="Routing" />}
+      <Answered query={spaces} what="the spaces">
+        {(routed) => (
+          <Answered query={projects} what="the spaces">
+            {(listed) => <ChosenSpace routed={routed} listed={listed} />}
+          </Answered>
+        )}
+      </Answered>
+    </>
   );
 }
 

@@ -29,7 +29,7 @@ const PAGES: readonly [Page, ...Page[]] = [
 /** The modules that open from Jira's list of installed apps can't have a sidebar, so they get tabs. */
 export async function loadSettings(module: string): Promise<ComponentType> {
   const hasSidebar = module === 'administration';
-  const routes = hasSidebar ? await sidebarRoutes() : localRoutes(module);
+  const routes = hasSidebar ? await sidebarRoutes(PAGES[0].route) : localRoutes(module);
   return () => (
     <AdminsOnly>
       <Frame pages={PAGES} routes={routes} hasTabs={!hasSidebar} />

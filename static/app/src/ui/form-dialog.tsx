@@ -42,8 +42,10 @@ export function FormDialog(props: Props) {
     if (isReady && !isSending) send();
   }
 
-  function submitWithKeys(event: KeyboardEvent<HTMLFormElement>) {
+  function handleKeys(event: KeyboardEvent<HTMLFormElement>) {
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) event.currentTarget.requestSubmit();
+    // Escape closes an open list or calendar, and not the dialog with it.
+    if (event.key === 'Escape' && event.currentTarget.querySelector('[aria-expanded="true"]')) event.stopPropagation();
   }
 
   return (
@@ -52,7 +54,7 @@ export function FormDialog(props: Props) {
         <ModalTitle appearance={isSafe ? undefined : appearance}>{title}</ModalTitle>
       </ModalHeader>
       <ModalBody>
-        <form id={formId} ref={findInput} noValidate onSubmit={submit} onKeyDown={submitWithKeys}>
+        <form id={formId} ref={findInput} noValidate onSubmit={submit} onKeyDown={handleKeys}>
           {props.children}
         </form>
       </ModalBody>

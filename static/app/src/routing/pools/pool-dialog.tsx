@@ -1,3 +1,4 @@
+import Button from '@atlaskit/button/new';
 import { type ReactElement, type ReactNode, useState } from 'react';
 import type { Answer } from '../../../../../src/app/contract';
 import type { PoolInput, PoolView } from '../../../../../src/assignments/api/contract';
@@ -27,7 +28,7 @@ type Props = {
 export function PoolDialog({ title, saved, initial, onSaved, close, children }: Props): ReactElement {
   const [pool, setPool] = useState(initial);
   // The page may load a newer version while the dialog is open; saving must not overwrite it.
-  const [opened] = useState({ id: saved?.id, version: saved?.version });
+  const [version, setVersion] = useState(saved?.version);
   const [hasHiddenFaults, setHiddenFaults] = useState(false);
   const people = usePeople([initial.lead || undefined, ...namedIn(initial)]);
   const save = useChange('pools/save', { done: ({ name }) => `${name} is saved` });
@@ -35,28 +36,38 @@ export function PoolDialog({ title, saved, initial, onSaved, close, children }: 
   const faults = remainingFaults(found ?? [], save.variables?.pool, pool);
   useUnsaved(!isSame(initial, pool));
 
-  function showAnswer(answer: Answer<PoolView>): void {
-    if (answer.ok || answer.field === 'version') void outdate(POOL_READS);
-    if (answer.ok) {
-      onSaved?.(answer.value.id);
-      close();
-    } else setHiddenFaults(!focusPath(answer.field ?? ''));
+  async function showAnswer(answer: Answer<PoolView>): Promise<void> {
+    if (answer.ok || answer.field === 'version') await outdate(POOL_READS);
+    if (!answer.ok) return setHiddenFaults(!focusPath(answer.field ?? ''));
+    onSaved?.(answer.value.id);
+    close();
   }
 
-  const send = (): void => save.mutate({ ...opened, pool }, { onSuccess: showAnswer });
+  function reload(): void {
+    save.reset();
+    setPool(initial);
+    setVersion(saved?.version);
+  }
+
+  const send = (): void => save.mutate({ id: saved?.id, version, pool }, { onSuccess: showAnswer });
   return (
     <FormDialog
       title={title}
       confirm={saved === undefined ? 'Create' : 'Save'}
       cancel="Cancel"
       width="medium"
-      isSending={save.isPending}
+      isSending={save.isPending || save.data?.ok}
       send={send}
       close={close}
     >
       {children({ path: '', value: pool, faults, people, onChange: setPool })}
       {found === undefined || hasHiddenFaults ? (
         <Outcome change={{ ...save, mutate: send }} what="Couldn’t save the pool" />
+      ) : null}
+      {save.data?.ok === false && version !== saved?.version ? (
+        <div className="actions">
+          <Button onClick={reload}>Reload</Button>
+        </div>
       ) : null}
     </FormDialog>
   );

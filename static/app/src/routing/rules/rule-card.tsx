@@ -45,7 +45,7 @@ export function RuleCard({ space, editor, pools, part, rowKey, index, moveTo }: 
   ];
   return (
     <>
-      <Sentence rule={rule} pools={pools} edit={(name) => goTo(`${path}.${name}`)} />
+      <Sentence rule={rule} pools={pools} path={path} goTo={goTo} />
       <div className={styles.tools}>
         {rule.mode === 'automatic' ? null : <Lozenge>{MODE_WORDS[rule.mode].label}</Lozenge>}
         <Menu
@@ -78,17 +78,24 @@ export function RuleCard({ space, editor, pools, part, rowKey, index, moveTo }: 
 
 const AND = new Intl.ListFormat('en');
 
-type SentenceProps = Pick<Props, 'pools'> & { rule: RuleInput; edit: (name: keyof RuleInput) => void };
+type SentenceProps = Pick<Props, 'pools'> & { rule: RuleInput; path: string; goTo: (field: string) => void };
 
-function Sentence({ rule, pools, edit }: SentenceProps): ReactElement {
+function Sentence({ rule, pools, path, goTo }: SentenceProps): ReactElement {
   const { list: fields } = useFields();
   const { when, strategy, needsAcceptance, skillsFrom, fallbackPool } = rule;
   const skills = [...rule.skills, ...(skillsFrom === undefined ? [] : [`its ${nameOfFact(skillsFrom, fields)}`])];
   const nameOf = (poolId: string): string => pools.find(({ id }) => id === poolId)?.name ?? 'an archived pool';
+  // Links, because a button doesn't wrap with the sentence.
   const word = (name: keyof RuleInput, text: string): ReactElement => (
-    <button type="button" onClick={() => edit(name)}>
+    <a
+      href={`#${path}.${name}`}
+      onClick={(event) => {
+        event.preventDefault();
+        goTo(`${path}.${name}`);
+      }}
+    >
       {text}
-    </button>
+    </a>
   );
   return (
     <p className={styles.sentence} data-mode={rule.mode}>
