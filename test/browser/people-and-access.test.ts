@@ -23,7 +23,10 @@ it('moves a work item, archives a channel, and deactivates a person', async () =
   const { page, sandbox } = opened;
   await page.getByRole('tab', { name: 'People and access' }).click();
 
-  await page.getByRole('button', { name: 'Move to Warehouse' }).click();
+  await page
+    .getByRole('tabpanel', { name: 'People and access' })
+    .getByRole('button', { name: 'Move to Warehouse' })
+    .click();
   await expect.poll(() => sandbox.jira.workItem('10001')?.key).toBe('WARE-1');
   await page.getByRole('button', { name: 'Archive #releases', exact: true }).click();
   await page.getByRole('button', { name: 'Unarchive #releases', exact: true }).waitFor();

@@ -1,5 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
-import { type ComponentType, type ReactElement, useCallback, useState, useSyncExternalStore } from 'react';
+import {
+  type ComponentType,
+  type ReactElement,
+  useCallback,
+  useLayoutEffect,
+  useState,
+  useSyncExternalStore,
+} from 'react';
 import { reload } from '../api';
 import { Loading, Problem } from '../ui/feedback';
 import { Tabs } from '../ui/tab-list';
@@ -38,7 +45,10 @@ export function Frame({ pages, routes, hasTabs = false }: Props): ReactElement {
   }, []);
   const isUnsaved = unsavedForms > 0;
   const isLeaving = wanted.route !== shown.route;
-  if (isLeaving && !isUnsaved) show(wanted);
+  // If this is set while rendering, React 18 misses a later return to the first route.
+  useLayoutEffect(() => {
+    if (!isUnsaved) show(wanted);
+  }, [isUnsaved, wanted]);
 
   const content = <Content key={shown.route} page={shown} />;
   return (
