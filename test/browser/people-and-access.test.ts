@@ -1,8 +1,11 @@
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { PEOPLE } from '../support/story';
 import { pageForEach } from './page';
 
 const opened = pageForEach();
+
+// The sandbox refuses the reads of a panel that is taken away while it loads.
+beforeEach(() => opened.page.frameLocator('iframe[title="Approvals"]').getByText('No approvals yet').waitFor());
 
 it('restricts a work item and then hides it from others', async () => {
   const { page, sandbox } = opened;
@@ -37,7 +40,6 @@ it('moves a work item, archives a channel, and deactivates a person', async () =
 it('shows the panel on a work item only after it is added', async () => {
   const { page } = opened;
   await page.getByRole('tab', { name: 'People and access' }).click();
-  await page.locator('iframe[title="Approvals"]').waitFor();
 
   await page.getByLabel('Panel on every work item').click();
   await page.locator('iframe[title="Approvals"]').waitFor({ state: 'detached' });
