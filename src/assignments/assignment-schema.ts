@@ -50,8 +50,8 @@ const demand = z.object({
   skills: z.optional(z.array(z.string())),
   /** The reporter, if the rule excludes them. */
   excluded: maybeAccount,
-  /** The holder of the parent, if the rule prefers them. */
-  parentHolder: maybeAccount,
+  /** The id of the parent, if the rule prefers the person who has it. */
+  parent: maybeText,
   /** `component:<name>` and `reporter:<account>`, if the rule prefers people who know them. */
   topics: z.optional(z.array(z.string())),
   /** Indexes of later rules that match too. */
@@ -128,7 +128,7 @@ const ask = z.object({
 const write = z.object({
   status: z.enum(['owed', 'done', 'forbidden']),
   since: instant,
-  /** Set while it is forbidden. */
+  /** Set while it is forbidden, or queued behind other writes. */
   retryAt: z.optional(instant),
   /** The assignees that it may replace; null for none. Any other is a person's choice. */
   replaces: z.array(z.nullable(account)),
@@ -143,6 +143,8 @@ const assignment = z.object({
   holder: z.optional(holder),
   search: z.optional(search),
   routing: z.optional(routing),
+  /** It was routed in another space, so it has a property to keep true. */
+  wasRouted: flag,
   escalation: z.optional(escalation),
   write: z.optional(write),
   /** A person removed the assignee in Jira, or closed or deleted the work item. */

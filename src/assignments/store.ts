@@ -62,12 +62,6 @@ export function createAssignmentQueries(store: Store) {
     return ids.flatMap((id) => (exact.has(id) ? [assignmentCodec.parse(exact.get(id))] : []));
   }
 
-  /** One page of ids. The index lags behind. */
-  async function inList(list: List, scope: Scope, { cursor, limit = 100 }: { cursor?: string; limit?: number } = {}) {
-    const page = await store.query({ ...queryOf(list, scope), limit, cursor });
-    return { ids: page.rows.map(({ key }) => key), cursor: page.cursor };
-  }
-
   /** By priority and age. The index lags behind. */
   async function idsIn(list: List, scope: Scope, most = Number.POSITIVE_INFINITY): Promise<readonly string[]> {
     const ids = new Set<string>();
@@ -96,7 +90,6 @@ export function createAssignmentQueries(store: Store) {
 
   return {
     byIds,
-    inList,
     idsIn,
     due,
     waitingIn: (pool: string, most?: number): Promise<readonly StoredAssignment[]> => allIn('waiting', { pool }, most),

@@ -44,8 +44,6 @@ function worldWith(names: readonly string[]): World {
 export const read = (phrase: Phrase = []) =>
   phrase.map((part) => (typeof part === 'string' ? part : (nameOf(asRecord(part).person) ?? '<time>'))).join('');
 
-export type HelpDesk = Awaited<ReturnType<typeof openHelpDesk>>;
-
 /**
  * A sandbox with agents, whose ties break in the order of their names. Lea leads their pools; Eva is in none. Work items
  * are named by id.

@@ -33,7 +33,7 @@ function summaryOf({ outcome, to, why, ruleName, poolName }: Resolved): Phrase {
 
 function noteOn(
   [id, open, capacity, exclusion]: RankedCandidate,
-  { skills = [], why }: Resolved,
+  { skills = [], why, to }: Resolved,
   reader: Reader,
 ): string {
   const load = `${open} of ${capacity} open`;
@@ -50,7 +50,8 @@ function noteOn(
     'at-capacity': `Busy, ${load}`,
   };
   if (exclusion !== undefined) return notes[exclusion];
-  return why === 'on-call' ? `On call, ${load}` : load;
+  if (why !== 'on-call') return load;
+  return `${id === to ? 'On call' : 'Backup'}, ${load}`;
 }
 
 function sourceOf({ rule, table, alsoMatched = [] }: Resolved): string {

@@ -14,10 +14,16 @@ type Summary = Pick<AssignmentView, 'headline' | 'details'>;
 /** The panel of a new work item can open before its event has arrived. */
 const EVENT_DELAY_MS = 15_000;
 
+const SHADOW: Summary = {
+  headline: ['No assignee'],
+  details: [['The rule is in shadow mode, so Baton only records its choice.']],
+};
+
 export function toView(state: Assignment, { actor, at, resolved }: Reading): AssignmentView {
   const { holder, search, write, postponed, item, explainedAt } = state;
   const phase = search?.phase;
   const isNew = explainedAt === undefined && holder === undefined && at - item.createdAt < EVENT_DELAY_MS;
+  const isShadow = resolved?.outcome === 'shadow' && search === undefined && stateOf(state) === 'unassigned';
   const reader = { id: actor.by, isInCharge: isInCharge(state, actor) };
   return {
     state: stateOf(state),
@@ -25,7 +31,7 @@ export function toView(state: Assignment, { actor, at, resolved }: Reading): Ass
     offeredTo: offerOf(state)?.to,
     suggested: phase?.type === 'suggested' ? phase.to : undefined,
     round: phase !== undefined && 'round' in phase ? phase.round : undefined,
-    ...summaryOf(state, actor),
+    ...(isShadow ? SHADOW : summaryOf(state, actor)),
     problem: problemOf(state),
     isBusy: postponed === undefined && (isNew || phase?.type === 'due' || write?.status === 'owed'),
     actions: actionsOf(state, actor),

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { isAwayBy } from '../../people/core/absence';
 import { type Answer, answered, type Refused, refused, refusedFor, type Served } from '../../shared/answer';
 import { toAccountId } from '../../shared/brand';
 import { parseOrThrow } from '../../shared/parse';
@@ -56,6 +57,22 @@ export function createPoolsApi(parts: SettingsParts): Served<PoolsApi, Caller> {
     if (stored === undefined) return GONE;
     const maySee = (await rights.maySeePool(caller.accountId, stored.pool)) || (await usedIn(space))?.includes(id);
     return maySee ? answered(await toPoolView(parts, caller, stored)) : NOT_MEMBER;
+  }
+
+  async function changeAbsence(
+    pool: string,
+    change: Parameters<typeof absenceChanged>[1],
+  ): Promise<Refused | undefined> {
+    const { who, by, until } = change;
+    // Who decides for a person on approvals is not for a lead to change.
+    const rules = (await delegations.rulesOf([who])).get(who) ?? [];
+    if (rules.some((rule) => rule.to.length > 0 && isAwayBy(rule, parts.clock.now()))) {
+      return refused('This person has a delegate, so only they can change their absence.', 'person');
+    }
+    const set = await (until === undefined ? delegations.setBack(who, by) : delegations.setAway(who, until, by));
+    if (set.ok) await absenceChanged(pool, change);
+    else if (set.error.type === 'faults') return refused('Choose a first day back within the next year.', 'until');
+    return undefined;
   }
 
   async function toRefused(refusal: PoolRefusal): Promise<Refused> {
@@ -145,11 +162,7 @@ export function createPoolsApi(parts: SettingsParts): Served<PoolsApi, Caller> {
       if (!present.ok) return present.error;
       const { members, name } = present.value.pool;
       if (!members.some((each) => each.id === who)) return refused(`Choose a member of ${name}.`, 'person');
-      const by = caller.accountId;
-      const set = await (until === null ? delegations.setBack(who, by) : delegations.setAway(who, until, by));
-      if (set.ok) await absenceChanged(id, { who, by, until: until ?? undefined });
-      else if (set.error.type === 'faults') return refused('Choose a first day back within the next year.', 'until');
-      return view(caller, id);
+      return (await changeAbsence(id, { who, by: caller.accountId, until: until ?? undefined })) ?? view(caller, id);
     },
   };
 }

@@ -20,7 +20,7 @@ export type Caller = { readonly accountId: AccountId };
 export type SettingsParts = Pick<Ports, 'store' | 'clock'> & {
   jira: Pick<Jira, 'project' | 'statusesOf' | 'searchWorkItems'>;
   profiles: Profiles;
-  delegations: Pick<Delegations, 'absencesOf' | 'setAway' | 'setBack'>;
+  delegations: Pick<Delegations, 'absencesOf' | 'rulesOf' | 'setAway' | 'setBack'>;
   connections: Pick<Connections, 'all'>;
   slack: Pick<SlackSettingsApi, 'slack/channels' | 'slack/confirm-channel'>;
   deliveryTargets: Pick<DeliveryTargets, 'look' | 'enter' | 'describe'>;

@@ -37,8 +37,9 @@ export const nomineeOf = ({ search }: Assignment): AccountId | undefined =>
 export const isUnwritten = ({ write }: Assignment): boolean => write !== undefined && write.status !== 'done';
 
 /** A flag alone does not mean that the work has begun. */
-export const isStarted = ({ holder, item }: Assignment): boolean =>
-  holder !== undefined && (item.progress === 'in-progress' || item.progress === 'blocked');
+export const hasBegun = ({ progress }: Item): boolean => progress === 'in-progress' || progress === 'blocked';
+
+export const isStarted = ({ holder, item }: Assignment): boolean => holder !== undefined && hasBegun(item);
 
 export function stateOf(assignment: Assignment): State {
   const { closed, holder, item } = assignment;
@@ -73,7 +74,7 @@ export function dueAt(assignment: Assignment): Instant | undefined {
   const { search, unread, write, postponed, escalation } = assignment;
   if (!isCounted(assignment)) return AT_ONCE;
   if (postponed !== undefined) return postponed.until;
-  if (unread !== undefined || write?.status === 'owed') return AT_ONCE;
+  if (unread !== undefined || (write?.status === 'owed' && write.retryAt === undefined)) return AT_ONCE;
   const phase = search?.phase;
   switch (phase?.type) {
     case 'due':

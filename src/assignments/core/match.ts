@@ -9,7 +9,8 @@ import type { Rule } from '../definition/table-schema';
 export type ItemFacts = {
   readonly facts: Facts;
   readonly reporter?: AccountId;
-  readonly parentHolder?: AccountId;
+  /** The id of a work item. */
+  readonly parent?: string;
 };
 
 /** The rule that decides, with its index in the table. */
@@ -36,11 +37,7 @@ export function tableOf(rules: readonly Rule[], priorities: readonly string[]): 
   };
 }
 
-export function demandOf(
-  rule: Rule,
-  { facts, reporter, parentHolder }: ItemFacts,
-  priorities: readonly string[],
-): Demand {
+export function demandOf(rule: Rule, { facts, reporter, parent }: ItemFacts, priorities: readonly string[]): Demand {
   const { prefer, skills, skillsFrom = '', excludesReporter } = rule;
   const rank = priorities.indexOf(facts.priority?.[0] ?? '');
   const components = prefer.includes('component') ? (facts['field:components'] ?? []) : [];
@@ -49,7 +46,7 @@ export function demandOf(
     urgency: rank === -1 ? priorities.length : rank,
     skills: unlessEmpty([...new Set([...skills, ...fromField.map((skill) => skill.slice(0, MAX_SKILL_CHARS))])]),
     excluded: excludesReporter ? reporter : undefined,
-    parentHolder: prefer.includes('parent') ? parentHolder : undefined,
+    parent: prefer.includes('parent') ? parent : undefined,
     topics: unlessEmpty([
       ...components.map((name) => `component:${nameKey(name)}`),
       ...(prefer.includes('reporter') && reporter !== undefined ? [`reporter:${reporter}`] : []),

@@ -1,17 +1,21 @@
 import type { AccountId, Instant } from '../../shared/brand';
 import type { Assignment, Item } from '../assignment-schema';
-import { isStarted, isUnwritten, nomineeOf, progressOf } from './assignment';
+import { hasBegun, isStarted, isUnwritten, nomineeOf, progressOf } from './assignment';
 import { emit, endSearch, followJira, set, setSearch, startSearch, type Transition, withdraw } from './transition';
 
 /** Brings an assignment in line with its work item as Jira shows it now. */
 export function observe(t: Transition, item: Item): Transition {
   const before = t.next;
   const by = before.unread?.by;
-  const seen = set(t, { item, unread: undefined, postponed: undefined });
+  const seen = set(before.item.space === item.space ? t : leaveSpace(t), {
+    item,
+    unread: undefined,
+    postponed: undefined,
+  });
   if (item.progress === 'closed') return close(item.assignee === before.holder?.id ? seen : followJira(seen), { by });
 
   const isManual = isManualChange(before, item);
-  const chooser = before.unread?.assigned?.to === item.assignee ? before.unread?.assigned?.by : undefined;
+  const chooser = chooserOf(before, item);
   const hasArrived = before.closed !== undefined || before.item.space !== item.space;
   const open = set(seen, { closed: undefined });
   // Workflows and moves often empty the assignee. That is no release.
@@ -29,6 +33,9 @@ export function close(t: Transition, how: { by?: AccountId; isDeleted?: true }):
   if (closed !== undefined) return set(ended, { closed: { ...closed, isDeleted: closed.isDeleted ?? how.isDeleted } });
   return emit(set(ended, { closed: { at: t.at, ...how } }), { type: 'assignment.closed', by: how.by });
 }
+
+const chooserOf = ({ unread }: Assignment, { assignee }: Item): AccountId | undefined =>
+  unread?.assigned?.to === assignee ? unread?.assigned?.by : undefined;
 
 function isManualChange(before: Assignment, { assignee }: Item): boolean {
   const { write, holder, item, unread } = before;
@@ -50,15 +57,25 @@ export function override(t: Transition, by: AccountId | undefined): Transition {
   return emit(followed, { type: 'assignment.overridden', from: holder?.id, to: item.assignee, by });
 }
 
-/** A rule takes a work item back only once, so that it never fights a person or an automation. */
 function overrideOrTakeBack(t: Transition, by: AccountId | undefined): Transition {
-  const { routing, holder, search, item, asked } = t.next;
   const overridden = override(t, by);
-  const wasRouted =
-    holder === undefined ? search !== undefined : holder.how === 'accepted' || holder.how === 'automatic';
-  if (!routing?.takesBack || !wasRouted || search?.cause === 'take-back' || item.progress !== 'to-do')
-    return overridden;
-  return setSearch(startSearch(overridden, { cause: 'take-back' }, asked), { formerHolder: holder?.id });
+  if (!takesBack(t.next, by)) return overridden;
+  return setSearch(startSearch(overridden, { cause: 'take-back' }, t.next.asked), { formerHolder: t.next.holder?.id });
+}
+
+/** Only once, so that it never fights an automation, and never against the lead or the person whom Baton asked. */
+function takesBack(assignment: Assignment, by: AccountId | undefined): boolean {
+  const { routing, holder, search, escalation, item } = assignment;
+  if (!routing?.takesBack || search?.cause === 'take-back' || hasBegun(item)) return false;
+  if (by === routing.lead || escalation !== undefined) return false;
+  if (item.assignee !== undefined && item.assignee === nomineeOf(assignment)) return false;
+  return holder === undefined ? search !== undefined : holder.how === 'accepted' || holder.how === 'automatic';
+}
+
+/** The pool and the lead of the old space have no say in the new one. */
+function leaveSpace(t: Transition): Transition {
+  const { routing, wasRouted } = t.next;
+  return set(t, { routing: undefined, explainedAt: undefined, wasRouted: routing === undefined ? wasRouted : true });
 }
 
 function move(t: Transition, by: AccountId | undefined): Transition {
@@ -115,6 +132,8 @@ function noteProgress(t: Transition, before: Assignment, by: AccountId | undefin
   const progress = progressOf(item);
   const isSame = holder === undefined || progress === progressOf(before.item);
   const noted = isSame ? t : emit(t, { type: PROGRESS_EVENTS[progress], by });
-  const endsSearch = isStarted(t.next) && !isStarted(before) && search !== undefined && search.cause !== 'hand-over';
+  // After a move, or after leaving the pool, a person is still the assignee in Jira and may begin.
+  const isStart = (holder ?? item.assignee) !== undefined && hasBegun(item) && !hasBegun(before.item);
+  const endsSearch = isStart && search !== undefined && search.cause !== 'hand-over';
   return endsSearch ? withdraw(noted, 'started') : noted;
 }

@@ -4,7 +4,7 @@ import { isStarted } from './assignment';
 import type { Match } from './match';
 import { departureOf, type Roster } from './review';
 import { type Choice, type Request, route } from './route';
-import { candidatesOf, nextTurnAt, type Team, type Turn, type Workers } from './team';
+import { candidatesOf, memberWith, nextTurnAt, type Team, type Turn, type Workers } from './team';
 import { ask, emit, escalate, give, reject, set, setSearch, standDown, type Transition, withdraw } from './transition';
 import { obstacleOf, waitingPhase } from './waiting';
 
@@ -22,6 +22,7 @@ export function resolve(t: Transition, situation: Situation): Resolution {
   const { search } = t.next;
   if (search === undefined) return t;
   const { teams, rule } = situation;
+  if (hasOutdatedPool(t, situation)) return resolve(setSearch(t, { pool: undefined }), situation);
   const team = teams.get(search.pool ?? rule.pool) ?? teams.get(rule.pool);
   if (team === undefined) return withdraw(t, 'no-rule');
   const attempt = { ...situation, search, team };
@@ -36,16 +37,23 @@ export function resolve(t: Transition, situation: Situation): Resolution {
 const isPassedOn = ({ cause, to, pool, by }: Search): boolean =>
   cause === 'hand-over' || to !== undefined || (cause === 'asked' && pool !== undefined && by !== undefined);
 
+/** A fallback pool belongs to the rule that named it. */
+function hasOutdatedPool({ next: { search, routing } }: Transition, { table, index }: Situation): boolean {
+  return search?.pool !== undefined && !isPassedOn(search) && (routing?.table !== table || routing.rule !== index);
+}
+
 const modeOf = ({ rule, search }: Attempt): Match['rule']['mode'] => (isPassedOn(search) ? 'automatic' : rule.mode);
 
-/** Whether an assignee whom a person chose in Jira keeps the work item. */
+/** Whether Jira's assignee keeps the work item, whatever the rule would choose. */
 function holderStands({ next }: Transition, attempt: Attempt): boolean {
   const { search, rule, team, away } = attempt;
   const { holder } = next;
   if (search.cause === 'take-back') return !rule.takesBack;
   if (holder === undefined) return false;
   if (search.cause === 'created') return !rule.takesBack || isStarted(next);
-  if (search.cause !== 'reopened' || team.members.some(({ id }) => id === holder.id)) return false;
+  if (search.cause !== 'reopened') return false;
+  if (search.by === holder.id) return true;
+  if (!isStarted(next) && team.members.some(({ id }) => id === holder.id)) return false;
   return !away.has(holder.id) && departureOf(holder.id, holder.pool, attempt) === undefined;
 }
 
@@ -114,6 +122,7 @@ function choose({ next, at }: Transition, attempt: Attempt, queue: string): { ch
     strategy: rule.strategy,
     asked: next.asked,
     hiddenFrom: next.search?.hiddenFrom,
+    parentHolder: memberWith(team, workers, demand.parent),
     formerHolder: search.formerHolder,
   };
   const first = route(request, candidates, at);

@@ -34,9 +34,10 @@ export const review = (t: Transition, roster: Roster): Transition =>
 
 /** Where routing is off, offers are withdrawn and work does not count as load. */
 export function followSwitch(t: Transition, isOn: boolean): Transition {
-  const { withdrawn, search, closed, holder, escalation } = t.next;
+  const { withdrawn, search, closed, holder, escalation, routing, released } = t.next;
   if (closed !== undefined || isOn !== (withdrawn === 'turned-off')) return t;
-  if (isOn) return set(t, { withdrawn: undefined });
+  const wasInterrupted = routing !== undefined && holder === undefined && released === undefined;
+  if (isOn) return wasInterrupted ? startSearch(t, { cause: 'asked' }) : set(t, { withdrawn: undefined });
   const hasButtons = search !== undefined || escalation !== undefined || holder?.round !== undefined;
   return hasButtons ? withdraw(t, 'turned-off') : set(t, { withdrawn: 'turned-off' });
 }

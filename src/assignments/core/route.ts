@@ -30,10 +30,11 @@ export type Candidate = {
   readonly topics: Readonly<Record<string, Instant>>;
 };
 
-export type Request = Pick<Demand, 'skills' | 'excluded' | 'parentHolder' | 'topics'> & {
+export type Request = Pick<Demand, 'skills' | 'excluded' | 'topics'> & {
   readonly strategy: Strategy;
   readonly asked?: readonly AccountId[];
   readonly hiddenFrom?: readonly AccountId[];
+  readonly parentHolder?: AccountId;
   /** Of a reopened work item. */
   readonly formerHolder?: AccountId;
 };

@@ -38,6 +38,10 @@ export function candidatesOf(team: Team, workers: Workers, itemId: string, queue
   });
 }
 
+/** The member to whom a work item is offered or assigned. */
+export const memberWith = ({ members }: Team, workers: Workers, itemId: string | undefined): AccountId | undefined =>
+  itemId === undefined ? undefined : members.find(({ id }) => workers.get(id)?.open.includes(itemId))?.id;
+
 /** Later than all other turns, so that turns within one millisecond keep their order. */
 export const nextTurnAt = (candidates: readonly Candidate[], at: Instant): Instant =>
   Math.max(at, ...candidates.map(({ turnAt, backAt }) => Math.max(turnAt, backAt) + 1));

@@ -25,7 +25,7 @@ const LASTING = ['lacks-skill', 'cannot-see', 'not-assignable'] as const;
 
 /** Changes wake waiting work at once. These retries only make up for a wake-up that was lost. */
 const SHORTEST_RETRY_MS = 5 * 60_000;
-const LONGEST_RETRY_MS = 3_600_000;
+const LONGEST_RETRY_MS = 86_400_000;
 
 type Wait = {
   readonly obstacle: Obstacle;
@@ -58,6 +58,9 @@ function missingSkills({ skills = [], team }: Wait): readonly string[] {
 }
 
 function escalationTime({ obstacle, rule, team, at }: Wait): Instant {
-  if (obstacle === 'unavailable') return team.after(team.lead, rule.acceptMinutes);
+  // Outside the hours of a rotation, work is meant to wait. If the people on call are busy or away, it is not.
+  const isShift = rule.strategy === 'on-call' && team.members.some(({ layer }) => layer !== undefined);
+  if (obstacle === 'unavailable')
+    return isShift ? at + rule.acceptMinutes * 60_000 : team.after(team.lead, rule.acceptMinutes);
   return obstacle === 'not-accepted' && rule.strategy !== 'on-call' ? team.after(team.lead, 0) : at;
 }

@@ -14,8 +14,6 @@ type Answers = Map<string, z.output<typeof answer>>;
 export type Assignable = {
   /** Answers older than `maxAgeMs` are looked up again. */
   among(spaceKey: string, accounts: readonly AccountId[], maxAgeMs?: number): Promise<ReadonlySet<AccountId>>;
-  /** Notes that Jira has just refused this assignee. */
-  refused(spaceKey: string, account: AccountId): Promise<void>;
 };
 
 type Deps = Pick<Ports, 'store' | 'clock'> & { jira: Pick<Jira, 'isAssignable'> };
@@ -58,6 +56,5 @@ export function createAssignable({ store, clock, jira }: Deps): Assignable {
       }
       return new Set(accounts.filter((id) => (asked.get(id) ?? known.get(id))?.[0]));
     },
-    refused: (spaceKey, account) => add(spaceKey, new Map([[account, [false, clock.now()]]])),
   };
 }

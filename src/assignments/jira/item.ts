@@ -1,5 +1,5 @@
 import type { WorkItem } from '../../atlassian/jira-work-items';
-import type { Instant } from '../../shared/brand';
+import { type Instant, isFormer } from '../../shared/brand';
 import { asRecord } from '../../shared/parse';
 import { factsOf } from '../../subjects/core/condition';
 import { personOf, textsOf } from '../../subjects/field-value';
@@ -53,13 +53,20 @@ export function toReportedItem(
   };
 }
 
-export const toItem = (workItem: WorkItem, space: RoutedSpace | undefined): Item => ({
-  ...toReportedItem(workItem, space),
-  isFlagged: textsOf(workItem.fields[space?.flagField ?? '']).length > 0 || undefined,
-  security: idOf(workItem.fields.security),
-});
+export function toItem(workItem: WorkItem, space: RoutedSpace | undefined, known?: Item): Item {
+  const { fields } = workItem;
+  // Jira goes on naming a closed account after Baton has erased it.
+  const isErased = isFormer(known?.assignee) && asRecord(fields.assignee).active === false;
+  return {
+    ...toReportedItem(workItem, space),
+    assignee: isErased ? known?.assignee : personOf(fields.assignee),
+    isFlagged: textsOf(fields[space?.flagField ?? '']).length > 0 || undefined,
+    security: idOf(fields.security),
+  };
+}
 
 export const toItemFacts = (workItem: WorkItem): ItemFacts => ({
   facts: toWorkItemState(workItem, '').facts,
   reporter: personOf(workItem.fields.reporter),
+  parent: idOf(workItem.fields.parent),
 });

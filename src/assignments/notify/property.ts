@@ -29,8 +29,9 @@ export function propertyOf(assignment: Assignment): { readonly key: string; read
 
 /** Judged by the events, because storing the last value or reading it from Jira costs more than a needless write. */
 export function changesProperty(assignment: Assignment, events: Events): boolean {
-  const { routing, closed, postponed, withdrawn } = assignment;
-  if (routing === undefined || closed?.isDeleted || postponed?.isHidden || withdrawn === 'hidden') return false;
+  const { routing, wasRouted, closed, postponed, withdrawn } = assignment;
+  if (routing === undefined && !wasRouted) return false;
+  if (closed?.isDeleted || postponed?.isHidden || withdrawn === 'hidden') return false;
   return events.some(({ event }) => isChange(assignment, event));
 }
 

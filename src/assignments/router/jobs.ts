@@ -1,11 +1,11 @@
 import { inParallel } from '../../shared/parallel';
 import type { Assignment } from '../assignment-schema';
-import { assignmentId, nomineeOf, spaceKeyOf } from '../core/assignment';
+import { nomineeOf, spaceKeyOf } from '../core/assignment';
 import type { Match } from '../core/match';
 import { followSwitch, type Roster, review } from '../core/review';
 import { type Job, needsPerson } from '../core/step';
 import { type Transition, withdraw } from '../core/transition';
-import { idOf, toItemFacts } from '../jira/item';
+import { toItemFacts } from '../jira/item';
 import type { StoredAssignment } from '../store';
 import type { Run } from './run';
 import type { Synced } from './sync';
@@ -55,12 +55,7 @@ async function matchOf(
   const rule = routing && routing.table === space?.tableVersion ? rules[routing.rule] : undefined;
   const kept = routing && rule && search?.demand && { index: routing.rule, rule, demand: search.demand };
   if (workItem === undefined || (kept !== undefined && search?.phase.type !== 'waiting')) return kept;
-
-  const found = match(toItemFacts(workItem));
-  const parentId = idOf(workItem.fields.parent);
-  if (parentId === undefined || !found?.rule.prefer.includes('parent')) return found;
-  const parent = (await run.assignments.records.load(assignmentId(parentId)))?.state;
-  return { ...found, demand: { ...found.demand, parentHolder: parent && (parent.holder?.id ?? nomineeOf(parent)) } };
+  return match(toItemFacts(workItem));
 }
 
 async function rosterOf(run: Run, state: Assignment, { hiddenFrom = [] }: Synced, match?: Match): Promise<Roster> {

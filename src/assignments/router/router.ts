@@ -42,7 +42,7 @@ export function createRouter(deps: RouterDeps): Router {
     const sync = createSync(run);
     const due = await run.queries.due(run.at, run.at + LOOK_AHEAD_MS, MOST_PER_RUN);
     const reread = new Set(reads ? ids : []);
-    let left: ReadonlySet<string> = new Set([...ids, ...due.ids]);
+    let left: ReadonlySet<string> = new Set([...ids, ...(await withMostUrgent(run, due.ids))]);
 
     for (let passes = 0; passes < PASSES && left.size > 0; passes += 1) {
       left = await pass(run, sync, { ids: left, reread, done });
@@ -68,6 +68,10 @@ export function createRouter(deps: RouterDeps): Router {
     },
   };
 }
+
+/** The due list is in the order of time. If it was cut, the most urgent work may be missing. */
+const withMostUrgent = async ({ queries }: Run, due: readonly string[]): Promise<readonly string[]> =>
+  due.length < MOST_PER_RUN ? due : [...due, ...(await queries.idsIn('waiting', {}, MOST_WOKEN))];
 
 type Pass = { readonly ids: ReadonlySet<string>; readonly reread: Set<string>; readonly done: Map<string, StoredStep> };
 

@@ -25,7 +25,7 @@ export type RouterDeps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'ids'
   queries: AssignmentQueries;
   tables: Pick<Tables, 'space' | 'rules'>;
   pools: Pick<Pools, 'all'>;
-  assignable: Pick<Assignable, 'refused'>;
+  assignable: Pick<Assignable, 'among'>;
   teams: Teams;
   bundles: Pick<Bundles, 'create' | 'joinOrCreate'>;
 };

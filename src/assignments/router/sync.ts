@@ -7,7 +7,7 @@ import type { Assignment, Item } from '../assignment-schema';
 import { carriersOf, isUnwritten, offerOf, spaceKeyOf } from '../core/assignment';
 import { confirmWrite, forbidWrite, hide, observe } from '../core/observe';
 import { refuseHolder } from '../core/review';
-import { begin, type Transition } from '../core/transition';
+import { begin, set, setSearch, type Transition } from '../core/transition';
 import { idOf, toItem } from '../jira/item';
 import type { StoredAssignment } from '../store';
 import type { Run } from './run';
@@ -25,8 +25,9 @@ export type Synced = {
 /** `reread` names assignments to compare with Jira although no change is known. */
 export type Sync = (all: readonly StoredAssignment[], reread: ReadonlySet<string>) => Promise<readonly Synced[]>;
 
-/** Jira takes 50 a second. The rest stay due for the next run. */
+/** Jira takes 50 a second. The rest are spread over later runs, so that no run loads them in vain. */
 const WRITES_PER_RUN = 40;
+const WRITE_PAUSE_MS = 10_000;
 const AT_ONCE = 8;
 const DAY_MS = 86_400_000;
 /** How long Jira may answer with a state older than that of its own event. */
@@ -53,7 +54,7 @@ export function createSync(run: Run): Sync {
     return search?.phase.type === 'due' || (offerOf(state)?.until ?? Number.POSITIVE_INFINITY) <= at;
   }
 
-  async function readAll(all: readonly StoredAssignment[]): Promise<void> {
+  async function readAll(all: readonly StoredAssignment[], reread: ReadonlySet<string>): Promise<void> {
     const tables = await inParallel(AT_ONCE, all, ({ state }) => run.tableIn(state.item.space));
     const fields = [...new Set([...new Set(tables)].flatMap((table) => table.fields))];
     const fetched = jira
@@ -64,7 +65,7 @@ export function createSync(run: Run): Sync {
       .then((items) => new Map(items.map((each) => [each.id, each])));
 
     await inParallel(AT_ONCE, all, async (stored) => {
-      const before = unchanged(stored);
+      const before = reread.has(stored.id) ? doubtingAccess(unchanged(stored)) : unchanged(stored);
       try {
         const synced = await syncOne(before, (await fetched).get(stored.state.item.id));
         done.set(keyOf(stored), synced);
@@ -85,7 +86,7 @@ export function createSync(run: Run): Sync {
   async function syncOne({ stored, transition }: Synced, workItem: WorkItem | undefined): Promise<Synced> {
     const { item: known, postponed } = stored.state;
     if (workItem === undefined) return { stored, transition: hidden(transition, postponed?.since) };
-    const item = toItem(workItem, (await run.tableIn(idOf(workItem.fields.project) ?? known.space)).space);
+    const item = toItem(workItem, (await run.tableIn(idOf(workItem.fields.project) ?? known.space)).space, known);
     if (lagsBehind(item, known)) throw new TransientError('jira lags');
 
     const seen = observe(transition, item);
@@ -115,7 +116,8 @@ export function createSync(run: Run): Sync {
       case 'assigned':
         return confirmWrite(t);
       case 'not-assignable':
-        if (holder !== undefined) await run.assignable.refused(spaceKeyOf(item), holder.id);
+        // The cause may be this work item alone, so Jira is asked about the space.
+        if (holder !== undefined) await run.assignable.among(spaceKeyOf(item), [holder.id], 0);
         return refuseHolder(t, 'not-assignable');
       case 'forbidden':
         return forbidWrite(t, retryAt(owed?.since ?? at, at, { longestMs: DAY_MS }));
@@ -129,13 +131,30 @@ export function createSync(run: Run): Sync {
     return writes <= WRITES_PER_RUN;
   }
 
+  function deferWrite(stored: StoredAssignment): void {
+    const { write: owed, unread, search } = stored.state;
+    if (owed === undefined || unread !== undefined || search !== undefined) return;
+    const later = { ...owed, retryAt: at + Math.floor((writes - 1) / WRITES_PER_RUN) * WRITE_PAUSE_MS };
+    done.set(keyOf(stored), {
+      stored,
+      transition: set(unchanged(stored).transition, { write: later, postponed: undefined }),
+    });
+  }
+
   return async (all, reread) => {
     const toRead: StoredAssignment[] = [];
     for (const stored of all.filter((each) => !done.has(keyOf(each)))) {
       if (!reread.has(stored.id) && !(await needsRead(stored.state))) done.set(keyOf(stored), unchanged(stored));
       else if (!isUnwritten(stored.state) || mayWrite()) toRead.push(stored);
+      else deferWrite(stored);
     }
-    if (toRead.length > 0) await readAll(toRead);
+    if (toRead.length > 0) await readAll(toRead, reread);
     return all.flatMap((stored) => done.get(keyOf(stored)) ?? []);
   };
+}
+
+/** Jira sends no event when a person is given access, so work that waits asks again. */
+function doubtingAccess({ stored, transition }: Synced): Synced {
+  const isWaiting = stored.state.search?.phase.type === 'waiting';
+  return { stored, transition: isWaiting ? setSearch(transition, { hiddenFrom: undefined }) : transition };
 }

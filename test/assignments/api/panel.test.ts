@@ -78,3 +78,13 @@ it('routes an older work item on request', async () => {
 
   expect(read((await desk.view(SHOP_2.id))?.headline)).toBe('Waiting for ana to accept');
 });
+
+it('does not let a lead end a member’s delegation', async () => {
+  const desk = await givenDesk();
+  const from = desk.sandbox.clock.now();
+  await desk.call('ana', 'delegations/save', { from, until: from + 86_400_000, definitions: 'all', to: [BERT] });
+
+  expect(await desk.call('lea', 'pools/set-away', { id: desk.poolId, person: ANA, until: null })).toMatchObject({
+    field: 'person',
+  });
+});

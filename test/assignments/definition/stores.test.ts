@@ -95,13 +95,6 @@ describe('who can be assigned', () => {
     expect(asked).toEqual([[ADA, BEN], [], [BEN], [ADA, BEN]]);
   });
 
-  it('excludes a person whom Jira has refused', async () => {
-    const { assignable } = await givenPool();
-    await assignable.among('SHOP', [ADA]);
-    await assignable.refused('SHOP', ADA);
-    expect((await assignable.among('SHOP', [ADA])).size).toBe(0);
-  });
-
   it('keeps the answers from before Jira throttled', async () => {
     const { assignable, site } = await givenPool();
     site.throttled = BEN;

@@ -71,6 +71,23 @@ describe('writing the assignee', () => {
     expect((await desk.notes(await desk.report())).ana).toBe('Can’t be assigned here');
   });
 
+  it('does not hold a refusal for one work item against the person', async () => {
+    const desk = await givenDesk({ agents: ['ana'] });
+    desk.sandbox.faults.add([{ at: ASSIGN, kind: 'server-error', status: 400 }]);
+
+    expect([await desk.held(), await desk.held()].map(desk.assignee)).toEqual([undefined, 'ana']);
+  });
+
+  it('spreads many writes over time', async () => {
+    const desk = await givenDesk({ pool: { capacity: 20 }, rule: { needsAcceptance: false } });
+    const ids = await desk.reportMany(45);
+    expect(ids.filter(desk.assignee).length).toBeLessThan(45);
+
+    await desk.story.settle(1);
+
+    expect(ids.filter(desk.assignee)).toHaveLength(45);
+  });
+
   it('names a missing permission once, and writes when it is granted', async () => {
     const desk = await givenDesk();
     desk.jira.deny('SHOP', 'ASSIGN_ISSUES', [APP]);
@@ -97,6 +114,28 @@ describe('access', () => {
       [],
       'Can’t open this work item',
     ]);
+  });
+
+  it('notices within a day that a person was given access', async () => {
+    const desk = await givenDesk({ agents: ['ana'], rule: { needsAcceptance: false } });
+    desk.jira.hideProject('SHOP', [ANA]);
+    const id = await desk.report();
+    expect(desk.told('lea')).toEqual([expect.stringContaining('can open this work item')]);
+    desk.jira.hideProject('SHOP', []);
+
+    await desk.story.hours(28);
+
+    expect(desk.assignee(id)).toBe('ana');
+  });
+
+  it('does not store an erased account again that Jira still names', async () => {
+    const desk = await givenDesk({ agents: ['ana'] });
+    const id = await desk.held();
+    desk.sandbox.closeAccount(ANA);
+
+    await desk.story.hours(4 * 24);
+
+    expect(JSON.stringify(desk.state(id))).not.toContain(ANA);
   });
 
   it('takes an offer from a person who loses access', async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { berlin, OFFICE_HOURS, read } from '../../support/help-desk';
-import { ACCEPT, ANA, BERT, CHLOE, DECLINE, EVA, givenDesk } from './given-desk';
+import { ACCEPT, ANA, BERT, CHLOE, DECLINE, EVA, givenDesk, LEA } from './given-desk';
 
 describe('modes', () => {
   it('only records its choices in shadow mode, with turns of its own', async () => {
@@ -48,6 +48,15 @@ describe('modes', () => {
     expect([desk.buttons('ana'), desk.load('ana'), desk.told('bert'), await desk.view(id)]).toEqual([[], 0, [], null]);
   });
 
+  it('goes on with the work that it withdrew when the space is turned on again', async () => {
+    const desk = await givenDesk();
+    const id = await desk.report();
+
+    for (const isOn of [false, true]) await desk.after(desk.story.admin('routing/switch', { space: 'SHOP', isOn }));
+
+    expect(desk.asked(id)).toBe('bert');
+  });
+
   it('counts the work that people had before routing began', async () => {
     expect((await givenDesk()).load('dev')).toBe(1);
   });
@@ -71,6 +80,18 @@ describe('an assignee chosen by hand', () => {
 
     await desk.after(desk.jira.assign(id, EVA, EVA));
     expect(desk.assignee(id)).toBe('eva');
+  });
+
+  it.each([
+    ['the person who was asked', ANA, ANA],
+    ['the lead’s choice', EVA, LEA],
+  ])('is not taken back if it is %s', async (_who, to, by) => {
+    const desk = await givenDesk({ rule: { takesBack: true } });
+    const id = await desk.report();
+
+    await desk.after(desk.jira.assign(id, to, by));
+
+    expect(await desk.view(id)).toMatchObject({ state: 'claimed', holder: to });
   });
 
   it('stays empty until a person asks for routing', async () => {
@@ -136,6 +157,49 @@ describe('work that waits', () => {
     expect([old, urgent].map(desk.asked)).toEqual([undefined, 'ana']);
   });
 
+  it('keeps sub-tasks with a parent that waits too', async () => {
+    const desk = await givenDesk({
+      startAt: berlin(14, '08:50'),
+      pool: { hours: OFFICE_HOURS },
+      rule: { prefer: ['parent'] },
+    });
+    const ids = [
+      await desk.report(),
+      await desk.report({ issuetype: { name: 'Sub-task' }, parent: { key: 'SHOP-3' } }),
+    ];
+
+    await desk.until(berlin(14, '09:01'));
+
+    expect(ids.map(desk.asked)).toEqual(['ana', 'ana']);
+  });
+
+  it('leaves the fallback pool when another rule applies', async () => {
+    const desk = await givenDesk({ pool: { people: [{ id: ANA }] } });
+    const poolOf = (name: string, id: string) => desk.pool({ name, people: [{ id }] });
+    await desk.rules([
+      { when: { op: 'exists', fact: 'label' }, pool: await poolOf('Labeled', CHLOE) },
+      { pool: desk.poolId, fallbackPool: await poolOf('Seniors', BERT) },
+    ]);
+    const id = await desk.report();
+    for (const name of ['ana', 'bert']) await desk.act(id, name, DECLINE);
+
+    await desk.after(desk.story.labelItem(id, EVA, { add: 'urgent' }));
+
+    expect(desk.asked(id)).toBe('chloe');
+  });
+
+  it('is reported to the lead at night if the person on call is busy', async () => {
+    const desk = await givenDesk({ startAt: berlin(18, '22:00'), pool: { capacity: 1, hours: OFFICE_HOURS } });
+    await desk.onCall(desk.poolId, 'ana');
+    await desk.rules([{ pool: desk.poolId, strategy: 'on-call' }]);
+    await desk.held();
+    await desk.report();
+
+    await desk.story.settle(31);
+
+    expect(desk.told('lea')).toEqual([expect.stringMatching(/^Assignee needed/)]);
+  });
+
   it('follows an edit', async () => {
     const desk = await givenDesk({ rule: { skillsFrom: 'label' } });
     const id = await desk.report({ labels: ['Finnish'] });
@@ -161,6 +225,39 @@ describe('work that waits', () => {
 });
 
 describe('progress', () => {
+  it('ends the search when the assignee in Jira begins after all', async () => {
+    const desk = await givenDesk();
+    const id = await desk.held();
+    await desk.pool({ people: [{ id: BERT }] }, desk.poolId);
+
+    await desk.after(desk.jira.start(id, ANA));
+
+    expect([await desk.view(id), desk.buttons('bert')]).toMatchObject([{ state: 'in-progress', holder: ANA }, []]);
+  });
+
+  it('leaves work with an assignee who reopens it after hours', async () => {
+    const desk = await givenDesk({ startAt: berlin(14, '16:55'), pool: { hours: OFFICE_HOURS } });
+    const id = await desk.held();
+    await desk.until(berlin(14, '17:10'));
+    await desk.after(desk.jira.close(id, ANA));
+
+    await desk.after(desk.jira.reopen(id, ANA));
+
+    expect(read((await desk.view(id))?.headline)).toBe('ana is the assignee');
+  });
+
+  it('takes moved work out of the hands of its former lead, and keeps its property true', async () => {
+    const desk = await givenDesk();
+    await desk.rules([{ pool: await desk.pool({ name: 'Warehouse', lead: BERT }) }], { space: 'WARE' });
+    const id = await desk.held();
+    await desk.after(desk.jira.start(id, ANA));
+
+    await desk.after(desk.jira.move(id, 'WARE', EVA));
+
+    expect((await desk.view(id, 'lea'))?.actions).toEqual([]);
+    expect(desk.jira.workItem(id)?.properties['baton-assignment']).toEqual({ state: 'in-progress' });
+  });
+
   it('follows the status and the flag', async () => {
     const desk = await givenDesk();
     const id = await desk.report();
