@@ -145,6 +145,8 @@ const assignment = z.object({
   routing: z.optional(routing),
   /** It was routed in another space, so it has a property to keep true. */
   wasRouted: flag,
+  /** Its title has changed since a message first showed it. */
+  isRenamed: flag,
   escalation: z.optional(escalation),
   write: z.optional(write),
   /** A person removed the assignee in Jira, or closed or deleted the work item. */

@@ -147,11 +147,11 @@ export async function openHelpDesk({
 
     asked: (id: string) => nameOf(nomineeOf(state(id))),
     assignee: (id: string) => nameOf(sandbox.jira.workItem(id)?.assignee),
-    /** Messages about work, without those about shifts. */
+    /** Messages about work, without those about shifts and the daily summary. */
     told: (name: string) =>
       messages(name)
         .map(({ text }) => text)
-        .filter((text) => !/^(You’re on call|On-call)/.test(text)),
+        .filter((text) => !/^(You’re on call|On-call|Team summary)/.test(text)),
     /** Of the newest message, without links. */
     buttons: (name: string) =>
       buttonsOf(messages(name).at(-1) ?? { blocks: [] }).flatMap(({ url, action_id }) => (url ? [] : [action_id])),

@@ -50,6 +50,9 @@ export function stateOf(assignment: Assignment): State {
   return progress === 'to-do' ? 'claimed' : progress;
 }
 
+/** Whether it shows a reader nothing new, and nothing restricted, so that Jira need not be asked about them again. */
+export const isAsShown = ({ item, isRenamed }: Assignment): boolean => item.security === undefined && !isRenamed;
+
 /** Whether the message of this round still asks its reader for an answer. */
 export const isAwaited = ({ search, escalation }: Assignment, { round }: Pick<Ask, 'round'>): boolean =>
   escalation?.round === round || (search !== undefined && 'round' in search.phase && search.phase.round === round);

@@ -9,6 +9,7 @@ export function observe(t: Transition, item: Item): Transition {
   const by = before.unread?.by;
   const seen = set(before.item.space === item.space ? t : leaveSpace(t), {
     item,
+    isRenamed: isRenamed(before, item),
     unread: undefined,
     postponed: undefined,
   });
@@ -36,6 +37,9 @@ export function close(t: Transition, how: { by?: AccountId; isDeleted?: true }):
 
 const chooserOf = ({ unread }: Assignment, { assignee }: Item): AccountId | undefined =>
   unread?.assigned?.to === assignee ? unread?.assigned?.by : undefined;
+
+const isRenamed = (before: Assignment, { title }: Item): true | undefined =>
+  before.asks.length > 0 && before.item.title !== title ? true : before.isRenamed;
 
 function isManualChange(before: Assignment, { assignee }: Item): boolean {
   const { write, holder, item, unread } = before;

@@ -4,7 +4,7 @@ import type { Ports } from '../../ports';
 import { inParallel } from '../../shared/parallel';
 import type { SubjectAccess } from '../../subjects/access';
 import type { Assignment } from '../assignment-schema';
-import { assignmentId, isUnwritten, subjectOf } from '../core/assignment';
+import { assignmentId, isAsShown, isUnwritten, subjectOf } from '../core/assignment';
 import { createAssignmentQueries } from '../store';
 import { currentMembers, isForLead, type StoredBundle, stageOf } from './bundles';
 
@@ -47,7 +47,7 @@ export async function listedIn(
     // A person who was chosen by name is checked only when the assignee is written.
     if (each.holder?.how === 'chosen' && isUnwritten(each)) return false;
     if (wasChecked && isJustSeen(state.at, clock.now())) return true;
-    return !isNew && each.item.security === undefined && (wasChecked || known?.includes(each.item.id) === true);
+    return !isNew && isAsShown(each) && (wasChecked || known?.includes(each.item.id) === true);
   }
 
   const unknown = members.filter((each) => !isKnown(each));

@@ -7,7 +7,7 @@ import type { Directory } from '../../people/directory';
 import { type AccountId, isExternal } from '../../shared/brand';
 import { readOrThrow } from '../../shared/parse';
 import { type Ask, type Assignment, type AssignmentEvent, assignmentEvent } from '../assignment-schema';
-import { isAwaited, offerOf, spaceKeyOf, subjectOf } from '../core/assignment';
+import { isAsShown, isAwaited, offerOf, spaceKeyOf, subjectOf } from '../core/assignment';
 import type { Pools } from '../definition/pools';
 import type { StoredAssignment } from '../store';
 import { accessSeenAt, askStatement, isHeld, isUrgent } from './asks';
@@ -100,7 +100,7 @@ const rulesOf = (state: Assignment): Omit<Snapshot, 'record' | 'sequence' | 'gro
     return ask === undefined || isRestrictedIn(row, state) ? undefined : accessSeenAt(state, ask);
   },
   isAccessInDoubt: ({ recipient }) =>
-    state.item.security !== undefined || state.search?.hiddenFrom?.some((id) => id === recipient) === true,
+    !isAsShown(state) || state.search?.hiddenFrom?.some((id) => id === recipient) === true,
   digestOf: (row) => (isRequest(row) ? digestOf(about(state, statementOf(state, row))) : undefined),
 });
 

@@ -133,6 +133,10 @@ function peopleIn({ transition: { next }, roster }: StoredJob): readonly Account
 /** Bundles go first, because each tells a person of many work items, and so does work for people on call. */
 function relay(deps: RouterDeps, steps: readonly StoredStep[]): Promise<void> {
   const owing = steps.filter(({ stored, transition }) => stored.owed.length + transition.events.length > 0);
+  // A write that is queued behind others is relayed once, when it is done.
+  const ready = owing.filter(
+    ({ transition: { next } }) => next.write?.status !== 'owed' || next.write.retryAt === undefined,
+  );
   const urgent = new Set(
     owing.flatMap((step) => {
       const firstOwed = step.stored.owed[0]?.sequence ?? step.stored.sequence + 1;
@@ -143,6 +147,6 @@ function relay(deps: RouterDeps, steps: readonly StoredStep[]): Promise<void> {
   return queueRelays(
     deps,
     [...urgent],
-    owing.map(({ stored }) => stored.id).filter((id) => !urgent.has(id)),
+    ready.map(({ stored }) => stored.id).filter((id) => !urgent.has(id)),
   );
 }

@@ -27,7 +27,7 @@ export type Sync = (all: readonly StoredAssignment[], reread: ReadonlySet<string
 
 /** Jira takes 50 a second. The rest are spread over later runs, so that no run loads them in vain. */
 const WRITES_PER_RUN = 40;
-const WRITE_PAUSE_MS = 10_000;
+const WRITE_PAUSE_MS = 15_000;
 const AT_ONCE = 8;
 const DAY_MS = 86_400_000;
 /** How long Jira may answer with a state older than that of its own event. */

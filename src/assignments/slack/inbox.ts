@@ -7,7 +7,7 @@ import { partToken } from '../../slack/engine';
 import { when } from '../../slack/ui/elements';
 import { formatUtc } from '../../time/instant';
 import type { Ask, Assignment } from '../assignment-schema';
-import { ASSIGNMENT_PREFIX, assignmentId, isAwaited, offerOf, subjectOf } from '../core/assignment';
+import { ASSIGNMENT_PREFIX, assignmentId, isAsShown, isAwaited, offerOf, subjectOf } from '../core/assignment';
 import type { Pool } from '../definition/pool-schema';
 import type { Pools } from '../definition/pools';
 import { ASK_LABEL, askStatement, briefNeedText, wishText } from '../notify/asks';
@@ -56,7 +56,7 @@ const recordsIn = (rows: readonly Notification[], prefix: string): readonly stri
   ...new Set(rows.map(({ record }) => record).filter((id) => id.startsWith(prefix))),
 ];
 
-/** Jira is not asked again about what a message has shown them, unless it has a security level. */
+/** Jira is not asked again about what a message has shown them. */
 async function askedAlone(
   { queries, access }: Deps,
   account: AccountId,
@@ -67,7 +67,7 @@ async function askedAlone(
     AT_ONCE,
     await queries.byIds(recordsIn(rows, ASSIGNMENT_PREFIX)),
     async ({ id, state }) => {
-      const isKnown = shown.has(id) && state.item.security === undefined;
+      const isKnown = shown.has(id) && isAsShown(state);
       return isKnown || (await access.accessOf(subjectOf(state), account)) === 'yes' ? [state] : [];
     },
   );
@@ -87,7 +87,7 @@ async function askedInBundle(deps: Deps, id: string): Promise<readonly Assignmen
       .slice(LISTED)
       .map((each) => each.id),
   );
-  return [...listed, ...further.map(({ state }) => state).filter(({ item }) => item.security === undefined)];
+  return [...listed, ...further.map(({ state }) => state).filter(isAsShown)];
 }
 
 function toTask(assignment: Assignment, ask: Ask): Task {

@@ -138,6 +138,17 @@ describe('access', () => {
     expect(JSON.stringify(desk.state(id))).not.toContain(ANA);
   });
 
+  it('does not show a new title to a person who can no longer browse the space', async () => {
+    const desk = await givenDesk();
+    const id = await desk.report();
+    desk.jira.hideProject('SHOP', [ANA]);
+    await desk.story.editItem(id, EVA, { summary: 'Card data leaked' });
+
+    await desk.story.settle(31);
+
+    expect(desk.told('ana')).toEqual([expect.not.stringContaining('leaked')]);
+  });
+
   it('takes an offer from a person who loses access', async () => {
     const desk = await givenDesk();
     const id = await desk.report();
