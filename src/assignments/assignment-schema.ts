@@ -145,7 +145,7 @@ const assignment = z.object({
   routing: z.optional(routing),
   /** It was routed in another space, so it has a property to keep true. */
   wasRouted: flag,
-  /** Its title has changed since a message first showed it. */
+  /** Its key or title has changed since a message first showed it. */
   isRenamed: flag,
   escalation: z.optional(escalation),
   write: z.optional(write),

@@ -38,8 +38,8 @@ export function close(t: Transition, how: { by?: AccountId; isDeleted?: true }):
 const chooserOf = ({ unread }: Assignment, { assignee }: Item): AccountId | undefined =>
   unread?.assigned?.to === assignee ? unread?.assigned?.by : undefined;
 
-const isRenamed = (before: Assignment, { title }: Item): true | undefined =>
-  before.asks.length > 0 && before.item.title !== title ? true : before.isRenamed;
+const isRenamed = (before: Assignment, { key, title }: Item): true | undefined =>
+  before.asks.length > 0 && (before.item.title !== title || before.item.key !== key) ? true : before.isRenamed;
 
 function isManualChange(before: Assignment, { assignee }: Item): boolean {
   const { write, holder, item, unread } = before;

@@ -1,7 +1,9 @@
 import type { Ports } from '../../ports';
 import { inChunks } from '../../shared/parallel';
 
-const PER_TASK = 10;
+/** As many as one read returns. */
+const PER_TASK = 25;
+const FEW = 10;
 /** At this pace, a burst uses less than half of what Forge's store allows in a minute. */
 const SECONDS_PER_RECORD = 0.24;
 const LONGEST_DELAY_SECONDS = 900;
@@ -14,7 +16,7 @@ export async function queueRelays(
   urgent: readonly string[],
   others: readonly string[] = [],
 ): Promise<void> {
-  const [first, paced] = others.length <= PER_TASK ? [[...urgent, ...others], []] : [urgent, others];
+  const [first, paced] = others.length <= FEW ? [[...urgent, ...others], []] : [urgent, others];
   // Forge repeats the task of a single record if it fails. For several, the sweep does.
   const tasks = inChunks(PER_TASK, first).map((ids) => ({ task: { id: ids.length === 1 ? ids[0] : ids } }));
   if (tasks.length > 0) await queue.pushAll('relay', tasks);

@@ -24,6 +24,8 @@ export type Router = {
 };
 
 const MOST_PER_RUN = 500;
+/** After a large run, the router leaves the store to others for a while. New work and clicks still wake it. */
+const REST_PER_RECORD_MS = 25;
 /** A work item can need several: one that moves it, one that chooses a person, one that writes to Jira. */
 const PASSES = 5;
 /** Of each pool, when a place becomes free. */
@@ -49,7 +51,8 @@ export function createRouter(deps: RouterDeps): Router {
       if (run.isLate()) break;
     }
     const next = [...done.values()].map(({ transition }) => dueAt(transition.next) ?? NEVER);
-    return left.size > 0 ? run.at : Math.min(due.nextAt ?? NEVER, ...next);
+    const nextAt = left.size > 0 ? run.at : Math.min(due.nextAt ?? NEVER, ...next);
+    return Math.max(nextAt, run.at + (done.size + left.size) * REST_PER_RECORD_MS);
   }
 
   return {
