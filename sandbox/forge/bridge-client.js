@@ -142,7 +142,8 @@
     closeFlag,
     navigate,
     reload: () => location.reload(),
-    refresh: () => location.reload(),
+    // Jira reads the work item again and leaves the frame alone. The sandbox's page is always up to date.
+    refresh: () => true,
     close: (data) => tell('close', data),
     submit: async (data) => {
       await ask('submit', data);

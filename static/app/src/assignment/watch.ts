@@ -1,4 +1,4 @@
-import { events } from '@forge/bridge';
+import { events, view } from '@forge/bridge';
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import { useEffect, useRef } from 'react';
 import type { Answer } from '../../../../src/app/contract';
@@ -29,5 +29,17 @@ export function useAssignment(): UseQueryResult<Answer<AssignmentView | null>> {
     });
     return () => void subscription.then(({ unsubscribe }) => unsubscribe());
   }, [isRouted, refetch]);
+  useRefreshedAssignee(isRouted ? data.value : null);
   return assignment;
+}
+
+/** Jira's own field Assignee keeps its old value until the page is asked to read it again. */
+function useRefreshedAssignee(assignment: AssignmentView | null): void {
+  const written = assignment === null || assignment.isBusy ? undefined : (assignment.holder ?? 'none');
+  const shown = useRef(written);
+  useEffect(() => {
+    if (written === undefined) return;
+    if (shown.current !== undefined && shown.current !== written) void view.refresh();
+    shown.current = written;
+  }, [written]);
 }
