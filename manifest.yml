@@ -230,6 +230,7 @@ modules:
           pages:
             - { title: Slack, route: slack }
             - { title: Email, route: mail }
+            - { title: Templates, route: templates }
             - { title: People, route: people }
             - { title: History, route: history }
         - header: Advanced

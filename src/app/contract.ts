@@ -7,6 +7,7 @@
 import type { ApprovalsApi, AttentionApi, ChoicesApi, DefinitionsApi, DelegationsApi } from '../approvals/api/contract';
 import type { RoutingSettingsApi } from '../assignments/api/contract';
 import type { AssignmentsApi } from '../assignments/api/panel-contract';
+import type { TemplatesApi } from '../delivery/templates/contract';
 import type { ScheduleApi } from '../assignments/schedule/api/contract';
 import type { AccessApi, DigestApi, HistoryApi, LinkApi, PeopleApi, SlackApi } from '../settings/contract';
 
@@ -14,6 +15,7 @@ export type * from '../approvals/api/contract';
 export type * from '../assignments/api/contract';
 export type * from '../assignments/api/panel-contract';
 export type * from '../assignments/schedule/api/contract';
+export type * from '../delivery/templates/contract';
 export type * from '../settings/contract';
 export type * from '../shared/answer';
 
@@ -34,6 +36,7 @@ export type AdminApi = DefinitionsApi &
   HistoryApi &
   AccessApi &
   PeopleApi &
+  TemplatesApi &
   SlackApi &
   RoutingSettingsApi &
   ScheduleApi;

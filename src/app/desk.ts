@@ -1,3 +1,6 @@
+import { createTemplateCalls, templateChangeWords } from '../delivery/templates/calls';
+import { createTemplateStore } from '../delivery/templates/store';
+import { TEMPLATES } from './templates';
 import { createAdminApi } from '../approvals/api/admin';
 import { createUserApi } from '../approvals/api/api';
 import { createChoices } from '../approvals/api/choices';
@@ -110,6 +113,7 @@ export function createDesk(ports: Ports, parts: Parts) {
       ...(await describeScheduleRows(parts.routing.pools, some)),
     ]);
   const addressOf = async (id: AccountId) => (await jira.emails([id]))?.get(id);
+  const templates = createTemplateStore(ports);
   const adminApi = forAdministrators(jira.isAdmin, {
     ...parts.slack,
     ...routingSettings,
@@ -119,7 +123,7 @@ export function createDesk(ports: Ports, parts: Parts) {
       audit,
       words: WORDS,
       engine: { describe },
-      engineWords: [routingChangeWords, scheduleChangeWords],
+      engineWords: [routingChangeWords, scheduleChangeWords, templateChangeWords],
     }),
     ...createAccess({
       mail: createMailAdmin({ ...ports, settings: parts.mailSettings, mail, addressOf }),
@@ -128,7 +132,8 @@ export function createDesk(ports: Ports, parts: Parts) {
       engine: settings,
     }),
     ...createPeopleSettings({ people, rows, words: WORDS }),
-    ...createAdminApi({ ...engine, ...parts, audit, previewDelivery }),
+    ...createTemplateCalls({ ...ports, listed: TEMPLATES, templates, subjects: engine.subjects }),
+    ...createAdminApi({ ...engine, ...parts, audit, templates, previewDelivery }),
   } satisfies Served<AdminApi, Administrator>);
 
   return { userApi, adminApi };

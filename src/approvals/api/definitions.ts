@@ -1,3 +1,4 @@
+import type { TemplateStore } from '../../delivery/templates/store';
 import * as z from 'zod/mini';
 import type { Administrator } from '../../settings/administrator';
 import { type Answer, answered, type Fault, refused, refusedFor, type Served } from '../../shared/answer';
@@ -27,6 +28,7 @@ import { NO_DEFINITION, NO_SUCH_SUBJECT } from './views/words';
 export type Parts = DeliveryCheckParts & {
   definitions: Pick<Definitions, 'list' | 'find' | 'save' | 'archive' | 'restore'>;
   subjects: Pick<Subjects, 'load'>;
+  templates: Pick<TemplateStore, 'load'>;
   dryRun: RunDry;
   previewDelivery: PreviewDelivery;
 };
@@ -118,7 +120,9 @@ export function createDefinitionCalls(parts: Parts): Served<DefinitionsApi, Admi
     const { id } = parseOrThrow(idInput, payload, 'definition');
     const found = await definitions.find(id);
     if (found === undefined) return GONE;
-    const json = `${JSON.stringify(exportDefinition(found.definition), null, 2)}\n`;
+    const { wording } = await parts.templates.load();
+    const templates = Object.keys(wording).length === 0 ? undefined : wording;
+    const json = `${JSON.stringify({ ...exportDefinition(found.definition), templates }, null, 2)}\n`;
     return answered({ fileName: fileNameOf(found.definition), json });
   }
 

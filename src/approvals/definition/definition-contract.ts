@@ -157,13 +157,15 @@ const draft = z.lazy(() =>
   z.strictObject({
     baton: z.optional(z.literal(FILE_MARK.baton)),
     format: z.optional(z.literal(FILE_MARK.format)),
+    /** The texts of the site that exported it. They apply to a whole site, so they have an import of their own. */
+    templates: z.optional(z.unknown()),
     id: z.optional(z.pipe(text, z.transform(toDefinitionId))),
     ...definitionParts,
   }),
 );
 
 /** A definition that has not been saved yet. */
-export type Draft = DeepReadonly<Omit<z.output<typeof draft>, keyof typeof FILE_MARK>>;
+export type Draft = DeepReadonly<Omit<z.output<typeof draft>, keyof typeof FILE_MARK | 'templates'>>;
 
 /** The readable parts of a draft; steps can be missing. */
 export type DraftParts = Partial<Omit<Draft, 'id' | 'steps'>> & {
@@ -180,7 +182,7 @@ export function parseDraft(written: unknown): Result<Draft, DefinitionFault[]> {
   if (hasTooManySteps(written)) return err([{ field: 'steps', problem: `must have at most ${MAX_STEPS} steps` }]);
   const parsed = draft.safeParse(written);
   if (!parsed.success) return err(toIssues(parsed.error.issues));
-  const { baton: _kind, format: _format, ...read } = parsed.data;
+  const { baton: _kind, format: _format, templates: _templates, ...read } = parsed.data;
   return ok(read);
 }
 

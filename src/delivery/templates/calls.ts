@@ -1,3 +1,4 @@
+import type { Instant } from '../../shared/brand';
 import * as z from 'zod/mini';
 import type { Clock } from '../../ports';
 import type { Administrator } from '../../settings/administrator';
@@ -10,7 +11,7 @@ import type { Subjects } from '../../subjects/subjects';
 import { type CustomText, hasLabel, hasSubject, type Template, variablesOf } from './catalog';
 import type { TemplatePreview, TemplatesApi, TemplateView } from './contract';
 import { lint } from './lint';
-import { previewOf } from './preview';
+import { exampleLabelOf, previewOf } from './preview';
 import {
   changesIn,
   customText,
@@ -60,7 +61,7 @@ export function createTemplateCalls({
   templates,
   subjects,
 }: Parts): Served<TemplatesApi, Administrator> {
-  const viewsOf = (texts: SiteTexts): readonly TemplateView[] => listed.map((each) => toView(each, texts));
+  const viewsOf = (texts: SiteTexts): readonly TemplateView[] => listed.map((each) => toView(each, texts, clock.now()));
   const find = (id: string): ListedTemplate | undefined => listed.find((each) => each.id === id);
 
   async function save({ accountId }: Administrator, payload: unknown): Promise<Answer<readonly TemplateView[]>> {
@@ -135,7 +136,7 @@ function editsIn(json: string, find: (id: string) => ListedTemplate | undefined)
   return answered(edits);
 }
 
-function toView(template: ListedTemplate, texts: SiteTexts): TemplateView {
+function toView(template: ListedTemplate, texts: SiteTexts, at: Instant): TemplateView {
   const { id, group, name, reader, only, label, body } = template;
   return {
     id,
@@ -143,6 +144,7 @@ function toView(template: ListedTemplate, texts: SiteTexts): TemplateView {
     name,
     reader,
     only,
+    title: exampleLabelOf(template, texts.wording, at),
     hasLabel: hasLabel(template),
     hasSubject: hasSubject(template),
     variables: variablesOf(template),

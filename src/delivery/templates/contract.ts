@@ -8,6 +8,8 @@ export type { CustomText, TemplateText };
 
 export type TemplateView = Pick<Template, 'id' | 'name' | 'reader' | 'only'> & {
   group: string;
+  /** Its label as a reader might see it. */
+  title: string;
   hasLabel: boolean;
   /** Whether it is about one work item or page. */
   hasSubject: boolean;

@@ -2,7 +2,7 @@ import { type Instant, toAccountId } from '../../shared/brand';
 import { productOf } from '../../slack/ui/elements';
 import type { Subject } from '../../subjects/core/model';
 import { formatUtc } from '../../time/instant';
-import type { CustomText, Template } from './catalog';
+import type { CustomText, Template, Wording } from './catalog';
 import { type Content, compose } from './content';
 import type { MessagePreview, TemplatePreview } from './contract';
 import { conditionsIn } from './lint';
@@ -31,6 +31,11 @@ export function exampleOf(template: Template, { at, subject = EXAMPLE, shown = {
   });
   const { about = subject, facts } = template.example ?? {};
   return { template, values: Object.fromEntries(values), about, facts };
+}
+
+export function exampleLabelOf(template: Template, wording: Wording, at: Instant): string {
+  const content = { ...exampleOf(template, { at }), about: undefined };
+  return written(compose(content, { row: {}, wording }, 'slack').headline, plainFormat(new Map(), formatUtc));
 }
 
 function surfacesOf({ only }: Template): readonly MessagePreview['surface'][] {

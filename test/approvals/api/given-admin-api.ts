@@ -31,6 +31,7 @@ export function givenAdmin(setting: Setting = {}) {
     return !gone;
   };
   const api = createAdminApi({
+    templates: { load: async () => ({ v: 1, wording: {}, revisions: {} }) },
     definitions: {
       list: async (state = 'active') => (state === 'active' && !alone ? [RELEASE] : []),
       find: async () => (gone ? undefined : { definition: RELEASE, state: archived ? 'archived' : 'active' }),

@@ -1,3 +1,4 @@
+import { ImportDialog } from '../templates/import-dialog';
 import Button from '@atlaskit/button/new';
 import { useQuery } from '@tanstack/react-query';
 import { type ChangeEvent, useId, useState } from 'react';
@@ -10,7 +11,7 @@ import layout from '../../ui/layout.module.css';
 import styles from './definitions.module.css';
 import { type Form, newForm } from './form';
 import { labelOf } from './labels';
-import { readJson } from './read-json';
+import { hasTemplates, readJson } from './read-json';
 
 type Props = { begin: (form: Form, blanks?: GalleryItem['blanks']) => void };
 
@@ -61,6 +62,7 @@ function ImportFile({ begin }: Props) {
   const id = useId();
   const check = useChange('definitions/check', { isRead: true });
   const [problem, setProblem] = useState<{ form?: Form; faults: Faults }>();
+  const [withTemplates, setWithTemplates] = useState<string>();
 
   async function open({ currentTarget: input }: ChangeEvent<HTMLInputElement>) {
     const file = input.files?.[0];
@@ -70,8 +72,14 @@ function ImportFile({ begin }: Props) {
     input.value = '';
     if (json === undefined) return setProblem({ faults: [{ field: '', problem: 'The file is larger than 500 KB.' }] });
 
+    if (hasTemplates(json)) setWithTemplates(json);
+    else openDefinition(json);
+  }
+
+  function openDefinition(json: string): void {
+    setWithTemplates(undefined);
     const result = readJson(json);
-    if (!result.ok && result.faults.some(({ field }) => field === '')) return setProblem(result);
+    if (!result.ok && result.faults.some(({ field }) => field === '')) return void setProblem(result);
     const form = result.ok ? result.value : undefined;
     check.mutate(
       { definition: json },
@@ -96,6 +104,7 @@ function ImportFile({ begin }: Props) {
       </label>
       <input id={id} className="input" type="file" accept=".json,application/json" onChange={open} />
       <Outcome change={check} what="The file could not be checked" />
+      {withTemplates && <ImportDialog json={withTemplates} cancel="Skip templates" close={() => openDefinition(withTemplates)} />}
       {problem === undefined ? null : <FileProblem {...problem} begin={begin} />}
     </li>
   );

@@ -11,3 +11,5 @@ export function readJson(json: string): Result<Form> {
   const { id: _, ...form } = draft.value;
   return { ok: true, value: form };
 }
+
+export const hasTemplates = (json: string): boolean => readJson(json).ok && 'templates' in JSON.parse(json.trim());

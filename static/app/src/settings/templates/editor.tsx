@@ -1,0 +1,94 @@
+import Button from '@atlaskit/button/new';
+import { type ReactElement, useState } from 'react';
+import type { CustomText, TemplateView } from '../../../../../src/app/contract';
+import { useAnswer, useChange, whenAccepted } from '../../api';
+import { isSame } from '../../form/part';
+import { LeaveDialog } from '../../frame/leave-dialog';
+import { useUnsaved } from '../../frame/navigation';
+import { PageHeading } from '../../frame/page-heading';
+import { usePeople } from '../../people/people';
+import { Answered, Outcome } from '../../ui/feedback';
+import { Fold } from '../../ui/fold';
+import { Instant } from '../../ui/time';
+import { Fields } from './fields';
+import { Preview, usePreview } from './preview';
+import styles from './templates.module.css';
+
+type Props = {
+  template: TemplateView;
+  /** What was entered for the preview; it stays from one template to the next. */
+  subject: string;
+  setSubject: (entered: string) => void;
+  close: () => void;
+};
+
+/** The list is long, so the page may be scrolled far down when the editor opens. */
+const takeFocus = (element: HTMLElement | null): void => element?.focus();
+
+export function Editor({ template, subject, setSubject, close }: Props): ReactElement {
+  const { id, name, standard, custom = standard } = template;
+  // A draft keeps the revision that it began with, even if the list is loaded again.
+  const [draft, setDraft] = useState<{ text: CustomText; revision: number }>();
+  const { text, revision } = draft ?? { text: custom, revision: template.revision };
+  const [isLeaving, setLeaving] = useState(false);
+  const save = useChange('templates/save', { done: 'Template saved', updates: 'templates/list', outdates: ['templates/history'] });
+  const preview = usePreview(template, text, subject);
+  const isUnsaved = !isSame(text, custom);
+  useUnsaved(isUnsaved);
+  const refusal = save.data?.ok === false ? save.data : undefined;
+
+  function edit(next: CustomText): void {
+    save.reset();
+    setDraft({ text: next, revision });
+  }
+  const send = (basedOn?: number): void => save.mutate({ id, text, revision: basedOn }, whenAccepted(() => setDraft(undefined)));
+
+  return (
+    <>
+      <button ref={takeFocus} type="button" className="link" onClick={() => (isUnsaved ? setLeaving(true) : close())}>All templates</button>
+      <PageHeading title={name}>
+        <span className="subtle" role="status">{isUnsaved ? 'Not saved yet' : ''}</span>
+        <Button appearance="subtle" isDisabled={isSame(text, standard)} onClick={() => edit(standard)}>Reset to default</Button>
+        <Button appearance="primary" isLoading={save.isPending} onClick={() => send(revision)}>Save</Button>
+      </PageHeading>
+      <Outcome change={save} what="Couldn’t save the template" inputs={['label', 'body', 'email']} />
+      {refusal?.field === 'revision' ? (
+        <div className="actions"><Button onClick={() => send()}>Replace their text with mine</Button></div>
+      ) : null}
+      <div className={styles.editor}>
+        <div>
+          <Fields template={template} text={text} faults={refusal?.faults ?? preview.faults} onChange={edit} />
+          {template.revision === 0 ? null : (
+            <Fold title="History" note="Who changed this template" isLazy>
+              <History id={id} restore={(earlier) => edit(earlier ?? standard)} />
+            </Fold>
+          )}
+        </div>
+        <Preview template={template} preview={preview} subject={subject} setSubject={setSubject} />
+      </div>
+      {isLeaving ? <LeaveDialog stay={() => setLeaving(false)} leave={close} /> : null}
+    </>
+  );
+}
+
+function History({ id, restore }: { id: string; restore: (text: CustomText | undefined) => void }): ReactElement {
+  const history = useAnswer('templates/history', { id });
+  const { nameOf } = usePeople(history.data?.ok ? history.data.value.map(({ by }) => by) : []);
+  return (
+    <Answered query={history} what="the history">
+      {(revisions) => (
+        <ol className={styles.history}>
+          {revisions.map(({ revision, at, by, text }, index) => (
+            <li key={revision}>
+              <div className="card-title">
+                <span>{nameOf(by)}, <Instant at={at} /></span>
+                {index === 0 ? <span className="subtle">In use</span> : <Button spacing="compact" onClick={() => restore(text)}>Use this text</Button>}
+              </div>
+              <blockquote>{text === undefined ? 'Default' : [text.label, text.body, text.email?.label, text.email?.body].filter(Boolean).join('\n')}</blockquote>
+            </li>
+          ))}
+        </ol>
+      )}
+    </Answered>
+  );
+}

@@ -1,0 +1,93 @@
+import { Checkbox } from '@atlaskit/checkbox';
+import { type ComponentProps, type ReactElement, useRef } from 'react';
+import { flushSync } from 'react-dom';
+import type { CustomText, Fault, TemplateView } from '../../../../../src/app/contract';
+import { TextAreaField } from '../../ui/text-area-field';
+import { TextField } from '../../ui/text-field';
+import styles from './templates.module.css';
+
+const LABELS = { label: 'Title', body: 'Message', 'email.label': 'Email subject', 'email.body': 'Email message' } as const;
+type Path = keyof typeof LABELS;
+
+type Props = { template: TemplateView; text: CustomText; faults: readonly Fault[]; onChange: (text: CustomText) => void };
+type InputProps = Required<Pick<ComponentProps<typeof TextField>, 'id' | 'label' | 'onChange'>> & { error?: string; onFocus: () => void };
+
+const inputId = (path: Path): string => `template-${path}`;
+
+function withValue(text: CustomText, path: Path, value: string): CustomText {
+  const [, ofEmail] = path.split('.');
+  return ofEmail && text.email ? { ...text, email: { ...text.email, [ofEmail]: value } } : { ...text, [path]: value };
+}
+
+export function Fields({ template, text, faults, onChange }: Props): ReactElement {
+  const { email, ...shared } = text;
+  const focused = useRef<Path>('body');
+
+  function propsOf(path: Path): InputProps {
+    const problem = faults.find(({ field }) => field === path)?.problem;
+    return {
+      id: inputId(path),
+      label: LABELS[path],
+      error: problem && `The ${LABELS[path].toLowerCase()} ${problem}.`,
+      onChange: (value) => onChange(withValue(text, path, value)),
+      onFocus() { focused.current = path; },
+    };
+  }
+
+  /** At the cursor of the input that was used last. A flag goes around the selected text. */
+  function insert({ name, isFlag }: TemplateView['variables'][number]): void {
+    const input = document.getElementById(inputId(focused.current));
+    if (!(input instanceof HTMLInputElement || input instanceof HTMLTextAreaElement)) return;
+    const { value } = input;
+    const [start, end] = [input.selectionStart ?? 0, input.selectionEnd ?? 0];
+    const before = `${value.slice(0, start)}${isFlag ? `{{#${name}}}${value.slice(start, end)}` : `{{${name}}}`}`;
+    const after = `${isFlag ? `{{/${name}}}` : ''}${value.slice(end)}`;
+    flushSync(() => onChange(withValue(text, focused.current, `${before}${after}`)));
+    input.focus();
+    input.setSelectionRange(before.length, before.length);
+  }
+
+  function toggleEmail(): void {
+    focused.current = 'body';
+    onChange(email === undefined ? { ...shared, email: shared } : shared);
+  }
+
+  return (
+    <>
+      {template.hasLabel ? <TextField {...propsOf('label')} value={text.label} /> : null}
+      <TextAreaField {...propsOf('body')} hint="You can use *bold*, _italic_, `code` and <https://example.com|links>." minimumRows={4} value={text.body} />
+      {template.only === undefined ? (
+        <div className="field"><Checkbox label="Use a different text in email" isChecked={email !== undefined} onChange={toggleEmail} /></div>
+      ) : null}
+      {email && (
+        <>
+          <TextField {...propsOf('email.label')} value={email.label} />
+          <TextAreaField {...propsOf('email.body')} minimumRows={4} value={email.body} />
+        </>
+      )}
+      {template.variables.length === 0 ? null : <Variables variables={template.variables} insert={insert} />}
+    </>
+  );
+}
+
+type VariablesProps = Pick<TemplateView, 'variables'> & { insert: (variable: TemplateView['variables'][number]) => void };
+
+function Variables({ variables, insert }: VariablesProps): ReactElement {
+  const example = variables.find(({ name }) => name === 'due')?.name ?? variables[0]?.name;
+  return (
+    <section className={styles.variables} aria-label="Variables">
+      <h2>Variables</h2>
+      <p className="subtle">{`Select one to insert it. Text between {{#${example}}} and {{/${example}}} appears only if the variable has a value; with {{^${example}}}, only if it has none.`}</p>
+      <ul>
+        {variables.map((variable) => (
+          <li key={variable.name}>
+            <button type="button" className="link" aria-label={`Insert ${variable.name}`} onClick={() => insert(variable)}>
+              <code>{`{{${variable.isFlag ? '#' : ''}${variable.name}}}`}</code>
+            </button>
+            <span className="secondary">{variable.description}</span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

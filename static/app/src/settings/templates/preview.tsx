@@ -1,0 +1,104 @@
+import { Checkbox } from '@atlaskit/checkbox';
+import { keepPreviousData, type UseQueryResult, useQuery } from '@tanstack/react-query';
+import { type ReactElement, useEffect, useState } from 'react';
+import type { Answer, CustomText, Fault, MessagePreview, TemplatePreview, TemplateView } from '../../../../../src/app/contract';
+import { query } from '../../api';
+import { numbered } from '../../approval/steps';
+import { Loaded } from '../../ui/feedback';
+import { refusalAt } from '../../ui/refusals';
+import { TextField } from '../../ui/text-field';
+import { parseSubject } from '../definitions/subject';
+import styles from './templates.module.css';
+
+const TYPING_PAUSE_MS = 400;
+
+function useAfterTyping<T>(value: T): T {
+  const [settled, settle] = useState(value);
+  useEffect(() => {
+    const timer = setTimeout(() => settle(value), TYPING_PAUSE_MS);
+    return () => clearTimeout(timer);
+  }, [value]);
+  return settled;
+}
+
+type PreviewState = {
+  result: UseQueryResult<Answer<TemplatePreview>>;
+  faults: readonly Fault[];
+  shown: Readonly<Record<string, boolean>>;
+  show: (name: string, isOn: boolean) => void;
+};
+
+/** The app draws the preview, with the code that draws the messages. */
+export function usePreview({ id, hasSubject }: TemplateView, text: CustomText, entered: string): PreviewState {
+  const [shown, setShown] = useState<Record<string, boolean>>({});
+  const subject = parseSubject(useAfterTyping(hasSubject ? entered : ''));
+  const result = useQuery({ ...query('templates/preview', { id, text: useAfterTyping(text), subject, shown }), placeholderData: keepPreviousData });
+  const faults = result.data?.ok === false ? (result.data.faults ?? []) : [];
+  return { result, faults, shown, show: (name, isOn) => setShown({ ...shown, [name]: isOn }) };
+}
+
+type Props = { template: TemplateView; preview: PreviewState; subject: string; setSubject: (entered: string) => void };
+
+export function Preview({ template, preview: { result, faults, shown, show }, subject, setSubject }: Props): ReactElement {
+  const [lastValid, keep] = useState<TemplatePreview>();
+  if (result.data?.ok && result.data.value !== lastValid) keep(result.data.value);
+  const { messages = [], conditions = [] } = lastValid ?? {};
+  return (
+    <section aria-label="Preview">
+      {template.hasSubject ? (
+        <TextField
+          label="Preview with a work item or page"
+          placeholder="Key or link"
+          hint="People, times and other details are examples."
+          error={refusalAt(result.data, 'subject')}
+          value={subject}
+          onChange={setSubject}
+        />
+      ) : null}
+      <Loaded query={result} what="the preview">
+        {() => messages.map((message) => <Message key={message.surface} message={message} />)}
+      </Loaded>
+      {faults.length === 0 ? null : <p className="field subtle">The preview shows your last text without errors.</p>}
+      {conditions.length === 0 ? null : (
+        <fieldset className={styles.conditions}>
+          <legend className="label">Optional parts in the preview</legend>
+          {conditions.map(({ name, isOn }) => (
+            <Checkbox key={name} label={name} isChecked={shown[name] ?? isOn} onChange={(event) => show(name, event.currentTarget.checked)} />
+          ))}
+        </fieldset>
+      )}
+    </section>
+  );
+}
+
+const TITLES = { slack: 'Slack', email: 'Email', comment: 'Comment' } as const;
+
+function Message({ message: { surface, headline, body, facts, actions } }: { message: MessagePreview }): ReactElement {
+  const isSlack = surface === 'slack';
+  return (
+    <section className={styles.message} aria-label={TITLES[surface]}>
+      <h2>{TITLES[surface]}</h2>
+      <div className="card">
+        {headline === '' ? null : (
+          <p>
+            {isSlack ? null : <span className="secondary">Subject: </span>}
+            <strong>{headline}</strong>
+          </p>
+        )}
+        {numbered(body).map(({ number, item }) => <Line key={number} runs={item} />)}
+        {facts.length === 0 ? null : <p className="subtle">{facts.join(isSlack ? ' · ' : '\n')}</p>}
+        {actions.length === 0 ? null : (
+          <p className={isSlack ? styles.buttons : styles.link}>{actions.map((action) => <span key={action}>{action}</span>)}</p>
+        )}
+      </div>
+    </section>
+  );
+}
+
+const Line = ({ runs }: { runs: MessagePreview['body'][number] }): ReactElement => (
+  <p>
+    {numbered(runs).map(({ number, item: { text, url, styles: marks = [] } }) => (
+      <span key={number} title={url} className={[...marks.map((mark) => styles[mark]), url && styles.link].join(' ')}>{text}</span>
+    ))}
+  </p>
+);

@@ -1,0 +1,98 @@
+import Button from '@atlaskit/button/new';
+import Lozenge from '@atlaskit/lozenge';
+import { type ChangeEvent, type ReactElement, useRef, useState } from 'react';
+import type { TemplateView } from '../../../../../src/app/contract';
+import { useAnswer, useChange, whenAccepted } from '../../api';
+import { PageHeading } from '../../frame/page-heading';
+import { Answered, Empty, Outcome, Refusal } from '../../ui/feedback';
+import { readFile } from '../../ui/file-text';
+import { saveFile } from '../../ui/save-file';
+import { Table } from '../../ui/table';
+import { TextField } from '../../ui/text-field';
+import { Editor } from './editor';
+import { ImportDialog } from './import-dialog';
+import styles from './templates.module.css';
+
+export function Templates(): ReactElement {
+  const list = useAnswer('templates/list');
+  const [openId, open] = useState<string>();
+  const [search, setSearch] = useState('');
+  const [subject, setSubject] = useState('');
+  const template = list.data?.ok ? list.data.value.find(({ id }) => id === openId) : undefined;
+  if (template !== undefined) {
+    return <Editor template={template} subject={subject} setSubject={setSubject} close={() => open(undefined)} />;
+  }
+  return (
+    <>
+      <Heading />
+      <p className="secondary">Change what Baton’s messages say. Buttons and small print stay as they are.</p>
+      <div className={styles.search}>
+        <TextField label="Search by name, reader or text" isCompact value={search} onChange={setSearch} />
+      </div>
+      <Answered query={list} what="the templates">
+        {(all) => <Groups templates={all.filter((each) => matches(each, search))} open={open} />}
+      </Answered>
+    </>
+  );
+}
+
+function matches({ group, name, reader, custom, standard }: TemplateView, search: string): boolean {
+  const { label, body } = custom ?? standard;
+  const words = [group, name, reader, label, body].join(' ').replaceAll('’', "'").toLowerCase();
+  return search.replaceAll('’', "'").toLowerCase().split(' ').every((word) => words.includes(word));
+}
+
+const MAX_BYTES = 500_000;
+
+function Heading(): ReactElement {
+  const download = useChange('templates/export', { isRead: true });
+  const picker = useRef<HTMLInputElement>(null);
+  const [file, setFile] = useState<{ json: string | undefined }>();
+  const save = ({ fileName, json }: { fileName: string; json: string }): void => saveFile({ fileName, text: json, type: 'application/json' });
+
+  async function read({ currentTarget: input }: ChangeEvent<HTMLInputElement>): Promise<void> {
+    const chosen = input.files?.[0];
+    if (chosen !== undefined) setFile({ json: await readFile(chosen, MAX_BYTES) });
+    input.value = '';
+  }
+
+  return (
+    <>
+      <PageHeading title="Templates">
+        <input ref={picker} hidden type="file" accept=".json,application/json" onChange={read} />
+        <Button onClick={() => picker.current?.click()}>Import…</Button>
+        <Button isLoading={download.isPending} onClick={() => download.mutate(undefined, whenAccepted(save))}>Export</Button>
+      </PageHeading>
+      <Outcome change={download} what="Couldn’t export the templates" />
+      {file && (file.json === undefined ? <Refusal reason="The file is larger than 500 KB." /> : <ImportDialog json={file.json} cancel="Cancel" close={() => setFile(undefined)} />)}
+    </>
+  );
+}
+
+function Groups({ templates, open }: { templates: readonly TemplateView[]; open: (id: string) => void }): ReactElement {
+  if (templates.length === 0) return <Empty title="No templates found">Try fewer words.</Empty>;
+  const nameOf = ({ id, name, custom }: TemplateView): ReactElement => (
+    <span>
+      <button type="button" className="link" onClick={() => open(id)}>{name}</button>{' '}
+      {custom && <Lozenge appearance="inprogress">Changed</Lozenge>}
+    </span>
+  );
+  return (
+    <>
+      {[...new Set(templates.map(({ group }) => group))].map((group) => (
+        <section key={group} className={styles.group} aria-label={group}>
+          <h2>{group}</h2>
+          <Table
+            rows={templates.filter((each) => each.group === group)}
+            keyOf={({ id }) => id}
+            columns={[
+              { title: 'Message', cell: nameOf },
+              { title: 'Reader', cell: ({ reader }) => reader },
+              { title: 'Title', cell: ({ title }) => title },
+            ]}
+          />
+        </section>
+      ))}
+    </>
+  );
+}
