@@ -1,0 +1,44 @@
+import { defineCatalog } from '../../../delivery/templates/catalog';
+import { variable } from '../../../delivery/templates/variables';
+
+const VARIABLES = {
+  person: variable.person('The colleague', 'Sam Reyes'),
+  next: variable.person('Who is on call next', 'Ben Castle'),
+  from: variable.time('When it starts'),
+  until: variable.time('When it ends'),
+  inReturn: variable.text('The shift offered in return', 'Oct 19, 9:00 AM to Oct 20, 9:00 AM'),
+  changes: variable.text('The changed shifts, a line each', 'You’re on call from Oct 19, 9:00 AM to Oct 20, 9:00 AM.'),
+  gaps: variable.text('The gaps, a line each', 'Oct 19, 9:00 AM to Oct 20, 9:00 AM is not covered.'),
+  more: variable.text('How many more aren’t listed', '2'),
+  outcome: variable.text('How the swap ended, as a title', 'Swap cancelled'),
+};
+
+const OPEN = { about: 'Support', buttons: ['Open in Jira'] };
+
+/** The default texts of all messages about schedules and absences. */
+export const onCallCatalog = defineCatalog('on-call', VARIABLES, {
+  'shift-started': {
+ name: 'Shift starts', reader: 'Person on call', variables: ['until', 'next'], label: 'You’re on call', body: '{{#until}}Until {{until}}.{{#next}} Then {{next}} takes over.{{/next}}{{/until}}{{^until}}For the next five weeks at least.{{/until}}', example: OPEN, },
+  'shifts-changed': {
+ name: 'Shifts changed', reader: 'Pool member', variables: ['changes', 'more'], label: 'On-call change', body: '{{changes}}\n{{#more}}See the schedule for {{more}} more.{{/more}}', example: OPEN, },
+  'gap': {
+ name: 'Gap in the schedule', reader: 'Lead', variables: ['gaps', 'more'], label: 'Nobody on call', body: '{{gaps}}\n{{#more}}See the schedule for {{more}} more.{{/more}}\nAdd someone to the schedule.', example: OPEN, },
+  'set-away': {
+ name: 'Marked as away', reader: 'Pool member', variables: ['person', 'until'], label: 'Marked as away', body: '{{person}} marked you as away, so Baton offers you no work before {{until}}.\nIf you return earlier, type /baton back in Slack.', example: OPEN, },
+  'set-back': {
+ name: 'Marked as back', reader: 'Pool member', variables: ['person'], label: 'Marked as back', body: '{{person}} marked you as back, so Baton offers you work again.', example: OPEN, },
+  'swap-request': {
+ name: 'Swap request', reader: 'Person asked', variables: ['person', 'from', 'until', 'inReturn'], label: 'Swap requested', body: '{{person}} asks you to cover {{from}} to {{until}}.\n{{#inReturn}}In return, {{person}} covers {{inReturn}}.{{/inReturn}}', example: { ...OPEN, buttons: ['Accept', 'Decline', 'Open in Jira'] }, },
+  'swap-request-accepted': {
+ name: 'Swap request, after accepting', reader: 'Person asked', variables: ['person', 'from', 'until', 'inReturn'], label: 'Swap accepted', body: 'You cover {{from}} to {{until}} for {{person}}.\n{{#inReturn}}In return, {{person}} covers {{inReturn}}.{{/inReturn}}', only: 'slack', example: OPEN, },
+  'swap-request-ended': {
+ name: 'Swap request, ended', reader: 'Person asked', variables: ['person', 'from', 'until', 'outcome'], label: '{{outcome}}', body: '{{person}} had asked you to cover {{from}} to {{until}}.', only: 'slack', example: OPEN, },
+  'swap-accepted': {
+ name: 'Swap accepted', reader: 'Requester', variables: ['person', 'from', 'until', 'inReturn'], label: 'Swap accepted', body: '{{person}} covers {{from}} to {{until}}.\n{{#inReturn}}In return, you cover {{inReturn}}.{{/inReturn}}', example: OPEN, },
+  'swap-declined': {
+ name: 'Swap declined', reader: 'Requester', variables: ['person', 'from', 'until'], label: 'Swap declined', body: '{{person}} declined. You’re still on call from {{from}} to {{until}}.', example: OPEN, },
+  'swap-ended': {
+ name: 'Swap no longer applies', reader: 'Requester', variables: ['person', 'from', 'until', 'outcome'], label: '{{outcome}}', body: 'Your request to {{person}} for {{from}} to {{until}} no longer applies. See the schedule for who is on call.', example: OPEN, },
+  'outdated': {
+ name: 'Message out of date', reader: 'Pool member', variables: [], label: 'On call', body: 'This message is out of date.', only: 'slack', example: OPEN, },
+});
