@@ -7,8 +7,8 @@
 import type { ApprovalsApi, AttentionApi, ChoicesApi, DefinitionsApi, DelegationsApi } from '../approvals/api/contract';
 import type { RoutingSettingsApi } from '../assignments/api/contract';
 import type { AssignmentsApi } from '../assignments/api/panel-contract';
-import type { TemplatesApi } from '../delivery/templates/contract';
 import type { ScheduleApi } from '../assignments/schedule/api/contract';
+import type { TemplatesApi } from '../delivery/templates/contract';
 import type { AccessApi, DigestApi, HistoryApi, LinkApi, PeopleApi, SlackApi } from '../settings/contract';
 
 export type * from '../approvals/api/contract';

@@ -1,6 +1,3 @@
-import { createTemplateCalls, templateChangeWords } from '../delivery/templates/calls';
-import { createTemplateStore } from '../delivery/templates/store';
-import { TEMPLATES } from './templates';
 import { createAdminApi } from '../approvals/api/admin';
 import { createUserApi } from '../approvals/api/api';
 import { createChoices } from '../approvals/api/choices';
@@ -19,6 +16,8 @@ import type { Confluence } from '../atlassian/confluence';
 import type { Jira } from '../atlassian/jira';
 import type { OwnSettings } from '../delivery/digest/settings';
 import type { NotificationStore } from '../delivery/store';
+import { createTemplateCalls, templateChangeWords } from '../delivery/templates/calls';
+import { createTemplateStore } from '../delivery/templates/store';
 import { createReasonText } from '../delivery/words';
 import { createAudit } from '../ledger/audit';
 import { createMailAdmin } from '../mail/mail-admin';
@@ -46,6 +45,7 @@ import type { OnCall } from './on-call';
 import type { PeopleParts } from './people';
 import type { Routing } from './routing';
 import { createRoutingSettings } from './routing-settings';
+import { TEMPLATES } from './templates';
 
 type Parts = {
   engine: Engine;

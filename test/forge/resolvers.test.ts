@@ -152,6 +152,12 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'people/import': true,
   'people/export': true,
   'people/remove': true,
+  'templates/list': true,
+  'templates/save': true,
+  'templates/preview': true,
+  'templates/history': true,
+  'templates/export': true,
+  'templates/import': true,
 };
 
 describe('the caller and the subject', () => {

@@ -1,5 +1,5 @@
-import type { TemplateStore } from '../../delivery/templates/store';
 import * as z from 'zod/mini';
+import type { TemplateStore } from '../../delivery/templates/store';
 import type { Administrator } from '../../settings/administrator';
 import { type Answer, answered, type Fault, refused, refusedFor, type Served } from '../../shared/answer';
 import { type DefinitionId, toDefinitionId } from '../../shared/brand';

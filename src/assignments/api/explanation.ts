@@ -1,7 +1,7 @@
+import { phrase } from '../../delivery/templates/phrase';
 import type { AccountId } from '../../shared/brand';
 import type { AssignmentEvent, RankedCandidate } from '../assignment-schema';
 import type { Exclusion } from '../core/codes';
-import { phrase } from '../notify/phrase';
 import { WHY } from '../notify/words';
 import type { Explanation, Phrase } from './panel-contract';
 

@@ -1,3 +1,4 @@
+import type { Phrase } from '../../delivery/templates/phrase';
 import type { Answer } from '../../shared/answer';
 import type { State } from '../core/assignment';
 
@@ -10,8 +11,7 @@ export type AssignmentAction =
   | { type: 'take-over'; reason?: string }
   | { type: 'route-again' };
 
-/** Text in which the front end fills in names and formats times. */
-export type Phrase = readonly (string | { person: string } | { at: number })[];
+export type { Phrase };
 
 /** The latest choice, as far as the viewer may know it. */
 export type Explanation = {

@@ -1,9 +1,9 @@
+import { phrase } from '../../delivery/templates/phrase';
 import { type Instant, toAccountId } from '../../shared/brand';
 import type { Assignment, Holder, Search, Withdrawal } from '../assignment-schema';
 import { nomineeOf, offerOf, stateOf } from '../core/assignment';
 import type { Actor, Command } from '../core/command';
 import { isInCharge, refusalOf } from '../core/decide';
-import { phrase } from '../notify/phrase';
 import { departureText, forbiddenText, obstacleText } from '../notify/words';
 import { type Resolved, toExplanation } from './explanation';
 import type { AssignmentView, Phrase } from './panel-contract';

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import type { Jira } from '../../atlassian/jira';
 import type { WorkItem } from '../../atlassian/jira-work-items';
+import { accountsNamed, written } from '../../delivery/templates/phrase';
 import { createAudit } from '../../ledger/audit';
 import type { Profiles } from '../../people/profiles';
 import type { Ports } from '../../ports';
@@ -17,7 +18,6 @@ import { tracked } from '../core/report';
 import type { Pools } from '../definition/pools';
 import type { Tables } from '../definition/tables';
 import { idOf, toItem } from '../jira/item';
-import { accountsNamed, written } from '../notify/phrase';
 import { poolNameOf, refusalText } from '../notify/words';
 import type { AssignmentQueries, StoredAssignment } from '../store';
 import type { Resolved } from './explanation';

@@ -1,10 +1,10 @@
+import { type Phrase, phrase } from '../../delivery/templates/phrase';
 import type { AccountId, Instant } from '../../shared/brand';
-import type { Phrase } from '../api/panel-contract';
 import type { Ask, Assignment, Holder } from '../assignment-schema';
 import { isAwaited, type Offer, offerOf } from '../core/assignment';
 import type { Why } from '../core/codes';
-import type { Statement } from './content';
-import { phrase } from './phrase';
+import { workCatalog } from './catalog';
+import type { WorkContent } from './content';
 import { departureText, forbiddenText, obstacleText, poolNameOf, quoted, WHY } from './words';
 
 export const ASK_LABEL: Record<Ask['kind'], string> = {
@@ -14,12 +14,7 @@ export const ASK_LABEL: Record<Ask['kind'], string> = {
   escalation: 'Assignee needed',
 };
 
-export const ENDED_LABEL: Record<Ask['kind'], string> = {
-  offer: 'Offer ended',
-  assigned: 'Assignment ended',
-  suggestion: 'Suggestion ended',
-  escalation: 'No action needed',
-};
+const { say } = workCatalog;
 
 /** Undefined for a channel. */
 type Reader = AccountId | undefined;
@@ -43,28 +38,32 @@ export function accessSeenAt(assignment: Assignment, { kind, round }: Ask): Inst
 }
 
 /** What the message of an ask says now. */
-export function askStatement(assignment: Assignment, ask: Pick<Ask, 'kind' | 'round'>, reader: Reader): Statement {
+export function askStatement(assignment: Assignment, ask: Pick<Ask, 'kind' | 'round'>, reader: Reader): WorkContent {
   const { holder } = assignment;
   if (holder !== undefined && isHeld(assignment, ask.round)) return held(assignment, holder, ask.kind, reader);
-  if (!isAwaited(assignment, ask)) return { label: endedLabel(assignment, ask), body: [standing(assignment, reader)] };
+  if (!isAwaited(assignment, ask)) return say(endedType(assignment, ask), { status: standing(assignment, reader) });
   const offer = offerOf(assignment);
   if (offer?.round === ask.round) return offered(assignment, offer, reader);
 
-  const label = ASK_LABEL[ask.kind];
-  const facts = [poolNameOf(assignment)];
-  const need = needText(assignment);
-  return ask.kind === 'suggestion'
-    ? { label, facts, body: [need], buttons: ['confirm', 'choose-other'] }
-    : { label, facts, body: [phrase`${need} ${remedyText(assignment)}`], buttons: ['assign', 'take-over'] };
+  const pool = poolNameOf(assignment);
+  const phase = assignment.search?.phase;
+  if (ask.kind === 'suggestion' && phase?.type === 'suggested') {
+    const statement = say('suggestion', { pool, to: phase.to, why: WHY[phase.why].they });
+    return { ...statement, facts: [pool], buttons: ['confirm', 'choose-other'] };
+  }
+  const statement = say('escalation', { pool, problem: needText(assignment), next: remedyText(assignment) });
+  return { ...statement, facts: [pool], buttons: ['assign', 'take-over'] };
 }
 
-function offered(assignment: Assignment, { to, why, until }: Offer, reader: Reader): Statement {
-  const request = phrase`accept or reassign by ${{ at: until }}.`;
-  const body =
-    reader === undefined
-      ? [phrase`${{ person: to }}, please ${request}`]
-      : [wishText(assignment), phrase`Please ${request}`].filter((each) => each.length > 0);
-  return { label: ASK_LABEL.offer, body, facts: factsOf(assignment, why), buttons: ['accept', 'reassign'] };
+function offered(assignment: Assignment, { to, why, until }: Offer, reader: Reader): WorkContent {
+  const { by: person, reason } = assignment.search ?? {};
+  const direct = wishText(assignment).length === 0 ? 'offer' : 'hand-over';
+  const values = { due: until, pool: poolNameOf(assignment), to, person, reason };
+  return {
+    ...say(reader === undefined ? 'channel-offer' : direct, values),
+    facts: factsOf(assignment, why),
+    buttons: ['accept', 'reassign'],
+  };
 }
 
 /** Who passed the work on, and why. Empty if Baton routed it by itself. */
@@ -107,19 +106,22 @@ function remedyText({ escalation }: Assignment): string {
 /** A space without routing takes no commands. */
 export const isTurnedOff = ({ withdrawn }: Assignment): boolean => withdrawn === 'turned-off';
 
-function held(assignment: Assignment, holder: Holder, kind: Ask['kind'], reader: Reader): Statement {
-  const accepted = reader === undefined ? 'Accepted' : 'You accepted';
+function held(assignment: Assignment, holder: Holder, kind: Ask['kind'], reader: Reader): WorkContent {
+  const accepted = reader === undefined ? 'channel-accepted' : 'accepted';
+  const status = heldText(assignment, holder, reader);
+  const rule = assignment.routing?.ruleName;
   return {
-    label: kind === 'offer' ? accepted : ASK_LABEL.assigned,
-    body: [...originOf(assignment, holder), heldText(assignment, holder, reader)],
+    ...say(kind === 'offer' ? accepted : 'assigned', {
+      pool: poolNameOf(assignment),
+      rule,
+      status,
+      ownStatus: status,
+      person: holder.how === 'chosen' ? holder.by : undefined,
+      takenBack: holder.how === 'taken-back' && rule !== undefined,
+    }),
     facts: factsOf(assignment, reader && holder.why),
     buttons: isTurnedOff(assignment) ? [] : ['reassign'],
   };
-}
-
-function originOf({ routing }: Assignment, { how, by }: Holder): readonly Phrase[] {
-  if (how === 'chosen' && by !== undefined) return [phrase`${{ person: by }} chose you for this work item.`];
-  return how === 'taken-back' && routing ? [[`The rule “${routing.ruleName}” replaced a choice made in Jira.`]] : [];
 }
 
 function heldText(assignment: Assignment, holder: Holder, reader: Reader): Phrase {
@@ -135,10 +137,13 @@ function holderText(assignment: Assignment, { id }: Holder, reader: Reader): Phr
   return id === reader ? [delay] : phrase`${{ person: id }} has this work item. ${delay}`;
 }
 
-function endedLabel({ closed, holder, search }: Assignment, { kind, round }: Pick<Ask, 'kind' | 'round'>): string {
-  if (closed !== undefined && (kind !== 'offer' || holder?.round === round)) return 'Closed';
+function endedType(
+  { closed, holder, search }: Assignment,
+  { kind, round }: Pick<Ask, 'kind' | 'round'>,
+): 'closed' | 'settled' | `${Ask['kind']}-ended` {
+  if (closed !== undefined && (kind !== 'offer' || holder?.round === round)) return 'closed';
   const isSettled = holder !== undefined && search === undefined;
-  return isSettled && kind !== 'offer' ? 'Assigned' : ENDED_LABEL[kind];
+  return isSettled && kind !== 'offer' ? 'settled' : `${kind}-ended`;
 }
 
 /** Where the work item is now. */

@@ -1,51 +1,51 @@
-import type { Phrase } from '../api/panel-contract';
+import type { Phrase } from '../../delivery/templates/phrase';
 import type { Assignment } from '../assignment-schema';
 import { offerOf, subjectOf } from '../core/assignment';
-import { ASK_LABEL, briefNeedText, ENDED_LABEL, wishText } from './asks';
+import { briefNeedText, wishText } from './asks';
 import { type Bundle, currentMembers, isForLead, membersAt } from './bundles';
-import type { Content, Statement } from './content';
-import { phrase } from './phrase';
+import { workCatalog } from './catalog';
+import type { WorkContent } from './content';
 import { workItems } from './words';
 
+const { say } = workCatalog;
+
 /** What the message of a bundle says now. `listed`: the first of its current members that the reader may see. */
-export function bundleContent(bundle: Bundle, listed: readonly Assignment[]): Content {
+export function bundleContent(bundle: Bundle, listed: readonly Assignment[]): WorkContent {
   const count = currentMembers(bundle).length;
   if (count === 0) {
-    const headline = `${ENDED_LABEL[bundle.kind]}: ${workItems(membersAt(bundle, 'ended').length)}`;
-    return { headline, body: [['None of these work items is waiting for you now.']] };
+    const title = say(`${bundle.kind}-ended`).template.label;
+    return { ...say('list-ended', { title }), about: workItems(membersAt(bundle, 'ended').length) };
   }
   const isOpen = membersAt(bundle, 'open').length > 0;
-  const { label, ...statement } = isOpen ? asking(bundle, listed) : holding(bundle);
-  const headline = `${label}: ${workItems(count)}`;
-  const [first] = listed;
-  if (first === undefined) {
-    const body = [['You can’t open these work items. Ask a Jira admin for access, then select Check again.']];
-    return { headline, body, buttons: ['check-access'] };
-  }
-  const jql = `key in (${listed.map(({ item }) => item.key).join(',')})`;
   const notes = listed.map((each) => (isOpen ? noteOn(each, bundle) : []));
   const isSameNote = listed.length === count && new Set(notes.map((note) => JSON.stringify(note))).size === 1;
+  const statement = isOpen ? asking(bundle, listed, isSameNote ? notes[0] : undefined) : holding(bundle);
+  const about = workItems(count);
+  const [first] = listed;
+  if (first === undefined) {
+    return { ...say('list-hidden', { title: statement.template.label }), about, buttons: ['check-access'] };
+  }
+  const jql = `key in (${listed.map(({ item }) => item.key).join(',')})`;
   return {
     ...statement,
-    body: [...(isSameNote ? notes.slice(0, 1) : []), ...statement.body].filter((each) => each.length > 0),
-    headline,
+    about,
     list: listed.map((each, index) => ({ subject: subjectOf(each), note: isSameNote ? [] : (notes[index] ?? []) })),
     facts: factsOf(bundle, count - listed.length, isOpen),
     link: { url: new URL(`/issues/?jql=${encodeURIComponent(jql)}`, first.siteUrl).href, name: workItems(count) },
   };
 }
 
-function asking(bundle: Bundle, listed: readonly Assignment[]): Statement {
-  const label = ASK_LABEL[bundle.kind];
-  if (isForLead(bundle)) return { label, body: [['Please choose the assignees.']], buttons: ['assign'] };
+function asking(bundle: Bundle, listed: readonly Assignment[], note: Phrase | undefined): WorkContent {
   const deadlines = listed.flatMap((each) => offerOf(each)?.until ?? []);
-  const due = deadlines.length === 0 ? '' : phrase` by ${{ at: Math.min(...deadlines) }}`;
-  return { label, body: [phrase`Please accept or reassign${due}.`], buttons: ['accept-all', 'choose'] };
+  const due = deadlines.length === 0 ? undefined : Math.min(...deadlines);
+  return {
+    ...say(`list-${bundle.kind}`, { note, due }),
+    buttons: isForLead(bundle) ? ['assign'] : ['accept-all', 'choose'],
+  };
 }
 
-const holding = ({ kind }: Bundle): Statement => ({
-  label: kind === 'offer' ? 'You accepted' : ASK_LABEL.assigned,
-  body: [],
+const holding = ({ kind }: Bundle): WorkContent => ({
+  ...say(kind === 'offer' ? 'list-accepted' : 'list-assigned'),
   buttons: ['reassign'],
 });
 

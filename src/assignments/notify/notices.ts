@@ -2,9 +2,11 @@ import type { AccountId } from '../../shared/brand';
 import type { Assignment, AssignmentEvent } from '../assignment-schema';
 import { spaceKeyOf } from '../core/assignment';
 import { standing } from './asks';
-import type { Statement } from './content';
-import { phrase } from './phrase';
-import { departureText, forbiddenText, quoted } from './words';
+import { workCatalog } from './catalog';
+import type { WorkContent } from './content';
+import { departureText, poolNameOf } from './words';
+
+const { say } = workCatalog;
 
 /** The topics of notices, with their names in the notification history. */
 export const NOTICE_LABEL = {
@@ -38,42 +40,33 @@ export function isOutdated({ closed, holder, search }: Assignment, topic: string
 }
 
 /** What the notice of an event says. */
-export function noticeStatement(assignment: Assignment, event: AssignmentEvent, reader: AccountId): Statement {
+export function noticeStatement(assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent {
   if (event.type === 'assignment.reassigned') return reassigned(assignment, event, reader);
   if (event.type === 'assignment.rejected') return refused(assignment, event, reader);
-  if (event.type === 'assignment.forbidden')
-    return { label: NOTICE_LABEL.forbidden, body: [[forbiddenText(assignment)]] };
+  if (event.type === 'assignment.forbidden') return say('forbidden', { space: spaceKeyOf(assignment.item) });
   if (event.type === 'assignment.resolved' && event.gone !== undefined && event.to !== undefined) {
-    const left = phrase`${{ person: event.gone.who }} ${departureText(event.gone.because, assignment)}`;
-    const body = [phrase`${left}, so Baton ${event.outcome} this work item to ${{ person: event.to }}.`];
-    return { label: NOTICE_LABEL['holder-gone'], body };
+    const left = departureText(event.gone.because, assignment);
+    return say('holder-gone', { holder: event.gone.who, left, routed: event.outcome, to: event.to });
   }
-  return { label: NOTICE_LABEL['not-accepted'], body: [['Nobody has accepted this work item yet.']] };
+  return say('not-accepted', { pool: poolNameOf(assignment) });
 }
 
-function reassigned(assignment: Assignment, event: Of<'assignment.reassigned'>, reader: AccountId): Statement {
+function reassigned(assignment: Assignment, event: Of<'assignment.reassigned'>, reader: AccountId): WorkContent {
   const { routing, holder, write } = assignment;
-  const { how, by, reason } = event;
-  const to = { person: event.to };
-  if (holder?.id !== event.to || write?.status === 'forbidden')
-    return { label: NOTICE_LABEL.reassigned, body: [standing(assignment, reader)] };
-  if (how === 'taken-back' && routing !== undefined) {
-    const body = [phrase`The rule “${routing.ruleName}” changed the assignee from you to ${to}.`];
-    return { label: 'Assignee changed', body };
-  }
-  if (by === undefined) return { label: NOTICE_LABEL.reassigned, body: [phrase`${to} is now the assignee.`] };
-  return by === event.to
-    ? { label: 'Taken over', body: [phrase`${to} is now the assignee.${quoted(reason)}`] }
-    : { label: NOTICE_LABEL.reassigned, body: [phrase`${{ person: by }} made ${to} the assignee.${quoted(reason)}`] };
+  const { how, by, to, reason } = event;
+  if (holder?.id !== to || write?.status === 'forbidden')
+    return say('reassigned', { status: standing(assignment, reader) });
+  if (how === 'taken-back' && routing !== undefined) return say('taken-back', { rule: routing.ruleName, to });
+  if (by === undefined) return say('reassigned', { status: [{ person: to }, ' is now the assignee.'] });
+  return say(by === to ? 'taken-over' : 'reassigned-by', { person: by, to, reason });
 }
 
-function refused(assignment: Assignment, { who, because }: Of<'assignment.rejected'>, reader: AccountId): Statement {
+function refused(assignment: Assignment, { who, because }: Of<'assignment.rejected'>, reader: AccountId): WorkContent {
   const problems: Partial<Record<typeof because, string>> = {
     'not-assignable': `can’t be assigned in ${spaceKeyOf(assignment.item)}`,
     'cannot-see': 'can’t open this work item',
     inactive: 'was deactivated',
   };
-  const problem = phrase`${who === reader ? 'You' : { person: who }} ${problems[because] ?? 'isn’t available'}.`;
   const next = assignment.search === undefined ? 'Choose someone else.' : standing(assignment, reader);
-  return { label: NOTICE_LABEL.refused, body: [phrase`${problem} ${next}`] };
+  return say('refused', { to: who === reader ? ['You'] : who, obstacle: problems[because] ?? 'isn’t available', next });
 }

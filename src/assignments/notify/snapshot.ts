@@ -1,7 +1,8 @@
-import { type AdfDocument, document, paragraph, text } from '../../atlassian/adf';
+import type { AdfDocument } from '../../atlassian/adf';
 import type { Delivery } from '../../delivery/core/delivery';
 import type { Notification, Planned } from '../../delivery/core/model';
 import type { Snapshot, Told } from '../../delivery/engine';
+import { drawComment } from '../../delivery/templates/comment';
 import type { Audit } from '../../ledger/audit';
 import type { Directory } from '../../people/directory';
 import { type AccountId, isExternal } from '../../shared/brand';
@@ -11,7 +12,8 @@ import { isAsShown, isAwaited, offerOf, spaceKeyOf, subjectOf } from '../core/as
 import type { Pools } from '../definition/pools';
 import type { StoredAssignment } from '../store';
 import { accessSeenAt, askStatement, isHeld, isUrgent } from './asks';
-import { about, aboutHidden, type Content, type Statement } from './content';
+import { workCatalog } from './catalog';
+import { about, aboutHidden, type WorkContent } from './content';
 import { isOutdated, noticeStatement } from './notices';
 import { propertyOf } from './property';
 import { digestOf, textsOf } from './texts';
@@ -45,7 +47,7 @@ export function createSnapshots({
     return readOrThrow(assignmentEvent, entry?.event, 'event of a notice');
   }
 
-  async function contentOf(stored: StoredAssignment, row: Notification): Promise<Content> {
+  async function contentOf(stored: StoredAssignment, row: Notification): Promise<WorkContent> {
     const reader = readerOf(row);
     const statement =
       row.kind === 'notice' && reader !== undefined
@@ -111,33 +113,36 @@ function isSettled(assignment: Assignment, row: Planned): boolean {
 }
 
 /** An ask that the assignment no longer lists ended long ago. */
-const statementOf = (assignment: Assignment, row: Planned): Statement =>
+const statementOf = (assignment: Assignment, row: Planned): WorkContent =>
   askStatement(assignment, askOf(assignment, row) ?? { kind: 'offer', round: row.round }, readerOf(row));
 
 const isRestrictedIn = ({ kind }: Planned, { item }: Assignment): boolean =>
   kind === 'channel-request' && item.security !== undefined;
 
 /** A work item may have been moved or restricted since its message was posted. Then the update tells nothing new. */
-function shownIn(row: Notification, assignment: Assignment, statement: Statement): Content {
+function shownIn(row: Notification, assignment: Assignment, statement: WorkContent): WorkContent {
   const content = about(assignment, statement);
   if (row.topic === 'forbidden') {
-    const headline = `${statement.label}: ${spaceKeyOf(assignment.item)}`;
-    return { headline, body: statement.body, link: row.hidden ? undefined : content.link };
+    return { ...statement, about: spaceKeyOf(assignment.item), link: row.hidden ? undefined : content.link };
   }
   if (row.hidden && row.recipient !== undefined) return aboutHidden(assignment, statement);
-  const headline = `${statement.label}: ${row.subjectKey}`;
+  const title = statement.template.label;
   const hasEnded = isRequest(row) && statement.buttons === undefined;
-  if (hasEnded && row.subjectKey !== assignment.item.key) {
-    return { headline, body: [['This work item moved to another space.']] };
-  }
+  if (hasEnded && row.subjectKey !== assignment.item.key)
+    return { ...workCatalog.say('moved', { title }), about: row.subjectKey };
   if (!row.hidden) return content;
   // A channel keeps the buttons, because the person asked there has no other message.
-  return { ...content, headline, body: hasEnded ? [['This work item is now restricted.']] : content.body };
+  return { ...content, ...(hasEnded ? workCatalog.say('restricted', { title }) : statement), about: row.subjectKey };
 }
 
 /** Names the person without a mention, for which Jira would send them another email. */
-function commentOf({ holder, routing }: Assignment, { people }: Told): AdfDocument {
-  const name = (holder && people.get(holder.id)?.name) ?? 'the assignee';
-  const why = WHY[holder?.why ?? 'named'].they;
-  return document(paragraph(...text(`Assigned to ${name} because ${why}. Rule: ${routing?.ruleName}.`)));
+function commentOf(assignment: Assignment, told: Told): AdfDocument {
+  const { holder, routing } = assignment;
+  const statement = workCatalog.say('comment', {
+    to: [(holder && told.people.get(holder.id)?.name) ?? 'the assignee'],
+    why: WHY[holder?.why ?? 'named'].they,
+    pool: routing?.poolName,
+    rule: routing?.ruleName,
+  });
+  return drawComment(about(assignment, statement), told);
 }

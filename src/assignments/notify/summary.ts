@@ -1,4 +1,5 @@
 import type { Notifier, Snapshot, Tell } from '../../delivery/engine';
+import { type Phrase, phrase } from '../../delivery/templates/phrase';
 import { createAudit } from '../../ledger/audit';
 import type { Directory } from '../../people/directory';
 import { createPreferences } from '../../people/preferences';
@@ -8,14 +9,13 @@ import { lazilyFor } from '../../shared/lazily';
 import { inChunks, inParallel } from '../../shared/parallel';
 import { type Calendar, loadWorkingTime } from '../../time/calendar';
 import { loadWallClock } from '../../time/wall-clock';
-import type { Phrase } from '../api/panel-contract';
 import { capacityOf, type Pool } from '../definition/pool-schema';
 import type { Pools } from '../definition/pools';
 import { loadWorkers } from '../router/workers';
 import type { AssignmentQueries } from '../store';
-import type { Content } from './content';
+import { workCatalog } from './catalog';
+import type { WorkContent } from './content';
 import { tallyOffers, tallyText } from './offer-tally';
-import { phrase } from './phrase';
 import { SUMMARY_PREFIX, summaryId } from './summary-id';
 import { textsOf } from './texts';
 import { waitingText } from './waiting';
@@ -68,17 +68,19 @@ export function createSummaries(deps: Deps): Summaries {
   const load = async (id: string): Promise<Period | undefined> =>
     periodOf(await pools.load(id.slice(SUMMARY_PREFIX.length)));
 
-  async function contentOf({ pool, from, until, timeZone }: Period): Promise<Content> {
+  async function contentOf({ pool, from, until, timeZone }: Period): Promise<WorkContent> {
     const tally = (await talliesOf(from, until))?.get(pool.id);
     const dayOf = new Intl.DateTimeFormat('en-US', { timeZone, weekday: 'short', month: 'short', day: 'numeric' })
       .format;
     return {
-      headline: `Team summary: ${pool.name}, ${dayOf(until)}`,
-      body: [
-        await waitingText(queries, pool.id),
-        ...(tally === undefined ? [] : [[`Since ${dayOf(from)}, the pool accepted ${tallyText(tally)}.`]]),
-        await loadText(store, pool),
-      ],
+      ...workCatalog.say('summary', {
+        pool: pool.name,
+        waiting: await waitingText(queries, pool.id),
+        since: dayOf(from),
+        accepted: tally && tallyText(tally),
+        load: await loadText(store, pool),
+      }),
+      about: `${pool.name}, ${dayOf(until)}`,
       link: { url: `${await pageUrl()}/pools`, name: pool.name },
     };
   }

@@ -1,6 +1,5 @@
-import type { Phrase } from '../api/panel-contract';
+import { type Phrase, phrase } from '../../delivery/templates/phrase';
 import type { AssignmentQueries } from '../store';
-import { phrase } from './phrase';
 import { workItems } from './words';
 
 const MOST_COUNTED = 300;

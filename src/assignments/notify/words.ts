@@ -1,11 +1,10 @@
 import type { Noun } from '../../delivery/core/inbox';
+import { type Phrase, phrase } from '../../delivery/templates/phrase';
 import type { AccountId } from '../../shared/brand';
-import type { Phrase } from '../api/panel-contract';
 import type { Assignment } from '../assignment-schema';
 import { offerOf, spaceKeyOf } from '../core/assignment';
 import type { Departure, Obstacle, Why } from '../core/codes';
 import { MAX_REASON_CHARS, type Refusal } from '../core/command';
-import { phrase } from './phrase';
 
 /** What follows "because", for the person who was chosen and for others. */
 export const WHY: Record<Why, { readonly you: string; readonly they: string }> = {

@@ -1,10 +1,9 @@
+import { type Phrase, phrase, toSentence } from '../../delivery/templates/phrase';
 import type { Done, Refused } from '../../slack/engine';
 import { when } from '../../slack/ui/elements';
 import { refusedBy } from '../../slack/words';
-import type { Phrase } from '../api/panel-contract';
 import type { Assignment } from '../assignment-schema';
 import type { Refusal } from '../core/command';
-import { phrase, toSentence } from '../notify/phrase';
 import { refusalText } from '../notify/words';
 import { INPUT, type Order } from './orders';
 

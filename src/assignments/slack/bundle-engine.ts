@@ -1,3 +1,4 @@
+import { phrase } from '../../delivery/templates/phrase';
 import type { CommandId } from '../../ledger/record';
 import type { Ports } from '../../ports';
 import type { AccountId } from '../../shared/brand';
@@ -17,7 +18,6 @@ import {
   SINGLE_ASKS,
   type StoredBundle,
 } from '../notify/bundles';
-import { phrase } from '../notify/phrase';
 import { workItems } from '../notify/words';
 import { createAssignmentQueries, type StoredAssignment } from '../store';
 import { done, doneText, queuedText, refused } from './answers';

@@ -1,11 +1,11 @@
 import type { InputBlock, KnownBlock, ModalView, PlainTextOption } from '@slack/types';
+import { fullNameOf } from '../../delivery/templates/variables';
 import type { AccountId } from '../../shared/brand';
 import { label, section } from '../../slack/ui/elements';
 import { input, title } from '../../slack/ui/views';
 import type { Assignment } from '../assignment-schema';
 import { assignmentId, isStarted, offerOf } from '../core/assignment';
 import { MAX_REASON_CHARS } from '../core/command';
-import { nameOf } from '../notify/content';
 import { poolNameOf, workItems } from '../notify/words';
 import { FORM_TITLE, type FormId } from './actions';
 import { assigneesOf, type Deps, destinationsOf, option } from './choices';
@@ -46,7 +46,7 @@ export function createWorkForms(deps: Deps): WorkForms {
     },
 
     async forBundle(form, listed, count, seen) {
-      const items = listed.map(({ item }) => option(assignmentId(item.id), nameOf(item)));
+      const items = listed.map(({ item }) => option(assignmentId(item.id), fullNameOf(item)));
       if (form === 'assign') {
         const areSuggested = listed.every(({ search }) => search?.phase.type === 'suggested');
         const suggested = areSuggested ? option(WHO.next, 'The person Baton suggests for each') : undefined;

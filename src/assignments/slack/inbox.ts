@@ -1,6 +1,7 @@
 import type { Inbox, Overview, Task } from '../../delivery/core/inbox';
 import type { Notification } from '../../delivery/core/model';
 import type { NotificationStore } from '../../delivery/store';
+import { toSentence } from '../../delivery/templates/phrase';
 import type { AccountId, Instant } from '../../shared/brand';
 import { inParallel } from '../../shared/parallel';
 import { partToken } from '../../slack/engine';
@@ -14,11 +15,10 @@ import { ASK_LABEL, askStatement, briefNeedText, wishText } from '../notify/asks
 import { LISTED, type Deps as ListDeps, listedIn } from '../notify/bundle-list';
 import { BUNDLE_PREFIX, createBundles, isForLead, membersAt } from '../notify/bundles';
 import { about } from '../notify/content';
-import { toSentence } from '../notify/phrase';
 import { waitingText } from '../notify/waiting';
 import { WORK_ITEM } from '../notify/words';
 import type { AssignmentQueries } from '../store';
-import { buttonsOf } from './message';
+import { buttonsOf } from './buttons';
 
 type Deps = ListDeps & {
   correlation: string;

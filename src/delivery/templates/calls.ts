@@ -1,9 +1,9 @@
-import type { Instant } from '../../shared/brand';
 import * as z from 'zod/mini';
 import type { Clock } from '../../ports';
 import type { Administrator } from '../../settings/administrator';
 import type { ChangeWords } from '../../settings/history';
 import { type Answer, answered, refused, refusedFor, type Served, toSentences } from '../../shared/answer';
+import type { Instant } from '../../shared/brand';
 import { parseJson, parseOrThrow } from '../../shared/parse';
 import { clip } from '../../slack/ui/limits';
 import { SUBJECT_KINDS } from '../../subjects/core/model';

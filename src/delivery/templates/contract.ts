@@ -2,9 +2,11 @@ import type { Answer } from '../../shared/answer';
 import type { SubjectKey } from '../../subjects/core/model';
 import type { CustomText, Template, TemplateText, VariableView } from './catalog';
 import type { Run } from './markup';
-import type { Revision } from './store';
 
-export type { CustomText, TemplateText };
+export type { CustomText };
+
+/** Without a text, the template was reset. */
+export type Revision = { revision: number; at: number; by: string; text?: CustomText };
 
 export type TemplateView = Pick<Template, 'id' | 'name' | 'reader' | 'only'> & {
   group: string;

@@ -17,7 +17,7 @@ const MAX_CHARS = { body: 3_000, excerpt: 1_000, item: 100, note: 150, facts: 1_
 export function drawSlack(content: Content, reading: Reading, controls: readonly KnownBlock[] = []): Message {
   const { people } = reading;
   const composed = compose(content, reading, 'slack');
-  const headline = oneLine(written(composed.headline, plainFormat(people, formatUtc)));
+  const headline = clip(oneLine(written(composed.headline, plainFormat(people, formatUtc))), LIMITS.headerText);
   const hint = controls.some(canBePressed) ? ' Use the buttons in this message.' : '';
   return {
     text: `${clip(spoken(composed, people) || content.template.name, LIMITS.fallbackText - hint.length)}${hint}`,
@@ -103,8 +103,8 @@ function within(maxChars: number, elements: readonly RichTextElement[]): RichTex
 
 /** Small print cannot be rich text, so it is plain unless it has a person or a time. */
 function smallPrint(parts: Phrase, people: People): KnownBlock[] {
-  if (parts.length === 0) return [];
-  if (parts.every((part) => typeof part === 'string')) return context([plain(parts.join(''), MAX_CHARS.facts)]);
   const text = written(parts, { text: escapeMrkdwn, person: (id) => personIn(people, id), time: when });
-  return context([mrkdwn(clip(text, MAX_CHARS.facts))]);
+  if (text === '') return [];
+  const isPlain = parts.every((part) => typeof part === 'string');
+  return context([isPlain ? plain(parts.join(''), MAX_CHARS.facts) : mrkdwn(clip(text, MAX_CHARS.facts))]);
 }

@@ -2,10 +2,11 @@ import * as z from 'zod/mini';
 import { type AuditEntry, createAudit, toAuditWrite } from '../../ledger/audit';
 import { untilWritten, writeNext } from '../../ledger/document';
 import type { Log, Ports } from '../../ports';
-import type { AccountId, Instant } from '../../shared/brand';
+import type { AccountId } from '../../shared/brand';
 import { readOrThrow } from '../../shared/parse';
 import { err, ok, type Result } from '../../shared/result';
 import type { CustomText, Wording } from './catalog';
+import type { Revision } from './contract';
 
 /** All texts of a site are one row, which delivery reads together with its notifications. */
 export const WORDING = { entity: 'template', key: 'templates' } as const;
@@ -40,12 +41,6 @@ type Change = z.output<typeof change>;
 
 /** With `revision`, it is refused if the template has been saved since. */
 export type Edit = Omit<Change, 'before'> & { readonly revision?: number };
-export type Revision = {
-  readonly revision: number;
-  readonly at: Instant;
-  readonly by: string;
-  readonly text?: CustomText;
-};
 type Saved = Result<SiteTexts, 'changed' | 'too-large'>;
 
 export type TemplateStore = {

@@ -13,29 +13,44 @@ import { wordsOf } from '../../support/slack-reading';
 import { errands } from './given-catalog';
 
 const about = workItem({ key: 'SHOP-1', title: 'Merger' });
-const request = (values: Parameters<typeof errands.say>[1], more: Partial<Content> = {}): Content => ({ ...errands.say('request', values), about, ...more });
+const request = (values: Parameters<typeof errands.say>[1], more: Partial<Content> = {}): Content => ({
+  ...errands.say('request', values),
+  about,
+  ...more,
+});
 const reading = (body?: string, row: Reading['row'] = { recipient: BEN }): Reading => ({
   row,
   people: new Map([[RITA, { ...personInSlack(RITA), name: 'Rita' }]]),
   wording: body === undefined ? {} : { 'errand.request': { label: 'Errand', body } },
 });
-const bodyIn = (content: Content, body?: string): unknown => Object(drawSlack(content, reading(body)).blocks[1]).elements[0].elements;
+const bodyIn = (content: Content, body?: string): unknown =>
+  Object(drawSlack(content, reading(body)).blocks[1]).elements[0].elements;
 
 describe('in Slack', () => {
   it('writes people as mentions and times as dates', () => {
-    expect(bodyIn(request({ requester: RITA, due: START }))).toMatchObject([{ type: 'user' }, { text: ' needs you by ' }, { type: 'date', timestamp: START / 1_000 }, { text: '.' }]);
+    expect(bodyIn(request({ requester: RITA, due: START }))).toMatchObject([
+      { type: 'user' },
+      { text: ' needs you by ' },
+      { type: 'date', timestamp: START / 1_000 },
+      { text: '.' },
+    ]);
   });
 
   it('tells screen readers everything, with names', () => {
     const content = request({ requester: RITA }, { excerpt: 'Two firms', facts: ['Garden', '1 of 2'] });
     const controls = [actions([{ type: 'button', text: label('Done'), value: 'x' }])];
-    expect(drawSlack(content, reading(), controls).text).toBe('Errand: SHOP-1 Merger. Rita needs you. Two firms. Garden. 1 of 2. Use the buttons in this message.');
+    expect(drawSlack(content, reading(), controls).text).toBe(
+      'Errand: SHOP-1 Merger. Rita needs you. Two firms. Garden. 1 of 2. Use the buttons in this message.',
+    );
   });
 
-  it.each(['rollback_plan_v2', '*a* _b_', '<!channel>', '<https://a.example|b>', '{{due}}', '\uFFFC'])('keeps the value %s as typed', (task) => {
-    expect(bodyIn(request({ task }), '*{{task}}*')).toEqual([{ type: 'text', text: task, style: { bold: true } }]);
-    expect(drawSlack(request({ task }), reading('{{{task}}}')).text).not.toContain('<');
-  });
+  it.each(['rollback_plan_v2', '*a* _b_', '<!channel>', '<https://a.example|b>', '{{due}}', '\uFFFC'])(
+    'keeps the value %s as typed',
+    (task) => {
+      expect(bodyIn(request({ task }), '*{{task}}*')).toEqual([{ type: 'text', text: task, style: { bold: true } }]);
+      expect(drawSlack(request({ task }), reading('{{{task}}}')).text).not.toContain('<');
+    },
+  );
 
   it('reads the styles and links of the template itself', () => {
     expect(bodyIn(request({}), '*_Now_* see snake_case_name in <https://a.example/_x_|{{name}}>')).toEqual([
@@ -46,7 +61,9 @@ describe('in Slack', () => {
   });
 
   it('names three people of many', () => {
-    expect(drawSlack(request({ helpers: [['you'], RITA, ...crowd(5)] }), reading('{{helpers}}')).text).toContain('you, Rita, a colleague and 4 others');
+    expect(drawSlack(request({ helpers: [['you'], RITA, ...crowd(5)] }), reading('{{helpers}}')).text).toContain(
+      'you, Rita, a colleague and 4 others',
+    );
   });
 
   it('uses the default for a reply that would be empty', () => {
@@ -64,7 +81,10 @@ it('escapes values in email, and keeps them on their line', () => {
 describe('a template that names everything', () => {
   const ALL = '{{subject}} {{name}} {{changes}} {{comment}} {{requester}}';
   const SECRETS = ['Merger', 'SHOP-1', 'Price', 'Two firms', 'Too dear', 'Fine by me', 'eve@'];
-  const content = request({ changes: 'Price', comment: 'Too dear', requester: EVE }, { excerpt: 'Two firms', details: [{ text: ['Ben agreed'], comment: 'Fine by me' }] });
+  const content = request(
+    { changes: 'Price', comment: 'Too dear', requester: EVE },
+    { excerpt: 'Two firms', details: [{ text: ['Ben agreed'], comment: 'Fine by me' }] },
+  );
 
   it.each([
     ['its reader', drawSlack, { recipient: BEN }, SECRETS],
@@ -79,7 +99,21 @@ describe('a template that names everything', () => {
 });
 
 it('draws what Slack and Jira accept, whatever the template and its values', () => {
-  const piece = fc.constantFrom('*', '_', '`', '~', ' ', '\n', 'a', '\u202E', '{{task}}', '{{due}}', '{{requester}}', '<https://a.example|', '>');
+  const piece = fc.constantFrom(
+    '*',
+    '_',
+    '`',
+    '~',
+    ' ',
+    '\n',
+    'a',
+    '\u202E',
+    '{{task}}',
+    '{{due}}',
+    '{{requester}}',
+    '<https://a.example|',
+    '>',
+  );
   const text = fc.oneof(fc.string({ unit: 'binary' }), fc.constantFrom('\u202E', ' ', 'long '.repeat(1_000)));
   fc.assert(
     fc.property(fc.array(piece, { maxLength: 20 }), text, (pieces, task) => {

@@ -12,7 +12,13 @@ export const errands = defineCatalog(
     comment: variable.comment('A remark', 'Thanks'),
   },
   {
-    request: { name: 'Request', reader: 'Runner', variables: ['task', 'requester', 'helpers', 'due', 'changes', 'comment'], label: 'Errand', body: '{{requester}} needs you{{#due}} by {{due}}{{/due}}.' },
+    request: {
+      name: 'Request',
+      reader: 'Runner',
+      variables: ['task', 'requester', 'helpers', 'due', 'changes', 'comment'],
+      label: 'Errand',
+      body: '{{requester}} needs you{{#due}} by {{due}}{{/due}}.',
+    },
     reply: { name: 'Reply', reader: 'Channel', variables: ['task'], label: '', body: 'Done.', only: 'reply' },
   },
 );

@@ -22,10 +22,18 @@ it.each([
   ['<javascript:alert(1)|Guide>', 'broken link'],
   [' ', 'must not be empty'],
 ])('refuses the body %s', (body, problem) => {
-  expect(lint(template, { label: 'Errand', body })).toEqual([{ field: 'body', problem: expect.stringContaining(problem) }]);
+  expect(lint(template, { label: 'Errand', body })).toEqual([
+    { field: 'body', problem: expect.stringContaining(problem) },
+  ]);
 });
 
-it.each(['*{{task}}* for _{{requester}}_', '2 * 3 < 7, ~5 minutes', 'run `a *b` on plan_v2', 'See https://a.example/_x.', '请*尽快*处理 {{! note }}'])('accepts the body %s', (body) => {
+it.each([
+  '*{{task}}* for _{{requester}}_',
+  '2 * 3 < 7, ~5 minutes',
+  'run `a *b` on plan_v2',
+  'See https://a.example/_x.',
+  '请*尽快*处理 {{! note }}',
+])('accepts the body %s', (body) => {
   expect(lint(template, { label: 'Errand', body })).toEqual([]);
 });
 

@@ -1,5 +1,11 @@
 import { expect, it } from 'vitest';
-import { createTemplateStore, type Edit, type TemplateStore, WORDING, wordingIn } from '../../../src/delivery/templates/store';
+import {
+  createTemplateStore,
+  type Edit,
+  type TemplateStore,
+  WORDING,
+  wordingIn,
+} from '../../../src/delivery/templates/store';
 import { ADA, BEN } from '../../support/builders';
 import { fakeClock, fakeLog } from '../../support/fake-ports';
 import { createMemoryStore } from '../../support/memory-store';

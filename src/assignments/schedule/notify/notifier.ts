@@ -8,7 +8,7 @@ import { toAccountId } from '../../../shared/brand';
 import { lazily } from '../../../shared/lazily';
 import type { Assignments } from '../../assignments';
 import type { Pools } from '../../definition/pools';
-import type { Content, Statement } from '../../notify/content';
+import type { WorkContent } from '../../notify/content';
 import { textsOf } from '../../notify/texts';
 import { isEdit, toAuditEntry } from '../history';
 import type { ScheduleChanges } from '../schedule-changes';
@@ -37,17 +37,16 @@ export function createScheduleNotifier(deps: Deps): Notifier {
 
   function snapshotOf({ id, sequence, state }: StoredSchedule, name: string): Snapshot {
     const at = clock.now();
-    const said = (planned: Planned): Statement | undefined => statementOf(state, planned, at);
+    const said = (planned: Planned): WorkContent | undefined => statementOf(state, planned, at);
     const isAwaited = (planned: Planned): boolean => said(planned)?.buttons !== undefined;
     const isNeeded = (planned: Planned): boolean =>
       planned.topic === 'swap-request' ? isAwaited(planned) : said(planned) !== undefined;
 
-    async function contentOf(planned: Planned): Promise<Content> {
-      const { label, ...statement } = said(planned) ?? OVER;
+    async function contentOf(planned: Planned): Promise<WorkContent> {
       const tab = planned.topic === 'set-away' || planned.topic === 'set-back' ? 'people' : 'on-call';
       return {
-        ...statement,
-        headline: `${label}: ${name}`,
+        ...(said(planned) ?? OVER),
+        about: name,
         link: { name, url: `${await pageUrl()}/pools/${state.pool}/${tab}` },
       };
     }

@@ -1,21 +1,23 @@
 import type { Planned } from '../../../delivery/core/model';
+import { joined, type Phrase, phrase } from '../../../delivery/templates/phrase';
 import type { AccountId, Instant } from '../../../shared/brand';
-import type { Phrase } from '../../api/panel-contract';
-import type { Statement } from '../../notify/content';
-import { phrase } from '../../notify/phrase';
+import type { WorkContent } from '../../notify/content';
 import { statusAt } from '../core/swaps';
 import type { Notice, Schedule, Span, Swap } from '../schedule-schema';
+import { onCallCatalog } from './catalog';
 
 const LISTED_GAPS = 3;
 
-export const OVER: Statement = { label: 'On call', body: [['This message is out of date.']] };
+const { say } = onCallCatalog;
+
+export const OVER: WorkContent = say('outdated');
 
 /** What a notification says now; undefined if there is nothing left to say. */
 export function statementOf(
   schedule: Schedule,
   { topic, round, recipient }: Planned,
   at: Instant,
-): Statement | undefined {
+): WorkContent | undefined {
   if (topic === 'swap-request' || topic === 'swap-outcome') {
     const swap = schedule.swaps.find(({ id }) => id === round);
     return swap && (topic === 'swap-request' ? toPersonAsked : toRequester)({ ...swap, status: statusAt(swap, at) });
@@ -25,42 +27,28 @@ export function statementOf(
 }
 
 const during = ({ from, until }: Span): Phrase => phrase`${{ at: from }} to ${{ at: until }}`;
-const andMore = (count: number): readonly Phrase[] => (count > 0 ? [[`See the schedule for ${count} more.`]] : []);
+const ifAny = (count: number): string => (count > 0 ? String(count) : '');
 
-function ofNotice(notice: Notice, { onCall, gaps }: Schedule): Statement | undefined {
+function ofNotice(notice: Notice, { onCall, gaps }: Schedule): WorkContent | undefined {
   switch (notice.topic) {
     case 'shift-started':
-      return onCall?.id === notice.id ? { label: 'You’re on call', body: [endOfShift(onCall)] } : undefined;
+      return onCall?.id === notice.id ? say('shift-started', { until: onCall.until, next: onCall.next }) : undefined;
     case 'shifts-changed': {
       const lines = notice.changes.map(
         ({ person, ...span }) => phrase`${whoIs(person, notice.to)} on call from ${during(span)}.`,
       );
-      return { label: 'On-call change', body: [...lines, ...andMore(notice.more)] };
+      return say('shifts-changed', { changes: joined(lines, '\n'), more: ifAny(notice.more) });
     }
     case 'gap': {
       const lines = gaps.slice(0, LISTED_GAPS).map((gap) => phrase`${during(gap)} is not covered.`);
-      const body = [...lines, ...andMore(gaps.length - lines.length), ['Add someone to the schedule.']];
-      return gaps.length === 0 ? undefined : { label: 'Nobody on call', body };
+      return gaps.length === 0
+        ? undefined
+        : say('gap', { gaps: joined(lines, '\n'), more: ifAny(gaps.length - lines.length) });
     }
     case 'set-away':
-      return {
-        label: 'Marked as away',
-        body: [
-          phrase`${{ person: notice.by }} marked you as away, so Baton offers you no work before ${{ at: notice.until }}.`,
-          ['If you return earlier, type /baton back in Slack.'],
-        ],
-      };
     case 'set-back':
-      return {
-        label: 'Marked as back',
-        body: [phrase`${{ person: notice.by }} marked you as back, so Baton offers you work again.`],
-      };
+      return say(notice.topic, { person: notice.by, until: notice.until });
   }
-}
-
-function endOfShift({ until, next }: NonNullable<Schedule['onCall']>): Phrase {
-  if (until === undefined) return ['For the next five weeks at least.'];
-  return phrase`Until ${{ at: until }}.${next === undefined ? '' : phrase` Then ${{ person: next }} takes over.`}`;
 }
 
 function whoIs(person: AccountId | undefined, reader: AccountId): Phrase {
@@ -78,32 +66,21 @@ const SWAP_LABEL: Record<Swap['status'], string> = {
   undone: 'Swap undone',
 };
 
-function toPersonAsked(swap: Swap): Statement {
-  const { status, inReturn } = swap;
-  const [label, requester] = [SWAP_LABEL[status], { person: swap.by }];
-  const back = inReturn === undefined ? [] : [phrase`In return, ${requester} covers ${during(inReturn)}.`];
-  if (status === 'open') {
-    return {
-      label,
-      body: [phrase`${requester} asks you to cover ${during(swap)}.`, ...back],
-      buttons: ['accept-swap', 'decline-swap'],
-    };
-  }
-  if (status === 'accepted') return { label, body: [phrase`You cover ${during(swap)} for ${requester}.`, ...back] };
-  return { label, body: [phrase`${requester} had asked you to cover ${during(swap)}.`] };
+const valuesOf = ({ from, until, inReturn, status }: Swap, person: AccountId): Parameters<typeof say>[1] => ({
+  person,
+  from,
+  until,
+  inReturn: inReturn && during(inReturn),
+  outcome: SWAP_LABEL[status],
+});
+
+function toPersonAsked(swap: Swap): WorkContent {
+  const values = valuesOf(swap, swap.by);
+  if (swap.status === 'open') return { ...say('swap-request', values), buttons: ['accept-swap', 'decline-swap'] };
+  return say(swap.status === 'accepted' ? 'swap-request-accepted' : 'swap-request-ended', values);
 }
 
-function toRequester(swap: Swap): Statement {
-  const { status, inReturn } = swap;
-  const [label, asked] = [SWAP_LABEL[status], { person: swap.to }];
-  const back = inReturn === undefined ? [] : [phrase`In return, you cover ${during(inReturn)}.`];
-  if (status === 'accepted') return { label, body: [phrase`${asked} covers ${during(swap)}.`, ...back] };
-  if (status === 'declined')
-    return { label, body: [phrase`${asked} declined. You’re still on call from ${during(swap)}.`] };
-  return {
-    label,
-    body: [
-      phrase`Your request to ${asked} for ${during(swap)} no longer applies. See the schedule for who is on call.`,
-    ],
-  };
+function toRequester(swap: Swap): WorkContent {
+  const { status } = swap;
+  return say(status === 'accepted' || status === 'declined' ? `swap-${status}` : 'swap-ended', valuesOf(swap, swap.to));
 }

@@ -15,7 +15,12 @@ const PAGES: readonly [Page, ...Page[]] = [
   { route: 'health', title: 'Health', load: async () => (await import('./health/health')).Health },
   { route: 'slack', title: 'Slack', load: async () => (await import('./slack/slack')).Slack },
   { route: 'mail', title: 'Email', load: async () => (await import('./mail/mail')).Mail },
-  { route: 'templates', title: 'Templates', hasOwnHeading: true, load: async () => (await import('./templates/templates')).Templates },
+  {
+    route: 'templates',
+    title: 'Templates',
+    hasOwnHeading: true,
+    load: async () => (await import('./templates/templates')).Templates,
+  },
   { route: 'people', title: 'People', load: async () => (await import('./people/people')).People },
   { route: 'history', title: 'History', load: async () => (await import('./history/notifications')).Notifications },
   { route: 'automation', title: 'Automation', load: async () => (await import('./automation/automation')).Automation },

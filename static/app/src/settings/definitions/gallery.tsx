@@ -1,4 +1,3 @@
-import { ImportDialog } from '../templates/import-dialog';
 import Button from '@atlaskit/button/new';
 import { useQuery } from '@tanstack/react-query';
 import { type ChangeEvent, useId, useState } from 'react';
@@ -8,6 +7,7 @@ import type { Faults } from '../../form/part';
 import { Answered, Outcome } from '../../ui/feedback';
 import { readFile } from '../../ui/file-text';
 import layout from '../../ui/layout.module.css';
+import { ImportDialog } from '../templates/import-dialog';
 import styles from './definitions.module.css';
 import { type Form, newForm } from './form';
 import { labelOf } from './labels';
@@ -104,7 +104,9 @@ function ImportFile({ begin }: Props) {
       </label>
       <input id={id} className="input" type="file" accept=".json,application/json" onChange={open} />
       <Outcome change={check} what="The file could not be checked" />
-      {withTemplates && <ImportDialog json={withTemplates} cancel="Skip templates" close={() => openDefinition(withTemplates)} />}
+      {withTemplates && (
+        <ImportDialog json={withTemplates} cancel="Skip templates" close={() => openDefinition(withTemplates)} />
+      )}
       {problem === undefined ? null : <FileProblem {...problem} begin={begin} />}
     </li>
   );

@@ -31,7 +31,11 @@ export function Editor({ template, subject, setSubject, close }: Props): ReactEl
   const [draft, setDraft] = useState<{ text: CustomText; revision: number }>();
   const { text, revision } = draft ?? { text: custom, revision: template.revision };
   const [isLeaving, setLeaving] = useState(false);
-  const save = useChange('templates/save', { done: 'Template saved', updates: 'templates/list', outdates: ['templates/history'] });
+  const save = useChange('templates/save', {
+    done: 'Template saved',
+    updates: 'templates/list',
+    outdates: ['templates/history'],
+  });
   const preview = usePreview(template, text, subject);
   const isUnsaved = !isSame(text, custom);
   useUnsaved(isUnsaved);
@@ -41,19 +45,33 @@ export function Editor({ template, subject, setSubject, close }: Props): ReactEl
     save.reset();
     setDraft({ text: next, revision });
   }
-  const send = (basedOn?: number): void => save.mutate({ id, text, revision: basedOn }, whenAccepted(() => setDraft(undefined)));
+  const send = (basedOn?: number): void =>
+    save.mutate(
+      { id, text, revision: basedOn },
+      whenAccepted(() => setDraft(undefined)),
+    );
 
   return (
     <>
-      <button ref={takeFocus} type="button" className="link" onClick={() => (isUnsaved ? setLeaving(true) : close())}>All templates</button>
+      <button ref={takeFocus} type="button" className="link" onClick={() => (isUnsaved ? setLeaving(true) : close())}>
+        All templates
+      </button>
       <PageHeading title={name}>
-        <span className="subtle" role="status">{isUnsaved ? 'Not saved yet' : ''}</span>
-        <Button appearance="subtle" isDisabled={isSame(text, standard)} onClick={() => edit(standard)}>Reset to default</Button>
-        <Button appearance="primary" isLoading={save.isPending} onClick={() => send(revision)}>Save</Button>
+        <span className="subtle" role="status">
+          {isUnsaved ? 'Not saved yet' : ''}
+        </span>
+        <Button appearance="subtle" isDisabled={isSame(text, standard)} onClick={() => edit(standard)}>
+          Reset to default
+        </Button>
+        <Button appearance="primary" isLoading={save.isPending} onClick={() => send(revision)}>
+          Save
+        </Button>
       </PageHeading>
       <Outcome change={save} what="Couldn’t save the template" inputs={['label', 'body', 'email']} />
       {refusal?.field === 'revision' ? (
-        <div className="actions"><Button onClick={() => send()}>Replace their text with mine</Button></div>
+        <div className="actions">
+          <Button onClick={() => send()}>Replace their text with mine</Button>
+        </div>
       ) : null}
       <div className={styles.editor}>
         <div>
@@ -81,10 +99,22 @@ function History({ id, restore }: { id: string; restore: (text: CustomText | und
           {revisions.map(({ revision, at, by, text }, index) => (
             <li key={revision}>
               <div className="card-title">
-                <span>{nameOf(by)}, <Instant at={at} /></span>
-                {index === 0 ? <span className="subtle">In use</span> : <Button spacing="compact" onClick={() => restore(text)}>Use this text</Button>}
+                <span>
+                  {nameOf(by)}, <Instant at={at} />
+                </span>
+                {index === 0 ? (
+                  <span className="subtle">In use</span>
+                ) : (
+                  <Button spacing="compact" onClick={() => restore(text)}>
+                    Use this text
+                  </Button>
+                )}
               </div>
-              <blockquote>{text === undefined ? 'Default' : [text.label, text.body, text.email?.label, text.email?.body].filter(Boolean).join('\n')}</blockquote>
+              <blockquote>
+                {text === undefined
+                  ? 'Default'
+                  : [text.label, text.body, text.email?.label, text.email?.body].filter(Boolean).join('\n')}
+              </blockquote>
             </li>
           ))}
         </ol>

@@ -6,11 +6,24 @@ import { TextAreaField } from '../../ui/text-area-field';
 import { TextField } from '../../ui/text-field';
 import styles from './templates.module.css';
 
-const LABELS = { label: 'Title', body: 'Message', 'email.label': 'Email subject', 'email.body': 'Email message' } as const;
+const LABELS = {
+  label: 'Title',
+  body: 'Message',
+  'email.label': 'Email subject',
+  'email.body': 'Email message',
+} as const;
 type Path = keyof typeof LABELS;
 
-type Props = { template: TemplateView; text: CustomText; faults: readonly Fault[]; onChange: (text: CustomText) => void };
-type InputProps = Required<Pick<ComponentProps<typeof TextField>, 'id' | 'label' | 'onChange'>> & { error?: string; onFocus: () => void };
+type Props = {
+  template: TemplateView;
+  text: CustomText;
+  faults: readonly Fault[];
+  onChange: (text: CustomText) => void;
+};
+type InputProps = Required<Pick<ComponentProps<typeof TextField>, 'id' | 'label' | 'onChange'>> & {
+  error?: string;
+  onFocus: () => void;
+};
 
 const inputId = (path: Path): string => `template-${path}`;
 
@@ -30,7 +43,9 @@ export function Fields({ template, text, faults, onChange }: Props): ReactElemen
       label: LABELS[path],
       error: problem && `The ${LABELS[path].toLowerCase()} ${problem}.`,
       onChange: (value) => onChange(withValue(text, path, value)),
-      onFocus() { focused.current = path; },
+      onFocus() {
+        focused.current = path;
+      },
     };
   }
 
@@ -55,9 +70,16 @@ export function Fields({ template, text, faults, onChange }: Props): ReactElemen
   return (
     <>
       {template.hasLabel ? <TextField {...propsOf('label')} value={text.label} /> : null}
-      <TextAreaField {...propsOf('body')} hint="You can use *bold*, _italic_, `code` and <https://example.com|links>." minimumRows={4} value={text.body} />
+      <TextAreaField
+        {...propsOf('body')}
+        hint="You can use *bold*, _italic_, `code` and <https://example.com|links>."
+        minimumRows={4}
+        value={text.body}
+      />
       {template.only === undefined ? (
-        <div className="field"><Checkbox label="Use a different text in email" isChecked={email !== undefined} onChange={toggleEmail} /></div>
+        <div className="field">
+          <Checkbox label="Use a different text in email" isChecked={email !== undefined} onChange={toggleEmail} />
+        </div>
       ) : null}
       {email && (
         <>
@@ -70,7 +92,9 @@ export function Fields({ template, text, faults, onChange }: Props): ReactElemen
   );
 }
 
-type VariablesProps = Pick<TemplateView, 'variables'> & { insert: (variable: TemplateView['variables'][number]) => void };
+type VariablesProps = Pick<TemplateView, 'variables'> & {
+  insert: (variable: TemplateView['variables'][number]) => void;
+};
 
 function Variables({ variables, insert }: VariablesProps): ReactElement {
   const example = variables.find(({ name }) => name === 'due')?.name ?? variables[0]?.name;
@@ -81,7 +105,12 @@ function Variables({ variables, insert }: VariablesProps): ReactElement {
       <ul>
         {variables.map((variable) => (
           <li key={variable.name}>
-            <button type="button" className="link" aria-label={`Insert ${variable.name}`} onClick={() => insert(variable)}>
+            <button
+              type="button"
+              className="link"
+              aria-label={`Insert ${variable.name}`}
+              onClick={() => insert(variable)}
+            >
               <code>{`{{${variable.isFlag ? '#' : ''}${variable.name}}}`}</code>
             </button>
             <span className="secondary">{variable.description}</span>

@@ -28,8 +28,16 @@ export function ImportDialog({ json, cancel, close }: Props): ReactElement {
       <Answered query={changes} what="the file’s templates">
         {(names) => (
           <>
-            <p>{names.length === 0 ? 'The file has no templates that differ from yours.' : 'The file replaces these templates for the whole site:'}</p>
-            <ul className={layout.bullets}>{names.map((name) => <li key={name}>{name}</li>)}</ul>
+            <p>
+              {names.length === 0
+                ? 'The file has no templates that differ from yours.'
+                : 'The file replaces these templates for the whole site:'}
+            </p>
+            <ul className={layout.bullets}>
+              {names.map((name) => (
+                <li key={name}>{name}</li>
+              ))}
+            </ul>
           </>
         )}
       </Answered>

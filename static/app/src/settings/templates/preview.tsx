@@ -1,7 +1,14 @@
 import { Checkbox } from '@atlaskit/checkbox';
 import { keepPreviousData, type UseQueryResult, useQuery } from '@tanstack/react-query';
 import { type ReactElement, useEffect, useState } from 'react';
-import type { Answer, CustomText, Fault, MessagePreview, TemplatePreview, TemplateView } from '../../../../../src/app/contract';
+import type {
+  Answer,
+  CustomText,
+  Fault,
+  MessagePreview,
+  TemplatePreview,
+  TemplateView,
+} from '../../../../../src/app/contract';
 import { query } from '../../api';
 import { numbered } from '../../approval/steps';
 import { Loaded } from '../../ui/feedback';
@@ -32,14 +39,22 @@ type PreviewState = {
 export function usePreview({ id, hasSubject }: TemplateView, text: CustomText, entered: string): PreviewState {
   const [shown, setShown] = useState<Record<string, boolean>>({});
   const subject = parseSubject(useAfterTyping(hasSubject ? entered : ''));
-  const result = useQuery({ ...query('templates/preview', { id, text: useAfterTyping(text), subject, shown }), placeholderData: keepPreviousData });
+  const result = useQuery({
+    ...query('templates/preview', { id, text: useAfterTyping(text), subject, shown }),
+    placeholderData: keepPreviousData,
+  });
   const faults = result.data?.ok === false ? (result.data.faults ?? []) : [];
   return { result, faults, shown, show: (name, isOn) => setShown({ ...shown, [name]: isOn }) };
 }
 
 type Props = { template: TemplateView; preview: PreviewState; subject: string; setSubject: (entered: string) => void };
 
-export function Preview({ template, preview: { result, faults, shown, show }, subject, setSubject }: Props): ReactElement {
+export function Preview({
+  template,
+  preview: { result, faults, shown, show },
+  subject,
+  setSubject,
+}: Props): ReactElement {
   const [lastValid, keep] = useState<TemplatePreview>();
   if (result.data?.ok && result.data.value !== lastValid) keep(result.data.value);
   const { messages = [], conditions = [] } = lastValid ?? {};
@@ -63,7 +78,12 @@ export function Preview({ template, preview: { result, faults, shown, show }, su
         <fieldset className={styles.conditions}>
           <legend className="label">Optional parts in the preview</legend>
           {conditions.map(({ name, isOn }) => (
-            <Checkbox key={name} label={name} isChecked={shown[name] ?? isOn} onChange={(event) => show(name, event.currentTarget.checked)} />
+            <Checkbox
+              key={name}
+              label={name}
+              isChecked={shown[name] ?? isOn}
+              onChange={(event) => show(name, event.currentTarget.checked)}
+            />
           ))}
         </fieldset>
       )}
@@ -85,10 +105,16 @@ function Message({ message: { surface, headline, body, facts, actions } }: { mes
             <strong>{headline}</strong>
           </p>
         )}
-        {numbered(body).map(({ number, item }) => <Line key={number} runs={item} />)}
+        {numbered(body).map(({ number, item }) => (
+          <Line key={number} runs={item} />
+        ))}
         {facts.length === 0 ? null : <p className="subtle">{facts.join(isSlack ? ' · ' : '\n')}</p>}
         {actions.length === 0 ? null : (
-          <p className={isSlack ? styles.buttons : styles.link}>{actions.map((action) => <span key={action}>{action}</span>)}</p>
+          <p className={isSlack ? styles.buttons : styles.link}>
+            {actions.map((action) => (
+              <span key={action}>{action}</span>
+            ))}
+          </p>
         )}
       </div>
     </section>
@@ -98,7 +124,9 @@ function Message({ message: { surface, headline, body, facts, actions } }: { mes
 const Line = ({ runs }: { runs: MessagePreview['body'][number] }): ReactElement => (
   <p>
     {numbered(runs).map(({ number, item: { text, url, styles: marks = [] } }) => (
-      <span key={number} title={url} className={[...marks.map((mark) => styles[mark]), url && styles.link].join(' ')}>{text}</span>
+      <span key={number} title={url} className={[...marks.map((mark) => styles[mark]), url && styles.link].join(' ')}>
+        {text}
+      </span>
     ))}
   </p>
 );

@@ -39,7 +39,11 @@ export function Templates(): ReactElement {
 function matches({ group, name, reader, custom, standard }: TemplateView, search: string): boolean {
   const { label, body } = custom ?? standard;
   const words = [group, name, reader, label, body].join(' ').replaceAll('’', "'").toLowerCase();
-  return search.replaceAll('’', "'").toLowerCase().split(' ').every((word) => words.includes(word));
+  return search
+    .replaceAll('’', "'")
+    .toLowerCase()
+    .split(' ')
+    .every((word) => words.includes(word));
 }
 
 const MAX_BYTES = 500_000;
@@ -48,7 +52,8 @@ function Heading(): ReactElement {
   const download = useChange('templates/export', { isRead: true });
   const picker = useRef<HTMLInputElement>(null);
   const [file, setFile] = useState<{ json: string | undefined }>();
-  const save = ({ fileName, json }: { fileName: string; json: string }): void => saveFile({ fileName, text: json, type: 'application/json' });
+  const save = ({ fileName, json }: { fileName: string; json: string }): void =>
+    saveFile({ fileName, text: json, type: 'application/json' });
 
   async function read({ currentTarget: input }: ChangeEvent<HTMLInputElement>): Promise<void> {
     const chosen = input.files?.[0];
@@ -61,10 +66,17 @@ function Heading(): ReactElement {
       <PageHeading title="Templates">
         <input ref={picker} hidden type="file" accept=".json,application/json" onChange={read} />
         <Button onClick={() => picker.current?.click()}>Import…</Button>
-        <Button isLoading={download.isPending} onClick={() => download.mutate(undefined, whenAccepted(save))}>Export</Button>
+        <Button isLoading={download.isPending} onClick={() => download.mutate(undefined, whenAccepted(save))}>
+          Export
+        </Button>
       </PageHeading>
       <Outcome change={download} what="Couldn’t export the templates" />
-      {file && (file.json === undefined ? <Refusal reason="The file is larger than 500 KB." /> : <ImportDialog json={file.json} cancel="Cancel" close={() => setFile(undefined)} />)}
+      {file &&
+        (file.json === undefined ? (
+          <Refusal reason="The file is larger than 500 KB." />
+        ) : (
+          <ImportDialog json={file.json} cancel="Cancel" close={() => setFile(undefined)} />
+        ))}
     </>
   );
 }
@@ -73,7 +85,9 @@ function Groups({ templates, open }: { templates: readonly TemplateView[]; open:
   if (templates.length === 0) return <Empty title="No templates found">Try fewer words.</Empty>;
   const nameOf = ({ id, name, custom }: TemplateView): ReactElement => (
     <span>
-      <button type="button" className="link" onClick={() => open(id)}>{name}</button>{' '}
+      <button type="button" className="link" onClick={() => open(id)}>
+        {name}
+      </button>{' '}
       {custom && <Lozenge appearance="inprogress">Changed</Lozenge>}
     </span>
   );

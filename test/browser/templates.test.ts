@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import { accepted, storyOf } from '../support/story';
+import { addressOf, pageForEach, press } from './page';
+
+const opened = pageForEach();
+
+it('changes a template with a live preview, resets it, and imports it again with a definition', async () => {
+  const { page, sandbox } = opened;
+  const { admin } = storyOf(sandbox);
+  const savedBody = async (): Promise<string | undefined> => accepted(await admin('templates/list')).find(({ custom }) => custom)?.custom?.body;
+  await page.goto(addressOf('settings', sandbox, 'ada'));
+  await page.getByRole('tab', { name: 'Templates' }).click();
+  await press(page, 'Offer');
+  const message = page.getByLabel('Message', { exact: true });
+
+  await message.fill('Please take {{key}}');
+  await page.getByText('The message has the unknown variable {{key}}.').waitFor();
+  await message.fill('Please *take* ');
+  await press(page, 'Insert name');
+  await page.keyboard.type(' today.');
+  await page.getByLabel('Preview with a work item or page').fill('shop-1');
+  for (const name of ['Slack', 'Email']) {
+    await page.getByRole('region', { name }).getByText('Please take SHOP-1 today.').waitFor();
+  }
+  await press(page, 'Save');
+  await page.getByText('Who changed this template').click();
+  await page.getByText('Ada Brook').waitFor();
+  expect(await savedBody()).toBe('Please *take* {{name}} today.');
+  const [definition] = accepted(await admin('definitions/list'));
+  const { json } = accepted(await admin('definitions/export', { id: definition?.id }));
+
+  await press(page, 'Reset to default');
+  await press(page, 'Save');
+  await page.getByRole('button', { name: 'Use this text' }).waitFor();
+  await page.getByText('Not saved yet').waitFor({ state: 'hidden' });
+  expect(await savedBody()).toBeUndefined();
+
+  await page.getByRole('tab', { name: 'Approvals' }).click();
+  await press(page, 'New definition');
+  await page.getByLabel('File (JSON)').setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer: Buffer.from(json) });
+  await page.getByText('Assignments: Offer').waitFor();
+  await press(page, 'Import templates');
+  await page.getByRole('tab', { name: 'Dry run' }).waitFor();
+  expect(await savedBody()).toBe('Please *take* {{name}} today.');
+});

@@ -1,0 +1,72 @@
+import { afterEach, expect, it } from 'vitest';
+import { accepted, openStory, PEOPLE, RETURN_POLICY, type Story, step } from '../support/story';
+import { openWorkStory } from '../support/work-story';
+
+const id = 'assignment.offer';
+const text = { label: 'Neu', body: '*{{name}}* wartet in {{pool}}.', email: { label: 'Arbeit', body: 'Bitte {{name}} annehmen.' } };
+
+let story: Story;
+afterEach(() => story.sandbox.close());
+
+const changedIds = async (): Promise<string[]> => accepted(await story.admin('templates/list')).flatMap((each) => (each.custom ? [each.id] : []));
+
+it('offers work in the site’s words until the template is reset, and records both changes', async () => {
+  const work = await openWorkStory({ members: ['ben', 'dev'] });
+  story = work;
+  accepted(await story.admin('templates/save', { id, text }));
+  await work.report(2);
+  expect(work.read('ben')[0]).toMatch(/^Neu: SHOP-\d Cart is empty\nSHOP-\d wartet in Support\.\n.*\n\[accept\]/);
+  expect(story.mailsTo('dev')[0]?.subject).toContain('Arbeit: SHOP-');
+
+  accepted(await story.admin('templates/save', { id }));
+  await work.report(2);
+  expect(work.read('ben')[1]).toMatch(/^Work offered/);
+  expect(accepted(await story.admin('templates/history', { id })).map((each) => each.text)).toEqual([undefined, text]);
+  expect(accepted(await story.admin('settings/history')).rows).toContainEqual(
+    expect.objectContaining({ by: PEOPLE.ada.accountId, what: 'Template “Assignments: Offer”', after: 'Default' }),
+  );
+});
+
+it('takes templates to another site in the file of a definition, but only on request', async () => {
+  story = await openStory();
+  const definition = { id: await story.define('Launch', [step(['ben'])]) };
+  const plain = accepted(await story.admin('definitions/export', definition));
+  accepted(await story.admin('templates/save', { id, text }));
+  const { json } = accepted(await story.admin('definitions/export', definition));
+  await story.sandbox.close();
+
+  story = await openStory();
+  accepted(await story.admin('definitions/save', { definition: json }));
+  expect(accepted(await story.admin('templates/import', { json: plain.json }))).toEqual([]);
+  expect(accepted(await story.admin('templates/import', { json, isDryRun: true }))).toEqual(['Assignments: Offer']);
+  expect(await changedIds()).toEqual([]);
+
+  accepted(await story.admin('templates/import', { json }));
+  expect(JSON.parse(accepted(await story.admin('templates/export')).json).templates).toEqual({ [id]: text });
+});
+
+it('saves nothing from a faulty text or file, or for a person who is no admin', async () => {
+  story = await openStory();
+  const faulty = { label: 'Closed', body: '{{dew}}' };
+  const fileWith = (more: object): { json: string } => ({ json: JSON.stringify({ baton: 'templates', format: 1, templates: { [id]: text, ...more } }) });
+
+  const answers = [
+    await story.admin('templates/save', { id, text: faulty }),
+    await story.admin('templates/save', { id, text }, 'ben'),
+    await story.admin('templates/import', fileWith({ 'assignment.closed': faulty })),
+    await story.admin('templates/import', fileWith({ other: text })),
+    await story.admin('templates/import', { json: '[]' }),
+  ];
+
+  expect(answers).toMatchObject(['{{dew}}', 'admin', 'assignment.closed', '“other”', 'Baton exported'].map((words) => ({ error: expect.stringContaining(words) })));
+  expect(await changedIds()).toEqual([]);
+});
+
+it('previews a text on a real page, and refuses a subject that does not exist', async () => {
+  story = await openStory();
+  const { messages } = accepted(await story.admin('templates/preview', { id, text, subject: RETURN_POLICY }));
+  expect(messages.map(({ headline }) => headline)).toEqual(['Neu: Return policy', 'Arbeit: Return policy']);
+
+  const subject = { kind: 'work-item', id: 'SHOP-99' };
+  expect(await story.admin('templates/preview', { id, text, subject })).toMatchObject({ ok: false, field: 'subject' });
+});
