@@ -7,7 +7,8 @@ const opened = pageForEach();
 it('changes a template with a live preview, resets it, and imports it again with a definition', async () => {
   const { page, sandbox } = opened;
   const { admin } = storyOf(sandbox);
-  const savedBody = async (): Promise<string | undefined> => accepted(await admin('templates/list')).find(({ custom }) => custom)?.custom?.body;
+  const savedBody = async (): Promise<string | undefined> =>
+    accepted(await admin('templates/list')).find(({ custom }) => custom)?.custom?.body;
   await page.goto(addressOf('settings', sandbox, 'ada'));
   await page.getByRole('tab', { name: 'Templates' }).click();
   await press(page, 'Offer');
@@ -37,7 +38,9 @@ it('changes a template with a live preview, resets it, and imports it again with
 
   await page.getByRole('tab', { name: 'Approvals' }).click();
   await press(page, 'New definition');
-  await page.getByLabel('File (JSON)').setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer: Buffer.from(json) });
+  await page
+    .getByLabel('File (JSON)')
+    .setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer: Buffer.from(json) });
   await page.getByText('Assignments: Offer').waitFor();
   await press(page, 'Import templates');
   await page.getByRole('tab', { name: 'Dry run' }).waitFor();

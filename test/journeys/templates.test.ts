@@ -3,12 +3,17 @@ import { accepted, openStory, PEOPLE, RETURN_POLICY, type Story, step } from '..
 import { openWorkStory } from '../support/work-story';
 
 const id = 'assignment.offer';
-const text = { label: 'Neu', body: '*{{name}}* wartet in {{pool}}.', email: { label: 'Arbeit', body: 'Bitte {{name}} annehmen.' } };
+const text = {
+  label: 'Neu',
+  body: '*{{name}}* wartet in {{pool}}.',
+  email: { label: 'Arbeit', body: 'Bitte {{name}} annehmen.' },
+};
 
 let story: Story;
 afterEach(() => story.sandbox.close());
 
-const changedIds = async (): Promise<string[]> => accepted(await story.admin('templates/list')).flatMap((each) => (each.custom ? [each.id] : []));
+const changedIds = async (): Promise<string[]> =>
+  accepted(await story.admin('templates/list')).flatMap((each) => (each.custom ? [each.id] : []));
 
 it('offers work in the site’s words until the template is reset, and records both changes', async () => {
   const work = await openWorkStory({ members: ['ben', 'dev'] });
@@ -48,7 +53,9 @@ it('takes templates to another site in the file of a definition, but only on req
 it('saves nothing from a faulty text or file, or for a person who is no admin', async () => {
   story = await openStory();
   const faulty = { label: 'Closed', body: '{{dew}}' };
-  const fileWith = (more: object): { json: string } => ({ json: JSON.stringify({ baton: 'templates', format: 1, templates: { [id]: text, ...more } }) });
+  const fileWith = (more: object): { json: string } => ({
+    json: JSON.stringify({ baton: 'templates', format: 1, templates: { [id]: text, ...more } }),
+  });
 
   const answers = [
     await story.admin('templates/save', { id, text: faulty }),
@@ -58,7 +65,11 @@ it('saves nothing from a faulty text or file, or for a person who is no admin', 
     await story.admin('templates/import', { json: '[]' }),
   ];
 
-  expect(answers).toMatchObject(['{{dew}}', 'admin', 'assignment.closed', '“other”', 'Baton exported'].map((words) => ({ error: expect.stringContaining(words) })));
+  expect(answers).toMatchObject(
+    ['{{dew}}', 'admin', 'assignment.closed', '“other”', 'Baton exported'].map((words) => ({
+      error: expect.stringContaining(words),
+    })),
+  );
   expect(await changedIds()).toEqual([]);
 });
 

@@ -42,7 +42,8 @@ describe('an offer', () => {
 
     await story.answer('ben', 'reassign', { reason: 'Ask <!channel>' });
     expect(story.read('ben')[0]).toContain('to @cleo. You stay the assignee');
-    expect(story.read('cleo')[0]).toContain('@ben asks you to take over: “Ask &lt;!channel&gt;”');
+    expect(story.read('cleo')[0]).toContain('@ben asks you to take over: “Ask <!channel>”');
+    expect(story.message('cleo').text).toContain('“Ask &lt;!channel&gt;”');
 
     await story.answer('cleo', 'accept');
     expect(story.read('ben')).toEqual(

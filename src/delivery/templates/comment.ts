@@ -38,9 +38,21 @@ export function drawComment(content: Content, reading: Reading, notified: readon
   }
 
   return document(
-    ...body.map((line) => paragraph(...line.flatMap(inlineOf))),
-    ...bulletList([...facts, ...details].map((parts) => parts.flatMap((part) => inlineOf({ part })))),
+    ...body.map((line) => paragraph(...merged(line.flatMap(inlineOf)))),
+    ...bulletList([...facts, ...details].map((parts) => merged(parts.flatMap((part) => inlineOf({ part }))))),
   );
+}
+
+/** Neighbors with the same marks are one node, as the products' editors write them. */
+function merged(nodes: readonly AdfInline[]): readonly AdfInline[] {
+  const all: AdfInline[] = [];
+  for (const node of nodes) {
+    const last = all.at(-1);
+    const isAlike = last?.type === 'text' && node.type === 'text' && JSON.stringify(last.marks) === JSON.stringify(node.marks);
+    if (isAlike) all[all.length - 1] = { ...last, text: `${last.text}${node.text}` };
+    else all.push(node);
+  }
+  return all;
 }
 
 /** The body in one line, for a comment that stands in for an email. */

@@ -7,7 +7,13 @@ import { createDelivery } from '../../../src/delivery/deliver';
 import type { Snapshot } from '../../../src/delivery/engine';
 import { createNotificationStore } from '../../../src/delivery/store';
 import { createEmailSurface, createSlackSurface, createSubjectSurface } from '../../../src/delivery/surfaces';
-import { type CustomText, hasLabel, hasSubject, type Template, variablesOf } from '../../../src/delivery/templates/catalog';
+import {
+  type CustomText,
+  hasLabel,
+  hasSubject,
+  type Template,
+  variablesOf,
+} from '../../../src/delivery/templates/catalog';
 import { drawComment } from '../../../src/delivery/templates/comment';
 import { lint } from '../../../src/delivery/templates/lint';
 import { drawMail } from '../../../src/delivery/templates/mail';
@@ -44,14 +50,25 @@ function snapshotOf(template: Template, subject: Subject): Snapshot {
     settledReason: () => undefined,
     isAwaited: () => false,
     accountsIn: () => [ADA, BEN],
-    texts: { slack: async (told) => drawSlack(content, told), email: async (told) => drawMail(content, told), comment: (told) => drawComment(content, told) },
+    texts: {
+      slack: async (told) => drawSlack(content, told),
+      email: async (told) => drawMail(content, told),
+      comment: (told) => drawComment(content, told),
+    },
   };
 }
 
 /** Saves the text, delivers the template's example, and returns what the receivers accepted. */
 async function send(template: Template, subject: Subject, after?: CustomText): Promise<Arrived> {
   const clock = fakeClock();
-  const ports = { clock, store: createMemoryStore({ clock }), log: fakeLog(), queue: fakeQueue(), wait: noWait, correlation: 'c' };
+  const ports = {
+    clock,
+    store: createMemoryStore({ clock }),
+    log: fakeLog(),
+    queue: fakeQueue(),
+    wait: noWait,
+    correlation: 'c',
+  };
   await createTemplateStore(ports).save([{ id: template.id, name: template.name, after }], ADA);
   const arrived: Arrived = {};
   const unused = (): Promise<never> => Promise.reject(new Error('not expected'));
@@ -74,12 +91,26 @@ async function send(template: Template, subject: Subject, after?: CustomText): P
     site: async () => ({ mode: 'direct', workspaces: [] }),
     membersIn: unused,
     loadSnapshot: unused,
-    people: { refs: () => [], complete: async () => new Map([[ADA, personInSlack(ADA)], [BEN, personOutsideSlack(BEN)]]) },
+    people: {
+      refs: () => [],
+      complete: async () =>
+        new Map([
+          [ADA, personInSlack(ADA)],
+          [BEN, personOutsideSlack(BEN)],
+        ]),
+    },
     surfaces: {
-      ...createSlackSurface({ connections: { byTeam: async () => connection() }, clientOf: () => ({ post, update: unused, joinChannel: unused }), behavior: async () => DEFAULT_BEHAVIOR }),
+      ...createSlackSurface({
+        connections: { byTeam: async () => connection() },
+        clientOf: () => ({ post, update: unused, joinChannel: unused }),
+        behavior: async () => DEFAULT_BEHAVIOR,
+      }),
       ...createSubjectSurface({ comment, putProperty: unused, apply: unused }),
       email: createEmailSurface({
-        jira: { notify: (_item, _to, mail) => email(mail), emails: async () => new Map([[BEN, 'ben@lighthouse.example']]) },
+        jira: {
+          notify: (_item, _to, mail) => email(mail),
+          emails: async () => new Map([[BEN, 'ben@lighthouse.example']]),
+        },
         mail: { isConfigured: async () => true, send: email },
         subjects: { mention: unused },
       }),
@@ -95,11 +126,13 @@ it('gives each template its own id and name', () => {
 
 describe.each(TEMPLATES)('$id', (template) => {
   const subjects = template.id.startsWith('approval.') ? [workItem(), page()] : [workItem()];
-  const textsIn = ({ slack, email, comment }: Arrived): readonly (string | undefined)[] => template.only === 'comment' ? [comment] : [slack, email];
+  const textsIn = ({ slack, email, comment }: Arrived): readonly (string | undefined)[] =>
+    template.only === 'comment' ? [comment] : [slack, email];
 
   it.each(subjects)('arrives with its default text for a $kind', async (subject) => {
     expect(lint(template, { label: template.label, body: template.body })).toEqual([]);
-    const fixedWords = template.body.replace(/\{\{[#^](\w+)\}\}.*?\{\{\/\1\}\}|\{\{\w+\}\}/gs, ' ').match(/\p{L}+/gu) ?? [];
+    const fixedWords =
+      template.body.replace(/\{\{[#^](\w+)\}\}.*?\{\{\/\1\}\}|\{\{\w+\}\}/gs, ' ').match(/\p{L}+/gu) ?? [];
     const named = hasLabel(template) && hasSubject(template) ? [subject.title] : [];
 
     for (const text of textsIn(await send(template, subject))) {
@@ -110,7 +143,10 @@ describe.each(TEMPLATES)('$id', (template) => {
 
   it.each(subjects)('arrives with a changed text that has every variable for a $kind', async (subject) => {
     const names = variablesOf(template).flatMap(({ name, isFlag }) => (isFlag ? [] : [name]));
-    const changed = { label: 'Hinweis', body: `*Bitte lesen* ${names.map((name) => `${name}({{${name}}})`).join(' ')}` };
+    const changed = {
+      label: 'Hinweis',
+      body: `*Bitte lesen* ${names.map((name) => `${name}({{${name}}})`).join(' ')}`,
+    };
     expect(lint(template, changed)).toEqual([]);
 
     for (const text of textsIn(await send(template, subject, changed))) {
