@@ -144,12 +144,12 @@ describe('an offer', () => {
     expect(story.read('cleo')).toEqual(['Closed: SHOP-3\nThis work item is now restricted.\n[open]']);
   });
 
-  it('does not say where the work item moved', async () => {
+  it('says where the work item moved', async () => {
     await reported();
     await story.moveToProject('SHOP-3', ADA, 'WARE');
     await story.settle(1);
 
-    expect(story.read('ben')).toEqual(['Offer ended: SHOP-3\nThis work item moved to another space.\n']);
+    expect(story.read('ben')).toEqual(['Offer ended: SHOP-3\nThis work item moved to WARE.\n']);
   });
 
   it.each([1, 5])('checks access again if Slack delays the message of %i', async (count) => {

@@ -128,8 +128,10 @@ function shownIn(row: Notification, assignment: Assignment, statement: WorkConte
   if (row.hidden && row.recipient !== undefined) return aboutHidden(assignment, statement);
   const title = statement.template.label;
   const hasEnded = isRequest(row) && statement.buttons === undefined;
-  if (hasEnded && row.subjectKey !== assignment.item.key)
-    return { ...workCatalog.say('moved', { title }), about: row.subjectKey };
+  if (hasEnded && row.subjectKey !== assignment.item.key) {
+    const space = row.recipient === undefined ? undefined : spaceKeyOf(assignment.item);
+    return { ...workCatalog.say('moved', { title, space }), about: row.subjectKey };
+  }
   if (!row.hidden) return content;
   // A channel keeps the buttons, because the person asked there has no other message.
   return { ...content, ...(hasEnded ? workCatalog.say('restricted', { title }) : statement), about: row.subjectKey };

@@ -48,7 +48,8 @@ function merged(nodes: readonly AdfInline[]): readonly AdfInline[] {
   const all: AdfInline[] = [];
   for (const node of nodes) {
     const last = all.at(-1);
-    const isAlike = last?.type === 'text' && node.type === 'text' && JSON.stringify(last.marks) === JSON.stringify(node.marks);
+    const isAlike =
+      last?.type === 'text' && node.type === 'text' && JSON.stringify(last.marks) === JSON.stringify(node.marks);
     if (isAlike) all[all.length - 1] = { ...last, text: `${last.text}${node.text}` };
     else all.push(node);
   }

@@ -271,7 +271,7 @@ describe('work items', () => {
     await desk.after(desk.jira.move(id, 'WARE', EVA));
 
     expect([desk.asked(id), desk.load('ana')]).toEqual(['chloe', 0]);
-    expect(desk.told('ana')).toEqual([expect.stringContaining('moved to')]);
+    expect(desk.told('ana')).toEqual([expect.stringContaining('moved to WARE')]);
     expect(desk.audit(id).flatMap(({ key }) => key ?? [])).toEqual(['SHOP-3', 'WARE-1']);
   });
 });

@@ -4,8 +4,10 @@ import { type ChangeEvent, type ReactElement, useRef, useState } from 'react';
 import type { TemplateView } from '../../../../../src/app/contract';
 import { useAnswer, useChange, whenAccepted } from '../../api';
 import { PageHeading } from '../../frame/page-heading';
+import { count } from '../../ui/duration';
 import { Answered, Empty, Outcome, Refusal } from '../../ui/feedback';
 import { readFile } from '../../ui/file-text';
+import { Fold } from '../../ui/fold';
 import { saveFile } from '../../ui/save-file';
 import { Table } from '../../ui/table';
 import { TextField } from '../../ui/text-field';
@@ -30,15 +32,17 @@ export function Templates(): ReactElement {
         <TextField label="Search by name, reader or text" isCompact value={search} onChange={setSearch} />
       </div>
       <Answered query={list} what="the templates">
-        {(all) => <Groups templates={all.filter((each) => matches(each, search))} open={open} />}
+        {(all) => (
+          <Groups templates={all.filter((each) => matches(each, search))} isSearch={search !== ''} open={open} />
+        )}
       </Answered>
     </>
   );
 }
 
-function matches({ group, name, reader, custom, standard }: TemplateView, search: string): boolean {
-  const { label, body } = custom ?? standard;
-  const words = [group, name, reader, label, body].join(' ').replaceAll('’', "'").toLowerCase();
+function matches({ group, name, reader, title, custom, standard }: TemplateView, search: string): boolean {
+  const { body } = custom ?? standard;
+  const words = [group, name, reader, title, body].join(' ').replaceAll('’', "'").toLowerCase();
   return search
     .replaceAll('’', "'")
     .toLowerCase()
@@ -81,8 +85,33 @@ function Heading(): ReactElement {
   );
 }
 
-function Groups({ templates, open }: { templates: readonly TemplateView[]; open: (id: string) => void }): ReactElement {
+type ListProps = { templates: readonly TemplateView[]; open: (id: string) => void };
+
+function Groups({ templates, isSearch, open }: ListProps & { isSearch: boolean }): ReactElement {
   if (templates.length === 0) return <Empty title="No templates found">Try fewer words.</Empty>;
+  const isFolded = ({ only, custom }: TemplateView): boolean => only === 'slack' && custom === undefined && !isSearch;
+  return (
+    <>
+      {[...new Set(templates.map(({ group }) => group))].map((group) => {
+        const all = templates.filter((each) => each.group === group);
+        const folded = all.filter(isFolded);
+        return (
+          <section key={group} className={styles.group} aria-label={group}>
+            <h2>{group}</h2>
+            <List templates={all.filter((each) => !isFolded(each))} open={open} />
+            {folded.length === 0 ? null : (
+              <Fold title="Updates in Slack" note={`${count(folded.length, 'template')} for what a message says later`}>
+                <List templates={folded} open={open} />
+              </Fold>
+            )}
+          </section>
+        );
+      })}
+    </>
+  );
+}
+
+function List({ templates, open }: ListProps): ReactElement {
   const nameOf = ({ id, name, custom }: TemplateView): ReactElement => (
     <span>
       <button type="button" className="link" onClick={() => open(id)}>
@@ -92,21 +121,14 @@ function Groups({ templates, open }: { templates: readonly TemplateView[]; open:
     </span>
   );
   return (
-    <>
-      {[...new Set(templates.map(({ group }) => group))].map((group) => (
-        <section key={group} className={styles.group} aria-label={group}>
-          <h2>{group}</h2>
-          <Table
-            rows={templates.filter((each) => each.group === group)}
-            keyOf={({ id }) => id}
-            columns={[
-              { title: 'Message', cell: nameOf },
-              { title: 'Reader', cell: ({ reader }) => reader },
-              { title: 'Title', cell: ({ title }) => title },
-            ]}
-          />
-        </section>
-      ))}
-    </>
+    <Table
+      rows={templates}
+      keyOf={({ id }) => id}
+      columns={[
+        { title: 'Message', cell: nameOf },
+        { title: 'Reader', cell: ({ reader }) => reader },
+        { title: 'Title', cell: ({ title }) => title },
+      ]}
+    />
   );
 }
