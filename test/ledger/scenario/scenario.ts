@@ -178,6 +178,8 @@ export async function runScenario({ definition, asks, outsider, failures, seed }
   async function click({ rows }: Parts, { row: key, at }: SentMessage) {
     const row = await rows.load(key);
     if (row === undefined || row.slack?.posted !== undefined) return;
+    // The bridge refuses clicks on a message that Slack no longer lets Baton change.
+    if (row.lost?.some(({ ts }) => ts === at.posted?.ts)) return;
     // Removes the reason for an additional email from the row.
     if ('fallback' in row.progress || 'reason' in row.progress) outside.unseen.add(key);
     await rows.replace(healed(row, at));
