@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import { actionIdsIn, type ElementRef, findElement, type PlacedElement } from './blocks';
 import type { InteractionOutcome, SignedRequest, SlackMessage } from './model';
 import type { Payloads } from './payloads';
@@ -28,8 +29,19 @@ export function createClicks({ store, sender, payloads }: Deps) {
   };
 }
 
-function elementOf({ ts, blocks }: SlackMessage, named: ElementRef): PlacedElement {
-  const found = findElement(blocks, named);
+function elementOf({ ts, blocks }: SlackMessage, named: ElementRef): PlacedElement & { value?: string } {
+  const found = findElement(blocks, named) ?? inMenu(blocks, named);
   if (found !== undefined) return found;
   throw new Error(`message ${ts} has no button ${named.actionId}; its buttons: ${actionIdsIn(blocks)}`);
+}
+
+const menu = z.object({ options: z.array(z.object({ value: z.string() })) });
+
+/** Scripts name an action by its id, whether Baton shows it as a button or in its overflow menu. */
+function inMenu(blocks: SlackMessage['blocks'], named: ElementRef): (PlacedElement & { value: string }) | undefined {
+  const placed = findElement(blocks, { ...named, actionId: 'more' });
+  const option = menu
+    .safeParse(placed?.element)
+    .data?.options.find(({ value }) => value.startsWith(`${named.actionId} `));
+  return placed && option && { ...placed, value: option.value };
 }
