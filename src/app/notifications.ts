@@ -15,7 +15,7 @@ import type { Notifier } from '../delivery/engine';
 import { createRedirect } from '../delivery/redirect';
 import { withSlackCopies } from '../delivery/slack-copies';
 import type { NotificationStore } from '../delivery/store';
-import { createEmailSurface, createSlackSurface, createSubjectSurface } from '../delivery/surfaces';
+import { createEmailSurface, createLinkTo, createSlackSurface, createSubjectSurface } from '../delivery/surfaces';
 import { createRelay } from '../ledger/relay';
 import type { MailApi } from '../mail/mail-api';
 import type { Directory } from '../people/directory';
@@ -61,7 +61,8 @@ export function createNotifications(ports: Ports, parts: Parts) {
   const { approvals, subjects, access, storedOn, upkeep } = engine;
 
   const textsOf = createTexts({
-    remarkOn: remarks.toldWith,
+    directory,
+    commentsOf: remarks.commentsIn,
     linkFor: createLinks({ key: linkKey.load, pageUrl: () => ports.webTriggerUrl('external-approval') }),
     approvalsOf: async (subject) => (await storedOn(subject)).map(({ state }) => state),
   });
@@ -88,6 +89,7 @@ export function createNotifications(ports: Ports, parts: Parts) {
     pauses: pausesOf(pacing),
     access,
     loadSnapshot: async (record) => engineOf(notifiers, record)?.notifier.snapshot(record),
+    linkTo: createLinkTo({ connections, clientOf }),
     membersIn: createMembership({ connections, clientOf }),
     surfaces: {
       ...createSlackSurface({ connections, clientOf, behavior: async () => (await connections.all()).settings }),

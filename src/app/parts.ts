@@ -4,7 +4,7 @@ import { inboxIn } from '../delivery/core/inbox';
 import type { Notification } from '../delivery/core/model';
 import { createNotificationStore } from '../delivery/store';
 import type { Ports } from '../ports';
-import type { AccountId, PersonId, SlackTeamId } from '../shared/brand';
+import { type AccountId, isExternal, type PersonId, type SlackTeamId } from '../shared/brand';
 import { lazily, onDemand } from '../shared/lazily';
 import type { Bridge } from '../slack/bridge';
 import { createTargets } from '../slack/clicks/target';
@@ -62,7 +62,15 @@ export function createParts(ports: Ports, given: Given) {
 
   const { approvals } = engine;
   const engines = [
-    createApprovalsInSlack({ clock, approvals, inboxOf, commentsOf: remarks.commentsIn }),
+    createApprovalsInSlack({
+      clock,
+      approvals,
+      inboxOf,
+      commentsOf: remarks.commentsIn,
+      accountOf: people.trust.accountOf,
+      isActive: async (account) => (await people.resolvePerson(account)).active,
+      mayOpen: async (subject, who) => !isExternal(who) && (await engine.access.accessOf(subject, who)) === 'yes',
+    }),
     ...createWorkInSlack(ports, { engine, people, rows, routing }),
     onCall.inSlack,
   ];

@@ -1,7 +1,6 @@
-import type { Approval, Step } from '../approvals/core/model';
+import type { Step } from '../approvals/core/model';
 import { readComments } from '../approvals/history';
-import { changeRequestIn, type DecidedApprover, decisionInNotice } from '../approvals/notify/topics';
-import type { Notification } from '../delivery/core/model';
+import { changeRequestIn } from '../approvals/notify/topics';
 import { createAudit } from '../ledger/audit';
 import type { Ports } from '../ports';
 import type { ApprovalId } from '../shared/brand';
@@ -18,16 +17,12 @@ export function createRemarks(ports: Pick<Ports, 'store'>, { approvals }: Pick<E
   }
 
   /** The comment of the approver who asked for changes. */
-  const changesAsked = (id: ApprovalId, step: Step | undefined) => writtenWith(id, changeRequestIn(step));
-
-  /** The comment for a notice about a decision. */
-  const toldWith = (approval: Approval, row: Notification) => writtenWith(approval.id, decisionInNotice(approval, row));
-
-  async function writtenWith(id: ApprovalId, decided: DecidedApprover | undefined): Promise<string | undefined> {
+  async function changesAsked(id: ApprovalId, step: Step | undefined): Promise<string | undefined> {
+    const decided = changeRequestIn(step);
     return decided?.decision.commented === true ? (await commentsIn(id)).get(decided.decision.sequence) : undefined;
   }
 
-  return { commentsIn, changesAsked, toldWith };
+  return { commentsIn, changesAsked };
 }
 
 export type Remarks = ReturnType<typeof createRemarks>;

@@ -22,6 +22,7 @@ import {
   openChannelRequests,
   placed,
   threaded,
+  threadOf,
   unknownMembers,
   wayFor,
   withAudience,
@@ -32,6 +33,7 @@ import { addressed } from './core/progress';
 import { createRowDelivery, type Deps as RowDeps } from './deliver-row';
 import { inTasks } from './due';
 import type { Snapshot } from './engine';
+import { replaceEarlier } from './replace-earlier';
 import { notificationKey } from './store';
 import { WORDING, wordingIn } from './templates/store';
 
@@ -43,6 +45,8 @@ export type Deps = RowDeps & {
   site: () => Promise<Site>;
   preferences: Pick<PreferenceStore, 'refs' | 'quietOf'>;
   pauses: Pauses;
+  /** The link to a row's message in Slack. */
+  linkTo: (row: Notification) => Promise<string>;
   /** Which of these users are in the channel, as far as Slack says. */
   membersIn: (place: ChannelMessage, users: readonly SlackUserId[]) => Promise<ReadonlySet<SlackUserId>>;
   people: {
@@ -128,6 +132,9 @@ export function createBatchDelivery(deps: Deps) {
       const told = await inParallel(AT_ONCE, [...others, ...outcomes], (each) =>
         deliverOne(each, { ...batch, existing }),
       );
+      const fresh = told.flatMap((row) => (row?.kind === 'reminder' && !stored(row)?.slack?.posted ? [row] : []));
+      const replaced = await inParallel(AT_ONCE, fresh, (row) => replaceEarlier(deps, row));
+      for (const { key } of replaced.flat()) retries.set(key, clock.now());
       const notices = await missingAccessNotices(deps, snapshot, told);
       if (notices.length > 0) await deliverBatch(snapshot, notices, { mayCreate: true });
     } finally {
@@ -144,9 +151,7 @@ export function createBatchDelivery(deps: Deps) {
       prefer,
       ids: snapshot.accountsIn(all.filter((each) => preferOf(each) === prefer)),
     }));
-    const related = all.flatMap((each): Planned[] =>
-      each.kind === 'channel-outcome' ? [{ ...each, kind: 'channel-request' }] : [],
-    );
+    const related = all.flatMap((each): Planned[] => (each.kind === 'channel-outcome' ? [threadOf(each)] : []));
     const values = await store.getMany(
       eachOnce([
         ...rows.refsTo(record, [...all, ...channelRequestsFor(snapshot, all), ...related]),
@@ -269,7 +274,7 @@ function addressing(
   const audienceIn = (request: Planned) => audiences.get(notificationKey(snapshot.record, request));
   const way = wayFor(snapshot, each, site);
   if (each.kind === 'channel-request') return (row, at) => withAudience(placed(row, way, at), audienceIn(each));
-  if (each.kind === 'channel-outcome') return (row) => threaded(row, existing({ ...each, kind: 'channel-request' }));
+  if (each.kind === 'channel-outcome') return (row) => threaded(row, existing(threadOf(each)));
 
   const [account] = accountsIn([each.recipient]);
   const person = account === undefined ? undefined : peopleFor(each).get(account);

@@ -5,6 +5,7 @@ import { isInChannel, openChannelOutcomes, openChannelRequests, placed, wayFor }
 import type { Site } from './core/delivery';
 import type { Notification, Planned } from './core/model';
 import { mayNeedUpdate } from './core/progress';
+import { replacementOf } from './core/replaced';
 import { newNotification } from './core/settled';
 import { type Deps as BatchDeps, createBatchDelivery } from './deliver-batch';
 import { createDirectFallback } from './direct-fallback';
@@ -44,7 +45,7 @@ export function createDelivery(deps: Deps) {
     const existing = rows.existing(record, await store.getMany(rows.refsTo(record, all)));
     return all.filter((each) => {
       const row = existing(each);
-      return row !== undefined && mayNeedUpdate(row);
+      return row !== undefined && mayNeedUpdate(row) && replacementOf(row) === undefined;
     });
   }
 

@@ -56,6 +56,8 @@ const data = z.object({
   astray: z.optional(z.literal(true)),
   former: z.optional(z.array(direct)),
   lost: z.optional(z.array(posted)),
+  asking: z.optional(z.number()),
+  replaced: z.optional(z.object({ ts: z.string(), by: z.string() })),
   audience: z.optional(z.object({ members: accounts, others: accounts })),
   shown: z.number(),
   wanted: z.number(),

@@ -33,11 +33,8 @@ const THREAD_WAIT_MS = 15_000;
 
 /** Does not name the subject, which this reader may not be allowed to see. */
 const NOT_FOR_YOU: Message = {
-  text: 'Not for you: Baton sent this to you by mistake',
-  blocks: [
-    header('Not for you'),
-    section('Baton sent this to you by mistake. The person who was meant is told instead, so there is nothing to do.'),
-  ],
+  text: 'Sent by mistake. Please ignore this message.',
+  blocks: [header('Sent by mistake'), section('Please ignore this message.')],
 };
 
 /** Direct messages and channel messages in Slack. */
@@ -74,6 +71,17 @@ export function createSlackSurface({
       const { team, posted } = postedOf(row);
       await (await clientFor(team)).update(posted, NOT_FOR_YOU);
     },
+  };
+}
+
+export function createLinkTo(deps: {
+  connections: Pick<Connections, 'byTeam'>;
+  clientOf: (connection: Connection) => Pick<SlackClient, 'permalink'>;
+}): (row: Notification) => Promise<string> {
+  const clientFor = createClientFor(deps);
+  return async (row) => {
+    const { team, posted } = postedOf(row);
+    return (await clientFor(team)).permalink(posted);
   };
 }
 

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import {
   type ContentPolicy,
+  EXCERPT_CHARS,
   type Fingerprint,
   PASSAGE_HASH_CHARS,
   type PartFingerprint,
@@ -8,7 +9,6 @@ import {
 } from './core/model';
 
 const DEFAULT_PARTS = ['summary', 'description', 'title', 'body'];
-const EXCERPT_CHARS = 200;
 
 /**
  * Covers the parts that the policy names. An empty part counts as missing. Without `formatted`, it compares with older

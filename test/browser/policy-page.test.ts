@@ -12,6 +12,7 @@ it('plays the policy story: changes requested, page edited, submitted again and 
   await page.getByRole('button', { name: 'Approvals' }).click();
   await startApproval(byline, 'Policy page');
 
+  await slackOf('Ben Castle').getByLabel('More actions').click();
   await slackOf('Ben Castle')
     .getByRole('button', { name: /^Request changes/ })
     .click();
@@ -36,7 +37,7 @@ it('plays the policy story: changes requested, page edited, submitted again and 
   await expect.poll(() => stepsDone.count(), { timeout: 10_000 }).toBe(5);
   await page.getByRole('button', { name: '+1 h' }).click();
   await page.getByRole('button', { name: 'Remove label approved' }).waitFor();
-  await page.getByText('Policy page: approved. Asked by Ada Brook.', { exact: false }).waitFor();
+  await page.getByText('Policy page: approved. Requested by Ada Brook.', { exact: false }).waitFor();
   expect(sandbox.confluence.page('50001')).toMatchObject({ version: 2, labels: ['policy', 'customers', 'approved'] });
 });
 

@@ -18,13 +18,13 @@ it('plays the release story from the panel through Slack to the comment in Jira,
     .getByRole('button', { name: /^Approve/ })
     .click();
   await slackOf('Ben Castle').getByText('You approved').first().waitFor();
-  await slackOf('Cleo Dale').getByText('1 of 2 approved').first().waitFor();
+  await slackOf('Cleo Dale').getByText('1 of 2 approvals').first().waitFor();
   await slackOf('Cleo Dale')
     .getByRole('button', { name: /^Approve/ })
     .click();
 
   for (const name of ['Ben Castle', 'Cleo Dale']) {
-    await slackOf(name).getByText('2 of 2 approved').first().waitFor();
+    await slackOf(name).getByText('Approved: SHOP-1').first().waitFor();
     expect(
       await slackOf(name)
         .getByRole('button', { name: /^(Approve|Reject)/ })
@@ -70,7 +70,7 @@ it('starts and cancels an approval with the keyboard alone', async () => {
   await panel().getByRole('button', { name: 'Cancel approval' }).press('Enter');
   await panel().getByRole('dialog').getByRole('button', { name: 'Cancel approval' }).press('Enter');
 
-  await slackOf('Cleo Dale').getByText('Cancelled: Release approval').first().waitFor();
+  await slackOf('Cleo Dale').getByText('Cancelled: SHOP-1').first().waitFor();
 });
 
 it('shows why an approver gets an email, and fits the start dialog on a laptop', async () => {

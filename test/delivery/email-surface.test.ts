@@ -59,7 +59,7 @@ it('emails about a work item through Jira', async () => {
     {
       path: ['rest', 'api', '3', 'issue', '10001', 'notify'],
       body: {
-        subject: 'Approval requested: Change approval for OPS-1 Open the new bridge',
+        subject: 'Approval requested: OPS-1 Open the new bridge',
         to: { users: [{ accountId: BEN }], watchers: false },
       },
     },
@@ -100,9 +100,7 @@ it('emails about a page through the mail service', async () => {
 
   await email(tellingOf(page()));
 
-  expect(sent).toMatchObject([
-    { to: 'ben@lighthouse.example', subject: 'Approval requested: Change approval for Travel policy' },
-  ]);
+  expect(sent).toMatchObject([{ to: 'ben@lighthouse.example', subject: 'Approval requested: Travel policy' }]);
   expect(sent[0]?.text).toContain('https://lighthouse.example/wiki/spaces/HR/pages/20001');
   expect(mentions).toEqual([]);
 });
@@ -123,7 +121,7 @@ it.each([
   await email(telling);
 
   expect(mentions).toEqual([
-    [page(), BEN, expect.stringContaining('rita asks for your approval'), { marker: telling.row.key, mayExist }],
+    [page(), BEN, expect.stringContaining('rita needs your approval'), { marker: telling.row.key, mayExist }],
   ]);
 });
 

@@ -35,6 +35,7 @@ async function given(personOf = personInSlack, loadSnapshot?: () => Promise<Snap
   const writeComment = async (_subject: unknown, text: unknown) => void sent.push(`comment: ${JSON.stringify(text)}`);
   const rows = createNotificationStore(store);
   const delivery = createDelivery({
+    linkTo: async ({ key }) => `https://slack.example/${key}`,
     clock,
     store,
     rows,

@@ -93,6 +93,7 @@ export function givenMessenger({
     await answers[surface]?.(telling, calls.filter((each) => each.startsWith(surface)).length);
   };
   const delivery = createDelivery({
+    linkTo: async ({ key }) => `https://slack.example/${key}`,
     clock,
     log,
     queue,
@@ -162,7 +163,8 @@ export const inDelivery = ({ approval, sequence }: Snapshot) => toSnapshot(appro
 /** With the real texts of an approval without comments. */
 export const snapshotWithTexts = (approval: Approval) => toSnapshot(approval, 2, textsOf(approval, 2));
 const textsOf = createTexts({
-  remarkOn: async () => undefined,
+  directory: { find: async () => new Map() },
+  commentsOf: async () => new Map(),
   linkFor: async ({ row }, recipient) => ({ url: `https://hook.example/page?t=${row.key}-${recipient}`, until: START }),
   approvalsOf: async () => [],
 });

@@ -7,6 +7,7 @@ import { workspace } from '../sandbox/slack/given-slack';
 import { connection, givenTwin } from '../slack/connections/given-connections';
 import { BEN, CLEO, notification } from '../support/builders';
 import { approvalOf, peopleOf } from '../support/running-approvals';
+import { wordsOf } from '../support/slack-reading';
 import { snapshotWithTexts } from './messenger';
 
 const SCOPES = ['chat:write', 'channels:read', 'channels:join'];
@@ -103,6 +104,6 @@ describe('a request in a channel', () => {
 
     const { conversations } = slack.open({ team: 'T1', user: 'UADA' });
     const message = conversations.flatMap(({ messages }) => messages).find(({ ts }) => ts === posted?.ts);
-    expect(JSON.stringify(message?.blocks)).toContain('Waiting for Ben Castle, <@U-cleo>');
+    expect(message && wordsOf(message)).toContain('Waiting for Ben Castle and <@U-cleo>');
   });
 });

@@ -15,7 +15,8 @@ function given(...states: readonly (readonly Approval[])[]) {
   const surface = createSubjectSurface({ comment: write, putProperty: write, apply: write });
   let reads = 0;
   const textsOf = createTexts({
-    remarkOn: async () => undefined,
+    directory: { find: async () => new Map() },
+    commentsOf: async () => new Map(),
     linkFor: () => Promise.reject(new Error('no email is sent')),
     async approvalsOf() {
       reads += 1;

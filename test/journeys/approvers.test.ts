@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { choicesOf, wordsOf } from '../support/slack-reading';
-import { openStory, PEOPLE, type Story, step } from '../support/story';
+import { openStory, PEOPLE, SHOP_1_NAME, type Story, step } from '../support/story';
 
 const { ben, cleo, dev } = PEOPLE;
 const RELEASE_MANAGERS = { id: '3a5e0a52-6f35-4b2e-9d0c-1c6f9f2d7a01', name: 'release-managers' };
@@ -50,13 +50,13 @@ it('asks the people in a field, and asks again when the field changes', async ()
   await story.define('By field', [step([], { asks: { type: 'field', field: APPROVERS_FIELD } })]);
   await story.start('By field');
   expect((await story.approval()).steps[0]?.deadlock).toBeTruthy();
-  expect(story.headlines('ada')).toEqual(['Approval is stuck: By field']);
+  expect(story.headlines('ada')).toEqual([`Approval stuck: ${SHOP_1_NAME}`]);
 
   await fillIn(story, ben);
   expect(choicesOf(story.message('ben'))).toEqual(['approve', 'reject']);
   await fillIn(story, cleo);
 
-  expect(wordsOf(story.message('ben'))).toContain('No longer asked');
+  expect(wordsOf(story.message('ben'))).toContain('no longer an approver');
   expect(choicesOf(story.message('ben'))).toEqual([]);
   expect(await story.decide('ben', 'approve')).toMatchObject({ ok: false });
   expect(await story.decide('cleo', 'approve')).toMatchObject({ ok: true, value: { state: 'approved' } });
@@ -70,8 +70,8 @@ it('never lets requesters approve their own request, and waits for an administra
 
   expect(await story.decide('ben', 'approve')).toMatchObject({ ok: false });
   expect([story.headlines('ben'), story.headlines('ada')]).toEqual([
-    ['Approval is stuck: Own request'],
-    ['Approval is stuck: Own request'],
+    [`Approval stuck: ${SHOP_1_NAME}`],
+    [`Approval stuck: ${SHOP_1_NAME}`],
   ]);
   expect(await story.admin('approvals/attention')).toMatchObject({ value: [{ definitionName: 'Own request' }] });
   const reason = 'Ben asks himself';

@@ -69,5 +69,7 @@ it('stops two definitions that start each other and notifies their owner', async
   }
 
   expect((await story.panel()).approvals.map(({ definitionName }) => definitionName)).toEqual(['Back', 'There']);
-  expect(story.messages('ada').map(({ text }) => text)).toContainEqual(expect.stringContaining('Not started again'));
+  expect(story.messages('ada').map(({ text }) => text)).toContainEqual(
+    expect.stringContaining('Automatic start stopped'),
+  );
 });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
 import { choicesOf, wordsOf } from '../support/slack-reading';
-import { accepted, openStory, PEOPLE, RELEASES, type Story, step, TEAM } from '../support/story';
+import { accepted, openStory, PEOPLE, RELEASES, SHOP_1_NAME, type Story, step, TEAM } from '../support/story';
 
 const { ada, ben, cleo } = PEOPLE;
 /** Ben is a member and Cleo is not. */
@@ -44,7 +44,7 @@ async function press(story: Story, channel: string, user: string, actionId = 'ap
 
 it('asks and decides in the channel and announces the outcome in the thread', async () => {
   const story = await askIn(RELEASES);
-  expect(wordsOf(requestIn(story, RELEASES))).toContain(`Waiting for <@${ben.slack}>, <@${cleo.slack}>`);
+  expect(wordsOf(requestIn(story, RELEASES))).toContain(`Waiting for <@${ben.slack}> and <@${cleo.slack}>`);
 
   expect(await press(story, RELEASES, ben.slack)).toBe(`You approved SHOP-1. Next: <@${cleo.slack}>.`);
   expect(await press(story, RELEASES, ben.slack)).toContain('Your decision was recorded');
@@ -52,21 +52,22 @@ it('asks and decides in the channel and announces the outcome in the thread', as
   expect(await story.inbox('cleo')).toHaveLength(1);
   expect(await press(story, RELEASES, cleo.slack)).toContain('The approval is complete.');
 
-  const [request, reply, ...others] = postsIn(story, RELEASES);
+  const [request, progress, reply, ...others] = postsIn(story, RELEASES);
   expect(choicesOf(requestIn(story, RELEASES))).toEqual([]);
-  expect(reply).toMatchObject({ threadTs: request?.ts, text: expect.stringContaining('Approved: Ship it') });
+  expect(reply).toMatchObject({ threadTs: request?.ts, text: 'Approved by Ben Castle and Cleo Dale.' });
+  expect(progress).toMatchObject({ threadTs: request?.ts, text: 'Ben Castle approved. 1 of 2 approvals.' });
   expect([...others, ...story.requests('ben').filter(({ channel }) => channel !== RELEASES)]).toEqual([]);
 });
 
 it('sends a direct message to an approver who is not in the channel', async () => {
   const story = await askIn(SHOP_FLOOR);
 
-  expect(wordsOf(requestIn(story, SHOP_FLOOR))).toContain(`Waiting for <@${ben.slack}>, Cleo Dale`);
+  expect(wordsOf(requestIn(story, SHOP_FLOOR))).toContain(`Waiting for <@${ben.slack}> and Cleo Dale`);
   await story.press('cleo', 'approve');
   await press(story, SHOP_FLOOR, ben.slack);
 
-  expect(wordsOf(requestIn(story, SHOP_FLOOR))).toContain('Approved: Ship it');
-  expect(wordsOf(story.message('cleo'))).toContain('Approved: Ship it');
+  expect(wordsOf(requestIn(story, SHOP_FLOOR))).toContain(`Approved: ${SHOP_1_NAME}`);
+  expect(wordsOf(story.message('cleo'))).toContain(`Approved: ${SHOP_1_NAME}`);
   const requests = (await story.history()).filter(({ kind }) => kind === 'request');
   expect(requests.map(({ surface, status }) => [surface, status]).sort()).toEqual([
     ['slack-channel', 'suppressed'],

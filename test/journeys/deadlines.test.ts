@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { choicesOf, wordsOf } from '../support/slack-reading';
-import { openStory, PEOPLE, type Story, step } from '../support/story';
+import { openStory, PEOPLE, SHOP_1_NAME, type Story, step } from '../support/story';
 
 const HOUR_MS = 3_600_000;
 
@@ -13,7 +13,7 @@ async function openApproval(deadline: object, terms: object = {}): Promise<Story
 
 it('shows the deadline and reminds only those who have not decided', async () => {
   const story = await openApproval({ dueInMinutes: 240, remindBeforeMinutes: [60] });
-  expect(wordsOf(story.message('ben'))).toContain('Due <!date^');
+  expect(wordsOf(story.message('ben'))).toContain('by <!date^');
   expect((await story.approval()).steps[0]?.dueAt).toBe(story.sandbox.clock.now() + 4 * HOUR_MS);
   await story.decide('ben', 'approve');
 
@@ -21,7 +21,7 @@ it('shows the deadline and reminds only those who have not decided', async () =>
   expect(story.messages('cleo')).toHaveLength(1);
   await story.settle(20);
 
-  expect(story.headlines('cleo')).toEqual(['Approval requested: On time', 'Reminder: On time']);
+  expect(story.headlines('cleo')).toEqual([`Replaced: ${SHOP_1_NAME}`, `Approval still needed: ${SHOP_1_NAME}`]);
   expect(story.messages('ben')).toHaveLength(1);
 });
 
@@ -40,9 +40,9 @@ it('escalates to a person whose decision closes the step', async () => {
 });
 
 it.each([
-  ['expire', 'expired', 'Expired: On time'],
-  ['approve', 'approved', 'Approved: On time'],
-  ['reject', 'rejected', 'Rejected: On time'],
+  ['expire', 'expired', `Expired: ${SHOP_1_NAME}`],
+  ['approve', 'approved', `Approved: ${SHOP_1_NAME}`],
+  ['reject', 'rejected', `Rejected: ${SHOP_1_NAME}`],
 ])('ends the approval at the deadline as the definition says: %s', async (onExpiry, state, headline) => {
   const story = await openApproval({ dueInMinutes: 60, onExpiry });
 
@@ -81,7 +81,7 @@ it('reopens the approval when the last decision is taken back within the grace p
 
   expect(choicesOf(story.message('ben'))).toEqual(['approve', 'reject']);
   expect(story.comments()).toEqual([]);
-  expect(story.headlines('ada').at(-1)).toContain('Pending again');
+  expect(story.headlines('ada').at(-1)).toContain('Approval reopened');
   await story.decide('ben', 'approve');
   await story.settle(11);
   expect(await story.withdraw('ben')).toMatchObject({ ok: false });
@@ -103,7 +103,7 @@ it('requests a renewal before an approval lapses', async () => {
 
   expect(await states()).toEqual(['pending', 'lapsed']);
   expect(story.headlines('ada')).toEqual(
-    expect.arrayContaining(['Approval ends soon: Valid for days', 'Approval has ended: Valid for days']),
+    expect.arrayContaining([`Renewal started: ${SHOP_1_NAME}`, `No longer valid: ${SHOP_1_NAME}`]),
   );
   expect(story.property()).toMatchObject({ states: ['pending', 'lapsed'], approved: [] });
 });

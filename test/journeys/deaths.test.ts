@@ -3,7 +3,16 @@ import { z } from 'zod';
 import type { Fault } from '../../sandbox/faults';
 import type { ScheduleView } from '../../src/app/contract';
 import { choicesOf, wordsOf } from '../support/slack-reading';
-import { accepted, openStory, PEOPLE, type PersonName, RETURN_POLICY, type Story, step } from '../support/story';
+import {
+  accepted,
+  openStory,
+  PEOPLE,
+  type PersonName,
+  RETURN_POLICY,
+  SHOP_1_NAME,
+  type Story,
+  step,
+} from '../support/story';
 
 type Scenario = {
   name: string;
@@ -98,21 +107,21 @@ const SCENARIOS: readonly Scenario[] = [
     name: 'two people approve in Slack',
     functions: ['user-resolver', 'slack-interactivity', 'run-relay'],
     play: approvedBy('Release approval', 'ben', 'cleo'),
-    outcome: finished('Approved: Release approval', 'ben', 'cleo'),
+    outcome: finished(`Approved: ${SHOP_1_NAME}`, 'ben', 'cleo'),
   },
   {
     name: 'Slack delays every message and one person gets an email',
     functions: ['run-relay', 'run-delivery'],
     faults: [{ at: 'slack:chat.postMessage', kind: 'rate-limited', retryAfterSeconds: 40, times: 2 }],
     play: approvedBy('Purchase', 'ben', 'dev'),
-    outcome: finished('Approved: Purchase', 'ben', 'dev'),
+    outcome: finished(`Approved: ${SHOP_1_NAME}`, 'ben', 'dev'),
   },
   {
     name: 'the store is slow and clicks go through the queue',
     functions: ['slack-interactivity', 'run-command'],
     faults: [{ at: 'kvs:transaction', kind: 'conflict', skip: 5, times: 2 }],
     play: approvedBy('Release approval', 'ben', 'cleo'),
-    outcome: finished('Approved: Release approval', 'ben', 'cleo'),
+    outcome: finished(`Approved: ${SHOP_1_NAME}`, 'ben', 'cleo'),
   },
   {
     name: 'the relay is never requested and the sweep finds what is owed',
@@ -122,7 +131,7 @@ const SCENARIOS: readonly Scenario[] = [
       { at: 'slack:chat.postMessage', kind: 'timeout', effect: 'after' },
     ],
     play: approvedBy('Release approval', 'ben', 'cleo'),
-    outcome: finished('Approved: Release approval', 'ben', 'cleo'),
+    outcome: finished(`Approved: ${SHOP_1_NAME}`, 'ben', 'cleo'),
   },
   {
     name: 'the work item is deleted',
@@ -137,7 +146,7 @@ const SCENARIOS: readonly Scenario[] = [
       }
       await story.settle();
     },
-    outcome: finished('Cancelled: Release approval', 'ben', 'cleo'),
+    outcome: finished(`Cancelled: ${SHOP_1_NAME}`, 'ben', 'cleo'),
   },
   {
     name: 'a label starts an approval',

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { defaultWorld, type World } from '../../sandbox/world/world';
-import { accepted, openStory, PEOPLE, type Story, step, TEAM } from '../support/story';
+import { accepted, openStory, PEOPLE, SHOP_1_NAME, type Story, step, TEAM } from '../support/story';
 
 const { ben, cleo, dev } = PEOPLE;
 
@@ -116,7 +116,7 @@ describe('the largest approval', () => {
 
     expect((await story.approval()).steps[0]?.deadlock).toContain('100');
     expect(story.sandbox.mail.all()).toEqual([]);
-    expect(story.headlines('ada')).toEqual(['Approval is stuck: Everyone']);
+    expect(story.headlines('ada')).toEqual([`Approval stuck: ${SHOP_1_NAME}`]);
   });
 
   it('runs through 50 steps', async () => {

@@ -20,7 +20,7 @@ it('asks the delegate too, and names both people with the decision', async () =>
   expect(await benDelegatesToCleo(story, 0, 48)).toMatchObject({ ok: true, value: [{ state: 'active' }] });
 
   await story.start('Ben alone');
-  expect(wordsOf(story.message('cleo'))).toContain(`In place of <@${ben.slack}>`);
+  expect(wordsOf(story.message('cleo'))).toContain(`You’re <@${ben.slack}>`);
   expect(await story.inbox('cleo')).toMatchObject([{ task: { inPlaceOf: ben.accountId } }]);
   await story.press('cleo', 'approve');
 
@@ -28,9 +28,9 @@ it('asks the delegate too, and names both people with the decision', async () =>
     { id: ben.accountId, decision: { kind: 'approve', by: cleo.accountId } },
   ]);
   const [comment] = story.comments();
-  expect(adfText(comment?.body)).toContain('Cleo Dale for Ben Castle approved');
+  expect(adfText(comment?.body)).toContain('Cleo Dale approved for Ben Castle');
   expect(choicesOf(story.message('ben'))).toEqual([]);
-  expect(wordsOf(story.message('ben'))).toContain(`<@${cleo.slack}> approved for`);
+  expect(wordsOf(story.message('ben'))).toContain(`<@${cleo.slack}> (for you)`);
 });
 
 it('asks the delegate only for as long as the delegation lasts', async () => {

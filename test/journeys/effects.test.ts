@@ -50,7 +50,7 @@ it.each([
   await story.settle(16);
 
   expect(item(story)).toMatchObject({ status: 'In review', labels: [] });
-  expect(JSON.stringify(story.comments())).toContain('nothing else was done that follows from the outcome');
+  expect(JSON.stringify(story.comments())).toContain('skipped the actions that follow this outcome');
 });
 
 it('retries each change while Jira fails and applies it once', async () => {

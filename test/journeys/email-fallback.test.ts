@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { choicesOf, wordsOf } from '../support/slack-reading';
-import { openStory, PEOPLE, type PersonName, type Story, step, TEAM } from '../support/story';
+import { openStory, PEOPLE, type PersonName, SHOP_1_NAME, type Story, step, TEAM } from '../support/story';
 
 const POST = 'slack:chat.postMessage';
 
@@ -21,8 +21,8 @@ it('emails an approver who has no Slack user, and takes their decision in the pa
 
   const [mail] = story.sandbox.mail.all();
   expect(story.sandbox.mail.all()).toHaveLength(1);
-  expect(mail?.subject).toMatch(/^Approval requested: .+ for SHOP-1 Release checkout 2\.4 on Thursday$/);
-  expect(mail?.text).toContain('Ada Brook asks for your approval: Purchase, step Purchase.');
+  expect(mail?.subject).toMatch(/^Approval requested: SHOP-1 Release checkout 2\.4 on Thursday$/);
+  expect(mail?.text).toContain('Ada Brook needs your approval.');
   expect(mail?.text).toContain('https://lighthouse.atlassian.net/browse/SHOP-1');
   expect(await requestTo(story, 'dev')).toMatchObject({
     surface: 'email',
@@ -111,7 +111,7 @@ it('accepts a click on a message whose post was never confirmed, and updates tha
 
   expect(told).toBe('You approved SHOP-1. The approval is complete.');
   expect(choicesOf(story.message('ben'))).toEqual([]);
-  expect(wordsOf(story.message('ben'))).toContain('Approved: Ben alone');
+  expect(wordsOf(story.message('ben'))).toContain(`Approved: ${SHOP_1_NAME}`);
 });
 
 it('emails when Slack has revoked the token, and tells administrators to reconnect', async () => {

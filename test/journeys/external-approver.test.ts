@@ -37,7 +37,7 @@ it('shows the content behind the emailed link and decides nothing until the form
   const [mail] = mailsTo(story);
   expect(mailsTo(story)).toHaveLength(1);
   expect(mail).toMatchObject({
-    subject: expect.stringMatching(/^Approval requested: .+ for Return policy$/),
+    subject: expect.stringMatching(/^Approval requested: Return policy$/),
     from: expect.stringContaining('approvals@lighthouse.example'),
     via: 'mail-api',
   });
@@ -125,7 +125,7 @@ describe('an external approver who is in the Slack workspace', () => {
     await submit(story, buttons[0]?.url ?? '', { decision: 'approve' });
 
     expect(mailed(story)).toEqual([MARA]);
-    expect(hers().map(wordsOf)).toEqual([expect.stringContaining('You approved')]);
+    expect(hers().map(wordsOf)).toEqual([expect.stringContaining('Approved by you')]);
     expect(hers().flatMap(buttonsOf)).toEqual([]);
   });
 

@@ -123,7 +123,7 @@ it('marks the approval outdated right after such an edit without the second rule
   await story.settle(1);
 
   expect(story.property()).toMatchObject({ state: 'outdated', approved: [] });
-  expect(story.headlines('ada')).toContain('Approval is outdated: Sign-off');
+  expect(story.headlines('ada')).toContainEqual(expect.stringContaining('Approval outdated: SHOP-1'));
 });
 
 it('blocks the transition when Jira cannot be read', async () => {

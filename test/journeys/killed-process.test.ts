@@ -8,7 +8,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
 import { fakeSlack } from '../support/fake-slack';
 import { choicesOf, wordsOf } from '../support/slack-reading';
-import { PEOPLE, type PersonName, TEAM } from '../support/story';
+import { PEOPLE, type PersonName, SHOP_1_NAME, TEAM } from '../support/story';
 
 const APPROVERS = ['ben', 'cleo'] as const;
 const POST = '/api/chat.postMessage';
@@ -149,7 +149,7 @@ it(
       expect(mailed).toBeLessThanOrEqual(1);
       expect(messages.length + mailed).toBeGreaterThan(0);
       expect(messages.flatMap(choicesOf)).toEqual([]);
-      for (const each of messages) expect(wordsOf(each)).toContain('Approved: Release approval');
+      for (const each of messages) expect(wordsOf(each)).toContain(`Approved: ${SHOP_1_NAME}`);
     }
     const item = workItems.parse(await baton.get('/sandbox/jira')).find(({ key }) => key === 'SHOP-1');
     expect(item?.comments).toHaveLength(1);
@@ -194,7 +194,7 @@ it(
     const updates = slack.of(UPDATE).map(({ body }) => new URLSearchParams(body));
     for (const person of APPROVERS) {
       const last = updates.findLast((args) => args.get('channel') === `D-${PEOPLE[person].slack}`);
-      expect(last?.get('text')).toContain('Approved by Cleo Dale');
+      expect(last?.get('text')).toMatch(/Approved by (you and Cleo Dale|Ben Castle and you)/);
       expect(choicesOf({ blocks: z.array(z.unknown()).parse(JSON.parse(last?.get('blocks') ?? '[]')) })).toEqual([]);
     }
   },

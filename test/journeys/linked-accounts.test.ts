@@ -69,7 +69,7 @@ it('replaces a request that went to the wrong Slack user', async () => {
   await story.settle(2);
 
   expect(told).toContain('was meant for someone else');
-  expect(story.messages('cleo').map(({ text }) => text)).toEqual(['Not for you: Baton sent this to you by mistake']);
+  expect(story.messages('cleo').map(({ text }) => text)).toEqual(['Sent by mistake. Please ignore this message.']);
   expect(choicesOf(story.message('cleo'))).toEqual([]);
   expect((await story.press('ben', 'approve')).told).toContain('You approved SHOP-1.');
 });

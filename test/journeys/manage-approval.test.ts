@@ -1,7 +1,16 @@
 import { expect, it } from 'vitest';
 import type { Answer, HistoryView } from '../../src/app/contract';
 import { choicesOf, wordsOf } from '../support/slack-reading';
-import { openStory, PEOPLE, type PersonName, RETURN_POLICY, SHOP_1, type Story, step } from '../support/story';
+import {
+  openStory,
+  PEOPLE,
+  type PersonName,
+  RETURN_POLICY,
+  SHOP_1,
+  SHOP_1_NAME,
+  type Story,
+  step,
+} from '../support/story';
 
 const { ben, cleo, dev } = PEOPLE;
 
@@ -23,7 +32,7 @@ it('reassigns an approver with a reason and updates both messages', async () => 
   expect(choicesOf(story.message('ben'))).toEqual(['approve', 'reject']);
   expect(await reassign('ben', 'On leave')).toMatchObject({ ok: true });
 
-  expect(wordsOf(story.message('ben'))).toContain('Handed on');
+  expect(wordsOf(story.message('ben'))).toContain('reassigned to Dev Ellis');
   expect(choicesOf(story.message('ben'))).toEqual([]);
   expect(story.mailsTo('dev')).toHaveLength(1);
   expect(JSON.stringify(story.stored('audit'))).toContain('On leave');
@@ -63,8 +72,12 @@ it('sends a reminder at most once an hour', async () => {
   expect(await remind()).toMatchObject({ ok: false, error: expect.stringContaining('less than an hour ago') });
   await story.settle(60);
   expect(await remind()).toMatchObject({ ok: true });
+  await story.settle(1);
 
-  expect(story.headlines('ben').slice(1)).toEqual(['Reminder: Ben alone', 'Reminder: Ben alone']);
+  expect(story.headlines('ben').slice(1)).toEqual([
+    `Replaced: ${SHOP_1_NAME}`,
+    `Approval still needed: ${SHOP_1_NAME}`,
+  ]);
 });
 
 it('lets only the requester or an administrator cancel', async () => {
@@ -77,7 +90,7 @@ it('lets only the requester or an administrator cancel', async () => {
   expect(await story.cancel('ada')).toMatchObject({ ok: true, value: { state: 'cancelled' } });
 
   expect(choicesOf(story.message('ben'))).toEqual([]);
-  expect(wordsOf(story.message('cleo'))).toContain('Cancelled: Ben alone');
+  expect(wordsOf(story.message('cleo'))).toContain(`Cancelled: ${SHOP_1_NAME}`);
 });
 
 it('restarts an approval and keeps the outcome of the old one', async () => {

@@ -49,7 +49,7 @@ describe('a request for changes', () => {
       expect(words).toContain('wrote: “Say who pays for the parcel.”');
     }
     await story.hours(25);
-    expect(story.headlines('ada')).toEqual(['Changes requested: Policy page', 'Changes requested: Policy page']);
+    expect(story.headlines('ada')).toEqual(['Changes requested: Return policy', 'Changes requested: Return policy']);
 
     await edit(story, 'Customers may return goods within thirty days. We pay for the parcel.');
     accepted(await story.act('ada', { type: 'resubmit', step: 0 }, place));
@@ -131,7 +131,7 @@ it('asks again everyone who had decided when the text changes', async () => {
   expect(story.requests('ben')).toHaveLength(2);
   expect(choicesOf(story.message('ben'))).toContain('approve');
   expect(choicesOf(story.message('cleo'))).not.toContain('approve');
-  expect(story.headlines('ada')).toEqual(['Content changed: Policy page']);
+  expect(story.headlines('ada')).toEqual(['Content changed: Return policy']);
 });
 
 it('does not ask the last editor of the page', async () => {
@@ -146,7 +146,7 @@ it('does not ask the last editor of the page', async () => {
     deadlock: expect.any(String),
   });
   expect(story.messages('cleo')).toEqual([]);
-  expect(story.headlines('ada')).toEqual(['Approval is stuck: Policy page']);
+  expect(story.headlines('ada')).toEqual(['Approval stuck: Return policy']);
 });
 
 it('cancels the approval when the page is moved to the trash', async () => {
@@ -155,6 +155,6 @@ it('cancels the approval when the page is moved to the trash', async () => {
   story.sandbox.confluence.trash(place.id, ada.accountId);
   await story.settle();
 
-  expect(wordsOf(story.message('ben'))).toContain('Cancelled: Policy page');
+  expect(wordsOf(story.message('ben'))).toContain('Cancelled: Return policy');
   expect(choicesOf(story.message('ben'))).toEqual([]);
 });

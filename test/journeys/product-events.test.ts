@@ -5,7 +5,7 @@ import { z } from 'zod';
 import type { ProductEvent } from '../../sandbox/twin';
 import { readContract } from '../support/contracts';
 import { choicesOf, wordsOf } from '../support/slack-reading';
-import { openStory, PEOPLE, SHOP_2 } from '../support/story';
+import { openStory, PEOPLE, SHOP_1_NAME, SHOP_2 } from '../support/story';
 
 const event = z.looseObject({ eventType: z.string() });
 const sample = z.union([z.object({ payload: event }).transform(({ payload }) => payload), event]);
@@ -82,7 +82,7 @@ it('cancels the approvals of a deleted work item once, even if the event arrives
 
   for (const person of ['ben', 'cleo'] as const) {
     expect(story.messages(person).map(choicesOf)).toEqual([['approve', 'reject'], []]);
-    expect(wordsOf(story.message(person))).toContain('Cancelled: Release approval');
+    expect(wordsOf(story.message(person))).toContain(`Cancelled: ${SHOP_1_NAME}`);
   }
   const closed = story.audited().filter((entry) => JSON.stringify(entry).includes('approval.closed'));
   expect(closed).toMatchObject([{ actor: 'system' }]);

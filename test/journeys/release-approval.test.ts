@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { readContract } from '../support/contracts';
 import { buttonsOf, choicesOf, wordsOf } from '../support/slack-reading';
-import { openStory, PEOPLE, type Story, step } from '../support/story';
+import { openStory, PEOPLE, SHOP_1_NAME, type Story, step } from '../support/story';
 
 const { ada, ben, cleo } = PEOPLE;
 const APPROVERS = ['ben', 'cleo'] as const;
@@ -28,20 +28,20 @@ describe('an approval by two people in Slack', () => {
     await story.press('cleo', 'approve');
   });
 
-  it('asks each approver with the subject, the requester, the step, a link and two buttons', () => {
+  it('asks each approver with the subject, the requester, an excerpt, a link and two buttons', () => {
     for (const message of requests) {
       for (const words of [
         'Release approval',
-        'SHOP-1 · Release checkout 2.4 on Thursday',
+        'SHOP-1 Release checkout 2.4 on Thursday',
         `<@${ada.slack}>`,
-        'Step: Release managers',
-        '0 of 2 approved',
+        'New payment page, tested on staging.',
+        '0 of 2 approvals',
       ]) {
         expect(wordsOf(message)).toContain(words);
       }
       const buttons = buttonsOf(message);
       expect(buttons[0]).toMatchObject({ action_id: 'approve', text: { text: 'Approve' } });
-      expect(buttons[1]).toMatchObject({ action_id: 'reject', confirm: { title: { text: 'Reject this?' } } });
+      expect(buttons[1]).toMatchObject({ action_id: 'reject', confirm: { title: { text: 'Reject?' } } });
       expect(buttons.map(({ url }) => url)).toContain('https://lighthouse.atlassian.net/browse/SHOP-1');
     }
   });
@@ -52,20 +52,20 @@ describe('an approval by two people in Slack', () => {
     expect(choicesOf(afterFirstClick.ben)).toEqual([]);
     expect(wordsOf(afterFirstClick.ben)).toContain('You approved');
     expect(choicesOf(afterFirstClick.cleo)).toEqual(['approve', 'reject']);
-    expect(wordsOf(afterFirstClick.cleo)).toContain('1 of 2 approved');
+    expect(wordsOf(afterFirstClick.cleo)).toContain('1 of 2 approvals');
   });
 
   it('shows the outcome in every message and removes the buttons', () => {
     const at = (minutesAgo: number) => `<!date^${(story.sandbox.clock.now() - minutesAgo * MINUTE_MS) / 1_000}^`;
     for (const [reader, own, other] of [
-      ['ben', `You approved ${at(1)}`, `<@${cleo.slack}> approved ${at(0)}`],
-      ['cleo', `You approved ${at(0)}`, `<@${ben.slack}> approved ${at(1)}`],
+      ['ben', `You approved (${at(1)}`, `<@${cleo.slack}> approved (${at(0)}`],
+      ['cleo', `You approved (${at(0)}`, `<@${ben.slack}> approved (${at(1)}`],
     ] as const) {
       const message = story.message(reader);
       expect(story.messages(reader)).toHaveLength(1);
       expect(choicesOf(message)).toEqual([]);
-      expect(message.text).toBe('Approved by Cleo Dale: Release approval for SHOP-1 Release checkout 2.4 on Thursday');
-      for (const words of ['Approved: Release approval', '2 of 2 approved', own, other]) {
+      expect(message.text).toMatch(/^Approved: .+ Approved by (you and Cleo Dale|Ben Castle and you)\./);
+      for (const words of [`Approved: ${SHOP_1_NAME}`, own, other]) {
         expect(wordsOf(message)).toContain(words);
       }
     }
@@ -169,7 +169,7 @@ it('ends at the first rejection when everyone must approve', async () => {
 
   expect(told).toBe('You rejected SHOP-1. The approval is rejected.');
   expect(choicesOf(story.message('cleo'))).toEqual([]);
-  expect(wordsOf(story.message('cleo'))).toContain(`<@${ben.slack}> rejected`);
+  expect(wordsOf(story.message('cleo'))).toContain(`Rejected by <@${ben.slack}>`);
   expect(JSON.stringify(story.comments())).toContain(': rejected');
   expect(story.property()).toMatchObject({ state: 'rejected' });
 });

@@ -1,7 +1,16 @@
 import { expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
 import { buttonsOf, wordsOf } from '../support/slack-reading';
-import { openStory, PEOPLE, RETURN_POLICY as place, SHOP_1, type Story, step, TEAM } from '../support/story';
+import {
+  openStory,
+  PEOPLE,
+  RETURN_POLICY as place,
+  SHOP_1,
+  SHOP_1_NAME,
+  type Story,
+  step,
+  TEAM,
+} from '../support/story';
 
 const { ada, ben, cleo } = PEOPLE;
 const BATON = APP_ACCOUNT.accountId;
@@ -74,11 +83,14 @@ it.each([
     expect((await story.approval('ada', at)).state).toBe('pending');
     expect(story.headlines('ben')).toEqual([
       `Approval requested: a ${item} you can’t open`,
-      'Decision not counted: Review',
+      `Decision not counted: a ${item} you can’t open`,
     ]);
     expect(actionsOf(story.messages('ben')[0])).toEqual(['check-access']);
     expect(JSON.stringify(await story.openHome('ben'))).toContain(`${item} you can’t open`);
-    expect(story.headlines('ada')).toEqual(['Pending again: Review', 'Access needed: Review']);
+    expect(story.headlines('ada')).toEqual([
+      expect.stringMatching(/^Approval reopened: /),
+      expect.stringMatching(/^Access needed: /),
+    ]);
 
     story.sandbox[product].restrict(at.id, undefined, ada.accountId);
     await pressInFirstMessage(story, 'check-access');
@@ -100,7 +112,7 @@ it('a decision in Slack closes nothing if the page was hidden from the approver 
   confluence.restrict(place.id, { users: [ada.accountId, BATON] }, ada.accountId);
   await story.settle();
   expect((await story.approval('ada', place)).state).toBe('pending');
-  expect(story.headlines('ben')).toContain('Decision not counted: Review');
+  expect(story.headlines('ben')).toContain('Decision not counted: a page you can’t open');
 });
 
 it('the requester is told once which approver cannot open the page', async () => {
@@ -112,7 +124,9 @@ it('the requester is told once which approver cannot open the page', async () =>
   await story.press('cleo', 'check-access');
   await story.press('ben', 'approve');
 
-  expect(story.messages('ada').map(wordsOf)).toEqual([expect.stringContaining('Cleo Dale can’t open this page.')]);
+  expect(story.messages('ada').map(wordsOf)).toEqual([
+    expect.stringContaining(`<@${PEOPLE.cleo.slack}> can’t open this page.`),
+  ]);
   expect((await story.approval('ada', place)).steps[0]?.approvers[1]?.notice?.reason).toContain('no access');
 });
 
@@ -127,7 +141,7 @@ it('undoing the last decision after the work item was deleted cancels the approv
   const { told } = await story.press('ben', 'withdraw');
 
   expect(told).toContain('The approval was cancelled.');
-  expect(story.headlines('ada')).toEqual(['Approved: Review', 'Cancelled: Review']);
+  expect(story.headlines('ada')).toEqual([`Approved: ${SHOP_1_NAME}`, 'Cancelled: Review']);
   expect(await story.inbox('ben')).toEqual([]);
 });
 

@@ -48,7 +48,7 @@ testDefects([
     name: 'loses a reminder',
     from: 9,
     sign: /messages on \w+ to/,
-    change: { calls: pretended(/chat\.postMessage$/, /Reminder: /) },
+    change: { calls: pretended(/chat\.postMessage$/, /still needed: /) },
   },
   {
     name: 'does not update its messages',

@@ -76,6 +76,7 @@ const row = z.object({
     approvalId: z.string(),
     step: z.number(),
     round: z.number(),
+    asking: z.number().optional(),
     topic: z.string().optional(),
     recipient: z.string().optional(),
     asks: z.boolean(),

@@ -7,11 +7,10 @@ type SeenButton = { readonly id: string; readonly value: string };
 
 /** A message of the app as a person sees it in Slack. */
 export type SeenMessage = {
-  /** False for notices and reminders. */
-  readonly isRequest: boolean;
   /** True if it names neither its subject nor its approval. */
   readonly isHidden: boolean;
   readonly plan: string;
+  /** Empty if the approval has one step. */
   readonly step: string;
   readonly headline: string;
   readonly handle: string;
@@ -19,7 +18,7 @@ export type SeenMessage = {
   readonly channel: string;
   readonly ts: string;
   readonly postedAt: number;
-  /** The number of log entries that it shows; zero for notices and reminders. */
+  /** The number of log entries that it shows; zero for notices. */
   readonly shown: number;
   /** The buttons that decide. */
   readonly choices: readonly SeenButton[];
@@ -99,17 +98,18 @@ export const kindOfChoice = (id: string) => id.replace(/-form$/, '');
 function read(message: SlackMessage, handle: string): SeenMessage {
   const texts = message.blocks.flatMap(textsOf);
   const [title = ''] = texts;
-  const at = title.lastIndexOf(': ');
+  const at = title.indexOf(': ');
+  const [smallPrint = ''] = message.blocks.filter(({ type }) => type === 'context').flatMap(textsOf);
+  const [plan = '', step = ''] = smallPrint.split(' · ')[0]?.split(', step ') ?? [];
   const buttons = message.blocks.flatMap(buttonsOf);
-  const shown = message.blocks.flatMap(({ block_id }) => /^actions-(\d+)/.exec(block_id)?.[1] ?? [])[0];
+  const shown = message.blocks.flatMap(({ block_id }) => /^(?:actions|reminder)-(\d+)/.exec(block_id)?.[1] ?? [])[0];
   const choices = buttons.filter(({ id }) => KINDS.includes(kindOfChoice(id)) || id === 'withdraw');
   return {
-    isRequest: shown !== undefined,
     isHidden: title.endsWith(HIDDEN),
     shown: Number(shown ?? 0),
     headline: title.slice(0, at),
-    plan: title.slice(at + 2),
-    step: texts.find((text) => text.startsWith('Step: '))?.slice('Step: '.length) ?? '',
+    plan,
+    step,
     handle,
     team: message.team,
     channel: message.channel,
@@ -143,8 +143,12 @@ function textOf(value: unknown): string | undefined {
 
 function buttonsOf(block: Record<string, unknown>): SeenButton[] {
   if (block.type !== 'actions' || !Array.isArray(block.elements)) return [];
-  return block.elements.map((each: { action_id?: unknown; value?: unknown }) => ({
-    id: String(each.action_id),
-    value: String(each.value ?? ''),
-  }));
+  return block.elements.flatMap((each: { action_id?: unknown; value?: unknown; options?: { value: string }[] }) =>
+    each.options === undefined
+      ? [{ id: String(each.action_id), value: String(each.value ?? '') }]
+      : each.options.map((option) => {
+          const [id = '', value = ''] = option.value.split(' ');
+          return { id, value };
+        }),
+  );
 }

@@ -199,6 +199,9 @@ export function givenBridge(setting: Setting = {}) {
 
   const value = { ...approvalCodec.write(stored), version: stored.version };
   const approvals = createApprovalsInSlack({
+    accountOf: () => Promise.reject(new Error('no approval is reassigned')),
+    isActive: async () => true,
+    mayOpen: async () => true,
     clock,
     approvals: {
       async load(id) {

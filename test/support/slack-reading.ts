@@ -30,13 +30,18 @@ export const buttonsOf = (message: Message): Button[] =>
     return parsed.success ? [parsed.data] : [];
   });
 
+/** The ids of its buttons, then those in its menu. */
+export const actionsOf = (message: Message): string[] => [
+  ...buttonsOf(message).map(({ action_id }) => action_id),
+  ...elementsOf(message).flatMap(
+    (element) => menu.safeParse(element).data?.options.map(({ value }) => value.replace(/ .*/, '')) ?? [],
+  ),
+];
+
 const DECIDES = /^(approve|reject|request-changes|abstain|vote)(-form)?$/;
 
 /** The buttons that decide, without links and details. */
-export const choicesOf = (message: Message): string[] =>
-  buttonsOf(message)
-    .map(({ action_id }) => action_id)
-    .filter((id) => DECIDES.test(id));
+export const choicesOf = (message: Message): string[] => actionsOf(message).filter((id) => DECIDES.test(id));
 
 function codeOf(element: RichTextInline): string {
   switch (element.type) {

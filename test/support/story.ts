@@ -32,6 +32,8 @@ export const RELEASES = 'C0RELEASE';
 /** Where people look at approvals: the panel of a work item or the byline of a page. */
 export type Place = { readonly kind: 'work-item' | 'page'; readonly id: string };
 export const SHOP_1: Place = { kind: 'work-item', id: '10001' };
+/** As it follows the label of a message. */
+export const SHOP_1_NAME = 'SHOP-1 Release checkout 2.4 on Thursday';
 export const SHOP_2: Place = { kind: 'work-item', id: '10002' };
 export const RETURN_POLICY: Place = { kind: 'page', id: '50001' };
 

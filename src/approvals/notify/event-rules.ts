@@ -2,9 +2,10 @@ import type { PersonId } from '../../shared/brand';
 import { olderContentOf } from '../core/approval';
 import type { ApprovalEvent } from '../core/event';
 import type { Approval, Step } from '../core/model';
-import { currentApprovers } from '../core/steps';
+import { seatOf } from '../core/seat';
+import { currentApprovers, deciderOf } from '../core/steps';
 import { awaitsModerator, lastAnswerIn } from '../core/vote';
-import type { Topic } from './topics';
+import { changeRequestIn, type Topic } from './topics';
 
 /** Informs people of an event without asking them for a decision. */
 type Notice = {
@@ -21,8 +22,8 @@ type EventRule<E> = {
   readonly steps?: (event: E, approval: Approval) => readonly number[];
   /** Whether the event starts a new round in the step, so that older messages are out of date. */
   readonly startsNewRound?: (event: E, step: number) => boolean;
-  /** The approvers whose answer is no longer awaited, or awaited again. */
-  readonly places?: (event: E) => readonly PersonId[] | 'all-undecided';
+  /** Whether the step stops or resumes taking decisions. */
+  readonly opensOrCloses?: (event: E) => boolean;
   readonly notice?: (event: E, approval: Approval) => Notice | undefined;
 };
 
@@ -30,10 +31,7 @@ type InStep = { readonly step: number };
 const ownStep = ({ step }: InStep) => [step];
 const isOwnStep = (event: InStep, step: number) => event.step === step;
 const allOpened = (_event: unknown, approval: Approval) => openedSteps(approval);
-const allUndecided = () => 'all-undecided' as const;
-const approverDecided = ({ by, inPlaceOf }: { readonly by: PersonId; readonly inPlaceOf?: PersonId }) => [
-  inPlaceOf ?? by,
-];
+const always = () => true;
 
 const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<ApprovalEvent, { type: T }>> } = {
   'approval.started': {},
@@ -41,14 +39,12 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   'step.opened': { steps: ownStep },
   'step.staffed': {
     steps: ownStep,
-    places: ({ left }) => left,
     // The lookup may have removed the last approver who had not voted.
     notice: ({ step }, approval) => voteTurn(approval, step),
   },
   'step.deadlocked': { steps: ownStep, notice: ({ step }, approval) => deadlock(approval, step) },
   'decision.made': {
     steps: ownStep,
-    places: approverDecided,
     notice: ({ step }, approval) => voteTurn(approval, step),
   },
   'decision.withdrawn': {
@@ -56,24 +52,30 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
     steps: (event, approval) => (event.because === 'no-access' ? openedSteps(approval) : [event.step]),
     // Later steps may have been reset.
     startsNewRound: (event, step) => event.step < step,
-    places: approverDecided,
     notice: ({ step, by, because }) =>
       because === 'no-access' ? { topic: 'decision-removed', step, to: [by] } : undefined,
   },
   'step.returned': {
     steps: ownStep,
-    places: allUndecided,
-    notice: ({ step }, approval) => changesRequested(approval, step),
+    opensOrCloses: always,
+    notice({ step }, approval) {
+      const asked = changeRequestIn(approval.steps[step]);
+      return asked && deciderOf(asked) === approval.requester ? undefined : changesRequested(approval, step);
+    },
   },
   'step.resubmitted': {
     steps: ownStep,
     startsNewRound: isOwnStep,
-    places: allUndecided,
-    notice: (_event, approval) => ({ topic: 'content-changed', step: 0, to: decidersOnOlderContent(approval) }),
+    opensOrCloses: always,
+    notice: ({ by }, approval) => ({
+      topic: 'content-changed',
+      step: 0,
+      to: decidersOnOlderContent(approval).filter((id) => id !== by && !isAskedAgain(approval, id)),
+    }),
   },
-  'step.closed': { steps: ownStep, places: allUndecided },
-  'step.reopened': { steps: allOpened, places: allUndecided },
-  'approver.reassigned': { steps: ownStep, startsNewRound: isOwnStep, places: ({ from }) => [from] },
+  'step.closed': { steps: ownStep, opensOrCloses: always },
+  'step.reopened': { steps: allOpened, opensOrCloses: always },
+  'approver.reassigned': { steps: ownStep, startsNewRound: isOwnStep },
   'approver.added': { steps: ownStep, startsNewRound: isOwnStep },
   // Each reminder to the moderator is a notice of its own.
   'step.reminded': {
@@ -95,23 +97,23 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   'content.changed': {
     steps: allOpened,
     startsNewRound: ({ meaning }) => meaning === 'ask-again',
-    places: ({ meaning, changes }) => (meaning === 'tell' && changes.length > 0 ? [] : 'all-undecided'),
+    opensOrCloses: ({ meaning, changes }) => meaning !== 'tell' || changes.length === 0,
     notice: contentChanged,
   },
   'subject.unreadable': {
     notice: (_event, { requester, definition }) => ({ topic: 'no-access', step: 0, to: [requester, definition.owner] }),
   },
-  'subject.readable': { steps: allOpened, places: allUndecided },
+  'subject.readable': { steps: allOpened, opensOrCloses: always },
   'approval.closed': {
     steps: allOpened,
-    places: allUndecided,
+    opensOrCloses: always,
     notice: ({ by }, { requester }) =>
       by.type === 'account' && by.accountId === requester ? undefined : { topic: 'outcome', step: 0, to: [requester] },
   },
   // The requester was told an outcome that no longer holds.
   'approval.reopened': {
     steps: allOpened,
-    places: allUndecided,
+    opensOrCloses: always,
     notice({ by, because }, { requester, subjectDeleted }) {
       const hasOwnNotice = because === 'unreadable' || subjectDeleted;
       return by === requester || hasOwnNotice ? undefined : { topic: 'outcome', step: 0, to: [requester] };
@@ -139,8 +141,7 @@ export const stepsChangedBy = (approval: Approval, event: ApprovalEvent): readon
 export const startsNewRound = (event: ApprovalEvent, step: number): boolean =>
   ruleOf(event).startsNewRound?.(event, step) === true;
 
-export const approversAffectedBy = (event: ApprovalEvent): readonly PersonId[] | 'all-undecided' =>
-  ruleOf(event).places?.(event) ?? [];
+export const opensOrCloses = (event: ApprovalEvent): boolean => ruleOf(event).opensOrCloses?.(event) === true;
 
 export const noticeOf = (approval: Approval, event: ApprovalEvent): Notice | undefined =>
   ruleOf(event).notice?.(event, approval);
@@ -183,10 +184,16 @@ function contentChanged(
     case 'mark':
       return { topic: 'outdated', step: 0, to: [requester] };
     case 'ask-again':
-      return { topic: 'asked-again', step: 0, to: [requester] };
+      return isAskedAgain(approval, requester) ? undefined : { topic: 'asked-again', step: 0, to: [requester] };
     case 'tell':
       return { topic: 'content-changed', step: 0, to: [requester, ...openApprovers(approval)] };
   }
+}
+
+/** The new request says what changed. */
+function isAskedAgain(approval: Approval, person: PersonId): boolean {
+  const seat = seatOf(approval, person);
+  return seat.ok && seat.value.approver.round > 0;
 }
 
 const openApprovers = (approval: Approval): readonly PersonId[] =>

@@ -1,19 +1,18 @@
 import type { Planned } from '../../delivery/core/model';
+import { MAX_REMINDERS } from '../../delivery/core/replaced';
 import type { Plan } from '../../delivery/engine';
-import type { PersonId } from '../../shared/brand';
+import type { Instant } from '../../shared/brand';
 import { effectsOf } from '../core/approval';
 import type { ApprovalEvent } from '../core/event';
 import type { Approval, Step } from '../core/model';
-import { isUndecided, readersOf, roundOf } from '../core/steps';
+import { readersOf, roundOf } from '../core/steps';
 import { lastAnswerIn } from '../core/vote';
-import { approversAffectedBy, isOpened, noticeOf, openedSteps, startsNewRound, stepsChangedBy } from './event-rules';
+import { isOpened, noticeOf, openedSteps, opensOrCloses, startsNewRound, stepsChangedBy } from './event-rules';
 import { readerSeat } from './settled';
+import { progressTopic } from './topics';
 
 /** An event with its sequence number. */
-export type NumberedEvent = { readonly sequence: number; readonly event: ApprovalEvent };
-
-/** Older reminders are not updated. */
-const MAX_REMINDERS = 10;
+export type NumberedEvent = { readonly sequence: number; readonly at?: Instant; readonly event: ApprovalEvent };
 
 /**
  * Returns the notifications that these events affect. Each shows the current state of the approval when it is rendered.
@@ -27,6 +26,7 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Plan
   return {
     told: [
       ...[...steps].flatMap((index) => requestsOf(approval, index, events)),
+      ...events.flatMap((each) => progressReplies(approval, each)),
       ...channelOutcomes(approval, events),
       ...notices,
       ...subjectUpdates(approval, events),
@@ -81,6 +81,24 @@ function sentRounds(step: Step, newest: number, olderRounds: number): readonly n
 const range = (first: number, last: number): readonly number[] =>
   Array.from({ length: Math.max(0, last - first + 1) }, (_, n) => first + n);
 
+/** The decision that ends an approval has no reply of its own: the outcome follows once it is final. */
+function progressReplies(approval: Approval, { sequence, at, event }: NumberedEvent): readonly Planned[] {
+  if (event.type !== 'decision.made' && event.type !== 'decision.withdrawn') return [];
+  const step = approval.steps[event.step];
+  if (approval.status !== 'pending' || at === undefined || step === undefined || !isOpened(step)) return [];
+  const stands = step.approvers.some(({ decision }) => decision?.sequence === sequence);
+  if (event.type === 'decision.made' && !stands) return [];
+  return [
+    {
+      kind: 'channel-outcome',
+      topic: progressTopic(approval, at),
+      isKept: true,
+      step: event.step,
+      round: roundOf(step),
+    },
+  ];
+}
+
 /** One per step. Delivery posts only the last one in each channel. */
 function channelOutcomes(approval: Approval, events: readonly NumberedEvent[]): readonly Planned[] {
   if (!isSettledBy(approval, events)) return [];
@@ -99,6 +117,7 @@ function remindersOf(approval: Approval, event: ApprovalEvent): readonly Planned
   if (event.type !== 'step.reminded' || approval.outdatedAt !== undefined) return [];
   const step = approval.steps[event.step];
   return [...(step === undefined ? [] : readersOf(step).keys())]
+    .filter((recipient) => event.by.type !== 'account' || event.by.accountId !== recipient)
     .filter((recipient) => readerSeat(approval, recipient, event.step).ok)
     .map((recipient) => ({ kind: 'reminder', step: event.step, recipient, round: event.number }));
 }
@@ -129,31 +148,18 @@ function subjectUpdates(approval: Approval, events: readonly NumberedEvent[]): r
 
 type At = { readonly step: Step; readonly index: number };
 
-/** Updates reminders and moderator notices when an answer is no longer awaited, or awaited again. */
+/** Reminders show what requests do. The moderator’s notice changes when the vote is no longer awaited, or awaited again. */
 function updatesOf(approval: Approval, { step, index }: At, events: readonly NumberedEvent[]): readonly Planned[] {
-  const places = events.flatMap(({ event }) =>
-    stepsChangedBy(approval, event).includes(index) ? [approversAffectedBy(event)] : [],
-  );
-  if (places.length === 0) return [];
+  const changing = events.filter(({ event }) => stepsChangedBy(approval, event).includes(index));
+  if (changing.length === 0) return [];
 
-  const readers = affectedReaders(step, places);
+  const readers = [...readersOf(step).keys()];
   const { reminders = 0 } = step;
   const reminded = range(Math.max(1, reminders - MAX_REMINDERS + 1), reminders).flatMap((round) =>
     readers.map((recipient): Planned => ({ kind: 'reminder', step: index, recipient, round })),
   );
   const moderator = step.vote?.moderator;
-  if (moderator === undefined || !places.includes('all-undecided')) return reminded;
+  if (moderator === undefined || !changing.some(({ event }) => opensOrCloses(event))) return reminded;
   const turn = { kind: 'notice', topic: 'vote-turn', isKept: true, step: index, round: lastAnswerIn(step) } as const;
   return [...reminded, { ...turn, recipient: moderator }];
-}
-
-/** Approvers who had already decided need no update. */
-function affectedReaders(
-  { approvers }: Step,
-  places: readonly ReturnType<typeof approversAffectedBy>[],
-): readonly PersonId[] {
-  const named = new Set(places.flatMap((each) => (each === 'all-undecided' ? [] : each)));
-  const isForAll = places.includes('all-undecided');
-  const affected = approvers.filter((each) => named.has(each.id) || (isForAll && isUndecided(each)));
-  return [...readersOf({ approvers: affected }).keys()];
 }

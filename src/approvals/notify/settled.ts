@@ -1,4 +1,5 @@
 import type { Planned } from '../../delivery/core/model';
+import { askingOf } from '../../delivery/core/replaced';
 import type { PersonId } from '../../shared/brand';
 import type { Result } from '../../shared/result';
 import type { Refusal } from '../core/command';
@@ -29,6 +30,7 @@ export function settledReason(approval: Approval, planned: Planned): string | un
     case 'notice':
       return isNoticeSettled(approval, planned) ? 'settled-before-sent' : undefined;
     case 'channel-outcome':
+      return planned.topic !== undefined && approval.status !== 'pending' ? 'settled-before-sent' : undefined;
     case 'outcome-comment':
     case 'state-property':
     case 'effect':
@@ -36,12 +38,14 @@ export function settledReason(approval: Approval, planned: Planned): string | un
   }
 }
 
-function settledForReader(approval: Approval, { kind, step: index, recipient, round }: Planned): string | undefined {
+function settledForReader(approval: Approval, planned: Planned): string | undefined {
+  const { kind, step: index, recipient } = planned;
+  const round = askingOf(planned);
   const step = approval.steps[index];
   if (recipient === undefined) return undefined;
   if (step?.status !== 'open') return 'settled-before-sent';
   if (kind === 'reminder' && approval.outdatedAt !== undefined) return 'outdated-before-sent';
-  if (kind === 'request' && round < (readersOf(step).get(recipient) ?? 0)) return 'asked-anew-before-sent';
+  if (round !== undefined && round < (readersOf(step).get(recipient) ?? 0)) return 'asked-anew-before-sent';
 
   const seat = readerSeat(approval, recipient, index);
   if (seat.ok) return undefined;

@@ -1,86 +1,115 @@
 import type { Notification } from '../../delivery/core/model';
 import type { Texts, Told } from '../../delivery/engine';
-import { type ExternalId, type Instant, isExternal } from '../../shared/brand';
-import type { SlackBehavior } from '../../slack/connections/model';
-import type { Message } from '../../slack/web-api/client';
-import type { SubjectKey } from '../../subjects/core/model';
+import { drawComment, drawMention } from '../../delivery/templates/comment';
+import { drawMail } from '../../delivery/templates/mail';
+import { withNamedPeople } from '../../delivery/templates/named-people';
+import { phrase } from '../../delivery/templates/phrase';
+import type { Directory } from '../../people/directory';
+import { type ApprovalId, type ExternalId, type Instant, isExternal } from '../../shared/brand';
+import { lazily } from '../../shared/lazily';
+import { productOf } from '../../slack/ui/elements';
+import type { Subject, SubjectKey } from '../../subjects/core/model';
 import { effectsOf } from '../core/approval';
 import type { Approval } from '../core/model';
-import { type Destination, renderMail, renderMention } from '../mail/words';
-import { renderChannelOutcome, renderChannelRequest } from '../slack/channel-message';
-import { renderHiddenRequest } from '../slack/hidden';
-import { renderNotice, renderReminder } from '../slack/notices';
-import { renderExternalRequest, renderRequest } from '../slack/request';
+import { renderMessage } from '../slack/message';
+import { channelMessage, threadReply } from './channel';
 import { withoutContent } from './hidden';
-import { adfOfOutcome } from './outcome-comment';
+import { type ApprovalMessage, decisionsIn, type Source } from './message';
+import { noticeMessage } from './notice';
+import { outcomeComment } from './outcome-comment';
+import { requestMessage } from './request';
 import { PROPERTY, toSubjectProperty } from './state-property';
-import { topicOf } from './topics';
+
+type Link = { readonly url: string; readonly until: Instant };
 
 type Deps = {
-  /** The comment on the decision that a notice reports. */
-  remarkOn: (approval: Approval, row: Notification) => Promise<string | undefined>;
+  directory: Pick<Directory, 'find'>;
+  /** By the sequence of their decisions. */
+  commentsOf: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
   /** The link to the decision page of an external approver. */
-  linkFor: (
-    about: { approval: Approval; row: Notification },
-    recipient: ExternalId,
-  ) => Promise<{ url: string; until: Instant }>;
+  linkFor: (about: { approval: Approval; row: Notification }, recipient: ExternalId) => Promise<Link>;
   approvalsOf: (subject: SubjectKey) => Promise<readonly Approval[]>;
+};
+
+const DECIDE: Record<Subject['kind'], string> = {
+  'work-item': 'Decide in Jira, in the Approvals panel',
+  page: 'Decide in Confluence, under Approvals below the title',
 };
 
 /** Renders all notifications of an approval. */
 export const createTexts =
-  ({ remarkOn, linkFor, approvalsOf }: Deps) =>
+  ({ directory, commentsOf, linkFor, approvalsOf }: Deps) =>
   (approval: Approval, sequence: number): Texts => {
     const { subject } = approval;
+    const loadComments = lazily(() => commentsOf(approval.id));
+    const shownTo = ({ hidden }: Notification): Approval => (hidden ? withoutContent(approval) : approval);
 
-    async function destinationFor(row: Notification): Promise<Destination> {
-      if (row.recipient === undefined || !isExternal(row.recipient)) return { place: subject.kind, url: subject.url };
-      return { place: 'decision-page', ...(await linkFor({ approval, row }, row.recipient)) };
+    async function prepare(
+      told: Told,
+      isEmail: boolean,
+    ): Promise<{ message: ApprovalMessage; reading: Told; link?: Link }> {
+      const { row } = told;
+      const { recipient } = row;
+      const comments = showsComments(approval, row) ? await loadComments() : undefined;
+      const message = messageOf({ approval: shownTo(row), row, comments, isEmail });
+      const link =
+        recipient !== undefined && isExternal(recipient) ? await linkFor({ approval, row }, recipient) : undefined;
+      return { message, link, reading: await withNamedPeople(directory, message, told) };
     }
-
-    /** Comments can quote the content. */
-    const shownTo = async (row: Notification) =>
-      row.hidden
-        ? { approval: withoutContent(approval), remark: undefined }
-        : { approval, remark: await remarkOn(approval, row) };
 
     return {
       async slack(told, behavior) {
-        const { recipient, step, round, key: token } = told.row;
-        if (recipient !== undefined && isExternal(recipient)) {
-          const { url } = await destinationFor(told.row);
-          return renderExternalRequest(
-            { approval, sequence, step, round, recipient, token, people: told.people, behavior },
-            url,
-          );
+        const { message, reading, link } = await prepare(told, false);
+        return renderMessage(message, reading, {
+          subject: shownTo(told.row).subject,
+          sequence,
+          behavior,
+          page: link?.url,
+        });
+      },
+      async email(told) {
+        const { message, reading, link } = await prepare(told, true);
+        const asks = message.offers?.decide !== undefined;
+        if (link === undefined) {
+          const text = asks ? DECIDE[subject.kind] : `Open in ${productOf(subject)}`;
+          return drawMail(message, reading, { text, url: subject.url });
         }
-        return messageFor({ ...(await shownTo(told.row)), sequence, ...told }, behavior);
+        const warning = phrase`Don’t forward this email: anyone with the link can decide as you. The link works until ${{ at: link.until }}.`;
+        const facts = [...(message.facts ?? []), warning];
+        return drawMail({ ...message, facts }, reading, {
+          text: asks ? 'Read and decide' : 'Open the approval',
+          url: link.url,
+        });
       },
-      async email({ row, people }) {
-        const [shown, way] = await Promise.all([shownTo(row), destinationFor(row)]);
-        return renderMail({ ...shown, row, people }, way);
+      mention(told) {
+        const message = messageOf({ approval, row: told.row, isEmail: true });
+        const call = message.offers?.decide === undefined ? '' : ' Decide under Approvals, below the title.';
+        return `${approval.definition.name}: ${drawMention(message, told)}${call}`;
       },
-      mention: ({ row, people }) => renderMention({ approval, row, people }),
-      comment: ({ people }) => adfOfOutcome(approval, people),
+      comment: (told) => drawComment(outcomeComment({ approval, row: told.row }), told),
       property: async () => ({ key: PROPERTY, value: toSubjectProperty(subject.kind, await approvalsOf(subject)) }),
       effect: ({ row }) => effectsOf(approval)[row.round],
     };
   };
 
-type About = Told & { readonly approval: Approval; readonly sequence: number; readonly remark: string | undefined };
+/** Comments come with outcomes and requested changes, and only to people with an account. */
+export function showsComments(
+  { status, steps }: Approval,
+  { recipient, topic }: Pick<Notification, 'recipient' | 'topic'>,
+): boolean {
+  if (recipient === undefined || isExternal(recipient)) return false;
+  return (
+    (status !== 'pending' || topic === 'changes-requested') &&
+    decisionsIn(steps).some(({ decision }) => decision.commented)
+  );
+}
 
-function messageFor({ approval, sequence, row, people, remark }: About, behavior: SlackBehavior): Message {
-  const { kind, step, round, recipient, key: token } = row;
-  if (kind === 'channel-outcome') return renderChannelOutcome(approval);
-  const about = { approval, sequence, people, step };
-  if (kind === 'channel-request') {
-    return renderChannelRequest({ ...about, round, token, behavior, members: row.audience?.members ?? [] });
-  }
-  if (recipient === undefined) throw new TypeError(`notification ${row.key} has no reader`);
-  if (row.hidden && kind !== 'notice') return renderHiddenRequest({ ...about, recipient, token });
-  if (kind === 'reminder') return renderReminder({ ...about, recipient });
-  const topic = topicOf(row);
-  if (topic === undefined) return renderRequest({ ...about, round, recipient, token, behavior });
-  const mayRemind = behavior.actWithoutLogin && behavior.actionButtons && recipient === approval.requester;
-  return renderNotice({ ...about, topic, round, remark, token: mayRemind ? token : undefined });
+export function messageOf(source: Source): ApprovalMessage {
+  const { approval, row } = source;
+  const step = approval.steps[row.step];
+  if (step === undefined) throw new TypeError(`approval ${approval.id} has no step ${row.step}`);
+  if (row.kind === 'channel-request') return channelMessage(source, step);
+  if (row.kind === 'channel-outcome') return threadReply(source, step);
+  if (row.recipient === undefined) return outcomeComment(source);
+  return row.kind === 'notice' ? noticeMessage(source, step) : requestMessage(source, step, row.recipient);
 }

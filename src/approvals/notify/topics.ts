@@ -1,5 +1,5 @@
-import type { Notification } from '../../delivery/core/model';
-import type { Approval, Approver, Decision, DecisionKind, Step } from '../core/model';
+import type { Instant } from '../../shared/brand';
+import type { Approval, Approver, Decision, Step } from '../core/model';
 
 /** The codes are stored with the notification. */
 const TOPICS = [
@@ -29,24 +29,15 @@ export const topicOf = ({ topic }: { readonly topic?: string | undefined }): Top
 export type DecidedApprover = Approver & { readonly decision: Decision };
 
 /** The approver who requested changes last. */
-export const changeRequestIn = (step: Step | undefined): DecidedApprover | undefined => lastIn(step, 'request-changes');
-
-/** The decision that a notice reports, with the reason for its reader. */
-export function decisionInNotice(
-  approval: Approval,
-  { topic, step }: Pick<Notification, 'topic' | 'step'>,
-): DecidedApprover | undefined {
-  if (topic === 'changes-requested') return changeRequestIn(approval.steps[step]);
-  if (topic !== 'outcome' || approval.status !== 'rejected') return undefined;
-  return lastIn(
-    approval.steps.find(({ status }) => status === 'rejected'),
-    'reject',
-  );
-}
-
-function lastIn(step: Step | undefined, kind: DecisionKind): DecidedApprover | undefined {
+export function changeRequestIn(step: Step | undefined): DecidedApprover | undefined {
   const made = (step?.approvers ?? []).flatMap((each) =>
-    each.decision?.kind === kind ? [{ ...each, decision: each.decision }] : [],
+    each.decision?.kind === 'request-changes' ? [{ ...each, decision: each.decision }] : [],
   );
   return made.sort((one, other) => other.decision.sequence - one.decision.sequence)[0];
 }
+
+const REPLY_WINDOW_MS = 300_000;
+
+/** Decisions within the same five minutes share one reply in the channel's thread. */
+export const progressTopic = ({ startedAt }: Approval, at: Instant): string =>
+  `progress-${Math.floor((at - startedAt) / REPLY_WINDOW_MS)}`;

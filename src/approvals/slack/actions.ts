@@ -5,6 +5,8 @@ import { DECISION_LABEL } from '../core/labels';
 export const VIEW = 'view';
 export const WITHDRAW = 'withdraw';
 export const REMIND = 'remind';
+/** Also the callback id of its form. */
+export const REASSIGN = 'reassign-approval';
 /** The suffix of action ids that open a form for the decision. */
 export const FORM = '-form';
 
@@ -24,11 +26,13 @@ export const approvalButtons: SlackButtons = {
     ...KINDS.map(([kind]) => [kind, COMMAND] as const),
     ...KINDS.map(([kind]) => [`${kind}${FORM}`, { type: 'form', form: `${DECIDE}${kind}` }] as const),
     [VIEW, { type: 'form', form: DETAILS }],
+    [REASSIGN, { type: 'form', form: REASSIGN }],
     [WITHDRAW, COMMAND],
     [REMIND, COMMAND],
   ]),
   forms: new Map<string, Form>([
     ...KINDS.map(([kind, title]) => [`${DECIDE}${kind}`, { title }] as const),
+    [REASSIGN, { title: 'Reassign approval' }],
     [DETAILS, { title: 'Approval', isReadOnly: true, isSlow: true }],
   ]),
 };

@@ -1,16 +1,16 @@
 import type { ActionsBlock, Button, ConfirmationDialog } from '@slack/types';
 import { DEFAULT_BEHAVIOR, type SlackBehavior } from '../../slack/connections/model';
-import { DELEGATE } from '../../slack/ui/actions';
+import { CHECK_ACCESS } from '../../slack/ui/actions';
 import { label, menuOf, plain, productOf, shortNameOf } from '../../slack/ui/elements';
-import { LIMITS } from '../../slack/ui/limits';
 import type { Subject } from '../../subjects/core/model';
 import { isOffered, needsComment } from '../core/commands/cast';
 import { DECISION_LABEL } from '../core/labels';
 import type { DecisionKind, Step } from '../core/model';
-import { FORM, REMIND, VIEW, WITHDRAW } from './actions';
+import { FORM, REASSIGN, REMIND, VIEW, WITHDRAW } from './actions';
 
 /** In display order; `action_id` is the kind of decision. */
-const ORDER: readonly DecisionKind[] = ['approve', 'vote', 'reject', 'request-changes', 'abstain'];
+const MAIN: readonly DecisionKind[] = ['approve', 'vote', 'reject'];
+const IN_MENU: readonly DecisionKind[] = ['request-changes', 'abstain'];
 const STYLE: Partial<Record<DecisionKind, 'primary' | 'danger'>> = {
   approve: 'primary',
   vote: 'primary',
@@ -22,41 +22,43 @@ const OPEN = 'open';
 /** Whether the decision needs a choice of options or a comment. */
 const needsForm = (step: Step, kind: DecisionKind): boolean => kind === 'vote' || needsComment(step, kind);
 
-type More = {
-  /** Whether the approval still runs. */
-  readonly view?: boolean;
-  /** Whether the reader is an approver, not a delegate, and so may delegate. */
-  readonly delegate?: boolean;
-  /** Whether the reader's decision can be taken back. */
-  readonly takeBack?: boolean;
-  readonly behavior?: SlackBehavior;
+/** What the reader of a message can do with it, besides opening the subject and the details. */
+export type Offers = {
+  readonly decide?: Step;
+  readonly reassign?: boolean;
+  readonly undo?: boolean;
+  readonly remind?: boolean;
+  readonly checkAccess?: boolean;
+  /** The link to the message that replaces this one. */
+  readonly newer?: string;
 };
 
-/** Without a step, only the link to the subject is left. */
-export function requestButtons(
+/** Always in the same order: the main decisions, the link to the subject, and a menu with the rest. */
+export function messageButtons(
   subject: Subject,
   token: string,
-  step: Step | undefined,
-  { view = false, delegate = false, takeBack = false, behavior = DEFAULT_BEHAVIOR }: More = {},
+  { decide: step, reassign, undo, remind, newer }: Offers,
+  { actionButtons, actWithoutLogin }: SlackBehavior = DEFAULT_BEHAVIOR,
 ): ActionsBlock['elements'] {
-  if (!behavior.actionButtons) return [viewButton(subject, token, 'View approval')];
-  const offered = step === undefined ? [] : ORDER.filter((kind) => isOffered(step, kind));
-  const here = behavior.actWithoutLogin;
-  const first = [
-    ...offered.map((kind) =>
-      here ? decisionButton(subject, { kind, token, form: isForm(step, kind) }) : decisionLink(subject, kind),
-    ),
-    ...(takeBack && here ? [takeBackButton(subject, token)] : []),
-  ];
-  const more = [
-    ...(view ? [viewButton(subject, token, 'View')] : []),
-    ...(delegate && here ? [delegateButton(subject, token)] : []),
-  ];
-  const isCrowded = more.length > 1 && first.length + more.length + 1 > LIMITS.buttonsInRow;
-  return isCrowded ? [...first, openButton(subject), menuOf(more)] : [...first, ...more, openButton(subject)];
-}
+  if (newer !== undefined) return [{ type: 'button', action_id: 'newer', text: label('Go to message'), url: newer }];
+  if (!actionButtons) return [viewButton(subject, token, 'View approval')];
+  const offered = (kinds: readonly DecisionKind[]): DecisionKind[] =>
+    kinds.filter((kind) => step !== undefined && isOffered(step, kind));
+  const details = viewButton(subject, token, 'View details');
+  if (!actWithoutLogin)
+    return [...offered(MAIN).map((kind) => decisionLink(subject, kind)), openButton(subject), details];
 
-const isForm = (step: Step | undefined, kind: DecisionKind) => step !== undefined && needsForm(step, kind);
+  const toButton = (kind: DecisionKind): Button =>
+    decisionButton(subject, { kind, token, form: step !== undefined && needsForm(step, kind) });
+  const rest = [...offered(IN_MENU).map(toButton), ...(reassign ? [reassignButton(token)] : [])];
+  return [
+    ...offered(MAIN).map(toButton),
+    ...(undo ? [undoButton(subject, token)] : []),
+    ...(remind ? [remindButton(subject, token)] : []),
+    openButton(subject),
+    rest.length === 0 ? details : menuOf([...rest, details]),
+  ];
+}
 
 const viewButton = (subject: Subject, token: string, text: string): Button => ({
   type: 'button',
@@ -66,20 +68,26 @@ const viewButton = (subject: Subject, token: string, text: string): Button => ({
   accessibility_label: plain(`View the approval of ${shortNameOf(subject)}`, 75).text,
 });
 
-const delegateButton = (subject: Subject, token: string): Button => ({
+const reassignButton = (token: string): Button => ({
   type: 'button',
-  action_id: DELEGATE,
-  text: label('Delegate…'),
+  action_id: REASSIGN,
+  text: label('Reassign…'),
   value: token,
-  accessibility_label: plain(`Let someone decide on ${shortNameOf(subject)} and all else in your place`, 75).text,
 });
 
-const takeBackButton = (subject: Subject, token: string): Button => ({
+export const checkAccessButton = (token: string): Button => ({
+  type: 'button',
+  action_id: CHECK_ACCESS,
+  text: label('Check again'),
+  value: token,
+});
+
+const undoButton = (subject: Subject, token: string): Button => ({
   type: 'button',
   action_id: WITHDRAW,
-  text: label('Take back'),
+  text: label('Undo'),
   value: token,
-  accessibility_label: plain(`Take back your decision on ${shortNameOf(subject)}`, 75).text,
+  accessibility_label: plain(`Undo your decision on ${shortNameOf(subject)}`, 75).text,
 });
 
 export const remindButton = (subject: Subject, token: string): Button => ({
@@ -135,9 +143,9 @@ function decisionButton(
 
 /** Guards against a mistaken click. With a form, the reason is confirmation enough. */
 const rejectDialog = (subject: Subject): ConfirmationDialog => ({
-  title: label('Reject this?'),
-  text: plain(`${shortNameOf(subject)} will be rejected. This ends your part in the approval.`, 300),
+  title: label('Reject?'),
+  text: plain(`You’re about to reject ${shortNameOf(subject)}. The requester can see your decision.`, 300),
   confirm: label('Reject'),
-  deny: label('Keep it open'),
+  deny: label('Cancel'),
   style: 'danger',
 });

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { askingOf } from '../../delivery/core/replaced';
 import { isExternal, toAccountId, toPersonId } from '../../shared/brand';
 import { err, ok, type Result } from '../../shared/result';
 import type { Refused, UserAction } from '../../slack/engine';
@@ -39,19 +40,21 @@ export type SlackCommand = z.output<typeof slackCommand>;
 export const kindOf = (action: string): DecisionKind | undefined =>
   DECISION_KINDS.find((kind) => action === kind || action === `${DECIDE}${kind}`);
 
-/** Only a request can be decided. Reminding also works from a notice, and from App Home, where there is no message. */
+/** Only a request or reminder can be decided. Reminding also works from a notice, and from App Home, where there is no message. */
 export function commandFor(approval: Approval, action: UserAction): Result<SlackCommand, Refused> {
   const { action: id, by, message, step: index } = action;
   const kind = kindOf(id);
-  if (id === REMIND) {
-    const { kind: told } = message ?? { kind: 'notice' };
-    const mayRemind = told === 'notice' || told === 'request';
-    return mayRemind && !isExternal(by) ? ok({ type: 'remind', by: { id: by, admin: false }, step: index }) : unknown;
-  }
+  if (id === REMIND) return reminder(action);
   if (message?.kind === 'channel-request') return kind === undefined ? unknown : inChannel(approval, action, kind);
-  if (message?.kind !== 'request') return unknown;
+  if (message?.kind !== 'request' && message?.kind !== 'reminder') return unknown;
   if (id === WITHDRAW) return ok({ type: 'withdraw', by, step: index });
-  return kind === undefined ? unknown : ok(decision(action, kind, message.round));
+  const round = askingOf(message);
+  return kind === undefined || round === undefined ? unknown : ok(decision(action, kind, round));
+}
+
+function reminder({ by, message, step: index }: UserAction): Result<SlackCommand, Refused> {
+  const mayRemind = message === undefined || message.kind === 'notice' || message.kind === 'request';
+  return mayRemind && !isExternal(by) ? ok({ type: 'remind', by: { id: by, admin: false }, step: index }) : unknown;
 }
 
 const unknown = err(refusedBy('message-unknown'));

@@ -7,10 +7,8 @@ import { clip, escapeMrkdwn, LIMITS } from '../../slack/ui/limits';
 import { title } from '../../slack/ui/views';
 import type { Approval, Approver, Decision, OpenStep, Step } from '../core/model';
 import { DECIDED, EXCLUDED } from '../core/words';
-import { closingReason } from '../notify/words';
+import { closingReason, OUTCOME_LABEL, progressText } from '../notify/words';
 import { openButton } from './buttons';
-import { OUTCOME_HEADLINE } from './headlines';
-import { progressText } from './request';
 
 /** Slack's limit for a modal. */
 const BLOCKS = 100;
@@ -18,7 +16,7 @@ const BLOCKS = 100;
 const NAMED = 250;
 
 function stateOf({ status, steps }: Approval): string {
-  if (status !== 'pending') return OUTCOME_HEADLINE[status];
+  if (status !== 'pending') return OUTCOME_LABEL[status];
   return steps.some((step) => step.status === 'returned') ? 'Changes requested' : 'Pending';
 }
 
@@ -65,7 +63,7 @@ const textBlock = (text: string): KnownBlock => ({
 function outcomeOf(approval: Approval) {
   const { status, outdatedAt } = approval;
   return [
-    ...(status === 'pending' ? [] : [mrkdwn(`${OUTCOME_HEADLINE[status]} ${when(approval.closedAt)}`)]),
+    ...(status === 'pending' ? [] : [mrkdwn(`${OUTCOME_LABEL[status]} ${when(approval.closedAt)}`)]),
     ...(status === 'pending' || approval.validUntil === undefined
       ? []
       : [mrkdwn(`Valid until ${when(approval.validUntil)}`)]),

@@ -3,28 +3,29 @@ import type { CommandId } from '../../ledger/record';
 import type { Clock } from '../../ports';
 import { type AccountId, type ApprovalId, isExternal, type PersonId, toApprovalId } from '../../shared/brand';
 import { readOrThrow } from '../../shared/parse';
-import { err, ok } from '../../shared/result';
-import type { Outcome, SlackEngine, SlackRecord } from '../../slack/engine';
-import type { Approvals } from '../approvals';
+import { err, ok, type Result } from '../../shared/result';
+import type { Command, Outcome, Refused, SlackEngine, SlackRecord, UserAction } from '../../slack/engine';
 import { decide } from '../core/decide';
 import type { Approval } from '../core/model';
 import { readersOf } from '../core/steps';
 import type { InboxOf } from '../notify/inbox';
 import { approvalCodec, type StoredApproval } from '../store';
-import { approvalButtons } from './actions';
+import { approvalButtons, REASSIGN } from './actions';
 import { doneText, PROCESSING, REMINDING, refused } from './answers';
 import { commandFor, type SlackCommand, slackCommand } from './commands';
+import { type Deps as ReassignDeps, reassign, reassignment, reassignmentIn } from './reassign';
 
-type Deps = {
+type Deps = ReassignDeps & {
   clock: Clock;
-  approvals: Pick<Approvals, 'handle' | 'load'>;
   inboxOf: InboxOf;
   /** Comments of decisions by their sequence. */
   commentsOf: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
 };
 
 /** The buttons, forms and answers of approvals in Slack. */
-export function createApprovalsInSlack({ clock, approvals, inboxOf, commentsOf }: Deps): SlackEngine {
+export function createApprovalsInSlack(deps: Deps): SlackEngine {
+  const { clock, approvals, inboxOf, commentsOf, mayOpen } = deps;
+
   async function carryOut(
     id: ApprovalId,
     what: SlackCommand,
@@ -51,12 +52,24 @@ export function createApprovalsInSlack({ clock, approvals, inboxOf, commentsOf }
       : [];
   }
 
+  function reassigning(id: ApprovalId, action: UserAction): Result<Command, Refused> {
+    const what = reassignmentIn(action);
+    if (!what.ok) return what;
+    return ok({
+      what: what.value,
+      isSlow: true,
+      queuedText: () => 'Reassigning… The message will show the result.',
+      run: (command) => reassign(deps, id, what.value, command),
+    });
+  }
+
   function toRecord(stored: StoredApproval): SlackRecord {
     const { state: approval } = stored;
     return {
       id: approval.id,
       accountsAsked: ({ step }) => accountsIn(approval, step),
       commandFor(action) {
+        if (action.action === REASSIGN) return reassigning(approval.id, action);
         const what = commandFor(approval, action);
         if (!what.ok) return what;
         return ok({
@@ -68,7 +81,7 @@ export function createApprovalsInSlack({ clock, approvals, inboxOf, commentsOf }
       },
       async formFor(action, known) {
         const { formFor } = await import('./forms');
-        return formFor(approval, action, { at: clock.now(), known, commentsOf });
+        return formFor(approval, action, { at: clock.now(), known, commentsOf, mayOpen });
       },
     };
   }
@@ -77,7 +90,11 @@ export function createApprovalsInSlack({ clock, approvals, inboxOf, commentsOf }
     ...approvalButtons,
     entity: approvalCodec.entity,
     parse: (stored) => toRecord(approvalCodec.parse(stored)),
-    run: (record, what, id) => carryOut(toApprovalId(record), readOrThrow(slackCommand, what, 'Slack command'), id),
+    run(record, what, id) {
+      const { data } = reassignment.safeParse(what);
+      if (data !== undefined) return reassign(deps, toApprovalId(record), data, id);
+      return carryOut(toApprovalId(record), readOrThrow(slackCommand, what, 'Slack command'), id);
+    },
     async inbox(account) {
       const { inboxItems } = await import('./inbox');
       return inboxItems(await inboxOf(account), account);

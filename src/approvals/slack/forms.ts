@@ -3,25 +3,37 @@ import type { People } from '../../people/core/model';
 import type { ApprovalId, Instant, PersonId } from '../../shared/brand';
 import { err, ok, type Result } from '../../shared/result';
 import type { Refused, UserAction } from '../../slack/engine';
-import { context, label, mrkdwn, nameOfSubject, plain, section, when } from '../../slack/ui/elements';
+import {
+  context,
+  label,
+  mrkdwn,
+  nameOfSubject,
+  personIn,
+  plain,
+  section,
+  shortNameOf,
+  when,
+} from '../../slack/ui/elements';
 import { clip } from '../../slack/ui/limits';
 import { title } from '../../slack/ui/views';
 import { hasLostAccess } from '../core/approval';
 import { needsComment } from '../core/commands/cast';
 import type { Vote } from '../core/definition';
 import { DECISION_LABEL } from '../core/labels';
-import { type Approval, type DecisionKind, MAX_COMMENT_CHARS } from '../core/model';
-import { type Seat, seatOf } from '../core/seat';
+import { type Approval, type DecisionKind, MAX_COMMENT_CHARS, MAX_REASON_CHARS } from '../core/model';
+import { isOwnRequest, type Seat, seatOf } from '../core/seat';
 import { isEscalatedTo, readersOf } from '../core/steps';
 import { withoutContent } from '../notify/hidden';
+import { REASSIGN } from './actions';
 import { COMMENT, OPTIONS, refused } from './answers';
 import { kindOf } from './commands';
 import { namedIn, renderDetails } from './details';
-import { delegateFacts } from './request';
+import { PERSON, REASON } from './reassign';
 
 export type Reading = {
   readonly at: Instant;
   readonly known: (ids: readonly PersonId[]) => Promise<People>;
+  readonly mayOpen: (subject: Approval['subject'], who: PersonId) => Promise<boolean>;
   readonly commentsOf: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
 };
 
@@ -29,27 +41,66 @@ export type Reading = {
 export async function formFor(
   approval: Approval,
   { action, by, message, step: index }: UserAction,
-  { at, known, commentsOf }: Reading,
+  reading: Reading,
 ): Promise<Result<ModalView, Refused>> {
+  const { at, known } = reading;
   const kind = kindOf(action);
-  if (kind === undefined) {
-    const refusal = detailsRefusal(approval, { by, message });
-    if (refusal !== undefined) return err(refusal);
-    const [people, comments] = await Promise.all([known(namedIn(approval)), commentsOf(approval.id)]);
-    return ok(renderDetails(approval, { people, comments, at }));
-  }
+  if (kind === undefined && action !== REASSIGN) return detailsFor(approval, { by, message }, reading);
 
   const seat = seatOf(approval, by, { at, only: index });
   const about = { approval, step: index, by };
   if (!seat.ok) return err(refused(seat.error, about));
   if (approval.outdatedAt !== undefined) return err(refused('outdated', about));
+  const shown = message?.hidden ? withoutContent(approval) : approval;
+  if (kind === undefined) return ok(reassignForm(shown));
   const { approver } = seat.value;
   const more = approver.id === by ? [] : delegateFacts(approval, seat.value, by, await known([approver.id]));
-  return ok(decisionForm(message?.hidden ? withoutContent(approval) : approval, seat.value, kind, more));
+  return ok(decisionForm(shown, seat.value, kind, more));
 }
 
+async function detailsFor(
+  approval: Approval,
+  action: Pick<UserAction, 'by' | 'message'>,
+  { at, known, commentsOf, mayOpen }: Reading,
+): Promise<Result<ModalView, Refused>> {
+  const refusal = detailsRefusal(approval, action);
+  if (refusal !== undefined) return err(refusal);
+  // These messages are no longer updated, so their rows don't know who has lost access since.
+  const isOld = action.message?.kind === 'notice' || approval.status !== 'pending';
+  if (isOld && !(await mayOpen(approval.subject, action.by))) return err(refused('no-access'));
+  const [people, comments] = await Promise.all([known(namedIn(approval)), commentsOf(approval.id)]);
+  return ok(renderDetails(approval, { people, comments, at }));
+}
+
+/** Tells a delegate for whom they decide, and whether the request is their own. */
+const delegateFacts = (approval: Approval, seat: Seat, by: PersonId, people: People): MrkdwnElement[] => [
+  mrkdwn(`For ${personIn(people, seat.approver.id)}`),
+  ...(isOwnRequest(approval, seat, by) ? [mrkdwn('*This is your own request*')] : []),
+];
+
+const reassignForm = ({ subject }: Approval): ModalView => ({
+  type: 'modal',
+  title: title('Reassign approval'),
+  submit: label('Reassign'),
+  close: label('Cancel'),
+  blocks: [
+    {
+      type: 'input',
+      block_id: PERSON,
+      label: plain(`Who should decide on ${shortNameOf(subject)}?`, 150),
+      element: { type: 'users_select', action_id: PERSON },
+    },
+    {
+      type: 'input',
+      block_id: REASON,
+      label: label('Reason'),
+      element: { type: 'plain_text_input', action_id: REASON, max_length: MAX_REASON_CHARS },
+    },
+  ],
+});
+
 function detailsRefusal(approval: Approval, { by, message }: Pick<UserAction, 'by' | 'message'>): Refused | undefined {
-  const isPersonal = message !== undefined && message.kind !== 'channel-request';
+  const isPersonal = message?.recipient !== undefined;
   if (!isPersonal && !isParticipant(approval, by)) return refused('not-involved');
   const isHidden = message?.hidden ?? (!isPersonal && hasLostAccess(approval, by));
   return isHidden ? refused('no-access') : undefined;
@@ -61,8 +112,8 @@ const isParticipant = ({ requester, steps }: Approval, who: PersonId): boolean =
 
 const COMMENT_LABEL: Record<DecisionKind, string> = {
   approve: 'Comment',
-  reject: 'Why do you reject it?',
-  'request-changes': 'What should be changed?',
+  reject: 'Why are you rejecting this?',
+  'request-changes': 'What should change?',
   abstain: 'Comment',
   vote: 'Comment',
 };
@@ -97,7 +148,7 @@ const MAX_BOXES = 10;
 
 function optionInput(vote: Vote, single: boolean): InputBlock {
   const element = { type: elementOf(vote, single), action_id: OPTIONS, options: vote.options.map(toOption) };
-  return { type: 'input', block_id: OPTIONS, label: label(single ? 'Your choice' : 'Your choices'), element };
+  return { type: 'input', block_id: OPTIONS, label: label(single ? 'Your vote' : 'Your votes'), element };
 }
 
 type Choosing = 'radio_buttons' | 'static_select' | 'checkboxes' | 'multi_static_select';
@@ -109,7 +160,7 @@ function elementOf({ options }: Vote, single: boolean): Choosing {
 }
 
 function toOption({ name, rejects }: Vote['options'][number], index: number): PlainTextOption {
-  const description = rejects ? { description: label('If it wins, this is rejected.') } : {};
+  const description = rejects ? { description: label('If this wins, the approval is rejected.') } : {};
   return { text: plain(clip(name, 75) || `Option ${index + 1}`, 75), value: String(index), ...description };
 }
 

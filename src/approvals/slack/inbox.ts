@@ -4,8 +4,8 @@ import { partToken } from '../../slack/engine';
 import type { Approval, OpenStep } from '../core/model';
 import { isUndecided } from '../core/steps';
 import { type Inbox as ApprovalInbox, dueOf, inPlaceOf, turnLines, type Waiting, waitsSince } from '../notify/inbox';
-import { openButton, remindButton, requestButtons } from './buttons';
-import { progressText } from './request';
+import { progressText } from '../notify/words';
+import { messageButtons, openButton, remindButton } from './buttons';
 
 const noun = { one: 'approval', many: 'approvals' };
 
@@ -35,7 +35,7 @@ export function toTask(waiting: Waiting, account: AccountId): Task {
     lines: turnLines(waiting),
     buttons: (behavior) =>
       waiting.type === 'decide' && !waiting.hidden
-        ? requestButtons(subject, waiting.token, waiting.step, { view: true, behavior })
+        ? messageButtons(subject, waiting.token, { decide: waiting.step }, behavior)
         : [openButton(subject)],
   };
 }

@@ -58,15 +58,19 @@ export function openChannelRequests(
   });
 }
 
-/** If several steps asked in one channel, the outcome is posted below the last of them. */
+/** The request that a reply is posted under. */
+export const threadOf = ({ step, round }: Planned): Planned => ({ kind: 'channel-request', step, round });
+
+/** If several steps asked in one channel, the outcome is posted below the last of them. Progress stays with its step. */
 export function openChannelOutcomes(all: readonly Planned[], existing: Existing): readonly Planned[] {
   const outcomes = all.filter(({ kind }) => kind === 'channel-outcome');
-  const requestOf = (each: Planned) => existing({ ...each, kind: 'channel-request' });
+  const requestOf = (each: Planned) => existing(threadOf(each));
   const channelOf = (each: Planned) => channelUnder(requestOf(each));
   return outcomes.filter((each) => {
     if (existing(each) !== undefined) return true;
     const channel = channelOf(each);
-    const rivals = outcomes.filter((other) => channelOf(other) === channel);
+    if (each.topic !== undefined) return channel !== undefined;
+    const rivals = outcomes.filter((other) => other.topic === undefined && channelOf(other) === channel);
     if (channel === undefined || rivals.some((other) => existing(other) !== undefined)) return false;
     // A request that is still waiting will be suppressed, and its reply with it.
     return each === (rivals.findLast((other) => isUnderWay(requestOf(other))) ?? rivals.at(-1));

@@ -6,7 +6,7 @@ export const KINDS = [
   'request',
   /** Asks all people of a step together, in a channel. */
   'channel-request',
-  /** Says in the thread of that message how it ended. */
+  /** Says in the thread of that message how it ended or, with a topic, how far it is. */
   'channel-outcome',
   'reminder',
   /** Tells one person of one thing once. */
@@ -102,6 +102,10 @@ export type Notification = Planned & {
   readonly former?: readonly DirectMessage[];
   /** Messages that Slack no longer lets Baton change. Their buttons are refused. */
   readonly lost?: readonly { readonly channel: string; readonly ts: string }[];
+  /** Only for a reminder: the round of the request that it repeats. */
+  readonly asking?: number;
+  /** Set once a reminder has taken over from the message at `ts`. `by` is the link to it. */
+  readonly replaced?: { readonly ts: string; readonly by: string };
   /** Only for a request in a channel. */
   readonly audience?: Audience;
   /** The record's sequence that the reader sees, and the newest one that they should see. */

@@ -14,6 +14,7 @@ export function newNotification(
     ...planned,
     key,
     version: 1,
+    asking: kind === 'reminder' && recipient !== undefined ? snapshot.groupOf(step)?.readers.get(recipient) : undefined,
     asks: asksOf(planned, snapshot),
     record: snapshot.record,
     subjectKey: snapshot.subject?.key ?? '',

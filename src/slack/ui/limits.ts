@@ -4,8 +4,6 @@ export const LIMITS = {
   sectionText: 3_000,
   contextElements: 10,
   buttonValue: 2_000,
-  /** Baton's own limit: among more buttons, the deciding ones are hard to find. */
-  buttonsInRow: 5,
   menuOptions: 5,
   fallbackText: 3_900,
 } as const;

@@ -52,6 +52,11 @@ export function createSlackClient(
       return answer === undefined ? undefined : readOrThrow(shapes.oneUser, answer, 'users.info');
     },
 
+    async permalink({ channel, ts }: SlackMessageRef): Promise<string> {
+      const answer = await read('chat.getPermalink', { channel, message_ts: ts });
+      return readOrThrow(shapes.messageLink, answer, 'chat.getPermalink').permalink;
+    },
+
     async listUsers(cursor?: string): Promise<shapes.Page<shapes.SlackPerson>> {
       return readOrThrow(shapes.users, await read('users.list', { limit: PAGE, cursor }), 'users.list');
     },

@@ -165,3 +165,5 @@ const userGroup = z.lazy(() => z.object({ id: z.string(), handle: textOrNone, de
 export type SlackUserGroup = z.output<typeof userGroup>;
 export const oneUserGroup = z.lazy(() => z.object({ usergroup: userGroup }));
 export const userGroups = z.lazy(() => z.object({ usergroups: z.array(userGroup) }));
+
+export const messageLink = z.object({ permalink: z.string() });

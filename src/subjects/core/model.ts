@@ -142,3 +142,6 @@ export type KnownSubjectEvent =
 
 /** Events that Baton does not handle are `unsupported`, not errors. */
 export type SubjectEvent = KnownSubjectEvent | { readonly type: 'unsupported'; readonly eventType: string };
+
+/** How much of each part a fingerprint keeps. */
+export const EXCERPT_CHARS = 200;

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { Command } from '../../../src/approvals/core/command';
 import type { Approval } from '../../../src/approvals/core/model';
-import { adfOfOutcome } from '../../../src/approvals/notify/outcome-comment';
 import type { People } from '../../../src/people/core/model';
 import { type PersonId, toAccountId } from '../../../src/shared/brand';
+import { inComment } from '../../support/approval-messages';
 import { ALL, BEN, CLEO, crowd, DAY_MS, EVE, externalStep, step, terms, userStep, vote } from '../../support/builders';
 import { readContract } from '../../support/contracts';
 import { START } from '../../support/fake-ports';
@@ -41,7 +41,7 @@ describe.skipIf(schema === undefined)('the comment on a work item', () => {
     schema === undefined ? () => false : new AjvDraft4({ strict: false }).compile(z.looseObject({}).parse(schema));
 
   it.each(OUTCOMES)('is valid ADF: %s', (_name, terms) => {
-    expect(validate(adfOfOutcome(approvalOf(terms), NO_PEOPLE))).toBe(true);
+    expect(validate(inComment(approvalOf(terms), NO_PEOPLE))).toBe(true);
   });
 });
 
@@ -64,7 +64,7 @@ it('names people who are known instead of mentioning them', () => {
     ],
   };
 
-  const words = wordsOf(adfOfOutcome(approvalOf(terms), people).content);
+  const words = wordsOf(inComment(approvalOf(terms), people).content);
 
   expect(words).toContain('Ben Castle approved');
   expect(words).toContain('@cleo approved');
@@ -79,10 +79,10 @@ it('names the outcome, and mentions the requester and approvers whose names are 
     ],
   };
 
-  const { content } = adfOfOutcome(approvalOf(terms), NO_PEOPLE);
+  const { content } = inComment(approvalOf(terms), NO_PEOPLE);
 
   const [head, list] = content;
-  expect(wordsOf(head)).toBe('Release: rejected. Asked by @rita.');
+  expect(wordsOf(head)).toBe('Release: rejected. Requested by @rita.');
   expect((list?.content ?? []).map(wordsOf)).toEqual([
     '@ben approved in Slack on 2 Mar 2026, 09:00 UTC (First)',
     '@cleo rejected in Slack on 2 Mar 2026, 09:00 UTC (Second)',
@@ -92,8 +92,15 @@ it('names the outcome, and mentions the requester and approvers whose names are 
 type DecideCommand = Extract<Command, { type: 'decide' }>;
 
 function told(approval: Approval): readonly string[] {
-  const [head, list] = adfOfOutcome(approval, NO_PEOPLE).content;
-  return [wordsOf(head), ...(list?.content ?? []).map(wordsOf)];
+  const { content } = inComment(approval, NO_PEOPLE);
+  const list = content.find(({ type }) => type === 'bulletList');
+  return [
+    content
+      .filter((each) => each !== list)
+      .map(wordsOf)
+      .join(' '),
+    ...(list?.content ?? []).map(wordsOf),
+  ];
 }
 
 const decided = (by: PersonId, more: Partial<DecideCommand> = {}): Command => ({
@@ -106,29 +113,29 @@ const decided = (by: PersonId, more: Partial<DecideCommand> = {}): Command => ({
 
 describe('the outcome', () => {
   it.each([
-    ['approved', closedApproval(), 'approved. Asked by @rita.'],
-    ['rejected', closedApproval({ status: 'rejected' }), 'rejected. Asked by @rita.'],
-    ['expired', closedApproval({ status: 'expired' }), 'expired before it was decided. Asked by @rita.'],
-    ['cancelled', closedApproval({ status: 'cancelled' }), 'cancelled. Asked by @rita.'],
+    ['approved', closedApproval(), 'approved. Requested by @rita.'],
+    ['rejected', closedApproval({ status: 'rejected' }), 'rejected. Requested by @rita.'],
+    ['expired', closedApproval({ status: 'expired' }), 'expired. Requested by @rita.'],
+    ['cancelled', closedApproval({ status: 'cancelled' }), 'cancelled. Requested by @rita.'],
     [
       'restarted',
       closedApproval({ status: 'cancelled', cancelled: 'restarted' }),
-      'cancelled and started again. Asked by @rita.',
+      'cancelled and restarted. Requested by @rita.',
     ],
     [
       'approved for a limited time',
       closedApproval({ validUntil: START + 30 * DAY_MS }),
-      'approved. Asked by @rita. Valid until 1 Apr 2026, 09:00 UTC.',
+      'approved. Requested by @rita. Valid until 1 Apr 2026, 09:00 UTC.',
     ],
     [
       'approved, with changed content',
       closedApproval({ outdatedAt: START }),
-      'approved. Asked by @rita. The content has changed since it was asked.',
+      'approved. Requested by @rita. The content changed after the request.',
     ],
     [
       'approved, with changed content and skipped effects',
       closedApproval({ outdatedAt: START, terms: terms({ onApproved: [{ type: 'add-label', label: 'ready' }] }) }),
-      'approved. Asked by @rita. The content has changed since it was asked, so nothing else was done that follows from the outcome.',
+      'approved. Requested by @rita. The content changed after the request, so Baton skipped the actions that follow this outcome.',
     ],
   ])('is described as %s', (_outcome, approval, words) => {
     expect(told(approval)[0]).toBe(`Change approval: ${words}`);
@@ -145,7 +152,7 @@ describe('a decision in the comment', () => {
   ] as const)('names its channel: %s', (where, via) => {
     const { next } = played([userStep([BEN])], decided(BEN, { via }));
 
-    expect(told(next)).toContain(`@ben approved ${where} on 2 Mar 2026, 09:00 UTC (Review)`);
+    expect(told(next)).toContain(`@ben approved ${where} on 2 Mar 2026, 09:00 UTC`);
   });
 
   it('is listed for every kind', () => {
@@ -172,13 +179,13 @@ describe('a decision in the comment', () => {
       })),
     }));
 
-    expect(told({ ...approval, steps })).toContain('@dev for @ada approved in Slack on 2 Mar 2026, 09:00 UTC (Review)');
+    expect(told({ ...approval, steps })).toContain('@dev approved for @ada in Slack on 2 Mar 2026, 09:00 UTC');
   });
 
   it('names an external approver by email address', () => {
     const { next } = played([externalStep(['eve@partner.example'])], decided(EVE, { via: 'email' }));
 
-    expect(told(next)).toContain('eve@partner.example approved by e-mail on 2 Mar 2026, 09:00 UTC (Review)');
+    expect(told(next)).toContain('eve@partner.example approved by e-mail on 2 Mar 2026, 09:00 UTC');
   });
 
   it('lists the chosen options and the result of a vote', () => {
@@ -192,19 +199,19 @@ describe('a decision in the comment', () => {
     );
 
     expect(told(next).slice(2)).toEqual([
-      '@cleo voted for “Yes” and “No” in Jira on 2 Mar 2026, 09:00 UTC (Review)',
-      '@dev voted for “Yes” in Jira on 2 Mar 2026, 09:00 UTC (Review)',
-      '“Yes” won with 3 votes of 3 people (Review)',
+      '@cleo voted for “Yes” and “No” in Jira on 2 Mar 2026, 09:00 UTC',
+      '@dev voted for “Yes” in Jira on 2 Mar 2026, 09:00 UTC',
+      '“Yes” won. Votes: Yes 3, No 1.',
     ]);
   });
 });
 
 it('is missing if no one decided', () => {
-  expect(adfOfOutcome(approvalOf({ cancelled: 'by-requester' }), NO_PEOPLE).content).toHaveLength(1);
+  expect(inComment(approvalOf({ cancelled: 'by-requester' }), NO_PEOPLE).content).toHaveLength(1);
 });
 
 it("does not include the approver's remark", () => {
-  const told = JSON.stringify(adfOfOutcome(approvalOf({ decisions: [[BEN, 'reject', 'between us']] }), NO_PEOPLE));
+  const told = JSON.stringify(inComment(approvalOf({ decisions: [[BEN, 'reject', 'between us']] }), NO_PEOPLE));
 
   expect(told).not.toContain('between us');
 });

@@ -48,12 +48,27 @@ const again = later(HOUR_MS, remind);
 describe('updates of a reminder', () => {
   it.each<[string, What, readonly Dated[], readonly string[]]>([
     ['are not planned if none was sent', both, [decision(ADA)], []],
-    ['go only to the approver who decides', both, [remind, decision(ADA)], ['reminder ada 1']],
-    ['cover each reminder that was sent', both, [remind, again, decision(ADA)], ['reminder ada 1', 'reminder ada 2']],
-    ['follow a withdrawn decision', both, [remind, decision(ADA), withdrawal(ADA)], ['reminder ada 1']],
+    ['show a decision to all', both, [remind, decision(ADA)], ['reminder ada 1', 'reminder ben 1']],
+    [
+      'cover each reminder that was sent',
+      both,
+      [remind, again, decision(ADA)],
+      ['reminder ada 1', 'reminder ben 1', 'reminder ada 2', 'reminder ben 2'],
+    ],
+    [
+      'follow a withdrawn decision',
+      both,
+      [remind, decision(ADA), withdrawal(ADA)],
+      ['reminder ada 1', 'reminder ben 1'],
+    ],
     ['go to all after a cancellation', both, [remind, cancelBy(RITA)], ['reminder ada 1', 'reminder ben 1']],
     ['go to all when the step closes', both, [remind, decision(ADA, 'reject')], ['reminder ada 1', 'reminder ben 1']],
-    ['do not go to approvers who had decided', both, [remind, decision(ADA), cancelBy(RITA)], ['reminder ben 1']],
+    [
+      'also go to approvers who had decided',
+      both,
+      [remind, decision(ADA), cancelBy(RITA)],
+      ['reminder ada 1', 'reminder ben 1'],
+    ],
     ['do not follow from the next reminder', both, [remind, again], []],
   ])('%s', (_claim, what, commands, rows) => {
     expect(settled(what, ...commands)).toEqual(rows);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { StepDefinition } from '../../../src/approvals/core/definition';
-import { requestButtons } from '../../../src/approvals/slack/buttons';
+import { messageButtons } from '../../../src/approvals/slack/buttons';
 import { page, step, vote, workItem } from '../../support/builders';
 import { pendingApproval } from '../../support/running-approvals';
 
@@ -9,37 +9,37 @@ const stepOf = (more: Partial<StepDefinition>) => {
   if (only === undefined) throw new Error('there is one step');
   return only;
 };
-const buttons = (more: Partial<StepDefinition>, subject = workItem()) =>
-  requestButtons(subject, 'apr-1:token', stepOf(more)).flatMap((each) => (each.type === 'button' ? [each] : []));
-const namesOf = (found: ReturnType<typeof buttons>) => found.map(({ action_id, text }) => `${action_id}: ${text.text}`);
+const buttons = (more: Partial<StepDefinition>) => messageButtons(workItem(), 'apr-1:token', { decide: stepOf(more) });
+const namesOf = (found: ReturnType<typeof buttons>): string[] =>
+  found.flatMap((each) => {
+    if (each.type === 'overflow') return each.options.map(({ value, text }) => `${value?.split(' ')[0]}: ${text.text}`);
+    return each.type === 'button' ? [`${each.action_id}: ${each.text.text}`] : [];
+  });
 const NEITHER = { requestChanges: false, abstain: false };
 
-describe('buttons that do not decide', () => {
-  const all = { view: true, delegate: true };
-  const shownOf = (more: Partial<StepDefinition>, what: Parameters<typeof requestButtons>[3] = all) =>
-    requestButtons(workItem(), 'apr-1:token', stepOf(more), what).map((each) =>
+describe('the order of buttons', () => {
+  const shownOf = (more: Partial<StepDefinition>, actWithoutLogin = true) =>
+    messageButtons(
+      workItem(),
+      't',
+      { decide: stepOf(more), reassign: true },
+      { actWithoutLogin, actionButtons: true },
+    ).map((each) =>
       each.type === 'overflow' ? each.options.map(({ value }) => value) : 'action_id' in each && each.action_id,
     );
 
-  it('stand beside the decisions if there is room', () => {
-    expect(shownOf({ allow: NEITHER })).toEqual(['approve', 'reject', 'view', 'delegate', 'open']);
-  });
-
-  it('move to a menu if there are many', () => {
+  it('is Approve, Reject, Open and a menu, whatever the step allows', () => {
+    expect(shownOf({ allow: NEITHER })).toEqual(['approve', 'reject', 'open', ['reassign-approval t', 'view t']]);
     expect(shownOf({})).toEqual([
-      ...['approve', 'reject', 'request-changes', 'abstain', 'open'],
-      ['view apr-1:token', 'delegate apr-1:token'],
+      'approve',
+      'reject',
+      'open',
+      ['request-changes t', 'abstain t', 'reassign-approval t', 'view t'],
     ]);
   });
 
-  it('never form a menu of one, and omit delegation if decisions need a login', () => {
-    const behavior = { actWithoutLogin: false, actionButtons: true };
-
-    expect(shownOf({}, { view: true })).toContain('view');
-    expect(shownOf({}, { ...all, behavior })).toEqual([
-      ...['approve-link', 'reject-link', 'request-changes-link', 'abstain-link'],
-      ...['view', 'open'],
-    ]);
+  it('has links and no menu if decisions need a login', () => {
+    expect(shownOf({}, false)).toEqual(['approve-link', 'reject-link', 'open', 'view']);
   });
 });
 
@@ -73,20 +73,21 @@ describe('the buttons of a step', () => {
       ],
     ],
   ])('match the definition %s', (_how, more, expected) => {
-    expect(namesOf(buttons(more))).toEqual([...expected, 'open: Open in Jira']);
+    expect(namesOf(buttons(more)).filter((name) => !/^(open|view):/.test(name))).toEqual(expected);
   });
 
   it('confirm a rejection without a form', () => {
-    const rejects = [buttons({}), buttons({ comment: 'always' })].map(
-      (all) => all.find(({ action_id }) => action_id === 'reject')?.confirm !== undefined,
+    const rejects = [buttons({}), buttons({ comment: 'always' })].map((all) =>
+      all.some((each) => each.type === 'button' && each.confirm !== undefined),
     );
 
     expect(rejects).toEqual([true, false]);
   });
 
-  it('only link to the subject without a step', () => {
-    expect(requestButtons(page(), 'apr-1:token', undefined)).toMatchObject([
+  it('lead to the subject and the details without a step', () => {
+    expect(messageButtons(page(), 'apr-1:token', {})).toMatchObject([
       { action_id: 'open', url: page().url, text: { text: 'Open in Confluence' } },
+      { action_id: 'view' },
     ]);
   });
 });

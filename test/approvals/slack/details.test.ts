@@ -77,7 +77,7 @@ describe('the timeline of an approval', () => {
       staffing([[ADA, delegate(DEV, START + HOUR_MS)], BEN], { clock: stepClock({ dueAt: START + DAY_MS }) }),
     );
 
-    expect(shown(approval)).toMatch(/1\. [^*]+\* open, since <!date[^>]*>, 0 of \d approved, due <!date/);
+    expect(shown(approval)).toMatch(/1\. [^*]+\* open, since <!date[^>]*>, 0 of \d approvals, due <!date/);
     expect(shown(approval)).toMatch(/<@U-ada> is asked, or in their place <@U-dev> until <!date/);
     expect(shown(approval, { at: START + HOUR_MS })).not.toContain('in their place');
   });

@@ -94,7 +94,7 @@ describe('a button that needs a form', () => {
 
     await click(press('approve-form'));
 
-    expect(textsOf(shown[0])).toContain('In place of <@U-cleo>');
+    expect(textsOf(shown[0])).toContain('For <@U-cleo>');
   });
 
   it('is filled from the queue if opening took too long', async () => {

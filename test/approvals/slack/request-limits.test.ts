@@ -3,15 +3,9 @@ import { expect, it } from 'vitest';
 import { z } from 'zod';
 import type { Approval } from '../../../src/approvals/core/model';
 import type { Topic } from '../../../src/approvals/notify/topics';
-import {
-  type ChannelRequest,
-  renderChannelOutcome,
-  renderChannelRequest,
-} from '../../../src/approvals/slack/channel-message';
-import { renderNotice, renderReminder } from '../../../src/approvals/slack/notices';
-import { type Request, renderRequest } from '../../../src/approvals/slack/request';
 import type { Message } from '../../../src/slack/web-api/client';
 import { checkedMessage } from '../../slack/view-limits';
+import { inChannel, inSlack, inThread, noticeTo, type Shown } from '../../support/approval-messages';
 import {
   ALL,
   BEN,
@@ -29,34 +23,16 @@ import {
 } from '../../support/builders';
 import { delegate, observation, staffing, stepClock, voteFor } from '../../support/commands';
 import { approvalOf, namedOnly, peopleOf, played, type Terms } from '../../support/running-approvals';
+import { wordsOf } from '../../support/slack-reading';
 
 const CROWD = crowd(100);
 const [first = RITA] = CROWD;
 const people = peopleOf([RITA, BEN, CLEO, ...CROWD]);
 
-const rendered = (terms: Terms = {}, changes: Partial<Request> = {}): Message =>
-  renderRequest({
-    approval: approvalOf(terms),
-    sequence: 2,
-    step: 0,
-    round: 0,
-    recipient: BEN,
-    people,
-    token: 'apr-1:token',
-    ...changes,
-  });
-
-const inChannel = (approval: Approval, changes: Partial<ChannelRequest> = {}): Message =>
-  renderChannelRequest({
-    approval,
-    sequence: 2,
-    step: 0,
-    round: 0,
-    people,
-    members: [RITA, BEN, CLEO, ...CROWD],
-    token: 'apr-1:token',
-    ...changes,
-  });
+const rendered = (
+  terms: Terms = {},
+  { approval = approvalOf(terms), ...shown }: Shown & { approval?: Approval } = {},
+): Message => inSlack(approval, { people, comment: LONG.repeat(7), ...shown });
 
 const crowdOf = (deciding: number): Terms => ({
   steps: [userStep(CROWD)],
@@ -127,21 +103,14 @@ const MESSAGES: readonly [string, Message][] = [
   ['a request in a channel, outdated by fifty fields', inChannel(muchAtOnce())],
   ['a request in a channel full of markup', inChannel(hostile(), { people: shouting })],
   ['a request in a channel to people without a Slack user', inChannel(hostile(), { people: namedOnly(shouting) })],
-  ['a request in a channel of a missing step', inChannel(hostile(), { step: 9 })],
-  ['an outcome in a channel', renderChannelOutcome(approvalOf({ decisions: [[BEN, 'reject']] }))],
-  ['an outcome in a channel full of markup', renderChannelOutcome(hostile())],
+  ['an outcome in a channel', inThread(approvalOf({ decisions: [[BEN, 'reject']] }))],
+  ['an outcome in a channel full of markup', inThread(hostile())],
   ...TOPICS.flatMap((topic): [string, Message][] => [
-    [`a notice: ${topic}`, renderNotice({ topic, approval: approvalOf(), step: 0, people })],
-    [`a notice full of markup: ${topic}`, renderNotice({ topic, approval: hostile(), step: 0, people })],
-    [`a notice of a missing step: ${topic}`, renderNotice({ topic, approval: muchAtOnce(), step: 9, people })],
+    [`a notice: ${topic}`, inSlack(approvalOf(), noticeTo(topic))],
+    [`a notice full of markup: ${topic}`, inSlack(hostile(), noticeTo(topic))],
+    [`a notice of fifty changes: ${topic}`, inSlack(muchAtOnce(), noticeTo(topic))],
   ]),
-  ['a reminder', renderReminder({ approval: approvalOf(), step: 0, people, recipient: BEN })],
-  ['a reminder of what is due', renderReminder({ approval: muchAtOnce(), step: 0, people, recipient: BEN })],
-  [
-    'a reminder full of markup',
-    renderReminder({ approval: hostile(), step: 0, people: namedOnly(shouting), recipient: BEN }),
-  ],
-  ['a reminder of a missing step', renderReminder({ approval: hostile(), step: 9, people: new Map(), recipient: BEN })],
+  ['a reminder full of markup', inSlack(hostile(), { kind: 'reminder', asking: 0, people: namedOnly(shouting) })],
 ];
 
 const textsOf = (value: unknown): { type: string; text: string }[] => {
@@ -157,13 +126,11 @@ it.each(MESSAGES)('%s is valid in Slack', (_name, message) => {
 });
 
 it('names the last nine decisions and counts the others', () => {
-  const { blocks } = rendered(crowdOf(100), { recipient: CLEO });
+  const words = wordsOf(rendered(crowdOf(100), { recipient: CLEO }));
 
-  const [, lines] = blocks.flatMap((each) => (each.type === 'context' ? [textsOf(each.elements)] : []));
-
-  expect(lines).toHaveLength(10);
-  expect(lines?.[8]?.text).toContain('<@U-person-99> approved');
-  expect(lines?.[9]?.text).toBe('and 91 more');
+  expect(words.match(/> approved/g)).toHaveLength(9);
+  expect(words).toContain('<@U-person-99> approved');
+  expect(words).toContain('91 earlier decisions');
 });
 
 it('escapes names in markup', () => {
@@ -175,20 +142,20 @@ it('escapes names in markup', () => {
       steps: [userStep([BEN, CLEO], ALL, HOSTILE)],
       decisions: [[CLEO, 'approve']],
     },
-    { people: hostile },
+    { people: hostile, kind: 'reminder', asking: 0 },
   );
 
   const marked = textsOf(blocks).filter(({ type }) => type === 'mrkdwn');
 
   const ours = /<!date\^\d+\^\{date_short_pretty\} \{time\}\|[^<>|]*>/g;
-  const rest = [text, ...marked.map((each) => each.text.replace(ours, ''))].join('\n');
+  const rest = [text.replace(ours, ''), ...marked.map((each) => each.text.replace(ours, ''))].join('\n');
   expect(rest).not.toMatch(/[<>]/);
   expect(rest).not.toMatch(/&(?!(?:amp|lt|gt);)/);
   expect(marked.length).toBeGreaterThan(0);
 });
 
 it('marks all mrkdwn as verbatim', () => {
-  const { blocks } = rendered(crowdOf(2), { recipient: first });
+  const { blocks } = rendered({}, { kind: 'reminder', asking: 0 });
 
   const marked = JSON.stringify(blocks).match(/"type":"mrkdwn"/g) ?? [];
   const verbatim = JSON.stringify(blocks).match(/"verbatim":true/g) ?? [];

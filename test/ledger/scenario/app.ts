@@ -41,6 +41,7 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
   const approvals = createApprovals({ isLicensed: licensed, store, clock, queue, log, register });
   const rows = createNotificationStore(store);
   const delivery = createDelivery({
+    linkTo: async ({ key }) => `https://slack.example/${key}`,
     clock,
     log,
     store,

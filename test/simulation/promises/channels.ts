@@ -1,7 +1,7 @@
 import { handleOf, OUTSIDERS, TEAM } from '../cast';
 import type { KeptRow } from '../records';
 import type { SeenMessage } from '../slack-message';
-import { type Case, type Evidence, isReplaced, nameOf, postsOf, rowAt } from './evidence';
+import { type Case, type Evidence, isReplaced, nameOf, postsOf, rowAt, stepNameIn } from './evidence';
 import { buttonPromises, headlinePromises, isAsking, isCutOff, kindsOf } from './messages';
 
 /**
@@ -11,9 +11,12 @@ import { buttonPromises, headlinePromises, isAsking, isCutOff, kindsOf } from '.
 export const channelPromises = (evidence: Evidence): string[] => [
   ...evidence.channels.requests.flatMap((seen) => truthPromises(seen, evidence)),
   ...evidence.cases.flatMap((each) =>
-    [...toldPromises(each, evidence), ...countPromises(each, evidence), ...endPromises(each, evidence)].map(
-      (text) => `channels: ${nameOf(each)}: ${text}`,
-    ),
+    [
+      ...toldPromises(each, evidence),
+      ...countPromises(each, evidence),
+      ...progressPromises(each, evidence),
+      ...endPromises(each, evidence),
+    ].map((text) => `channels: ${nameOf(each)}: ${text}`),
   ),
 ];
 
@@ -26,7 +29,7 @@ function truthPromises(seen: SeenMessage, evidence: Evidence): string[] {
   const isOther = seen.choices.some(({ value }) => value !== known.key);
   const broken = [
     ...(isOther ? ['its buttons carry the token of another'] : []),
-    ...(seen.step === each.plan.steps[known.step]?.name ? [] : [`is about step ${seen.step}`]),
+    ...(seen.step === stepNameIn(each.plan, known.step) ? [] : [`is about step ${seen.step}`]),
     ...buttonPromises(seen, kinds),
     ...(kinds === undefined ? [] : headlinePromises(seen, each, known)),
   ];
@@ -97,6 +100,23 @@ function countPromises({ rows, plan }: Case, { channels, cases }: Evidence): str
   ];
 }
 
+const PROGRESS = /(\d+ of \d+ \w+|approval needed|so far|The step is closed)\.$/;
+
+/** Each reply about progress has a row, and each row follows a decision that was made or undone. */
+function progressPromises({ rows, entries }: Case, { channels }: Evidence): string[] {
+  const threads = rows.flatMap(({ kind, slack }) => (kind === 'channel-request' ? (slack?.posted ?? []) : []));
+  const seen = channels.replies.filter(
+    ({ channel, threadTs, text }) =>
+      PROGRESS.test(text) && threads.some((each) => each.channel === channel && each.ts === threadTs),
+  ).length;
+  const replies = rows.filter(({ kind, topic }) => kind === 'channel-outcome' && topic !== undefined);
+  const most = replies.reduce((sum, row) => sum + postsOf(row) + (isUnsure(row) ? 1 : 0), 0);
+  const decisions = entries.filter(({ event }) => event.type.startsWith('decision.')).length;
+  return seen > most || replies.length > decisions
+    ? [`${seen} replies and ${replies.length} rows for ${decisions} decisions`]
+    : [];
+}
+
 /** The outcome gets one reply once it is final, in the thread of the last request in the channel. */
 function endPromises({ rows, kept: { approval } }: Case, { channels, day }: Evidence): string[] {
   const places = new Map<string, KeptRow[]>();
@@ -108,9 +128,13 @@ function endPromises({ rows, kept: { approval } }: Case, { channels, day }: Evid
   const isFinal = approval.settled;
   return [...places].flatMap(([channel, requests]) => {
     const threads = requests.map(({ slack }) => slack?.posted?.ts);
-    const ends = channels.replies.filter((each) => each.channel === channel && threads.includes(each.threadTs)).length;
+    const ends = channels.replies.filter(
+      (each) => each.channel === channel && threads.includes(each.threadTs) && !PROGRESS.test(each.text),
+    ).length;
     if (!isFinal) return ends === 0 ? [] : [`its end is said in ${channel} before it is final`];
-    const outcomes = rows.filter((row) => row.kind === 'channel-outcome' && row.slack?.channel?.id === channel);
+    const outcomes = rows.filter(
+      (row) => row.kind === 'channel-outcome' && row.topic === undefined && row.slack?.channel?.id === channel,
+    );
     const isLost = outcomes.some(isUnsure) || !requests.some(isPosted);
     const isShut = requests.some(({ createdAt: postedAt }) => isCutOff(day, { team: TEAM, channel, postedAt }));
     const isMissing = ends === 0 && !isLost && !isShut;

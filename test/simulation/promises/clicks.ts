@@ -1,7 +1,7 @@
 import { handleOf } from '../cast';
 import type { SentClick } from '../clicking';
 import { kindOfChoice } from '../slack-message';
-import { type Case, type Evidence, nameOf } from './evidence';
+import { type Case, type Evidence, nameOf, stepNameIn } from './evidence';
 
 const STALE_MS = 300_000;
 
@@ -66,7 +66,7 @@ function unexplained({ entries, plan }: Case, { clicks, forms }: Evidence['day']
         click.kind === 'genuine' &&
         click.handle === who &&
         click.on.plan === plan.name &&
-        click.on.step === plan.steps[Number(event.step)]?.name &&
+        click.on.step === stepNameIn(plan, Number(event.step)) &&
         kindOfChoice(click.action) === event.kind &&
         sentAt <= at,
     );

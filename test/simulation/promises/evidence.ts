@@ -42,8 +42,12 @@ function named(seen: SeenMessage, { cases, records }: Pick<Evidence, 'cases' | '
   const plan = cases.find(({ kept }) => kept.approval.id === row?.approvalId)?.plan;
   return row === undefined || plan === undefined
     ? seen
-    : { ...seen, plan: plan.name, step: plan.steps[row.step]?.name ?? '' };
+    : { ...seen, plan: plan.name, step: stepNameIn(plan, row.step) };
 }
+
+/** Messages name the step only if there are several. */
+export const stepNameIn = ({ steps }: Plan, index: number): string =>
+  steps.length > 1 ? (steps[index]?.name ?? '') : '';
 
 type At = { readonly channel: string; readonly ts: string };
 

@@ -1,19 +1,39 @@
 import { personOf } from '../cast';
 import type { PlannedStep } from '../plan';
-import type { KeptApproval } from '../records';
+import type { KeptApproval, KeptRow } from '../records';
 import { kindOfChoice, type SeenMessage } from '../slack-message';
-import { askingOf, askingsOf, type Case, type Evidence, isReplaced, nameOf, rowAt } from './evidence';
+import { askingOf, askingsOf, type Case, type Evidence, isReplaced, nameOf, rowAt, stepNameIn } from './evidence';
 
 /** A direct message shows the present state and the right buttons. */
 export function messagePromises({ cases, records, messages, day }: Evidence): string[] {
   return messages.flatMap((seen) => {
     const known = rowAt({ records }, seen);
     const each = cases.find(({ kept }) => kept.approval.id === known?.approvalId);
-    if (known === undefined || each === undefined || known.kind !== 'approval-request') return [];
+    if (known === undefined || each === undefined || !['approval-request', 'reminder'].includes(known.kind)) return [];
     if (isCutOff(day, seen) || isReplaced(known, seen)) return [];
-    const broken = seen.isHidden ? hiddenPromises(seen, each) : stalePromises(seen, each, known);
+    const broken = promisesOf(seen, each, known);
     return broken.map((text) => `messages: ${nameOf(each)} ${seen.step} to ${seen.handle}: ${text}`);
   });
+}
+
+function promisesOf(seen: SeenMessage, each: Case, row: KeptRow): string[] {
+  if (seen.buttons.includes('newer')) return replacedPromises(seen, each, row);
+  return seen.isHidden
+    ? hiddenPromises(seen, each)
+    : stalePromises(seen, each, { ...row, round: row.asking ?? row.round });
+}
+
+/** A message gives up its buttons only to a later reminder of the same request, and links to it. */
+function replacedPromises(seen: SeenMessage, { rows }: Case, row: KeptRow): string[] {
+  const text = seen.versions().at(-1)?.text ?? '';
+  const isLinked = rows
+    .filter(
+      ({ step, recipient, asking }) =>
+        step === row.step && recipient === row.recipient && asking === (row.asking ?? row.round),
+    )
+    .flatMap(({ slack, lost }) => [...lost, ...(slack?.posted ? [slack.posted] : [])])
+    .some(({ ts }) => ts !== seen.ts && text.includes(ts.replace('.', '')));
+  return [...buttonPromises(seen, []), ...(isLinked ? [] : ['links to no reminder'])];
 }
 
 /** The app cannot change messages from before it lost the workspace or the channel. */
@@ -35,12 +55,12 @@ const HEADLINES: Readonly<Record<string, string>> = {
   cancelled: 'Cancelled',
 };
 
-type Known = { readonly key: string; readonly step: number; readonly round: number };
+type Known = { readonly kind: string; readonly key: string; readonly step: number; readonly round: number };
 
 function stalePromises(seen: SeenMessage, each: Case, known: Known): string[] {
   const isSuperseded = askingsOf(each).has(askingOf(known.step, personOf(seen.handle), known.round + 1));
   const isOther = seen.choices.some(({ value }) => value !== known.key);
-  const isElsewhere = seen.step !== each.plan.steps[known.step]?.name;
+  const isElsewhere = seen.step !== stepNameIn(each.plan, known.step);
   return [
     ...(isOther ? ['its buttons carry the token of another'] : []),
     ...(isElsewhere ? [`is about step ${seen.step}`] : []),
@@ -73,23 +93,28 @@ export function buttonPromises(seen: SeenMessage, kinds: readonly string[] | und
 export function headlinePromises(
   seen: SeenMessage,
   { kept: { approval }, plan }: Case,
-  known: Pick<Known, 'step' | 'round'>,
+  known: Pick<Known, 'kind' | 'step' | 'round'>,
 ): string[] {
   const headline = HEADLINES[approval.status];
-  const asks = askingHeadline(plan.steps[known.step]?.vote !== undefined, known.round);
+  const asks = askingHeadlines(plan.steps[known.step]?.vote === undefined ? 'Approval' : 'Vote', known);
   const isLive = offeredBy(seen).length > 0;
-  const isAsking = isLive ? seen.headline === asks : !ASKING.includes(seen.headline);
-  const isTrue = headline === undefined ? isAsking : seen.headline === headline;
+  const isAsking = isLive ? asks.includes(seen.headline) : !ASKING.test(seen.headline);
+  const isVote = approval.steps.every(
+    ({ status }, index) => status !== 'approved' || plan.steps[index]?.vote !== undefined,
+  );
+  const said = isVote && seen.headline === 'Vote closed' ? 'Approved' : seen.headline;
+  const isTrue = headline === undefined ? isAsking : said === headline;
   return isTrue ? [] : [`says "${seen.headline}" and is ${approval.status}`];
 }
 
-const ASKED_AGAIN = 'Asked again';
-const ASKING = ['Approval requested', 'Vote requested', ASKED_AGAIN];
-const SUPERSEDED = 'Asked again below';
+const ASKING = /^(Approval|Vote) (requested|still needed)/;
+const SUPERSEDED = 'Replaced';
 
-function askingHeadline(isVote: boolean, round: number): string {
-  if (round > 0) return ASKED_AGAIN;
-  return isVote ? 'Vote requested' : 'Approval requested';
+/** A later round says "again", unless it tells of a delegation, a reassignment or an escalation. */
+function askingHeadlines(what: string, { kind, round }: Pick<Known, 'kind' | 'round'>): readonly string[] {
+  if (kind === 'reminder') return [`${what} still needed`];
+  if (round === 0) return [`${what} requested`];
+  return [`${what} requested again`, ...(kind === 'channel-request' ? [] : [`${what} requested`])];
 }
 
 /** The decisions it must offer; undefined when that depends on a delegation. */

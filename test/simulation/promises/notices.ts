@@ -108,7 +108,9 @@ function topicPromises({ entries, rows, kept }: Case): string[] {
   return entries.flatMap(({ event, sequence, actor }) => {
     if (kept.approval.notRenewed === 'succeeded' && /renewing|lapsed/.test(event.type)) return [];
     if (event.type === 'approval.closed' && wasOverruled(entries, sequence)) return [];
-    const [topic, to] = noticeFor(event, { requester, isOwn: actor === requester });
+    // A step is returned by the decision before it.
+    const by = event.type === 'step.returned' ? entries.find((each) => each.sequence === sequence - 1)?.actor : actor;
+    const [topic, to] = noticeFor(event, { requester, isOwn: by === requester });
     return to.flatMap((recipient) => {
       const own = rows.filter(
         (row) => row.kind === 'notice' && row.topic === topic && row.round === sequence && row.recipient === recipient,
@@ -132,7 +134,7 @@ function noticeFor(
     case 'decision.withdrawn':
       return ['decision-removed', because === 'no-access' ? [String(by)] : []];
     case 'step.returned':
-      return ['changes-requested', [requester]];
+      return ['changes-requested', isOwn ? [] : [requester]];
     case 'step.deadlocked':
       return ['deadlock', [...new Set([requester, OWNER_ACCOUNT])]];
     // Without a person, the escalation has no level left.

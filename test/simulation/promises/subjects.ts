@@ -51,18 +51,12 @@ function look({ day: { stage } }: Evidence, { kind, id }: { kind: string; id: st
   );
 }
 
-const VERDICT: Readonly<Record<string, string>> = { expired: 'expired before it was decided' };
-
 function planPromises(own: readonly Case[], plan: Case['plan'], { texts, labels }: Seen): string[] {
   const count = (part: string) => texts.filter((text) => text.includes(part)).length;
   const outcomes = ['approved', 'rejected', 'expired', 'cancelled'].flatMap((outcome) => {
     const settled = own.filter(({ kept: { approval } }) => approval.status === outcome && approval.settled);
     const told = range(settled, ({ kind }) => kind === 'outcome-comment');
-    const broken = within(
-      count(`${plan.name}: ${VERDICT[outcome] ?? outcome}`),
-      told,
-      `comments on ${plan.name}, ${outcome}`,
-    );
+    const broken = within(count(`${plan.name}: ${outcome}`), told, `comments on ${plan.name}, ${outcome}`);
     const followed = effects(plan.terms.effects ? settled : [], 0);
     const isTold = outcome === 'approved' || outcome === 'rejected';
     return [

@@ -1,14 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Refusal } from '../../../src/approvals/core/command';
 import type { Approval } from '../../../src/approvals/core/model';
-import { renderNotice } from '../../../src/approvals/slack/notices';
-import { renderRequest } from '../../../src/approvals/slack/request';
 import { toAccountId, toSlackTeamId } from '../../../src/shared/brand';
 import { PermanentError, TransientError, UnknownOutcomeError, UnreadableError } from '../../../src/shared/errors';
 import { slackTask } from '../../../src/slack/requests/tasks';
+import { inSlack, noticeTo } from '../../support/approval-messages';
 import { BEN, CLEO, definition, RITA, terms, userStep } from '../../support/builders';
 import { START } from '../../support/fake-ports';
-import { approvalAfter, approvalOf, later, peopleOf, type Terms } from '../../support/running-approvals';
+import { approvalAfter, approvalOf, later, type Terms } from '../../support/running-approvals';
 import { buttonsOf, wordsOf } from '../../support/slack-reading';
 import { button, MESSAGE, PERSON, RESPONSE_URL, TEAM, TOKEN } from '../../support/slack-requests';
 import { givenBridge, posted, type Setting, team, user } from '../given-bridge';
@@ -360,19 +359,8 @@ describe('an old button', () => {
   });
 });
 
-const requestTo = (approval: Approval, more: Partial<Parameters<typeof renderRequest>[0]> = {}) =>
-  renderRequest({
-    approval,
-    sequence: 2,
-    step: 0,
-    round: 0,
-    recipient: BEN,
-    people: peopleOf([RITA, BEN, CLEO]),
-    token: TOKEN,
-    ...more,
-  });
 const actionsOf = (approval: Approval, more = {}) =>
-  buttonsOf(requestTo(approval, more)).map(({ action_id }) => action_id);
+  buttonsOf(inSlack(approval, more)).map(({ action_id }) => action_id);
 
 describe('taking a decision back', () => {
   const closing = definition({ steps: [userStep([BEN])], terms: terms({ undoMinutes: 10 }) });
@@ -383,12 +371,12 @@ describe('taking a decision back', () => {
   const lenient = definition({ steps: two, terms: terms({ undoMinutes: 10 }) });
 
   it.each<[string, Approval, readonly string[]]>([
-    ['is offered while the step is open', approvalOf({ decisions: [[BEN, 'approve']] }), ['withdraw', 'view', 'open']],
-    ['is not offered after the end', approvalOf({ steps: one, decisions: [[BEN, 'approve']] }), ['open']],
-    ['is not offered without undo time', approvalOf({ steps: two, decisions: [[BEN, 'approve']] }), ['view', 'open']],
-    ['is offered during the undo time', approvalAfter(closing, approve), ['withdraw', 'open']],
-    ['is not offered after it', approvalAfter(closing, approve, later(600_000, { type: 'tick' })), ['open']],
-    ['is not offered after a later step', approvalAfter(lenient, approve, { ...approve, by: CLEO }), ['open']],
+    ['is offered while the step is open', approvalOf({ decisions: [[BEN, 'approve']] }), ['withdraw', 'open', 'view']],
+    ['is not offered after the end', approvalOf({ steps: one, decisions: [[BEN, 'approve']] }), ['open', 'view']],
+    ['is not offered without undo time', approvalOf({ steps: two, decisions: [[BEN, 'approve']] }), ['open', 'view']],
+    ['is offered during the undo time', approvalAfter(closing, approve), ['withdraw', 'open', 'view']],
+    ['is not offered after it', approvalAfter(closing, approve, later(600_000, { type: 'tick' })), ['open', 'view']],
+    ['is not offered after a later step', approvalAfter(lenient, approve, { ...approve, by: CLEO }), ['open', 'view']],
   ])('%s', (_title, approval, actions) => {
     expect(actionsOf(approval)).toEqual(actions);
   });
@@ -399,10 +387,10 @@ describe('taking a decision back', () => {
   });
 
   it('shows the end of the undo time', () => {
-    const text = `You can take this back until <!date^${(START + 600_000) / 1_000}^`;
+    const text = `You can undo your decision until <!date^${(START + 600_000) / 1_000}^`;
 
-    expect(wordsOf(requestTo(approvalAfter(closing, approve)))).toContain(text);
-    expect(wordsOf(requestTo(approvalOf({ decisions: [[BEN, 'approve']] })))).not.toContain('take this back');
+    expect(wordsOf(inSlack(approvalAfter(closing, approve)))).toContain(text);
+    expect(wordsOf(inSlack(approvalOf({ decisions: [[BEN, 'approve']] })))).not.toContain('undo');
   });
 
   it('works by a click', async () => {
@@ -424,16 +412,13 @@ describe('taking a decision back', () => {
 });
 
 describe('reminding', () => {
-  const people = peopleOf([RITA, BEN, CLEO]);
   const notice = (approval: Approval) =>
-    buttonsOf(renderNotice({ approval, step: 0, people, topic: 'content-changed', token: TOKEN })).map(
-      ({ action_id }) => action_id,
-    );
+    buttonsOf(inSlack(approval, noticeTo('content-changed'))).map(({ action_id }) => action_id);
 
   it('is offered to the requester while approvers have not decided', () => {
-    expect(notice(approvalOf())).toEqual(['remind', 'open']);
-    expect(notice(approvalOf({ decisions: [[CLEO, 'reject']] }))).toEqual(['open']);
-    expect(notice({ ...approvalOf(), outdatedAt: START })).toEqual(['open']);
+    expect(notice(approvalOf())).toEqual(['remind', 'open', 'view']);
+    expect(notice(approvalOf({ decisions: [[CLEO, 'reject']] }))).toEqual(['open', 'view']);
+    expect(notice({ ...approvalOf(), outdatedAt: START })).toEqual(['open', 'view']);
   });
 
   it('reaches the approvers who have not decided', async () => {

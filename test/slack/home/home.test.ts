@@ -68,7 +68,7 @@ describe('App Home', () => {
     const view = renderHome(content({ waiting: [item(), item(approvalOf({ subject: page() }))] }));
 
     expect(textsOf(view)).toEqual(expect.arrayContaining(['OPS-1 · Open the new bridge', 'Travel policy']));
-    expect(actionsIn(view).slice(0, 6)).toEqual(['approve', 'reject', 'request-changes', 'abstain', 'view', 'open']);
+    expect(actionsIn(view).slice(0, 4)).toEqual(['approve', 'reject', 'open', 'more']);
   });
 
   it('marks delegated tasks', () => {

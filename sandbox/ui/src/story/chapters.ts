@@ -49,7 +49,7 @@ function policy(sandbox: SandboxView): Step[] {
     },
     {
       title: 'Request changes as Ben',
-      hint: 'In Slack, press “Request changes” and say what is missing.',
+      hint: 'In Ben’s message, open the menu beside the buttons, choose “Request changes…” and say what is missing.',
       done:
         isAskedAgain || messagesTo(sandbox, 'Ada', approval).some(({ text }) => text.startsWith('Changes requested')),
     },
@@ -119,7 +119,7 @@ function away(sandbox: SandboxView): Step[] {
     },
     {
       title: 'Approve as Ada, in Ben’s place',
-      hint: 'Ada got the same message, which says in whose place she decides.',
+      hint: 'Ada got a message too, which says that she is Ben’s delegate.',
       done: hasDecided(sandbox, 'Ada', approval),
     },
     decided(sandbox, approval, 'Cleo', 'Approve'),

@@ -154,7 +154,7 @@ function ApprovalHistory({ approvalId, name }: { approvalId: string; name: strin
 const KINDS: Record<NotificationView['kind'], string> = {
   request: 'Request to approve',
   'channel-request': 'Request in a channel',
-  'channel-outcome': 'Outcome in a channel',
+  'channel-outcome': 'Reply in a thread',
   reminder: 'Reminder',
   notice: 'Notice',
   'outcome-comment': 'Comment with the outcome',

@@ -1,11 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Approval } from '../../../src/approvals/core/model';
-import {
-  type ChannelRequest,
-  renderChannelOutcome,
-  renderChannelRequest,
-} from '../../../src/approvals/slack/channel-message';
 import { type PersonId, toExternalId } from '../../../src/shared/brand';
+import { inChannel, inThread, type Shown } from '../../support/approval-messages';
 import {
   BEN,
   CLEO,
@@ -21,22 +17,12 @@ import {
 } from '../../support/builders';
 import { asker, delegate, observation, resubmission, staffing, stepClock } from '../../support/commands';
 import { approvalAfter, approvalOf, peopleOf } from '../../support/running-approvals';
-import { buttonsOf, choicesOf, wordsOf } from '../../support/slack-reading';
+import { actionsOf, buttonsOf, choicesOf, wordsOf } from '../../support/slack-reading';
 
 const FRED = toExternalId('fred@partner.example');
 const CROWD = crowd(13);
 const people = peopleOf([RITA, BEN, CLEO, ...CROWD], { [BEN]: 'Ben Castle' });
-const shown = (approval: Approval, more: Partial<ChannelRequest> = {}) =>
-  renderChannelRequest({
-    approval,
-    sequence: 2,
-    step: 0,
-    round: 0,
-    people,
-    members: [RITA, BEN, CLEO, ...CROWD],
-    token: 'apr-1:token',
-    ...more,
-  });
+const shown = (approval: Approval, more: Shown = {}) => inChannel(approval, { people, ...more });
 const returned = [
   { type: 'decide', by: BEN, kind: 'request-changes', via: 'slack' } as const,
   resubmission(asker(RITA), fingerprint()),
@@ -48,30 +34,23 @@ describe('a request in a channel', () => {
 
     expect(wordsOf(message)).toContain('Waiting for <@U-ben>');
     expect(wordsOf(message)).toContain('<@U-cleo> approved');
-    expect(wordsOf(message)).toContain('1 of 2 approved');
-    expect(buttonsOf(message).map(({ action_id }) => action_id)).toEqual([
-      'approve',
-      'reject',
-      'request-changes',
-      'abstain',
-      'view',
-      'open',
-    ]);
+    expect(wordsOf(message)).toContain('1 of 2 approvals');
+    expect(actionsOf(message)).toEqual(['approve', 'reject', 'open', 'request-changes', 'abstain', 'view']);
   });
 
   it('mentions ten approvers and counts the others', () => {
     const message = shown(approvalOf({ steps: [userStep(CROWD)] }));
 
     expect(wordsOf(message).match(/<@U-person-\d+>/g)).toHaveLength(10);
-    expect(wordsOf(message)).toContain('and 3 more');
+    expect(wordsOf(message)).toContain('and 3 others');
   });
 
   it('names approvers outside the channel without a mention', () => {
-    const alone = shown(approvalOf(), { members: [CLEO] });
-    const unknown = shown(approvalOf(), { members: [] });
+    const alone = shown(approvalOf(), { audience: { members: [CLEO], others: [] } });
+    const unknown = shown(approvalOf(), { audience: undefined });
 
-    expect(wordsOf(alone)).toContain('Waiting for Ben Castle, <@U-cleo>');
-    expect(wordsOf(unknown)).toContain('Waiting for Ben Castle, cleo');
+    expect(wordsOf(alone)).toContain('Waiting for Ben Castle and <@U-cleo>');
+    expect(wordsOf(unknown)).toContain('Waiting for Ben Castle and cleo');
   });
 
   describe('with external approvers', () => {
@@ -91,7 +70,7 @@ describe('a request in a channel', () => {
 
       expect(choicesOf(message)).toContain('approve');
       expect(wordsOf(message)).toContain('an external approver approved');
-      expect(wordsOf(message)).toContain('Waiting for <@U-ben>, an external approver');
+      expect(wordsOf(message)).toContain('Waiting for <@U-ben> and an external approver');
       expect(`${message.text} ${wordsOf(message)}`).not.toContain('@partner.example');
     });
   });
@@ -100,8 +79,8 @@ describe('a request in a channel', () => {
     const looked = staffing([[BEN, delegate(CLEO)]], { clock: stepClock() });
     const message = shown(approvalAfter([userStep([BEN])], looked));
 
-    expect(wordsOf(message)).toContain('In their place: <@U-cleo>');
-    expect(wordsOf(message)).toContain('Due <!date^');
+    expect(wordsOf(message)).toContain('delegates: <@U-cleo>');
+    expect(wordsOf(message)).toContain('by <!date^');
   });
 
   it('contains nothing personal', () => {
@@ -111,7 +90,7 @@ describe('a request in a channel', () => {
     expect(buttonsOf(message).map(({ action_id }) => action_id)).not.toContain('withdraw');
   });
 
-  it.each<[string, Approval, Partial<ChannelRequest>, string]>([
+  it.each<[string, Approval, Shown, string]>([
     [
       'approved',
       approvalOf({
@@ -121,18 +100,18 @@ describe('a request in a channel', () => {
         ],
       }),
       {},
-      'Approved: Release',
+      'Approved: OPS-1',
     ],
-    ['rejected', approvalOf({ decisions: [[BEN, 'reject']] }), {}, 'Rejected: Release'],
-    ['cancelled', approvalOf({ cancelled: 'by-requester' }), {}, 'Cancelled: Release'],
-    ['returned', approvalOf({ decisions: [[BEN, 'request-changes']] }), {}, 'Changes requested: Release'],
-    ['outdated', { ...approvalOf(), outdatedAt: 1 }, {}, 'Outdated: Release'],
-    ['asked again', approvalAfter([userStep([BEN, CLEO])], ...returned), {}, 'Asked again below: Change approval'],
+    ['rejected', approvalOf({ decisions: [[BEN, 'reject']] }), {}, 'Rejected: OPS-1'],
+    ['cancelled', approvalOf({ cancelled: 'by-requester' }), {}, 'Cancelled: OPS-1'],
+    ['returned', approvalOf({ decisions: [[BEN, 'request-changes']] }), {}, 'Changes requested: OPS-1'],
+    ['outdated', { ...approvalOf(), outdatedAt: 1 }, {}, 'Approval outdated: OPS-1'],
+    ['asked again', approvalAfter([userStep([BEN, CLEO])], ...returned), {}, 'Replaced: OPS-1'],
     [
       'for a closed step',
       approvalOf({ steps: [userStep([BEN]), userStep([CLEO])], decisions: [[BEN, 'approve']] }),
       {},
-      'Step approved: Release',
+      'Step closed: OPS-1',
     ],
   ])('that is %s offers no decision', (_what, approval, more, headline) => {
     const message = shown(approval, more);
@@ -160,14 +139,15 @@ describe('a request in a channel', () => {
     });
 
     expect(wordsOf(shown(approvalAfter(watching, observation(fingerprint({ summary: 'Close it' })))))).toContain(
-      'Changed since it was asked',
+      'changed after the request',
     );
   });
 });
 
-it('the outcome in a channel names the definition and the subject', () => {
-  const { text, blocks } = renderChannelOutcome(approvalOf({ decisions: [[BEN, 'reject']] }));
+it('shows a channel neither the description nor comments', () => {
+  const rejected = approvalOf({ decisions: [[BEN, 'reject', 'Too dear.']] });
 
-  expect(text).toBe('Rejected: Release for OPS-1 · Open the new bridge');
-  expect(wordsOf({ blocks })).toContain('Rejected: It was rejected.');
+  expect(shown(approvalOf()).text).not.toContain('On Monday');
+  expect(JSON.stringify(shown(rejected, { comment: 'Too dear.' }))).not.toContain('Too dear');
+  expect(wordsOf(inThread(rejected, { comment: 'Too dear.' }))).toBe('Rejected by Ben.');
 });

@@ -1,0 +1,66 @@
+import { joined, type Phrase, phrase } from '../../delivery/templates/phrase';
+import { isExternal, type PersonId } from '../../shared/brand';
+import type { Step } from '../core/model';
+import { isUndecided, roundOf } from '../core/steps';
+import { awaitsModerator } from '../core/vote';
+import { type ApprovalMessage, decisionPhrase, decisionsIn, listOf, type Source, say, stepFacts } from './message';
+import { approvalResult, stepResult } from './outcome';
+import { changeNotes, decisionsSoFar, sharedState } from './request';
+import { progressTopic } from './topics';
+import { progressText } from './words';
+
+/** Every mention notifies a person, so their number is limited. */
+const MAX_MENTIONS = 10;
+const MAX_IN_REPLY = 5;
+
+/** Holds nothing personal, and no excerpt: admins confirm only that a channel may read titles. */
+export const channelMessage = (source: Source, step: Step): ApprovalMessage => ({
+  details: source.row.round < roundOf(step) ? [] : decisionsSoFar(source, step),
+  ...(sharedState(source, step) ?? stepState(source, step)),
+  facts: stepFacts(source),
+});
+
+function stepState(source: Source, step: Step): ApprovalMessage {
+  const { approval, row } = source;
+  if (step.status !== 'open') return say(source, 'channel-step-closed', { result: stepResult(step) });
+  if (row.round < roundOf(step)) return say(source, 'replaced');
+  const undecided = step.approvers.filter(isUndecided);
+  if (undecided.length === 0) {
+    return say(source, 'channel-decided', {
+      moderator: awaitsModerator(approval, step) ? step.vote?.moderator : undefined,
+    });
+  }
+  const waiting = undecided.map(({ id }) => id);
+  const delegates = [...new Set(undecided.flatMap((each) => each.delegates.map(({ id }) => id)))];
+  const message = say(source, 'channel-request', {
+    again: row.round > 0,
+    automatic: approval.automatic,
+    options: step.vote?.options.map(({ name }) => name),
+    waiting: mentions(waiting),
+    delegates: mentions(delegates),
+  });
+  // External approvers decide by email.
+  const decide = [...waiting, ...delegates].every(isExternal) ? undefined : step;
+  return { ...message, notes: changeNotes(approval), offers: { decide } };
+}
+
+function mentions(people: readonly PersonId[]): Phrase {
+  const external = people.filter(isExternal).length;
+  const named = people.filter((person) => external === 1 || !isExternal(person)).map((person): Phrase => [{ person }]);
+  return listOf(external > 1 ? [[`${external} external approvers`], ...named] : named, MAX_MENTIONS);
+}
+
+/** The outcome, or the decisions of a few minutes. */
+export function threadReply(source: Source, step: Step): ApprovalMessage {
+  const { approval, row } = source;
+  if (row.topic === undefined && approval.status !== 'pending') {
+    return { ...say(source, 'channel-outcome', { result: approvalResult(approval) }), facts: [] };
+  }
+  const made = decisionsIn([step]).filter(({ decision }) => progressTopic(approval, decision.at) === row.topic);
+  const sentences =
+    made.length > MAX_IN_REPLY
+      ? [[`${made.length} people decided.`]]
+      : made.map((each) => phrase`${decisionPhrase(each)}.`);
+  const progress = 'closedAt' in step ? 'The step is closed' : progressText(step);
+  return { ...say(source, 'channel-progress', { decisions: joined(sentences, ' '), progress }), facts: [] };
+}

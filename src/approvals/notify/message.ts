@@ -1,0 +1,99 @@
+import type { Notification, Planned } from '../../delivery/core/model';
+import type { Content } from '../../delivery/templates/content';
+import { joined, type Phrase, phrase } from '../../delivery/templates/phrase';
+import type { PersonId } from '../../shared/brand';
+import type { Change } from '../../subjects/core/model';
+import type { Approval, Step } from '../core/model';
+import { decidedText } from '../core/words';
+import type { Offers } from '../slack/buttons';
+import { approvalCatalog, type MessageType, type Values } from './catalog';
+import type { DecidedApprover } from './topics';
+import { partName, progressText } from './words';
+
+/** All that a message depends on. A row that is only planned is enough to learn whom it names. */
+export type Source = {
+  readonly approval: Approval;
+  readonly row: Planned & Partial<Notification>;
+  /** By the sequence of their decisions. */
+  readonly comments?: ReadonlyMap<number, string>;
+  /** A mail service recognizes a retry by its text, so an email leaves out what other approvers do meanwhile. */
+  readonly isEmail?: boolean;
+};
+
+/** What a message says on every surface, and what its reader can do with it. */
+export type ApprovalMessage = Content & { readonly offers?: Offers };
+
+export function say({ approval, row }: Source, type: MessageType, values: Values = {}): ApprovalMessage {
+  const { definition, requester, steps, subject } = approval;
+  const step = steps[row.step];
+  const common: Values = {
+    definition: definition.name,
+    requester,
+    step: steps.length > 1 ? step?.name : undefined,
+    kind: step?.vote === undefined ? 'Approval' : 'Vote',
+    due: step?.status === 'open' ? step.clock?.dueAt : undefined,
+    since: step?.status === 'open' ? step.openedAt : undefined,
+  };
+  return { ...approvalCatalog.say(type, { ...common, ...values }), about: subject, facts: [definition.name] };
+}
+
+export function stepFacts({ approval: { definition, steps }, row, isEmail }: Source): readonly string[] {
+  const step = steps[row.step];
+  return [
+    step !== undefined && steps.length > 1 ? `${definition.name}, step ${step.name}` : definition.name,
+    ...(step?.status === 'open' && !isEmail ? [progressText(step)] : []),
+  ];
+}
+
+const LISTED = 3;
+
+/** "A, B and C", or "A, B, C and 4 others". */
+export function listOf(all: readonly Phrase[], most = LISTED): Phrase {
+  const shown = all.length > most + 1 ? [...all.slice(0, most), [`${all.length - most} others`]] : all;
+  const last = shown.at(-1) ?? [];
+  return shown.length < 2 ? last : phrase`${joined(shown.slice(0, -1), ', ')} and ${last}`;
+}
+
+export const nameFor = (reader: PersonId | undefined, person: PersonId, you = 'you'): Phrase =>
+  person === reader ? [you] : [{ person }];
+
+export const namesFor = (reader: PersonId | undefined, people: readonly PersonId[], most?: number): Phrase =>
+  listOf(
+    [...new Set(people)].map((person) => nameFor(reader, person)),
+    most,
+  );
+
+export const changedParts = (changes: readonly Change[] = []): Phrase =>
+  listOf(changes.map(({ part }) => [partName(part)]));
+
+export type StepDecision = DecidedApprover & { readonly step: Step; readonly decider: PersonId };
+
+/** Oldest first. */
+export const decisionsIn = (steps: readonly Step[]): readonly StepDecision[] =>
+  steps
+    .flatMap((step) =>
+      step.approvers.flatMap(({ decision, ...each }) =>
+        decision === undefined ? [] : [{ ...each, decision, step, decider: decision.by ?? each.id }],
+      ),
+    )
+    .sort((one, other) => one.decision.sequence - other.decision.sequence);
+
+/** "Cleo approved for Ben". */
+export function decisionPhrase({ id, decider, decision, step }: StepDecision, reader?: PersonId): Phrase {
+  const made = phrase`${nameFor(reader, decider, 'You')} ${decidedText(step.vote, decision)}`;
+  if (decider === id) return made;
+  return phrase`${made} ${decision.options === undefined ? 'for' : 'as the delegate of'} ${nameFor(reader, id)}`;
+}
+
+const MAX_DECISIONS = 9;
+
+/** A line for each of the latest decisions. */
+export function decisionLines({ row, comments }: Source, all: readonly StepDecision[]): Content['details'] {
+  if (row.hidden) return [];
+  const shown = all.length > MAX_DECISIONS + 1 ? all.slice(-MAX_DECISIONS) : all;
+  const lines = shown.map((each) => ({
+    text: phrase`${decisionPhrase(each, row.recipient)} (${{ at: each.decision.at }})`,
+    comment: comments?.get(each.decision.sequence),
+  }));
+  return shown === all ? lines : [{ text: [`${all.length - shown.length} earlier decisions`] }, ...lines];
+}

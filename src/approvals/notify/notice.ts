@@ -1,0 +1,163 @@
+import { type Phrase, phrase } from '../../delivery/templates/phrase';
+import type { Effect } from '../../subjects/core/model';
+import { effectsOf } from '../core/approval';
+import { isEscalationExhausted } from '../core/commands/escalate';
+import { MAX_PEOPLE } from '../core/definition';
+import type { ClosedApproval, DeadlockReason, Excluded, RenewalFault, Step } from '../core/model';
+import { seatOf } from '../core/seat';
+import { exclusionReason, isUndecided } from '../core/steps';
+import { awaitsModerator } from '../core/vote';
+import { stuckText, UNREADABLE } from '../core/words';
+import { approverInNotice } from './access-notices';
+import { type ApprovalMessage, changedParts, listOf, type Source, say, stepFacts } from './message';
+import { outcomeMessage, quoted, stepResult, tiedIn } from './outcome';
+import { changeRequestIn, type Topic, topicOf } from './topics';
+
+type Notice = (source: Source, step: Step) => ApprovalMessage;
+
+const inStep =
+  (notice: Notice): Notice =>
+  (source, step) => ({ ...notice(source, step), facts: stepFacts(source).slice(0, 1) });
+
+const NOTICES: Record<Topic, Notice> = {
+  outcome,
+  'changes-requested': inStep(changesRequested),
+  'vote-turn': inStep(voteTurn),
+  deadlock: inStep(deadlock),
+  'no-access': (source) => say(source, 'no-access', { problem: UNREADABLE[source.approval.subject.kind] }),
+  'approver-no-access': inStep((source) =>
+    say(source, 'approver-no-access', { approver: approverInNotice(source.approval, source.row)?.id }),
+  ),
+  'decision-removed': (source) => say(source, 'decision-removed'),
+  'content-changed'(source) {
+    const { approval, row } = source;
+    const mayDecide = row.recipient !== undefined && seatOf(approval, row.recipient).ok;
+    return say(source, mayDecide ? 'changed-undecided' : 'changed', changesIn(source));
+  },
+  outdated: (source) =>
+    say(source, source.approval.status === 'approved' ? 'outdated-approved' : 'outdated', changesIn(source)),
+  'asked-again': (source) => say(source, 'changed-asked-again', changesIn(source)),
+  renewing(source) {
+    const { validUntil: until, notRenewed } = closed(source) ?? {};
+    return say(source, notRenewed ? 'renewal-needed' : 'renewal-started', {
+      until,
+      why: notRenewed && NOT_RENEWED[notRenewed],
+    });
+  },
+  lapsed: (source) => say(source, 'lapsed', { until: closed(source)?.validUntil }),
+  'loop-stopped': (source) => say(source, 'loop-stopped'),
+};
+
+/** Tells one person of an event. The requester can remind undecided approvers from it. */
+export function noticeMessage(source: Source, step: Step): ApprovalMessage {
+  const { approval, row } = source;
+  const isWaiting = step.status === 'open' && approval.outdatedAt === undefined && step.approvers.some(isUndecided);
+  const topic = topicOf(row) ?? 'outcome';
+  // Here it is Baton that can't open the subject, so "a page you can't open" would be untrue.
+  const isOutOfReach =
+    topic === 'no-access' || (topic === 'outcome' && closed(source)?.cancelled === 'subject-deleted');
+  return {
+    ...NOTICES[topic](source, step),
+    about: row.hidden && isOutOfReach ? approval.definition.name : approval.subject,
+    offers: { remind: isWaiting && row.recipient === approval.requester },
+  };
+}
+
+const closed = ({ approval }: Source): ClosedApproval | undefined =>
+  approval.status === 'pending' ? undefined : approval;
+
+const changesIn = ({ approval: { changed, askedAgain } }: Source): { changes: Phrase } => ({
+  changes: changedParts((changed ?? askedAgain)?.changes),
+});
+
+function outcome(source: Source): ApprovalMessage {
+  const approval = closed(source);
+  if (approval === undefined) return say(source, 'reopened');
+  const message = outcomeMessage(source, approval);
+  if (approval.finalAt <= approval.closedAt) return message;
+  // After a change of the content only the comment follows.
+  const effects = approval.outdatedAt === undefined ? effectsOf(approval) : [];
+  const then = listOf([...new Set([...effects.map(effectText), 'adds a comment'])].map((each) => [each]));
+  return {
+    ...message,
+    facts: [approval.definition.name, phrase`Final from ${{ at: approval.finalAt }}. Baton then ${then}.`],
+  };
+}
+
+function effectText(effect: Effect): string {
+  switch (effect.type) {
+    case 'add-label':
+      return `adds the label “${effect.label}”`;
+    case 'transition':
+      return `changes the status to ${effect.to}`;
+    case 'set-field':
+      return 'sets a field';
+    case 'comment':
+      return 'adds a comment';
+  }
+}
+
+function changesRequested(source: Source, step: Step): ApprovalMessage {
+  const asked = changeRequestIn(step);
+  return say(source, 'changes-requested', {
+    person: asked?.decision.by ?? asked?.id ?? ['An approver'],
+    comment: asked && source.comments?.get(asked.decision.sequence),
+  });
+}
+
+function voteTurn(source: Source, step: Step): ApprovalMessage {
+  return awaitsModerator(source.approval, step)
+    ? say(source, 'vote-ready', { tied: step.vote?.tie === 'moderator' ? tiedIn(step) : [] })
+    : say(source, 'vote-not-ready', { result: stepResult(step, source.row.recipient) });
+}
+
+function deadlock(source: Source, step: Step): ApprovalMessage {
+  if (step.status !== 'open') return say(source, 'unstuck');
+  if (step.deadlock !== undefined) return say(source, 'stuck', { problem: problemOf(step, step.deadlock.reason) });
+  const person = isEscalationExhausted(step) ? step.clock?.escalations.at(-1)?.to : undefined;
+  if (person === undefined) return say(source, 'unstuck');
+  const because = exclusionReason(source.approval, step, person);
+  return say(source, 'escalation-failed', { person, why: because && EXCLUDED[because] });
+}
+
+function problemOf(step: Step, reason: DeadlockReason): string | Phrase {
+  const { name, excluded } = step;
+  switch (reason) {
+    case 'nobody-to-ask':
+      return `Step ${name} has no approvers. An admin can add one.`;
+    case 'nobody-active': {
+      const causes = excluded.map(({ because }) =>
+        because === 'inactive' ? 'are deactivated' : 'can’t approve their own work',
+      );
+      return `The approvers of step ${name} ${[...new Set(causes)].join(' or ') || 'are deactivated'}. An admin can add another.`;
+    }
+    case 'too-many-people':
+      return `With step ${name}, the approval has more than ${MAX_PEOPLE} approvers. Choose fewer in the definition, then restart the approval.`;
+    case 'quorum-out-of-reach':
+      return `Step ${name} can’t get enough approvals. An admin can add or replace an approver, or someone can undo their decision.`;
+    case 'tie':
+      return phrase`${quoted(tiedIn(step))} are tied. Someone can change their vote, or an admin can add a voter.`;
+    case 'no-moderator':
+      return 'The moderator is deactivated or can’t decide on their own work. An admin can close the vote.';
+    case 'group-hidden':
+    case 'role-hidden':
+      return stuckText(name, reason, excluded);
+  }
+}
+
+/** Both follow “because”. */
+const EXCLUDED: Record<Excluded['because'], string> = {
+  requester: 'they requested this approval',
+  assignee: 'they’re the assignee',
+  reporter: 'they’re the reporter',
+  'last-editor': 'they edited the page last',
+  inactive: 'their account is deactivated',
+};
+const NOT_RENEWED: Record<RenewalFault, string> = {
+  'definition-archived': 'the definition is archived',
+  'out-of-scope': 'the definition no longer applies here',
+  'no-step-applies': 'no step applies',
+  'subject-gone': 'Baton can’t open the work item or page',
+  'not-licensed': 'this site has no active license for Baton',
+  succeeded: 'a newer one already counts',
+};

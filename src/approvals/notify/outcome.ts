@@ -1,0 +1,138 @@
+import { joined, type Phrase, phrase } from '../../delivery/templates/phrase';
+import type { PersonId } from '../../shared/brand';
+import type { Vote } from '../core/definition';
+import type { ClosedApproval, ClosedStep, Step } from '../core/model';
+import { isEscalatedTo } from '../core/steps';
+import { countVotes, resultOf } from '../core/vote';
+import {
+  type ApprovalMessage,
+  decisionLines,
+  decisionsIn,
+  listOf,
+  nameFor,
+  namesFor,
+  type Source,
+  type StepDecision,
+  say,
+} from './message';
+import { itemOf } from './words';
+
+type Reader = PersonId | undefined;
+
+/** The same in the requester's notice and in every request. */
+export function outcomeMessage(source: Source, approval: ClosedApproval): ApprovalMessage {
+  const { row, comments } = source;
+  const steps = decisiveSteps(approval);
+  const decisive = steps.flatMap(decisiveIn);
+  const all = decisionsIn(approval.steps);
+  const only = all.length === 1 && decisive[0]?.step.vote === undefined ? decisive[0] : undefined;
+  const isVote = approval.status === 'approved' && steps.every(({ winner }) => winner !== undefined);
+  const message = say(source, isVote ? 'vote-closed' : approval.status, {
+    result: approvalResult(approval, row.recipient),
+    deciders: [...new Set(decisive.map(({ decider }) => decider))],
+    comment: only && comments?.get(only.decision.sequence),
+    isRequester: row.recipient === approval.requester,
+  });
+  return { ...message, details: only === undefined ? decisionLines(source, all) : [] };
+}
+
+export function approvalResult(approval: ClosedApproval, reader?: PersonId): Phrase {
+  if (approval.status === 'cancelled') return cancellation(approval, reader);
+  const lines = decisiveSteps(approval).map((step) =>
+    approval.steps.length > 1 ? phrase`${step.name}: ${stepResult(step, reader)}` : stepResult(step, reader),
+  );
+  return joined(lines, '\n');
+}
+
+const decisiveSteps = ({ status, steps }: ClosedApproval): readonly ClosedStep[] =>
+  steps.filter((step): step is ClosedStep => step.status === status);
+
+function cancellation({ cancelled, requester, subject }: ClosedApproval, reader: Reader): Phrase {
+  switch (cancelled) {
+    case 'by-requester':
+      return phrase`${nameFor(reader, requester, 'You')} cancelled the approval.`;
+    case 'by-admin':
+      return ['An admin cancelled the approval.'];
+    case 'subject-deleted':
+      return [`The ${itemOf(subject)} was deleted.`];
+    case 'restarted':
+      return ['The approval was restarted.'];
+    case undefined:
+      return ['The approval was cancelled.'];
+  }
+}
+
+/** The decisions that gave a step its result: none if the deadline did. */
+function decisiveIn(step: ClosedStep): readonly StepDecision[] {
+  if (step.status === 'expired' || step.because === 'expiry') return [];
+  const kind = step.status === 'approved' ? 'approve' : 'reject';
+  return decisionsIn([step])
+    .filter(({ decision }) => decision.kind === kind || decision.options?.some((each) => each === step.winner))
+    .filter((each) => step.because !== 'escalation' || isEscalatedTo(step, each, each.decision.at));
+}
+
+/** Empty for a step without a result. */
+export function stepResult(step: Step, reader?: PersonId): Phrase {
+  if (step.status === 'expired') {
+    if (tiedIn(step).length > 0) return ['The vote was tied at the deadline.'];
+    return missedDeadline(step, reader, ['Nobody', 'Only']);
+  }
+  if (step.status !== 'approved' && step.status !== 'rejected') return [];
+  if (step.vote !== undefined && step.winner !== undefined) {
+    return phrase`${winnerSentence(step, step.vote, reader)} Votes: ${tallyOf(step, step.vote)}.`;
+  }
+  return resultWithoutWinner(step, reader);
+}
+
+function resultWithoutWinner(step: ClosedStep, reader: Reader): Phrase {
+  const verdict = step.status === 'approved' ? 'Approved' : 'Rejected';
+  if (step.because === 'expiry') {
+    return phrase`${verdict} automatically: ${missedDeadline(step, reader, ['nobody', 'only'])}`;
+  }
+  const tied = tiedIn(step);
+  if (step.status === 'rejected' && tied.length > 0)
+    return phrase`${quoted(tied)} were tied, which counts as a rejection.`;
+  const names = decisiveIn(step).map(({ id, decider }) =>
+    id === decider ? nameFor(reader, id) : phrase`${nameFor(reader, decider)} (for ${nameFor(reader, id)})`,
+  );
+  // Older records don't say that the deadline closed the step.
+  if (names.length === 0) return [`${verdict}.`];
+  return phrase`${verdict} by ${listOf(names)}${step.because === 'escalation' ? ' after escalation' : ''}.`;
+}
+
+function missedDeadline(step: ClosedStep, reader: Reader, [none, only]: readonly [string, string]): Phrase {
+  const deciders = decisionsIn([step]).map(({ decider }) => decider);
+  const who = deciders.length === 0 ? none : phrase`${only} ${namesFor(reader, deciders)}`;
+  return phrase`${who} decided by ${{ at: step.clock?.dueAt ?? step.closedAt }}.`;
+}
+
+function winnerSentence(step: ClosedStep, vote: Vote, reader: Reader): Phrase {
+  const option = `“${vote.options[step.winner ?? 0]?.name}”`;
+  const end = step.status === 'rejected' ? ', which counts as a rejection.' : '.';
+  const escalatedTo = step.because === 'escalation' ? decisiveIn(step)[0]?.decider : undefined;
+  if (escalatedTo !== undefined)
+    return phrase`${nameFor(reader, escalatedTo, 'You')} chose ${option} after escalation${end}`;
+  const tied = tiedIn(step);
+  if (tied.length === 0) return [`${option} won${step.because === 'expiry' ? ' at the deadline' : ''}${end}`];
+  if (vote.tie === 'first') return phrase`${quoted(tied)} were tied. ${option} won because it’s listed first${end}`;
+  const chooser =
+    step.because === 'admin' || vote.moderator === undefined ? 'An admin' : nameFor(reader, vote.moderator, 'You');
+  return phrase`${chooser} chose ${option}${end}`;
+}
+
+/** The names of the options that share the lead. */
+export function tiedIn({ vote, approvers }: Step): readonly string[] {
+  const result = vote && resultOf({ ...vote, tie: 'deadlock' }, approvers);
+  return result?.type === 'tie' ? result.options.map((option) => vote?.options[option]?.name ?? '') : [];
+}
+
+export const quoted = (names: readonly string[]): Phrase => listOf(names.map((name) => [`“${name}”`]));
+
+/** Most votes first, without options that got none. */
+const tallyOf = ({ approvers }: Step, vote: Vote): string =>
+  countVotes(vote, approvers)
+    .map((count, option) => ({ count, name: vote.options[option]?.name }))
+    .filter(({ count }) => count > 0)
+    .sort((one, other) => other.count - one.count)
+    .map(({ name, count }) => `${name} ${count}`)
+    .join(', ');

@@ -1,0 +1,174 @@
+import { askingOf, replacementOf } from '../../delivery/core/replaced';
+import { type Phrase, phrase } from '../../delivery/templates/phrase';
+import { isExternal, type PersonId } from '../../shared/brand';
+import { withdraw } from '../core/commands/withdraw';
+import type { Approval, Decision, Step } from '../core/model';
+import { decisionOf, isOwnRequest, type Seat } from '../core/seat';
+import { isEscalatedTo, isUndecided, readersOf } from '../core/steps';
+import { awaitsModerator } from '../core/vote';
+import { DECIDED } from '../core/words';
+import { excerptOf } from './excerpt';
+import {
+  type ApprovalMessage,
+  changedParts,
+  decisionLines,
+  decisionsIn,
+  nameFor,
+  namesFor,
+  type Source,
+  say,
+  stepFacts,
+} from './message';
+import { outcomeMessage } from './outcome';
+import { readerSeat } from './settled';
+import { changeRequestIn } from './topics';
+
+/** A request or reminder to one person, in the present state. It offers only what its reader may do. */
+export function requestMessage(source: Source, step: Step, reader: PersonId): ApprovalMessage {
+  const { approval, row } = source;
+  if (row.hidden) return hiddenRequest(source, step, reader);
+  const newer = replacementOf(row);
+  if (newer !== undefined && (approval.status === 'pending' || row.kind === 'reminder')) {
+    return { ...say(source, 'replaced'), facts: stepFacts(source).slice(0, 1), offers: { newer } };
+  }
+  const seat = readerSeat(approval, reader, row.step);
+  if (!seat.ok || approval.outdatedAt !== undefined) return closedRequest(source, step, reader);
+  // A reminder from an earlier version doesn't know its round, so it can't take a decision.
+  if (askingOf(row) === undefined) return { ...openRequest(source, seat.value, reader), offers: {} };
+  return isLatestFor(source, step, reader)
+    ? openRequest(source, seat.value, reader)
+    : closedRequest(source, step, reader);
+}
+
+const isLatestFor = ({ row }: Source, step: Step, reader: PersonId): boolean =>
+  (readersOf(step).get(reader) ?? 0) === askingOf(row);
+
+function closedRequest(source: Source, step: Step, reader: PersonId): ApprovalMessage {
+  const { approval } = source;
+  const isLatest = isLatestFor(source, step, reader);
+  const undoable = isLatest ? undoableDecision(source, step, reader) : undefined;
+  const until = undoable && 'closedAt' in step ? undoable.at + approval.terms.undoMinutes * 60_000 : undefined;
+  return {
+    details: isLatest ? decisionsSoFar(source, step) : [],
+    ...presentState(source, step, reader),
+    facts: [
+      ...stepFacts(source),
+      ...(until === undefined ? [] : [phrase`You can undo your decision until ${{ at: until }}`]),
+    ],
+    offers: { undo: undoable !== undefined },
+  };
+}
+
+/** Readers cannot decide on what they may not see, and learn nothing of it but its state. */
+function hiddenRequest(source: Source, step: Step, reader: PersonId): ApprovalMessage {
+  const { approval, row, isEmail } = source;
+  if (readerSeat(approval, reader, row.step).ok) {
+    const message = say(source, 'request-hidden', { inSlack: !isEmail });
+    return { ...message, facts: isEmail ? message.facts : [], offers: { checkAccess: true } };
+  }
+  const message =
+    approval.status === 'pending'
+      ? presentState(source, step, reader)
+      : say(source, approval.status, { result: 'There is nothing for you to do.' });
+  return { ...message, facts: [] };
+}
+
+function openRequest(source: Source, seat: Seat, reader: PersonId): ApprovalMessage {
+  const { approval } = source;
+  const { step, approver } = seat;
+  const { requester, automatic } = approval;
+  const message = question(source, seat, reader);
+  const isRequesterKnown = automatic || requester === reader || message.template.body.includes('{{requester}}');
+  return {
+    ...message,
+    notes: [...(isOwnRequest(approval, seat, reader) ? [['This is your own request.']] : []), ...changeNotes(approval)],
+    excerpt: excerptOf(approval, source.row.createdAt),
+    facts: [...stepFacts(source), ...(isRequesterKnown ? [] : [phrase`Requested by ${{ person: requester }}`])],
+    details: decisionsSoFar(source, step),
+    offers: { decide: step, reassign: approver.id === reader },
+  };
+}
+
+function question(source: Source, { step, approver }: Seat, reader: PersonId): ApprovalMessage {
+  const { approval, row } = source;
+  const represented = approver.id === reader ? undefined : approver.id;
+  if (row.kind === 'reminder') return say(source, 'reminder', { approver: represented });
+  if (represented !== undefined) return say(source, 'request-delegate', { approver: represented });
+  if (isEscalatedTo(step, approver)) return say(source, 'request-escalated');
+  const isReassigned = step.approvers.some(({ left }) => left?.to === reader && left.at >= step.openedAt);
+  if (approver.called !== undefined && (row.round === 0 || isReassigned)) {
+    const { by: person, reason } = approver.called;
+    return say(source, isReassigned ? 'request-reassigned' : 'request-added', { person, reason });
+  }
+  if (row.round > 0) return say(source, 'request-again', { changes: changedParts(approval.askedAgain?.changes) });
+  return firstQuestion(source, step, reader);
+}
+
+function firstQuestion(source: Source, { vote }: Step, reader: PersonId): ApprovalMessage {
+  if (isExternal(reader)) return say(source, 'request-external');
+  const isImpersonal = source.approval.automatic || source.approval.requester === reader;
+  if (vote === undefined) return say(source, isImpersonal ? 'request-automatic' : 'request');
+  return say(source, isImpersonal ? 'request-vote-automatic' : 'request-vote', {
+    options: vote.options.map(({ name }) => name),
+  });
+}
+
+export const changeNotes = ({ changed }: Approval): readonly Phrase[] =>
+  changed?.changes.length ? [phrase`The ${changedParts(changed.changes)} changed after the request.`] : [];
+
+export const decisionsSoFar = (source: Source, step: Step): ApprovalMessage['details'] =>
+  source.isEmail ? [] : decisionLines(source, decisionsIn([step]));
+
+/** The state of a request if it is the same for all of its readers. */
+export function sharedState(source: Source, step: Step): ApprovalMessage | undefined {
+  const { approval, row } = source;
+  if (approval.status !== 'pending') return outcomeMessage(source, approval);
+  if (approval.outdatedAt !== undefined) {
+    return say(source, 'request-outdated', { changes: changedParts(approval.changed?.changes) });
+  }
+  if (step.status === 'waiting' || step.status === 'resolving') return say(source, 'not-yet');
+  if (step.status !== 'returned') return undefined;
+  const asked = changeRequestIn(step);
+  const person = asked?.decision.by ?? asked?.id ?? ['An approver'];
+  return { ...say(source, person === row.recipient ? 'returned-by-reader' : 'returned', { person }), details: [] };
+}
+
+/** Why the reader has nothing to decide here. */
+function presentState(source: Source, step: Step, reader: PersonId): ApprovalMessage {
+  const shared = sharedState(source, step);
+  if (shared !== undefined) return shared;
+  const own = decisionOf(step, reader);
+  const left = step.approvers.find(({ id }) => id === reader)?.left;
+  const latest = readersOf(step).get(reader) ?? 0;
+  if (step.status === 'open' && left === undefined && latest > (askingOf(source.row) ?? latest))
+    return say(source, 'replaced');
+  if (own !== undefined) return say(source, 'decided', { decided: DECIDED[own.kind], next: nextIn(source, step) });
+  if (left?.to !== undefined) return say(source, 'reassigned', { to: left.to });
+  return withoutOwnDecision(source, step, reader);
+}
+
+function withoutOwnDecision(source: Source, step: Step, reader: PersonId): ApprovalMessage {
+  const made = decisionsIn([step]).find(
+    ({ id, delegates }) => id === reader || delegates.some((each) => each.id === reader),
+  );
+  if (made === undefined) return say(source, step.status === 'open' ? 'removed' : 'step-closed');
+  const approver = made.decider === made.id ? undefined : nameFor(reader, made.id);
+  return say(source, 'decided-by-other', { person: made.decider, approver });
+}
+
+function nextIn({ approval, row }: Source, step: Step): Phrase {
+  if (step.status !== 'open') return ['The approval continues with its other steps.'];
+  const moderator = awaitsModerator(approval, step) ? step.vote?.moderator : undefined;
+  if (moderator !== undefined) return phrase`Waiting for ${nameFor(row.recipient, moderator)} to close the vote.`;
+  const waiting = step.approvers.filter(isUndecided).map(({ id }) => id);
+  return waiting.length === 0
+    ? ['The approval is still open.']
+    : phrase`Waiting for ${namesFor(row.recipient, waiting)}.`;
+}
+
+/** Ignores the time limit, which the message states, because messages do not change as time passes. */
+function undoableDecision({ approval, row }: Source, step: Step, reader: PersonId): Decision | undefined {
+  const decision = decisionOf(step, reader);
+  const undone = decision && withdraw(approval, { type: 'withdraw', by: reader, step: row.step }, decision.at);
+  return undone?.ok ? decision : undefined;
+}

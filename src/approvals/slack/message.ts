@@ -1,0 +1,55 @@
+import type { KnownBlock } from '@slack/types';
+import { NOT_IN_CHANNEL } from '../../delivery/core/channel';
+import type { Notification } from '../../delivery/core/model';
+import type { Told } from '../../delivery/engine';
+import { drawSlack } from '../../delivery/templates/slack';
+import type { People } from '../../people/core/model';
+import type { SlackBehavior } from '../../slack/connections/model';
+import { actions, context, mrkdwn, section } from '../../slack/ui/elements';
+import type { Message } from '../../slack/web-api/client';
+import type { Subject } from '../../subjects/core/model';
+import type { ApprovalMessage } from '../notify/message';
+import { checkAccessButton, decisionPageButton, messageButtons, type Offers, openButton } from './buttons';
+
+type Setting = {
+  readonly subject: Subject;
+  readonly sequence: number;
+  readonly behavior: SlackBehavior;
+  /** Where an external approver decides, who can't open the subject. */
+  readonly page?: string;
+};
+
+export function renderMessage(message: ApprovalMessage, told: Told, setting: Setting): Message {
+  const people = told.row.recipient === undefined ? mentionable(told) : told.people;
+  return drawSlack(message, { ...told, people }, controlsOf(told.row, message.offers ?? {}, setting));
+}
+
+/** A channel mentions only the approvers who are in it. Others are named, and so is everyone in a thread. */
+const mentionable = ({ row, people }: Told): People =>
+  new Map(
+    [...people].map(([id, person]) => [
+      id,
+      row.audience?.members.includes(id) ? person : { ...person, slack: { type: 'none', reason: NOT_IN_CHANNEL } },
+    ]),
+  );
+
+function controlsOf(
+  { kind, key, hidden }: Notification,
+  offers: Offers,
+  { subject, sequence, behavior, page }: Setting,
+): KnownBlock[] {
+  if (kind === 'channel-outcome') return [];
+  if (page !== undefined) return offers.decide === undefined ? [] : wayToPage(page, behavior);
+  if (offers.checkAccess) return [actions([checkAccessButton(key)])];
+  if (hidden && kind !== 'channel-request') return kind === 'notice' ? [actions([openButton(subject)])] : [];
+  const name = kind === 'request' || kind === 'channel-request' ? 'actions' : kind;
+  return [{ ...actions(messageButtons(subject, key, offers, behavior)), block_id: `${name}-${sequence}` }];
+}
+
+const wayToPage = (url: string, { actWithoutLogin, actionButtons }: SlackBehavior): KnownBlock[] =>
+  actWithoutLogin && actionButtons
+    ? [
+        actions([decisionPageButton(url)]),
+        ...context([mrkdwn('Don’t forward this message: anyone with the link can decide as you.')]),
+      ]
+    : [section('To decide, use the link in the email that Baton sent you.')];

@@ -1,0 +1,119 @@
+import { expect, it } from 'vitest';
+import type { Approval } from '../../../src/approvals/core/model';
+import type { Topic } from '../../../src/approvals/notify/topics';
+import { inMail, inMention, inSlack, noticeTo, type Shown } from '../../support/approval-messages';
+import {
+  BEN,
+  CLEO,
+  changePolicy,
+  decision,
+  definition,
+  EVE,
+  fingerprint,
+  groupStep,
+  RITA,
+  terms,
+  userStep,
+} from '../../support/builders';
+import { observation, staffing, stepClock, TICK, withdrawal } from '../../support/commands';
+import { START } from '../../support/fake-ports';
+import { approvalOf, closedApproval, type Dated, played } from '../../support/running-approvals';
+import { buttonsOf, wordsOf } from '../../support/slack-reading';
+
+const pair = definition({ name: 'Release', steps: [userStep([BEN, CLEO])] });
+const watching = (onChange: 'tell' | 'mark' | 'ask-again') =>
+  definition({ ...pair, terms: terms({ changes: changePolicy({ onChange }), undoMinutes: 10 }) });
+const made = (what: Parameters<typeof played>[0], ...commands: readonly Dated[]): Approval =>
+  played(what, ...commands).next;
+const notRenewed = closedApproval({ notRenewed: 'definition-archived' });
+const NEW = observation(fingerprint({ summary: 'Close it', description: 'On Monday.' }));
+
+const stuck = (problem: 'nobody-to-ask' | 'nobody-active' | 'too-many-people') =>
+  made([groupStep({ name: 'Leads' })], staffing([], { problem }));
+const toRequester = staffing([BEN, CLEO], { clock: stepClock({ escalations: [{ at: 0, to: RITA }] }) });
+const commented = (kind: 'reject' | 'request-changes') => approvalOf({ decisions: [[BEN, kind, 'Add a map.']] });
+
+it.each<[Topic, string, string, Approval, Shown?]>([
+  ['outcome', 'Approved', 'Approved by Ben and Cleo.', made(pair, decision(BEN), decision(CLEO))],
+  ['outcome', 'Approved', 'Baton then adds a comment.', made(watching('tell'), decision(BEN), decision(CLEO))],
+  [
+    'outcome',
+    'Approved',
+    '): “Fine.”',
+    approvalOf({
+      decisions: [
+        [BEN, 'approve', 'Fine.'],
+        [CLEO, 'approve'],
+      ],
+    }),
+    { comment: 'Fine.' },
+  ],
+  ['outcome', 'Rejected', 'Rejected by Ben. “Add a map.”', commented('reject'), { comment: 'Add a map.' }],
+  ['outcome', 'Cancelled', 'The work item was deleted.', approvalOf({ cancelled: 'subject-deleted' })],
+  [
+    'outcome',
+    'Approval reopened',
+    'is open again.',
+    made(watching('tell'), decision(BEN), decision(CLEO), withdrawal(CLEO)),
+  ],
+  ['changes-requested', 'Changes requested', 'Ben requested changes.', made(pair, decision(BEN, 'request-changes'))],
+  [
+    'changes-requested',
+    'Changes requested',
+    'Ben: “Add a map.”',
+    commented('request-changes'),
+    { comment: 'Add a map.' },
+  ],
+  ['content-changed', 'Content changed', 'The summary changed. Decisions made so far', made(watching('tell'), NEW)],
+  ['content-changed', 'Content changed', 'Check the new version', made(watching('tell'), NEW), { recipient: BEN }],
+  ['outdated', 'Approval outdated', 'so nobody can decide now', made(watching('mark'), NEW)],
+  [
+    'outdated',
+    'Approval outdated',
+    'changed after the approval',
+    made(watching('mark'), decision(BEN), decision(CLEO), NEW),
+  ],
+  [
+    'asked-again',
+    'Content changed',
+    'who had already decided are asked again',
+    made(watching('ask-again'), decision(BEN), NEW),
+  ],
+  ['renewing', 'Renewal started', 'A new one has started.', closedApproval()],
+  ['renewing', 'Renewal needed', 'because the definition is archived.', notRenewed],
+  ['lapsed', 'No longer valid', 'was valid until', closedApproval({ validUntil: START })],
+  ['deadlock', 'Approval stuck', 'Step Leads has no approvers.', stuck('nobody-to-ask')],
+  ['deadlock', 'Approval stuck', 'Leads are deactivated.', stuck('nobody-active')],
+  ['deadlock', 'Approval stuck', 'more than 100 approvers', stuck('too-many-people')],
+  [
+    'deadlock',
+    'Escalation failed',
+    'Rita can’t decide because they requested this approval. The approvers still can',
+    made([groupStep({ exclude: ['requester'] })], toRequester, TICK),
+  ],
+  ['deadlock', 'No longer stuck', 'nothing for you to do', made(pair)],
+  ['no-access', 'Access needed', 'Baton can’t open this work item', made(pair)],
+  ['approver-no-access', 'Access needed', 'Ben can’t open this work item', made(pair), { round: 1 }],
+  ['loop-stopped', 'Automatic start stopped', '“Release” kept restarting', made(pair)],
+])('tells of %s in Slack and by email: %s, %s', async (topic, label, words, approval, more) => {
+  const message = inSlack(approval, noticeTo(topic, more));
+  const mail = await inMail(approval, noticeTo(topic, more));
+
+  expect(mail.subject).toBe(`${label}: OPS-1 Open the new bridge`);
+  expect(wordsOf(message).split('\n')[0]).toBe(mail.subject);
+  expect(message.text).toContain(words);
+  expect(mail.text).toContain(words);
+  expect(buttonsOf(message).slice(-2)).toMatchObject([{ action_id: 'open' }, { action_id: 'view' }]);
+});
+
+it('keeps comments from readers without access, external approvers and page comments', async () => {
+  const approval = commented('reject');
+  const shown = noticeTo('outcome', { comment: 'Add a map.' });
+  const all = [
+    inSlack(approval, { ...shown, hidden: true }),
+    await inMail(approval, { ...shown, recipient: EVE }),
+    inMention(approval, shown),
+  ];
+
+  expect(JSON.stringify(all)).not.toContain('Add a map');
+});

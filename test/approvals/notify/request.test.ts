@@ -1,0 +1,212 @@
+import { describe, expect, it } from 'vitest';
+import type { Definition, StepDefinition } from '../../../src/approvals/core/definition';
+import type { Approval } from '../../../src/approvals/core/model';
+import type { Message } from '../../../src/slack/web-api/client';
+import { inSlack, type Shown } from '../../support/approval-messages';
+import {
+  ADA,
+  ANY,
+  BEN,
+  CLEO,
+  cancelBy,
+  changePolicy,
+  decision,
+  definition,
+  fingerprint,
+  HOUR_MS,
+  page,
+  RITA,
+  step,
+  terms,
+  userStep,
+  vote,
+} from '../../support/builders';
+import {
+  addition,
+  asker,
+  delegate,
+  observation,
+  reassignment,
+  resubmission,
+  staffing,
+  stepClock,
+  TICK,
+  voteFor,
+} from '../../support/commands';
+import { START } from '../../support/fake-ports';
+import { approvalOf, type Dated, DEV, later, played, type Terms } from '../../support/running-approvals';
+import { buttonsOf, choicesOf, wordsOf } from '../../support/slack-reading';
+
+const TITLE = 'OPS-1 Open the new bridge';
+const headlineOf = (message: Message) => wordsOf(message).split('\n')[0];
+const made = (what: Definition | readonly StepDefinition[], ...commands: readonly Dated[]): Approval =>
+  played(what, ...commands).next;
+
+const DECIDES = ['approve', 'reject', 'request-changes', 'abstain'];
+/** Headlines of messages in which the reader can decide. */
+const ASKING = ['Approval requested', 'Approval requested again'];
+const BOTH_APPROVED: Terms = { decisions: [BEN, CLEO].map((by) => [by, 'approve']) };
+const twoSteps = [userStep([BEN]), userStep([CLEO])];
+
+it.each<[string, string, Terms?]>([
+  ['asks an undecided approver', 'Approval requested'],
+  ['still asks after others decided', 'Approval requested', { decisions: [[CLEO, 'approve']] }],
+  ['asks no more after the reader decided', 'You approved', { decisions: [[BEN, 'approve']] }],
+  ['shows an approved step of a running approval', 'You approved', { steps: twoSteps, decisions: [[BEN, 'approve']] }],
+  ['shows the approval', 'Approved', BOTH_APPROVED],
+  [
+    'shows the approval to an approver who was not needed',
+    'Approved',
+    { steps: [userStep([BEN, CLEO], ANY)], decisions: [[CLEO, 'approve']] },
+  ],
+  ['shows the rejection', 'Rejected', { decisions: [[CLEO, 'reject']] }],
+  ['shows the cancellation', 'Cancelled', { cancelled: 'by-requester' }],
+  ['shows the cancellation after the work item was deleted', 'Cancelled', { cancelled: 'subject-deleted' }],
+])('%s', (_title, headline, terms = {}) => {
+  const message = inSlack(approvalOf(terms));
+
+  expect(headlineOf(message)).toBe(`${headline}: ${TITLE}`);
+  expect(choicesOf(message)).toEqual(ASKING.includes(headline) ? DECIDES : []);
+});
+
+it.each([
+  ['a person who is not asked', DEV, 0],
+  ['an approver of a later step', CLEO, 1],
+])('gives no buttons to %s', (_who, recipient, index) => {
+  const message = inSlack(approvalOf({ steps: twoSteps }), { recipient, step: index });
+
+  expect(choicesOf(message)).toEqual([]);
+});
+
+it('has no buttons for a closed step even if a later one asks the same person', () => {
+  const terms: Terms = { steps: [userStep([BEN]), userStep([BEN, CLEO])], decisions: [[BEN, 'approve']] };
+
+  expect(choicesOf(inSlack(approvalOf(terms)))).toEqual([]);
+  expect(choicesOf(inSlack(approvalOf(terms), { step: 1 }))).toEqual(DECIDES);
+});
+
+it('has buttons with only the token, and the work item for screen readers', () => {
+  expect(buttonsOf(inSlack(approvalOf()))).toMatchObject([
+    { value: 'apr-1:token', accessibility_label: 'Approve OPS-1' },
+    { value: 'apr-1:token', accessibility_label: 'Reject OPS-1' },
+    { accessibility_label: 'Open OPS-1 in Jira' },
+  ]);
+});
+
+it('tells screen readers who asks, for what and by when', () => {
+  const approval = made([userStep([BEN, CLEO])], staffing([BEN, CLEO], { clock: stepClock() }));
+
+  expect(inSlack(approval).text.replace(/<!date[^>]*>/, 'Monday')).toBe(
+    `Approval requested: ${TITLE}. Rita needs your approval by Monday. On Monday. Change approval. 0 of 2 approvals. Use the buttons in this message.`,
+  );
+});
+
+it('has new block ids for a newer state', () => {
+  const [first, second] = [2, 4].map((sequence) => inSlack(approvalOf(), { sequence }).blocks.at(-1)?.block_id);
+
+  expect(first).not.toBe(second);
+});
+
+describe('a message', () => {
+  const both = [userStep([BEN, CLEO])];
+  const marked = definition({ steps: both, terms: terms({ changes: changePolicy({ onChange: 'mark' }) }) });
+  const again = [decision(CLEO, 'request-changes'), resubmission(asker(RITA), fingerprint({ summary: 'New' }))];
+  const inPlace = [staffing([[BEN, delegate(DEV)], CLEO])];
+
+  it.each<[string, string, Approval, Shown?]>([
+    ['asks a delegate', 'Approval requested', made(both, ...inPlace), { recipient: DEV }],
+    [
+      'no longer asks a delegate after the approver decided',
+      'No decision needed',
+      made(both, ...inPlace, decision(BEN)),
+      { recipient: DEV },
+    ],
+    [
+      'no longer asks an approver after the delegate decided',
+      'No decision needed',
+      made(both, ...inPlace, decision(DEV)),
+    ],
+    ['confirms the decision of a delegate', 'You approved', made(both, ...inPlace, decision(DEV)), { recipient: DEV }],
+    [
+      'tells a former delegate',
+      'No decision needed',
+      made(both, ...inPlace, staffing([BEN, CLEO])),
+      { recipient: DEV },
+    ],
+    ['tells an approver who reassigned', 'Reassigned', made(both, reassignment(BEN, DEV))],
+    ['tells a former approver', 'No decision needed', made(both, staffing([CLEO]))],
+    ['shows requested changes', 'Changes requested', made(both, decision(CLEO, 'request-changes'))],
+    ['refers to a newer request', 'Replaced', made(both, ...again), { round: 0 }],
+    ['asks again', 'Approval requested again', made(both, ...again), { round: 1 }],
+    ['does not ask about outdated content', 'Approval outdated', made(marked, observation(fingerprint({ body: 'b' })))],
+    [
+      'asks after the content was restored',
+      'Approval requested',
+      made(marked, observation(fingerprint({ body: 'b' })), observation(fingerprint())),
+    ],
+    [
+      'shows an expired approval',
+      'Expired',
+      made(both, staffing([BEN, CLEO], { clock: stepClock() }), later(4 * HOUR_MS, TICK)),
+    ],
+    ['shows a canceled approval', 'Cancelled', made(both, cancelBy(RITA))],
+  ])('%s', (_title, headline, approval, more) => {
+    const message = inSlack(approval, more);
+
+    expect(headlineOf(message)).toBe(`${headline}: ${TITLE}`);
+    expect(choicesOf(message)).toEqual(ASKING.includes(headline) ? DECIDES : []);
+  });
+
+  const edit = observation(fingerprint({ summary: 'Close it', description: 'On Monday.' }));
+  const watching = (onChange: 'tell' | 'ask-again' | 'ignore') =>
+    definition({ steps: both, terms: terms({ changes: changePolicy({ onChange }) }) });
+  const voting = [step({ asks: { type: 'user', people: [BEN, CLEO, ADA] }, vote: vote({ choice: 'multiple' }) })];
+  const escalating = staffing([BEN, CLEO], { clock: stepClock({ escalations: [{ at: 0, to: DEV }] }) });
+  const toRequester = made(both, staffing([[BEN, delegate(DEV), delegate(RITA)], CLEO]));
+  const reminder: Shown = { kind: 'reminder', round: 1, asking: 0 };
+
+  it.each<[string, Approval, Shown?]>([
+    ['You’re Ben’s delegate. A decision is needed. Ben can decide too.', toRequester, { recipient: DEV }],
+    ['Requested by Rita', toRequester, { recipient: DEV }],
+    ['This is your own request.', toRequester, { recipient: RITA }],
+    ['Your approval is needed.', { ...made(both), automatic: true }],
+    ['Ben added you as an approver: “Knows it best.”', made(both, addition(DEV, asker(BEN))), { recipient: DEV }],
+    ['reassigned this approval to you: “On leave.”', made(both, reassignment(BEN, DEV)), { recipient: DEV }],
+    ['escalated to you. Your decision alone is enough.', made(both, escalating, TICK), { recipient: DEV }],
+    ['The summary changed. Please decide', made(watching('ask-again'), decision(BEN), edit), { round: 1 }],
+    ['The summary changed after the request.', made(watching('tell'), edit)],
+    ['The summary changed. Rita can restart', made(marked, edit)],
+    ['Waiting for Cleo. Change approval. 1 of 2 approvals. You approved', made(both, decision(BEN))],
+    ['Cleo abstained', made(both, decision(CLEO, 'abstain'))],
+    ['a colleague approved', made(both, decision(CLEO)), { people: new Map() }],
+    ['Dev decided for you.', made(both, ...inPlace, decision(DEV))],
+    ['Dev approved for Ben', made(both, ...inPlace, decision(DEV)), { recipient: CLEO }],
+    [`Vote requested: ${TITLE}. “Yes” or “No”? Rita needs your vote.`, made(voting)],
+    ['1 of 3 voted. Cleo voted for “Yes” and “No”', made(voting, voteFor(CLEO, 0, 1))],
+    ['Approval requested: Travel policy.', { ...made(both), subject: page() }],
+  ])('says: %s', (words, approval, more) => {
+    expect(inSlack(approval, more).text).toContain(words);
+  });
+
+  it.each<[string, Approval, Shown?]>([
+    ['from a reader without access', made(both), { hidden: true }],
+    ['once it has changed', made(watching('tell'), observation(fingerprint({ description: 'Never.' })))],
+    ['if it may have changed unseen', made(watching('ignore')), { createdAt: START + HOUR_MS }],
+  ])('withholds the description %s', (_when, approval, more) => {
+    expect(JSON.stringify(inSlack(approval, more))).not.toContain('On Monday');
+  });
+
+  it.each<[string, Approval, readonly string[], Shown?]>([
+    ['Approval still needed', made(both), DECIDES],
+    ['Approval still needed', made(both), [], { asking: undefined }],
+    ['You approved', made(both, decision(BEN)), []],
+    ['Cancelled', made(both, cancelBy(RITA)), []],
+    ['Approval outdated', made(marked, edit), []],
+    ['Replaced', made(both, ...again), []],
+  ])('that reminds reads %s', (headline, approval, choices, more) => {
+    const message = inSlack(approval, { ...reminder, ...more });
+
+    expect(headlineOf(message)).toBe(`${headline}: ${TITLE}`);
+    expect(choicesOf(message)).toEqual(choices);
+  });
+});

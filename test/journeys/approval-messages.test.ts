@@ -1,0 +1,140 @@
+import { describe, expect, it } from 'vitest';
+import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
+import { buttonsOf, choicesOf, wordsOf } from '../support/slack-reading';
+import { openStory, PEOPLE, type PersonName, RELEASES, SHOP_1, type Story, step, TEAM } from '../support/story';
+
+const { ada, ben, cleo } = PEOPLE;
+
+async function asking(approvers: readonly PersonName[], terms: object = {}): Promise<Story> {
+  const story = await openStory();
+  await story.define('Launch check', [step(approvers, { allow: { requestChanges: true, abstain: true } })], { terms });
+  await story.start('Launch check');
+  return story;
+}
+
+const labels = (story: Story, who: PersonName) => story.headlines(who).map((each) => each?.split(':')[0]);
+
+async function remind(story: Story): Promise<void> {
+  await story.act('ada', { type: 'remind', step: 0 });
+  await story.settle(1);
+}
+
+function showOnlyTo(story: Story, ...people: readonly PersonName[]): void {
+  const users = [APP_ACCOUNT.accountId, ...people.map((each) => PEOPLE[each].accountId)];
+  story.sandbox.jira.restrict(SHOP_1.id, { users }, ada.accountId);
+}
+
+describe('a reminder', () => {
+  it('takes over the buttons, and the request links to it', async () => {
+    const story = await asking(['ben', 'cleo']);
+
+    await remind(story);
+
+    expect(story.messages('ben').map(choicesOf)).toEqual([[], ['approve', 'reject', 'request-changes', 'abstain']]);
+    expect(story.requests('ben').flatMap(buttonsOf)).toMatchObject([
+      { url: expect.stringContaining(story.message('ben').ts.replace('.', '')) },
+    ]);
+    await story.press('ben', 'approve');
+    expect(labels(story, 'ben')).toEqual(['Replaced', 'You approved']);
+    await story.press('ben', 'withdraw');
+    expect(labels(story, 'ben')).toEqual(['Replaced', 'Approval still needed']);
+    expect(await story.inbox('ben')).toHaveLength(1);
+  });
+
+  it('takes no decision once the approver is asked again', async () => {
+    const story = await asking(['ben', 'cleo']);
+    await remind(story);
+    const { channel, ts } = story.message('ben');
+    const { url, headers, body } = story.sandbox.slack.requestOfClick({
+      team: TEAM,
+      channel,
+      ts,
+      user: ben.slack,
+      actionId: 'approve',
+    });
+    await story.decide('cleo', 'request-changes', 'Add a date.');
+    await story.act('ada', { type: 'resubmit', step: 0 });
+
+    await story.sandbox.webTrigger(url, { method: 'POST', headers, body });
+    await story.settle(1);
+
+    expect(story.whispers('ben').at(-1)).toContain('newer');
+    expect(labels(story, 'ben')).toEqual(['Replaced', 'Replaced', 'Approval requested again']);
+  });
+});
+
+it('tells a requester who is also an approver nothing about their own actions', async () => {
+  const story = await asking(['ada', 'ben']);
+
+  await remind(story);
+  await story.decide('ada', 'request-changes', 'Not ready.');
+
+  expect(labels(story, 'ada')).toEqual(['You requested changes']);
+});
+
+describe('Reassign…', () => {
+  async function reassignToCleo(story: Story): Promise<void> {
+    await story.press('ben', 'reassign-approval');
+    await story.submit('ben', { person: cleo.slack, reason: 'You wrote the plan.' });
+  }
+
+  it('hands over this one approval', async () => {
+    const story = await asking(['ben']);
+
+    await reassignToCleo(story);
+
+    expect(labels(story, 'ben')).toEqual(['Reassigned']);
+    expect(story.message('cleo').text).toContain('Ben Castle reassigned this approval to you: “You wrote the plan.”');
+    await story.press('cleo', 'approve');
+    expect(story.property()).toMatchObject({ state: 'approved' });
+  });
+
+  it.each(['ben', 'cleo'] as const)('is refused if only %s can open the work item', async (who) => {
+    const story = await asking(['ben']);
+    showOnlyTo(story, 'ada', who);
+
+    await reassignToCleo(story);
+
+    expect(story.messages('cleo')).toEqual([]);
+    expect(JSON.stringify(story.sandbox.slack.open({ team: TEAM, user: ben.slack }))).toMatch(
+      /has no access|Only people with access/,
+    );
+  });
+});
+
+it('shows the outcome’s comments and details only to people who still have access', async () => {
+  const story = await asking(['ben', 'cleo']);
+  showOnlyTo(story, 'ada', 'ben');
+
+  await story.decide('ben', 'reject', 'Too risky.');
+  await story.press('ada', 'view');
+
+  expect(wordsOf(story.message('ada'))).toContain('“Too risky.”');
+  expect(wordsOf(story.modal('ada'))).toContain('Too risky.');
+  expect(JSON.stringify(story.messages('cleo'))).not.toContain('Too risky.');
+  story.sandbox.jira.hideProject('SHOP', [ben.accountId]);
+  await story.press('ben', 'view');
+  expect(wordsOf(story.modal('ben'))).toContain('only to people with access');
+});
+
+it('replies in the channel’s thread with progress, once for decisions close together', async () => {
+  const delivery = { mode: 'channel', workspace: TEAM, channel: { id: RELEASES, name: 'releases' } };
+  const story = await asking(['ada', 'ben', 'cleo', 'dev'], { delivery });
+
+  await story.decide('ben', 'approve', 'Between us.');
+  await story.decide('cleo', 'approve');
+  await story.settle(10);
+  await story.decide('dev', 'approve');
+  await story.decide('ada', 'reject');
+
+  expect(
+    story.sandbox.slack
+      .messages(TEAM)
+      .filter(({ threadTs }) => threadTs !== undefined)
+      .map(wordsOf),
+  ).toEqual([
+    'Ben Castle approved. Cleo Dale approved. 2 of 4 approvals.',
+    'Dev Ellis approved. 3 of 4 approvals.',
+    'Rejected by Ada Brook.',
+  ]);
+});

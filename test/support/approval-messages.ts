@@ -1,0 +1,105 @@
+import type { Approval } from '../../src/approvals/core/model';
+import { createTexts, messageOf } from '../../src/approvals/notify/texts';
+import { renderMessage } from '../../src/approvals/slack/message';
+import type { AdfDocument } from '../../src/atlassian/adf';
+import type { Notification } from '../../src/delivery/core/model';
+import type { Texts, Told } from '../../src/delivery/engine';
+import { drawComment } from '../../src/delivery/templates/comment';
+import type { Mail } from '../../src/mail/mail-api';
+import type { People } from '../../src/people/core/model';
+import { DEFAULT_BEHAVIOR, type SlackBehavior } from '../../src/slack/connections/model';
+import type { Message } from '../../src/slack/web-api/client';
+import { ADA, BEN, CLEO, RITA } from './builders';
+import { START } from './fake-ports';
+import { DEV, peopleOf } from './running-approvals';
+
+/** By default, the first request to Ben. `comment` goes with every decision. */
+export type Shown = Partial<Notification> & {
+  people?: People;
+  behavior?: SlackBehavior;
+  sequence?: number;
+  comment?: string;
+};
+
+export const DECISION_PAGE = 'https://hook.example/x1/1?t=a.b';
+
+const EVERYONE = peopleOf([RITA, ADA, BEN, CLEO, DEV], {
+  [RITA]: 'Rita',
+  [ADA]: 'Ada',
+  [BEN]: 'Ben',
+  [CLEO]: 'Cleo',
+  [DEV]: 'Dev',
+});
+
+const toldOf = ({ id }: Approval, { people = EVERYONE, ...row }: Shown): Told => ({
+  people,
+  row: {
+    kind: 'request',
+    step: 0,
+    round: 0,
+    recipient: BEN,
+    key: 'apr-1:token',
+    version: 1,
+    record: id,
+    subjectKey: '',
+    asks: true,
+    createdAt: START,
+    progress: { status: 'pending' },
+    attempts: 0,
+    retryAt: 0,
+    shown: 0,
+    wanted: 2,
+    ...row,
+  },
+});
+
+const commentsOf = ({ steps }: Approval, { comment }: Shown): ReadonlyMap<number, string> =>
+  new Map(
+    steps.flatMap(({ approvers }) =>
+      approvers.flatMap(({ decision }) => (decision && comment ? [[decision.sequence, comment] as const] : [])),
+    ),
+  );
+
+export function inSlack(approval: Approval, shown: Shown = {}): Message {
+  const { behavior = DEFAULT_BEHAVIOR, sequence = 2 } = shown;
+  const told = toldOf(approval, shown);
+  const message = messageOf({ approval, row: told.row, comments: commentsOf(approval, shown) });
+  return renderMessage(message, told, { subject: approval.subject, sequence, behavior });
+}
+
+export const inChannel = (approval: Approval, shown: Shown = {}): Message =>
+  inSlack(approval, {
+    kind: 'channel-request',
+    recipient: undefined,
+    audience: { members: [...(shown.people ?? EVERYONE).keys()], others: [] },
+    ...shown,
+  });
+
+export const inThread = (approval: Approval, shown: Shown = {}): Message =>
+  inSlack(approval, { kind: 'channel-outcome', recipient: undefined, ...shown });
+
+export const noticeTo = (topic: string, more: Shown = {}): Shown => ({
+  kind: 'notice',
+  recipient: RITA,
+  topic,
+  ...more,
+});
+
+export function inComment(approval: Approval, people: People = EVERYONE): AdfDocument {
+  const told = toldOf(approval, { kind: 'outcome-comment', recipient: undefined, people });
+  return drawComment(messageOf({ approval, row: told.row }), told);
+}
+
+const textsOf = (approval: Approval, shown: Shown): Texts =>
+  createTexts({
+    directory: { find: async () => new Map() },
+    commentsOf: async () => commentsOf(approval, shown),
+    linkFor: async () => ({ url: DECISION_PAGE, until: START }),
+    approvalsOf: async () => [],
+  })(approval, 2);
+
+export const inMail = (approval: Approval, shown: Shown = {}): Promise<Mail> =>
+  textsOf(approval, shown).email(toldOf(approval, shown));
+
+export const inMention = (approval: Approval, shown: Shown = {}): string | undefined =>
+  textsOf(approval, shown).mention?.(toldOf(approval, shown));
