@@ -74,6 +74,15 @@ const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: A
   ['missingPermissions', 'GET /rest/api/3/mypermissions', 'app', (jira) => jira.missingPermissions('SHOP')],
   ['project', 'GET /rest/api/3/project/{projectIdOrKey}', 'app', (jira) => jira.project('SHOP')],
   ['statusesOf', 'GET /rest/api/3/project/{projectIdOrKey}/statuses', 'app', (jira) => jira.statusesOf('SHOP')],
+  ['priorities', 'GET /rest/api/3/priority', 'app', (jira) => jira.priorities()],
+  ['flagField', 'GET /rest/api/3/field', 'app', (jira) => jira.flagField()],
+  ['rightsOn', 'GET /rest/api/3/mypermissions', 'person', (jira) => jira.rightsOn('10001')],
+  [
+    'workItemsAsUser',
+    'POST /rest/api/3/issue/bulkfetch',
+    'person',
+    (jira) => jira.workItemsAsUser(['10001'], ['summary']),
+  ],
 ];
 
 it('covers every call in this table', () => {
