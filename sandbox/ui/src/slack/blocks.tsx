@@ -1,5 +1,6 @@
 import { useRef } from 'react';
 import { Message, type Block as RenderedBlock } from 'slack-blocks-to-jsx';
+import { z } from 'zod';
 import { useSandboxState } from '../api';
 import { numbered } from '../parts';
 import { toLocal } from '../places';
@@ -143,6 +144,8 @@ const OverflowMenu = ({ input, isBusy, choose }: MenuProps) => (
 );
 
 function StaticBlock({ block, nameOf }: { block: Block; nameOf: (userId: string) => string }) {
+  const plain = plainTextOf(block);
+  if (plain !== undefined) return <div className={`plain-${block.type}`}>{plain}</div>;
   const { accessory: _, ...rest } = withoutVerbatim(block);
   return (
     <Message
@@ -155,10 +158,25 @@ function StaticBlock({ block, nameOf }: { block: Block; nameOf: (userId: string)
       hooks={{
         user: ({ id }) => <span className="mention">@{nameOf(id)}</span>,
         date: ({ timestamp, format }) => <SlackDate timestamp={timestamp} format={format} />,
-        link: ({ href, children }) => <a href={toLocal(href)}>{children}</a>,
+        link: ({ href, children, className }) => (
+          <a className={className} href={toLocal(href)}>
+            {children}
+          </a>
+        ),
       }}
     />
   );
+}
+
+const plainTexts = z.array(z.object({ type: z.literal('plain_text'), text: z.string() }));
+
+/** Slack shows plain text as it is, but the library would read mentions and styles in it. */
+function plainTextOf({ type, text, elements, fields }: Block): string | undefined {
+  if (!['header', 'section', 'context'].includes(type) || fields !== undefined) return undefined;
+  return plainTexts
+    .safeParse(elements ?? [text])
+    .data?.map((each) => each.text)
+    .join('\u2003');
 }
 
 /** Slack formats mentions and dates in verbatim text too, but the library would show their codes. */
