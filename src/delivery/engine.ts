@@ -46,7 +46,12 @@ export type Group = {
   readonly delivery: Delivery | undefined;
 };
 
-export type Told = { readonly row: Notification; readonly people: People; readonly wording?: Wording };
+export type Told = {
+  readonly row: Notification;
+  readonly people: People;
+  readonly wording?: Wording;
+  readonly timeZone?: string;
+};
 
 /**
  * Texts and effects show the record as of the snapshot. The same row always gives the same email. An engine leaves out

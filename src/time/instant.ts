@@ -5,8 +5,10 @@ export const NEVER: Instant = 8.64e15;
 
 // Formats are created on each call, because creating them at load time would delay the first click of a cold process.
 
-export const formatUtc = (at: Instant): string =>
-  `${new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short', timeZone: 'UTC' }).format(at)} UTC`;
+export const formatIn = (timeZone: string, at: Instant): string =>
+  `${new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short', timeZone }).format(at)} ${timeZone}`;
+
+export const formatUtc = (at: Instant): string => formatIn('UTC', at);
 
 /** The time of day in a time zone, as `HH:MM`. */
 export const timeOfDay = (timeZone: string, at: Instant): string =>

@@ -6,7 +6,7 @@ import { type Answer, answered, refused, refusedFor, type Served, toSentences } 
 import type { Instant } from '../../shared/brand';
 import { parseJson, parseOrThrow } from '../../shared/parse';
 import { clip } from '../../slack/ui/limits';
-import { SUBJECT_KINDS } from '../../subjects/core/model';
+import { EXCERPT_CHARS, SUBJECT_KINDS } from '../../subjects/core/model';
 import type { Subjects } from '../../subjects/subjects';
 import { type CustomText, hasLabel, hasSubject, type Template, variablesOf } from './catalog';
 import type { TemplatePreview, TemplatesApi, TemplateView } from './contract';
@@ -82,7 +82,9 @@ export function createTemplateCalls({
     if (faults.length > 0) return refusedFor(faults);
     const found = subject && (await subjects.load(subject, siteUrl));
     if (subject && !found) return refused('This work item or page doesn’t exist, or you can’t open it.', 'subject');
-    return answered(previewOf(template, text, { at: clock.now(), subject: found?.subject, shown }));
+    const { description, body } = { ...found?.content.parts, ...found?.content.unformatted };
+    const excerpt = found && clip(description ?? body ?? '', EXCERPT_CHARS);
+    return answered(previewOf(template, text, { at: clock.now(), subject: found?.subject, excerpt, shown }));
   }
 
   async function fromFile({ accountId }: Administrator, payload: unknown): Promise<Answer<readonly string[]>> {

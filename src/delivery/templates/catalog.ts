@@ -20,6 +20,7 @@ type Entry<Name> = TemplateText & {
   /** What previews show around it. `about` follows the label of a message that has no work item or page. */
   readonly example?: {
     readonly about?: string;
+    readonly hasExcerpt?: boolean;
     readonly facts?: readonly string[];
     readonly buttons?: readonly string[];
     readonly link?: string;

@@ -27,6 +27,8 @@ export type Reading = {
   readonly row: Pick<Notification, 'recipient' | 'hidden'>;
   readonly people: People;
   readonly wording?: Wording;
+  /** For email, if the reader has chosen one. */
+  readonly timeZone?: string;
 };
 
 /** A content in the site's words, without what its readers may not see. */

@@ -26,6 +26,7 @@ export type MessagePreview = {
   surface: 'slack' | 'email' | 'comment';
   headline: string;
   body: readonly (readonly Run[])[];
+  excerpt: string;
   facts: readonly string[];
   /** Buttons in Slack, the link in email. */
   actions: readonly string[];

@@ -73,10 +73,7 @@ function labelProblem(label: string): string | undefined {
 /** What is left of marks that were not read as such. */
 const LEFTOVERS: readonly (readonly [RegExp, (found: string) => string])[] = [
   [/<[!@#]\w/, () => 'can’t mention channels or people by their Slack code'],
-  [
-    /<\/?[a-z]|<$|\]\($/i,
-    () => 'has HTML or a broken link. Write links as <https://example.com|text>, without variables in the address',
-  ],
+  [/<\/?[a-z]|<$|\]\($/i, () => 'has HTML or a broken link. Write links as <https://example.com|text>'],
   [
     /(?<![\p{L}\p{N}])[*_`](?=[\p{L}\p{N}]|$)/u,
     (mark) => `has a ${mark} without a matching one. Write ${mark}text${mark} within one line`,
@@ -85,6 +82,7 @@ const LEFTOVERS: readonly (readonly [RegExp, (found: string) => string])[] = [
 
 /** Reads the text with all variables, with none, and without each one that it depends on. */
 function markupProblem(body: string, names: readonly string[]): string | undefined {
+  if (/https?:\/\/[^\s|>{]*\{\{(?![#^/!])/.test(body)) return 'can’t have a variable in the address of a link';
   const conditions = conditionsIn(body);
   const texts = [[], conditions, ...conditions.map((name) => [name])].flatMap((missing: readonly string[]) => {
     const values = new Map(names.map((name): [string, Value] => [name, missing.includes(name) ? [] : [{ at: 0 }]]));

@@ -1,7 +1,7 @@
 import type { Mail } from '../../mail/mail-api';
 import { oneLine, subjectLine } from '../../mail/text';
 import { type Html, html } from '../../shared/html';
-import { formatUtc } from '../../time/instant';
+import { formatIn } from '../../time/instant';
 import { type Content, compose, type Reading } from './content';
 import type { Line } from './fill';
 import type { Style } from './markup';
@@ -17,7 +17,7 @@ export function drawMail(
   link?: { readonly text: string; readonly url: string },
 ): Mail {
   const { headline, body, excerpt, list, facts, details } = compose(content, reading, 'email');
-  const format = plainFormat(reading.people, formatUtc);
+  const format = plainFormat(reading.people, (at) => formatIn(reading.timeZone ?? 'UTC', at));
   const lineOf = (parts: Phrase): string => oneLine(written(parts, format));
   const quoted = excerpt.split('\n').map(oneLine).filter(Boolean);
   const items = list.map(({ subject, note }) => ({

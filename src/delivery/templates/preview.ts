@@ -20,17 +20,25 @@ const EXAMPLE: Subject = {
   container: 'DEMO',
 };
 
-type Scene = { readonly at: Instant; readonly subject?: Subject; readonly shown?: Readonly<Record<string, boolean>> };
+type Scene = {
+  readonly at: Instant;
+  readonly subject?: Subject;
+  readonly excerpt?: string;
+  readonly shown?: Readonly<Record<string, boolean>>;
+};
 
 /** A content with an example for each variable. */
-export function exampleOf(template: Template, { at, subject = EXAMPLE, shown = {} }: Scene): Content {
+export function exampleOf(
+  template: Template,
+  { at, subject = EXAMPLE, excerpt = 'The first lines of the description.', shown = {} }: Scene,
+): Content {
   const values = Object.entries(template.variables).map(([name, { example }], index): [string, Value] => {
     if (!(shown[name] ?? example !== 'flag')) return [name, undefined];
     if (example === 'time') return [name, [{ at: (Math.ceil(at / HOUR_MS) + 24 + index) * HOUR_MS }]];
     return [name, example === 'flag' ? [''] : example];
   });
-  const { about = subject, facts } = template.example ?? {};
-  return { template, values: Object.fromEntries(values), about, facts };
+  const { about = subject, facts, hasExcerpt } = template.example ?? {};
+  return { template, values: Object.fromEntries(values), about, facts, excerpt: hasExcerpt ? excerpt : undefined };
 }
 
 export function exampleLabelOf(template: Template, wording: Wording, at: Instant): string {
@@ -53,11 +61,12 @@ export function previewOf(template: Template, text: CustomText, scene: Scene): T
   const sources = [text.label, text.body, text.email?.label, text.email?.body];
   return {
     messages: surfacesOf(template).map((surface) => {
-      const { headline, body, facts } = compose(content, { row, wording: { [id]: text } }, surface);
+      const { headline, body, excerpt, facts } = compose(content, { row, wording: { [id]: text } }, surface);
       return {
         surface,
         headline: written(headline, format),
         body: body.map((line) => line.map(({ part, ...look }) => ({ ...look, text: formatted(part, format) }))),
+        excerpt,
         facts: facts.map((fact) => written(fact, format)),
         actions: actions[surface].map((action) => action.replace('Jira', productOf(scene.subject ?? EXAMPLE))),
       };

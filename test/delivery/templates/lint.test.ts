@@ -18,7 +18,8 @@ it.each([
   ['<!channel>', 'can’t mention'],
   ['<b>Urgent</b>', 'HTML'],
   ['[Guide](https://a.example)', 'broken link'],
-  ['<https://a.example/{{name}}|Guide>', 'broken link'],
+  ['<https://a.example/{{name}}|Guide>', 'variable in the address'],
+  ['https://a.example/{{name}}', 'variable in the address'],
   ['<javascript:alert(1)|Guide>', 'broken link'],
   [' ', 'must not be empty'],
 ])('refuses the body %s', (body, problem) => {

@@ -93,7 +93,11 @@ export function Preview({
 
 const TITLES = { slack: 'Slack', email: 'Email', comment: 'Comment' } as const;
 
-function Message({ message: { surface, headline, body, facts, actions } }: { message: MessagePreview }): ReactElement {
+function Message({
+  message: { surface, headline, body, excerpt, facts, actions },
+}: {
+  message: MessagePreview;
+}): ReactElement {
   const isSlack = surface === 'slack';
   return (
     <section className={styles.message} aria-label={TITLES[surface]}>
@@ -108,6 +112,7 @@ function Message({ message: { surface, headline, body, facts, actions } }: { mes
         {numbered(body).map(({ number, item }) => (
           <Line key={number} runs={item} />
         ))}
+        {excerpt === '' ? null : <blockquote>{excerpt}</blockquote>}
         {facts.length === 0 ? null : <p className="subtle">{facts.join(isSlack ? ' · ' : '\n')}</p>}
         {actions.length === 0 ? null : (
           <p className={isSlack ? styles.buttons : styles.link}>
