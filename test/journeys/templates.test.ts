@@ -1,5 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
-import { accepted, openStory, PEOPLE, RETURN_POLICY, type Story, step } from '../support/story';
+import { wordsOf } from '../support/slack-reading';
+import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_1, type Story, step } from '../support/story';
 import { openWorkStory } from '../support/work-story';
 
 const id = 'assignment.offer';
@@ -30,6 +31,31 @@ it('offers work in the site’s words until the template is reset, and records b
   expect(accepted(await story.admin('settings/history')).rows).toContainEqual(
     expect.objectContaining({ by: PEOPLE.ada.accountId, what: 'Template “Assignments: Offer”', after: 'Default' }),
   );
+});
+
+it.each([
+  { place: SHOP_1, product: 'Jira' },
+  { place: RETURN_POLICY, product: 'Confluence' },
+])('asks for an approval in $product in the site’s words, and reports its outcome', async ({ place, product }) => {
+  story = await openStory();
+  const templates = {
+    'approval.request': { label: 'Freigabe', body: '{{requester}} wartet in {{product}} auf {{definition}}.' },
+    'approval.approved': { label: 'Freigegeben', body: 'Von {{deciders}}: {{comment}}' },
+  };
+  accepted(
+    await story.admin('templates/import', { json: JSON.stringify({ baton: 'templates', format: 1, templates }) }),
+  );
+  await story.define('Launch', [step(['ben', 'dev'], { quorum: { type: 'any' } })]);
+
+  await story.start('Launch', { place });
+  expect(wordsOf(story.message('ben'))).toContain(`<@${PEOPLE.ada.slack}> wartet in ${product} auf Launch.`);
+  expect(JSON.stringify(story.sandbox.mail.all())).toContain(
+    `Ada Brook wartet in ${product} auf Launch.`,
+  );
+
+  accepted(await story.decide('ben', 'approve', { place, comment: 'rollback_plan_v2' }));
+  await story.settle();
+  expect(story.message('ada').text).toMatch(/^Freigegeben: .+ Von Ben Castle: rollback_plan_v2/);
 });
 
 it('takes templates to another site in the file of a definition, but only on request', async () => {
@@ -75,7 +101,14 @@ it('saves nothing from a faulty text or file, or for a person who is no admin', 
 
 it('previews a text on a real page, and refuses a subject that does not exist', async () => {
   story = await openStory();
-  const { messages } = accepted(await story.admin('templates/preview', { id, text, subject: RETURN_POLICY }));
+  const { messages } = accepted(
+    await story.admin('templates/preview', {
+      id: 'approval.request',
+      text: { ...text, body: 'Bitte.' },
+      subject: RETURN_POLICY,
+    }),
+  );
+  expect(messages[0]?.excerpt).toMatch(/return/i);
   expect(messages.map(({ headline }) => headline)).toEqual(['Neu: Return policy', 'Arbeit: Return policy']);
 
   const subject = { kind: 'work-item', id: 'SHOP-99' };

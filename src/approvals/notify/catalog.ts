@@ -40,6 +40,7 @@ const ASKING = ['definition', 'requester', 'step', 'kind', 'due', 'since'] as co
 const OUTCOME = ['definition', 'requester', 'result', 'deciders'] as const;
 
 const DECIDE = {
+  hasExcerpt: true,
   facts: ['Launch check, step Managers', '0 of 2 approvals'],
   buttons: ['Approve', 'Reject', 'Open in Jira'],
   link: 'Decide in Jira, in the Approvals panel',
@@ -59,7 +60,7 @@ export const approvalCatalog = defineCatalog('approval', VARIABLES, {
     example: DECIDE,
   },
   'request-automatic': {
-    name: 'Request, started automatically',
+    name: 'Request, started automatically or by the reader',
     reader: 'Approver',
     variables: ASKING,
     label: 'Approval requested',
@@ -75,7 +76,7 @@ export const approvalCatalog = defineCatalog('approval', VARIABLES, {
     example: DECIDE,
   },
   'request-vote-automatic': {
-    name: 'Request to vote, started automatically',
+    name: 'Request to vote, started automatically or by the reader',
     reader: 'Approver',
     variables: [...ASKING, 'options'],
     label: 'Vote requested',
@@ -145,7 +146,7 @@ export const approvalCatalog = defineCatalog('approval', VARIABLES, {
     label: '{{kind}} requested{{#again}} again{{/again}}',
     body: '{{#options}}{{options}}? {{/options}}{{^automatic}}{{requester}} needs a decision{{/automatic}}{{#automatic}}A decision is needed{{/automatic}}{{#due}} by {{due}}{{/due}}.\nWaiting for {{waiting}}{{#delegates}} (delegates: {{delegates}}){{/delegates}}',
     only: 'channel',
-    example: DECIDE,
+    example: { ...DECIDE, hasExcerpt: false },
   },
   'request-hidden': {
     name: 'Request without access',
