@@ -1,8 +1,9 @@
 import * as z from 'zod/mini';
 import type { ProductApi, ProductRequest } from '../ports';
 import { type AccountId, type Instant, toAccountId } from '../shared/brand';
+import { parseJson } from '../shared/http-answer';
 import { readOrThrow } from '../shared/parse';
-import { type AdfDocument, document, link, paragraph } from './adf';
+import { type AdfDocument, type AdfInline, document, link, paragraph } from './adf';
 import { type Calls, getConfluence, passOrThrow } from './calls';
 
 const PAGE_SIZE = 250;
@@ -192,8 +193,26 @@ export function confluenceProperties(calls: Calls, { asApp }: Pick<ProductApi, '
 }
 
 const comments = z.object({
-  results: z.array(z.object({ body: z.object({ atlas_doc_format: z.optional(z.object({ value: z.string() })) }) })),
+  results: z.array(
+    z.object({
+      id: z.string(),
+      version: z.object({ number: z.number() }),
+      body: z.object({ atlas_doc_format: z.optional(z.object({ value: z.string() })) }),
+    }),
+  ),
 });
+
+const commentBody = z.object({ content: z.array(z.unknown()) });
+const inlineNodes = z.object({
+  content: z.array(z.object({ type: z.string(), attrs: z.optional(z.object({ id: z.optional(z.string()) })) })),
+});
+
+export type PageComment = {
+  readonly id: string;
+  readonly version: number;
+  readonly blocks: readonly unknown[];
+  readonly mentioned: readonly string[];
+};
 
 const PAGE = 50;
 
@@ -202,16 +221,37 @@ const PAGE = 50;
  * again. So the marker is part of the comment, as a visible link to the page.
  */
 export function confluenceComments(calls: Calls) {
+  /** Only among the newest comments. */
+  async function findPageComment(pageId: string, marker: string): Promise<PageComment | undefined> {
+    const body = await calls.asApp(
+      getConfluence(['pages', pageId, 'footer-comments'], {
+        'body-format': 'atlas_doc_format',
+        sort: '-created-date',
+        limit: PAGE,
+      }),
+    );
+    const end = `${toFragment(marker)}"`;
+    const { results } = readOrThrow(comments, body, 'confluence comments');
+    const found = results.find((each) => each.body.atlas_doc_format?.value.includes(end));
+    if (found?.body.atlas_doc_format === undefined) return undefined;
+    const { content: blocks } = readOrThrow(
+      commentBody,
+      parseJson(found.body.atlas_doc_format.value),
+      'confluence comment',
+    );
+    const mentioned = blocks
+      .flatMap((block) => inlineNodes.safeParse(block).data?.content ?? [])
+      .flatMap(({ type, attrs }) => (type === 'mention' ? (attrs?.id ?? []) : []));
+    return { id: found.id, version: found.version.number, blocks, mentioned };
+  }
+
   return {
     async addPageComment(
       page: { readonly id: string; readonly url: string },
       body: AdfDocument,
       marker: string,
     ): Promise<void> {
-      const marked = document(
-        ...body.content,
-        paragraph(link('Recorded by Baton', `${page.url}${toFragment(marker)}`)),
-      );
+      const marked = document(...body.content, paragraph(markerLink('Recorded by Baton', page, marker)));
       await calls.asApp({
         method: 'POST',
         path: ['wiki', 'api', 'v2', 'footer-comments'],
@@ -219,21 +259,23 @@ export function confluenceComments(calls: Calls) {
       });
     },
 
-    /** Only checks the newest comments, because ours is at most a few minutes old. */
-    async hasPageComment(pageId: string, marker: string): Promise<boolean> {
-      const body = await calls.asApp(
-        getConfluence(['pages', pageId, 'footer-comments'], {
-          'body-format': 'atlas_doc_format',
-          sort: '-created-date',
-          limit: PAGE,
-        }),
-      );
-      const end = `${toFragment(marker)}"`;
-      const { results } = readOrThrow(comments, body, 'confluence comments');
-      return results.some((each) => each.body.atlas_doc_format?.value.includes(end) === true);
+    findPageComment,
+    hasPageComment: async (pageId: string, marker: string): Promise<boolean> =>
+      (await findPageComment(pageId, marker)) !== undefined,
+
+    async editPageComment({ id, version }: PageComment, blocks: readonly unknown[]): Promise<void> {
+      const value = JSON.stringify({ ...document(), content: blocks });
+      await calls.asApp({
+        method: 'PUT',
+        path: ['wiki', 'api', 'v2', 'footer-comments', id],
+        body: { version: { number: version + 1 }, body: { representation: 'atlas_doc_format', value } },
+      });
     },
   };
 }
+
+export const markerLink = (label: string, page: { readonly url: string }, marker: string): AdfInline =>
+  link(label, `${page.url}${toFragment(marker)}`);
 
 /** Keeps only characters that no editor re-encodes. */
 const toFragment = (marker: string) => `#baton-${marker.replace(/[^\w.-]/g, '.')}`;

@@ -163,12 +163,10 @@ export function createEmailSurface({
   async function aboutPage(telling: Telling, recipient: AccountId): Promise<void> {
     const { snapshot, row } = telling;
     if (!(await mail.isConfigured())) {
-      return subjects.mention(
-        given(snapshot.subject),
-        recipient,
-        given(snapshot.texts.mention)(telling),
-        markerOf(row),
-      );
+      return subjects.mention(given(snapshot.subject), recipient, given(snapshot.texts.mention)(telling), {
+        ...markerOf(row),
+        record: row.record,
+      });
     }
     await send(telling, await addressOf(recipient));
   }
@@ -213,7 +211,10 @@ export const createSubjectSurface = (
   subjects: Pick<Subjects, 'comment' | 'putProperty' | 'apply'>,
 ): Pick<Surfaces, 'comment' | 'property' | 'effect'> => ({
   comment: ({ snapshot, ...told }) =>
-    subjects.comment(given(snapshot.subject), given(snapshot.texts.comment)(told), markerOf(told.row)),
+    subjects.comment(given(snapshot.subject), given(snapshot.texts.comment)(told), {
+      ...markerOf(told.row),
+      record: told.row.record,
+    }),
   property: ({ snapshot }) => writeProperty(subjects, snapshot),
   async effect({ snapshot, ...told }) {
     const effect = snapshot.texts.effect?.(told);

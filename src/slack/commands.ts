@@ -121,7 +121,8 @@ export function createCommands({ clock, log, senders, inboxOf, knownIn, linkCode
   async function linkText({ team, user }: Sender): Promise<string> {
     const { code, url, expiresAt } = await linkCode(team, user);
     const minutes = Math.max(1, Math.round((expiresAt - clock.now()) / 60_000));
-    return `Open <${escapeUrl(url)}|My approvals> in Jira (Apps, then My approvals), sign in, and enter the code \`${escapeMrkdwn(code, 40)}\`. It works once, and for ${minutes} minutes. Do not pass it on: whoever enters it is taken for you.`;
+    const link = escapeUrl(`${url}/approvals/link/${encodeURIComponent(code)}`);
+    return `<${link}|Link your Atlassian account>\nOr enter the code \`${escapeMrkdwn(code, 40)}\` in Jira, under My approvals. Both work once, for ${minutes} minutes. Don’t share them.`;
   }
 }
 

@@ -4,17 +4,25 @@ import type { Jira } from '../atlassian/jira';
 import type { AccountId } from '../shared/brand';
 import type { Effect, ReportedChange, Subject, SubjectKey, SubjectState, SubjectWithHistory } from './core/model';
 import { createPages } from './page';
+import { createSharedComments } from './shared-comment';
 import type { SubjectAdapter, SubjectLocation } from './subject-adapter';
 import { createWorkItems } from './work-item';
 
 /** With `mayExist`, looks for the marker first, because an earlier attempt may have written the comment. */
-export type CommentOptions = { readonly marker: string; readonly mayExist: boolean };
+export type CommentOptions = {
+  readonly marker: string;
+  readonly mayExist: boolean;
+  /** On a page, the mentions and the outcome of one record share a comment. */
+  readonly record?: string;
+};
 
 export function createSubjects({ jira, confluence }: { jira: Jira; confluence: Confluence }) {
   const adapters: Record<Subject['kind'], SubjectAdapter> = {
     'work-item': createWorkItems(jira),
     page: createPages(confluence),
   };
+
+  const shared = createSharedComments(confluence);
 
   /** Reads as the current person; undefined if the product does not show them the subject. */
   const load = ({ kind, id }: SubjectKey, siteUrl?: string): Promise<SubjectState | undefined> =>
@@ -30,11 +38,12 @@ export function createSubjects({ jira, confluence }: { jira: Jira; confluence: C
   async function comment(
     subject: Subject,
     text: AdfDocument,
-    { marker, mayExist }: CommentOptions,
+    { marker, mayExist, record }: CommentOptions,
     isPublic = false,
   ): Promise<void> {
     const place = adapters[subject.kind];
     if (mayExist && (await place.hasComment(subject, marker))) return;
+    if (subject.kind === 'page' && record !== undefined) return shared.conclude(subject, text, { marker, record });
     await place.addComment(subject, text, marker, isPublic);
   }
 
@@ -56,8 +65,14 @@ export function createSubjects({ jira, confluence }: { jira: Jira; confluence: C
   }
 
   /** Notifies a person by mentioning them in a comment, if email cannot reach them. */
-  const mention = (subject: Subject, accountId: AccountId, text: string, options: CommentOptions): Promise<void> =>
-    comment(subject, document(paragraph(mentionOf(accountId), ...textOf(` ${text}`))), options);
+  async function mention(subject: Subject, accountId: AccountId, text: string, options: CommentOptions): Promise<void> {
+    const { marker, mayExist, record } = options;
+    if (subject.kind !== 'page' || record === undefined) {
+      return comment(subject, document(paragraph(mentionOf(accountId), ...textOf(` ${text}`))), options);
+    }
+    if (mayExist && (await adapters.page.hasComment(subject, marker))) return;
+    await shared.mention(subject, accountId, text, { marker, record });
+  }
 
   return { load, read, readWithHistory, comment, putProperty, apply, mention };
 }

@@ -37,3 +37,16 @@ it('saves an absence without a delegate', async () => {
 
   expect(await storyOf(sandbox).own('delegations/list', 'ben')).toMatchObject({ value: [{ to: [] }] });
 });
+
+it('links a Slack account from the answer to /baton link, without typing the code', async () => {
+  const { page, sandbox } = opened;
+  await storyOf(sandbox).command('ada', 'link');
+  await page.goto(sandbox.url ?? '');
+
+  await page.getByRole('link', { name: 'Link your Atlassian account' }).click();
+  const app = page.frameLocator('iframe[src*="my-approvals"]');
+  await app.getByRole('button', { name: 'Continue' }).click();
+  await app.getByRole('button', { name: 'Yes, link this Slack account' }).press('Enter');
+
+  await app.getByRole('button', { name: 'Remove the link' }).waitFor();
+});

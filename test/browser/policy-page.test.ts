@@ -19,7 +19,7 @@ it('plays the policy story: changes requested, page edited, submitted again and 
   const form = slackOf('Ben Castle').getByRole('dialog');
   await form.getByRole('textbox').fill('Sixty days, please');
   await form.getByRole('button', { name: 'Request changes' }).click();
-  await form.getByText('You asked for changes').waitFor();
+  await form.getByText('You requested changes').waitFor();
   await form.getByRole('button', { name: 'Close', exact: true }).click();
 
   await page.getByRole('button', { name: 'Edit', exact: true }).click();

@@ -39,7 +39,7 @@ it('comments the outcome under the key of the notification', async () => {
 
   await surface.comment(telling(approval, { attempts: 2 }));
 
-  expect(written).toEqual([[approval.subject, expect.anything(), { marker: key, mayExist: true }]]);
+  expect(written).toEqual([[approval.subject, expect.anything(), { record: 'apr-1', marker: key, mayExist: true }]]);
   expect(JSON.stringify(written)).toContain('Change approval: approved');
 });
 

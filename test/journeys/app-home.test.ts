@@ -28,7 +28,7 @@ it('lets the requester remind the remaining approvers', async () => {
 
   await story.pressAtHome('ada', 'remind');
 
-  const reminded = `Reminded <@${ben.slack}> and <@${cleo.slack}> about SHOP-2.`;
+  const reminded = `Reminder sent to <@${ben.slack}> and <@${cleo.slack}> about SHOP-2.`;
   expect(wordsOf(story.home('ada'))).toContain(reminded);
   expect(story.headlines('ben')).toHaveLength(2);
 });

@@ -1,7 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
 import { buttonsOf, choicesOf, wordsOf } from '../support/slack-reading';
-import { openStory, PEOPLE, type PersonName, RELEASES, SHOP_1, type Story, step, TEAM } from '../support/story';
+import {
+  accepted,
+  openStory,
+  PEOPLE,
+  type PersonName,
+  RELEASES,
+  RETURN_POLICY,
+  SHOP_1,
+  type Story,
+  step,
+  TEAM,
+} from '../support/story';
 
 const { ada, ben, cleo } = PEOPLE;
 
@@ -137,4 +148,27 @@ it('replies in the channel’s thread with progress, once for decisions close to
     'Dev Ellis approved. 3 of 4 approvals.',
     'Rejected by Ada Brook.',
   ]);
+});
+
+it('keeps a page without a mail service to one comment, and notifies each person once', async () => {
+  const story = await openStory();
+  const { slack, confluence } = story.sandbox;
+  const place = RETURN_POLICY;
+  const comments = () => confluence.page(place.id)?.comments.map(({ text }) => text);
+  accepted(await story.admin('mail/remove'));
+  slack.revoke(TEAM);
+  await story.define('Policy check', [step(['ben', 'cleo'])]);
+
+  await story.start('Policy check', { place });
+  await story.settle(5);
+  expect(comments()).toEqual([expect.stringContaining('needs your approval')]);
+  await story.decide('ben', 'approve', { place });
+  await story.decide('cleo', 'approve', { place });
+  await story.settle(5);
+
+  expect(comments()).toEqual([expect.stringContaining('Policy check: approved')]);
+  expect(comments()?.[0]).not.toContain('needs your approval');
+  for (const who of ['ada', 'ben', 'cleo'] as const) {
+    expect(story.mailsTo(who).filter(({ via }) => via === 'confluence-mention')).toHaveLength(1);
+  }
 });

@@ -46,8 +46,8 @@ it('asks and decides in the channel and announces the outcome in the thread', as
   const story = await askIn(RELEASES);
   expect(wordsOf(requestIn(story, RELEASES))).toContain(`Waiting for <@${ben.slack}> and <@${cleo.slack}>`);
 
-  expect(await press(story, RELEASES, ben.slack)).toBe(`You approved SHOP-1. Next: <@${cleo.slack}>.`);
-  expect(await press(story, RELEASES, ben.slack)).toContain('Your decision was recorded');
+  expect(await press(story, RELEASES, ben.slack)).toBe(`You approved SHOP-1. Waiting for <@${cleo.slack}>.`);
+  expect(await press(story, RELEASES, ben.slack)).toContain('You already approved');
   expect(wordsOf(requestIn(story, RELEASES))).toContain(`<@${ben.slack}> approved`);
   expect(await story.inbox('cleo')).toHaveLength(1);
   expect(await press(story, RELEASES, cleo.slack)).toContain('The approval is complete.');

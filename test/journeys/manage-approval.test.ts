@@ -28,7 +28,7 @@ it('reassigns an approver with a reason and updates both messages', async () => 
     story.act(by, { type: 'reassign', step: 0, from: ben.accountId, to: dev.accountId, reason });
 
   expect(await reassign('dev', 'I want to')).toMatchObject({ ok: false });
-  expect(await reassign('ben', ' ')).toMatchObject({ ok: false, error: expect.stringContaining('Say why') });
+  expect(await reassign('ben', ' ')).toMatchObject({ ok: false, error: expect.stringContaining('Enter a reason') });
   expect(choicesOf(story.message('ben'))).toEqual(['approve', 'reject']);
   expect(await reassign('ben', 'On leave')).toMatchObject({ ok: true });
 
@@ -85,7 +85,7 @@ it('lets only the requester or an administrator cancel', async () => {
 
   expect(await story.cancel('ben')).toEqual({
     ok: false,
-    error: 'Only the person who started this approval, or an administrator, can do this.',
+    error: 'Only the requester or an admin can do this.',
   });
   expect(await story.cancel('ada')).toMatchObject({ ok: true, value: { state: 'cancelled' } });
 

@@ -104,7 +104,7 @@ describe('Baton refuses and changes nothing', () => {
   it('a decision in the panel by a person who is not an approver', async () => {
     expect(await story.decide('ada', 'approve')).toEqual({
       ok: false,
-      error: 'You are not one of the approvers. Ask the person who started the approval.',
+      error: 'You’re not an approver here.',
     });
   });
 
@@ -158,6 +158,6 @@ it('explains a click that comes after the end and updates the message that still
 
   await send(story, late);
 
-  expect(story.whispers('cleo').at(-1)).toContain(`This approval was rejected by <@${ben.slack}>`);
+  expect(story.whispers('cleo').at(-1)).toContain(`Too late: <@${ben.slack}> rejected`);
   expect(choicesOf(story.message('cleo'))).toEqual([]);
 });

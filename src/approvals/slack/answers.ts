@@ -4,27 +4,28 @@ import type { Refused } from '../../slack/engine';
 import { shortNameOf, when } from '../../slack/ui/elements';
 import { escapeMrkdwn } from '../../slack/ui/limits';
 import type { Refusal } from '../core/command';
-import type { Approval, Approver, DecisionKind, Step } from '../core/model';
+import type { Approval, ClosedApproval, ClosedStep, DecisionKind, Step } from '../core/model';
 import { decisionOf } from '../core/seat';
-import { currentApprovers, deciderOf, isUndecided } from '../core/steps';
-import { slackRefusalText } from '../notify/refusals';
+import { deciderOf, isUndecided } from '../core/steps';
+import { DECIDED } from '../core/words';
+import { refusalText } from '../notify/refusals';
 
 type ClickRefusal = Refusal | 'not-found' | 'not-involved' | 'no-access';
 
-const NOT_INVOLVED =
-  'Only those who are asked, and who asked, see the details here. Open the work item or page to see what you may.';
+const NOT_INVOLVED = 'Only the requester and approvers can see these details.';
 
 const NO_ACCESS = 'Baton shows the details only to people with access. Open the work item or page to see them.';
 
 export const PROCESSING = {
-  message: 'Processing… Your decision is on its way; the message is updated when it is recorded.',
-  home: 'Processing… Your decision is on its way; you see here what became of it.',
+  message: 'Saving your decision… The message will show the result.',
+  home: 'Saving your decision… You’ll see the result here.',
 };
 export const REMINDING = 'Your reminder is on its way. You are told when it went out.';
 
 function refusedText(refusal: ClickRefusal): string {
+  if (refusal === 'not-found') return 'Baton can’t find this approval. Check in Jira or Confluence.';
   if (refusal === 'not-involved') return NOT_INVOLVED;
-  return refusal === 'no-access' ? NO_ACCESS : slackRefusalText(refusal);
+  return refusal === 'no-access' ? NO_ACCESS : refusalText(refusal, 'this item');
 }
 
 /** `by` is the person who clicked. */
@@ -46,20 +47,20 @@ const NAMED = 2;
 const DID: Record<DecisionKind, string> = {
   approve: 'You approved',
   reject: 'You rejected',
-  'request-changes': 'You asked for changes to',
+  'request-changes': 'You requested changes to',
   abstain: 'You abstained on',
   vote: 'You voted on',
 };
 
-export function doneText(done: Done, { approval, step }: About): Sentence {
+export function doneText(done: Done, { approval, step, by }: About): Sentence {
   const name = escapeMrkdwn(shortNameOf(approval.subject), 100);
   switch (done.type) {
     case 'remind':
       return (nameOf) =>
-        `Reminded ${waitingFor(approval.steps[step], nameOf) || 'everybody who is asked'} about ${name}.`;
+        `Reminder sent to ${waitingFor(approval.steps[step], nameOf, by) || 'everyone else who is awaited'} about ${name}.`;
     case 'withdraw':
       return () =>
-        `You took back what you decided on ${name}. ${approval.status === 'pending' ? 'You are asked again.' : OVER[approval.status]}`;
+        `Your decision on ${name} is undone. ${approval.status === 'pending' ? 'You can decide again.' : OVER[approval.status]}`;
     case 'decide':
       return (nameOf) => `${DID[done.kind]} ${name}. ${nextText(approval, step, nameOf)}`;
   }
@@ -67,13 +68,13 @@ export function doneText(done: Done, { approval, step }: About): Sentence {
 
 function nextText(approval: Approval, index: number, nameOf: NameOf): string {
   if (approval.status !== 'pending') return `${OVER[approval.status]}${undoText(approval)}`;
-  if (approval.steps[index]?.status === 'returned') return 'The requester is told, and you are asked again afterwards.';
+  if (approval.steps[index]?.status === 'returned') return 'You’ll be asked again when the requester submits them.';
 
   const open = approval.steps.filter(({ status }) => status === 'open');
   const waiting = open.map((step) => waitingFor(step, nameOf)).filter((names) => names !== '');
-  if (waiting.length > 0) return `Next: ${waiting.join(', and ')}.`;
+  if (waiting.length > 0) return `Waiting for ${waiting.join(', and ')}.`;
   const reached = approval.steps.find(({ status }) => status === 'resolving');
-  if (reached !== undefined) return `Next: step ${escapeMrkdwn(reached.name, 80)}.`;
+  if (reached !== undefined) return `Next step: ${escapeMrkdwn(reached.name, 80)}.`;
   return 'The approval is still pending.';
 }
 
@@ -86,12 +87,12 @@ const OVER: Record<Exclude<Approval['status'], 'pending'>, string> = {
 
 const undoText = (approval: Approval): string =>
   approval.status !== 'pending' && !approval.settled && approval.finalAt > approval.closedAt
-    ? ` You can take this back until ${when(approval.finalAt)}.`
+    ? ` You can undo your decision until ${when(approval.finalAt)}.`
     : '';
 
-function waitingFor(step: Step | undefined, nameOf: NameOf): string {
+function waitingFor(step: Step | undefined, nameOf: NameOf, except?: PersonId): string {
   return listNames(
-    (step?.approvers ?? []).filter(isUndecided).map(({ id }) => id),
+    (step?.approvers ?? []).filter((each) => isUndecided(each) && each.id !== except).map(({ id }) => id),
     nameOf,
   );
 }
@@ -144,9 +145,9 @@ const DETAIL: Partial<Record<ClickRefusal, (about: About) => Sentence | undefine
   'no-longer-asked': (about) => inStep(about, (step) => leftText(step, about.by)),
   'not-an-approver': (about) => inStep(about, notApproverText),
   outdated:
-    ({ approval: { outdatedAt, requester } }) =>
+    ({ approval: { requester, outdatedAt } }) =>
     (nameOf) =>
-      `The content was changed${outdatedAt === undefined ? '' : ` ${when(outdatedAt)}`}, after the approval started, so nothing was recorded. ${nameOf(requester)} can start it again.`,
+      `The content changed${outdatedAt === undefined ? '' : ` (${when(outdatedAt)})`}, so nobody can decide now. ${nameOf(requester)} can restart the approval.`,
 };
 
 function inStep({ approval, step: index }: About, text: (step: Step) => Sentence | undefined): Sentence | undefined {
@@ -156,70 +157,48 @@ function inStep({ approval, step: index }: About, text: (step: Step) => Sentence
 
 function alreadyDecidedText(step: Step, by: PersonId): Sentence | undefined {
   const own = decisionOf(step, by);
-  if (own !== undefined) return () => `Your decision was recorded ${when(own.at)}, so nothing was changed.`;
-  const place = step.approvers.find(({ id, decision }) => id === by && decision !== undefined);
-  return place && decidedByText('This was decided for you', place);
+  if (own !== undefined) return () => `You already ${DECIDED[own.kind]} (${when(own.at)}).`;
+  const made = step.approvers.find(({ id }) => id === by)?.decision;
+  return made && ((nameOf) => `${nameOf(made.by ?? by)} already decided for you (${when(made.at)}).`);
 }
 
-const decidedByText =
-  (what: string, approver: Approver): Sentence =>
-  (nameOf) => {
-    const decider = deciderOf(approver);
-    const at = approver.decision === undefined ? '' : ` ${when(approver.decision.at)}`;
-    return `${what}${decider === undefined ? '' : ` by ${nameOf(decider)}`}${at}, so nothing was changed.`;
-  };
+const closedText = (approval: Approval): Sentence | undefined =>
+  approval.status === 'pending' ? undefined : tooLate(approval, approval.steps, `the approval ${ENDED[approval.status]}`);
 
-const lastDecided = (steps: readonly Step[]): Approver | undefined =>
-  steps
-    .flatMap(({ approvers }) => approvers)
-    .filter(({ decision }) => decision !== undefined)
-    .sort((one, other) => (other.decision?.sequence ?? 0) - (one.decision?.sequence ?? 0))[0];
+const closedStepText = (step: Step): Sentence | undefined => ('closedAt' in step ? tooLate(step, [step], 'this step closed') : undefined);
+
+/** Names a person only if their own approval or rejection was the last word: not after a vote or the deadline. */
+function tooLate({ status, closedAt }: ClosedApproval | ClosedStep, steps: readonly Step[], otherwise: string): Sentence {
+  const last = steps.flatMap(({ approvers }) => approvers).sort((one, other) => (other.decision?.sequence ?? 0) - (one.decision?.sequence ?? 0))[0];
+  const isDecisive = last?.decision?.at === closedAt && DECIDED[last.decision.kind] === status;
+  const decider = isDecisive ? deciderOf(last) : undefined;
+  return (nameOf) => `Too late: ${decider === undefined ? otherwise : `${nameOf(decider)} ${status} this`} (${when(closedAt)}).`;
+}
 
 const ENDED: Record<Exclude<Approval['status'], 'pending'>, string> = {
-  approved: 'This approval was completed',
-  rejected: 'This approval was rejected',
-  expired: 'This approval expired',
-  cancelled: 'This approval was cancelled',
+  approved: 'closed',
+  rejected: 'closed',
+  expired: 'expired',
+  cancelled: 'was cancelled',
 };
-
-function closedText(approval: Approval): Sentence | undefined {
-  if (approval.status === 'pending') return undefined;
-  const { status, closedAt } = approval;
-  const last = status === 'approved' || status === 'rejected' ? lastDecided(approval.steps) : undefined;
-  return last === undefined
-    ? () => `${ENDED[status]} ${when(closedAt)}, so nothing was changed.`
-    : decidedByText(ENDED[status], last);
-}
-
-function closedStepText(step: Step): Sentence | undefined {
-  const last = lastDecided([step]);
-  if (step.status === 'approved') return last && decidedByText('This step was approved', last);
-  return step.status === 'rejected' ? last && decidedByText('This step was rejected', last) : undefined;
-}
 
 function expiredText(step: Step): Sentence | undefined {
   const due = 'clock' in step ? step.clock?.dueAt : undefined;
-  return due === undefined
-    ? undefined
-    : () =>
-        `The time for this decision was over ${when(due)}, so nothing was changed. The requester can start the approval again.`;
+  return due === undefined ? undefined : () => `Too late: the deadline was ${when(due)}.`;
 }
 
 function leftText(step: Step, by: PersonId): Sentence | undefined {
   const left = step.approvers.find(({ id }) => id === by)?.left;
   if (left === undefined) return undefined;
-  const { to, at, reason } = left;
-  if (to !== undefined) return (nameOf) => `This was handed on to ${nameOf(to)} ${when(at)}, so nothing was changed.`;
-  return reason === 'no-longer-named'
-    ? () => `Since ${when(at)} you are no longer one of the approvers of this step, so nothing was changed.`
-    : undefined;
+  const { to, at } = left;
+  return (nameOf) => `You’re no longer an approver here (since ${when(at)}).${to === undefined ? '' : ` It was reassigned to ${nameOf(to)}.`}`;
 }
 
 function notApproverText(step: Step): Sentence {
-  const asked = currentApprovers(step).map(({ id }) => id);
+  const asked = step.approvers.filter(isUndecided).map(({ id }) => id);
   return (nameOf) => {
     const who = listNames(asked, nameOf);
     const may = who === '' ? '' : ` ${who} can decide.`;
-    return `You are not one of the approvers, so nothing was changed.${may} If you should be asked, tell the person who started it; if you are asked under another account, type \`/baton link\` in any channel.`;
+    return `You’re not an approver here.${may} Wrong account? Type \`/baton link\` in any channel.`;
   };
 }

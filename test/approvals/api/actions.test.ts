@@ -153,7 +153,7 @@ describe('a restart', () => {
       { definitions: [definition({ scope: { type: 'chosen', projects: ['SHOP'], spaces: [] } })] },
       'This definition is not offered on this work item.',
     ],
-    ['no step applies', { definitions: [definition({ steps: [never] })] }, 'None of the steps'],
+    ['no step applies', { definitions: [definition({ steps: [never] })] }, 'No step applies'],
   ])('cancels nothing if %s', async (_why, setting, text) => {
     const { api, began, handled } = given(setting);
 
@@ -175,7 +175,7 @@ describe('a restart', () => {
     const { api, began, handled } = given({ approvals: [approval] });
 
     expect(await api['approvals/act'](viewer(), restart)).toEqual(
-      refused('Only the person who started this approval, or an administrator, can do this.'),
+      refused('Only the requester or an admin can do this.'),
     );
     expect([began, handled]).toEqual([[], []]);
   });

@@ -143,7 +143,7 @@ describe('an approval', () => {
 
   it('is refused if no step applies', async () => {
     const { api } = given({ startRefusal: 'no-step-applies' });
-    const text = expect.stringMatching(/^None of the steps of this definition applies to this work item/);
+    const text = expect.stringMatching(/^No step applies to this work item/);
 
     expect(await api['approvals/start'](viewer(), start())).toEqual(refused(text, 'definitionId'));
     expect(await api['approvals/preview'](viewer(), start())).toMatchObject({ ok: true, value: { problems: [text] } });

@@ -26,14 +26,13 @@ describe('a late decision', () => {
     const overdue = approvalAfter(steps, clocked, later(5 * HOUR_MS, { type: 'tick' }));
 
     expect(overdue.status).toBe('expired');
-    expect(told('approval-closed', overdue)).toMatch(/^This approval expired <!date\^\d+\^.*, so nothing was/);
+    expect(told('approval-closed', overdue)).toMatch(/^Too late: the approval expired \(<!date\^/);
   });
 
-  it('reports the deadline and who can restart', () => {
+  it('reports the deadline', () => {
     const text = told('step-expired', approvalAfter(steps, clocked));
 
-    expect(text).toContain(`was over <!date^${dueAt / 1_000}^`);
-    expect(text).toContain('The requester can start the approval again.');
+    expect(text).toContain(`deadline was <!date^${dueAt / 1_000}^`);
   });
 
   it('reports the delegate who decided', () => {
@@ -49,7 +48,7 @@ describe('a late decision', () => {
 
     const text = told('already-decided', decided);
 
-    expect(text).toContain('This was decided for you by <@U-rita>');
+    expect(text).toContain('<@U-rita> already decided for you');
     expect(text).toEqual(DATE);
   });
 });
@@ -59,11 +58,11 @@ describe('a former approver', () => {
     const before = approvalAfter([userStep([BEN, CLEO])], staffing([{ id: CLEO, delegates: [] }]));
     const text = told('no-longer-asked', before);
 
-    expect(text).toMatch(/^Since <!date\^\d+\^.* you are no longer one of the approvers of this step/);
+    expect(text).toMatch(/^You’re no longer an approver here \(since <!date\^/);
   });
 
   it('learns only that they are no longer asked if no date is known', () => {
-    expect(told('no-longer-asked', approvalOf())).toContain('You are no longer asked in this step');
+    expect(told('no-longer-asked', approvalOf())).toContain('You’re no longer an approver here.');
   });
 });
 
@@ -79,7 +78,7 @@ describe('the answer to a decision', () => {
       via: 'slack',
     });
 
-    expect(doneIn(ended)).toContain(`You can take this back until <!date^${(START + 600_000) / 1_000}^`);
+    expect(doneIn(ended)).toContain(`You can undo your decision until <!date^${(START + 600_000) / 1_000}^`);
   });
 
   it('names the next step while its approvers are looked up', () => {
@@ -88,7 +87,7 @@ describe('the answer to a decision', () => {
       { type: 'decide', by: BEN, kind: 'approve', via: 'slack' },
     );
 
-    expect(doneIn(next)).toBe('You approved OPS-1. Next: step The &lt;board&gt;.');
+    expect(doneIn(next)).toBe('You approved OPS-1. Next step: The &lt;board&gt;.');
   });
 
   it('says that the requester has to make the changes', () => {
@@ -102,7 +101,7 @@ describe('the answer to a decision', () => {
     const about = { approval: returned, step: 0, by: BEN };
 
     expect(words(doneText({ type: 'decide', kind: 'request-changes' }, about))).toBe(
-      'You asked for changes to OPS-1. The requester is told, and you are asked again afterwards.',
+      'You requested changes to OPS-1. You’ll be asked again when the requester submits them.',
     );
   });
 });

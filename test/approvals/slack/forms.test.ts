@@ -151,7 +151,7 @@ describe('a button that needs a form', () => {
   });
 
   it.each<[string, Setting, string]>([
-    ['has ended', { approval: approvalOf({ decisions: [[BEN, 'reject']] }) }, 'was rejected'],
+    ['has ended', { approval: approvalOf({ decisions: [[BEN, 'reject']] }) }, 'rejected this'],
     [
       'belongs to another person',
       { row: { slack: { ...posted, user: toSlackUserId('U0CLEO001') } } },
@@ -252,7 +252,7 @@ describe('a submitted form', () => {
 
     const answer = await submit('decide-approve', { comment: { comment: entered.text('I <!channel> like it') } });
 
-    expect(viewIn(answer)).toContain('This approval was rejected by <@U-cleo>');
+    expect(viewIn(answer)).toContain('Too late: <@U-cleo> rejected');
     expect(viewIn(answer)).toContain('I <!channel> like it');
     expect(did).toContain('refresh');
     const sent: { view: { blocks: { text: { type: string } }[] } } = JSON.parse(answer.body);
@@ -304,7 +304,7 @@ describe('a submitted form', () => {
 
     const answer = await submit('decide-approve', send);
 
-    expect(viewIn(answer)).toContain('You approved OPS-1. Next: a colleague.');
+    expect(viewIn(answer)).toContain('You approved OPS-1. Waiting for a colleague.');
     expect(log.events()).toContain('names-not-read');
   });
 
@@ -317,7 +317,7 @@ describe('a submitted form', () => {
     });
 
     const answer = await submit('decide-reject', send);
-    expect(viewIn(answer)).toContain('Processing…');
+    expect(viewIn(answer)).toContain('Saving your decision…');
     expect(tasks).toMatchObject([
       { type: 'command', what: { comment: 'Too risky.', round: 0 }, to: { team: TEAM, user: PERSON } },
     ]);

@@ -35,7 +35,7 @@ function dueStatus(kind: SentClick['click']['kind'], ageMs: number): number {
 const DONE: Readonly<Record<string, string>> = {
   'You approved ': 'approve',
   'You rejected ': 'reject',
-  'You asked for changes': 'request-changes',
+  'You requested changes': 'request-changes',
   'You abstained ': 'abstain',
   'You voted ': 'vote',
 };

@@ -27,7 +27,7 @@ describe('a click on a message in a channel', () => {
     await click();
 
     expect(handled).toMatchObject([{ what: { type: 'decide', by: BEN, kind: 'approve', step: 0, round: 0 } }]);
-    expect(told).toEqual(['You approved OPS-1. Next: <@U-cleo>.']);
+    expect(told).toEqual(['You approved OPS-1. Waiting for <@U-cleo>.']);
   });
 
   it('decides for an approver who has delegated', async () => {
@@ -79,10 +79,10 @@ describe('a click on a message in a channel', () => {
     [
       'is not an approver',
       { links: linked(RITA) },
-      'You are not one of the approvers, so nothing was changed. <@U-ben> and <@U-cleo> can decide.',
+      'You’re not an approver here. <@U-ben> and <@U-cleo> can decide.',
     ],
     ['is unknown', { links: {} }, 'Type `/baton link` in any channel to connect it.'],
-    ['has decided already', { approval: approvalOf({ decisions: [[BEN, 'approve']] }) }, 'Your decision was recorded'],
+    ['has decided already', { approval: approvalOf({ decisions: [[BEN, 'approve']] }) }, 'You already approved'],
     ['is not trusted enough', { mayAct: ['verified'] }, 'lets only confirmed people act'],
   ])('from a person who %s changes neither the approval nor the message', async (_who, setting, text) => {
     const { click, present, told, did } = given(setting);
@@ -100,7 +100,7 @@ describe('a click on a message in a channel', () => {
 
     await click();
 
-    expect(told).toEqual([expect.stringContaining('This approval was rejected by <@U-cleo>')]);
+    expect(told).toEqual([expect.stringContaining('Too late: <@U-cleo> rejected')]);
     expect(did).toContain('refresh');
   });
 
@@ -117,7 +117,7 @@ describe('a click on a message in a channel', () => {
     await present.click();
 
     expect(old.handled).toEqual([]);
-    expect(old.told).toEqual([expect.stringContaining('You were asked again')]);
+    expect(old.told).toEqual([expect.stringContaining('a newer request')]);
     expect(present.handled).toMatchObject([{ what: { round: 1 } }]);
   });
 
@@ -174,7 +174,7 @@ describe('a form opened from a channel', () => {
     await click(press('approve-form'));
     await submit('decide-approve', { comment: { comment: entered.text('Fine.') } });
 
-    expect(wordsOf({ blocks: shown[0]?.blocks ?? [] })).toContain('You are not one of the approvers');
+    expect(wordsOf({ blocks: shown[0]?.blocks ?? [] })).toContain('You’re not an approver');
     expect(present()).toEqual(voting);
   });
 
@@ -189,7 +189,7 @@ describe('a form opened from a channel', () => {
     await drain();
 
     const words = wordsOf({ blocks: shown[0]?.blocks ?? [] });
-    expect(words.includes('Only those who are asked')).toBe(!sees);
+    expect(words.includes('Only the requester and approvers')).toBe(!sees);
   });
 });
 

@@ -19,21 +19,21 @@ const DATE = '<!date^';
 
 describe('a click by the person who was asked', () => {
   it.each<[string, string, Terms, string]>([
-    ['approves', 'approve', {}, 'You approved OPS-1. Next: <@U-cleo>.'],
+    ['approves', 'approve', {}, 'You approved OPS-1. Waiting for <@U-cleo>.'],
     ['approves last', 'approve', { decisions: [[CLEO, 'approve']] }, 'You approved OPS-1. The approval is complete.'],
     [
       'approves the first of two steps',
       'approve',
       { steps: [userStep([BEN]), userStep([CLEO, RITA])] },
-      'You approved OPS-1. Next: <@U-cleo> and <@U-rita>.',
+      'You approved OPS-1. Waiting for <@U-cleo> and <@U-rita>.',
     ],
     ['rejects', 'reject', {}, 'You rejected OPS-1. The approval is rejected.'],
-    ['abstains', 'abstain', {}, 'You abstained on OPS-1. Next: <@U-cleo>.'],
+    ['abstains', 'abstain', {}, 'You abstained on OPS-1. Waiting for <@U-cleo>.'],
     [
       'asks for changes',
       'request-changes',
       {},
-      'You asked for changes to OPS-1. The requester is told, and you are asked again afterwards.',
+      'You requested changes to OPS-1. You’ll be asked again when the requester submits them.',
     ],
   ])('%s and answers with what happens next', async (_claim, action, before, text) => {
     const { click, handled, told, did } = givenBridge({ approval: approvalOf(before) });
@@ -54,7 +54,7 @@ describe('a click by the person who was asked', () => {
 
     await click();
 
-    expect(told).toEqual(['You approved OPS-1. Next: a colleague, <@U-cleo> and 2 more.']);
+    expect(told).toEqual(['You approved OPS-1. Waiting for a colleague, <@U-cleo> and 2 more.']);
     expect(did).toContain('names 2');
   });
 
@@ -149,7 +149,7 @@ describe('a click on a message whose post had no answer', () => {
 });
 
 describe('a click that cannot be decided inline', () => {
-  const PROCESSING = 'Processing… Your decision is on its way; the message is updated when it is recorded.';
+  const PROCESSING = 'Saving your decision… The message will show the result.';
   const task = {
     type: 'command',
     record: 'apr-1',
@@ -203,7 +203,7 @@ describe('a click that cannot be decided inline', () => {
     await late.drain();
 
     expect(fine.told).toEqual([PROCESSING]);
-    expect(late.told).toEqual([PROCESSING, expect.stringContaining('This approval was rejected by <@U-cleo>')]);
+    expect(late.told).toEqual([PROCESSING, expect.stringContaining('Too late: <@U-cleo> rejected')]);
   });
 
   it('asks to click again when the queue fails too', async () => {
@@ -232,7 +232,7 @@ describe('an answer', () => {
     expect(posts).toEqual([]);
     await drain();
 
-    expect(posts).toMatchObject([{ to: PERSON, message: { text: 'You approved OPS-1. Next: <@U-cleo>.' } }]);
+    expect(posts).toMatchObject([{ to: PERSON, message: { text: 'You approved OPS-1. Waiting for <@U-cleo>.' } }]);
   });
 
   it('is retried only if it was certainly not posted', async () => {
@@ -261,24 +261,24 @@ describe('a refused click', () => {
   });
 
   it.each<[string, Approval, readonly string[]]>([
-    ['when the person decided', approvalOf({ decisions: [[BEN, 'approve']] }), ['Your decision was recorded', DATE]],
-    ['who ended the approval', approvalOf({ decisions: [[CLEO, 'reject']] }), ['rejected by <@U-cleo>', DATE]],
-    ['when it was canceled', approvalOf({ cancelled: 'by-requester' }), ['This approval was cancelled', DATE]],
+    ['when the person decided', approvalOf({ decisions: [[BEN, 'approve']] }), ['You already approved', DATE]],
+    ['who ended the approval', approvalOf({ decisions: [[CLEO, 'reject']] }), ['<@U-cleo> rejected', DATE]],
+    ['when it was canceled', approvalOf({ cancelled: 'by-requester' }), ['the approval was cancelled', DATE]],
     [
       'who closed the step',
       approvalOf({ steps: [userStep([BEN, CLEO], { type: 'any' }), userStep([RITA])], decisions: [[CLEO, 'approve']] }),
-      ['This step was approved by <@U-cleo>', DATE],
+      ['Too late: <@U-cleo> approved', DATE],
     ],
-    ['who took over', reassigned, ['This was handed on to <@U-rita>', DATE]],
+    ['who took over', reassigned, ['reassigned to <@U-rita>', DATE]],
     [
       'who can start it again after a change',
       { ...approvalOf(), outdatedAt: START },
-      ['The content was changed', DATE, '<@U-rita> can start it again'],
+      ['The content changed', DATE, '<@U-rita> can start it again'],
     ],
     [
       'who may decide',
       approvalOf({ steps: [userStep([CLEO])] }),
-      ['You are not one of the approvers', '<@U-cleo> can decide', '/baton link'],
+      ['You’re not an approver', '<@U-cleo> can decide', '/baton link'],
     ],
   ])('says %s', async (_what, approval, texts) => {
     const { click, told, did, written } = givenBridge({ approval });
@@ -291,13 +291,13 @@ describe('a refused click', () => {
   });
 
   it.each<[Refusal | 'not-found', string]>([
-    ['step-not-open', 'Your step of this approval is not open yet. You will be asked when it is.'],
-    ['not-found', 'This approval no longer exists. Open the work item in Jira to see what became of it.'],
+    ['step-not-open', 'It’s not your turn yet. Baton will ask you.'],
+    ['not-found', 'Baton can’t find this approval. Check in Jira or Confluence.'],
     [
       'asked-anew',
-      'You were asked again after this message, so nothing was changed. Use the newer message that Baton sent to you.',
+      'There’s a newer request. Decide there.',
     ],
-    ['comment-required', 'This answer needs a comment. Open it, decide there and say why.'],
+    ['comment-required', 'Enter a comment.'],
   ])('explains the refusal %s', async (refusal, text) => {
     const { click, told, log } = givenBridge({ refusal });
 
@@ -314,7 +314,7 @@ describe('a refused click', () => {
 
     await click();
 
-    expect(told).toEqual([expect.stringContaining('This approval was rejected by <@U-cleo>')]);
+    expect(told).toEqual([expect.stringContaining('Too late: <@U-cleo> rejected')]);
   });
 
   it('needs at most four reads', async () => {
@@ -399,7 +399,7 @@ describe('taking a decision back', () => {
     await click(press('withdraw'));
 
     expect(handled).toMatchObject([{ what: { type: 'withdraw', by: BEN, step: 0 }, command: { id: CLICK_ID } }]);
-    expect(told).toEqual(['You took back what you decided on OPS-1. You are asked again.']);
+    expect(told).toEqual(['Your decision on OPS-1 is undone. You can decide again.']);
   });
 
   it('is refused after the undo time', async () => {
@@ -407,7 +407,7 @@ describe('taking a decision back', () => {
 
     await click(press('withdraw'));
 
-    expect(told).toEqual([expect.stringContaining('It is too late to take your decision back')]);
+    expect(told).toEqual([expect.stringContaining('Too late to undo')]);
   });
 });
 
@@ -430,7 +430,7 @@ describe('reminding', () => {
     await click(press('remind'));
 
     expect(handled).toMatchObject([{ what: { type: 'remind', by: { id: RITA, admin: false }, step: 0 } }]);
-    expect(told).toEqual(['Reminded <@U-ben> and <@U-cleo> about OPS-1.']);
+    expect(told).toEqual(['Reminder sent to <@U-ben> and <@U-cleo> about OPS-1.']);
   });
 
   it('reports when it is queued and when it was sent', async () => {
@@ -445,7 +445,7 @@ describe('reminding', () => {
     await click(press('remind'));
     await drain();
 
-    expect(told).toEqual([ON_ITS_WAY, 'Reminded <@U-ben> and <@U-cleo> about OPS-1.']);
+    expect(told).toEqual([ON_ITS_WAY, 'Reminder sent to <@U-ben> and <@U-cleo> about OPS-1.']);
   });
 
   it('is refused to approvers', async () => {
@@ -453,7 +453,7 @@ describe('reminding', () => {
 
     await click(press('remind'));
 
-    expect(told).toEqual([expect.stringContaining('You may not do that here')]);
+    expect(told).toEqual([expect.stringContaining('You can’t do this here')]);
   });
 });
 

@@ -188,7 +188,7 @@ describe('an action in App Home', () => {
     expect(did.filter((each) => each === 'read' || each === 'link')).toEqual(['read']);
     await drain();
 
-    expect(textsOf(homes[0]?.view)[0]).toBe('You approved OPS-1. Next: <@U-cleo>.');
+    expect(textsOf(homes[0]?.view)[0]).toBe('You approved OPS-1. Waiting for <@U-cleo>.');
     expect(told).toEqual([]);
   });
 
@@ -200,8 +200,8 @@ describe('an action in App Home', () => {
     await drain();
 
     expect(homes.map(({ view }) => textsOf(view)[0])).toEqual([
-      'Processing… Your decision is on its way; you see here what became of it.',
-      'You approved OPS-1. Next: <@U-cleo>.',
+      'Saving your decision… You’ll see the result here.',
+      'You approved OPS-1. Waiting for <@U-cleo>.',
     ]);
     expect(posts).toEqual([]);
   });
@@ -214,7 +214,7 @@ describe('an action in App Home', () => {
     await drain();
     await drain();
 
-    expect(textsOf(homes.at(-1)?.view)[0]).toContain('The time for this decision is over');
+    expect(textsOf(homes.at(-1)?.view)[0]).toContain('Too late: the deadline');
     expect(posts.map(({ message }) => message.text)).toEqual([expect.stringContaining('Fine.')]);
   });
 
@@ -228,7 +228,7 @@ describe('an action in App Home', () => {
     const sent = await form.submit('decide-approve@home', { comment: { comment: entered.text('Fine.') } });
     const answer = await neither.pressAtHome('approve');
 
-    expect(textsOf(button.homes[0]?.view)[0]).toBe('You approved OPS-1. Next: <@U-cleo>.');
+    expect(textsOf(button.homes[0]?.view)[0]).toBe('You approved OPS-1. Waiting for <@U-cleo>.');
     expect(sent.body).toContain('You approved OPS-1.');
     expect(form.homes).toHaveLength(1);
     expect(answer).toEqual({ status: 200, body: '' });
@@ -311,7 +311,7 @@ describe('an action in App Home', () => {
     await pressAtHome('remind', 'apr-1#0');
 
     expect(handled).toMatchObject([{ what: { type: 'remind', by: { id: RITA, admin: false }, step: 0 } }]);
-    expect(tasks).toMatchObject([{ type: 'home', said: 'Reminded <@U-ben> and <@U-cleo> about OPS-1.' }]);
+    expect(tasks).toMatchObject([{ type: 'home', said: 'Reminder sent to <@U-ben> and <@U-cleo> about OPS-1.' }]);
   });
 
   it('allows only reminders with a token without a message', async () => {
@@ -323,7 +323,7 @@ describe('an action in App Home', () => {
     await drain();
 
     expect(handled).toEqual([]);
-    expect(textsOf(shown).join('\n')).toContain('Only those who are asked, and who asked');
+    expect(textsOf(shown).join('\n')).toContain('Only the requester and approvers');
   });
 
   it('reports a queued reminder and then that it was sent', async () => {
@@ -340,7 +340,7 @@ describe('an action in App Home', () => {
     await drain();
 
     expect(said).toEqual(['Your reminder is on its way. You are told when it went out.']);
-    expect(textsOf(homes.at(-1)?.view)[0]).toBe('Reminded <@U-ben> and <@U-cleo> about OPS-1.');
+    expect(textsOf(homes.at(-1)?.view)[0]).toBe('Reminder sent to <@U-ben> and <@U-cleo> about OPS-1.');
   });
 
   it.each(['apr-9#0', 'apr-1#99', '__proto__#0', 'apr-1', ''])('ignores the invalid token “%s”', async (token) => {

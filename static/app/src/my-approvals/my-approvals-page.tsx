@@ -3,7 +3,7 @@ import { Digest } from './digest';
 import { Inbox } from './inbox';
 import styles from './my-approvals.module.css';
 import { Offers } from './offers';
-import { SlackLink } from './slack-link';
+import { SlackLink, useLinkedCode } from './slack-link';
 
 const SECTIONS = [
   { id: 'away', title: 'When you are away', Content: Delegations },
@@ -11,19 +11,25 @@ const SECTIONS = [
   { id: 'slack', title: 'Link your Slack account', Content: SlackLink },
 ];
 
-export const MyApprovalsPage = () => (
-  <div className={styles.page}>
-    <section aria-labelledby="waiting">
-      <h2 id="waiting">Waiting for you</h2>
-      <Inbox />
-    </section>
-    {/* Below the approvals, so that a new offer moves no Approve button. */}
-    <Offers />
-    {SECTIONS.map(({ id, title, Content }) => (
-      <section key={id} aria-labelledby={id}>
-        <h2 id={id}>{title}</h2>
-        <Content />
-      </section>
-    ))}
-  </div>
+const toSection = ({ id, title, Content }: (typeof SECTIONS)[number]) => (
+  <section key={id} aria-labelledby={id}>
+    <h2 id={id}>{title}</h2>
+    <Content />
+  </section>
 );
+
+export function MyApprovalsPage() {
+  const first = useLinkedCode() === undefined ? undefined : 'slack';
+  return (
+    <div className={styles.page}>
+      {SECTIONS.filter(({ id }) => id === first).map(toSection)}
+      <section aria-labelledby="waiting">
+        <h2 id="waiting">Waiting for you</h2>
+        <Inbox />
+      </section>
+      {/* Below the approvals, so that a new offer moves no Approve button. */}
+      <Offers />
+      {SECTIONS.filter(({ id }) => id !== first).map(toSection)}
+    </div>
+  );
+}

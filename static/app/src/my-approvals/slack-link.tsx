@@ -2,11 +2,18 @@ import Button from '@atlaskit/button/new';
 import { type FormEvent, useState } from 'react';
 import type { CodeOwnerView, LinkView } from '../../../../src/app/contract';
 import { useAnswer, useChange } from '../api';
+import { useNavigation } from '../frame/navigation';
 import { Face } from '../people/face';
 import { Answered, Outcome } from '../ui/feedback';
 import { refusalAt } from '../ui/refusals';
 import { TextField } from '../ui/text-field';
 import { Instant } from '../ui/time';
+
+/** The code in the link that `/baton link` gives. It only fills the field: the viewer still confirms whose it is. */
+export function useLinkedCode(): string | undefined {
+  const [part, code] = useNavigation().below;
+  return part === 'link' ? code : undefined;
+}
 
 export const SlackLink = () => (
   <Answered query={useAnswer('link/get')} what="your Slack account">
@@ -23,7 +30,7 @@ export const SlackLink = () => (
 
 function CodeForm() {
   const check = useChange('link/look');
-  const [code, setCode] = useState('');
+  const [code, setCode] = useState(useLinkedCode() ?? '');
   if (check.data?.ok) return <ConfirmOwner owner={check.data.value} code={code} back={check.reset} />;
 
   function send(event: FormEvent) {
