@@ -9,6 +9,7 @@ import type { RoutingSettingsApi } from '../assignments/api/contract';
 import type { AssignmentsApi } from '../assignments/api/panel-contract';
 import type { ScheduleApi } from '../assignments/schedule/api/contract';
 import type { TemplatesApi } from '../delivery/templates/contract';
+import type { HealthApi } from '../health/contract';
 import type { AccessApi, DigestApi, HistoryApi, LinkApi, PeopleApi, SlackApi } from '../settings/contract';
 
 export type * from '../approvals/api/contract';
@@ -16,6 +17,7 @@ export type * from '../assignments/api/contract';
 export type * from '../assignments/api/panel-contract';
 export type * from '../assignments/schedule/api/contract';
 export type * from '../delivery/templates/contract';
+export type * from '../health/contract';
 export type * from '../settings/contract';
 export type * from '../shared/answer';
 
@@ -35,6 +37,7 @@ export type AdminApi = DefinitionsApi &
   AttentionApi &
   HistoryApi &
   AccessApi &
+  HealthApi &
   PeopleApi &
   TemplatesApi &
   SlackApi &

@@ -1,3 +1,4 @@
+import type { DeliveryHealth } from './delivery-health';
 import { createAdminApi } from '../approvals/api/admin';
 import { createUserApi } from '../approvals/api/api';
 import { createChoices } from '../approvals/api/choices';
@@ -19,6 +20,7 @@ import type { NotificationStore } from '../delivery/store';
 import { createTemplateCalls, templateChangeWords } from '../delivery/templates/calls';
 import { createTemplateStore } from '../delivery/templates/store';
 import { createReasonText } from '../delivery/words';
+import { createHealthCalls } from '../health/calls';
 import { createAudit } from '../ledger/audit';
 import { createMailAdmin } from '../mail/mail-admin';
 import type { MailApi } from '../mail/mail-api';
@@ -32,6 +34,7 @@ import { createHistory } from '../settings/history';
 import { createOwnDigest } from '../settings/own-digest';
 import { createOwnLink } from '../settings/own-link';
 import { createPeopleSettings } from '../settings/people';
+import { logChange } from '../settings/trail';
 import type { Served } from '../shared/answer';
 import type { AccountId } from '../shared/brand';
 import type { Connections } from '../slack/connections/connections';
@@ -58,6 +61,7 @@ type Parts = {
   deliveryTargets: DeliveryTargets;
   rows: NotificationStore;
   mail: MailApi;
+deliveryHealth: DeliveryHealth;
   mailSettings: MailSettingsStore;
   ownSettings: OwnSettings;
   inboxOf: InboxOf;
@@ -125,7 +129,9 @@ export function createDesk(ports: Ports, parts: Parts) {
       engine: { describe },
       engineWords: [routingChangeWords, scheduleChangeWords, templateChangeWords],
     }),
+    ...createHealthCalls(ports, parts.deliveryHealth),
     ...createAccess({
+      logChange: (by, lines) => logChange(ports, by, lines),
       mail: createMailAdmin({ ...ports, settings: parts.mailSettings, mail, addressOf }),
       tokens: createApiTokens(ports),
       apiUrl: () => ports.webTriggerUrl('approvals-api'),

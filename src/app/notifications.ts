@@ -1,3 +1,5 @@
+import { createOutages, type Outages } from '../health/outages';
+import { causedBy } from '../delivery/core/trace';
 import { createLinks, type LinkKey } from '../approvals/external/link';
 import { toAuditEntry } from '../approvals/history';
 import { type NumberedEvent, plan } from '../approvals/notify/plan';
@@ -80,19 +82,25 @@ export function createNotifications(ports: Ports, parts: Parts) {
     return { mode: settings.delivery, workspaces };
   }
 
+const outages = createOutages(ports, 'slack');
+function watchedClientOf(connection: Connection): Pick<SlackClient, 'post' | 'update' | 'joinChannel'> {
+const { post, update, joinChannel } = clientOf(connection);
+return { joinChannel, post: (...given) => outages.watch(() => post(...given)), update: (...given) => outages.watch(() => update(...given)) };
+}
+
   const delivery = createDelivery({
     ...ports,
     rows,
     site,
     people: directory,
     preferences: createPreferences(ports),
-    pauses: pausesOf(pacing),
+    pauses: pausesOf(pacing, outages),
     access,
     loadSnapshot: async (record) => engineOf(notifiers, record)?.notifier.snapshot(record),
     linkTo: createLinkTo({ connections, clientOf }),
     membersIn: createMembership({ connections, clientOf }),
     surfaces: {
-      ...createSlackSurface({ connections, clientOf, behavior: async () => (await connections.all()).settings }),
+      ...createSlackSurface({ connections, clientOf: watchedClientOf, behavior: async () => (await connections.all()).settings }),
       email: createEmailSurface({ jira, mail, subjects }),
       ...createSubjectSurface(subjects),
     },
@@ -103,7 +111,7 @@ export function createNotifications(ports: Ports, parts: Parts) {
     explain: toAuditEntry,
     log: ports.log,
     prepare: upkeep.prepare,
-    handOn: (stored, owed: readonly NumberedEvent[]) => tell(snapshot(stored), plan(stored.state, owed)),
+    handOn: (stored, owed: readonly NumberedEvent[]) => tell(causedBy(stored.owed, snapshot(stored)), plan(stored.state, owed)),
   });
 
   const ofApprovals: Notifier = {
@@ -160,13 +168,16 @@ export type Notifications = ReturnType<typeof createNotifications>;
 
 const METHODS = { post: 'chat.postMessage', update: 'chat.update' } as const;
 
-/** What Slack asked of one invocation, for all that are about to send or update messages. */
-function pausesOf(pacing: Pacing): Pauses {
+/** What one invocation learned of Slack, for all that are about to send or update messages. */
+function pausesOf(pacing: Pacing, outages: Outages): Pauses {
   const callsIn = (teams: readonly SlackTeamId[]) =>
     teams.flatMap((team) => Object.values(METHODS).map((method) => ({ method, team })));
   return {
-    refs: (teams) => pacing.refs(callsIn(teams)),
-    learn: (teams, values) => pacing.learn(callsIn(teams), values),
+    refs: (teams) => [...pacing.refs(callsIn(teams)), outages.ref],
+    learn(teams, values) {
+pacing.learn(callsIn(teams), values);
+outages.learn(values);
+},
     until: (team, doing) => pacing.pausedUntil({ method: METHODS[doing], team }),
   };
 }

@@ -1,3 +1,4 @@
+import type { Alert, AlertWay } from '../health/services';
 import type { Jira } from '../atlassian/jira';
 import type { MailApi } from '../mail/mail-api';
 import type { Directory } from '../people/directory';
@@ -25,32 +26,36 @@ type ContactMethod = () => Promise<void>;
  * Tells the owner of a lost Slack connection about it: by email if a mail service is set up, otherwise in another
  * workspace. Jira cannot help, because it only sends email about work items.
  */
-export function createOwnerNotifier({ clock, connections, clientOf, find, jira, mail }: Parts) {
+export function createOwnerNotifier(parts: Parts) {
+const { byEmail, inSlack } = createAlertWays(parts);
   return async function ownerNotifier(owner: AccountId, lost: Connection): Promise<ContactMethod | undefined> {
-    return (await emailContact(owner, lost)) ?? (await slackContact(owner, lost));
-  };
+const alert = { key: `connection-${lost.team}`, subject: `Baton is no longer connected to ${lost.name}`, text: textOf(lost.name) };
+return (await byEmail(owner, alert)) ?? (await inSlack(owner, alert));
+};
+}
 
-  async function emailContact(owner: AccountId, { team, name }: Connection): Promise<ContactMethod | undefined> {
+export function createAlertWays({ clock, connections, clientOf, find, jira, mail }: Parts): Record<'byEmail' | 'inSlack', AlertWay> {
+return { byEmail: emailContact, inSlack: slackContact };
+
+  async function emailContact(owner: AccountId, { key, subject, text }: Alert): Promise<ContactMethod | undefined> {
     const to = (await mail.isConfigured()) ? (await jira.emails([owner]))?.get(owner) : undefined;
     if (to === undefined || to === '') return undefined;
-    const text = textOf(name);
     return () =>
       mail.send({
         to,
-        subject: `Baton is no longer connected to ${name}`,
+        subject,
         text,
         html: html`<p>${text}</p>`.markup,
-        idempotencyKey: `connection-${team}-${owner}-${clock.now()}`,
+        idempotencyKey: `${key}-${owner}-${clock.now()}`,
       });
   }
 
-  async function slackContact(owner: AccountId, { name }: Connection): Promise<ContactMethod | undefined> {
+  async function slackContact(owner: AccountId, { text }: Alert): Promise<ContactMethod | undefined> {
     const reach = (await find([owner])).get(owner)?.slack;
     if (reach?.type !== 'user') return undefined;
     const { connections: all } = await connections.all();
     const other = all.find((each) => each.team === reach.team && isUsable(each));
     if (other === undefined) return undefined;
-    const text = textOf(name);
     return async () => {
       await clientOf(other).post(reach.user, { text: escapeMrkdwn(text), blocks: [section(text)] });
     };

@@ -30,14 +30,14 @@ export type Given = {
 
 /** Records, people and everything made of them. What a decision by click does not need is loaded on demand. */
 export function createParts(ports: Ports, given: Given) {
-  const { store, clock, http, queue } = ports;
+  const { store, clock, queue } = ports;
   const { connections, pacing, plainClientOf, clientOf } = given;
 
   const jira = onDemand(async () => (await import('../atlassian/jira')).createJira(ports.jira));
   const confluence = onDemand(async () => (await import('../atlassian/confluence')).createConfluence(ports.confluence));
   const rows = createNotificationStore(store);
   const mailSettings = onDemand(async () => (await import('../mail/mail-settings')).createMailSettings(ports));
-  const mail = onDemand(async () => (await import('../mail/mail-api')).createMailApi({ http, settings: mailSettings }));
+  const mail = onDemand(async () => (await import('./mail')).openMail(ports, mailSettings));
 
   const people = createPeople(ports, { jira, connections, clientOf, pacing, rows });
   const { profiles, directory } = people;
@@ -91,6 +91,10 @@ export function createParts(ports: Ports, given: Given) {
     const ways = { connections, plainClientOf, clientOf, find, jira, mail };
     return createSlackHealth(ports, { ...ways, definitions, pools, profiles, rows });
   });
+const deliveryHealth = onDemand(async () => {
+const { createDeliveryHealth } = await import('./delivery-health');
+return createDeliveryHealth(ports, { connections, clientOf, find, jira, mail, contacts: health.contacts });
+});
   const linkKey = onDemand(async () => (await import('../approvals/external/link')).createLinkKey(ports));
 
   const notifications = lazily(async () => {
@@ -123,6 +127,7 @@ export function createParts(ports: Ports, given: Given) {
       rows,
       mail,
       mailSettings,
+deliveryHealth,
       ownSettings,
       inboxOf,
       onCall,
@@ -136,7 +141,7 @@ export function createParts(ports: Ports, given: Given) {
   const personalData = onDemand(async () => (await import('./privacy')).createPrivacy(ports, connections));
   const tasks = lazily(async () => {
     const { createTasks } = await import('./tasks');
-    return createTasks({ ports, engine, routing, onCall, notifications, bridge: given.slack, digests, personalData });
+    return createTasks({ ports, engine, routing, onCall, notifications, bridge: given.slack, digests, personalData, deliveryHealth });
   });
 
   return {

@@ -1,3 +1,4 @@
+import type { DeliveryHealth } from './delivery-health';
 import * as z from 'zod/mini';
 import { parseRoutingEvent, refsOf } from '../assignments/jira/event';
 import { routingTask } from '../assignments/task-schema';
@@ -6,6 +7,7 @@ import type { Ports } from '../ports';
 import type { PersonalData } from '../privacy/personal-data';
 import { toAccountId, toApprovalId } from '../shared/brand';
 import { describeError } from '../shared/errors';
+import { onDemand } from '../shared/lazily';
 import { inParallel } from '../shared/parallel';
 import { parseOrThrow } from '../shared/parse';
 import type { Bridge } from '../slack/bridge';
@@ -34,6 +36,7 @@ const commandTask = z.discriminatedUnion('type', [
   z.object({ type: z.literal('relinked'), relinked: accounts }),
   z.object({ type: z.literal('slack'), slack: slackTask }),
   z.object({ type: z.literal('personal-data'), version: z.number() }),
+  z.object({ type: z.literal('retention'), from: z.number() }),
 ]);
 
 const UNTAGGED = ['upkeep', 'digests', 'relinked', 'slack'];
@@ -65,6 +68,7 @@ export function createTasks({
   bridge,
   digests,
   personalData,
+deliveryHealth,
 }: {
   ports: Ports;
   engine: Engine;
@@ -74,9 +78,11 @@ export function createTasks({
   bridge: Pick<Bridge, 'runTask'>;
   digests: () => Promise<DigestSender>;
   personalData: PersonalData;
+deliveryHealth: DeliveryHealth;
 }) {
   const { clock, store, queue, log } = ports;
   const { definitions, upkeep, changes } = engine;
+  const retention = onDemand(async () => (await import('./retention')).openRetention(ports, engine));
 
   /** Most changes concern neither engine. One read tells, because Jira can send thousands a minute. */
   async function productEvent(payload: unknown): Promise<void> {
@@ -137,6 +143,8 @@ export function createTasks({
         return bridge.runTask(task.slack);
       case 'personal-data':
         return personalData.runStep(task.version);
+      case 'retention':
+        return retention.run(task.from);
       case 'review-routing':
         await (await routing()).upkeep.run(task);
         return task.scope.person === undefined ? undefined : onCall.changes.refreshFor(task.scope.person);
@@ -178,8 +186,11 @@ export function createTasks({
       await (await routing()).upkeep.hourly();
       await (await notifications()).summaries.queueDue();
     },
+alertAdmins: deliveryHealth.alert,
+updateFigures: deliveryHealth.update,
     daily: definitions.relist,
     checkRouting: async () => (await routing()).upkeep.daily(),
+    deleteOldNotifications: () => retention.run(0),
     reportPersonalData: personalData.daily,
   };
 }

@@ -6,7 +6,7 @@ import type { SlackBehavior } from '../slack/connections/model';
 import type { Message } from '../slack/web-api/client';
 import type { Effect, Subject } from '../subjects/core/model';
 import type { Delivery } from './core/delivery';
-import type { Notification, Planned, Reason } from './core/model';
+import type { Cause, Notification, Planned, Reason } from './core/model';
 import type { Wording } from './templates/catalog';
 
 /** What an engine gives delivery: one of its records at one moment, with all that its notifications depend on. */
@@ -14,6 +14,8 @@ export type Snapshot = {
   readonly record: string;
   /** Grows with every event of the record. */
   readonly sequence: number;
+  /** Set while events are relayed. */
+readonly cause?: Cause;
   /** Missing if the record is about no single work item or page. */
   readonly subject?: Subject;
   /** The people of a step; undefined for a step that does not exist. */

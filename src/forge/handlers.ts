@@ -11,7 +11,8 @@ export const runRelay = (event: AsyncEvent) => consume(event, (app) => app.tasks
 export const runDelivery = (event: AsyncEvent) => consume(event, (app) => app.tasks.runDelivery(event.body));
 
 export async function runHourly() {
-  await openInvocation().app.tasks.hourly();
+const { tasks } = openInvocation().app;
+await inParallel(3, [tasks.hourly, tasks.alertAdmins, tasks.updateFigures], (work) => work());
   return { statusCode: 204 };
 }
 
@@ -24,6 +25,7 @@ export async function runDaily() {
       app.tasks.daily,
       app.tasks.checkRouting,
       app.tasks.reportPersonalData,
+      app.tasks.deleteOldNotifications,
     ],
     (work) => work(),
   );

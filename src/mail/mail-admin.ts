@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import type { MailView } from '../settings/contract';
+import type { ChangeLine } from '../settings/trail';
 import type { Answer } from '../shared/answer';
 import type { AccountId } from '../shared/brand';
 import { PermanentError, TransientError, UnknownOutcomeError } from '../shared/errors';
@@ -44,13 +45,18 @@ const TEST_MAIL = {
 
 /** The mail settings page. Callers must have checked that the person is an administrator. */
 export function createMailAdmin({ settings, mail, addressOf, correlation }: Deps) {
-  async function save(payload: unknown): Promise<Answer<MailView>> {
+  async function save(
+    payload: unknown,
+    onSaved?: (lines: readonly ChangeLine[]) => Promise<void>,
+  ): Promise<Answer<MailView>> {
     const given = parseOrThrow(saveInput, payload, 'mail settings');
     const present = await settings.load();
     // A stored key is only ever sent to the service it belongs to.
     const apiKey = given.apiKey === '' && present?.provider === given.provider ? present.apiKey : given.apiKey;
     if (apiKey === '') return { ok: false, error: 'Enter the API key of the mail service.', field: 'apiKey' };
-    return { ok: true, value: toView(await settings.save({ ...given, apiKey })) };
+    const saved = await settings.save({ ...given, apiKey });
+    await onSaved?.(changesBetween(present, saved));
+    return { ok: true, value: toView(saved) };
   }
 
   async function test(accountId: AccountId): Promise<Answer<{ sentTo: string }>> {
@@ -77,6 +83,14 @@ export function createMailAdmin({ settings, mail, addressOf, correlation }: Deps
 }
 
 export type MailAdmin = ReturnType<typeof createMailAdmin>;
+
+const changesBetween = (before: MailSettings | undefined, after: MailSettings): readonly ChangeLine[] => [
+  { what: 'Mail service', before: before?.provider, after: after.provider },
+  { what: 'Sender of emails', before: before?.from, after: after.from },
+  ...(before?.apiKey === after.apiKey
+    ? []
+    : [{ what: 'API key of the mail service', after: before ? 'replaced' : 'set' }]),
+];
 
 function toView(settings: MailSettings | undefined): MailView {
   if (settings === undefined) return { configured: false };

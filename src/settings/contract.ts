@@ -41,6 +41,8 @@ export type ApiView = { url: string; token?: { createdAt: number; createdBy: str
 
 /** A change of the settings; `by` is missing for changes by Baton. Never includes a secret. */
 export type SettingChangeView = {
+  /** Whether `before` and `after` are accounts. */
+  arePeople?: boolean;
   at: number;
   by?: string;
   what: string;

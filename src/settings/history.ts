@@ -6,6 +6,7 @@ import { parseOrThrow } from '../shared/parse';
 import type { HistoryApi, SettingChangeView } from './contract';
 import type { EngineSettings } from './engine';
 import { toNotificationView, type Words } from './notification-view';
+import { settingChanged } from './trail';
 
 /** The lines of the audit log for an event of an engine's own settings; none for other events. */
 export type ChangeWords = (event: AuditEntry['event']) => readonly Omit<SettingChangeView, 'at' | 'by'>[];
@@ -57,9 +58,11 @@ function toChangeViews(
   engineWords: readonly ChangeWords[],
 ): readonly SettingChangeView[] {
   const change = changeWords(event);
-  const lines = change === undefined ? engineWords.flatMap((words) => words(event)) : [change];
+  const lines = change === undefined ? [storedWords, ...engineWords].flatMap((words) => words(event)) : [change];
   return lines.map((line) => ({ at, by: actor === 'system' ? undefined : actor, ...line }));
 }
+
+const storedWords: ChangeWords = (event) => settingChanged.safeParse(event).data?.lines ?? [];
 
 const trust = z.enum(['verified', 'admin', 'email-match']);
 const link = z.object({ team: z.string(), user: z.string() });

@@ -158,6 +158,10 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'templates/history': true,
   'templates/export': true,
   'templates/import': true,
+'health/services': true,
+'health/figures': true,
+  'retention/get': true,
+  'retention/save': true,
 };
 
 describe('the caller and the subject', () => {

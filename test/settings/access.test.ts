@@ -12,6 +12,7 @@ const URL_OF_API = 'https://hook.example';
 function given(view: MailView = { configured: false }) {
   const clock = fakeClock();
   return createAccess({
+    logChange: async () => {},
     mail: {
       get: async () => ({ ok: true, value: view }),
       save: async () => ({ ok: true, value: view }),

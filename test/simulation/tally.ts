@@ -57,6 +57,9 @@ const KINDS: readonly Kind[] = [
   ['death of an invocation', 50, ({ day }) => day.stage.runs.filter(isDead).length],
 ];
 
+/** Counted a month after the day. */
+export const DELETED = 'notification deleted by retention';
+
 /** How often each kind happened, by name. */
 export type Tally = ReadonlyMap<string, number>;
 
@@ -64,7 +67,7 @@ export const tallyOf = (evidence: Evidence): Tally => new Map(KINDS.map(([name, 
 
 /** The kinds that happened too seldom for this number of days. */
 export const missingIn = (tallies: readonly Tally[], days: number): readonly string[] =>
-  KINDS.flatMap(([name, least]) => {
+  [...KINDS, [DELETED, 200] as const].flatMap(([name, least]) => {
     const times = tallies.reduce((sum, tally) => sum + (tally.get(name) ?? 0), 0);
     return times < Math.max(1, (least * days) / 100) ? [`${name}: ${times} on ${tallies.length} days`] : [];
   });

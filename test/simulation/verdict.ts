@@ -14,13 +14,14 @@ import { isCutOff, messagePromises, unconfirmedMessages } from './promises/messa
 import { noticePromises } from './promises/notices';
 import { productPromises } from './promises/products';
 import { refusalPromises } from './promises/refusals';
+import { passRetention } from './promises/retention';
 import { startPromises } from './promises/starts';
 import { subjectPromises } from './promises/subjects';
 import { isDue, type Records, recordsIn } from './records';
 import { repeatably } from './repeatable';
 import type { SeenMessage } from './slack-message';
 import { openStage, type Stage, type StageOptions } from './stage';
-import { type Tally, tallyOf } from './tally';
+import { DELETED, type Tally, tallyOf } from './tally';
 
 export type Verdict = {
   readonly seed: number;
@@ -87,7 +88,9 @@ async function playAndHold(stage: Stage, { database }: StageOptions): Promise<He
     ...(await homePromises(evidence)),
     ...invocationPromises(evidence),
   ];
-  return { broken, tally: tallyOf(evidence) };
+  const tally = tallyOf(evidence);
+  const month = await passRetention(day);
+  return { broken: [...broken, ...month.broken], tally: new Map([...tally, [DELETED, month.deleted]]) };
 }
 
 /** Adds plans, logs and rows to the story, to find out why a promise was broken. */

@@ -109,9 +109,9 @@ export function createDefinitionCalls(parts: Parts): Served<DefinitionsApi, Admi
     return read === undefined ? SLACK_UNANSWERED : answered({ faults: read.ok ? [] : read.error });
   }
 
-  async function archive(_caller: unknown, payload: unknown): Promise<Answer<DefinitionSummary>> {
+  async function archive({ accountId }: Administrator, payload: unknown): Promise<Answer<DefinitionSummary>> {
     const { id, archived } = parseOrThrow(archiveInput, payload, 'definition');
-    const moved = await (archived ? definitions.archive(id) : definitions.restore(id));
+    const moved = await (archived ? definitions.archive(id, accountId) : definitions.restore(id, accountId));
     const found = moved ? await definitions.find(id) : undefined;
     return found === undefined ? GONE : answered(toDefinitionSummary(found));
   }

@@ -1,11 +1,12 @@
 import { untilWritten } from '../../ledger/document';
 import { pagesOf } from '../../ledger/pages';
-import type { Clock, Ids, Store } from '../../ports';
+import { changeWrites, type TrailPorts } from '../../settings/trail';
 import { type AccountId, type DefinitionId, toDefinitionId } from '../../shared/brand';
 import { ConflictError } from '../../shared/errors';
 import { err, ok, type Result } from '../../shared/result';
 import { loadWorkingTime } from '../../time/calendar';
 import type { Definition, Draft } from '../core/definition';
+import { changesBetween } from './changes';
 import { checkDefinition, type DefinitionFault } from './check-definition';
 import { type DefinitionState, parseStored, type StoredDefinition, toStored } from './definition-codec';
 import { createScopeLists, type Place, type Starts } from './scope-lists';
@@ -18,7 +19,8 @@ export type SaveRefusal =
 
 export type Definitions = ReturnType<typeof createDefinitions>;
 
-export function createDefinitions({ store, ids, clock }: { store: Store; ids: Ids; clock: Clock }) {
+export function createDefinitions(ports: TrailPorts) {
+  const { store, ids, clock } = ports;
   const scopes = createScopeLists({ store, startedBy });
 
   /** Undefined for an archived definition too, because it cannot start. */
@@ -36,7 +38,7 @@ export function createDefinitions({ store, ids, clock }: { store: Store; ids: Id
     if (!checked.ok) return err({ type: 'faults', faults: checked.error });
     if (draft.id === undefined) {
       const made = { ...draft, id: toDefinitionId(ids.next('def')), version: 1, owner, startsSince: clock.now() };
-      await put(made, 'active');
+      await put(made, 'active', owner);
       return ok(made);
     }
 
@@ -49,19 +51,19 @@ export function createDefinitions({ store, ids, clock }: { store: Store; ids: Id
   async function replace(present: Definition, draft: Draft & Pick<Definition, 'id'>, owner: AccountId) {
     const startsSince = startsAs(draft, present) ? present.startsSince : clock.now();
     const next: Definition = { ...draft, version: present.version + 1, owner, startsSince };
-    await put(next, 'active', present.version);
+    await put(next, 'active', owner, { definition: present, state: 'active' });
     return next;
   }
 
   /** Returns false if the definition does not exist. Repeating the move succeeds. */
   const moveTo =
     (state: DefinitionState) =>
-    async (id: DefinitionId): Promise<boolean> => {
+    async (id: DefinitionId, by: AccountId): Promise<boolean> => {
       const present = await find(id);
       if (present === undefined) return false;
       if (present.state === state) return true;
       const next = { ...present.definition, version: present.definition.version + 1, startsSince: clock.now() };
-      await put(next, state, present.definition.version);
+      await put(next, state, by, present);
       return true;
     };
 
@@ -88,12 +90,20 @@ export function createDefinitions({ store, ids, clock }: { store: Store; ids: Id
     return value === undefined ? undefined : parseStored(value);
   }
 
-  /** `version` is the one to replace. Fails if another administrator saved the same definition first. */
-  async function put(next: Definition, state: DefinitionState, version?: number): Promise<void> {
+  /** Fails if another administrator saved the same definition first. */
+  async function put(
+    next: Definition,
+    state: DefinitionState,
+    by: AccountId,
+    former?: StoredDefinition,
+  ): Promise<void> {
+    const version = former?.definition.version;
+    const lines = changesBetween(former, { definition: next, state });
+    const entries = changeWrites(ports, by, lines, { record: next.id, sequence: next.version });
     const write = { entity: 'definition', key: next.id, value: toStored(next, state), ifVersion: version } as const;
     await untilWritten(`definition ${next.id}`, async () => {
       const lists = await scopes.changesFor(next.id, state === 'active' ? next : undefined);
-      if ((await store.commit([write, ...lists])) === 'committed') return true;
+      if ((await store.commit([write, ...lists, ...entries])) === 'committed') return true;
       const present = await find(next.id);
       if (present?.definition.version === version) return undefined;
       throw new ConflictError(`definition ${next.id} was saved at once`);

@@ -23,17 +23,33 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Plan
   const notices = events
     .filter((each) => !isOverruled(each, events))
     .flatMap((each) => [...remindersOf(approval, each.event), ...noticesOf(approval, each)]);
+  const requests = [...steps].flatMap((index) => requestsOf(approval, index, events));
+  const isLate = areAfterOutcome(approval, events);
   return {
     told: [
-      ...[...steps].flatMap((index) => requestsOf(approval, index, events)),
+      ...(isLate ? [] : requests),
       ...events.flatMap((each) => progressReplies(approval, each)),
       ...channelOutcomes(approval, events),
       ...notices,
       ...subjectUpdates(approval, events),
     ],
-    updated: approval.steps.flatMap((step, index) => updatesOf(approval, { step, index }, events)),
+    updated: [
+      ...(isLate ? requests : []),
+      ...approval.steps.flatMap((step, index) => updatesOf(approval, { step, index }, events)),
+    ],
   };
 }
+
+/** Such events can come after retention has deleted the requests, which must not be written again. */
+const areAfterOutcome = (approval: Approval, events: readonly NumberedEvent[]): boolean =>
+  approval.status !== 'pending' &&
+  approval.settled &&
+  events.every(
+    ({ event }) =>
+      event.type === 'content.changed' ||
+      event.type === 'subject.readable' ||
+      stepsChangedBy(approval, event).length === 0,
+  );
 
 /** An outcome that did not pass the check of its decision is not announced. */
 const isOverruled = ({ sequence, event }: NumberedEvent, events: readonly NumberedEvent[]): boolean =>

@@ -1,3 +1,4 @@
+import { causedBy } from '../../delivery/core/trace';
 import type { Notifier, Snapshot, Tell } from '../../delivery/engine';
 import type { Directory } from '../../people/directory';
 import { createAssignmentQueries, type StoredAssignment } from '../store';
@@ -45,7 +46,7 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
     const { state, owed } = stored;
     if (owed.length === 0) return;
     const hasMembers = membersAt(state, 'new').length < state.members.length;
-    if (hasMembers) await tell(snapshotOf(stored), { told: [messageOf(state)], updated: [] });
+    if (hasMembers) await tell(causedBy(owed, snapshotOf(stored)), { told: [messageOf(state)], updated: [] });
     await records.strike(stored, new Set(owed.map(({ sequence }) => sequence)), []);
   }
 

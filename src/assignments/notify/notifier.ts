@@ -1,3 +1,4 @@
+import { causedBy } from '../../delivery/core/trace';
 import type { Planned } from '../../delivery/core/model';
 import type { Notifier, Snapshot, Tell } from '../../delivery/engine';
 import { writeProperty } from '../../delivery/surfaces';
@@ -35,7 +36,7 @@ export function createAssignmentNotifier(deps: Deps): Notifier {
   const snapshotOf = createSnapshots({ directory, audit: createAudit(deps), poolOf, load: records.load });
 
   async function notify(stored: StoredAssignment, events: Events): Promise<void> {
-    const snapshot = await snapshotOf(stored);
+    const snapshot = causedBy(stored.owed, await snapshotOf(stored));
     const { told, updated } = plan(stored.state, events);
     await tell(snapshot, { told: [...told, ...(await forbiddenNotices(deps, stored, events))], updated });
     if (changesProperty(stored.state, events)) await updateProperty(snapshot);

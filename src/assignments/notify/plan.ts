@@ -1,10 +1,11 @@
 import type { Planned } from '../../delivery/core/model';
 import type { Plan } from '../../delivery/engine';
+import { DAY_MS, RETENTION_DAYS } from '../../delivery/retention/period';
 import type { Owed } from '../../ledger/record';
 import type { Ask, Assignment, AssignmentEvent } from '../assignment-schema';
 import { type Notice, noticeOf } from './notices';
 
-export type Events = readonly Pick<Owed<AssignmentEvent>, 'sequence' | 'event'>[];
+export type Events = readonly Pick<Owed<AssignmentEvent>, 'sequence' | 'at' | 'event'>[];
 
 /** The notifications that these events cause or may change. A bundle plans its own message. */
 export function plan(assignment: Assignment, events: Events): Plan {
@@ -43,9 +44,12 @@ function noticesOf(assignment: Assignment, events: Events): readonly Planned[] {
   );
 }
 
-/** One for each holder whom a rule chose. */
+/** One for each holder whom a rule chose. A much later write gets none, because the first comment's row may be gone. */
 function commentsOf({ routing, holder }: Assignment, events: Events): readonly Planned[] {
   if (!routing?.comments || holder?.round === undefined || holder.why === 'named') return [];
-  const isWritten = events.some(({ event }) => event.type === 'assignment.written' && event.to === holder.id);
+  const until = holder.since + RETENTION_DAYS.min * DAY_MS;
+  const isWritten = events.some(
+    ({ at, event }) => event.type === 'assignment.written' && event.to === holder.id && at < until,
+  );
   return isWritten ? [{ kind: 'outcome-comment', step: 0, round: holder.round }] : [];
 }

@@ -73,6 +73,9 @@ export type Planned = {
 /** The topic of the request in Slack that a person without an account gets beside the email. */
 export const SLACK_COPY = 'slack-copy';
 
+/** When an event happened, and in which invocation. */
+export type Cause = { readonly at: Instant; readonly correlation: string };
+
 /** One row of the history: one thing told to one reader in one place, from the first attempt to the last update. */
 export type Notification = Planned & {
   readonly key: string;
@@ -88,6 +91,10 @@ export type Notification = Planned & {
   /** Whether the reader can still answer: then it is in their inbox. */
   readonly asks: boolean;
   readonly createdAt: Instant;
+readonly cause?: Cause;
+/** Over the row's whole life. */
+readonly retries?: number;
+readonly rateLimits?: number;
   readonly progress: Progress;
   /** Attempts since the last success or change of route. */
   readonly attempts: number;

@@ -19,6 +19,7 @@ export function newNotification(
     record: snapshot.record,
     subjectKey: snapshot.subject?.key ?? '',
     createdAt: at,
+cause: snapshot.cause,
     progress: { status: 'pending' },
     attempts: 0,
     retryAt: at,

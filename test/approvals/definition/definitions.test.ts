@@ -20,7 +20,7 @@ let definitions: Definitions;
 beforeEach(() => {
   clock = fakeClock();
   store = createMemoryStore({ clock });
-  definitions = createDefinitions({ store, clock, ids: fakeIds() });
+  definitions = createDefinitions({ store, clock, correlation: 'test', ids: fakeIds() });
 });
 
 async function saved(more: Partial<Draft> = {}) {
@@ -105,7 +105,7 @@ describe('an archived definition', () => {
   it('is not loaded, listed or started until it is restored', async () => {
     const { id } = await saved({ startWhen: { op: 'all', of: [] } });
 
-    expect(await definitions.archive(id)).toBe(true);
+    expect(await definitions.archive(id, ADA)).toBe(true);
 
     expect(await definitions.load(id)).toBeUndefined();
     expect(await definitions.list()).toEqual([]);
@@ -113,7 +113,7 @@ describe('an archived definition', () => {
     expect(await definitions.forSubject({ kind: 'page', container: 'DOCS' })).toEqual([]);
     expect(namesOf(await definitions.list('archived'))).toEqual(['Change']);
 
-    expect(await definitions.restore(id)).toBe(true);
+    expect(await definitions.restore(id, ADA)).toBe(true);
 
     expect(await definitions.load(id)).toMatchObject({ version: 3 });
     expect(namesOf(await definitions.automaticFor({ kind: 'work-item' }))).toEqual(['Change']);
@@ -122,23 +122,23 @@ describe('an archived definition', () => {
 
   it('cannot be saved', async () => {
     const { id } = await saved();
-    await definitions.archive(id);
+    await definitions.archive(id, ADA);
 
     expect(await definitions.save({ ...draft(), id }, ADA)).toEqual({ ok: false, error: { type: 'gone' } });
   });
 
   it('is unchanged when archived again', async () => {
     const { id } = await saved();
-    await definitions.archive(id);
+    await definitions.archive(id, ADA);
     const before = store.all('definition').get(id);
 
-    expect(await definitions.archive(id)).toBe(true);
+    expect(await definitions.archive(id, ADA)).toBe(true);
     expect(store.all('definition').get(id)).toEqual(before);
   });
 
   it('must exist', async () => {
-    expect(await definitions.archive(NOWHERE)).toBe(false);
-    expect(await definitions.restore(NOWHERE)).toBe(false);
+    expect(await definitions.archive(NOWHERE, ADA)).toBe(false);
+    expect(await definitions.restore(NOWHERE, ADA)).toBe(false);
   });
 });
 
@@ -184,7 +184,7 @@ describe('queries return', () => {
       read.push(...keys);
       return effect();
     };
-    const watched = createDefinitions({ store: store.through(around), clock, ids: fakeIds() });
+    const watched = createDefinitions({ store: store.through(around), clock, correlation: 'test', ids: fakeIds() });
 
     expect(namesOf(await watched.forSubject({ kind: 'work-item', container: 'SHOP' }))).toEqual(['Shop']);
     expect(read).toEqual(['definitions:manual', 'definitions:automatic', 'def-2']);
@@ -196,7 +196,7 @@ describe('queries return', () => {
     const before = createMemoryStore({ clock });
     for (const [key, value] of store.all('definition'))
       await before.createEntity('definition', key, entity.parse(value));
-    definitions = createDefinitions({ store: before, clock, ids: { next: () => 'def-3' } });
+    definitions = createDefinitions({ store: before, clock, correlation: 'test', ids: { next: () => 'def-3' } });
 
     await saved({ name: 'New' });
 

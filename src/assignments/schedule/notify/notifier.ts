@@ -1,3 +1,4 @@
+import { causedBy } from '../../../delivery/core/trace';
 import type { Planned } from '../../../delivery/core/model';
 import type { Notifier, Snapshot, Tell } from '../../../delivery/engine';
 import { createRecords } from '../../../ledger/record';
@@ -71,7 +72,7 @@ export function createScheduleNotifier(deps: Deps): Notifier {
       explain: (stored, owed) => toAuditEntry(stored.id, owed, name),
       async handOn(stored, owed) {
         if (owed.some(({ event }) => isEdit(event))) await assignments.review({ pool: stored.state.pool });
-        await tell(snapshotOf(stored, name), plan(stored.state, owed));
+        await tell(causedBy(owed, snapshotOf(stored, name)), plan(stored.state, owed));
       },
     }).run(record);
   }

@@ -11,9 +11,10 @@ export const formatDay = (at: number): string => DAY.format(at);
 
 type Props = { at: number };
 
+export const formatInstant = (at: number): string => (new Date(at).getFullYear() === new Date().getFullYear() ? THIS_YEAR : OTHER_YEAR).format(at);
+
 export function Instant({ at }: Props) {
-  const short = new Date(at).getFullYear() === new Date().getFullYear() ? THIS_YEAR : OTHER_YEAR;
-  return <Time at={at} text={short.format(at)} />;
+  return <Time at={at} text={formatInstant(at)} />;
 }
 
 /** The end of a period, to be read after “until”: midnight would name the next day. */

@@ -5,7 +5,7 @@ import { Empty } from '../../ui/feedback';
 import { PagedList, Table } from '../../ui/table';
 import { Instant } from '../../ui/time';
 
-/** Who changed the Slack settings and the links between accounts. */
+/** Who changed which setting, and how. */
 export const Changes = () => (
   <PagedList
     queryKey={['settings/history', 'pages']}
@@ -17,12 +17,14 @@ export const Changes = () => (
 );
 
 function ChangeTable({ rows }: { rows: readonly SettingChangeView[] }) {
-  const { nameOf } = usePeople(rows.flatMap(({ by, person }) => [by, person]));
+  const { nameOf } = usePeople(
+    rows.flatMap(({ by, person, arePeople, before, after }) => [by, person, ...(arePeople ? [before, after] : [])]),
+  );
+  const textOf = (value: string | undefined, arePeople = false): string =>
+    arePeople && value !== undefined ? nameOf(value) : (value ?? '–');
   if (rows.length === 0) {
     return (
-      <Empty title="No changes yet">
-        What someone changes in the Slack settings, or in who is linked to whom, is listed here.
-      </Empty>
+      <Empty title="No changes yet">Every change to Baton’s settings, definitions, and tokens is listed here.</Empty>
     );
   }
   return (
@@ -33,8 +35,8 @@ function ChangeTable({ rows }: { rows: readonly SettingChangeView[] }) {
         { title: 'Time', cell: ({ at }) => <Instant at={at} /> },
         { title: 'Who', cell: ({ by }) => (by === undefined ? 'Baton' : nameOf(by)) },
         { title: 'What', cell: ({ what, person }) => (person === undefined ? what : `${what} (${nameOf(person)})`) },
-        { title: 'Before', cell: ({ before }) => before ?? '–' },
-        { title: 'After', cell: ({ after }) => after ?? '–' },
+        { title: 'Before', cell: ({ before, arePeople }) => textOf(before, arePeople) },
+        { title: 'After', cell: ({ after, arePeople }) => textOf(after, arePeople) },
       ]}
     />
   );

@@ -20,7 +20,7 @@ export function Contacts({ contacts: { accounts, isChosen } }: { contacts: Conta
         </Button>
       </div>
       <p className="subtle">
-        If a Slack workspace is disconnected, Baton tells these people through your mail service or another workspace.
+        If Slack or your mail service stops working, Baton tells these people once a day through the other one.
         {isChosen ? null : ' Until you choose, they are the admins who have saved settings.'}
       </p>
       <p className={styles.note}>{accounts.length === 0 ? 'No contacts yet' : accounts.map(nameOf).join(', ')}</p>

@@ -1,7 +1,9 @@
+import { Figures } from './figures';
+import { Outage, Services } from './services';
 import Button from '@atlaskit/button/new';
 import type { UseQueryResult } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
-import type { Answer } from '../../../../../src/app/contract';
+import type { Answer, FiguresView, ServiceView } from '../../../../../src/app/contract';
 import { ask, openTab, useAnswer } from '../../api';
 import { useNavigation } from '../../frame/navigation';
 import { Empty, Loading, Problem, Refusal } from '../../ui/feedback';
@@ -11,6 +13,7 @@ import { Instant, useNow } from '../../ui/time';
 import { type AttentionItem, toItems } from './attention-items';
 import { Channels } from './channels';
 import { Contacts } from './contacts';
+import { Retention } from './retention';
 
 export function Health() {
   const { goTo } = useNavigation();
@@ -19,8 +22,12 @@ export function Health() {
   const dead = useAnswer('notifications/list', { status: 'dead' });
   const [slack, mail, api] = [useAnswer('slack/get'), useAnswer('mail/get'), useAnswer('api/get')];
   const [inUse, contacts] = [useAnswer('slack/channels-in-use'), useAnswer('slack/contacts')];
+  const retention = useAnswer('retention/get');
+const [services, figures] = [useAnswer('health/services'), useAnswer('health/figures')];
+const down = (answerOf(services) ?? []).filter(({ outage }) => outage !== undefined);
   const channels = answerOf(inUse) ?? [];
-  const queries = [stuck, dead, slack, mail, api, inUse, contacts];
+const single = [dead, slack, mail, api, inUse, contacts, retention, services, figures];
+const queries = [stuck, ...single];
   const pages = stuck.data?.pages ?? [];
   const now = useNow();
   if (queries.some(({ isPending }) => isPending)) return <Loading what="what needs attention" />;
@@ -37,7 +44,7 @@ export function Health() {
     now,
   );
   const hasFailed = queries.some(({ isError }) => isError);
-  const answers = [...pages, ...[dead, slack, mail, api, inUse, contacts].map(({ data }) => data)];
+  const answers = [...pages, ...single.map(({ data }) => data)];
   const refused = answers.find((answer) => answer?.ok === false);
   const refetch = () => void Promise.all(queries.map((query) => query.refetch()));
   return (
@@ -51,7 +58,8 @@ export function Health() {
       {hasFailed ? <Problem what="Couldn’t load everything" retry={refetch} /> : null}
       {refused?.ok === false ? <Refusal reason={refused.error} /> : null}
       <div className={styles.stack}>
-        {items.length === 0 && !hasFailed && refused === undefined ? (
+{down.map((each) => <Outage key={each.service} {...each} />)}
+{items.length + down.length === 0 && !hasFailed && refused === undefined ? (
           <Empty title="Nothing needs you">
             What is set up works, everybody was reached of late, and every running approval has someone who can decide
             it.
@@ -70,14 +78,21 @@ export function Health() {
             </Button>
           </div>
         ) : null}
+<Delivery services={answerOf(services)} figures={answerOf(figures)} />
         {channels.length === 0 ? null : <Channels channels={channels} />}
         {contacts.data?.ok ? <Contacts contacts={contacts.data.value} /> : null}
+        {retention.data?.ok ? <Retention retention={retention.data.value} /> : null}
       </div>
     </>
   );
 }
 
 const answerOf = <T,>({ data }: UseQueryResult<Answer<T>>): T | undefined => (data?.ok ? data.value : undefined);
+
+const Delivery = ({ services, figures }: { services?: readonly ServiceView[]; figures?: FiguresView }): ReactElement => (<>
+{services && <Services services={services} />}
+{figures && <Figures figures={figures} />}
+</>);
 
 type ItemProps = { item: AttentionItem; goTo: (route: string) => void };
 

@@ -1,0 +1,47 @@
+import { accountsIn } from '../../privacy/core/accounts';
+import type { ChangeLine } from '../../settings/trail';
+import { toLabel } from '../../shared/answer';
+import { exportDefinition, type StoredDefinition } from './definition-codec';
+
+const MAX_LINES = 50;
+const MAX_VALUE_CHARS = 500;
+
+/** For the audit log. Compares the exported files, so that no field can be forgotten. */
+export function changesBetween(former: StoredDefinition | undefined, present: StoredDefinition): readonly ChangeLine[] {
+  const what = `Definition ${present.definition.name}`;
+  if (former === undefined) return [{ what, after: 'created' }];
+  if (former.state !== present.state) return [{ what, before: former.state, after: present.state }];
+
+  const before = new Map(valuesIn(exportDefinition(former.definition), ''));
+  const after = new Map(valuesIn(exportDefinition(present.definition), ''));
+  const paths = [...new Set([...before.keys(), ...after.keys()])].filter(
+    (path) => before.get(path) !== after.get(path),
+  );
+  const lines = paths.slice(0, MAX_LINES).map((path) => ({
+    what: `${what}: ${toLabel(path)}`,
+    ...excerpts(before.get(path), after.get(path)),
+    arePeople: accountsIn([before.get(path) ?? '', after.get(path) ?? '']).length > 0 || undefined,
+  }));
+  const more = paths.length - lines.length;
+  return [
+    ...lines,
+    ...(more > 0 ? [{ what: `${what}: Other changed fields`, after: String(more) }] : []),
+    { what: `${what}: Owner`, before: former.definition.owner, after: present.definition.owner, arePeople: true },
+  ];
+}
+
+function valuesIn(value: unknown, path: string): readonly (readonly [path: string, value: string])[] {
+  if (value === undefined || value === null) return [];
+  if (typeof value !== 'object') return [[path, String(value)]];
+  if (Array.isArray(value)) return value.flatMap((each, index) => valuesIn(each, `${path}[${index}]`));
+  return Object.entries(value).flatMap(([name, each]) => valuesIn(each, path === '' ? name : `${path}.${name}`));
+}
+
+/** Of two long texts that differ, the first part in which they do. */
+function excerpts(before: string | undefined, after: string | undefined, from = 0): Omit<ChangeLine, 'what'> {
+  const to = from + MAX_VALUE_CHARS;
+  if (before?.slice(from, to) === after?.slice(from, to)) return excerpts(before, after, to);
+  const cut = (text: string | undefined): string | undefined =>
+    text && `${from > 0 ? '…' : ''}${text.slice(from, to)}${text.length > to ? '…' : ''}`;
+  return { before: cut(before), after: cut(after) };
+}

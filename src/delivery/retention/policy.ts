@@ -1,0 +1,35 @@
+import * as z from 'zod/mini';
+import { untilWritten, writeNext } from '../../ledger/document';
+import { changeWrites, type TrailPorts } from '../../settings/trail';
+import type { AccountId } from '../../shared/brand';
+import { readOrThrow } from '../../shared/parse';
+import { DAY_MS, RETENTION_DAYS } from './period';
+
+const POLICY = { entity: 'lease', key: 'retention' } as const;
+const GRACE_MS = 30 * DAY_MS;
+
+const stored = z.object({
+  version: z.number(),
+  data: z.object({ v: z.literal(1), days: z.number(), startsAt: z.number() }),
+});
+type Stored = z.output<typeof stored>;
+
+/** Nothing is deleted before `startsAt`. The first read sets it, and gives a site with history time to export it. */
+export const loadPolicy = ({ store, clock }: Pick<TrailPorts, 'store' | 'clock'>): Promise<Stored> =>
+  untilWritten(POLICY.key, async () => {
+    const value = await store.getEntity(POLICY.entity, POLICY.key);
+    if (value !== undefined) return readOrThrow(stored, value, 'retention policy');
+    const { rows, cursor } = await store.query({ entity: 'notification', index: 'by-time', limit: 1 });
+    const hasHistory = rows.length > 0 || cursor !== undefined;
+    const data = { v: 1, days: RETENTION_DAYS.usual, startsAt: hasHistory ? clock.now() + GRACE_MS : 0 } as const;
+    return (await writeNext(store, { ...POLICY, version: 0 }, { data })) ? { version: 1, data } : undefined;
+  });
+
+export const savePolicy = (ports: TrailPorts, days: number, by: AccountId): Promise<Stored> =>
+  untilWritten(POLICY.key, async () => {
+    const { version, data } = await loadPolicy(ports);
+    const value = { version: version + 1, data: { ...data, days } };
+    const line = { what: 'Retention of notifications', before: `${data.days} days`, after: `${days} days` };
+    const writes = [{ ...POLICY, value, ifVersion: version }, ...changeWrites(ports, by, [line])];
+    return (await ports.store.commit(writes)) === 'committed' ? value : undefined;
+  });

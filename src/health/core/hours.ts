@@ -1,0 +1,77 @@
+import type { Notification } from '../../delivery/core/model';
+import type { Instant } from '../../shared/brand';
+import type { Counts, PeriodView } from '../contract';
+
+export const HOUR_MS = 3_600_000;
+/** Each bucket of latencies is this much longer than the one before, so percentiles are right to 10%. */
+const GROWTH = 1.2;
+
+/** The messages created in one hour. `latencies` counts them by bucket. */
+export type Hour = Counts & { at: Instant; latencies: Record<string, number>; isCut?: boolean };
+export type Counted = Pick<Notification, 'kind' | 'createdAt' | 'progress' | 'cause' | 'retries' | 'rateLimits'> & {
+  readonly sent?: { readonly at: Instant };
+};
+
+const ON_SUBJECT: readonly Notification['kind'][] = ['state-property', 'outcome-comment', 'effect'];
+
+export const hourOf = (at: Instant): Instant => at - (at % HOUR_MS);
+const sum = <T>(all: readonly T[], of: (each: T) => number): number => all.reduce((total, each) => total + of(each), 0);
+
+/** Only hours with messages. */
+export function toHours(rows: readonly Counted[]): readonly Hour[] {
+  const messages = rows.filter(({ kind }) => !ON_SUBJECT.includes(kind));
+  const starts = new Set(messages.map(({ createdAt }) => hourOf(createdAt)));
+  return [...starts].map((at) => toHour(at, messages.filter(({ createdAt }) => hourOf(createdAt) === at)));
+}
+
+function toHour(at: Instant, rows: readonly Counted[]): Hour {
+  const count = (status: Notification['progress']['status']): number => rows.filter(({ progress }) => progress.status === status).length;
+  const latencies: Hour['latencies'] = {};
+  for (const { sent, cause, createdAt } of rows) {
+    if (sent === undefined) continue;
+    const bucket = Math.round(Math.log(Math.max(1, sent.at - (cause?.at ?? createdAt))) / Math.log(GROWTH));
+    latencies[bucket] = (latencies[bucket] ?? 0) + 1;
+  }
+  return {
+    at,
+    sent: count('sent') + count('updated'),
+    fallenBack: count('fallen-back'),
+    failed: count('dead'),
+    retries: sum(rows, ({ retries = 0 }) => retries),
+    rateLimits: sum(rows, ({ rateLimits = 0 }) => rateLimits),
+    latencies,
+  };
+}
+
+const totalOf = (hours: readonly Hour[]): Counts => ({
+  sent: sum(hours, ({ sent }) => sent),
+  fallenBack: sum(hours, ({ fallenBack }) => fallenBack),
+  failed: sum(hours, ({ failed }) => failed),
+  retries: sum(hours, ({ retries }) => retries),
+  rateLimits: sum(hours, ({ rateLimits }) => rateLimits),
+});
+
+function percentileMs(hours: readonly Hour[], share: number): number | undefined {
+  const buckets = hours.flatMap(({ latencies }) => Object.entries(latencies)).sort(([a], [b]) => Number(a) - Number(b));
+  let left = sum(buckets, ([, count]) => count) * share;
+  for (const [bucket, count] of buckets) {
+    left -= count;
+    if (left <= 0) return Math.round(GROWTH ** Number(bucket));
+  }
+  return undefined;
+}
+
+/** The last bar ends with the present hour. */
+export function toPeriod(all: readonly Hour[], now: Instant, { bars, hoursEach }: { bars: number; hoursEach: number }): PeriodView {
+  const barMs = hoursEach * HOUR_MS;
+  const from = hourOf(now) + HOUR_MS - bars * barMs;
+  const hours = all.filter(({ at }) => at >= from);
+  const starts = Array.from({ length: bars }, (_, nth) => from + nth * barMs);
+  return {
+    bars: starts.map((start) => ({ at: start, ...totalOf(hours.filter(({ at }) => at >= start && at < start + barMs)) })),
+    total: totalOf(hours),
+    medianMs: percentileMs(hours, 0.5),
+    p90Ms: percentileMs(hours, 0.9),
+    isCut: hours.some(({ isCut }) => isCut),
+  };
+}

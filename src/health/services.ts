@@ -1,0 +1,101 @@
+import type { Ports } from '../ports';
+import type { AccountId } from '../shared/brand';
+import { describeError } from '../shared/errors';
+import type { OutageView, ServiceView } from './contract';
+import { type Outage, type Outages, SERVICES, type Service } from './outages';
+
+export type Alert = { readonly key: string; readonly subject: string; readonly text: string };
+
+/** Returns the function that sends the alert; undefined if this way does not reach the person. */
+export type AlertWay = (to: AccountId, alert: Alert) => Promise<(() => Promise<void>) | undefined>;
+
+type Watched = {
+  outages: Outages;
+  isSetUp: () => Promise<boolean>;
+  /** A call that sends nothing, if the service has one. */
+  probe?: () => Promise<unknown>;
+  alertOtherwise: AlertWay;
+};
+
+type Deps = Pick<Ports, 'clock' | 'log'> & {
+  services: Record<Service, Watched>;
+  contacts: () => Promise<readonly AccountId[]>;
+};
+
+export type Services = {
+  check(): Promise<readonly ServiceView[]>;
+  /** Tells the contacts about outages that last. */
+  alert(): Promise<void>;
+};
+
+/** Longer than the pause between two attempts: a probe may succeed while messages still fail. */
+const PROBE_AFTER_MS = 2 * 60_000;
+const LASTING_MS = 30 * 60_000;
+const HICCUP_MS = 60_000;
+
+type Words = Omit<OutageView, 'since'>;
+
+const UNREACHED: Record<Service, Words> = {
+  slack: {
+    title: 'Slack hasn’t been reachable',
+    remedy: 'People get email instead. Baton keeps trying, and there is nothing you need to do.',
+  },
+  mail: {
+    title: 'Your mail service hasn’t been reachable',
+    remedy: 'Check its status page. Once it is back, send a test email from Baton’s settings and check the failed messages.',
+  },
+};
+
+/** These don't pass by themselves, so one failure is enough. */
+const REFUSED: Readonly<Record<string, Words>> = {
+  'mail-key-refused': {
+    title: 'Your mail service has refused the API key',
+    remedy: 'Enter a new key in Baton’s settings, send a test email, and check the failed messages.',
+  },
+  'mail-plan-used': {
+    title: 'The plan of your mail service has been used up',
+    remedy: 'Upgrade the plan, or wait until it renews. Baton tries waiting emails again every four hours.',
+  },
+};
+
+const UTC = new Intl.DateTimeFormat('en-US', { timeZone: 'UTC', dateStyle: 'medium', timeStyle: 'short' });
+
+/** Whether Slack and the mail service work. */
+export function createServices({ clock, log, services, contacts }: Deps): Services {
+  async function probed({ outages, probe }: Watched): Promise<Outage | undefined> {
+    const known = await outages.current();
+    if (known === undefined || probe === undefined || clock.now() - known.lastAt < PROBE_AFTER_MS) return known;
+    await outages.watch(probe).catch((error: unknown) => log.warn('probe-failed', describeError(error)));
+    return outages.current();
+  }
+
+  async function viewOf(service: Service): Promise<ServiceView> {
+    if (!(await services[service].isSetUp())) return { service, state: 'not-set-up' };
+    const found = await probed(services[service]);
+    if (found === undefined) return { service, state: 'working' };
+    const { since, lastAt, reason } = found;
+    const words = REFUSED[reason] ?? (lastAt - since >= HICCUP_MS ? UNREACHED[service] : undefined);
+    return words === undefined ? { service, state: 'unsure' } : { service, state: 'down', outage: { ...words, since } };
+  }
+
+  async function tell(service: Service, { title, since, remedy }: OutageView): Promise<void> {
+    const { outages, alertOtherwise } = services[service];
+    const alert = { key: `outage-${service}`, subject: `Baton: ${title}`, text: `${title} since ${UTC.format(since)} UTC. ${remedy}` };
+    const ways = await Promise.all((await contacts()).map((to) => alertOtherwise(to, alert)));
+    const sends = ways.filter((send) => send !== undefined);
+    if (sends.length === 0 || !(await outages.claimAlert())) return;
+    for (const send of sends) await send().catch((error: unknown) => log.warn('alert-not-sent', describeError(error)));
+  }
+
+  const check = (): Promise<readonly ServiceView[]> => Promise.all(SERVICES.map(viewOf));
+
+  return {
+    check,
+    async alert() {
+      const [down, ...alsoDown] = (await check()).filter(({ state }) => state === 'down');
+      // With both down there is no way left, and the day's alert waits for one.
+      if (down?.outage === undefined || alsoDown.length > 0) return;
+      if (clock.now() - down.outage.since >= LASTING_MS) await tell(down.service, down.outage);
+    },
+  };
+}

@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest';
+import { SHOP_2, step, storyOf } from '../support/story';
+import { addressOf, pageForEach, press } from './page';
+
+const opened = pageForEach({ path: '/mail' });
+
+it('shows an outage with the messages of the day, and saves the retention', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  await story.define('Launch', [step(['ben', 'cleo', 'dev'])]);
+  await story.start('Launch');
+  await story.hours(3);
+  sandbox.faults.add([{ at: 'slack:*', kind: 'server-error', times: 999 }]);
+  await story.start('Launch', { place: SHOP_2 });
+  await story.settle(10);
+
+  await page.goto(addressOf('settings', sandbox, 'ada'));
+  await page.getByRole('tab', { name: 'Health', exact: true }).click();
+  await page.getByText('Slack hasn’t been reachable since').waitFor();
+  await page.getByText('Show as a table').click();
+  expect(await page.locator('td[data-label="Fell back"]').allTextContents()).toEqual(['1', '3']);
+  await page.screenshot({ path: '/tmp/health/a.png', fullPage: true });
+
+  await press(page, 'Edit retention');
+  await page.getByLabel('Days to keep notifications').fill('90');
+  await press(page, 'Save');
+  await page.getByText('90 days after its approval').waitFor();
+});
