@@ -2,6 +2,7 @@ import { makeInvoke, requestConfluence, requestJira, router, showFlag, view } fr
 import { QueryClient, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { AdminApi, Answer, UserApi } from '../../../src/app/contract';
 import { AppError, ProductError, pauseMs, shouldRetry } from './retries';
+import { setLocale } from './ui/locale';
 
 /** All calls of the front end. The resolver of a page serves only the calls of that page. */
 type Api = UserApi & AdminApi;
@@ -113,7 +114,8 @@ export function loadContext(): Promise<PageContext> {
 }
 
 async function readContext(): Promise<PageContext> {
-  const { extension, theme, siteUrl, moduleKey } = await view.getContext();
+  const { extension, theme, siteUrl, moduleKey, locale } = await view.getContext();
+  setLocale(locale);
   const type = typeof extension.type === 'string' ? extension.type : '';
   return {
     type,

@@ -1,17 +1,17 @@
 import { useSyncExternalStore } from 'react';
 import { dayEndingAt } from './duration';
+import { dateFormat } from './locale';
 
 const TIME = { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' } as const;
-const THIS_YEAR = new Intl.DateTimeFormat(undefined, TIME);
-const OTHER_YEAR = new Intl.DateTimeFormat(undefined, { ...TIME, year: 'numeric' });
-const LONG = new Intl.DateTimeFormat(undefined, { dateStyle: 'full', timeStyle: 'medium' });
-const DAY = new Intl.DateTimeFormat(undefined, { weekday: 'short', day: 'numeric', month: 'short' });
-
-export const formatDay = (at: number): string => DAY.format(at);
+const formatThisYear = dateFormat(TIME);
+const formatOtherYear = dateFormat({ ...TIME, year: 'numeric' });
+const formatInFull = dateFormat({ dateStyle: 'full', timeStyle: 'medium' });
+export const formatDay = dateFormat({ weekday: 'short', day: 'numeric', month: 'short' });
 
 type Props = { at: number };
 
-export const formatInstant = (at: number): string => (new Date(at).getFullYear() === new Date().getFullYear() ? THIS_YEAR : OTHER_YEAR).format(at);
+export const formatInstant = (at: number): string =>
+  (new Date(at).getFullYear() === new Date().getFullYear() ? formatThisYear : formatOtherYear)(at);
 
 export function Instant({ at }: Props) {
   return <Time at={at} text={formatInstant(at)} />;
@@ -20,11 +20,11 @@ export function Instant({ at }: Props) {
 /** The end of a period, to be read after “until”: midnight would name the next day. */
 export function End({ at }: Props) {
   const day = dayEndingAt(at);
-  return day === undefined ? <Instant at={at} /> : <Time at={at} text={`the end of ${DAY.format(day)}`} />;
+  return day === undefined ? <Instant at={at} /> : <Time at={at} text={`the end of ${formatDay(day)}`} />;
 }
 
 const Time = ({ at, text }: Props & { text: string }) => (
-  <time dateTime={new Date(at).toISOString()} title={LONG.format(at)}>
+  <time dateTime={new Date(at).toISOString()} title={formatInFull(at)}>
     {text}
   </time>
 );
