@@ -51,6 +51,9 @@ app:
           - name: by-inbox
             partition: [recipient, inbox]
             range: [createdAt]
+          - name: by-recipient
+            partition: [recipient]
+            range: [createdAt]
           - name: by-time
             range: [createdAt]
           - name: by-status

@@ -57,6 +57,8 @@ export type EntityQuery = {
   readonly range?: { readonly from: number; readonly to: number };
   /** Only with the index of keys, which every entity has: starts behind this key. */
   readonly after?: string;
+  /** Only with the index of keys, and instead of `after`. */
+  readonly prefix?: string;
   readonly descending?: boolean;
   /** At most 100. */
   readonly limit: number;

@@ -11,6 +11,7 @@ import type { ScheduleApi } from '../assignments/schedule/api/contract';
 import type { TemplatesApi } from '../delivery/templates/contract';
 import type { HealthApi } from '../health/contract';
 import type { AccessApi, DigestApi, HistoryApi, LinkApi, PeopleApi, SlackApi } from '../settings/contract';
+import type { NotificationsApi } from '../settings/notifications/contract';
 
 export type * from '../approvals/api/contract';
 export type * from '../assignments/api/contract';
@@ -19,6 +20,7 @@ export type * from '../assignments/schedule/api/contract';
 export type * from '../delivery/templates/contract';
 export type * from '../health/contract';
 export type * from '../settings/contract';
+export type * from '../settings/notifications/contract';
 export type * from '../shared/answer';
 
 /** The issue panel, the page's byline and the page "My approvals". */
@@ -36,6 +38,7 @@ export type AdminApi = DefinitionsApi &
   ChoicesApi &
   AttentionApi &
   HistoryApi &
+  NotificationsApi &
   AccessApi &
   HealthApi &
   PeopleApi &

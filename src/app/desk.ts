@@ -10,12 +10,12 @@ import type { InboxOf } from '../approvals/notify/inbox';
 import { createPanelApi } from '../assignments/api/panel';
 import { createRights } from '../assignments/api/rights';
 import { routingChangeWords } from '../assignments/definition/changes';
-import { describeWorkRows } from '../assignments/notify/history';
 import { createScheduleCalls } from '../assignments/schedule/api/calls';
-import { describeScheduleRows, scheduleChangeWords } from '../assignments/schedule/history';
+import { scheduleChangeWords } from '../assignments/schedule/history';
 import type { Confluence } from '../atlassian/confluence';
 import type { Jira } from '../atlassian/jira';
 import type { OwnSettings } from '../delivery/digest/settings';
+import type { Notifier } from '../delivery/engine';
 import type { NotificationStore } from '../delivery/store';
 import { createTemplateCalls, templateChangeWords } from '../delivery/templates/calls';
 import { createTemplateStore } from '../delivery/templates/store';
@@ -29,7 +29,6 @@ import type { Ports } from '../ports';
 import { createAccess } from '../settings/access';
 import { type Administrator, forAdministrators } from '../settings/administrator';
 import { createApiTokens } from '../settings/api-token';
-import type { EngineSettings } from '../settings/engine';
 import { createHistory } from '../settings/history';
 import { createOwnDigest } from '../settings/own-digest';
 import { createOwnLink } from '../settings/own-link';
@@ -44,6 +43,7 @@ import { remedyFor } from '../slack/web-api/remedies';
 import type { Subject } from '../subjects/core/model';
 import type { AdminApi, UserApi } from './contract';
 import type { Engine } from './engine';
+import { createNotificationHistory } from './notification-history';
 import type { OnCall } from './on-call';
 import type { PeopleParts } from './people';
 import type { Routing } from './routing';
@@ -60,6 +60,7 @@ type Parts = {
   slack: SlackSettingsApi;
   deliveryTargets: DeliveryTargets;
   rows: NotificationStore;
+  loadSnapshot: Notifier['snapshot'];
   mail: MailApi;
 deliveryHealth: DeliveryHealth;
   mailSettings: MailSettingsStore;
@@ -110,24 +111,20 @@ export function createDesk(ports: Ports, parts: Parts) {
   } satisfies Served<UserApi, Viewer>;
 
   const settings = createApprovalSettings(engine);
-  const describe: EngineSettings['describe'] = async (some) =>
-    new Map([
-      ...(await settings.describe(some)),
-      ...(await describeWorkRows(parts.routing.pools, some)),
-      ...(await describeScheduleRows(parts.routing.pools, some)),
-    ]);
+  const history = createNotificationHistory(ports, { ...parts, words: WORDS });
   const addressOf = async (id: AccountId) => (await jira.emails([id]))?.get(id);
   const templates = createTemplateStore(ports);
   const adminApi = forAdministrators(jira.isAdmin, {
     ...parts.slack,
     ...routingSettings,
     ...scheduleCalls,
+    ...history.calls,
     ...createHistory({
       rows,
       audit,
       words: WORDS,
-      engine: { describe },
       engineWords: [routingChangeWords, scheduleChangeWords, templateChangeWords],
+      engine: history,
     }),
     ...createHealthCalls(ports, parts.deliveryHealth),
     ...createAccess({

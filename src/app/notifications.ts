@@ -5,6 +5,7 @@ import { toAuditEntry } from '../approvals/history';
 import { type NumberedEvent, plan } from '../approvals/notify/plan';
 import { snapshotOf } from '../approvals/notify/snapshot';
 import { createTexts } from '../approvals/notify/texts';
+import { leftOutBy } from '../approvals/notify/unsent';
 import { approvalButtons } from '../approvals/slack/actions';
 import type { StoredApproval } from '../approvals/store';
 import { SUMMARY_PREFIX } from '../assignments/notify/summary-id';
@@ -14,6 +15,7 @@ import type { Site } from '../delivery/core/delivery';
 import { createDelivery } from '../delivery/deliver';
 import type { Pauses } from '../delivery/deliver-batch';
 import type { Notifier } from '../delivery/engine';
+import { noteLeftOut } from '../delivery/history/left-out';
 import { createRedirect } from '../delivery/redirect';
 import { withSlackCopies } from '../delivery/slack-copies';
 import type { NotificationStore } from '../delivery/store';
@@ -88,6 +90,7 @@ const { post, update, joinChannel } = clientOf(connection);
 return { joinChannel, post: (...given) => outages.watch(() => post(...given)), update: (...given) => outages.watch(() => update(...given)) };
 }
 
+  const loadSnapshot: Notifier['snapshot'] = async (record) => engineOf(notifiers, record)?.notifier.snapshot(record);
   const delivery = createDelivery({
     ...ports,
     rows,
@@ -96,7 +99,7 @@ return { joinChannel, post: (...given) => outages.watch(() => post(...given)), u
     preferences: createPreferences(ports),
     pauses: pausesOf(pacing, outages),
     access,
-    loadSnapshot: async (record) => engineOf(notifiers, record)?.notifier.snapshot(record),
+    loadSnapshot,
     linkTo: createLinkTo({ connections, clientOf }),
     membersIn: createMembership({ connections, clientOf }),
     surfaces: {
@@ -111,7 +114,11 @@ return { joinChannel, post: (...given) => outages.watch(() => post(...given)), u
     explain: toAuditEntry,
     log: ports.log,
     prepare: upkeep.prepare,
-    handOn: (stored, owed: readonly NumberedEvent[]) => tell(causedBy(stored.owed, snapshot(stored)), plan(stored.state, owed)),
+    async handOn(stored, owed: readonly NumberedEvent[]) {
+      const present = causedBy(stored.owed, snapshot(stored));
+      await tell(present, plan(stored.state, owed));
+      await noteLeftOut({ ...ports, rows }, present, leftOutBy(stored.state, owed));
+    },
   });
 
   const ofApprovals: Notifier = {
@@ -161,7 +168,7 @@ return { joinChannel, post: (...given) => outages.watch(() => post(...given)), u
     isTheirs: async (account, team, user) => (await parts.trustOf(account, team, user)).trust !== undefined,
   });
 
-  return { delivery, relayFor, summaries, redirect };
+  return { delivery, loadSnapshot, relayFor, summaries, redirect };
 }
 
 export type Notifications = ReturnType<typeof createNotifications>;

@@ -126,6 +126,7 @@ return createDeliveryHealth(ports, { connections, clientOf, find, jira, mail, co
       ...slackParts,
       rows,
       mail,
+      loadSnapshot: async (record) => (await notifications()).loadSnapshot(record),
       mailSettings,
 deliveryHealth,
       ownSettings,

@@ -127,6 +127,12 @@ export function confluencePages(calls: Calls) {
     /** Reads as the current person; undefined if Confluence does not show them the page. */
     pageAsUser: (id: string): Promise<Page | undefined> => read(calls.asUserIfVisible, id),
 
+    /** Like `pageAsUser`, with one small request. */
+    async pageTitleAsUser(id: string): Promise<string | undefined> {
+      const body = await calls.asUserIfVisible(getConfluence(['pages', id]));
+      return body === undefined ? undefined : readOrThrow(z.pick(page, { title: true }), body, 'confluence page').title;
+    },
+
     /** The current version, or the given one. Undefined if the page is missing or in the trash. */
     pageAsApp: (id: string, number?: number): Promise<Page | undefined> => read(calls.asAppIfFound, id, number),
 

@@ -1,5 +1,5 @@
 import { judge, type Verdict } from '../ledger/judge';
-import { waitReasonOf } from '../mail/mail-api';
+import { UnansweredMailError, waitReasonOf } from '../mail/mail-api';
 import type { People } from '../people/core/model';
 import type { Clock, Log, Wait } from '../ports';
 import type { Instant } from '../shared/brand';
@@ -12,6 +12,7 @@ import { asksOf, newNotification, unlessSettled } from './core/settled';
 import { spread } from './core/spread';
 import type { Snapshot } from './engine';
 import { isJustSeen, isSubjectHidden } from './hide-subject';
+import { recording } from './history/transcript';
 import type { NotificationStore } from './store';
 import { createOutcomeStorage } from './store-outcome';
 import type { Surfaces, Telling } from './surfaces';
@@ -53,6 +54,7 @@ type Attempt =
       readonly at: Instant;
       readonly hidden: true | undefined;
       readonly waitsFor: string | undefined;
+      readonly unanswered: true | undefined;
     };
 
 export type Deps = {
@@ -151,8 +153,10 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
     snapshot: Snapshot,
     { people, reader }: { people: People; reader: Reader },
   ): Promise<Notification | undefined> {
+    let { unanswered } = row;
     for (let attempts = row.attempts; ; attempts += 1) {
-      const tried = await attempt({ row: { ...row, attempts }, snapshot, people, wording: reader.wording });
+      const { telling, stamp } = recording({ row: { ...row, attempts }, snapshot, people, wording: reader.wording });
+      const tried = await attempt(telling);
       if (tried.type === 'arrived') {
         const shown = {
           shown: snapshot.sequence,
@@ -161,32 +165,35 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
           hidden: tried.hidden,
           digest: snapshot.digestOf?.(row),
         };
-        return storeOutcome(row, (present) => delivered(present, shown));
+        return storeOutcome(row, (present) => delivered({ ...present, ...stamp(clock.now()) }, shown));
       }
       const { verdict, at, hidden, waitsFor } = tried;
+      unanswered ??= tried.unanswered;
       if (verdict.type === 'again') continue;
 
       const after = await storeOutcome(row, (present) =>
-        failed({ ...present, attempts, hidden, waitsFor }, verdict, at, snapshot.isAwaited(row)),
+        failed({ ...present, attempts, hidden, waitsFor, unanswered }, verdict, at, snapshot.isAwaited(row)),
       );
       if (after !== undefined && needsTask(after, at)) reader.retryAt(after.retryAt);
       return after;
     }
   }
 
-  async function attempt({ row, snapshot, people, wording }: Telling): Promise<Attempt> {
+  async function attempt(telling: Telling): Promise<Attempt> {
+    const { row, snapshot } = telling;
     // Kept after a failure too: lists show the row, and the message may have arrived.
     let { hidden } = row;
     try {
       const isKnown = isJustSeen(snapshot.accessSeenAt?.(row), clock.now());
       hidden = isKnown ? undefined : await isSubjectHidden(access, row, snapshot);
-      return { type: 'arrived', slack: await act({ row: { ...row, hidden }, snapshot, people, wording }), hidden };
+      return { type: 'arrived', slack: await act({ ...telling, row: { ...row, hidden } }), hidden };
     } catch (error) {
       const at = clock.now();
       const verdict = spread(row, judge(error, row.attempts, at), at);
       const { key: notification, attempts, claim } = row;
       log.warn('delivery-failed', { notification, doing: claim?.doing, attempts, verdict, ...describeError(error) });
-      return { type: 'failed', verdict, at, hidden, waitsFor: waitReasonOf(error) };
+      const unanswered = error instanceof UnansweredMailError || undefined;
+      return { type: 'failed', verdict, at, hidden, waitsFor: waitReasonOf(error), unanswered };
     }
   }
 

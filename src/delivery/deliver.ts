@@ -3,7 +3,7 @@ import { inChunks, inParallel } from '../shared/parallel';
 import { parseOrThrow } from '../shared/parse';
 import { isInChannel, openChannelOutcomes, openChannelRequests, placed, wayFor } from './core/channel';
 import type { Site } from './core/delivery';
-import type { Notification, Planned } from './core/model';
+import type { Planned } from './core/model';
 import { mayNeedUpdate } from './core/progress';
 import { replacementOf } from './core/replaced';
 import { newNotification } from './core/settled';
@@ -72,13 +72,8 @@ export function createDelivery(deps: Deps) {
     const snapshot = await loadSnapshot(record);
     if (snapshot === undefined) return log.error('delivery-without-record', { record });
 
-    const existing = keys.length === 0 ? [] : await loadRows(keys);
+    const existing = keys.length === 0 ? [] : await rows.loadAll(keys);
     await deliverBatch(snapshot, eachOnce([...planned, ...existing]), { mayCreate: false });
-  }
-
-  async function loadRows(keys: readonly string[]): Promise<readonly Notification[]> {
-    const found = await store.getMany(keys.map(rows.ref));
-    return keys.flatMap((key) => (found.has(key) ? [rows.parse(key, found.get(key))] : []));
   }
 
   return { tell, runTask };

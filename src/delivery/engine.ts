@@ -22,6 +22,8 @@ readonly cause?: Cause;
   groupOf(step: number): Group | undefined;
   /** Why a notification that was never sent need not be sent any more. */
   settledReason(planned: Planned): Reason | undefined;
+  /** Whether a failed notification is too old to be replayed, although its matter is not settled. */
+  isStale?(planned: Planned): boolean;
   /** Whether its reader can still answer. */
   isAwaited(planned: Planned): boolean;
   /** The readers of these notifications and the accounts that their texts name. */
@@ -53,6 +55,8 @@ export type Told = {
   readonly people: People;
   readonly wording?: Wording;
   readonly timeZone?: string;
+  /** Must be called with any further people whom the text names, so that its stored copy can be erased. */
+  readonly onNamed?: (people: People) => void;
 };
 
 /**

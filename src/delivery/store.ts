@@ -30,6 +30,13 @@ const inChannel = z.object({
   thread: z.optional(z.string()),
 });
 const accounts = z.array(z.pipe(z.string(), z.transform(toAccountId)));
+const sent = z.object({
+  at: z.number(),
+  attempts: z.number(),
+  text: z.array(z.union([z.string(), z.object({ person: z.string() })])),
+  isCut: z.optional(z.literal(true)),
+  listed: z.optional(z.array(z.string())),
+});
 const data = z.object({
   v: z.literal(1),
   kind,
@@ -49,8 +56,8 @@ rateLimits: z.optional(z.number()),
   progress: z.discriminatedUnion('status', [
     z.object({ status: z.literal('pending'), fallback: z.optional(reason) }),
     z.object({ status: z.enum(['sent', 'updated']) }),
-    z.object({ status: z.enum(['fallen-back', 'dead']), reason }),
-    z.object({ status: z.literal('suppressed'), reason, fallback: z.optional(reason) }),
+    z.object({ status: z.literal('fallen-back'), reason }),
+    z.object({ status: z.enum(['suppressed', 'dead']), reason, fallback: z.optional(reason) }),
   ]),
   attempts: z.number(),
   retryAt: z.number(),
@@ -66,6 +73,10 @@ rateLimits: z.optional(z.number()),
   wanted: z.number(),
   digest: z.optional(z.string()),
   claim: z.optional(z.object({ doing: z.enum(DOINGS), until: z.number() })),
+  sent: z.optional(sent),
+  updatedAt: z.optional(z.number()),
+  unanswered: z.optional(z.literal(true)),
+  replayed: z.optional(z.object({ at: z.number(), by: z.string() })),
 });
 const row = z.object({ version: z.number(), createdAt: z.number(), data });
 
@@ -100,6 +111,12 @@ export function createNotificationStore(store: Store) {
     async load(key: string): Promise<Notification | undefined> {
       const value = await store.getEntity('notification', key);
       return value === undefined ? undefined : parseRow(key, value);
+    },
+
+    /** Missing rows are left out. */
+    async loadAll(keys: readonly string[]): Promise<readonly Notification[]> {
+      const found = await store.getMany(keys.map(ref));
+      return keys.flatMap((key) => (found.has(key) ? [parseRow(key, found.get(key))] : []));
     },
 
     /** The requests to the people of a record's steps, as far as they exist. */

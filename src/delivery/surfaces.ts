@@ -224,4 +224,7 @@ export const createSubjectSurface = (
 });
 
 /** Finds a comment again that an earlier attempt may have written without an answer. */
-const markerOf = ({ key, attempts }: Notification) => ({ marker: key, mayExist: attempts > 1 });
+const markerOf = ({ key, attempts, replayed }: Notification) => ({
+  marker: key,
+  mayExist: attempts > 1 || replayed !== undefined,
+});

@@ -88,13 +88,14 @@ async function commit(guarded: Guard, writes: readonly EntityWrite[]): Promise<'
 }
 
 async function query(guarded: Guard, asked: EntityQuery): Promise<EntityPage> {
-  const { entity, index, partition, range, after, descending, limit, cursor } = asked;
+  const { entity, index, partition, range, after, prefix, descending, limit, cursor } = asked;
   const builder = kvs
     .entity(entity)
     .query()
     .index(index, partition === undefined ? undefined : { partition: [...partition] });
   if (range !== undefined) builder.where(WhereConditions.between(range.from, range.to));
   if (after !== undefined) builder.where(WhereConditions.greaterThan(after));
+  if (prefix !== undefined) builder.where(WhereConditions.beginsWith(prefix));
   if (cursor !== undefined) builder.cursor(cursor);
   const page = await guarded(() =>
     builder

@@ -86,9 +86,12 @@ function limitError({ status, retryAfterMs }: MailAnswer, word: string | undefin
 export const waitReasonOf = (error: unknown): string | undefined =>
   ['mail-plan-used', 'mail-rate-limited'].find((code) => error instanceof TransientError && error.message === code);
 
+/** The email may have been sent. Only a prompt retry with the same service is safe. */
+export class UnansweredMailError extends TransientError {}
+
 /** The service has already received a request with this idempotency key. */
 function duplicateError(word: string | undefined): Error | undefined {
-  if (word === 'concurrent_idempotent_requests') return new TransientError(word);
+  if (word === 'concurrent_idempotent_requests') return new UnansweredMailError(word);
   return word === 'invalid_idempotent_request' ? new UnknownOutcomeError(word) : undefined;
 }
 
@@ -100,7 +103,7 @@ const toUnknownOutcome = (
   { idempotent }: Provider,
   code: string,
   options: ErrorOptions & { retryAfterMs?: number },
-): Error => (idempotent ? new TransientError(code, options) : new UnknownOutcomeError(code, options));
+): Error => (idempotent ? new UnansweredMailError(code, options) : new UnknownOutcomeError(code, options));
 
 export type MailAnswer = {
   readonly status: number;

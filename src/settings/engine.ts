@@ -1,4 +1,6 @@
 import type { Notification } from '../delivery/core/model';
+import type { PersonId } from '../shared/brand';
+import type { SubjectKey } from '../subjects/core/model';
 
 /** Data about a notification that only its engine has. */
 export type NotificationAbout = {
@@ -9,6 +11,10 @@ export type NotificationAbout = {
   readonly definitionName?: string;
   /** What a notice says or an effect changes, in words. */
   readonly topic?: string;
+  /** The work item or page that a viewer must be able to open. */
+  readonly on?: SubjectKey;
+  /** A more exact code than the stored one. */
+  readonly reason?: string;
 };
 
 export type EngineSettings = {
@@ -16,4 +22,12 @@ export type EngineSettings = {
   describe(notifications: readonly Notification[]): Promise<ReadonlyMap<string, NotificationAbout>>;
   /** Names of definitions in use that reach people only by email. */
   needingMail(): Promise<readonly string[]>;
+};
+
+/** The records about one subject, oldest first, and why they didn't ask a person. */
+export type Trail = { readonly records: readonly string[]; readonly notes: readonly string[] };
+
+export type EngineHistory = Pick<EngineSettings, 'describe'> & {
+  trailOf(subject: SubjectKey, person: PersonId | undefined): Promise<Trail>;
+  productOf(row: Notification): 'jira' | 'confluence';
 };

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { STATUSES } from '../delivery/core/model';
 import type { NotificationStore } from '../delivery/store';
 import type { Audit, AuditEntry } from '../ledger/audit';
 import { answered, type Served } from '../shared/answer';
@@ -23,7 +24,7 @@ const PAGE = 50;
 
 const pageInput = z.object({ cursor: z.optional(z.string()) });
 const listInput = z.object({
-  status: z.optional(z.enum(['pending', 'sent', 'updated', 'fallen-back', 'suppressed', 'dead'])),
+  status: z.optional(z.enum(STATUSES)),
   cursor: z.optional(z.string()),
 });
 

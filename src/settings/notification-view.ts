@@ -28,7 +28,7 @@ export function toNotificationView(row: Notification, words: Words, about: Notif
     topic,
     surface: surfaceOf(row),
     status: statusOf(row),
-    reason: reasonOf(row, words),
+    reason: about.reason === undefined ? reasonOf(row, words) : words.reason(about.reason),
     attempts: row.attempts,
     recipient: row.recipient,
     channel: row.slack?.channel?.name,
@@ -65,7 +65,7 @@ const isToldInChannel = ({ progress }: Notification) =>
 const isMailed = (row: Notification): boolean =>
   isMailedOnly(row) ||
   row.progress.status === 'fallen-back' ||
-  (row.progress.status === 'pending' && row.progress.fallback !== undefined);
+  ((row.progress.status === 'pending' || row.progress.status === 'dead') && row.progress.fallback !== undefined);
 
 const statusOf = ({ progress, claim }: Notification) =>
   progress.status === 'pending' && claim !== undefined ? 'sending' : progress.status;

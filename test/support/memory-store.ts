@@ -68,14 +68,15 @@ export function createMemoryStore({ clock, lagMs = 0 }: { clock: Clock; lagMs?: 
     return 'committed';
   }
 
-  function query({ entity, index, partition = [], range, after = '', descending = false, limit, cursor }: EntityQuery) {
+  function query(asked: EntityQuery) {
+    const { entity, index, partition = [], range, after = '', prefix = '', descending = false, limit, cursor } = asked;
     const { partition: names, range: rangeName } =
       index === 'by-key' ? { partition: [], range: undefined } : indexOf(entity, index);
     const from = cursor === undefined ? undefined : toPosition(cursor);
     const direction = descending ? -1 : 1;
     const seen = [...shelfOf(entity)].flatMap(([key, versions]) => {
       const value = toRecord(toCopy(versions.findLast(({ seenFrom }) => seenFrom <= clock.now())));
-      if (value === undefined || key <= after) return [];
+      if (value === undefined || key <= after || !key.startsWith(prefix)) return [];
       const span = rangeName === undefined ? key : value[rangeName];
       const partOfIt = names.every((name, n) => value[name] === partition[n]);
       return partOfIt && isSpan(span) && isWithin(span, range) ? [{ key, value, span }] : [];

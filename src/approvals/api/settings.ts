@@ -4,6 +4,7 @@ import { toApprovalId } from '../../shared/brand';
 import { effectsOf } from '../core/approval';
 import type { Approval } from '../core/model';
 import type { Definitions } from '../definition/definitions';
+import { notAskedReason } from '../notify/settled';
 import { topicOf } from '../notify/topics';
 import type { ApprovalQueries } from '../store';
 import { effectText, topicText } from './views/words';
@@ -32,5 +33,13 @@ function describe(row: Notification, approval: Approval | undefined): Notificati
     topic: (topic && topicText(topic)) ?? (effect && effectText(effect)),
     subject: approval?.subject.kind === 'page' ? approval.subject.title : undefined,
     definitionName: approval?.definition.name,
+    on: approval?.subject ?? (row.subjectKey === '' ? undefined : { kind: 'work-item', id: row.subjectKey }),
+    reason: approval && exactReason(row, approval),
   };
+}
+
+/** Rows of earlier versions don't say that their reader was excluded. */
+function exactReason({ progress, step, recipient }: Notification, approval: Approval): string | undefined {
+  const isVague = progress.status === 'suppressed' && progress.reason === 'no-longer-asked';
+  return isVague && recipient !== undefined ? notAskedReason(approval, step, recipient) : undefined;
 }

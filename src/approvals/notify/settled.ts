@@ -5,7 +5,7 @@ import type { Result } from '../../shared/result';
 import type { Refusal } from '../core/command';
 import type { Approval } from '../core/model';
 import { type Seat, seatOf } from '../core/seat';
-import { isUndecided, readersOf, roundOf } from '../core/steps';
+import { exclusionReason, isUndecided, readersOf, roundOf } from '../core/steps';
 import { awaitsModerator } from '../core/vote';
 import { isAccessNoticeSettled } from './access-notices';
 import { topicOf } from './topics';
@@ -49,7 +49,14 @@ function settledForReader(approval: Approval, planned: Planned): string | undefi
 
   const seat = readerSeat(approval, recipient, index);
   if (seat.ok) return undefined;
-  return seat.error === 'already-decided' ? 'decided-before-sent' : 'no-longer-asked';
+  return seat.error === 'already-decided' ? 'decided-before-sent' : notAskedReason(approval, index, recipient);
+}
+
+/** Names the rule that excludes the person, if there is one. */
+export function notAskedReason(approval: Approval, index: number, person: PersonId): string {
+  const step = approval.steps[index];
+  const because = step && exclusionReason(approval, step, person);
+  return because === undefined ? 'no-longer-asked' : `excluded-${because}`;
 }
 
 /** Only notices that ask for an action can become unnecessary. */

@@ -9,6 +9,7 @@ import { readersOf, roundOf } from '../core/steps';
 import { accessNoticeFor } from './access-notices';
 import { isAwaited, settledReason } from './settled';
 import { messageOf, showsComments } from './texts';
+import { isStale } from './unsent';
 
 export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): Snapshot => ({
   record: approval.id,
@@ -21,6 +22,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
     return { readers: readersOf(step), round: roundOf(step), delivery };
   },
   settledReason: (planned) => settledReason(approval, planned),
+  isStale: (planned) => isStale(approval, planned),
   isAwaited: (planned) => isAwaited(approval, planned),
   accountsIn: (all) => accountsIn(approval, all),
   // New content and comments go only to readers who may still see the subject.

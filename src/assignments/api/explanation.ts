@@ -1,11 +1,26 @@
 import { phrase } from '../../delivery/templates/phrase';
+import type { Audit } from '../../ledger/audit';
 import type { AccountId } from '../../shared/brand';
-import type { AssignmentEvent, RankedCandidate } from '../assignment-schema';
+import { readOrThrow } from '../../shared/parse';
+import { type AssignmentEvent, assignmentEvent, type RankedCandidate } from '../assignment-schema';
 import type { Exclusion } from '../core/codes';
 import { WHY } from '../notify/words';
+import type { StoredAssignment } from '../store';
 import type { Explanation, Phrase } from './panel-contract';
 
 export type Resolved = Extract<AssignmentEvent, { type: 'assignment.resolved' }>;
+
+/** The latest choice. */
+export async function resolvedIn(
+  audit: Pick<Audit, 'read'>,
+  { id, state: { explainedAt }, owed }: StoredAssignment,
+): Promise<Resolved | undefined> {
+  if (explainedAt === undefined) return undefined;
+  const entry =
+    owed.find(({ sequence }) => sequence === explainedAt) ?? (await audit.read(id, [explainedAt])).get(explainedAt);
+  const event = entry && readOrThrow(assignmentEvent, entry.event, 'audit entry');
+  return event?.type === 'assignment.resolved' ? event : undefined;
+}
 
 /** Only the person, the lead and admins learn why someone is not available. */
 type Reader = { readonly id: AccountId; readonly isInCharge: boolean };

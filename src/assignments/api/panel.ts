@@ -7,9 +7,9 @@ import type { Profiles } from '../../people/profiles';
 import type { Ports } from '../../ports';
 import { type Answer, answered, refused, type Served } from '../../shared/answer';
 import { ACCOUNT_ID, type AccountId, toAccountId } from '../../shared/brand';
-import { parseOrThrow, readOrThrow } from '../../shared/parse';
+import { parseOrThrow } from '../../shared/parse';
 import { formatUtc } from '../../time/instant';
-import { type Assignment, assignmentEvent } from '../assignment-schema';
+import type { Assignment } from '../assignment-schema';
 import type { Assignments } from '../assignments';
 import { assignmentId, offerOf, spaceKeyOf, subjectOf } from '../core/assignment';
 import type { Actor, Command, Refusal } from '../core/command';
@@ -20,7 +20,7 @@ import type { Tables } from '../definition/tables';
 import { idOf, toItem } from '../jira/item';
 import { poolNameOf, refusalText } from '../notify/words';
 import type { AssignmentQueries, StoredAssignment } from '../store';
-import type { Resolved } from './explanation';
+import { resolvedIn } from './explanation';
 import type { AssignmentsApi, AssignmentView, OfferView } from './panel-contract';
 import { toView } from './panel-view';
 
@@ -84,16 +84,8 @@ export function createPanelApi(deps: Deps): Served<AssignmentsApi, Viewer> {
     return { ...next, closed: next.item.progress === 'closed' ? { at } : undefined };
   }
 
-  async function resolvedIn({ id, state: { explainedAt }, owed }: StoredAssignment): Promise<Resolved | undefined> {
-    if (explainedAt === undefined) return undefined;
-    const entry =
-      owed.find(({ sequence }) => sequence === explainedAt) ?? (await audit.read(id, [explainedAt])).get(explainedAt);
-    const event = entry && readOrThrow(assignmentEvent, entry.event, 'audit entry');
-    return event?.type === 'assignment.resolved' ? event : undefined;
-  }
-
   const viewOf = async ({ state, stored, actor }: Visible): Promise<AssignmentView> =>
-    toView(state, { actor, at: clock.now(), resolved: stored && (await resolvedIn(stored)) });
+    toView(state, { actor, at: clock.now(), resolved: stored && (await resolvedIn(audit, stored)) });
 
   async function explain(refusal: Refusal, state: Assignment, reader: AccountId): Promise<Answer<never>> {
     const phrase = refusalText(refusal, state, reader);

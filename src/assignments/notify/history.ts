@@ -26,7 +26,9 @@ export async function describeWorkRows(
   return new Map(
     rows.flatMap(({ key, record, kind, topic = kind }): [string, NotificationAbout][] => {
       const label = LABELS[topic];
-      if (record.startsWith(ASSIGNMENT_PREFIX)) return [[key, { label }]];
+      if (record.startsWith(ASSIGNMENT_PREFIX)) {
+        return [[key, { label, on: { kind: 'work-item', id: record.slice(ASSIGNMENT_PREFIX.length) } }]];
+      }
       if (record.startsWith(BUNDLE_PREFIX)) return [[key, { label, subject: 'Several work items' }]];
       const subject = listed.find(({ id }) => summaryId(id) === record)?.name;
       return record.startsWith(SUMMARY_PREFIX) ? [[key, { label: 'Team summary', subject }]] : [];

@@ -49,11 +49,21 @@ export type Progress =
   /** Still owed: by its first route, or by the next one once `fallback` says why the first is closed. */
   | { readonly status: 'pending'; readonly fallback?: Reason }
   | { readonly status: 'sent' | 'updated' }
-  | { readonly status: 'fallen-back' | 'dead'; readonly reason: Reason }
+  | { readonly status: 'fallen-back'; readonly reason: Reason }
+  | { readonly status: 'dead'; readonly reason: Reason; readonly fallback?: Reason }
   /** Keeps its `fallback`: if the notification is needed after all, it takes that route. */
   | { readonly status: 'suppressed'; readonly reason: Reason; readonly fallback?: Reason };
 
 export type Status = Progress['status'];
+export const STATUSES = ['pending', 'sent', 'updated', 'fallen-back', 'suppressed', 'dead'] as const satisfies Status[];
+
+/** The words of a message as it was sent. */
+export type Transcript = {
+  readonly text: readonly (string | { readonly person: string })[];
+  readonly isCut?: true;
+  /** Only if the record has no single subject: the keys of the work items that the message links to. */
+  readonly listed?: readonly string[];
+};
 
 /** One thing to tell one reader. The same plan always names the same rows. */
 export type Planned = {
@@ -72,6 +82,8 @@ export type Planned = {
 
 /** The topic of the request in Slack that a person without an account gets beside the email. */
 export const SLACK_COPY = 'slack-copy';
+/** The topic of a row that only says why a person got no request. */
+export const NOT_ASKED = 'not-asked';
 
 /** When an event happened, and in which invocation. */
 export type Cause = { readonly at: Instant; readonly correlation: string };
@@ -121,4 +133,9 @@ readonly rateLimits?: number;
   /** Of what the reader sees, if the engine gives one. */
   readonly digest?: string;
   readonly claim?: Claim<Doing>;
+  readonly sent?: Transcript & { readonly at: Instant; readonly attempts: number };
+  readonly updatedAt?: Instant;
+  /** A mail service may have accepted an attempt that was then repeated. */
+  readonly unanswered?: true;
+  readonly replayed?: { readonly at: Instant; readonly by: string };
 };

@@ -149,7 +149,7 @@ export function givenUp(row: Notification, reason: Reason, at: Instant, isAwaite
   if (claim?.doing === 'property') return notWritten(rest, reason, at);
   if (row.progress.status !== 'pending') return { ...rest, shown: row.wanted, attempts: 0, retryAt: 0 };
   const isDeadEnd = row.progress.fallback !== undefined || (row.lost !== undefined && !isAwaited);
-  if (isDeadEnd) return { ...rest, progress: { status: 'dead', reason } };
+  if (isDeadEnd) return { ...rest, progress: { ...row.progress, status: 'dead', reason } };
   if (row.kind === 'channel-request') return turnedDown(rest, reason, at);
   return row.recipient === undefined || isToExternal(row)
     ? { ...rest, progress: { status: 'dead', reason } }

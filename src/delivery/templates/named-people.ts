@@ -10,6 +10,7 @@ export async function withNamedPeople(directory: Pick<Directory, 'find'>, conten
   const missing = [...new Set(accountsNamed(partsIn(content)))].filter((id) => !people.has(id));
   if (missing.length === 0) return told;
   const found = await directory.find(missing, row.slack?.team);
+  told.onNamed?.(found);
   return {
     ...told,
     people: new Map([...people, ...(row.slack === undefined ? found : seenIn(row.slack.team, found))]),

@@ -1,0 +1,32 @@
+import type { Trail } from '../../settings/engine';
+import type { PersonId } from '../../shared/brand';
+import type { Approval, Step } from '../core/model';
+import { exclusionReason, readersOf } from '../core/steps';
+import { EXCLUDED } from '../core/words';
+
+const EXPLAINED = 5;
+
+/** For the notification history. `approvals` are those of one subject, oldest first. */
+export function approvalTrail(approvals: readonly Approval[], person: PersonId | undefined): Trail {
+  const newest = approvals.slice(-EXPLAINED).reverse();
+  return {
+    records: approvals.map(({ id }) => id),
+    notes: person === undefined ? [] : newest.flatMap((approval) => notesOn(approval, person)),
+  };
+}
+
+const notesOn = (approval: Approval, person: PersonId): readonly string[] =>
+  approval.steps.flatMap((step) => {
+    const why = whyNotAsked(approval, step, person);
+    return why === undefined ? [] : [`${approval.definition.name}, step “${step.name}”: ${why}`];
+  });
+
+function whyNotAsked(approval: Approval, step: Step, person: PersonId): string | undefined {
+  const because = exclusionReason(approval, step, person);
+  if (because !== undefined) return `This person ${EXCLUDED[because]}, so they can’t decide.`;
+  if (step.status === 'left-out') return 'The step was skipped, because its condition didn’t apply.';
+  if (!('openedAt' in step) || step.openedAt === undefined) {
+    return approval.status === 'pending' ? 'The step hasn’t started yet.' : 'The approval ended before this step.';
+  }
+  return readersOf(step).has(person) ? undefined : 'This person isn’t an approver or a delegate.';
+}

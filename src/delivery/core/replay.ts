@@ -1,0 +1,37 @@
+import { type AccountId, type Instant, isExternal } from '../../shared/brand';
+import type { Snapshot } from '../engine';
+import type { Kind, Notification } from './model';
+import { NOT_SEEN } from './progress';
+
+export type Obstacle = 'not-failed' | 'not-a-message' | 'arrived' | 'may-have-arrived' | 'outdated';
+
+/** The people of a failed channel request have rows of their own, and a late effect could undo a person's work. */
+const REPLAYABLE: readonly Kind[] = ['request', 'reminder', 'notice', 'channel-outcome', 'outcome-comment'];
+
+/** Why a row must not be sent again. Undefined only if its reader is known to have missed it, and still needs it. */
+export function obstacleTo(
+  row: Notification,
+  snapshot: Pick<Snapshot, 'settledReason' | 'isStale'> | undefined,
+): Obstacle | undefined {
+  const { progress } = row;
+  if (progress.status !== 'dead') return 'not-failed';
+  if (row.slack?.posted !== undefined || row.lost !== undefined) return 'arrived';
+  if (!REPLAYABLE.includes(row.kind)) return 'not-a-message';
+  if (row.unanswered || progress.reason === NOT_SEEN || progress.fallback === NOT_SEEN) return 'may-have-arrived';
+  if (progress.fallback === undefined && mayHideAnAttempt(row)) return 'may-have-arrived';
+  const isNeeded = snapshot !== undefined && snapshot.settledReason(row) === undefined && !snapshot.isStale?.(row);
+  return isNeeded ? undefined : 'outdated';
+}
+
+/** Earlier versions kept only the result of the last attempt. */
+const mayHideAnAttempt = ({ recipient, slack, attempts }: Notification): boolean =>
+  recipient !== undefined && !isExternal(recipient) && (slack !== undefined || attempts > 1);
+
+/** Starts over on the first route. */
+export const replayed = (row: Notification, by: AccountId, at: Instant): Notification => ({
+  ...row,
+  progress: { status: 'pending' },
+  attempts: 0,
+  retryAt: at,
+  replayed: { at, by },
+});

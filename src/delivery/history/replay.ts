@@ -1,0 +1,50 @@
+import type { Ports } from '../../ports';
+import type { AccountId } from '../../shared/brand';
+import { lazilyFor } from '../../shared/lazily';
+import { inParallel } from '../../shared/parallel';
+import type { Notification } from '../core/model';
+import { type Obstacle, obstacleTo, replayed } from '../core/replay';
+import { inTasks } from '../due';
+import type { Notifier } from '../engine';
+import type { NotificationStore } from '../store';
+
+type Deps = Pick<Ports, 'clock' | 'queue' | 'log'> & {
+  rows: Pick<NotificationStore, 'loadAll' | 'replace'>;
+  loadSnapshot: Notifier['snapshot'];
+};
+
+type Checked = { readonly row: Notification; readonly obstacle: Obstacle | undefined };
+
+export type Replay = {
+  /** Reads the rows by key, because the index that listed them lags. */
+  check(keys: readonly string[]): Promise<readonly Checked[]>;
+  /** Returns how many are on their way. */
+  send(keys: readonly string[], by: AccountId): Promise<number>;
+};
+
+const AT_ONCE = 8;
+
+/** Hands failed rows back to delivery. Of two replays only one can write a row, and the sweep makes up for a lost task. */
+export function createReplay({ clock, queue, log, rows, loadSnapshot }: Deps): Replay {
+  async function check(keys: readonly string[]): Promise<readonly Checked[]> {
+    const snapshotOf = lazilyFor(loadSnapshot);
+    return inParallel(AT_ONCE, await rows.loadAll([...new Set(keys)]), async (row) => ({
+      row,
+      obstacle: obstacleTo(row, row.progress.status === 'dead' ? await snapshotOf(row.record) : undefined),
+    }));
+  }
+
+  async function send(keys: readonly string[], by: AccountId): Promise<number> {
+    const missed = (await check(keys)).filter(({ obstacle }) => obstacle === undefined);
+    const written = await inParallel(AT_ONCE, missed, ({ row }) => rows.replace(replayed(row, by, clock.now())));
+    const owed = written.filter((row) => row !== undefined);
+    log.info('notifications-replayed', { notifications: owed.map(({ key }) => key) });
+    await queue.pushAll(
+      'delivery',
+      inTasks(owed).map((task) => ({ task })),
+    );
+    return owed.length;
+  }
+
+  return { check, send };
+}

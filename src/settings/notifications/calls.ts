@@ -1,0 +1,124 @@
+import * as z from 'zod/mini';
+import { NOT_ASKED, type Notification } from '../../delivery/core/model';
+import type { Obstacle } from '../../delivery/core/replay';
+import { recordOfToken } from '../../delivery/due';
+import type { Replay } from '../../delivery/history/replay';
+import type { Found, Search } from '../../delivery/history/search';
+import { type Answer, answered, refused, type Served } from '../../shared/answer';
+import { parseOrThrow } from '../../shared/parse';
+import { subjectRef } from '../../subjects/core/model';
+import type { ViewerNames } from '../../subjects/viewer-names';
+import type { Administrator } from '../administrator';
+import type { EngineHistory } from '../engine';
+import { toNotificationView, type Words } from '../notification-view';
+import type { CheckedRow, NotificationDetail, NotificationPage, NotificationRow, NotificationsApi } from './contract';
+import { type Filter, filterInput, narrowing } from './filter';
+
+type Parts = {
+  search: (search: Search) => Promise<Found>;
+  replay: Replay;
+  engine: EngineHistory;
+  names: ViewerNames;
+  words: Words;
+};
+
+const MAX_REPLAYED = 100;
+const key = z.string().check(z.refine((text) => recordOfToken(text) !== undefined, 'must name a notification'));
+const getInput = z.object({ key });
+const replayInput = z.object({ keys: z.array(key).check(z.maxLength(MAX_REPLAYED)) });
+
+const NO_SUBJECT = 'No work item or page that you can open matches this. Enter a key such as SHOP-1, or paste a link.';
+const HIDDEN = { 'work-item': 'A work item you can’t open', page: 'A page you can’t open' };
+const OBSTACLES: Record<Obstacle, string | undefined> = {
+  'not-failed': undefined,
+  'not-a-message': 'Only messages to people, thread replies, and comments can be resent.',
+  arrived: 'The message arrived, so Baton won’t resend it.',
+  'may-have-arrived': 'The message may have arrived, so Baton won’t resend it.',
+  outdated: 'The message is no longer needed.',
+};
+
+/** The notification history, within what Jira and Confluence show to the admin who asks. */
+export function createNotificationCalls(parts: Parts): Served<NotificationsApi, Administrator> {
+  const { search, replay, engine, names, words } = parts;
+
+  async function pageOf<Row>(
+    filter: Filter,
+    toRows: (found: readonly Notification[]) => Promise<readonly Row[]>,
+  ): Promise<Answer<NotificationPage<Row>>> {
+    const subject = filter.subject === undefined ? undefined : await names.find(filter.subject);
+    if (filter.subject !== undefined && subject === undefined) return refused(NO_SUBJECT, 'subject');
+    const { records, notes = [] } = (subject && (await engine.trailOf(subject, filter.person))) ?? {};
+    const narrow = narrowing(filter, engine.productOf);
+    const found = await search({ ...filter, records, narrow, isOldestFirst: filter.order === 'oldest' });
+    return answered({ ...found, rows: await toRows(found.rows), notes });
+  }
+
+  async function shown(rows: readonly Notification[]): Promise<readonly NotificationRow[]> {
+    const described = await engine.describe(rows);
+    const visible = await names.of([...described.values()].flatMap(({ on }) => on ?? []));
+    return rows.map((row) => {
+      const about = described.get(row.key);
+      const view = {
+        ...toNotificationView(row, words, about),
+        kind: row.topic === NOT_ASKED ? 'request' : row.kind,
+        attempts: row.attempts || (row.sent?.attempts ?? 0),
+      };
+      if (about?.on === undefined) return view;
+      const name = visible.get(subjectRef(about.on));
+      if (name === undefined) return { ...view, subject: HIDDEN[about.on.kind] };
+      return { ...view, subject: `${name.key} ${name.title}`.trim(), subjectFilter: name.key || name.id };
+    });
+  }
+
+  async function previewed(found: readonly Notification[]): Promise<readonly CheckedRow[]> {
+    const checked = await replay.check(found.map((row) => row.key));
+    const failed = checked.filter(({ obstacle }) => obstacle !== 'not-failed');
+    const obstacles = new Map(failed.map(({ row, obstacle }) => [row.key, obstacle && OBSTACLES[obstacle]]));
+    return (await shown(failed.map(({ row }) => row))).map((view) => ({ ...view, obstacle: obstacles.get(view.key) }));
+  }
+
+  async function detailOf(row: Notification, view: CheckedRow): Promise<NotificationDetail> {
+    const { sent, progress, updatedAt, replayed } = row;
+    const mayRead = sent?.listed === undefined ? view.subjectFilter !== undefined : await names.seesAll(sent.listed);
+    return {
+      ...view,
+      firstReason: progress.status === 'dead' && progress.fallback ? words.reason(progress.fallback) : undefined,
+      sent: sent && { at: sent.at, text: mayRead ? sent.text : undefined, isCut: sent.isCut },
+      retryAt: view.status === 'pending' && row.retryAt > 0 ? row.retryAt : undefined,
+      updatedAt,
+      replayed,
+    };
+  }
+
+  return {
+    'notifications/search': async (_caller, payload) => pageOf(parseOrThrow(filterInput, payload, 'filter'), shown),
+
+    'notifications/preview-replay': async (_caller, payload) =>
+      pageOf({ ...parseOrThrow(filterInput, payload, 'filter'), status: 'dead' }, previewed),
+
+    async 'notifications/get'(_caller, payload) {
+      const [checked] = await replay.check([parseOrThrow(getInput, payload, 'notification').key]);
+      const [view] = checked === undefined ? [] : await shown([checked.row]);
+      if (checked === undefined || view === undefined) return refused('This notification is no longer stored.');
+      const { row, obstacle } = checked;
+      return answered(await detailOf(row, { ...view, obstacle: obstacle && OBSTACLES[obstacle] }));
+    },
+
+    'notifications/replay': async ({ accountId }, payload) =>
+      answered({ queued: await replay.send(parseOrThrow(replayInput, payload, 'replay').keys, accountId) }),
+  };
+}
+
+/** For the plain list, which names work items only by key, and pages by title. */
+export const withoutHiddenTitles =
+  (describe: EngineHistory['describe'], names: ViewerNames): EngineHistory['describe'] =>
+  async (rows) => {
+    const described = [...(await describe(rows))];
+    const visible = await names.of(described.flatMap(([, { on }]) => (on?.kind === 'page' ? [on] : [])));
+    return new Map(
+      described.map(([row, about]) => {
+        const isHidden = about.on?.kind === 'page' && !visible.has(subjectRef(about.on));
+        return [row, isHidden ? { ...about, subject: HIDDEN.page } : about];
+      }),
+    );
+  };
