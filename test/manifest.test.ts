@@ -200,10 +200,10 @@ describe('manifest.yml', () => {
       .filter((path) => path.endsWith('.ts'))
       .map((path) => readFileSync(`src/${path}`, 'utf8'));
 
-    // An index belongs to the entity right before it, or else to the first one in its file.
+    // An index belongs to the entity right before it, or else to the first one in its file. All have `by-key`.
     const asked = sources.flatMap((source) => {
       const entity = /(?:entity: |ENTITY = )'(\w+)'/.exec(source)?.[1];
-      const indexes = [...source.matchAll(/(?:entity: '([\w-]+)',\s+index: )?'(by-[\w-]+)'/g)];
+      const indexes = [...source.matchAll(/(?:entity: '([\w-]+)',\s+index: )?'(by-(?!key')[\w-]+)'/g)];
       return entity === undefined ? [] : indexes.map(([, own = entity, index]) => `${own}/${index}`);
     });
 

@@ -203,11 +203,15 @@ describe('a failure', () => {
     expect(failed(row, { type: 'give-up', reason: 'not_allowed' }, AT)).toMatchObject({ progress });
   });
 
-  it('of the post and then of the email keeps the second reason', () => {
+  it('of the post and then of the email keeps both reasons', () => {
     const mailNext = givenUp(held('post'), 'channel_not_found', AT);
 
     expect(nextOf(mailNext, AT)).toEqual(act('email'));
-    expect(givenUp(mailNext, 'jira-404', AT).progress).toEqual({ status: 'dead', reason: 'jira-404' });
+    expect(givenUp(mailNext, 'jira-404', AT).progress).toEqual({
+      status: 'dead',
+      reason: 'jira-404',
+      fallback: 'channel_not_found',
+    });
   });
 
   describe('of an update', () => {

@@ -1,5 +1,6 @@
 import type { HistoryEntry } from '../../../../src/app/contract';
 import type { People } from '../people/people';
+import { csvOf } from '../ui/csv';
 
 export const peopleIn = ({ text }: Pick<HistoryEntry, 'text'>): readonly string[] =>
   text.flatMap((part) => (typeof part === 'string' ? [] : [part.person]));
@@ -15,10 +16,5 @@ export function toCsv(entries: readonly HistoryEntry[], people: Pick<People, 'na
     entry.remark ?? '',
     entry.correlation ?? '',
   ]);
-  return [['Time', 'What happened', 'Comment', 'Log id'], ...rows]
-    .map((row) => `${row.map(cell).join(',')}\r\n`)
-    .join('');
+  return csvOf([['Time', 'What happened', 'Comment', 'Log id'], ...rows]);
 }
-
-/** A spreadsheet would run a cell that begins like a formula. */
-const cell = (text: string): string => `"${text.replace(/^(?=[=+\-@\t\r])/, "'").replaceAll('"', '""')}"`;

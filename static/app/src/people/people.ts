@@ -11,9 +11,7 @@ const isFormer = (id: string): boolean => id.startsWith('former:');
 
 /** People as the product shows them to the viewer. The page never shows an account id. */
 export function usePeople(ids: readonly (string | undefined)[]): People {
-  const accounts = [...new Set(ids)]
-    .filter((id) => id !== undefined && !isExternal(id) && !isFormer(id))
-    .sort() as string[];
+  const accounts = accountsAmong(ids);
   const { data, isPlaceholderData } = useQuery({
     queryKey: ['people', accounts],
     queryFn: () => readPeople(accounts),
@@ -23,8 +21,20 @@ export function usePeople(ids: readonly (string | undefined)[]): People {
     refetchInterval: ({ state }) => (state.status === 'error' ? RETRY_MS : false),
     placeholderData: keepPreviousData,
   });
-  const known = new Map(data?.map((person) => [person.accountId, person]));
-  const unknown = data === undefined || isPlaceholderData ? '…' : 'Unknown person';
+  return toPeople(data ?? [], data === undefined || isPlaceholderData ? '…' : undefined);
+}
+
+/** For a file, which can't fill in names later. */
+export async function loadPeople(ids: readonly (string | undefined)[]): Promise<People> {
+  const accounts = accountsAmong(ids);
+  return toPeople(await load(['people', accounts], () => readPeople(accounts)));
+}
+
+const accountsAmong = (ids: readonly (string | undefined)[]): string[] =>
+  [...new Set(ids)].filter((id): id is string => id !== undefined && !isExternal(id) && !isFormer(id)).sort();
+
+function toPeople(people: readonly Person[], unknown = 'Unknown person'): People {
+  const known = new Map(people.map((person) => [person.accountId, person]));
   const accountName = (id: string): string => (isFormer(id) ? 'Former user' : (known.get(id)?.name ?? unknown));
   return {
     nameOf: (id) => (isExternal(id) ? addressOf(id) : accountName(id)),

@@ -22,7 +22,12 @@ const PAGES: readonly [Page, ...Page[]] = [
     load: async () => (await import('./templates/templates')).Templates,
   },
   { route: 'people', title: 'People', load: async () => (await import('./people/people')).People },
-  { route: 'history', title: 'History', load: async () => (await import('./history/notifications')).Notifications },
+  {
+    route: 'history',
+    title: 'History',
+    hasOwnHeading: true,
+    load: async () => (await import('./history/notifications')).Notifications,
+  },
   { route: 'automation', title: 'Automation', load: async () => (await import('./automation/automation')).Automation },
   { route: 'changes', title: 'Changes', load: async () => (await import('./changes/changes')).Changes },
   {

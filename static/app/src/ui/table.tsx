@@ -1,6 +1,6 @@
 import Button from '@atlaskit/button/new';
 import { type InfiniteData, type QueryKey, type UseInfiniteQueryResult, useInfiniteQuery } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import type { Answer } from '../../../../src/app/contract';
 import { Loaded, Refusal } from './feedback';
 import styles from './layout.module.css';
@@ -14,10 +14,16 @@ export type Column<T> = {
   cell: (row: T) => ReactNode;
 };
 
-type TableProps<T> = { rows: readonly T[]; keyOf: (row: T) => string | number; columns: readonly Column<T>[] };
+type TableProps<T> = {
+  rows: readonly T[];
+  keyOf: (row: T) => string | number;
+  columns: readonly Column<T>[];
+  /** Spans all columns under a row that is open. */
+  below?: (row: T) => ReactNode;
+};
 
 /** On a narrow page every row becomes a list of titles and values. */
-export const Table = <T,>({ rows, keyOf, columns }: TableProps<T>) => (
+export const Table = <T,>({ rows, keyOf, columns, below }: TableProps<T>) => (
   <table className={styles.table}>
     <thead>
       <tr>
@@ -30,17 +36,27 @@ export const Table = <T,>({ rows, keyOf, columns }: TableProps<T>) => (
     </thead>
     <tbody>
       {rows.map((row) => (
-        <tr key={keyOf(row)}>
-          {columns.map(({ title, short = title, cell }) => (
-            <td key={title} data-label={short}>
-              {cell(row)}
-            </td>
-          ))}
-        </tr>
+        <Fragment key={keyOf(row)}>
+          <tr>
+            {columns.map(({ title, short = title, cell }) => (
+              <td key={title} data-label={short}>
+                {cell(row)}
+              </td>
+            ))}
+          </tr>
+          <WideRow span={columns.length}>{below?.(row)}</WideRow>
+        </Fragment>
       ))}
     </tbody>
   </table>
 );
+
+const WideRow = ({ span, children }: { span: number; children: ReactNode }): ReactNode =>
+  children ? (
+    <tr>
+      <td colSpan={span}>{children}</td>
+    </tr>
+  ) : null;
 
 /** Loads the first page, and further ones on request. */
 export const usePages = <T extends { cursor?: string }>(

@@ -1,172 +1,104 @@
 import Button from '@atlaskit/button/new';
-import Lozenge, { type ThemeAppearance } from '@atlaskit/lozenge';
-import Modal, { ModalBody, ModalFooter, ModalHeader, ModalTitle, ModalTransition } from '@atlaskit/modal-dialog';
-import Select from '@atlaskit/select';
-import { useId, useState } from 'react';
-import type { NotificationStatus, NotificationView } from '../../../../../src/app/contract';
+import { useMutation } from '@tanstack/react-query';
+import type { ReactElement, ReactNode } from 'react';
+import type { NotificationFilter, NotificationPage } from '../../../../../src/app/contract';
 import { ask } from '../../api';
-import { History } from '../../approval/history';
-import { usePeople } from '../../people/people';
-import { Empty } from '../../ui/feedback';
-import styles from '../../ui/layout.module.css';
-import { PagedList, Table } from '../../ui/table';
-import { Instant } from '../../ui/time';
-
-type Status = { label: string; appearance: ThemeAppearance };
-
-/** In the order of the filter: problems come first. */
-const STATUSES: Record<NotificationStatus, Status> = {
-  dead: { label: 'Not delivered', appearance: 'removed' },
-  'fallen-back': { label: 'Fell back to e-mail', appearance: 'moved' },
-  suppressed: { label: 'Suppressed', appearance: 'default' },
-  pending: { label: 'Waiting', appearance: 'default' },
-  sending: { label: 'Sending', appearance: 'inprogress' },
-  sent: { label: 'Sent', appearance: 'success' },
-  updated: { label: 'Updated', appearance: 'success' },
-};
-
-type Filter = { value: NotificationStatus | undefined; label: string };
-
-const ALL: Filter = { value: undefined, label: 'Everything' };
-const FILTERS: readonly Filter[] = [
-  ALL,
-  ...(Object.keys(STATUSES) as NotificationStatus[])
-    // Sending lasts a moment and is never stored.
-    .filter((status) => status !== 'sending')
-    .map((status) => ({ value: status, label: STATUSES[status].label })),
-];
+import { useNavigation } from '../../frame/navigation';
+import { PageHeading } from '../../frame/page-heading';
+import { Empty, Loaded, Outcome } from '../../ui/feedback';
+import { Menu } from '../../ui/menu';
+import { usePages } from '../../ui/table';
+import { type Choices, choicesIn, routeTo, toFilter } from './address';
+import { saveCsv } from './export';
+import { Filters } from './filters';
+import styles from './history.module.css';
+import { MoreRows } from './more-rows';
+import { NotificationTable } from './notification-table';
+import { ResendFailed, refresh } from './replay';
 
 /** Every message that Baton owed someone, and what became of it. */
-export function Notifications() {
-  const [filter, setFilter] = useState(ALL);
-  const filterId = useId();
-  const status = filter.value;
+export function Notifications(): ReactElement {
+  const { below, goTo } = useNavigation();
+  const choices = choicesIn(below.join('/'));
+  const filter = toFilter(choices);
+  const change = (changed: Choices): void => goTo(routeTo({ ...choices, ...changed }));
+  const list = usePages(['notifications/search', filter], (cursor) =>
+    ask('notifications/search', { ...filter, cursor }),
+  );
+  const saving = useMutation({ mutationFn: saveCsv });
   return (
-    <PagedList
-      header={
-        <div className={styles.filter}>
-          <label className="label" htmlFor={filterId}>
-            Show
-          </label>
-          <Select<Filter>
-            inputId={filterId}
-            spacing="compact"
-            options={FILTERS}
-            value={filter}
-            onChange={(next) => setFilter(next ?? ALL)}
-          />
-        </div>
-      }
-      queryKey={['notifications/list', 'pages', status]}
-      load={(cursor) => ask('notifications/list', { status, cursor })}
-      what="the notification history"
-    >
-      {(pages) => <NotificationTable rows={pages.flatMap(({ rows }) => rows)} />}
-    </PagedList>
+    <>
+      <PageHeading title="History">
+        <span role="status">{saving.isPending ? 'Preparing the file…' : ''}</span>
+        <ResendFailed filter={filter} />
+        <Button isLoading={list.isRefetching} onClick={refresh}>
+          Refresh
+        </Button>
+        <Menu
+          name="the history"
+          items={[
+            !saving.isPending && { label: 'Save as CSV', choose: () => saving.mutate(filter) },
+            {
+              label: filter.technical ? 'Hide technical rows' : 'Show technical rows',
+              choose: () => change({ technical: filter.technical ? '' : 'yes' }),
+            },
+          ]}
+        />
+      </PageHeading>
+      <Outcome change={saving} what="Couldn’t save the file" />
+      <Filters choices={choices} change={change} />
+      <Loaded query={list} what="the notification history">
+        {({ pages }) => (
+          <>
+            <Results
+              key={routeTo(choices)}
+              pages={pages.flatMap((page) => (page.ok ? [page.value] : []))}
+              filter={filter}
+            />
+            <MoreRows list={list} order={filter.order} />
+          </>
+        )}
+      </Loaded>
+    </>
   );
 }
 
-function NotificationTable({ rows }: { rows: readonly NotificationView[] }) {
-  const people = usePeople(rows.map(({ recipient }) => recipient));
-  if (rows.length === 0) {
-    return (
-      <Empty title="Nothing here">Once an approval starts, every message Baton owes someone is listed here.</Empty>
-    );
+function Results({ pages, filter }: { pages: readonly NotificationPage[]; filter: NotificationFilter }): ReactNode {
+  const last = pages.at(-1);
+  if (last === undefined) return null;
+  // The pages of a work item follow its approvals, which can overlap in time.
+  const rows = pages
+    .flatMap((page) => page.rows)
+    .sort((one, other) => (one.createdAt - other.createdAt) * (filter.order === 'oldest' ? 1 : -1));
+  return (
+    <>
+      {last.notes.length === 0 ? null : (
+        <section className={`card ${styles.notes}`}>
+          <h2>Why this person wasn’t asked</h2>
+          {[...new Set(last.notes)].map((note) => (
+            <p key={note}>{note}</p>
+          ))}
+        </section>
+      )}
+      {rows.length === 0 ? (
+        <NoRows filter={filter} isFinished={last.cursor === undefined} />
+      ) : (
+        <NotificationTable rows={rows} opensUnsent={filter.person !== undefined} />
+      )}
+    </>
+  );
+}
+
+function NoRows({ filter, isFinished }: { filter: NotificationFilter; isFinished: boolean }): ReactElement {
+  if (!isFinished) return <Empty title="Nothing found so far">Continue the search, or change the filter.</Empty>;
+  if (!Object.values(filter).some(Boolean)) {
+    return <Empty title="No notifications yet">Messages about approvals and assignments will be listed here.</Empty>;
   }
   return (
-    <Table
-      rows={rows}
-      keyOf={({ key }) => key}
-      columns={[
-        { title: 'Time', cell: ({ createdAt }) => <Instant at={createdAt} /> },
-        { title: 'What', cell: (row) => <About row={row} /> },
-        { title: 'For', cell: (row) => (row.recipient === undefined ? placeOf(row) : people.nameOf(row.recipient)) },
-        { title: 'Way', cell: ({ surface }) => SURFACES[surface] },
-        { title: 'Status', cell: (row) => <Outcome row={row} /> },
-      ]}
-    />
+    <Empty title="No matching notifications">
+      {filter.person !== undefined && filter.subject === undefined
+        ? 'Enter a work item or page to see why this person wasn’t asked.'
+        : 'Remove a filter to see more.'}
+    </Empty>
   );
 }
-
-function About({ row: { kind, label, topic, subject, definitionName = '', approvalId } }: { row: NotificationView }) {
-  const name = [subject, definitionName].filter((part) => part !== '').join(' · ');
-  return (
-    <>
-      {label ?? KINDS[kind]}
-      {topic === undefined ? '' : `: ${topic}`} <span className="subtle">{name}</span>{' '}
-      {label === undefined ? <ApprovalHistory approvalId={approvalId} name={name} /> : null}
-    </>
-  );
-}
-
-function placeOf({ surface, channel }: NotificationView): string {
-  if (surface !== 'slack-channel') return 'The work item or page';
-  return channel === undefined ? 'No channel' : `#${channel}`;
-}
-
-function Outcome({ row: { surface, status, reason, attempts } }: { row: NotificationView }) {
-  // A channel message falls back to direct messages, not to email.
-  const isSentDirectly = surface === 'slack-channel' && status === 'fallen-back';
-  return (
-    <>
-      <Lozenge appearance={STATUSES[status].appearance}>
-        {isSentDirectly ? 'Told directly instead' : STATUSES[status].label}
-      </Lozenge>
-      {reason === undefined ? null : <p className={styles.note}>{reason}</p>}
-      {attempts > 1 ? <p className="subtle">{attempts} attempts</p> : null}
-    </>
-  );
-}
-
-/** Available for a deleted approval as well. */
-function ApprovalHistory({ approvalId, name }: { approvalId: string; name: string }) {
-  const [isOpen, setOpen] = useState(false);
-  const close = () => setOpen(false);
-  return (
-    <>
-      <Button
-        appearance="subtle"
-        spacing="compact"
-        aria-label={`History of the approval ${name}`}
-        onClick={() => setOpen(true)}
-      >
-        History
-      </Button>
-      <ModalTransition>
-        {isOpen ? (
-          <Modal onClose={close} width="large">
-            <ModalHeader hasCloseButton>
-              <ModalTitle>History of {name}</ModalTitle>
-            </ModalHeader>
-            <ModalBody>
-              <History approvalId={approvalId} />
-            </ModalBody>
-            <ModalFooter>
-              <Button onClick={close}>Close</Button>
-            </ModalFooter>
-          </Modal>
-        ) : null}
-      </ModalTransition>
-    </>
-  );
-}
-
-const KINDS: Record<NotificationView['kind'], string> = {
-  request: 'Request to approve',
-  'channel-request': 'Request in a channel',
-  'channel-outcome': 'Reply in a thread',
-  reminder: 'Reminder',
-  notice: 'Notice',
-  'outcome-comment': 'Comment with the outcome',
-  'state-property': 'State for searches',
-  effect: 'What follows',
-};
-
-const SURFACES: Record<NotificationView['surface'], string> = {
-  'slack-message': 'Slack message',
-  'slack-channel': 'Slack channel',
-  email: 'E-mail',
-  comment: 'Comment',
-  property: 'Property',
-  change: 'Change of the work item or page',
-};

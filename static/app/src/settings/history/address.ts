@@ -1,0 +1,36 @@
+import type { NotificationFilter } from '../../../../../src/app/contract';
+import { ORDERS, PRODUCTS, RESULTS, TYPES } from './words';
+
+/** The filter as the address holds it, such as `history/status=dead&from=2027-01-04`. Days are the viewer's own. */
+export type Choices = Partial<Record<keyof NotificationFilter, string>>;
+
+export const choicesIn = (segment = ''): Choices =>
+  Object.fromEntries([...new URLSearchParams(segment)].filter(([, value]) => value !== ''));
+
+export function routeTo(choices: Choices): string {
+  const chosen = Object.entries(choices).filter(([, value]) => Boolean(value));
+  return chosen.length === 0 ? 'history' : `history/${new URLSearchParams(chosen)}`;
+}
+
+/** Leaves out values that the page doesn't offer. */
+export const toFilter = (choices: Choices): NotificationFilter => ({
+  subject: choices.subject,
+  person: choices.person,
+  workspace: choices.workspace,
+  status: keyIn(RESULTS, choices.status),
+  type: keyIn(TYPES, choices.type),
+  product: keyIn(PRODUCTS, choices.product),
+  order: keyIn(ORDERS, choices.order),
+  technical: choices.technical !== undefined,
+  from: instantOf(choices.from, '00:00'),
+  to: instantOf(choices.to, '23:59:59.999'),
+});
+
+const keyIn = <Key extends string>(labels: Record<Key, string>, value: string | undefined): Key | undefined =>
+  (Object.keys(labels) as Key[]).find((key) => key === value);
+
+/** A year that is still being typed lies before 1970. */
+function instantOf(day: string | undefined, time: string): number | undefined {
+  const at = /^\d{4}-\d\d-\d\d$/.test(day ?? '') ? Date.parse(`${day}T${time}`) : -1;
+  return at >= 0 ? at : undefined;
+}

@@ -1,0 +1,40 @@
+import type { Answer, NotificationFilter, NotificationRow } from '../../../../../src/app/contract';
+import { ask, load } from '../../api';
+import { loadPeople } from '../../people/people';
+import { csvOf } from '../../ui/csv';
+import { saveFile } from '../../ui/save-file';
+import { readerOf, resultOf, subjectOf, typeOf, wayOf } from './words';
+
+/** Keeps an export from using up the store's reads per minute. */
+const MAX_REQUESTS = 50;
+
+/** Saves the rows within a filter, whether the page has loaded them or not. Says so if the file had to be cut. */
+export async function saveCsv(filter: NotificationFilter): Promise<Answer<undefined>> {
+  const rows: NotificationRow[] = [];
+  let cursor: string | undefined;
+  for (let requests = 0; requests === 0 || (cursor !== undefined && requests < MAX_REQUESTS); requests += 1) {
+    const query = { ...filter, cursor };
+    const page = await load(['notifications/export', query], () => ask('notifications/search', query));
+    if (!page.ok) return page;
+    rows.push(...page.value.rows);
+    cursor = page.value.cursor;
+  }
+  const { nameOf } = await loadPeople(rows.map(({ recipient }) => recipient));
+  const text = csvOf([
+    ['Time', 'About', 'Message', 'To', 'Way', 'Result', 'Reason', 'Attempts', 'ID'],
+    ...rows.map((row) => [
+      new Date(row.createdAt).toISOString(),
+      subjectOf(row),
+      typeOf(row),
+      readerOf(row, nameOf),
+      wayOf(row),
+      resultOf(row),
+      row.reason ?? '',
+      String(row.attempts),
+      row.key,
+    ]),
+  ]);
+  saveFile({ fileName: `notifications${cursor === undefined ? '' : '-partial'}.csv`, text, type: 'text/csv' });
+  if (cursor === undefined) return { ok: true, value: undefined };
+  return { ok: false, error: `The file has only the first ${rows.length} rows. Choose dates to save the rest.` };
+}

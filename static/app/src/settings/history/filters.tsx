@@ -1,0 +1,84 @@
+import { type ReactElement, useState } from 'react';
+import { useAnswer } from '../../api';
+import { usePeople } from '../../people/people';
+import { PersonField } from '../../people/people-picker';
+import { SelectField } from '../../ui/field';
+import { TextField } from '../../ui/text-field';
+import type { Choices } from './address';
+import styles from './history.module.css';
+import { ORDERS, PRODUCTS, RESULTS, TYPES } from './words';
+
+type Props = { choices: Choices; change: (changed: Choices) => void };
+type Named = Props & { name: keyof Choices; label: string };
+
+export function Filters(props: Props): ReactElement {
+  const { person, from, to, type, product, workspace, order } = props.choices;
+  const people = usePeople([person]);
+  const more = [from, to, type, product, workspace, order].filter(Boolean).length;
+  const [isExpanded, setExpanded] = useState(more > 0);
+  return (
+    <search className={styles.filters}>
+      <PersonField
+        label="Person"
+        hint=""
+        allowsAddresses
+        chosen={person === undefined ? undefined : { accountId: person, name: people.nameOf(person) }}
+        onChange={(chosen) => props.change({ person: chosen?.accountId })}
+      />
+      <Typed {...props} name="subject" label="Work item or page" type="search" />
+      <Choice {...props} name="status" label="Result" labels={{ '': 'Any result', ...RESULTS }} />
+      <button type="button" className="link" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+        Date, order, and more{more === 0 ? '' : ` (${more} set)`}
+      </button>
+      {isExpanded ? <MoreFilters {...props} /> : null}
+    </search>
+  );
+}
+
+function MoreFilters(props: Props): ReactElement {
+  const slack = useAnswer('slack/get').data;
+  const workspaces = Object.fromEntries(
+    (slack?.ok ? slack.value.connections : []).map((each) => [each.teamId, each.name]),
+  );
+  return (
+    <>
+      <Typed {...props} name="from" label="From" type="date" />
+      <Typed {...props} name="to" label="To" type="date" />
+      <Choice {...props} name="order" label="Order" labels={{ '': ORDERS.newest, oldest: ORDERS.oldest }} />
+      <Choice {...props} name="type" label="Type" labels={{ '': 'Any type', ...TYPES }} />
+      <Choice {...props} name="product" label="Product" labels={{ '': 'Any product', ...PRODUCTS }} />
+      <Choice {...props} name="workspace" label="Slack workspace" labels={{ '': 'Any workspace', ...workspaces }} />
+    </>
+  );
+}
+
+const Choice = ({ choices, change, name, label, labels }: Named & { labels: Record<string, string> }): ReactElement => (
+  <SelectField
+    label={label}
+    options={Object.entries(labels).map(([value, text]) => ({ value, label: text }))}
+    value={choices[name] ?? ''}
+    onChange={(value) => change({ [name]: value })}
+  />
+);
+
+/** A search applies with Enter or when the field is left; a date or an emptied field applies at once. */
+function Typed({ choices, change, name, label, type }: Named & { type: 'search' | 'date' }): ReactElement {
+  const applied = choices[name] ?? '';
+  const [{ text, basis }, setDraft] = useState({ text: applied, basis: applied });
+  if (basis !== applied) setDraft({ text: applied, basis: applied });
+  const apply = (value: string): void => (value.trim() === applied ? undefined : change({ [name]: value.trim() }));
+  return (
+    <TextField
+      label={label}
+      type={type}
+      placeholder={type === 'search' ? 'Key or link, then Enter' : undefined}
+      value={text}
+      onChange={(value) => {
+        setDraft({ text: value, basis });
+        if (value === '' || (type === 'date' && !value.startsWith('0'))) apply(value);
+      }}
+      onBlur={() => apply(text)}
+      onKeyDown={({ key }) => key === 'Enter' && apply(text)}
+    />
+  );
+}

@@ -1,0 +1,79 @@
+import { readFile } from 'node:fs/promises';
+import { expect, it } from 'vitest';
+import { whileRefused } from '../support/failed-messages';
+import { PEOPLE, RETURN_POLICY, type Story, step, storyOf } from '../support/story';
+import { addressOf, choose, pageForEach } from './page';
+
+const opened = pageForEach();
+
+/** Ben missed the request on SHOP-1, and Cleo is excluded on the page. Opening the history is the first click. */
+async function openHistory(filter = ''): Promise<Story> {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  await story.define('Launch', [step(['ben'])]);
+  await story.define('Policy', [step(['ben', 'cleo', 'dev'], { exclude: ['last-editor'] })]);
+  await whileRefused(story, () => story.start('Launch'));
+  await story.editPage(RETURN_POLICY.id, PEOPLE.cleo.accountId, { text: 'Sixty days.' });
+  await story.start('Policy', { place: RETURN_POLICY });
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/history${filter}`);
+  return story;
+}
+
+it('tells why a person got no message once they are chosen, and keeps them in the address', async () => {
+  const { page } = opened;
+  await openHistory();
+
+  await choose(page, 'Person', 'Cleo Dale');
+
+  await page.getByRole('region', { name: 'Details' }).waitFor();
+  await page.reload();
+  await page.getByRole('row', { name: /Cleo Dale.*Not sent.*edited the page last/ }).waitFor();
+  expect(await page.getByRole('row', { name: 'Ben Castle' }).count()).toBe(0);
+
+  await page.getByLabel('Work item or page').fill('SHOP-1');
+  await page.keyboard.press('Enter');
+  await page.getByText('This person isn’t an approver or a delegate.').waitFor();
+});
+
+it('shows what was sent with one more click', async () => {
+  const { page } = opened;
+  await openHistory();
+
+  await page
+    .getByRole('row', { name: /Return policy.*Ben Castle/ })
+    .getByRole('button')
+    .click();
+
+  await page
+    .getByRole('blockquote')
+    .getByText(/Approval requested.*@Ada Brook.*\[Approve\]/s)
+    .waitFor();
+});
+
+it('resends failed messages with two more clicks, after a preview', async () => {
+  const { page } = opened;
+  const story = await openHistory();
+
+  await page.getByRole('button', { name: 'Resend failed' }).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('row', { name: /Ben Castle.*SHOP-1.*Yes/ })
+    .waitFor();
+  expect(story.messages('ben')).toHaveLength(1);
+  await page.getByRole('button', { name: 'Resend 1 message' }).click();
+
+  await page.getByRole('row', { name: /SHOP-1.*Ben Castle.*Sent/ }).waitFor();
+  expect(story.messages('ben')).toHaveLength(2);
+});
+
+it('saves the rows of the filter as CSV', async () => {
+  const { page } = opened;
+  await openHistory('/status=dead&from=2020-01-01&type=unknown');
+
+  await page.getByRole('button', { name: 'More actions' }).click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('menuitem', { name: 'Save as CSV' }).click();
+
+  const [, ...rows] = (await readFile(await (await download).path(), 'utf8')).trim().split('\r\n');
+  expect(rows).toEqual([expect.stringMatching(/"SHOP-1 Release.*"Ben Castle","Email","Failed"/)]);
+});

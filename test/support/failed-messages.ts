@@ -1,0 +1,11 @@
+import type { Story } from './story';
+
+/** Slack and Jira's email both refuse what is sent during `work`, so it is certain not to have arrived. */
+export async function whileRefused({ sandbox }: Story, work: () => Promise<unknown>): Promise<void> {
+  sandbox.faults.add([
+    { at: 'slack:chat.postMessage', kind: 'slack-error', error: 'restricted_action', times: 99 },
+    { at: 'jira:POST /rest/api/3/issue/{id}/notify', kind: 'server-error', status: 403, times: 99 },
+  ]);
+  await work();
+  sandbox.faults.clear();
+}
