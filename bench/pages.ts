@@ -1,22 +1,22 @@
 import { createSandbox } from '../sandbox/sandbox';
-import { PEOPLE, type Story, storyOf } from '../test/support/story';
+import { accepted, PEOPLE, type Story, storyOf } from '../test/support/story';
 import { holds, type Section } from './budget';
 import { measured, type Usage } from './usage';
 
 const FEW = 100;
-const MANY = 20_000;
+const MANY = 100_000;
 const BATCH = 25;
 /** The store's limit of writes per minute. */
 const WRITES_A_MINUTE = 2_500;
 
-/** Copies of one real request, an hour apart. */
+/** Copies of one real request, an hour apart, in other approvals. */
 async function fill(story: Story, total: number): Promise<void> {
   const { sandbox } = story;
   const [template] = story.stored('notification').filter(({ value }) => value.recipient === PEOPLE.ben.accountId);
   if (template === undefined) throw new Error('nothing was sent to copy');
   const items = Array.from({ length: total - story.stored('notification').length }, (_, n) => ({
     entityName: 'notification',
-    key: `${template.key.slice(0, -6)}${n.toString(16).padStart(6, '0')}`,
+    key: template.key.replace(':', `${n}:`),
     value: { ...template.value, createdAt: sandbox.clock.now() - (n + 1) * 3_600_000 },
   }));
   for (let at = 0; at < items.length; at += BATCH) {
@@ -27,7 +27,7 @@ async function fill(story: Story, total: number): Promise<void> {
   }
 }
 
-type Pages = Record<'newest' | 'byStatus' | 'panel', Usage>;
+type Pages = Record<'newest' | 'byPerson' | 'bySubject' | 'byDate' | 'byStatus' | 'panel', Usage>;
 
 async function pagesAt(total: number): Promise<Pages> {
   const story = storyOf(await createSandbox({ log: () => {} }));
@@ -35,9 +35,14 @@ async function pagesAt(total: number): Promise<Pages> {
   await fill(story, total);
   const { sandbox } = story;
   const of = async (act: () => Promise<unknown>) => (await measured(sandbox, act)).usage;
+  const search = (filter: object): Promise<Usage> =>
+    of(async () => accepted(await story.admin('notifications/search', filter)));
   const pages = {
-    newest: await of(() => story.history()),
-    byStatus: await of(() => story.history('sent')),
+    newest: await search({}),
+    byPerson: await search({ person: PEOPLE.ben.accountId }),
+    bySubject: await search({ subject: 'SHOP-1' }),
+    byDate: await search({ to: sandbox.clock.now() - 86_400_000, order: 'oldest' }),
+    byStatus: await search({ status: 'sent' }),
     panel: await of(() => story.panel()),
   };
   await sandbox.close();
@@ -57,6 +62,9 @@ export async function countPages(): Promise<readonly Section[]> {
       lines: [
         line('history, newest first', 'newest'),
         line('history, by status', 'byStatus'),
+        line('history, by person', 'byPerson'),
+        line('history, by work item', 'bySubject'),
+        line('history, by date, oldest first', 'byDate'),
         line('panel of a work item', 'panel'),
       ],
     },

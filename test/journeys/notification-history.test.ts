@@ -69,7 +69,7 @@ describe('why a person got no message', () => {
 
   it.each([
     ['named', {}],
-    ['in a group', { asks: { type: 'group', group: { id: group?.id, name: group?.name } } }],
+    ['in a group', { asks: { type: 'group', groups: [{ id: group?.id, name: group?.name }] } }],
   ])('names the exclusion of an approver who is %s', async (_how, asks) => {
     const story = await withReview([step(['ben', 'cleo'], { exclude: ['last-editor'], ...asks })]);
     await story.editPage(RETURN_POLICY.id, cleo.accountId, { text: 'Sixty days.' });
@@ -130,7 +130,7 @@ describe('what was sent', () => {
   it('stores no name of a person whom only the text mentions', async () => {
     const story = await openWorkStory({ members: ['ben', 'dev'] });
     await story.report();
-    await story.answer('ben', 'reassign', { who: 'next', reason: 'Not my area' });
+    await story.answer('ben', 'reassign', { who: `person:${dev.accountId}`, reason: 'Not my area' });
 
     expect(story.mailsTo('dev').at(-1)?.text).toContain('Ben Castle');
     expect(JSON.stringify(story.stored('notification'))).not.toMatch(/Castle|Brook|Ellis/);
