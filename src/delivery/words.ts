@@ -25,6 +25,7 @@ const WORDS: Record<string, string> = {
   'decided-before-sent': 'The person had decided before this could be sent.',
   'asked-anew-before-sent': 'The person was asked anew before this could be sent.',
   'no-longer-asked': 'The person was no longer asked when this was to be sent.',
+  'quiet-hours': 'The message waits until this person’s quiet hours end.',
   'excluded-requester': 'This person is the requester, and the step excludes the requester.',
   'excluded-assignee': 'This person was the assignee, and the step excludes the assignee.',
   'excluded-reporter': 'This person was the reporter, and the step excludes the reporter.',

@@ -1,4 +1,4 @@
-import { readFile } from 'node:fs/promises';
+import { text } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
 import { whileRefused } from '../support/failed-messages';
 import { PEOPLE, RETURN_POLICY, type Story, step, storyOf } from '../support/story';
@@ -74,6 +74,6 @@ it('saves the rows of the filter as CSV', async () => {
   const download = page.waitForEvent('download');
   await page.getByRole('menuitem', { name: 'Save as CSV' }).click();
 
-  const [, ...rows] = (await readFile(await (await download).path(), 'utf8')).trim().split('\r\n');
+  const [, ...rows] = (await text(await (await download).createReadStream())).trim().split('\r\n');
   expect(rows).toEqual([expect.stringMatching(/"SHOP-1 Release.*"Ben Castle","Email","Failed"/)]);
 });

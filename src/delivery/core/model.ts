@@ -112,7 +112,7 @@ readonly rateLimits?: number;
   readonly attempts: number;
   /** When the next attempt is due, if one is owed. */
   readonly retryAt: Instant;
-  /** Why the mail service asked to wait until then. */
+  /** Why it waits until then. */
   readonly waitsFor?: Reason;
   readonly slack?: SlackMessage;
   /** It went to a Slack user who is not the reader, and still has to be taken back there. */

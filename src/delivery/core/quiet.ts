@@ -31,7 +31,7 @@ export function deferForQuietHours(row: Notification, until: Instant | undefined
   if (until === undefined || row.claim !== undefined || row.attempts > 0 || row.retryAt >= until) return row;
   const { progress } = row;
   const untold = progress.status === 'pending' && progress.fallback === undefined;
-  return untold && row.recipient !== undefined ? { ...row, retryAt: until } : row;
+  return untold && row.recipient !== undefined ? { ...row, retryAt: until, waitsFor: 'quiet-hours' } : row;
 }
 
 function minutesOf(time: string): number {

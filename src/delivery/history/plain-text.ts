@@ -28,8 +28,9 @@ function textOf(node: Readonly<Record<string, unknown>>, nameOf: NameOf): string
     case 'overflow':
       return `[${inner(' | ')}]`;
     case 'actions':
-    case 'context':
       return inner(' ');
+    case 'context':
+      return inner(' · ');
     case 'rich_text_section':
     case 'rich_text_quote':
     case 'paragraph':

@@ -11,6 +11,7 @@ import type { ViewerNames } from '../../subjects/viewer-names';
 import type { Administrator } from '../administrator';
 import type { EngineHistory } from '../engine';
 import { toNotificationView, type Words } from '../notification-view';
+import { adviceOn } from './advice';
 import type { CheckedRow, NotificationDetail, NotificationPage, NotificationRow, NotificationsApi } from './contract';
 import { type Filter, filterInput, narrowing } from './filter';
 
@@ -82,6 +83,7 @@ export function createNotificationCalls(parts: Parts): Served<NotificationsApi, 
     const mayRead = sent?.listed === undefined ? view.subjectFilter !== undefined : await names.seesAll(sent.listed);
     return {
       ...view,
+      advice: adviceOn(row),
       firstReason: progress.status === 'dead' && progress.fallback ? words.reason(progress.fallback) : undefined,
       sent: sent && { at: sent.at, text: mayRead ? sent.text : undefined, isCut: sent.isCut },
       retryAt: view.status === 'pending' && row.retryAt > 0 ? row.retryAt : undefined,

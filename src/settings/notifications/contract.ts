@@ -35,6 +35,7 @@ export type NotificationPage<Row = NotificationRow> = {
 export type CheckedRow = NotificationRow & { obstacle?: string };
 
 export type NotificationDetail = CheckedRow & {
+  advice?: string;
   /** Why Slack wasn't used before the email failed too. */
   firstReason?: string;
   /** `text` is missing if the viewer can't open all that it is about. */

@@ -22,9 +22,9 @@ export function Detail({ rowKey, showSubject }: Props): ReactElement {
       {(row) => (
         <section className={styles.detail} aria-label="Details">
           <div>
-            <h2>{row.sent === undefined ? 'Message' : 'What was sent'}</h2>
+            <h2>{row.sent === undefined ? 'What to do' : 'What was sent'}</h2>
             <SentText row={row} />
-            {row.obstacle === undefined ? null : <p>{row.obstacle}</p>}
+            <p>{[row.obstacle, row.advice].join(' ').trim()}</p>
             <div className="actions">
               {row.status === 'dead' && row.obstacle === undefined ? (
                 <Button appearance="primary" isLoading={replay.isPending} onClick={() => replay.mutate([row.key])}>
@@ -46,16 +46,18 @@ export function Detail({ rowKey, showSubject }: Props): ReactElement {
 }
 
 const WITHOUT_TEXT: Partial<Record<NotificationDetail['status'], string>> = {
-  suppressed: 'Baton stopped this message for the reason above.',
-  pending: 'Baton hasn’t sent this yet.',
-  sending: 'Baton is sending this now.',
+  suppressed: 'Nothing. Baton left this message out on purpose.',
+  pending: 'Nothing. Baton will send this message by itself.',
+  sending: 'Nothing. Baton is sending this message now.',
 };
 
-function SentText({ row: { sent, status, obstacle } }: Shown): ReactNode {
+function SentText({ row: { sent, status, obstacle, advice } }: Shown): ReactNode {
   const { nameOf } = usePeople(sent?.text?.map((part) => (typeof part === 'string' ? undefined : part.person)) ?? []);
   if (sent === undefined) {
     if (status === 'dead') return obstacle === undefined && <p>Nothing arrived. Fix the cause, then select Resend.</p>;
-    return <p>{WITHOUT_TEXT[status] ?? 'Baton kept no text for this notification.'}</p>;
+    return (
+      advice === undefined && <p>{WITHOUT_TEXT[status] ?? 'Nothing. It was delivered, but Baton kept no text.'}</p>
+    );
   }
   if (sent.text === undefined) return <p>The text is hidden, because you can’t open everything it’s about.</p>;
   return (

@@ -1,0 +1,25 @@
+import type { Notification, Reason } from '../../delivery/core/model';
+
+const LINK = 'Link this person to their Slack user under People.';
+const ASK = 'Ask the reader whether it arrived. They also find open requests in Jira, under My approvals.';
+
+/** For reasons whose own words name no remedy. */
+const ADVICE: Readonly<Record<Reason, string>> = {
+  'no-email': LINK,
+  'no-slack-user': LINK,
+  'slack-deactivated': LINK,
+  'slack-bot': LINK,
+  'slack-email-unconfirmed': LINK,
+  'reader-without-access': 'Give this person access to the work item, or choose someone else.',
+  'answer-not-seen': ASK,
+  'too-many-attempts': 'Check Slack and the mail service under Health.',
+  'told-in-channel': 'Select Related messages to see the message in the channel.',
+};
+
+/** What an admin can do about a notification that didn't arrive as usual. */
+export function adviceOn({ progress }: Notification): string | undefined {
+  if (!('reason' in progress)) return undefined;
+  return progress.reason.startsWith('excluded-')
+    ? 'If the step needs another approver, add one on the work item or page. Exclusions are set under Approvals.'
+    : ADVICE[progress.reason];
+}
