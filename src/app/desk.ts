@@ -1,4 +1,3 @@
-import type { DeliveryHealth } from './delivery-health';
 import { createAdminApi } from '../approvals/api/admin';
 import { createUserApi } from '../approvals/api/api';
 import { createChoices } from '../approvals/api/choices';
@@ -42,6 +41,7 @@ import type { SlackSettingsApi } from '../slack/setup/settings-api';
 import { remedyFor } from '../slack/web-api/remedies';
 import type { Subject } from '../subjects/core/model';
 import type { AdminApi, UserApi } from './contract';
+import type { DeliveryHealth } from './delivery-health';
 import type { Engine } from './engine';
 import { createNotificationHistory } from './notification-history';
 import type { OnCall } from './on-call';
@@ -62,7 +62,7 @@ type Parts = {
   rows: NotificationStore;
   loadSnapshot: Notifier['snapshot'];
   mail: MailApi;
-deliveryHealth: DeliveryHealth;
+  deliveryHealth: DeliveryHealth;
   mailSettings: MailSettingsStore;
   ownSettings: OwnSettings;
   inboxOf: InboxOf;

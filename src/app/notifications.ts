@@ -1,5 +1,3 @@
-import { createOutages, type Outages } from '../health/outages';
-import { causedBy } from '../delivery/core/trace';
 import { createLinks, type LinkKey } from '../approvals/external/link';
 import { toAuditEntry } from '../approvals/history';
 import { type NumberedEvent, plan } from '../approvals/notify/plan';
@@ -12,6 +10,7 @@ import { SUMMARY_PREFIX } from '../assignments/notify/summary-id';
 import { assignmentButtons, bundleButtons } from '../assignments/slack/actions';
 import type { Jira } from '../atlassian/jira';
 import type { Site } from '../delivery/core/delivery';
+import { causedBy } from '../delivery/core/trace';
 import { createDelivery } from '../delivery/deliver';
 import type { Pauses } from '../delivery/deliver-batch';
 import type { Notifier } from '../delivery/engine';
@@ -20,6 +19,7 @@ import { createRedirect } from '../delivery/redirect';
 import { withSlackCopies } from '../delivery/slack-copies';
 import type { NotificationStore } from '../delivery/store';
 import { createEmailSurface, createLinkTo, createSlackSurface, createSubjectSurface } from '../delivery/surfaces';
+import { createOutages, type Outages } from '../health/outages';
 import { createRelay } from '../ledger/relay';
 import type { MailApi } from '../mail/mail-api';
 import type { Directory } from '../people/directory';
@@ -84,11 +84,15 @@ export function createNotifications(ports: Ports, parts: Parts) {
     return { mode: settings.delivery, workspaces };
   }
 
-const outages = createOutages(ports, 'slack');
-function watchedClientOf(connection: Connection): Pick<SlackClient, 'post' | 'update' | 'joinChannel'> {
-const { post, update, joinChannel } = clientOf(connection);
-return { joinChannel, post: (...given) => outages.watch(() => post(...given)), update: (...given) => outages.watch(() => update(...given)) };
-}
+  const outages = createOutages(ports, 'slack');
+  function watchedClientOf(connection: Connection): Pick<SlackClient, 'post' | 'update' | 'joinChannel'> {
+    const { post, update, joinChannel } = clientOf(connection);
+    return {
+      joinChannel,
+      post: (...given) => outages.watch(() => post(...given)),
+      update: (...given) => outages.watch(() => update(...given)),
+    };
+  }
 
   const loadSnapshot: Notifier['snapshot'] = async (record) => engineOf(notifiers, record)?.notifier.snapshot(record);
   const delivery = createDelivery({
@@ -103,7 +107,11 @@ return { joinChannel, post: (...given) => outages.watch(() => post(...given)), u
     linkTo: createLinkTo({ connections, clientOf }),
     membersIn: createMembership({ connections, clientOf }),
     surfaces: {
-      ...createSlackSurface({ connections, clientOf: watchedClientOf, behavior: async () => (await connections.all()).settings }),
+      ...createSlackSurface({
+        connections,
+        clientOf: watchedClientOf,
+        behavior: async () => (await connections.all()).settings,
+      }),
       email: createEmailSurface({ jira, mail, subjects }),
       ...createSubjectSurface(subjects),
     },
@@ -182,9 +190,9 @@ function pausesOf(pacing: Pacing, outages: Outages): Pauses {
   return {
     refs: (teams) => [...pacing.refs(callsIn(teams)), outages.ref],
     learn(teams, values) {
-pacing.learn(callsIn(teams), values);
-outages.learn(values);
-},
+      pacing.learn(callsIn(teams), values);
+      outages.learn(values);
+    },
     until: (team, doing) => pacing.pausedUntil({ method: METHODS[doing], team }),
   };
 }

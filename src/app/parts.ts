@@ -91,10 +91,10 @@ export function createParts(ports: Ports, given: Given) {
     const ways = { connections, plainClientOf, clientOf, find, jira, mail };
     return createSlackHealth(ports, { ...ways, definitions, pools, profiles, rows });
   });
-const deliveryHealth = onDemand(async () => {
-const { createDeliveryHealth } = await import('./delivery-health');
-return createDeliveryHealth(ports, { connections, clientOf, find, jira, mail, contacts: health.contacts });
-});
+  const deliveryHealth = onDemand(async () => {
+    const { createDeliveryHealth } = await import('./delivery-health');
+    return createDeliveryHealth(ports, { connections, clientOf, find, jira, mail, contacts: health.contacts });
+  });
   const linkKey = onDemand(async () => (await import('../approvals/external/link')).createLinkKey(ports));
 
   const notifications = lazily(async () => {
@@ -128,7 +128,7 @@ return createDeliveryHealth(ports, { connections, clientOf, find, jira, mail, co
       mail,
       loadSnapshot: async (record) => (await notifications()).loadSnapshot(record),
       mailSettings,
-deliveryHealth,
+      deliveryHealth,
       ownSettings,
       inboxOf,
       onCall,
@@ -142,7 +142,17 @@ deliveryHealth,
   const personalData = onDemand(async () => (await import('./privacy')).createPrivacy(ports, connections));
   const tasks = lazily(async () => {
     const { createTasks } = await import('./tasks');
-    return createTasks({ ports, engine, routing, onCall, notifications, bridge: given.slack, digests, personalData, deliveryHealth });
+    return createTasks({
+      ports,
+      engine,
+      routing,
+      onCall,
+      notifications,
+      bridge: given.slack,
+      digests,
+      personalData,
+      deliveryHealth,
+    });
   });
 
   return {

@@ -15,7 +15,7 @@ export type Snapshot = {
   /** Grows with every event of the record. */
   readonly sequence: number;
   /** Set while events are relayed. */
-readonly cause?: Cause;
+  readonly cause?: Cause;
   /** Missing if the record is about no single work item or page. */
   readonly subject?: Subject;
   /** The people of a step; undefined for a step that does not exist. */

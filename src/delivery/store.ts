@@ -49,9 +49,9 @@ const data = z.object({
   isKept: z.optional(z.literal(true)),
   directly: z.optional(reason),
   hidden: z.optional(z.literal(true)),
-cause: z.optional(z.object({ at: z.number(), correlation: z.string() })),
-retries: z.optional(z.number()),
-rateLimits: z.optional(z.number()),
+  cause: z.optional(z.object({ at: z.number(), correlation: z.string() })),
+  retries: z.optional(z.number()),
+  rateLimits: z.optional(z.number()),
   asks: z.boolean(),
   progress: z.discriminatedUnion('status', [
     z.object({ status: z.literal('pending'), fallback: z.optional(reason) }),

@@ -162,8 +162,8 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'templates/history': true,
   'templates/export': true,
   'templates/import': true,
-'health/services': true,
-'health/figures': true,
+  'health/services': true,
+  'health/figures': true,
   'retention/get': true,
   'retention/save': true,
 };

@@ -103,10 +103,10 @@ export type Notification = Planned & {
   /** Whether the reader can still answer: then it is in their inbox. */
   readonly asks: boolean;
   readonly createdAt: Instant;
-readonly cause?: Cause;
-/** Over the row's whole life. */
-readonly retries?: number;
-readonly rateLimits?: number;
+  readonly cause?: Cause;
+  /** Over the row's whole life. */
+  readonly retries?: number;
+  readonly rateLimits?: number;
   readonly progress: Progress;
   /** Attempts since the last success or change of route. */
   readonly attempts: number;
