@@ -15,6 +15,7 @@ const faultKind = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('conflict') }),
   z.object({ kind: z.literal('duplicate') }),
   z.object({ kind: z.literal('reorder') }),
+  z.object({ kind: z.literal('lost') }),
   z.object({ kind: z.literal('delay'), delayMs: z.number().min(0) }),
   z.object({ kind: z.literal('death'), atCall: z.number().int().min(1), effect }),
 ]);

@@ -2,7 +2,7 @@
  * Faults to inject. `at` names the call to fail; a trailing `*` matches any suffix
  *   `slack:chat.postMessage`, `slack:response_url`, `jira:POST /rest/api/3/issue/{id}/comment`, `confluence:*`,
  *   `kvs:get`, `kvs:set`, `kvs:transaction`, `kvs:entity/set`, …, `queue:push`, `privacy:report`,
- *   `queue:deliver:<queue key>` (duplicate, reorder, delay), `event:<eventType>` (duplicate, reorder, delay),
+ *   `queue:deliver:<queue key>` and `event:<eventType>` (duplicate, reorder, delay, lost),
  *   `slack-event:<event type>` (duplicate, reorder, delay), `function:<function key>` (death).
  */
 export type Fault = {
@@ -24,6 +24,7 @@ export type FaultKind =
   | { kind: 'conflict' }
   | { kind: 'duplicate' }
   | { kind: 'reorder' }
+  | { kind: 'lost' }
   | { kind: 'delay'; delayMs: number }
   /** The process dies at its n-th call to the host, `before` or `after` that call takes effect. */
   | { kind: 'death'; atCall: number; effect: 'before' | 'after' };

@@ -188,12 +188,14 @@ function countsByModule(rows: readonly Row[]) {
   return counts;
 }
 
-/** Applies an injected fault to a delivery: duplicated, delayed, or moved to the end of the queue. */
+/** Applies an injected fault to a delivery: duplicated, delayed, lost, or moved to the end of the queue. */
 export function applyFault(faults: Faults, at: string, delivery: NewDelivery): NewDelivery[] {
-  const fault = faults.take(at, ['duplicate', 'reorder', 'delay']);
+  const fault = faults.take(at, ['duplicate', 'reorder', 'delay', 'lost']);
   switch (fault?.kind) {
     case 'duplicate':
       return [delivery, { ...delivery, duplicate: true }];
+    case 'lost':
+      return [];
     case 'reorder':
       return [{ ...delivery, last: true }];
     case 'delay':

@@ -30,7 +30,7 @@ export type SentClick = { readonly click: Click } & Attempt<number>;
 
 type Payload = {
   user: { id: string; team_id?: string };
-  actions: [{ value: string }];
+  actions: [{ value: string; action_ts: string }];
 };
 type Spoil = (payload: Payload) => void;
 
@@ -54,6 +54,15 @@ export function spoilt(stage: Stage, click: Click, kind: Kind, spoil: Spoil): Cl
   spoil(payload);
   const body = new URLSearchParams({ payload: JSON.stringify(payload) }).toString();
   return toClick(kind, { ...click, request: sign(click.request, body, stage.sandbox.signingSecret) });
+}
+
+/** A new click on the same button, which the message may have lost by now. */
+export function madeAgain(stage: Stage, click: Click): Click {
+  const madeAt = stage.now();
+  const headers = { ...click.request.headers, 'X-Slack-Request-Timestamp': String(Math.floor(madeAt / 1_000)) };
+  return spoilt(stage, { ...click, madeAt, request: { ...click.request, headers } }, 'genuine', ({ actions }) => {
+    actions[0].action_ts = (madeAt / 1_000).toFixed(6);
+  });
 }
 
 export function unsigned(click: Click): Click {

@@ -2,6 +2,7 @@ import type { Click, SentClick } from './clicking';
 import type { LinkUse } from './outsiders';
 import { type Asked, approvalsIn } from './panel';
 import type { Plan } from './plan';
+import type { RoutingLog } from './routing/log';
 import type { ScriptCall } from './scripts';
 import type { ApiAccess } from './settings';
 import type { Consent, SlackDeed } from './slack-log';
@@ -21,6 +22,7 @@ export type Day = {
   readonly forms: { readonly handle: string; readonly sentAt: number }[];
   readonly links: LinkUse[];
   readonly world: WorldLog;
+  readonly routing: RoutingLog;
   readonly api: ApiAccess;
   readonly calls: ScriptCall[];
   readonly slackDeeds: SlackDeed[];

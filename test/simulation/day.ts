@@ -1,4 +1,5 @@
 import * as access from './actions/access';
+import type { Action } from './actions/action';
 import * as channels from './actions/channels';
 import * as delegations from './actions/delegations';
 import * as outsiders from './actions/outsiders';
@@ -12,6 +13,11 @@ import { PEOPLE } from './cast';
 import type { Day } from './day-log';
 import { startPlan } from './panel';
 import { asksCrowd, usesChannels } from './plans';
+import * as answers from './routing/actions/answers';
+import * as tickets from './routing/actions/jira';
+import * as teams from './routing/actions/teams';
+import { createRoutingLog } from './routing/log';
+import { prepareRouting } from './routing/settings';
 import { prepareSite } from './settings';
 import { connectOther } from './slack-connect';
 import type { Stage } from './stage';
@@ -21,6 +27,14 @@ const ACTIONS = [access, panel, delegations, outsiders, products, scripts, slack
   Object.values(each),
 );
 const IN_CHANNELS = [...ACTIONS, ...Object.values(channels)];
+/** Routing takes several tasks for each step, and forms for most answers. */
+const OF_ROUTING = [
+  ...[answers, tickets, teams].flatMap((each) => Object.values(each)),
+  { ...world.deliver, weight: 900 },
+  { ...slack.sendForm, weight: 25 },
+  world.shortWhile,
+  world.longWhile,
+];
 const SIDE_BY_SIDE = 4;
 const MAX_TURNS = 4_000;
 /** The chance that a held call is released before anything new starts. */
@@ -29,7 +43,10 @@ const GOES_ON = 0.8;
 const IN_TWO_WORKSPACES = 0.25;
 const TIGHT = 0.15;
 
-export async function playDay(stage: Stage, { mayRestart }: { mayRestart: boolean }): Promise<Day> {
+export async function playDay(
+  stage: Stage,
+  { mayRestart, routes }: { mayRestart: boolean; routes: boolean },
+): Promise<Day> {
   const day: Day = {
     stage,
     begunAt: stage.now(),
@@ -43,22 +60,25 @@ export async function playDay(stage: Stage, { mayRestart }: { mayRestart: boolea
     slackDeeds: [],
     consents: [],
     world: createWorldLog(PEOPLE),
+    routing: createRoutingLog(),
     mayRestart,
   };
   noteReaders(day.world, stage);
   if (stage.random.chance(IN_TWO_WORKSPACES)) await connectOther(day);
+  if (routes) await prepareRouting(day);
   if (stage.random.chance(TIGHT)) stage.sandbox.slack.configure({ rateShare: 0.1 });
   stage.scheduler.hold();
   for (const plan of stage.plans.filter(asksCrowd)) day.asked.push(await startPlan(day, plan));
-  await live(day, stage.random.int(20, 50));
+  const ofApprovals = usesChannels(stage.plans) ? IN_CHANNELS : ACTIONS;
+  if (routes) await live(day, [...ofApprovals, ...OF_ROUTING], stage.random.int(40, 70));
+  else await live(day, ofApprovals, stage.random.int(20, 50));
   await stage.calm();
   return day;
 }
 
-async function live(day: Day, actions: number): Promise<void> {
+async function live(day: Day, possible: readonly Action[], actions: number): Promise<void> {
   const { stage } = day;
   const { random, scheduler } = stage;
-  const possible = usesChannels(stage.plans) ? IN_CHANNELS : ACTIONS;
   let left = actions;
   for (let turn = 0; left > 0 && turn < MAX_TURNS; turn += 1) {
     const full = scheduler.underWay().length >= SIDE_BY_SIDE;

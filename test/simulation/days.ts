@@ -2,12 +2,13 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import type { StageOptions } from './stage';
 import { missingIn, type Tally } from './tally';
-import { judgeDay, type Verdict } from './verdict';
+import { type DayOptions, judgeDay, type Verdict } from './verdict';
 
 /** Each eighth day restarts the process on a database file. */
 const RESTART_EVERY = 8;
+/** Each seventh day also routes work items. */
+const ROUTES_EVERY = 7;
 const DEFAULT_DAYS = 120;
 /** On fewer days a kind of trouble may be missing by chance. */
 const ENOUGH_DAYS = 60;
@@ -48,8 +49,13 @@ export function testDays(shard: { readonly index: number; readonly of: number })
   });
 }
 
-export const playSeed = (seed: number, options: Omit<StageOptions, 'seed'> = {}): Promise<Verdict> =>
-  judgeDay({ seed, ...(seed % RESTART_EVERY === 0 ? { database: databaseFile() } : {}), ...options });
+export const playSeed = (seed: number, options: Partial<DayOptions> = {}): Promise<Verdict> =>
+  judgeDay({
+    seed,
+    routes: seed % ROUTES_EVERY === 0,
+    ...(seed % RESTART_EVERY === 0 ? { database: databaseFile() } : {}),
+    ...options,
+  });
 
 class BrokenPromise extends Error {
   override readonly name = 'BrokenPromise';

@@ -73,7 +73,7 @@ export const rewritten =
 
 /** Changes the answer to a call. */
 export const misread =
-  (where: RegExp, before: string, after: string): Tamper =>
+  (where: RegExp, before: string | RegExp, after: string): Tamper =>
   async (call) => {
     const answer = await call.send();
     if (!where.test(call.where)) return answer;

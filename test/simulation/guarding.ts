@@ -21,13 +21,13 @@ export type Defect = {
 const DAYS = 40;
 
 /** A simulation that passes every app proves nothing. */
-export const testDefects = (defects: readonly Defect[]): void =>
+export const testDefects = (defects: readonly Defect[], { routes } = { routes: false }): void =>
   it.for(defects)('catches an app that $name', async ({ from, sign, change }) => {
     const real: App = (await import('../support/handlers')).handlers;
     const app = { ...real, ...(typeof change === 'function' ? change(real) : tampered(real, change.calls)) };
     const broken: string[] = [];
     for (let seed = from; seed < from + DAYS && !sign.test(broken.join('\n')); seed += 1) {
-      broken.push(...(await playSeed(seed, { app })).broken);
+      broken.push(...(await playSeed(seed, { app, routes })).broken);
     }
 
     expect(broken.join('\n')).toMatch(sign);

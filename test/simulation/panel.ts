@@ -24,7 +24,7 @@ export const ask = (stage: Stage, question: Question): Promise<Asked> =>
     words: (told) => (told.ok ? 'done' : told.error.replace(/this id: .*/, 'this id')),
   });
 
-async function call({ sandbox }: Stage, { handle, where, functionKey, payload }: Question): Promise<Told> {
+export async function call({ sandbox }: Stage, { handle, where, functionKey, payload }: Question): Promise<Told> {
   const { module, extension } = surfaceOf(where);
   const asked = { module, functionKey, accountId: accountOf(handle), payload, context: { extension } };
   return answer.parse(await sandbox.invoke(asked));

@@ -14,7 +14,7 @@ export async function askSettings({ sandbox }: Stage, functionKey: string, paylo
   return answer.parse(await sandbox.invoke({ module: 'settings', functionKey, accountId: ADMIN, payload }));
 }
 
-async function accepted(stage: Stage, functionKey: string, payload: unknown = {}): Promise<unknown> {
+export async function accepted(stage: Stage, functionKey: string, payload: unknown = {}): Promise<unknown> {
   const told = await askSettings(stage, functionKey, payload);
   if (!told.ok) throw new Error(`${functionKey}: ${told.error} ${JSON.stringify(payload)}`);
   return told.value;

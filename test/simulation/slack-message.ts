@@ -36,10 +36,21 @@ export type Version = { readonly from: number; readonly text: string };
 const isOfApp = ({ ephemeralTo, botId }: SlackMessage) => ephemeralTo === undefined && botId !== undefined;
 const isInChannel = ({ channel }: Pick<SlackMessage, 'channel'>) => CHANNELS.some(({ id }) => id === channel);
 
+const ABOUT_WORK = /^(Work offered|Assigne[de] |Reassigned|Taken over|(Still|Not) assigned|[^:.]*\bon.call)/i;
+const isAboutWork = ({ history, text }: SlackMessage): boolean => ABOUT_WORK.test(history[0]?.text ?? text);
+
+/** The direct messages about approvals. */
 export const messagesIn = (sandbox: Sandbox): readonly SeenMessage[] =>
+  readAll(sandbox, (each) => !isInChannel(each) && !isAboutWork(each));
+
+/** The messages about assignments and shifts, also those in channels. */
+export const workMessagesIn = (sandbox: Sandbox): readonly SeenMessage[] => readAll(sandbox, isAboutWork);
+
+const readAll = (sandbox: Sandbox, isMeant: (message: SlackMessage) => boolean): readonly SeenMessage[] =>
   TEAMS.flatMap((team) => {
-    const messages = sandbox.slack.messages(team).filter((each) => isOfApp(each) && !isInChannel(each));
-    const owners = ownersOf(sandbox, team, new Set(messages.map(({ channel }) => channel)));
+    const messages = sandbox.slack.messages(team).filter((each) => isOfApp(each) && isMeant(each));
+    const direct = messages.filter((each) => !isInChannel(each));
+    const owners = ownersOf(sandbox, team, new Set(direct.map(({ channel }) => channel)));
     return messages.map((message) => read(message, owners.get(message.channel) ?? 'nobody'));
   });
 
@@ -51,7 +62,7 @@ export function inChannels(sandbox: Sandbox): {
   readonly requests: readonly SeenMessage[];
   readonly replies: readonly SeenReply[];
 } {
-  const all = sandbox.slack.messages(TEAM).filter((each) => isOfApp(each) && isInChannel(each));
+  const all = sandbox.slack.messages(TEAM).filter((each) => isOfApp(each) && isInChannel(each) && !isAboutWork(each));
   return {
     requests: all.filter(({ threadTs }) => threadTs === undefined).map((message) => read(message, 'nobody')),
     replies: all.filter(({ threadTs }) => threadTs !== undefined),

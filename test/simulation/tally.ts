@@ -1,4 +1,4 @@
-import { CHANNELS, OTHER_TEAM, PEOPLE } from './cast';
+import { CHANNELS, OTHER_TEAM, PAGES, PEOPLE } from './cast';
 import type { SentClick } from './clicking';
 import type { Day } from './day-log';
 import type { LinkUse } from './outsiders';
@@ -6,9 +6,11 @@ import { type Case, type Evidence, isGone } from './promises/evidence';
 import { refusedClicks } from './promises/refusals';
 import { isAutomatic } from './promises/starts';
 import { isPropertyOwed, type KeptEntry, type KeptRow } from './records';
+import type { WorkEvent, WorkEvidence } from './routing/evidence';
 import type { ScriptCall } from './scripts';
 import { isDone } from './slack-log';
 import type { Run } from './stage';
+import type { Timeline } from './world-log';
 
 type Kind = readonly [name: string, least: number, count: (evidence: Evidence) => number];
 
@@ -55,6 +57,63 @@ const KINDS: readonly Kind[] = [
   ['message whose posting was not confirmed', 6, ({ records }) => records.rows.filter(isUnconfirmed).length],
   ['time-out after the effect', 60, ({ day }) => faultsOn(day).filter((each) => each.endsWith('timeout after')).length],
   ['death of an invocation', 50, ({ day }) => day.stage.runs.filter(isDead).length],
+  [
+    'restricted page',
+    1,
+    ({ day }) => PAGES.filter(({ id }) => statesOf(day.world.limited.get(id)).includes(true)).length,
+  ],
+  [
+    'person who was reactivated',
+    1,
+    ({ day }) => [...day.world.active.values()].filter((each) => statesOf(each).lastIndexOf(true) > 0).length,
+  ],
+  ['changed group', 1, ({ day }) => day.world.members.filter((each) => statesOf(each).length > 1).length],
+  ['archived channel', 1, ({ day }) => day.world.shut.filter(({ isArchived }) => isArchived).length],
+  ['choice by round robin', 1, logged({ why: 'round-robin' })],
+  ['choice by load', 1, logged({ why: 'least-loaded' })],
+  ['choice of the person on call', 1, logged({ why: 'on-call' })],
+  ['offer', 1, logged({ outcome: 'offered' })],
+  ['assignment without an offer', 1, logged({ outcome: 'assigned' })],
+  ['suggestion', 1, logged({ outcome: 'suggested' })],
+  ['choice in shadow mode', 1, logged({ outcome: 'shadow' })],
+  ['work item that waits', 1, logged({ outcome: 'waiting' })],
+  ['accepted offer', 1, logged({ type: 'accepted' })],
+  ['declined offer', 1, logged({ because: 'declined' })],
+  ['offer that timed out', 1, logged({ because: 'timed-out' })],
+  ['escalation to the lead', 1, logged({ type: 'escalated' })],
+  ['hand-over', 1, logged({ cause: 'hand-over' })],
+  ['take-over', 1, logged({ how: 'taken-over' })],
+  ['choice by the lead', 1, logged({ how: 'chosen' })],
+  ['override in Jira', 1, logged({ type: 'overridden' })],
+  ['emptied assignee', 1, logged({ type: 'overridden', to: undefined })],
+  ['override that a rule takes back', 1, logged({ cause: 'take-back' })],
+  ['started work item', 1, logged({ type: 'started' })],
+  ['flagged work item', 1, logged({ type: 'blocked' })],
+  ['closed work item', 1, logged({ type: 'closed' })],
+  ['reopened work item', 1, logged({ cause: 'reopened' })],
+  ['moved work item', 1, logged({ cause: 'moved' })],
+  ['work of a person who lost access', 1, logged({ type: 'rejected', because: 'cannot-see' })],
+  ['offer to a person who went away', 1, logged({ because: 'away' })],
+  ['work of a person who left the pool', 1, logged({ because: 'left-pool' })],
+  ['work whose routing was turned off', 1, logged({ because: 'turned-off' })],
+  ['deleted work item', 1, ({ work }) => work.cases.filter(({ kept, shown }) => kept && !shown).length],
+  [
+    'lost event of a work item',
+    1,
+    ({ work }) => work.cases.flatMap(({ edits }) => edits).filter(({ isLost }) => isLost).length,
+  ],
+  [
+    'message that lists work items',
+    1,
+    ({ work }) => work.messages.filter(({ plan }) => /^\d+ work item/.test(plan)).length,
+  ],
+  [
+    'offer in a channel',
+    1,
+    ({ work, day }) => work.messages.filter(({ channel }) => day.world.inChannel.has(channel)).length,
+  ],
+  ['acceptance in Slack', 1, ({ day }) => day.routing.clicks.filter(isAccepted).length],
+  ['click on a stale button', 1, ({ work }) => work.day.routing.clicks.filter((sent) => isStale(sent, work)).length],
 ];
 
 /** Counted a month after the day. */
@@ -72,6 +131,21 @@ export const missingIn = (tallies: readonly Tally[], days: number): readonly str
     return times < Math.max(1, (least * days) / 100) ? [`${name}: ${times} on ${tallies.length} days`] : [];
   });
 
+/** Counts the audit entries of assignments that have these values. */
+function logged(values: Partial<WorkEvent>): Kind[2] {
+  const fits = (event: WorkEvent): boolean =>
+    Object.entries(values).every(([name, value]) => Reflect.get(event, name) === value);
+  return ({ work }) => work.cases.flatMap(({ events }) => events).filter(fits).length;
+}
+
+function isStale({ click: { on, action }, sentAt, answer }: SentClick, { messages }: WorkEvidence): boolean {
+  const versions = messages.find(({ channel, ts }) => channel === on.channel && ts === on.ts)?.versions();
+  return answer === 200 && versions?.findLast(({ from }) => from <= sentAt)?.text.includes(`"${action}"`) === false;
+}
+
+const isAccepted = ({ errand }: SentClick): boolean => errand.replies.some((text) => text.startsWith('You accepted'));
+const statesOf = <T>(timeline: Timeline<T> | undefined): readonly T[] =>
+  timeline?.between(0, Number.POSITIVE_INFINITY) ?? [];
 const approvalsBy = (by: ScriptCall['way'], { calls }: Day): readonly string[] =>
   calls.flatMap(({ way, answer }) => (way === by ? (answer?.approval ?? []) : []));
 const repetitionsIn = (ids: readonly string[]) => ids.length - new Set(ids).size;

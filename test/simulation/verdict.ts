@@ -19,6 +19,12 @@ import { startPromises } from './promises/starts';
 import { subjectPromises } from './promises/subjects';
 import { isDue, type Records, recordsIn } from './records';
 import { repeatably } from './repeatable';
+import { tellWork, type WorkEvidence } from './routing/evidence';
+import { jiraPromises, needsDailyCheck, recordPromises } from './routing/promises/agreement';
+import { choicePromises } from './routing/promises/choices';
+import { handPromises } from './routing/promises/hands';
+import { workMessagePromises } from './routing/promises/messages';
+import { workRecordsIn } from './routing/records';
 import type { SeenMessage } from './slack-message';
 import { openStage, type Stage, type StageOptions } from './stage';
 import { DELETED, type Tally, tallyOf } from './tally';
@@ -30,13 +36,15 @@ export type Verdict = {
   story(options: { whole: boolean }): string;
 };
 
+export type DayOptions = StageOptions & { readonly routes: boolean };
+
 /** Plays one day, lets the app come to rest, and checks every promise. */
-export const judgeDay = (options: StageOptions): Promise<Verdict> =>
+export const judgeDay = ({ routes, ...options }: DayOptions): Promise<Verdict> =>
   repeatably(options.seed, async () => {
     const stage = await openStage(options);
     const { story } = stage;
     try {
-      const { broken, tally } = await playAndHold(stage, options).catch(toCrash);
+      const { broken, tally } = await playAndHold(stage, { ...options, routes }).catch(toCrash);
       for (const each of broken) story.tell(`BROKEN ${each}`);
       return { seed: options.seed, broken, tally, story: story.text };
     } finally {
@@ -52,8 +60,8 @@ const toCrash = (error: unknown): Held => ({
 
 type Held = Pick<Verdict, 'broken' | 'tally'>;
 
-async function playAndHold(stage: Stage, { database }: StageOptions): Promise<Held> {
-  const day = await playDay(stage, { mayRestart: database !== undefined });
+async function playAndHold(stage: Stage, { database, routes }: DayOptions): Promise<Held> {
+  const day = await playDay(stage, { mayRestart: database !== undefined, routes });
   const calmAt = stage.now();
   const rest = await comeToRest(day);
   const minutes = Math.round((stage.now() - calmAt) / 60_000);
@@ -61,10 +69,16 @@ async function playAndHold(stage: Stage, { database }: StageOptions): Promise<He
   const late = minutes > LONGEST_REST_MINUTES ? [`rest: only after ${minutes} minutes of calm`] : [];
   const stuck = rest ? late : ['rest: something is still owed after hours of calm'];
   const before = gather(day);
+  // Hours later, most offers have timed out.
+  const early = workPromises(before.work, { isFinal: false });
   await clickUnknown(day, before);
   await comeToRest(day);
   await passSixHours(day);
+  if (day.routing.tickets.some((ticket) => needsDailyCheck(day, ticket))) await passDay(day);
   await comeToRest(day);
+  const { work } = gather(day);
+  const ofWork = new Set([...early, ...workPromises(work, { isFinal: true })]);
+  tellWork(work);
   day.stage.sandbox.clock.advance(INDEX_LAG_MS);
   const evidence = gather(day);
   tellLogs(stage, evidence);
@@ -73,6 +87,7 @@ async function playAndHold(stage: Stage, { database }: StageOptions): Promise<He
   );
   const broken = [
     ...stuck,
+    ...ofWork,
     ...auditPromises(evidence),
     ...startPromises(evidence),
     ...productPromises(evidence),
@@ -92,6 +107,14 @@ async function playAndHold(stage: Stage, { database }: StageOptions): Promise<He
   const month = await passRetention(day);
   return { broken: [...broken, ...month.broken], tally: new Map([...tally, [DELETED, month.deleted]]) };
 }
+
+const workPromises = (work: WorkEvidence, when: { isFinal: boolean }): string[] => [
+  ...choicePromises(work),
+  ...handPromises(work),
+  ...recordPromises(work),
+  ...jiraPromises(work, when),
+  ...workMessagePromises(work),
+];
 
 /** Adds plans, logs and rows to the story, to find out why a promise was broken. */
 function tellLogs({ story }: Stage, { cases }: Evidence): void {
@@ -117,12 +140,13 @@ const MAX_STEPS = 2_000;
 const HOURS_MS = 4 * 3_600_000;
 
 /** Lets time pass until the platform has delivered all and the app owes nothing. */
-async function comeToRest({ stage }: Day): Promise<boolean> {
+async function comeToRest({ stage, routing }: Day): Promise<boolean> {
   const { sandbox } = stage;
   const until = stage.now() + HOURS_MS;
   for (let n = 0; n < MAX_STEPS && stage.now() < until; n += 1) {
     const { waiting, nextDueAt = stage.now() + STEP_MS } = await sandbox.drain();
-    const owed = isOwing(recordsIn(sandbox));
+    const owed =
+      isOwing(recordsIn(sandbox)) || (routing.pools.length > 0 && workRecordsIn(sandbox).unfinished.length > 0);
     if (waiting === 0 && !owed) return true;
     const toNext = Math.max(1, nextDueAt - stage.now());
     sandbox.clock.advance(owed ? Math.min(STEP_MS, toNext) : toNext);
@@ -136,6 +160,12 @@ async function passSixHours({ stage: { sandbox } }: Day): Promise<void> {
     sandbox.clock.advance(70 * 60_000);
     await sandbox.drain();
   }
+}
+
+/** Lets the app compare its assignments with Jira, which it does once a day. */
+async function passDay(day: Day): Promise<void> {
+  await comeToRest(day);
+  day.stage.sandbox.clock.advance(24 * 3_600_000);
 }
 
 const isOwing = ({ approvals, rows }: Records) => approvals.some(({ owed }) => owed.length > 0) || rows.some(isDue);

@@ -80,6 +80,7 @@ export const faultText = (fault: FaultKind): string => {
       return fault.error;
     case 'conflict':
     case 'duplicate':
+    case 'lost':
     case 'reorder':
       return fault.kind;
   }

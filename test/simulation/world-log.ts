@@ -10,7 +10,7 @@ export type Timeline<T> = {
   between(from: number, to: number): T[];
 };
 
-function createTimeline<T>(first: T): Timeline<T> {
+export function createTimeline<T>(first: T): Timeline<T> {
   const all: Since<T>[] = [{ from: Number.NEGATIVE_INFINITY, value: first }];
   const before = (at: number) => all.filter(({ from }) => from <= at).length;
   return {
@@ -40,11 +40,11 @@ export type WorldLog = {
   readonly gone: Map<string, number>;
   readonly inChannel: ReadonlyMap<string, Timeline<People>>;
   /** Whether a subject is restricted. */
-  readonly limited: ReadonlyMap<string, Timeline<boolean>>;
+  readonly limited: Map<string, Timeline<boolean>>;
   /** Who may see a subject, until it is deleted; the app too. */
-  readonly readers: ReadonlyMap<string, Timeline<People>>;
+  readonly readers: Map<string, Timeline<People>>;
   /** When the app was removed from a channel, or the channel was archived. */
-  readonly shut: { readonly channel: string; readonly at: number }[];
+  readonly shut: { readonly channel: string; readonly at: number; readonly isArchived: boolean }[];
 };
 
 const byId = <T>(places: readonly Place[], first: () => T) =>
@@ -76,10 +76,9 @@ export const isOpenToApp = ({ readers, gone }: WorldLog, { id }: Pick<Place, 'id
 /** Records who may see each subject now, as its product says. */
 export function noteReaders({ readers, gone }: WorldLog, { sandbox, now }: Pick<Stage, 'sandbox' | 'now'>): void {
   const { jira, confluence } = sandbox;
-  for (const { id, key, kind } of [...ITEMS, ...PAGES]) {
-    const seen = kind === 'page' ? confluence.page(id)?.readers : jira.workItem(key)?.readers;
-    const timeline = readers.get(id);
-    if (gone.has(id) || seen === undefined || timeline === undefined) continue;
+  for (const [id, timeline] of readers) {
+    const seen = (confluence.page(id) ?? jira.workItem(id))?.readers;
+    if (gone.has(id) || seen === undefined) continue;
     const people = seen.map(handleOf);
     if (people.join() !== timeline.at(now()).join()) timeline.set(now(), people);
   }

@@ -5,7 +5,7 @@ import { ACCEPT, ANA, BERT, EVA, givenDesk, LEA } from './given-desk';
 
 const APP = APP_ACCOUNT.accountId;
 const ASSIGN = 'jira:PUT /rest/api/3/issue/{id}/assignee';
-const lost = (event: string) => ({ at: `event:avi:jira:${event}:issue`, kind: 'delay', delayMs: 1e10 }) as const;
+const lost = (event: string) => ({ at: `event:avi:jira:${event}:issue`, kind: 'lost' }) as const;
 
 describe('writing the assignee', () => {
   it('waits as long as Jira asks, and says so meanwhile', async () => {
@@ -205,7 +205,7 @@ describe('events', () => {
   it('ignores an event that a later one has overtaken', async () => {
     const desk = await givenDesk();
     const id = await desk.held();
-    desk.sandbox.faults.add([{ ...lost('updated'), delayMs: 60_000 }]);
+    desk.sandbox.faults.add([{ ...lost('updated'), kind: 'delay', delayMs: 60_000 }]);
     await desk.after(desk.jira.assign(id, EVA, EVA));
     await desk.after(desk.jira.assign(id, BERT, EVA));
 

@@ -58,7 +58,7 @@ export const throwOut: Action = {
   async run(day) {
     const { stage, world } = day;
     const { id, name } = pickChannel(day);
-    world.shut.push({ channel: id, at: stage.now() });
+    world.shut.push({ channel: id, at: stage.now(), isArchived: false });
     stage.sandbox.slack.leave({ team: TEAM, channel: id, user: BOT });
     stage.story.tell(`Baton is taken out of ${name}`);
   },
@@ -86,7 +86,7 @@ export const archive: Action = {
   async run(day) {
     const { stage, world } = day;
     const { id, name } = pickChannel(day);
-    world.shut.push({ channel: id, at: stage.now() });
+    world.shut.push({ channel: id, at: stage.now(), isArchived: true });
     stage.sandbox.slack.archive({ team: TEAM, channel: id, archived: true });
     stage.story.tell(`${name} is archived`);
   },

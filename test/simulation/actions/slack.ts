@@ -1,4 +1,5 @@
-import { CROWD, membersOf, slackOf, TEAMS } from '../cast';
+import { z } from 'zod';
+import { CROWD, membersOf, PEOPLE, slackOf, TEAMS } from '../cast';
 import { makeClick, send, spoilt, tampered, tooLarge, unsigned } from '../clicking';
 import type { Day } from '../day-log';
 import type { Random } from '../random';
@@ -116,10 +117,17 @@ const formsIn = ({ sandbox }: Day['stage']) =>
 
 type Shown = { readonly type: string; readonly block_id: string; readonly element?: unknown };
 
+const select = z.object({ options: z.array(z.object({ value: z.string() })) });
+/** The lists in the forms of routing. */
+const ABOUT_WORK = ['who', 'items', 'answer'];
+
 function valueFor({ type, block_id, element }: Shown, random: Random): [string, unknown][] {
   if (type !== 'input') return [];
   const kind = typeof element === 'object' && element !== null && 'type' in element ? element.type : '';
   if (kind === 'plain_text_input') return [[block_id, 'said in Slack']];
-  const option = String(random.int(0, 1));
+  if (kind === 'users_select') return random.chance(0.2) ? [[block_id, slackOf(random.pick(PEOPLE))]] : [];
+  const option = ABOUT_WORK.includes(block_id)
+    ? random.pick(select.parse(element).options).value
+    : String(random.int(0, 1));
   return [[block_id, kind === 'checkboxes' || kind === 'multi_static_select' ? [option] : option]];
 }

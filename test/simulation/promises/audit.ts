@@ -6,7 +6,7 @@ import { type Case, type Evidence, hasLostEvents, nameOf } from './evidence';
 /** The audit log is complete and explains the stored approval, and a confirmed decision is in it. */
 export function auditPromises(evidence: Evidence): string[] {
   const { day, cases, records } = evidence;
-  const ofApprovals = records.audit.filter(({ list }) => list === 'none');
+  const ofApprovals = records.audit.filter(({ list, record }) => list === 'none' && !record.startsWith('sch-'));
   const orphans = ofApprovals.filter(({ record }) => !cases.some(({ kept }) => kept.approval.id === record));
   return [
     ...orphans.map(({ record }) => `audit: an entry of ${record}, which does not exist`),

@@ -17,7 +17,7 @@ export function clickPromises({ day, cases }: Evidence): string[] {
   return [...answers, ...forged];
 }
 
-function statusPromise({ click, errand, sentAt, answer: status }: SentClick): string[] {
+export function statusPromise({ click, errand, sentAt, answer: status }: SentClick): string[] {
   if (status === undefined) return errand.mayDie ? [] : ['no answer came'];
   const due = dueStatus(click.kind, sentAt - Math.floor(click.madeAt / 1_000) * 1_000);
   if (status === due) return [];

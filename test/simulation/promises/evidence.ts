@@ -2,6 +2,7 @@ import type { Day } from '../day-log';
 import { type History, historyOf } from '../history';
 import type { Plan } from '../plan';
 import { type KeptApproval, type KeptEntry, type KeptRow, type Records, recordsIn } from '../records';
+import { gatherWork, type WorkEvidence } from '../routing/evidence';
 import { inChannels, messagesIn, type SeenMessage, type SeenReply } from '../slack-message';
 
 /** An approval as it is stored, with its audit log and the state that the log tells. */
@@ -19,6 +20,7 @@ export type Evidence = {
   readonly cases: readonly Case[];
   readonly messages: readonly SeenMessage[];
   readonly channels: { readonly requests: readonly SeenMessage[]; readonly replies: readonly SeenReply[] };
+  readonly work: WorkEvidence;
 };
 
 export function gather(day: Day): Evidence {
@@ -33,7 +35,7 @@ export function gather(day: Day): Evidence {
     return { plan, kept, entries, rows, history: historyOf(plan, entries) };
   });
   const messages = messagesIn(sandbox).map((seen) => (seen.isHidden ? named(seen, { cases, records }) : seen));
-  return { day, records, cases, messages, channels: inChannels(sandbox) };
+  return { day, records, cases, messages, channels: inChannels(sandbox), work: gatherWork(day, records) };
 }
 
 /** A message that hides its subject does not name its approval either. */
@@ -51,7 +53,7 @@ export const stepNameIn = ({ steps }: Plan, index: number): string =>
 
 type At = { readonly channel: string; readonly ts: string };
 
-export const rowAt = ({ records }: Pick<Evidence, 'records'>, at: At) =>
+export const rowAt = ({ records }: { readonly records: Pick<Records, 'rows'> }, at: At) =>
   records.rows.find((row) => [row.slack?.posted, ...row.lost].some((each) => isSame(each, at)));
 
 /** Slack did not let the app change the message, so another one replaces it. */

@@ -30,7 +30,7 @@ export function noticePromises(evidence: Evidence, shown: ReadonlySet<string>): 
 }
 
 function rowText({ kind, topic, approvalId, step, round, recipient = '' }: KeptRow, cases: readonly Case[]): string {
-  const plan = cases.find(({ kept }) => kept.approval.id === approvalId)?.plan.name;
+  const plan = cases.find(({ kept }) => kept.approval.id === approvalId)?.plan.name ?? approvalId;
   return `${kind} ${topic ?? ''} of ${plan} step ${step} round ${round} to ${handleOf(recipient)}`;
 }
 
@@ -189,7 +189,7 @@ function recipientPromises({ cases, messages, day }: Evidence): string[] {
   });
 }
 
-const isUnsure = ({ status, progress }: KeptRow) =>
+export const isUnsure = ({ status, progress }: KeptRow) =>
   status === 'dead' || /answer-not-seen|while-sending/.test(JSON.stringify(progress));
 
 function sawAll({ world, begunAt, stage }: Evidence['day'], plan: string, handle: string): boolean {
@@ -200,7 +200,7 @@ function sawAll({ world, begunAt, stage }: Evidence['day'], plan: string, handle
 
 const names = (text: string, plan: string) => new RegExp(`\\b${plan}\\b`).test(text);
 
-const countPromise = (count: number, { sure, unsure, what }: { sure: number; unsure: number; what: string }) =>
+export const countPromise = (count: number, { sure, unsure, what }: { sure: number; unsure: number; what: string }) =>
   count < sure || count > sure + unsure
     ? [`notices: ${count} ${what}, and ${sure} to ${sure + unsure} rows say so`]
     : [];

@@ -1,0 +1,90 @@
+import { accountOf, PEOPLE } from './cast';
+import { misread, pretended, rewritten, type Tamper, twice } from './defects';
+import { testDefects } from './guarding';
+
+/** Confirms a call to Jira without sending it. */
+const dropped =
+  (where: RegExp, about: RegExp): Tamper =>
+  async (call) =>
+    where.test(call.where) && about.test(call.body) ? new Response(null, { status: 204 }) : call.send();
+
+/** Reads a stored value wrongly. */
+const forgetting = (before: string | RegExp, after: string): Tamper => misread(/\/api\/v1\//, before, after);
+
+testDefects(
+  [
+    {
+      name: 'ignores capacities',
+      from: 1,
+      sign: /who has \d+ of \d+ already/,
+      change: { calls: forgetting('"capacity":', '"capacity":1') },
+    },
+    {
+      name: 'takes all people for skilled',
+      from: 1,
+      sign: /who lacks the skill/,
+      change: { calls: forgetting('"skills":[],"share', '"skills":["Payments"],"share') },
+    },
+    {
+      name: 'forgets whom it has asked',
+      from: 1,
+      sign: /who was asked in this round/,
+      change: { calls: forgetting(/"asked":\[[^\]]*\],"asks"/g, '"asked":[],"asks"') },
+    },
+    {
+      name: 'never frees a place',
+      from: 1,
+      sign: /the open work of \w+ is/,
+      change: { calls: forgetting(/"counted":\[[^\]]*\](?=.*"closed")/g, '"counted":[]') },
+    },
+    {
+      name: 'takes back every choice by hand',
+      from: 1,
+      sign: /a person chose .* in Jira, and the assignee is/,
+      change: { calls: forgetting('"takesBack":false', '"takesBack":true') },
+    },
+    {
+      name: 'does not write the assignee',
+      from: 1,
+      sign: /the assignee is \w+, and the holder is/,
+      change: { calls: dropped(/\/assignee$/, /accountId/) },
+    },
+    {
+      name: 'writes a wrong state to the work item',
+      from: 1,
+      sign: /its property is/,
+      change: { calls: rewritten('"state":"claimed"', '"state":"routed"') },
+    },
+    {
+      name: 'posts an offer twice',
+      from: 1,
+      sign: /asks: \S+ is in Slack 2 times/,
+      change: { calls: twice(/chat\.postMessage$/) },
+    },
+    {
+      name: 'loses an offer',
+      from: 1,
+      sign: /messages about work to/,
+      change: { calls: pretended(/chat\.postMessage$/, /Work offered/) },
+    },
+    {
+      name: 'leaves the buttons on an offer that ended',
+      from: 1,
+      sign: /is settled, and still has buttons/,
+      change: { calls: pretended(/chat\.update$/, /Offer ended/) },
+    },
+    {
+      name: 'shows work items to all people',
+      from: 1,
+      sign: /who may not see it, is told the title/,
+      change: {
+        calls: misread(
+          /viewissue/,
+          '[]',
+          JSON.stringify(PEOPLE.map((handle) => ({ accountId: accountOf(handle), active: true }))),
+        ),
+      },
+    },
+  ],
+  { routes: true },
+);

@@ -1,0 +1,85 @@
+import type { Action } from '../../actions/action';
+import { accountOf, PEOPLE } from '../../cast';
+import { type Click, madeAgain, makeClick, send } from '../../clicking';
+import type { Day } from '../../day-log';
+import { present } from '../../happening';
+import { ask } from '../../panel';
+import { type SeenMessage, workMessagesIn } from '../../slack-message';
+import { liveTickets } from '../log';
+import { workRecordsIn } from '../records';
+
+/** In a channel, any member can press a button. */
+const pressable = ({ stage, world }: Day): readonly SeenMessage[] =>
+  workMessagesIn(stage.sandbox)
+    .filter(({ token }) => token !== undefined)
+    .flatMap(
+      (seen) =>
+        world.inChannel
+          .get(seen.channel)
+          ?.at(stage.now())
+          .map((handle) => ({ ...seen, handle })) ?? seen,
+    );
+
+const WEIGHTS: Readonly<Record<string, number>> = { open: 0, accept: 3, confirm: 3, 'accept-all': 4, choose: 6 };
+
+function freshClick(day: Day): Click {
+  const { random } = day.stage;
+  const buttons = pressable(day).flatMap((on) => on.buttons.map((id) => ({ on, id, weight: WEIGHTS[id] ?? 1 })));
+  const { on, id } = random.weighted(buttons);
+  return makeClick(day.stage, on, id);
+}
+
+export const press: Action = {
+  weight: 36,
+  isPossible: (day) => pressable(day).length > 0,
+  async run(day) {
+    const { stage, routing } = day;
+    const click = freshClick(day);
+    if (stage.random.chance(0.4)) routing.kept.push(click);
+    if (stage.random.chance(0.85)) routing.clicks.push(await send(stage, click));
+  },
+};
+
+/** On a screen that still shows the message as it was. */
+export const pressStale: Action = {
+  weight: 8,
+  isPossible: ({ routing }) => routing.kept.length > 0,
+  async run({ stage, routing }) {
+    const click = stage.random.pick(routing.kept);
+    routing.clicks.push(await send(stage, stage.random.chance(0.3) ? click : madeAgain(stage, click)));
+  },
+};
+
+/** Mostly by a person whom the work item concerns. */
+export const actOnPanel: Action = {
+  weight: 18,
+  isPossible: (day) => liveTickets(day).length > 0,
+  async run(day) {
+    const { stage, routing } = day;
+    const { random } = stage;
+    const { id, key, titles } = random.pick(liveTickets(day));
+    const kept = workRecordsIn(stage.sandbox).assignments.find(({ item }) => item.id === id);
+    const [nominee, holder] = [kept?.search?.phase.to, kept?.holder?.id];
+    const lead = routing.pools.find(({ name }) => name === kept?.routing?.poolName)?.lead;
+    const reason = random.chance(0.8) ? 'said on the panel' : undefined;
+    const to = accountOf(random.pick(PEOPLE));
+    const where = random.pick([{}, {}, { to }, { pool: random.pick(routing.pools).id }]);
+    const { by, action } = random.weighted([
+      { weight: nominee ? 5 : 0.2, by: nominee, action: { type: 'accept' } },
+      { weight: nominee ? 7 : 0.2, by: nominee, action: { type: 'reassign', ...where } },
+      { weight: holder ? 2 : 0.2, by: holder, action: { type: 'reassign', reason, ...where } },
+      { weight: 1, by: lead, action: { type: 'assign', to, reason } },
+      { weight: 1, by: undefined, action: { type: 'take-over', reason } },
+      { weight: 1, by: undefined, action: { type: 'route-again' } },
+    ]);
+    const handle = present(day).find((each) => each === by && random.chance(0.85)) ?? random.pick(present(day));
+    const question = {
+      words: `${JSON.stringify(action)} on ${titles[0]}`,
+      handle,
+      where: { kind: 'work-item', id, key, title: '' },
+      functionKey: 'assignments/act',
+      payload: { action, requestId: `request-${routing.asked.length}` },
+    } as const;
+    routing.asked.push(await ask(stage, question));
+  },
+};

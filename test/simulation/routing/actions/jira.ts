@@ -1,0 +1,162 @@
+import type { Action } from '../../actions/action';
+import { deliver } from '../../actions/world';
+import { ADMIN, APP, accountOf, handleOf, PEOPLE } from '../../cast';
+import type { Day } from '../../day-log';
+import { happens, present } from '../../happening';
+import { createTimeline, noteReaders } from '../../world-log';
+import { type Edit, type LiveTicket, liveTickets, type Ticket } from '../log';
+import { PRIORITIES, SPACES } from '../plan';
+
+const MOST_TICKETS = 4;
+const LOST_EVENTS = 0.08;
+
+/** Returns what to log. Unlike others, the event of this change may be lost. */
+async function inJira(day: Day, words: string, act: () => unknown): Promise<Pick<Edit, 'at' | 'isLost'>> {
+  const { stage } = day;
+  const isLost = stage.random.chance(LOST_EVENTS);
+  if (isLost) stage.sandbox.faults.add([{ at: 'event:*', kind: 'lost' }]);
+  await happens(day, isLost ? `${words} ! the event is lost` : words, act);
+  noteReaders(day.world, stage);
+  return { at: stage.now(), isLost };
+}
+
+const nextTitle = ({ routing }: Day): string => `Ticket${101 + routing.tickets.flatMap(({ titles }) => titles).length}`;
+
+async function createTickets(day: Day, count: number): Promise<void> {
+  const { stage, routing, world } = day;
+  const { random } = stage;
+  const [by, key, priority] = [random.pick(present(day)), random.pick(SPACES), random.pick(PRIORITIES)];
+  for (let n = 0; n < count; n += 1) {
+    const to = random.chance(0.1) ? random.pick(present(day)) : undefined;
+    const summary = nextTitle(day);
+    const fields = { project: { key }, issuetype: { name: 'Bug' }, summary, priority: { name: priority } };
+    const edits: Ticket['edits'] = [];
+    const done = await inJira(
+      day,
+      `${by} creates ${summary} (${priority} in ${key}) for ${to ?? 'no one'}`,
+      async () => {
+        const assignee = to && { accountId: accountOf(to) };
+        const { id } = await stage.sandbox.jira.create({ ...fields, assignee }, accountOf(by));
+        routing.tickets.push({ id, priority, titles: [summary], space: createTimeline<string>(key), edits });
+        world.readers.set(id, createTimeline<readonly string[]>([]));
+        world.limited.set(id, createTimeline(false));
+      },
+    );
+    edits.push({ type: 'create', ...done, choice: to === undefined ? undefined : { to } });
+  }
+}
+
+export const create: Action = {
+  weight: 12,
+  isPossible: ({ routing }) => routing.tickets.length < MOST_TICKETS,
+  run: (day) => createTickets(day, 1),
+};
+
+/** Enough for one message that lists them. */
+export const createSeveral: Action = {
+  weight: 10,
+  isPossible: ({ routing }) => routing.tickets.length === 0,
+  async run(day) {
+    const { stage, routing } = day;
+    await createTickets(day, stage.random.int(7, 10));
+    // Forge handles such events side by side, before the router's first run.
+    for (const _ of routing.tickets) await deliver.run(day);
+    while (stage.scheduler.waiting() > 0) await stage.release();
+    await stage.jump(2_000);
+  },
+};
+
+type Scene = Pick<Day['stage'], 'random'> & {
+  readonly day: Day;
+  readonly jira: Day['stage']['sandbox']['jira'];
+  readonly ticket: LiveTicket;
+  /** The account of a person who may see the ticket. */
+  readonly by: string;
+};
+type Change = Pick<Edit, 'choice'> & { readonly detail?: string; act(): unknown };
+
+const peopleOn = ({ readers }: LiveTicket): readonly string[] =>
+  readers.filter((account) => PEOPLE.includes(handleOf(account)));
+
+const editing = (
+  type: Edit['type'],
+  weight: number,
+  fits: (ticket: LiveTicket, day: Day) => boolean,
+  plan: (scene: Scene) => Change,
+): Action => ({
+  weight,
+  isPossible: (day) => liveTickets(day).some((ticket) => fits(ticket, day)),
+  async run(day) {
+    const { random, sandbox } = day.stage;
+    const ticket = random.pick(liveTickets(day).filter((each) => fits(each, day)));
+    const by = random.pick(peopleOn(ticket));
+    const { detail = '', choice, act } = plan({ day, random, jira: sandbox.jira, ticket, by });
+    const words = `${handleOf(by)} in Jira: ${type} ${ticket.titles[0]} ${detail}`.trim();
+    const done = await inJira(day, choice ? `${words} to ${choice.to ?? 'no one'}` : words, act);
+    ticket.edits.push({ type, choice, ...done });
+  },
+});
+
+const isOpen = ({ statusCategory }: LiveTicket): boolean => statusCategory !== 'done';
+const isClosed = (ticket: LiveTicket): boolean => !isOpen(ticket);
+const isAssigned = (ticket: LiveTicket): boolean => isOpen(ticket) && ticket.assignee !== undefined;
+const isToDo = ({ statusCategory }: LiveTicket): boolean => statusCategory === 'new';
+const isLimited = ({ id }: LiveTicket, { world, stage }: Day): boolean =>
+  world.limited.get(id)?.at(stage.now()) === true;
+const othersOn = (ticket: LiveTicket): readonly string[] => peopleOn(ticket).filter((each) => each !== ticket.assignee);
+const hasOthers = (ticket: LiveTicket): boolean => isOpen(ticket) && othersOn(ticket).length > 0;
+
+export const assignByHand = editing('assign', 6, hasOthers, ({ random, jira, ticket, by }) => {
+  const to = random.pick(othersOn(ticket));
+  return { choice: { to: handleOf(to) }, act: () => jira.assign(ticket.id, to, by) };
+});
+
+export const emptyAssignee = editing('assign', 3, isAssigned, ({ jira, ticket, by }) => ({
+  choice: { to: undefined },
+  act: () => jira.assign(ticket.id, undefined, by),
+}));
+
+export const start = editing('start', 5, isToDo, ({ jira, ticket, by }) => ({ act: () => jira.start(ticket.id, by) }));
+
+export const flag = editing('flag', 2, isOpen, ({ jira, ticket, by }) => ({
+  act: () => jira.flag(ticket.id, !ticket.flagged, by),
+}));
+
+export const close = editing('close', 4, isOpen, ({ jira, ticket, by }) => ({ act: () => jira.close(ticket.id, by) }));
+
+export const reopen = editing('reopen', 6, isClosed, ({ jira, ticket, by }) => ({
+  act: () => jira.reopen(ticket.id, by),
+}));
+
+export const move = editing('move', 3, hasOthers, ({ day, random, jira, ticket, by }) => {
+  const space = SPACES.find((key) => !ticket.key.startsWith(key)) ?? '';
+  const to = random.chance(0.25) ? random.pick(othersOn(ticket)) : undefined;
+  ticket.space.set(day.stage.now(), space);
+  return {
+    detail: `into ${space}`,
+    choice: to === undefined ? undefined : { to: handleOf(to) },
+    act: () => jira.move(ticket.id, space, by, to),
+  };
+});
+
+/** People who lost access must not learn the new title. */
+export const rename = editing('rename', 4, isLimited, ({ day, jira, ticket, by }) => {
+  const summary = nextTitle(day);
+  ticket.titles.push(summary);
+  return { detail: `as ${summary}`, act: () => jira.edit(ticket.id, { fields: { summary } }, by) };
+});
+
+export const restrict = editing('restrict', 3, isOpen, ({ day, random, jira, ticket }) => {
+  const users = [ADMIN, ...random.some(PEOPLE, random.int(1, 5)).map(accountOf), ...(random.chance(0.8) ? [APP] : [])];
+  day.world.limited.get(ticket.id)?.set(day.stage.now(), true);
+  return { detail: `to ${users.map(handleOf).join(', ')}`, act: () => jira.restrict(ticket.id, { users }, ADMIN) };
+});
+
+export const openToAll = editing('restrict', 2, isLimited, ({ day, jira, ticket }) => {
+  day.world.limited.get(ticket.id)?.set(day.stage.now(), false);
+  return { detail: 'no longer', act: () => jira.restrict(ticket.id, undefined, ADMIN) };
+});
+
+export const remove = editing('delete', 1, isOpen, ({ jira, ticket, by }) => ({
+  act: () => jira.delete(ticket.id, by),
+}));

@@ -1,0 +1,68 @@
+import type { Action } from '../../actions/action';
+import { PEOPLE } from '../../cast';
+import type { Day } from '../../day-log';
+import { present } from '../../happening';
+import { call } from '../../panel';
+import { accepted, askSettings, type Told } from '../../settings';
+import { savedPool, toPoolForm } from '../settings';
+
+/** Saves a setting at one instant, so that the promises know from when it holds. Its consequences meet the faults. */
+async function isSaved({ stage }: Day, words: string, save: () => Promise<Told>): Promise<boolean> {
+  const told = await stage.scheduler.aside(save);
+  stage.story.tell(told.ok ? words : `${words}, which is refused: ${told.error}`);
+  return told.ok;
+}
+
+export const goAway: Action = {
+  weight: 3,
+  isPossible: () => true,
+  async run(day) {
+    const { stage, routing } = day;
+    const [handle, minutes] = [stage.random.pick(present(day)), stage.random.pick([20, 180, 3_000])];
+    const span = { from: stage.now(), until: stage.now() + minutes * 60_000 };
+    const words = `${handle} is away for ${minutes} minutes`;
+    const question = {
+      words,
+      handle,
+      functionKey: 'delegations/save',
+      payload: { ...span, definitions: 'all', to: [] },
+    };
+    if (await isSaved(day, words, () => call(stage, question))) routing.absences.push({ handle, ...span });
+  },
+};
+
+export const leaveOrJoin: Action = {
+  weight: 3,
+  isPossible: () => true,
+  async run(day) {
+    const { stage, routing } = day;
+    const { id, members, ...pool } = stage.random.pick(routing.pools);
+    const before = members.at(stage.now());
+    const handle = stage.random.pick(stage.random.chance(0.6) ? before : PEOPLE);
+    const people = before.includes(handle) ? before.filter((each) => each !== handle) : [...before, handle];
+    async function save(): Promise<Told> {
+      const { version } = savedPool.parse(await accepted(stage, 'pools/get', { id }));
+      return askSettings(stage, 'pools/save', { id, version, pool: toPoolForm({ ...pool, people }) });
+    }
+    if (await isSaved(day, `${pool.name} are ${people.join(', ')}`, save)) members.set(stage.now(), people);
+  },
+};
+
+function switching(isOn: boolean, weight: number): Action {
+  const spacesOf = ({ routing, stage }: Day): Day['routing']['spaces'] =>
+    routing.spaces.filter((each) => each.isOn.at(stage.now()) !== isOn);
+  return {
+    weight,
+    isPossible: (day) => day.routing.tickets.length > 0 && spacesOf(day).length > 0,
+    async run(day) {
+      const { stage } = day;
+      const space = stage.random.pick(spacesOf(day));
+      const save = (): Promise<Told> => askSettings(stage, 'routing/switch', { space: space.key, isOn });
+      if (await isSaved(day, `routing is ${isOn ? 'on' : 'off'} in ${space.key}`, save))
+        space.isOn.set(stage.now(), isOn);
+    },
+  };
+}
+
+export const switchOff = switching(false, 1.2);
+export const switchOn = switching(true, 5);

@@ -1,0 +1,88 @@
+import type { WorkItemView } from '../../../sandbox/jira/jira';
+import type { Day } from '../day-log';
+import type { KeptEntry, KeptRow, Records } from '../records';
+import { type SeenMessage, workMessagesIn } from '../slack-message';
+import type { Ticket } from './log';
+import { type KeptAssignment, type WorkRecords, workEvent, workRecordsIn } from './records';
+
+export type WorkEvent = ReturnType<typeof workEvent.parse> & Pick<KeptEntry, 'at' | 'sequence'>;
+
+/** A ticket with its record, its audit log, and what Jira shows now. */
+export type WorkCase = Ticket & {
+  readonly kept: KeptAssignment | undefined;
+  readonly events: readonly WorkEvent[];
+  /** Undefined if it was deleted. */
+  readonly shown: WorkItemView | undefined;
+};
+
+export type WorkEvidence = WorkRecords & {
+  readonly day: Day;
+  readonly cases: readonly WorkCase[];
+  readonly rows: readonly KeptRow[];
+  readonly messages: readonly SeenMessage[];
+};
+
+export function gatherWork(day: Day, { audit, rows }: Records): WorkEvidence {
+  const { sandbox } = day.stage;
+  const records = workRecordsIn(sandbox);
+  const cases = day.routing.tickets.map((ticket) => {
+    const kept = records.assignments.find(({ item }) => item.id === ticket.id);
+    const events = audit
+      .filter(({ record }) => record === kept?.key)
+      .map(({ at, sequence, event }) => ({ sequence, at, ...workEvent.parse(event) }))
+      .sort((one, other) => one.sequence - other.sequence);
+    return { ...ticket, kept, events, shown: sandbox.jira.workItem(ticket.id) };
+  });
+  const own = rows.filter(({ approvalId }) => /^(asg|bdl|sch)-/.test(approvalId));
+  return { ...records, day, cases, rows: own, messages: workMessagesIn(sandbox) };
+}
+
+/** An invocation acts on what it has read at most this long ago. */
+export const LAG_MS = 60_000;
+
+/** The texts whose conditions hold. */
+export const brokenOf = (checks: Readonly<Record<string, boolean | undefined>>): string[] =>
+  Object.keys(checks).filter((text) => checks[text]);
+
+export const inEachCase = ({ cases }: WorkEvidence, topic: string, check: (each: WorkCase) => string[]): string[] =>
+  cases.flatMap((each) => check(each).map((text) => `${topic}: ${each.titles[0]}: ${text}`));
+
+/** Baton gave the work to a person, or offered or suggested it. */
+export const isChoice = ({ outcome = '' }: WorkEvent): boolean =>
+  ['offered', 'assigned', 'suggested'].includes(outcome);
+
+const KEEPS_OFFER = ['started', 'blocked', 'stopped', 'written', 'forbidden'];
+
+/** The offer or suggestion that is open after these events. */
+export function openOfferAfter(events: readonly WorkEvent[]): WorkEvent | undefined {
+  const last = events.findLast(({ type, who }, index) =>
+    type === 'rejected' ? who === events.slice(0, index).findLast(isChoice)?.to : !KEEPS_OFFER.includes(type),
+  );
+  return last?.outcome === 'offered' || last?.outcome === 'suggested' ? last : undefined;
+}
+
+/** Whether a person, or the app, could see a ticket, for each state in this period. */
+export const sightsOf = (
+  { world }: Day,
+  { id }: Ticket,
+  handle: string,
+  from: number,
+  to: number,
+): readonly boolean[] =>
+  (world.readers.get(id)?.between(from, to) ?? [])
+    // It has no readers before it is created.
+    .filter((people) => people.length > 0)
+    .map((people) => people.includes(handle));
+
+/** Adds records, logs and rows to the story, to find out why a promise was broken. */
+export function tellWork({ day: { stage }, cases, rows, bundles }: WorkEvidence): void {
+  for (const { titles, kept, events } of cases) {
+    stage.story.detail(`the record of ${titles[0]}: ${JSON.stringify(kept)}`);
+    for (const { at, ...event } of events) {
+      stage.story.detail(
+        `the log of ${titles[0]}: ${new Date(at).toISOString().slice(8, 23)} ${JSON.stringify(event)}`,
+      );
+    }
+  }
+  for (const each of [...bundles, ...rows]) stage.story.detail(`stored for routing: ${JSON.stringify(each)}`);
+}

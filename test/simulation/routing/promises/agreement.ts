@@ -1,0 +1,114 @@
+import { z } from 'zod';
+import type { WorkItemView } from '../../../../sandbox/jira/jira';
+import { APP, handleOf, PEOPLE } from '../../cast';
+import type { Day } from '../../day-log';
+import { hasLostEvents } from '../../promises/evidence';
+import { brokenOf, inEachCase, openOfferAfter, sightsOf, type WorkCase, type WorkEvidence } from '../evidence';
+import { switchesOf, type Ticket } from '../log';
+import type { KeptAssignment } from '../records';
+
+/** Nothing is left to do, and the audit log and each person's open work agree with the records. */
+export const recordPromises = (work: WorkEvidence): string[] => [
+  ...work.unfinished.map((key) => `records: ${key} is still owed or due`),
+  ...inEachCase(work, 'records', ({ kept, events }) =>
+    brokenOf({
+      'its log has gaps': events.length !== (kept?.sequence ?? 0),
+      'its log tells of another offer': openOfferAfter(events)?.sequence !== kept?.search?.phase.round,
+    }),
+  ),
+  ...PEOPLE.flatMap((handle) => {
+    const listed = (work.workers.get(handle) ?? []).toSorted().join();
+    const own = work.assignments.filter((kept) => isOpenWorkOf(handle, kept)).map(({ item }) => item.id);
+    return listed === own.sort().join() ? [] : [`records: the open work of ${handle} is [${listed}], not [${own}]`];
+  }),
+];
+
+const isActive = ({ closed, postponed, withdrawn }: KeptAssignment): boolean =>
+  closed === undefined && !postponed?.isHidden && withdrawn !== 'turned-off';
+
+const isOpenWorkOf = (handle: string, kept: KeptAssignment): boolean =>
+  isActive(kept) && (kept.holder?.id === handle || kept.search?.phase.to === handle);
+
+/** Forge lost an event or a task, or sent none because the app could not see the work item. */
+export const needsDailyCheck = (day: Day, ticket: Ticket): boolean =>
+  hasLostEvents({ day }) ||
+  ticket.edits.some(({ isLost }) => isLost) ||
+  sightsOf(day, ticket, APP, 0, day.stage.now()).includes(false);
+
+/** The records agree with Jira, with the pools and with the switches. */
+export const jiraPromises = (work: WorkEvidence, { isFinal }: { isFinal: boolean }): string[] =>
+  inEachCase(work, 'jira', (each) =>
+    isFinal || !needsDailyCheck(work.day, each) ? ticketPromises(each, work.day) : [],
+  );
+
+function ticketPromises(each: WorkCase, day: Day): string[] {
+  const { kept, shown } = each;
+  const now = day.stage.now();
+  if (!shown?.readers.includes(APP) || switchesOf(day, each, now, now).includes(false)) {
+    return brokenOf({ 'is deleted, hidden or not routed, and is still active': kept && isActive(kept) });
+  }
+  if (kept === undefined) {
+    const wasAlwaysOn = !switchesOf(day, each, each.edits[0]?.at ?? 0, now).includes(false);
+    return brokenOf({ 'was never taken in': wasAlwaysOn && shown.statusCategory !== 'done' });
+  }
+  const ofOpen = kept.closed === undefined ? [...itemPromises(kept, shown), ...holderPromises(each, kept, day)] : [];
+  return [
+    ...brokenOf({ [`is ${shown.status}, unlike its record`]: isActive(kept) === (shown.statusCategory === 'done') }),
+    ...ofOpen,
+    ...propertyPromises(kept, shown),
+  ];
+}
+
+function itemPromises({ item, holder, search, write }: KeptAssignment, shown: WorkItemView): string[] {
+  const assignee = shown.assignee && handleOf(shown.assignee);
+  // A former holder stays the assignee until the next person accepts.
+  const isVacant = holder === undefined && search !== undefined;
+  return brokenOf({
+    [`the assignee is ${assignee}, and the holder is ${holder?.id}`]: !isVacant && assignee !== holder?.id,
+    'the assignee is not written': write !== undefined && write.status !== 'done',
+    [`is ${shown.key}, and its record says ${item.key}`]: shown.key !== item.key,
+  });
+}
+
+/** Work that a person cannot keep goes to the next one, or to the lead. */
+function holderPromises(each: WorkCase, { holder, search, escalation, routing }: KeptAssignment, day: Day): string[] {
+  const now = day.stage.now();
+  if (routing === undefined || escalation !== undefined) return [];
+  const { pools } = day.routing;
+  if (holder === undefined || search !== undefined) {
+    const isLeadAtWork = pools.some(({ name, hours }) => name === routing.poolName && hours === undefined);
+    const { obstacle = 'unavailable' } = search?.phase ?? {};
+    return brokenOf({ [`waits (${obstacle}), and the lead is not asked`]: isLeadAtWork && obstacle !== 'unavailable' });
+  }
+  const members = pools.find(({ id }) => id === holder.pool)?.members.at(now);
+  const isBlind = day.world.active.get(holder.id)?.at(now) && sightsOf(day, each, holder.id, now, now).includes(false);
+  return brokenOf({
+    [`stays with ${holder.id}, who left the pool`]: members?.includes(holder.id) === false,
+    [`stays with ${holder.id}, who may not see it`]: isBlind,
+  });
+}
+
+const property = z.object({
+  state: z.string(),
+  pool: z.string(),
+  rule: z.string(),
+  offeredTo: z.string().transform(handleOf).optional(),
+});
+
+function propertyPromises(kept: KeptAssignment, shown: WorkItemView): string[] {
+  const { routing, search } = kept;
+  const offeredTo = search?.phase.type === 'offered' ? search.phase.to : undefined;
+  const due = routing && { state: stateOf(kept, shown), pool: routing.poolName, rule: routing.ruleName, offeredTo };
+  const [is, should] = [property.optional().parse(shown.properties['baton-assignment']), due].map((each) =>
+    JSON.stringify(each),
+  );
+  return is === should ? [] : [`its property is ${is} instead of ${should}`];
+}
+
+function stateOf({ holder, search }: KeptAssignment, { statusCategory, flagged }: WorkItemView): string {
+  if (statusCategory === 'done') return 'closed';
+  if (search?.phase.type === 'offered') return holder === undefined ? 'routed' : 'reassigned';
+  if (holder === undefined) return 'unassigned';
+  if (flagged) return 'blocked';
+  return statusCategory === 'new' ? 'claimed' : 'in-progress';
+}

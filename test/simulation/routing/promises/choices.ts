@@ -1,0 +1,127 @@
+import { APP } from '../../cast';
+import type { Day } from '../../day-log';
+import {
+  brokenOf,
+  inEachCase,
+  isChoice,
+  LAG_MS,
+  openOfferAfter,
+  sightsOf,
+  type WorkCase,
+  type WorkEvent,
+  type WorkEvidence,
+} from '../evidence';
+import { type Pool, switchesOf } from '../log';
+import { HAND_OVER, type PlannedRule, PRIORITIES, WEEK_MS } from '../plan';
+
+/** Baton chooses by the first rule that matches, and only people who can take the work. */
+export const choicePromises = (work: WorkEvidence): string[] =>
+  inEachCase(work, 'choices', (each) =>
+    each.events.filter(isChoice).flatMap((event) => {
+      const { spaces, pools } = work.day.routing;
+      const rule = spaces.flatMap(({ rules }) => rules).find(({ name }) => name === event.ruleName);
+      const pool = pools.find(({ name }) => name === event.poolName);
+      if (rule === undefined || pool === undefined) return [`entry ${event.sequence} names no rule or pool`];
+      const before = each.events.slice(0, event.sequence - 1);
+      const round = before.slice(before.findLastIndex(({ type }) => type === 'requested'));
+      const choice = { ...event, to: event.to ?? '', each, rule, pool, round };
+      const ofPool = event.why === 'named' ? [] : [...memberPromises(choice, work), ...modePromises(choice)];
+      return [...rulePromises(choice, work.day), ...personPromises(choice, work.day), ...ofPool].map(
+        (text) => `entry ${event.sequence} chooses ${event.to}, ${text}`,
+      );
+    }),
+  );
+
+type Choice = WorkEvent & {
+  readonly to: string;
+  readonly each: WorkCase;
+  readonly rule: PlannedRule;
+  readonly pool: Pool;
+  /** The events since the search began, its request first. */
+  readonly round: readonly WorkEvent[];
+};
+
+function rulePromises({ each, rule, at }: Choice, { routing }: Day): string[] {
+  const space = routing.spaces.find(({ rules }) => rules.includes(rule));
+  const own = space?.rules.find(({ mode }, index) => PRIORITIES[index] === each.priority && mode !== 'off');
+  return brokenOf({
+    [`by the rule ${rule.name}`]: rule !== (own ?? space?.rules.at(-1)),
+    'by the rules of another space': !each.space.between(0, at).includes(space?.key ?? ''),
+    'while routing is off': !space?.isOn.between(at - LAG_MS, at).includes(true),
+  });
+}
+
+/** People who pass work on can name a pool, and always get an offer. */
+function modePromises({ rule, pool, outcome, why, round: [request] }: Choice): string[] {
+  if (request?.cause !== 'created' && request?.cause !== 'moved') return [];
+  const automatic = rule.needsAcceptance ? 'offered' : 'assigned';
+  const due = { automatic, suggest: 'suggested', shadow: 'shadow', off: 'skipped' }[rule.mode];
+  return brokenOf({
+    [`from ${pool.name}`]: pool.name !== rule.pool && pool.name !== rule.fallbackPool,
+    [`${outcome} instead of ${due}`]: outcome !== due && !(rule.takesBack && outcome === 'assigned'),
+    [`for the reason ${why}`]: pool.name === rule.pool && ![rule.strategy, ...rule.prefer].some((each) => each === why),
+  });
+}
+
+const personPromises = ({ each, to, at, round }: Choice, day: Day): string[] =>
+  brokenOf({
+    'who is deactivated or may not see it': !sightsOf(day, each, to, at - LAG_MS, at).includes(true),
+    'who is away': isAway(day, to, at),
+    'who was asked in this round': round.some(({ type, who }) => type === 'rejected' && who === to),
+  });
+
+function isAway({ routing, asked }: Day, person: string, at: number): boolean {
+  const removals = asked.filter(({ handle, functionKey }) => handle === person && functionKey === 'delegations/remove');
+  return routing.absences.some(
+    ({ handle, from, until }) =>
+      handle === person && from < at - LAG_MS && at < until && !removals.some(({ sentAt }) => sentAt > from),
+  );
+}
+
+function memberPromises(choice: Choice, { day, cases }: WorkEvidence): string[] {
+  const { each, rule, pool, to, at } = choice;
+  const needsSkill = rule.skills.length > 0 && [rule.pool, rule.fallbackPool].includes(pool.name);
+  const load = cases.filter((other) => other !== each && isCarried(day, other, choice)).length;
+  return brokenOf({
+    'who is not in the pool': !pool.members
+      .between(at - LAG_MS, at)
+      .flat()
+      .includes(to),
+    'who lacks the skill': needsSkill && !pool.skilled.includes(to),
+    'who is off shift': !isOnShift(choice, at) && !isOnShift(choice, at - LAG_MS),
+    [`who has ${load} of ${pool.capacity} already`]: load >= pool.capacity,
+  });
+}
+
+function isOnShift({ rule, pool, to, why }: Choice, at: number): boolean {
+  const { hours = { from: 0, to: 24 }, layers, members } = pool;
+  const hour = new Date(at).getUTCHours();
+  const isWorking = hours.from <= hour && hour < hours.to;
+  if (rule.strategy !== 'on-call') return isWorking;
+  const turn = Math.floor((at - HAND_OVER) / WEEK_MS) + 1;
+  // People who leave the pool give up their turns.
+  const isAsPlanned = members.between(0, at).length === 1;
+  const isOnCall = layers.some((people) => (isAsPlanned ? people[turn % people.length] === to : people.includes(to)));
+  return isOnCall || (why !== 'on-call' && isWorking);
+}
+
+/** Whether the log of another ticket shows that it was this person's open work. */
+function isCarried(day: Day, other: WorkCase, { to, at, pool }: Choice): boolean {
+  const events = other.events.filter((event) => event.at <= at);
+  // Choices of one instant have no order, and the other pool may allow more.
+  if (events.some((event) => event.at === at && isChoice(event) && event.poolName !== pool.name)) return false;
+  if (openOfferAfter(events)?.to === to) return true;
+  const isDeleted = other.edits.some((edit) => edit.type === 'delete' && edit.at <= at);
+  if (isDeleted || [...sightsOf(day, other, APP, 0, at), ...switchesOf(day, other, 0, at)].includes(false))
+    return false;
+  const last = events.findLast(
+    ({ type, outcome, who, because }) =>
+      ['accepted', 'reassigned', 'overridden', 'closed'].includes(type) ||
+      outcome === 'assigned' ||
+      who === to ||
+      because === 'moved',
+  );
+  if (last?.type === 'accepted') return last.by === to;
+  // A person's choice can race with the router's.
+  return last?.to === to && (last.outcome === 'assigned' || last.at < at - LAG_MS);
+}

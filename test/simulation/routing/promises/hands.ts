@@ -1,0 +1,95 @@
+import { handleOf, isAdmin } from '../../cast';
+import type { Day } from '../../day-log';
+import { statusPromise } from '../../promises/clicks';
+import {
+  brokenOf,
+  inEachCase,
+  LAG_MS,
+  openOfferAfter,
+  sightsOf,
+  type WorkCase,
+  type WorkEvent,
+  type WorkEvidence,
+} from '../evidence';
+import type { Edit } from '../log';
+
+/** Work changes hands only as the people who may decide that have asked, and their answers are true. */
+export const handPromises = (work: WorkEvidence): string[] => [
+  ...inEachCase(work, 'hands', (each) => [
+    ...each.events.flatMap((event, index) => {
+      const before = each.events.slice(0, index);
+      return [
+        ...answerPromises(event, before),
+        ...commandPromises(event, before, work.day),
+        ...brokenOf({ 'has no click or call behind it': isCommand(event) && !hasAsked(work.day, each, event) }),
+      ].map((text) => `entry ${event.sequence} (${event.type}) ${text}`);
+    }),
+    ...manualPromise(each, work.day),
+  ]),
+  ...replyPromises(work),
+];
+
+function answerPromises({ type, because, by, who, at }: WorkEvent, before: readonly WorkEvent[]): string[] {
+  if (type !== 'accepted' && because !== 'declined' && because !== 'timed-out') return [];
+  const offer = openOfferAfter(before);
+  return brokenOf({
+    'is of a person who is not asked': offer?.outcome !== 'offered' || offer.to !== (by ?? who),
+    'ends an offer early': because === 'timed-out' && at < (offer?.until ?? 0),
+  });
+}
+
+const isCommand = ({ type, because, cause, by }: WorkEvent): boolean =>
+  by !== undefined &&
+  (type === 'accepted' ||
+    type === 'reassigned' ||
+    because === 'declined' ||
+    cause === 'asked' ||
+    cause === 'hand-over');
+
+const hasAsked = ({ routing }: Day, { id }: WorkCase, { by, at }: WorkEvent): boolean =>
+  routing.asked.some(({ handle, where, sentAt }) => handle === by && where?.id === id && sentAt <= at) ||
+  routing.clicks.some(({ click, sentAt }) => click.handle === by && sentAt <= at);
+
+function commandPromises(event: WorkEvent, before: readonly WorkEvent[], { routing }: Day): string[] {
+  const { type, how, from, by = '', reason, cause } = event;
+  const poolName = before.findLast((each) => each.type === 'resolved' && each.outcome !== 'shadow')?.poolName;
+  const isInCharge = isAdmin(by) || routing.pools.some(({ name, lead }) => name === poolName && lead === by);
+  const progress = before.findLast((each) => ['started', 'stopped', 'closed', 'blocked'].includes(each.type));
+  const isTaken = type === 'reassigned' && from !== undefined && progress?.type === 'started';
+  return brokenOf({
+    'is by neither the lead nor an admin': (how === 'chosen' || (isTaken && how === 'taken-over')) && !isInCharge,
+    'has no reason': (isTaken || (cause === 'hand-over' && by !== '')) && reason === undefined,
+  });
+}
+
+/** The latest choice by hand in Jira stands, unless something later asks for routing. */
+function manualPromise(each: WorkCase, day: Day): string[] {
+  const { edits, events, shown } = each;
+  const edit = edits.findLast(({ choice }) => choice !== undefined);
+  const assignee = shown?.assignee && handleOf(shown.assignee);
+  if (shown === undefined || edit === undefined || edit.choice?.to === assignee) return [];
+  const hasArrived = edits.some(({ type, at }) => at > edit.at && (type === 'move' || type === 'reopen'));
+  if (hasArrived || events.some((event) => event.at >= edit.at && mayReplace(event, edit, each, day))) return [];
+  return [`a person chose ${edit.choice?.to ?? 'no one'} in Jira, and the assignee is ${assignee ?? 'no one'}`];
+}
+
+function mayReplace(event: WorkEvent, { at, choice }: Edit, each: WorkCase, day: Day): boolean {
+  const { type, cause, ruleName } = event;
+  if (cause === 'holder-gone') return sightsOf(day, each, choice?.to ?? '', at - LAG_MS, event.at).includes(false);
+  const rule = day.routing.spaces.flatMap(({ rules }) => rules).find(({ name }) => name === ruleName);
+  return rule?.takesBack === true || (isCommand(event) && (type === 'requested' || type === 'reassigned'));
+}
+
+function replyPromises({ day, cases }: WorkEvidence): string[] {
+  return day.routing.clicks.flatMap((sent) => {
+    const { click, errand } = sent;
+    const own = cases.filter(
+      ({ kept }) => kept !== undefined && (click.on.token?.startsWith('bdl-') || click.on.token?.startsWith(kept.key)),
+    );
+    const isTrue = own.some(({ events }) => events.some(({ type, by }) => type === 'accepted' && by === click.handle));
+    const lies = errand.replies.filter((text) => text.startsWith('You accepted') && !isTrue);
+    return [...statusPromise(sent), ...lies.map((text) => `told "${text}", which is not true`)].map(
+      (text) => `hands: ${errand.name}: ${text}`,
+    );
+  });
+}

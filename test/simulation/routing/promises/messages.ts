@@ -1,0 +1,112 @@
+import { accountOf, handleOf, PEOPLE } from '../../cast';
+import { isReplaced, postsOf, rowAt } from '../../promises/evidence';
+import { isCutOff } from '../../promises/messages';
+import { countPromise, isUnsure } from '../../promises/notices';
+import type { KeptRow } from '../../records';
+import type { SeenMessage } from '../../slack-message';
+import {
+  brokenOf,
+  inEachCase,
+  isChoice,
+  LAG_MS,
+  sightsOf,
+  type WorkCase,
+  type WorkEvent,
+  type WorkEvidence,
+} from '../evidence';
+import type { KeptAssignment } from '../records';
+
+/** Each ask reaches its person once, has buttons as long as it is open, and names only what its reader may see. */
+export const workMessagePromises = (work: WorkEvidence): string[] => [
+  ...inEachCase(work, 'asks', (each) => [
+    ...each.events
+      .filter((event) => isChoice(event) || event.type === 'escalated')
+      .flatMap((event) => askPromises(each, event, work)),
+    ...work.messages.flatMap((seen) => titlePromises(each, seen, work)),
+  ]),
+  ...work.messages.flatMap((seen) =>
+    buttonPromises(seen, work).map((text) => `asks: "${seen.headline}: ${seen.plan}" to ${seen.handle} ${text}`),
+  ),
+  ...PEOPLE.flatMap((handle) => countPromises(handle, work)),
+  ...work.rows.flatMap((row) => {
+    const copies = work.messages.filter((seen) => seen.versions()[0]?.text.includes(`"${row.key}"`)).length;
+    return copies > Math.max(1, postsOf(row)) ? [`asks: ${row.key} is in Slack ${copies} times`] : [];
+  }),
+];
+
+const isAwaited = (kept: KeptAssignment | undefined, round: number): boolean =>
+  kept?.search?.phase.round === round || kept?.escalation?.round === round;
+
+const isHeld = (kept: KeptAssignment | undefined, round: number): boolean =>
+  kept?.holder?.round === round && kept.closed === undefined;
+
+type Ask = { readonly kept: KeptAssignment | undefined; readonly round: number };
+
+/** What a request is about: one ask, or those of its bundle. */
+function asksOf({ approvalId, round }: KeptRow, { assignments, bundles }: WorkEvidence): readonly Ask[] {
+  const bundle = bundles.find(({ key }) => key === approvalId);
+  if (bundle === undefined) return [{ kept: assignments.find(({ key }) => key === approvalId), round }];
+  return bundle.members
+    .filter(([, , stage]) => stage !== 'new')
+    .map(([id, own]) => ({ kept: assignments.find(({ item }) => item.id === id), round: own }));
+}
+
+function askPromises({ kept }: WorkCase, event: WorkEvent, work: WorkEvidence): string[] {
+  const { sequence, outcome, poolName } = event;
+  const reader =
+    outcome === 'suggested' ? work.day.routing.pools.find(({ name }) => name === poolName)?.lead : event.to;
+  const rows = work.rows.filter(
+    (row) =>
+      row.kind === 'approval-request' && asksOf(row, work).some((ask) => ask.kept === kept && ask.round === sequence),
+  );
+  const isTold = rows.some(({ status, progress }) => status !== 'suppressed' || progress.reason === 'told-in-channel');
+  const isNews = isAwaited(kept, sequence) || (outcome === 'assigned' && isHeld(kept, sequence));
+  return brokenOf({
+    [`entry ${sequence} has ${rows.length} notifications`]: rows.length !== 1,
+    [`entry ${sequence} went to the wrong person`]: rows.some(({ recipient = '' }) => handleOf(recipient) !== reader),
+    [`${reader} was not told of entry ${sequence}`]: isNews && !isTold,
+  });
+}
+
+const ANSWERS = ['accept', 'accept-all', 'confirm', 'assign'];
+
+function buttonPromises(seen: SeenMessage, work: WorkEvidence): string[] {
+  const row = rowAt({ records: work }, seen);
+  if (!row?.kind.endsWith('request') || isCutOff(work.day, seen) || isReplaced(row, seen)) return [];
+  const asks = asksOf(row, work);
+  const isOpen = asks.some(({ kept, round }) => isAwaited(kept, round));
+  const isOwn = asks.some(({ kept, round }) => isHeld(kept, round) && kept?.withdrawn !== 'turned-off');
+  const mayAnswer = seen.buttons.some((id) => ANSWERS.includes(id));
+  return brokenOf({
+    'is settled, and still has buttons': !isOpen && (mayAnswer || (!isOwn && seen.buttons.includes('reassign'))),
+    'is open, and has no buttons': isOpen && !mayAnswer && !seen.buttons.includes('check-access'),
+  });
+}
+
+/** A message relies for two minutes on what Jira told the router. */
+const ACCESS_LAG_MS = 120_000 + LAG_MS;
+
+function titlePromises(each: WorkCase, seen: SeenMessage, { day }: WorkEvidence): string[] {
+  const versions = seen.versions();
+  return each.titles.flatMap((title) => {
+    const at = versions.find(({ text }) => text.includes(title))?.from;
+    if (at === undefined) return [];
+    const mayKnow = day.world.inChannel.has(seen.channel)
+      ? day.world.limited
+          .get(each.id)
+          ?.between(at - ACCESS_LAG_MS, at)
+          .includes(false)
+      : sightsOf(day, each, seen.handle, at - ACCESS_LAG_MS, at).includes(true);
+    return mayKnow ? [] : [`${seen.handle} in ${seen.channel}, who may not see it, is told the title ${title}`];
+  });
+}
+
+/** As many messages as the rows say. An unconfirmed one may have arrived. */
+function countPromises(handle: string, { rows, messages }: WorkEvidence): string[] {
+  const own = rows.filter(({ recipient }) => recipient === accountOf(handle));
+  return countPromise(messages.filter((seen) => seen.handle === handle).length, {
+    sure: own.reduce((sum, row) => sum + postsOf(row), 0),
+    unsure: own.filter(isUnsure).length,
+    what: `messages about work to ${handle}`,
+  });
+}

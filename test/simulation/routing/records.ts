@@ -1,0 +1,82 @@
+import { z } from 'zod';
+import type { Sandbox } from '../../../sandbox/sandbox';
+import { handleOf } from '../cast';
+
+/** The records of routing, read from the storage and not by the app's code. People are named by their handles. */
+
+const person = z.string().transform(handleOf);
+const round = z.number().optional();
+const text = z.string().optional();
+
+const assignment = z.object({
+  item: z.object({ id: z.string(), key: z.string() }),
+  holder: z.object({ id: person, how: z.string(), since: z.number(), pool: text, round }).optional(),
+  search: z
+    .object({
+      cause: z.string(),
+      phase: z.object({ type: z.string(), to: person.optional(), round, obstacle: text }),
+    })
+    .optional(),
+  routing: z.object({ poolName: z.string(), ruleName: z.string() }).optional(),
+  escalation: z.object({ round, to: person }).optional(),
+  write: z.object({ status: z.string() }).optional(),
+  closed: z.object({}).optional(),
+  withdrawn: text,
+  postponed: z.object({ isHidden: z.boolean().optional() }).optional(),
+});
+const bundle = z.object({
+  kind: z.string(),
+  to: person,
+  /** The work item, the round of its ask, and its stage. */
+  members: z.array(z.tuple([z.string(), z.number(), z.string()], z.unknown())),
+});
+const record = z.object({
+  dueAt: z.number(),
+  owedSince: z.number(),
+  data: z.object({ sequence: z.number(), assignment: assignment.optional(), bundle: bundle.optional() }),
+});
+const worker = z.object({ data: z.object({ worker: z.object({ open: z.array(z.string()) }) }) });
+
+export const workEvent = z.object({
+  type: z.string().transform((type) => type.replace('assignment.', '')),
+  by: person.optional(),
+  to: person.optional(),
+  from: person.optional(),
+  who: person.optional(),
+  cause: text,
+  because: text,
+  outcome: text,
+  how: text,
+  why: text,
+  reason: text,
+  ruleName: text,
+  poolName: text,
+  until: z.number().optional(),
+});
+
+export type KeptAssignment = z.infer<typeof assignment> & { readonly key: string; readonly sequence: number };
+
+export type WorkRecords = {
+  readonly assignments: readonly KeptAssignment[];
+  readonly bundles: readonly (z.infer<typeof bundle> & { readonly key: string })[];
+  /** The ids of each person's open work. */
+  readonly workers: ReadonlyMap<string, readonly string[]>;
+  /** The keys of records with events that are owed, or with work for the router. */
+  readonly unfinished: readonly string[];
+};
+
+export function workRecordsIn({ kvs, world, clock }: Sandbox): WorkRecords {
+  const all = kvs.dump(world.site.installationId);
+  const of = (...names: readonly unknown[]): typeof all => all.filter(({ entity }) => names.includes(entity));
+  const records = of('assignment', 'schedule').map(({ key, value }) => ({ key, ...record.parse(value) }));
+  const isUnfinished = ({ owedSince, dueAt, data: { assignment: kept } }: z.infer<typeof record>): boolean =>
+    owedSince > 0 || dueAt <= clock.now() || (kept?.postponed !== undefined && !kept.postponed.isHidden);
+  return {
+    assignments: records.flatMap(({ key, data }) =>
+      data.assignment ? [{ ...data.assignment, key, sequence: data.sequence }] : [],
+    ),
+    bundles: records.flatMap(({ key, data }) => (data.bundle ? [{ ...data.bundle, key }] : [])),
+    workers: new Map(of('worker').map(({ key, value }) => [handleOf(key), worker.parse(value).data.worker.open])),
+    unfinished: records.filter(isUnfinished).map(({ key }) => key),
+  };
+}
