@@ -21,6 +21,8 @@ export const routingTask = z.discriminatedUnion('type', [
     space: z.string(),
     what: z.enum(['changed', 'missed', 'assigned']),
     cursor: maybeText,
+    /** When the first page was read, and how far it looked back. */
+    period: z.optional(z.object({ at: z.number(), minutes: z.number() })),
   }),
   z.object({ type: z.literal('refresh-routing'), scope: z.object({ pool: maybeText, space: maybeText }) }),
 ]);

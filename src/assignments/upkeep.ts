@@ -3,6 +3,7 @@ import type { Ports } from '../ports';
 import { describeError, PermanentError } from '../shared/errors';
 import { inChunks, inParallel } from '../shared/parallel';
 import type { Pools } from './definition/pools';
+import type { RoutedSpace } from './definition/table-schema';
 import type { Tables } from './definition/tables';
 import type { Intake } from './jira/intake';
 import { REPORTED_FIELDS } from './jira/item';
@@ -30,11 +31,15 @@ export type Upkeep = {
   daily(): Promise<void>;
 };
 
-const SEARCHES: Record<Of<'search-space'>['what'], string> = {
-  changed: '(created >= "-70m" OR assignee CHANGED AFTER "-70m" OR status CHANGED AFTER "-70m")',
+const searches = (minutes: number): Record<Of<'search-space'>['what'], string> => ({
+  changed: `(created >= "-${minutes}m" OR assignee CHANGED AFTER "-${minutes}m" OR status CHANGED AFTER "-${minutes}m")`,
   missed: 'created >= "-26h" AND assignee is EMPTY AND statusCategory != Done',
   assigned: 'assignee is not EMPTY AND statusCategory != Done',
-};
+});
+/** Covers the lag of Jira's search. */
+const OVERLAP_MINUTES = 10;
+const LONGEST_GAP_SECONDS = 7 * 86_400;
+const searchedKey = (space: string): string => `router:searched:${space}`;
 const PAGE = 100;
 /** Between two pages, so that long lists leave room for people who are waiting. */
 const PAUSE_SECONDS = 10;
@@ -45,7 +50,7 @@ const JUST_TURNED_ON_MS = 30 * 60_000;
 
 /** The background work of routing. */
 export function createUpkeep(deps: Deps): Upkeep {
-  const { clock, queue, log, jira, pools, tables, queries, intake, router } = deps;
+  const { store, clock, queue, log, jira, pools, tables, queries, intake, router } = deps;
 
   const spread = (tasks: readonly RoutingTask[], firstSeconds = 0): Promise<void> =>
     queue.pushAll(
@@ -79,10 +84,20 @@ export function createUpkeep(deps: Deps): Upkeep {
     await spread([{ ...task, ids, tries }], tries * INDEX_LAG_SECONDS);
   }
 
+  /** Since the last search for changes that was completed, because Forge can skip or delay a scheduled run. */
+  async function periodOf({ id, since }: RoutedSpace): Promise<NonNullable<Of<'search-space'>['period']>> {
+    const key = searchedKey(id);
+    const searchedAt = Number((await store.getMany([{ key }])).get(key) ?? 0);
+    const at = clock.now();
+    const from = Math.max(searchedAt, since, at - LONGEST_GAP_SECONDS * 1_000);
+    return { at, minutes: Math.ceil((at - from) / 60_000) + OVERLAP_MINUTES };
+  }
+
   async function search(task: Of<'search-space'>): Promise<void> {
     const space = await tables.space(task.space);
     if (!space?.isOn) return;
-    const jql = `project = ${space.id} AND ${SEARCHES[task.what]} ORDER BY created ASC`;
+    const period = task.period ?? (await periodOf(space));
+    const jql = `project = ${space.id} AND ${searches(period.minutes)[task.what]} ORDER BY created ASC`;
     const { items, cursor } = await jira.searchWorkItems({
       jql,
       fields: REPORTED_FIELDS,
@@ -90,7 +105,9 @@ export function createUpkeep(deps: Deps): Upkeep {
       cursor: task.cursor,
     });
     await intake.found(space, items);
-    if (cursor !== undefined) await spread([{ ...task, cursor }], PAUSE_SECONDS);
+    if (cursor !== undefined) return spread([{ ...task, cursor, period }], PAUSE_SECONDS);
+    if (task.what === 'changed')
+      await store.setMany([{ key: searchedKey(space.id), value: period.at }], LONGEST_GAP_SECONDS);
   }
 
   async function refresh({ scope }: Of<'refresh-routing'>): Promise<void> {
