@@ -6,6 +6,7 @@ import {
   emit,
   escalate,
   followJira,
+  recheckHolder,
   reject,
   set,
   setSearch,
@@ -37,7 +38,8 @@ export function followSwitch(t: Transition, isOn: boolean): Transition {
   const { withdrawn, search, closed, holder, escalation, routing, released } = t.next;
   if (closed !== undefined || isOn !== (withdrawn === 'turned-off')) return t;
   const wasInterrupted = routing !== undefined && holder === undefined && released === undefined;
-  if (isOn) return wasInterrupted ? startSearch(t, { cause: 'asked' }) : set(t, { withdrawn: undefined });
+  if (isOn)
+    return wasInterrupted ? startSearch(t, { cause: 'asked' }) : recheckHolder(set(t, { withdrawn: undefined }));
   const hasButtons = search !== undefined || escalation !== undefined || holder?.round !== undefined;
   return hasButtons ? withdraw(t, 'turned-off') : set(t, { withdrawn: 'turned-off' });
 }

@@ -54,9 +54,17 @@ export function followJira(t: Transition, by?: AccountId): Transition {
   return set(t, { write: undefined, holder: id && { id, since: t.at, how: 'jira', by } });
 }
 
-/** Ends the search without a new holder. */
-export const standDown = (t: Transition): Transition =>
-  endSearch(t.next.holder === undefined && !isUnwritten(t.next) ? followJira(t) : t);
+/** Has the router read Jira, and check that the holder of routed work can keep it. */
+export function recheckHolder(t: Transition): Transition {
+  const { holder, routing, unread = {} } = t.next;
+  return holder === undefined || routing === undefined ? t : set(t, { unread });
+}
+
+/** Ends the search without a new holder. The old one was not checked while it ran. */
+export function standDown(t: Transition): Transition {
+  const ended = endSearch(t.next.holder === undefined && !isUnwritten(t.next) ? followJira(t) : t);
+  return t.next.search === undefined ? ended : recheckHolder(ended);
+}
 
 export const withdraw = (t: Transition, because: Withdrawal): Transition =>
   emit(set(standDown(t), { withdrawn: because }), { type: 'assignment.withdrawn', because });

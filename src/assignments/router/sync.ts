@@ -90,16 +90,17 @@ export function createSync(run: Run): Sync {
     if (lagsBehind(item, known)) throw new TransientError('jira lags');
 
     const seen = observe(transition, item);
-    const hiddenFrom = item.security === known.security ? [] : await withoutAccess(seen.next);
+    const written = isUnwritten(seen.next) && !run.isLate() ? await write(seen, postponed?.since) : seen;
     return {
       stored,
-      transition: isUnwritten(seen.next) && !run.isLate() ? await write(seen, postponed?.since) : seen,
+      transition: written,
       // After a move, other rules need other fields.
       workItem: item.space === known.space ? workItem : undefined,
-      hiddenFrom,
+      hiddenFrom: await withoutAccess(written.next),
     };
   }
 
+  /** Asked at each read, because the members of a security level change without an event. */
   async function withoutAccess(state: Assignment): Promise<readonly AccountId[]> {
     if (state.item.security === undefined || state.routing === undefined) return [];
     return (await inParallel(2, carriersOf(state), async (id) => ((await run.maySee(state, id)) ? [] : [id]))).flat();

@@ -158,6 +158,32 @@ describe('access', () => {
     expect([desk.asked(id), desk.buttons('ana')]).toEqual(['bert', []]);
   });
 
+  it('takes work from a holder who lost access while routing was off', async () => {
+    const desk = await givenDesk();
+    const id = await desk.held();
+    await desk.after(desk.story.admin('routing/switch', { space: 'SHOP', isOn: false }));
+    await desk.after(desk.jira.restrict(id, { users: [APP, BERT, EVA] }, EVA));
+
+    await desk.after(desk.story.admin('routing/switch', { space: 'SHOP', isOn: true }));
+
+    expect(desk.asked(id)).toBe('bert');
+  });
+
+  it.each(['access', 'their place in the pool'])(
+    'routes again if the holder loses %s during a failed hand-over',
+    async (what) => {
+      const desk = await givenDesk();
+      const id = await desk.held();
+      await desk.act(id, 'ana', { type: 'reassign', to: EVA, reason: 'Knows vouchers' });
+      if (what === 'access') await desk.after(desk.jira.restrict(id, { users: [APP, BERT, EVA] }, EVA));
+      else await desk.pool({ people: [{ id: BERT }] }, desk.poolId);
+
+      await desk.act(id, 'eva', { type: 'reassign' });
+
+      expect(desk.asked(id)).toBe('bert');
+    },
+  );
+
   it('pauses while Baton cannot see the work item, and goes on when it can', async () => {
     const desk = await givenDesk();
     const id = await desk.report();
@@ -189,6 +215,19 @@ describe('events', () => {
     await desk.story.settle(61);
 
     expect(desk.assignee(id)).toBe('ana');
+  });
+
+  it('finds a reopened work item although its event is lost and Forge skips hourly runs', async () => {
+    const desk = await givenDesk();
+    const id = await desk.held();
+    await desk.after(desk.jira.close(id, ANA));
+    await desk.story.settle(61);
+    desk.sandbox.faults.add([lost('updated')]);
+    await desk.jira.reopen(id, EVA);
+
+    await desk.after(desk.sandbox.clock.advance(3 * 3_600_000));
+
+    expect(desk.load('ana')).toBe(1);
   });
 
   it('frees the place of a deleted work item within a day if its event is lost', async () => {
