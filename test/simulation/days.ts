@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { missingIn, type Tally } from './tally';
+import { lacksRouting, missingIn, type Tally } from './tally';
 import { type DayOptions, judgeDay, type Verdict } from './verdict';
 
 /** Each eighth day restarts the process on a database file. */
@@ -43,7 +43,9 @@ export function testDays(shard: { readonly index: number; readonly of: number })
   it.runIf(seeds.length >= ENOUGH_DAYS)('contains every kind of trouble', async () => {
     const missing = () => missingIn(tallies, seeds.length);
     // Rare kinds may need a few more days.
-    for (let more = 1; missing().length > 0 && more <= MOST_MORE_DAYS; more += 1) await play(EXTRA_SEED + more);
+    for (let more = 1; missing().length > 0 && more <= MOST_MORE_DAYS; more += 1) {
+      await play((EXTRA_SEED + more) * ROUTES_EVERY + (lacksRouting(tallies, seeds.length) ? 0 : 1));
+    }
 
     expect(missing()).toEqual([]);
   });

@@ -65,6 +65,12 @@ export const pretended =
     return isMeant ? Response.json({ ok: true, channel: 'D0NOWHERE', ts: '1791792000.000100' }) : call.send();
   };
 
+/** Jira seems to say that everyone is active and may see every work item. */
+export const showAllWorkItems: Tamper = async (call) => {
+  const account = /\/viewissue\/search\?.*accountId=([^&]+)/.exec(call.where)?.[1];
+  return account === undefined ? call.send() : Response.json([{ accountId: decodeURIComponent(account) }]);
+};
+
 /** Changes the body of a call. */
 export const rewritten =
   (before: string, after: string): Tamper =>

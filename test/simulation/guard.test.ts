@@ -1,16 +1,10 @@
 import { expect, it } from 'vitest';
 import { accountOf } from './cast';
 import { playSeed } from './days';
-import { misread, pretended, rewritten, type Tamper, tampered, twice } from './defects';
+import { misread, pretended, rewritten, showAllWorkItems, type Tamper, tampered, twice } from './defects';
 import { isHandler, testDefects } from './guarding';
 
-/** Jira seems to say that everyone is active and may see every work item. */
-const showAllWorkItems: Tamper = async (call) => {
-  const account = /\/viewissue\/search\?.*accountId=([^&]+)/.exec(call.where)?.[1];
-  return account === undefined ? call.send() : Response.json([{ accountId: decodeURIComponent(account) }]);
-};
-
-it.each([2, 8])('tells the same story of day %i twice', async (seed) => {
+it.each([2, 7, 8])('tells the same story of day %i twice', async (seed) => {
   const [first, again] = [await playSeed(seed), await playSeed(seed)];
 
   expect(again.story({ whole: true })).toBe(first.story({ whole: true }));

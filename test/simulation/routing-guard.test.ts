@@ -1,5 +1,4 @@
-import { accountOf, PEOPLE } from './cast';
-import { misread, pretended, rewritten, type Tamper, twice } from './defects';
+import { misread, pretended, rewritten, showAllWorkItems, type Tamper, twice } from './defects';
 import { testDefects } from './guarding';
 
 /** Confirms a call to Jira without sending it. */
@@ -77,13 +76,7 @@ testDefects(
       name: 'shows work items to all people',
       from: 1,
       sign: /who may not see it, is told the title/,
-      change: {
-        calls: misread(
-          /viewissue/,
-          '[]',
-          JSON.stringify(PEOPLE.map((handle) => ({ accountId: accountOf(handle), active: true }))),
-        ),
-      },
+      change: { calls: showAllWorkItems },
     },
   ],
   { routes: true },

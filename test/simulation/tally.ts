@@ -12,13 +12,14 @@ import { isDone } from './slack-log';
 import type { Run } from './stage';
 import type { Timeline } from './world-log';
 
+type Minimum = readonly [name: string, least: number, ...unknown[]];
 type Kind = readonly [name: string, least: number, count: (evidence: Evidence) => number];
 
 /**
  * What the days must contain: at least how often in a hundred days, which is about half of what happens, and how it is
  * counted in one day. Days without trouble would keep every promise and prove nothing.
  */
-const KINDS: readonly Kind[] = [
+const OF_APPROVALS: readonly Kind[] = [
   ['start by the web API', 15, ({ day }) => new Set(approvalsBy('web API', day)).size],
   ['repeated request of a script', 1, ({ day }) => repetitionsIn(approvalsBy('web API', day))],
   ['request without a valid token', 20, ({ day }) => day.calls.filter(({ kind }) => /token/.test(kind)).length],
@@ -59,7 +60,7 @@ const KINDS: readonly Kind[] = [
   ['death of an invocation', 50, ({ day }) => day.stage.runs.filter(isDead).length],
   [
     'restricted page',
-    1,
+    15,
     ({ day }) => PAGES.filter(({ id }) => statesOf(day.world.limited.get(id)).includes(true)).length,
   ],
   [
@@ -67,39 +68,42 @@ const KINDS: readonly Kind[] = [
     1,
     ({ day }) => [...day.world.active.values()].filter((each) => statesOf(each).lastIndexOf(true) > 0).length,
   ],
-  ['changed group', 1, ({ day }) => day.world.members.filter((each) => statesOf(each).length > 1).length],
-  ['archived channel', 1, ({ day }) => day.world.shut.filter(({ isArchived }) => isArchived).length],
-  ['choice by round robin', 1, logged({ why: 'round-robin' })],
-  ['choice by load', 1, logged({ why: 'least-loaded' })],
-  ['choice of the person on call', 1, logged({ why: 'on-call' })],
-  ['offer', 1, logged({ outcome: 'offered' })],
-  ['assignment without an offer', 1, logged({ outcome: 'assigned' })],
-  ['suggestion', 1, logged({ outcome: 'suggested' })],
-  ['choice in shadow mode', 1, logged({ outcome: 'shadow' })],
-  ['work item that waits', 1, logged({ outcome: 'waiting' })],
-  ['accepted offer', 1, logged({ type: 'accepted' })],
-  ['declined offer', 1, logged({ because: 'declined' })],
-  ['offer that timed out', 1, logged({ because: 'timed-out' })],
-  ['escalation to the lead', 1, logged({ type: 'escalated' })],
-  ['hand-over', 1, logged({ cause: 'hand-over' })],
-  ['take-over', 1, logged({ how: 'taken-over' })],
-  ['choice by the lead', 1, logged({ how: 'chosen' })],
-  ['override in Jira', 1, logged({ type: 'overridden' })],
-  ['emptied assignee', 1, logged({ type: 'overridden', to: undefined })],
+  ['changed group', 20, ({ day }) => day.world.members.filter((each) => statesOf(each).length > 1).length],
+  ['archived channel', 2, ({ day }) => day.world.shut.filter(({ isArchived }) => isArchived).length],
+];
+
+const OF_ROUTING: readonly Kind[] = [
+  ['choice by round robin', 8, logged({ why: 'round-robin' })],
+  ['choice by load', 8, logged({ why: 'least-loaded' })],
+  ['choice of the person on call', 10, logged({ why: 'on-call' })],
+  ['offer', 28, logged({ outcome: 'offered' })],
+  ['assignment without an offer', 4, logged({ outcome: 'assigned' })],
+  ['suggestion', 3, logged({ outcome: 'suggested' })],
+  ['choice in shadow mode', 2, logged({ outcome: 'shadow' })],
+  ['work item that waits', 15, logged({ outcome: 'waiting' })],
+  ['accepted offer', 8, logged({ type: 'accepted' })],
+  ['declined offer', 2, logged({ because: 'declined' })],
+  ['offer that timed out', 10, logged({ because: 'timed-out' })],
+  ['escalation to the lead', 8, logged({ type: 'escalated' })],
+  ['hand-over', 7, logged({ cause: 'hand-over' })],
+  ['take-over', 4, logged({ how: 'taken-over' })],
+  ['choice by the lead', 3, logged({ how: 'chosen' })],
+  ['override in Jira', 15, logged({ type: 'overridden' })],
+  ['emptied assignee', 3, logged({ type: 'overridden', to: undefined })],
   ['override that a rule takes back', 1, logged({ cause: 'take-back' })],
-  ['started work item', 1, logged({ type: 'started' })],
+  ['started work item', 3, logged({ type: 'started' })],
   ['flagged work item', 1, logged({ type: 'blocked' })],
-  ['closed work item', 1, logged({ type: 'closed' })],
-  ['reopened work item', 1, logged({ cause: 'reopened' })],
-  ['moved work item', 1, logged({ cause: 'moved' })],
+  ['closed work item', 8, logged({ type: 'closed' })],
+  ['reopened work item', 3, logged({ cause: 'reopened' })],
+  ['moved work item', 3, logged({ cause: 'moved' })],
   ['work of a person who lost access', 1, logged({ type: 'rejected', because: 'cannot-see' })],
   ['offer to a person who went away', 1, logged({ because: 'away' })],
   ['work of a person who left the pool', 1, logged({ because: 'left-pool' })],
-  ['work whose routing was turned off', 1, logged({ because: 'turned-off' })],
+  ['work whose routing was turned off', 2, logged({ because: 'turned-off' })],
   ['deleted work item', 1, ({ work }) => work.cases.filter(({ kept, shown }) => kept && !shown).length],
   [
     'lost event of a work item',
-    1,
+    8,
     ({ work }) => work.cases.flatMap(({ edits }) => edits).filter(({ isLost }) => isLost).length,
   ],
   [
@@ -109,15 +113,18 @@ const KINDS: readonly Kind[] = [
   ],
   [
     'offer in a channel',
-    1,
+    3,
     ({ work, day }) => work.messages.filter(({ channel }) => day.world.inChannel.has(channel)).length,
   ],
-  ['acceptance in Slack', 1, ({ day }) => day.routing.clicks.filter(isAccepted).length],
-  ['click on a stale button', 1, ({ work }) => work.day.routing.clicks.filter((sent) => isStale(sent, work)).length],
+  ['acceptance in Slack', 5, ({ day }) => day.routing.clicks.filter(isAccepted).length],
+  ['click on a stale button', 4, ({ work }) => work.day.routing.clicks.filter((sent) => isStale(sent, work)).length],
 ];
+
+const KINDS = [...OF_APPROVALS, ...OF_ROUTING];
 
 /** Counted a month after the day. */
 export const DELETED = 'notification deleted by retention';
+const ALL: readonly Minimum[] = [...KINDS, [DELETED, 200]];
 
 /** How often each kind happened, by name. */
 export type Tally = ReadonlyMap<string, number>;
@@ -125,11 +132,14 @@ export type Tally = ReadonlyMap<string, number>;
 export const tallyOf = (evidence: Evidence): Tally => new Map(KINDS.map(([name, , count]) => [name, count(evidence)]));
 
 /** The kinds that happened too seldom for this number of days. */
-export const missingIn = (tallies: readonly Tally[], days: number): readonly string[] =>
-  [...KINDS, [DELETED, 200] as const].flatMap(([name, least]) => {
+export const missingIn = (tallies: readonly Tally[], days: number, kinds = ALL): readonly string[] =>
+  kinds.flatMap(([name, least]) => {
     const times = tallies.reduce((sum, tally) => sum + (tally.get(name) ?? 0), 0);
     return times < Math.max(1, (least * days) / 100) ? [`${name}: ${times} on ${tallies.length} days`] : [];
   });
+
+export const lacksRouting = (tallies: readonly Tally[], days: number): boolean =>
+  missingIn(tallies, days, OF_ROUTING).length > 0;
 
 /** Counts the audit entries of assignments that have these values. */
 function logged(values: Partial<WorkEvent>): Kind[2] {

@@ -21,6 +21,7 @@ const assignment = z.object({
   escalation: z.object({ round, to: person }).optional(),
   write: z.object({ status: z.string() }).optional(),
   closed: z.object({}).optional(),
+  wasRouted: z.boolean().optional(),
   withdrawn: text,
   postponed: z.object({ isHidden: z.boolean().optional() }).optional(),
 });

@@ -22,10 +22,24 @@ async function inJira(day: Day, words: string, act: () => unknown): Promise<Pick
 
 const nextTitle = ({ routing }: Day): string => `Ticket${101 + routing.tickets.flatMap(({ titles }) => titles).length}`;
 
-async function createTickets(day: Day, count: number): Promise<void> {
+type Target = readonly [space: string, priority: string];
+
+const anyTarget = ({ stage: { random } }: Day): Target => [random.pick(SPACES), random.pick(PRIORITIES)];
+
+/** Where a rule sends many work items to the same person. */
+const narrowTargets = ({ routing: { spaces, pools } }: Day): readonly Target[] =>
+  spaces.flatMap(({ key, rules }) =>
+    rules.flatMap(({ pool, mode, strategy, prefer }, index): Target[] => {
+      const hasRoom = pools.some(({ name, capacity }) => name === pool && capacity > 3);
+      const isNarrow = mode === 'suggest' || (mode === 'automatic' && (strategy === 'on-call' || prefer.length > 0));
+      return hasRoom && isNarrow ? [[key, PRIORITIES[index] ?? '']] : [];
+    }),
+  );
+
+async function createTickets(day: Day, count: number, [key, priority]: Target): Promise<void> {
   const { stage, routing, world } = day;
   const { random } = stage;
-  const [by, key, priority] = [random.pick(present(day)), random.pick(SPACES), random.pick(PRIORITIES)];
+  const by = random.pick(present(day));
   for (let n = 0; n < count; n += 1) {
     const to = random.chance(0.1) ? random.pick(present(day)) : undefined;
     const summary = nextTitle(day);
@@ -49,16 +63,17 @@ async function createTickets(day: Day, count: number): Promise<void> {
 export const create: Action = {
   weight: 12,
   isPossible: ({ routing }) => routing.tickets.length < MOST_TICKETS,
-  run: (day) => createTickets(day, 1),
+  run: (day) => createTickets(day, 1, anyTarget(day)),
 };
 
 /** Enough for one message that lists them. */
 export const createSeveral: Action = {
-  weight: 10,
+  weight: 14,
   isPossible: ({ routing }) => routing.tickets.length === 0,
   async run(day) {
     const { stage, routing } = day;
-    await createTickets(day, stage.random.int(7, 10));
+    const targets = narrowTargets(day);
+    await createTickets(day, stage.random.int(6, 9), targets.length > 0 ? stage.random.pick(targets) : anyTarget(day));
     // Forge handles such events side by side, before the router's first run.
     for (const _ of routing.tickets) await deliver.run(day);
     while (stage.scheduler.waiting() > 0) await stage.release();
@@ -146,8 +161,8 @@ export const rename = editing('rename', 4, isLimited, ({ day, jira, ticket, by }
   return { detail: `as ${summary}`, act: () => jira.edit(ticket.id, { fields: { summary } }, by) };
 });
 
-export const restrict = editing('restrict', 3, isOpen, ({ day, random, jira, ticket }) => {
-  const users = [ADMIN, ...random.some(PEOPLE, random.int(1, 5)).map(accountOf), ...(random.chance(0.8) ? [APP] : [])];
+export const restrict = editing('restrict', 4, isOpen, ({ day, random, jira, ticket }) => {
+  const users = [ADMIN, ...random.some(PEOPLE, random.int(1, 4)).map(accountOf), ...(random.chance(0.8) ? [APP] : [])];
   day.world.limited.get(ticket.id)?.set(day.stage.now(), true);
   return { detail: `to ${users.map(handleOf).join(', ')}`, act: () => jira.restrict(ticket.id, { users }, ADMIN) };
 });

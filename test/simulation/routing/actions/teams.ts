@@ -4,6 +4,7 @@ import type { Day } from '../../day-log';
 import { present } from '../../happening';
 import { call } from '../../panel';
 import { accepted, askSettings, type Told } from '../../settings';
+import { workRecordsIn } from '../records';
 import { savedPool, toPoolForm } from '../settings';
 
 /** Saves a setting at one instant, so that the promises know from when it holds. Its consequences meet the faults. */
@@ -13,12 +14,20 @@ async function isSaved({ stage }: Day, words: string, save: () => Promise<Told>)
   return told.ok;
 }
 
+/** Mostly a person who was given or offered work. */
+function oneOf({ stage }: Day, people: readonly string[]): string {
+  const busy = workRecordsIn(stage.sandbox)
+    .assignments.map(({ search, holder }) => search?.phase.to ?? (holder?.pool && holder.id) ?? '')
+    .filter((handle) => people.includes(handle));
+  return stage.random.pick(busy.length > 0 && stage.random.chance(0.8) ? busy : people);
+}
+
 export const goAway: Action = {
   weight: 3,
   isPossible: () => true,
   async run(day) {
     const { stage, routing } = day;
-    const [handle, minutes] = [stage.random.pick(present(day)), stage.random.pick([20, 180, 3_000])];
+    const [handle, minutes] = [oneOf(day, present(day)), stage.random.pick([20, 180, 3_000])];
     const span = { from: stage.now(), until: stage.now() + minutes * 60_000 };
     const words = `${handle} is away for ${minutes} minutes`;
     const question = {
@@ -38,7 +47,7 @@ export const leaveOrJoin: Action = {
     const { stage, routing } = day;
     const { id, members, ...pool } = stage.random.pick(routing.pools);
     const before = members.at(stage.now());
-    const handle = stage.random.pick(stage.random.chance(0.6) ? before : PEOPLE);
+    const handle = stage.random.chance(0.75) ? oneOf(day, before) : stage.random.pick(PEOPLE);
     const people = before.includes(handle) ? before.filter((each) => each !== handle) : [...before, handle];
     async function save(): Promise<Told> {
       const { version } = savedPool.parse(await accepted(stage, 'pools/get', { id }));
@@ -64,5 +73,5 @@ function switching(isOn: boolean, weight: number): Action {
   };
 }
 
-export const switchOff = switching(false, 1.2);
+export const switchOff = switching(false, 0.8);
 export const switchOn = switching(true, 5);

@@ -90,15 +90,20 @@ function holderPromises(each: WorkCase, { holder, search, escalation, routing }:
 
 const property = z.object({
   state: z.string(),
-  pool: z.string(),
-  rule: z.string(),
+  pool: z.string().optional(),
+  rule: z.string().optional(),
   offeredTo: z.string().transform(handleOf).optional(),
 });
 
 function propertyPromises(kept: KeptAssignment, shown: WorkItemView): string[] {
-  const { routing, search } = kept;
+  const { routing, wasRouted, search } = kept;
   const offeredTo = search?.phase.type === 'offered' ? search.phase.to : undefined;
-  const due = routing && { state: stateOf(kept, shown), pool: routing.poolName, rule: routing.ruleName, offeredTo };
+  const due = (routing ?? wasRouted) && {
+    state: stateOf(kept, shown),
+    pool: routing?.poolName,
+    rule: routing?.ruleName,
+    offeredTo,
+  };
   const [is, should] = [property.optional().parse(shown.properties['baton-assignment']), due].map((each) =>
     JSON.stringify(each),
   );
