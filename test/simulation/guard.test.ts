@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { accountOf } from './cast';
 import { playSeed } from './days';
-import { misread, pretended, rewritten, showAllWorkItems, type Tamper, tampered, twice } from './defects';
+import { misread, pretended, rewritten, showAllWorkItems, tampered, twice } from './defects';
 import { isHandler, testDefects } from './guarding';
 
 it.each([2, 7, 8])('tells the same story of day %i twice', async (seed) => {

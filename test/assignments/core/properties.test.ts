@@ -110,6 +110,7 @@ function play({ rule: draft, happenings }: Story): readonly Moment[] {
     };
     const jobs = all
       .map((_, n) => open(n))
+      .map((t) => (t.next.unread ? observe(t, t.next.item) : t))
       .map((t) => (isUnwritten(t.next) ? confirmWrite(t) : t))
       .map((t) => (t.next.closed ? t : review(t, roster)))
       .map((transition) => ({ transition, roster, match: needsPerson(transition.next) ? match : undefined }));
@@ -195,12 +196,13 @@ it('leaves a choice by hand alone, an emptied assignee too', () => {
   );
 });
 
-it('counts a work item for exactly the people who have it, and leaves nothing due but a write', () => {
+it('counts a work item for exactly the people who have it, and leaves nothing due but a call to Jira', () => {
   always(
     ({ team }) => team,
-    ({ next, workers, at }) => {
+    ({ before, next, workers, at }) => {
       expect(PEOPLE.filter((id) => workers.get(id)?.open.includes(next.item.id))).toEqual(carriersOf(next).toSorted());
-      expect(isUnwritten(next) || (dueAt(next) ?? NEVER) > at).toBe(true);
+      const rechecksHolder = before.search !== undefined && next.search === undefined && next.unread !== undefined;
+      expect(isUnwritten(next) || rechecksHolder || (dueAt(next) ?? NEVER) > at).toBe(true);
     },
   );
 });
