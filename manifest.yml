@@ -231,15 +231,14 @@ modules:
             - { title: Routing, route: routing }
         - header: Messages
           pages:
-            - { title: Slack, route: slack }
-            - { title: Email, route: mail }
+            - { title: Slack and email, route: slack }
             - { title: Templates, route: templates }
             - { title: People, route: people }
             - { title: History, route: history }
         - header: Advanced
           pages:
-            - { title: Automation, route: automation }
-            - { title: Changes, route: changes }
+            - { title: API and webhooks, route: automation }
+            - { title: Audit log, route: changes }
     - key: get-started
       title: Set up Baton
       resource: app

@@ -60,7 +60,7 @@ it('creates a definition from the gallery, tries it in a dry run and starts it',
 });
 
 it('creates the Slack app and connects a second workspace, even if the page is reloaded before it is confirmed', async () => {
-  const page = await openTab('Slack');
+  const page = await openTab('Slack and email');
   const { clientId, clientSecret, signingSecret } = opened.sandbox.slack.app();
   const create = page.getByRole('button', { name: 'Create Slack app' });
   if (!(await create.isVisible())) await page.getByText('Make the app').click();
@@ -78,7 +78,7 @@ it('creates the Slack app and connects a second workspace, even if the page is r
   await consent.getByLabel('Who are you').selectOption(`${RETAIL.team}/${RETAIL.user}`);
   await consent.getByRole('button', { name: 'Allow' }).click();
   await consent.getByText('Almost done').waitFor();
-  await openTab('Slack');
+  await openTab('Slack and email');
   await page.getByRole('button', { name: 'Connect Lighthouse Retail' }).click();
 
   const retail = page.getByRole('article', { name: 'Lighthouse Retail' });
@@ -87,7 +87,7 @@ it('creates the Slack app and connects a second workspace, even if the page is r
 });
 
 it('asks for a default channel before people can be asked in one, and tests it in both directions', async () => {
-  const page = await openTab('Slack');
+  const page = await openTab('Slack and email');
   const { sandbox } = opened;
   const lighthouse = page.getByRole('article', { name: 'Lighthouse', exact: true });
   const form = page.getByRole('form', { name: 'How messages behave' });
@@ -109,7 +109,7 @@ it('asks for a default channel before people can be asked in one, and tests it i
   await lines.filter({ hasText: 'Slack’s answer arrived.' }).waitFor();
   expect((await lines.allTextContents()).filter((line) => !line.startsWith('Works'))).toEqual([]);
 
-  await openTab('Slack');
+  await openTab('Slack and email');
   await form.waitFor();
   expect(await form.getByLabel('Action buttons').isChecked()).toBe(false);
   expect(await form.getByRole('radio', { name: 'Both' }).isChecked()).toBe(true);
@@ -133,7 +133,7 @@ it('joins the channel of a definition when it is saved', async () => {
 });
 
 it('leads from a definition to the Slack tab when Slack is not connected', async () => {
-  const page = await openTab('Slack');
+  const page = await openTab('Slack and email');
   await page.getByRole('button', { name: 'Remove', exact: true }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click();
   await page.getByRole('article', { name: 'Lighthouse', exact: true }).waitFor({ state: 'detached' });
@@ -195,7 +195,7 @@ it('lists problems that need an administrator, with a link that works by keyboar
   await problem.getByRole('button', { name: 'Open Slack settings' }).press('Enter');
 
   expect(await page.evaluate('document.activeElement.tagName')).toBe('MAIN');
-  expect(await tab('Slack').getAttribute('aria-selected')).toBe('true');
+  expect(await tab('Slack and email').getAttribute('aria-selected')).toBe('true');
 });
 
 it.each([

@@ -18,6 +18,8 @@ import { PageHeading } from './page-heading';
 export type Page = {
   /** As in manifest.yml. */
   route: string;
+  /** Another route that opens the page. */
+  alias?: string;
   title: string;
   /** The page draws its heading, to have controls beside it. */
   hasOwnHeading?: boolean;
@@ -36,7 +38,7 @@ type Props = {
 /** Shows the open page of a module. A page with unsaved changes stays until the viewer agrees to leave it. */
 export function Frame({ pages, routes, hasTabs = false }: Props): ReactElement {
   const [route, ...below] = useSyncExternalStore(routes.subscribe, routes.current).split('/');
-  const wanted = pages.find((page) => page.route === route) ?? pages[0];
+  const wanted = pages.find((page) => page.route === route || page.alias === route) ?? pages[0];
   const [shown, show] = useState(wanted);
   const [unsavedForms, setUnsavedForms] = useState(0);
   const holdPage = useCallback(() => {

@@ -13,8 +13,7 @@ const PAGES: readonly [Page, ...Page[]] = [
     load: async () => (await import('../routing/routing-page')).RoutingPage,
   },
   { route: 'health', title: 'Health', load: async () => (await import('./health/health')).Health },
-  { route: 'slack', title: 'Slack', load: async () => (await import('./slack/slack')).Slack },
-  { route: 'mail', title: 'Email', load: async () => (await import('./mail/mail')).Mail },
+  { route: 'slack', alias: 'mail', title: 'Slack and email', load: async () => (await import('./slack/slack')).Slack },
   {
     route: 'templates',
     title: 'Templates',
@@ -28,8 +27,12 @@ const PAGES: readonly [Page, ...Page[]] = [
     hasOwnHeading: true,
     load: async () => (await import('./history/notifications')).Notifications,
   },
-  { route: 'automation', title: 'Automation', load: async () => (await import('./automation/automation')).Automation },
-  { route: 'changes', title: 'Changes', load: async () => (await import('./changes/changes')).Changes },
+  {
+    route: 'automation',
+    title: 'API and webhooks',
+    load: async () => (await import('./automation/automation')).Automation,
+  },
+  { route: 'changes', title: 'Audit log', load: async () => (await import('./changes/changes')).Changes },
   {
     route: 'get-started',
     title: 'Set up Baton',

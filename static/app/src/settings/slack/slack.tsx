@@ -5,6 +5,7 @@ import type { SlackView } from '../../../../../src/app/contract';
 import { openTab, useAnswer } from '../../api';
 import { Answered } from '../../ui/feedback';
 import { CopyField } from '../copy-field';
+import { Mail } from '../mail/mail';
 import { Behavior } from './behavior';
 import { Credentials } from './credentials';
 import styles from './slack.module.css';
@@ -29,6 +30,7 @@ function Settings({ slack }: Props) {
       <SlackApp slack={slack} isOpen={!isSetUp} />
       <Credentials slack={slack} />
       {isSetUp ? null : <Workspaces slack={slack} />}
+      <Mail />
     </div>
   );
 }
