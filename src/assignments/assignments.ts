@@ -1,3 +1,4 @@
+import { createAlarm, INDEX_LAG_SECONDS } from '../ledger/alarm';
 import { type ChangeOptions, type CommandId, createRecords } from '../ledger/record';
 import type { Ports } from '../ports';
 import { describeError } from '../shared/errors';
@@ -6,7 +7,6 @@ import { err, ok, type Result } from '../shared/result';
 import type { Assignment, AssignmentEvent } from './assignment-schema';
 import type { Command, Refusal } from './core/command';
 import { decide } from './core/decide';
-import { createAlarm, INDEX_LAG_SECONDS } from './router/alarm';
 import { assignmentCodec, type Scope, type StoredAssignment } from './store';
 
 type Options = ChangeOptions<Assignment, AssignmentEvent>;
@@ -19,7 +19,7 @@ const AT_ONCE = 8;
 export function createAssignments(ports: Pick<Ports, 'store' | 'clock' | 'queue' | 'log'>) {
   const { store, clock, queue, log } = ports;
   const records = createRecords({ store, clock, codec: assignmentCodec });
-  const alarm = createAlarm(ports);
+  const alarm = createAlarm(ports, 'route');
 
   async function apply(id: string, command: Command, commandId: CommandId, options?: Options): Promise<Handled> {
     const applied = await records.change(id, commandId, (state, now) => decide(state, command, now), options);

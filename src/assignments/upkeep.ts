@@ -1,4 +1,5 @@
 import type { Jira } from '../atlassian/jira';
+import { INDEX_LAG_SECONDS } from '../ledger/alarm';
 import type { Ports } from '../ports';
 import { describeError, PermanentError } from '../shared/errors';
 import { inChunks, inParallel } from '../shared/parallel';
@@ -7,7 +8,6 @@ import type { RoutedSpace } from './definition/table-schema';
 import type { Tables } from './definition/tables';
 import type { Intake } from './jira/intake';
 import { REPORTED_FIELDS } from './jira/item';
-import { INDEX_LAG_SECONDS } from './router/alarm';
 import { queueRelays } from './router/relays';
 import type { Router } from './router/router';
 import { type AssignmentQueries, OPEN_LISTS, type Scope } from './store';

@@ -1,4 +1,5 @@
 import type { WorkItem } from '../../atlassian/jira-work-items';
+import { createAlarm } from '../../ledger/alarm';
 import { untilWritten } from '../../ledger/document';
 import type { Ports } from '../../ports';
 import { toAccountId } from '../../shared/brand';
@@ -11,7 +12,6 @@ import { applyReport, open, type Report } from '../core/report';
 import { begin, type Now, type Transition } from '../core/transition';
 import { parseSpace, spaceRef } from '../definition/space-row';
 import type { RoutedSpace } from '../definition/table-schema';
-import { createAlarm } from '../router/alarm';
 import { createAssignmentQueries, type StoredAssignment } from '../store';
 import type { RoutingEvent, WorkItemEvent } from './event';
 import { toReportedItem } from './item';
@@ -34,7 +34,7 @@ const AT_ONCE = 4;
 export function createIntake(deps: Deps): Intake {
   const { store, clock, queue, correlation } = deps;
   const { records } = deps.assignments;
-  const alarm = createAlarm(deps);
+  const alarm = createAlarm(deps, 'route');
 
   /** Returns what was stored. */
   function update(id: string, current: StoredAssignment | undefined, how: Update): Promise<Transition | false> {

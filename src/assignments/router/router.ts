@@ -1,3 +1,4 @@
+import { createAlarm, LOOK_AHEAD_MS } from '../../ledger/alarm';
 import { createLease } from '../../ledger/lease';
 import type { AccountId, Instant } from '../../shared/brand';
 import { ConflictError, describeError, UnreadableError } from '../../shared/errors';
@@ -6,7 +7,6 @@ import { NEVER } from '../../time/instant';
 import { carriersOf, dueAt } from '../core/assignment';
 import { relievedOf } from '../core/step';
 import type { StoredAssignment } from '../store';
-import { createAlarm, LOOK_AHEAD_MS } from './alarm';
 import { bundleAsks, commitSteps } from './commit';
 import { prepareJobs, type StoredJob } from './jobs';
 import { planSteps, type StoredStep } from './plan';
@@ -37,7 +37,7 @@ const MOST_WOKEN = 200;
  */
 export function createRouter(deps: RouterDeps): Router {
   const hold = createLease(deps);
-  const alarm = createAlarm(deps);
+  const alarm = createAlarm(deps, 'route');
 
   async function work({ ids = [], reads = false }: Errand, done: Map<string, StoredStep>): Promise<Instant> {
     const run = openRun(deps);

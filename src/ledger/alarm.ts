@@ -1,47 +1,47 @@
-import type { Ports } from '../../ports';
-import type { Instant } from '../../shared/brand';
+import type { Ports } from '../ports';
+import type { Instant } from '../shared/brand';
 
 /** Changes within this time share a run, so that a bulk import does not fill the queue. */
 const WINDOW_SECONDS = 3;
-/** How long a change may take to show in the router's work list. */
+/** How long a change may take to show in an index. */
 export const INDEX_LAG_SECONDS = 3;
-/** More than the time between two sweeps, each of which wakes the router if anything falls due that soon. */
+/** More than the time between two sweeps, each of which queues a run if anything falls due that soon. */
 export const LOOK_AHEAD_MS = 6 * 60_000;
-const WINDOW_KEY = 'router:window';
-const ALARM_KEY = 'router:alarm';
 const TTL_SECONDS = 3_600;
 
 /**
- * Queues runs of the router. Its notes only save tasks: each is written after the task that it stands for, and the sweep
- * finds due work without them.
+ * Queues runs of a task that finds its own work. Its notes only save tasks: each is written after the task that it
+ * stands for, and the sweep finds due work without them.
  */
-export function createAlarm({ store, clock, queue }: Pick<Ports, 'store' | 'clock' | 'queue'>) {
+export function createAlarm({ store, clock, queue }: Pick<Ports, 'store' | 'clock' | 'queue'>, type: string) {
+  const windowKey = `${type}:window`;
+  const alarmKey = `${type}:alarm`;
   const read = async (key: string): Promise<Instant> => Number((await store.getMany([{ key }])).get(key) ?? 0);
   const note = (key: string, value: Instant): Promise<void> => store.setMany([{ key, value }], TTL_SECONDS);
 
   return {
     /** For a person who is waiting. The ids spare the run the lag of its work list. */
-    now: (ids: readonly string[]): Promise<void> => queue.push('commands', { type: 'route', ids }),
+    now: (ids: readonly string[]): Promise<void> => queue.push('commands', { type, ids }),
 
     /** At once for the first change of a burst, and a few seconds later for the rest. */
     async soon(ids: readonly string[]): Promise<void> {
       const at = clock.now();
-      if (at < (await read(WINDOW_KEY))) return;
-      const later = { task: { type: 'route' }, delaySeconds: WINDOW_SECONDS + INDEX_LAG_SECONDS };
-      await queue.pushAll('commands', ids.length === 0 ? [later] : [{ task: { type: 'route', ids } }, later]);
-      await note(WINDOW_KEY, at + WINDOW_SECONDS * 1_000);
+      if (at < (await read(windowKey))) return;
+      const later = { task: { type }, delaySeconds: WINDOW_SECONDS + INDEX_LAG_SECONDS };
+      await queue.pushAll('commands', ids.length === 0 ? [later] : [{ task: { type, ids } }, later]);
+      await note(windowKey, at + WINDOW_SECONDS * 1_000);
     },
 
     /** Does nothing if an earlier alarm is set, whose run will set the next. */
     async at(dueAt: Instant): Promise<void> {
       if (dueAt > clock.now() + LOOK_AHEAD_MS) return;
-      const set = await read(ALARM_KEY);
+      const set = await read(alarmKey);
       const now = clock.now();
       const delaySeconds = Math.max(INDEX_LAG_SECONDS, Math.ceil((dueAt - now) / 1_000));
       const ringsAt = now + delaySeconds * 1_000;
       if (now < set && set < ringsAt + 1_000) return;
-      await queue.push('commands', { type: 'route' }, delaySeconds);
-      await note(ALARM_KEY, ringsAt);
+      await queue.push('commands', { type }, delaySeconds);
+      await note(alarmKey, ringsAt);
     },
   };
 }
