@@ -82,6 +82,11 @@ app:
           - name: by-person
             partition: [person]
             range: [at]
+          - name: by-actor
+            partition: [actor]
+            range: [at]
+          - name: by-time
+            range: [at]
       - name: definition
         attributes:
           version: { type: integer }

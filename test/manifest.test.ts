@@ -134,9 +134,6 @@ function scopesOf(
 /** The front end asks Confluence itself for the names of people; what it asks of Jira needs what the calls need. */
 const FRONT_END_SCOPES = ['read:confluence-user'];
 
-/** An index does not find what was written before its attribute, so these are filled before anything asks them. */
-const INDEXED_EARLY = ['audit/by-correlation', 'audit/by-person'];
-
 describe('manifest.yml', () => {
   it.each(['index', 'from-slack', 'sweep'])('names every handler that src/%s.ts exports, and no other', (file) => {
     const source = readFileSync(`src/${file}.ts`, 'utf8');
@@ -208,6 +205,6 @@ describe('manifest.yml', () => {
     });
 
     expect(ENTITIES.toSorted()).toEqual(storage.entities.map(({ name }) => name).toSorted());
-    expect([...new Set([...asked, ...INDEXED_EARLY])].toSorted()).toEqual(declared.toSorted());
+    expect([...new Set(asked)].toSorted()).toEqual(declared.toSorted());
   });
 });

@@ -260,6 +260,8 @@ export const approvalEvent = z.lazy(() =>
       comment: z.optional(z.string()),
       options: z.optional(z.array(index)),
       basis: z.string(),
+      /** Of the page. Missing in older entries. */
+      version: z.optional(z.number()),
     }),
     /** `because`: Baton removed the decision, because the person may no longer decide. */
     z.object({

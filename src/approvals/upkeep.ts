@@ -1,3 +1,4 @@
+import { correlationAfter } from '../ledger/record';
 import type { Profiles } from '../people/profiles';
 import type { Clock, Log } from '../ports';
 import type { ApprovalId } from '../shared/brand';
@@ -222,7 +223,7 @@ export function createUpkeep({
    * repeated. A refusal changes nothing.
    */
   async function apply(stored: StoredApproval, what: Command): Promise<StoredApproval> {
-    const command = { id: commandIdOf(what, stored.version), correlation };
+    const command = { id: commandIdOf(what, stored.version), correlation: correlationAfter(stored, correlation) };
     const tries = what.type === 'observe' || what.type === 'staff' ? { attempts: 1 } : {};
     const result = await approvals.apply(stored.state.id, what, command, { current: stored, ...tries });
     return result.ok ? result.value : stored;

@@ -225,19 +225,39 @@ export const assignmentEvent = z.discriminatedUnion('type', [
   z.object({ type: z.enum(['assignment.written', 'assignment.forbidden']), to: maybeAccount }),
 ]);
 
+/** Kept with an event. Pairs are before and after; `table` is the version of the rules. */
+export const eventContext = z.object({
+  pool: maybeText,
+  table: z.optional(z.number()),
+  via: maybeText,
+  states: z.optional(z.tuple([z.string(), z.string()])),
+  holders: z.optional(z.tuple([z.nullable(account), z.nullable(account)])),
+  /** Since when the former holder had it, if Baton found them in Jira: no event may say so. */
+  since: z.optional(instant),
+});
+
 export const assignmentRecord = z.object({
   version: z.number(),
   data: z.object({
     v: z.literal(1),
     sequence: z.number(),
     assignment,
-    owed: z.array(z.object({ sequence: z.number(), at: instant, correlation: z.string(), event: assignmentEvent })),
+    owed: z.array(
+      z.object({
+        sequence: z.number(),
+        at: instant,
+        correlation: z.string(),
+        event: assignmentEvent,
+        context: z.optional(eventContext),
+      }),
+    ),
     commands: z.array(z.string()),
   }),
 });
 
 export type Assignment = DeepReadonly<z.output<typeof assignment>>;
 export type AssignmentEvent = DeepReadonly<z.output<typeof assignmentEvent>>;
+export type EventContext = DeepReadonly<z.output<typeof eventContext>>;
 export type Item = Assignment['item'];
 export type Ask = Assignment['asks'][number];
 export type Holder = NonNullable<Assignment['holder']>;

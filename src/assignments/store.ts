@@ -6,6 +6,7 @@ import { asRecord, readOrThrow } from '../shared/parse';
 import { NEVER } from '../time/instant';
 import { type Assignment, type AssignmentEvent, assignmentRecord } from './assignment-schema';
 import { ASSIGNMENT_PREFIX, assignmentId, dueAt, nomineeOf, offerOf } from './core/assignment';
+import { contextsOf } from './core/context';
 
 export type StoredAssignment = Stored<Assignment, AssignmentEvent>;
 
@@ -23,6 +24,7 @@ const MOST_LISTED = 1_000;
 
 export const assignmentCodec: Codec<Assignment, AssignmentEvent> = {
   entity: 'assignment',
+  contextsOf,
 
   parse(value) {
     const { version, data } = readOrThrow(assignmentRecord, value, 'stored assignment');

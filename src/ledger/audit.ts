@@ -1,10 +1,10 @@
 import * as z from 'zod/mini';
-import type { EntityWrite, Store } from '../ports';
+import type { EntityQuery, EntityWrite, Store } from '../ports';
 import type { Instant } from '../shared/brand';
 import { readOrThrow } from '../shared/parse';
 import type { Owed } from './record';
 
-type AuditList = 'settings' | 'assignment';
+type AuditList = 'settings' | 'export' | 'assignment';
 
 /** One event with everything needed to explain it later. Kept forever. */
 export type AuditEntry = {
@@ -18,21 +18,32 @@ export type AuditEntry = {
   readonly correlation: string;
   /** Includes the versions of the rules that applied. */
   readonly event: { readonly type: string } & Readonly<Record<string, unknown>>;
+  readonly context?: unknown;
 };
+
+export type AuditQuery = Omit<EntityQuery, 'entity' | 'index'> & {
+  readonly index: 'by-list' | 'by-correlation' | 'by-person' | 'by-actor' | 'by-time' | 'by-key';
+};
+export type AuditPage = { readonly entries: readonly AuditEntry[]; readonly cursor?: string };
 
 const row = z.object({
   record: z.string(),
   sequence: z.number(),
   at: z.number(),
   actor: z.string(),
-  data: z.object({ v: z.literal(1), correlation: z.string(), event: z.looseObject({ type: z.string() }) }),
+  data: z.object({
+    v: z.literal(1),
+    correlation: z.string(),
+    event: z.looseObject({ type: z.string() }),
+    context: z.optional(z.unknown()),
+  }),
 });
 
 /** Derived from the event, so that relaying it twice writes the same entry. */
 export const auditKey = (record: string, sequence: number) => `${record}#${String(sequence).padStart(6, '0')}`;
 
 export function toAuditWrite(entry: AuditEntry): EntityWrite {
-  const { record, sequence, at, actor, list = 'none', correlation, event } = entry;
+  const { record, sequence, at, actor, list = 'none', correlation, event, context } = entry;
   return {
     entity: 'audit',
     key: auditKey(record, sequence),
@@ -45,7 +56,7 @@ export function toAuditWrite(entry: AuditEntry): EntityWrite {
       correlation,
       person: personIn(event) ?? actor,
       day: new Date(at).toISOString().slice(0, 10),
-      data: { v: 1, correlation, event },
+      data: { v: 1, correlation, event, context },
     },
   };
 }
@@ -58,10 +69,10 @@ const personIn = (event: AuditEntry['event']): string | undefined =>
 
 export function toEntry<E extends { type: string }>(
   record: string,
-  { sequence, at, correlation, event }: Owed<E>,
+  { sequence, at, correlation, event, context }: Owed<E>,
   actor: string,
 ): AuditEntry {
-  return { record, sequence, at, actor, correlation, event };
+  return { record, sequence, at, actor, correlation, event, context };
 }
 
 export function createAudit({ store }: { store: Store }) {
@@ -73,19 +84,21 @@ export function createAudit({ store }: { store: Store }) {
     return new Map(entries.map((entry) => [entry.sequence, entry]));
   }
 
-  /** One page, newest first. The index lags behind. */
-  async function latest(list: AuditList, limit: number, cursor?: string) {
-    const newest = { entity: 'audit', index: 'by-list', partition: [list], descending: true } as const;
-    const page = await store.query({ ...newest, limit, cursor });
-    return { entries: page.rows.map(({ value }) => parseEntry(value)), cursor: page.cursor };
+  /** Indexes lag behind. */
+  async function page(query: AuditQuery): Promise<AuditPage> {
+    const { rows, cursor } = await store.query({ ...query, entity: 'audit' });
+    return { entries: rows.map(({ value }) => parseEntry(value)), cursor };
   }
 
-  return { read, latest };
+  const latest = (list: AuditList, limit: number, cursor?: string): Promise<AuditPage> =>
+    page({ index: 'by-list', partition: [list], descending: true, limit, cursor });
+
+  return { read, page, latest };
 }
 
 export type Audit = ReturnType<typeof createAudit>;
 
 function parseEntry(value: unknown): AuditEntry {
   const { record, sequence, at, actor, data } = readOrThrow(row, value, 'audit entry');
-  return { record, sequence, at, actor, correlation: data.correlation, event: data.event };
+  return { record, sequence, at, actor, correlation: data.correlation, event: data.event, context: data.context };
 }

@@ -9,6 +9,8 @@ export type Owed<E> = {
   readonly at: Instant;
   readonly correlation: string;
   readonly event: E;
+  /** From `Codec.contextsOf`. */
+  readonly context?: unknown;
 };
 
 /**
@@ -32,12 +34,15 @@ export type Codec<S, E> = {
   parse(value: unknown): Stored<S, E>;
   /** Everything but `version`, which the record adds. */
   write(stored: Stored<S, E>): { readonly data: unknown } & Readonly<Record<string, unknown>>;
+  /** For each event, what its audit entry keeps of the states before and after it. */
+  contextsOf?(before: S | undefined, decided: Decided<S, E>, via?: string): readonly unknown[];
 };
 
-export type CommandId = { readonly id: string; readonly correlation: string };
+/** `via` is where a person or a script gave the command. */
+export type CommandId = { readonly id: string; readonly correlation: string; readonly via?: 'slack' | 'jira' | 'api' };
 
 /** A change that can be repeated safely needs no id. */
-type Cause = { readonly id?: string; readonly correlation: string };
+type Cause = Omit<CommandId, 'id'> & { readonly id?: string };
 
 type Decided<S, E> = { readonly next: S; readonly events: readonly E[] };
 
@@ -78,7 +83,7 @@ export function createRecords<S, E>({ store, clock, codec }: { store: Store; clo
   /** Returns the existing record if the id is taken. */
   async function create(id: string, command: Cause, decided: Decided<S, E>): Promise<Applied<S, E>> {
     const blank = { id, version: 0, sequence: 0, owed: [], commands: [], state: decided.next };
-    const stored = advance<S, E>(blank, decided, command, clock.now());
+    const stored = advance<S, E>(codec, blank, decided, command, clock.now());
     if ((await store.createEntity(entity, id, toWrite(stored).value)) === 'created') return { stored, repeated: false };
 
     const present = await load(id);
@@ -112,14 +117,14 @@ export function createRecords<S, E>({ store, clock, codec }: { store: Store; clo
     const decided = decide(stored.state, { at, sequence: stored.sequence + 1 });
     if (!decided.ok) return decided;
 
-    const next = advance(stored, decided.value, command, at);
+    const next = advance(codec, stored, decided.value, command, at);
     const outcome = await store.commit([{ ...toWrite(next), ifVersion: stored.version }]);
     return outcome === 'committed' ? ok({ stored: next, repeated: false }) : 'conflict';
   }
 
   /** A change that no command asked for, as a conditional write that can be committed together with others. */
   function stage(stored: Stored<S, E>, decided: Decided<S, E>, correlation: string): EntityWrite {
-    return { ...toWrite(advance(stored, decided, { correlation }, clock.now())), ifVersion: stored.version };
+    return { ...toWrite(advance(codec, stored, decided, { correlation }, clock.now())), ifVersion: stored.version };
   }
 
   /** Removes relayed events from the record and writes their audit entries in the same commit. */
@@ -139,17 +144,24 @@ export function createRecords<S, E>({ store, clock, codec }: { store: Store; clo
   return { load, create, change, stage, strike, parse: codec.parse };
 }
 
+/** What Baton does in answer to an event carries that event's correlation id, so that one id names the whole path. */
+export const correlationAfter = ({ owed }: Stored<unknown, unknown>, own: string): string =>
+  owed.at(-1)?.correlation ?? own;
+
 function advance<S, E>(
+  codec: Codec<S, E>,
   stored: Stored<S, E>,
   { next, events }: Decided<S, E>,
   command: Cause,
   at: Instant,
 ): Stored<S, E> {
+  const contexts = codec.contextsOf?.(stored.version === 0 ? undefined : stored.state, { next, events }, command.via);
   const added = events.map((event, index) => ({
     sequence: stored.sequence + 1 + index,
     at,
     correlation: command.correlation,
     event,
+    context: contexts?.[index],
   }));
   return {
     id: stored.id,

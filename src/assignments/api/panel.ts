@@ -119,7 +119,7 @@ export function createPanelApi(deps: Deps): Served<AssignmentsApi, Viewer> {
   ): Promise<Answer<AssignmentView>> {
     const id = assignmentId(state.item.id);
     if (stored === undefined) await assignments.records.create(id, { correlation }, { next: state, events: [] });
-    const handled = await assignments.handle(id, command, { id: `${actor.by}:${requestId}`, correlation });
+    const handled = await assignments.handle(id, command, { id: `${actor.by}:${requestId}`, correlation, via: 'jira' });
     if (handled.ok) return answered(await viewOf({ state: handled.value.state, stored: handled.value, actor }));
     if (handled.error === 'not-found') return refused(NOT_ROUTED);
     return explain(handled.error, (await assignments.load(id))?.state ?? state, actor.by);

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { correlationAfter } from '../../ledger/record';
 import type { AccountId } from '../../shared/brand';
 import { inChunks, inParallel } from '../../shared/parallel';
 import type { Ask } from '../assignment-schema';
@@ -73,7 +74,9 @@ export async function* commitSteps(
   for (const batch of inTransactions([...changed])) {
     const workers = [...workersIn(batch)];
     const outcome = await store.commit([
-      ...batch.map(({ stored, transition }) => assignments.records.stage(stored, transition, correlation)),
+      ...batch.map(({ stored, transition }) =>
+        assignments.records.stage(stored, transition, correlationAfter(stored, correlation)),
+      ),
       ...workers.map(([id, worker]) => toWorkerWrite(id, worker, versions.get(id) ?? 1)),
     ]);
     if (outcome === 'conflict') return;

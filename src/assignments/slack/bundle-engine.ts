@@ -85,7 +85,7 @@ export function createBundleClicks(
         current,
         command: { ...command.value, round: rounds.get(current.id), bundle: bundleOf.get(current.id) },
       })),
-      commandId,
+      { ...commandId, via: 'slack' },
     );
     const refusals = results.flatMap((each, index) =>
       each.ok ? [] : [refused(each.error, stored[index]?.state, given)],

@@ -32,7 +32,7 @@ export function createAssignmentClicks({ assignments, accountOf, forms }: Deps):
   ): Promise<Outcome> {
     const command = await withAccount(given, accountOf);
     if (!command.ok) return command;
-    const result = await assignments.handle(id, command.value, commandId, options);
+    const result = await assignments.handle(id, command.value, { ...commandId, via: 'slack' }, options);
     if (result.ok) return ok(done(doneText(command.value, result.value.state.item.key)));
     // The answer describes the present assignment, which may have changed since the click.
     return err(refused(result.error, (await assignments.load(id))?.state, given));

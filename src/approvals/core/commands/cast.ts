@@ -54,6 +54,7 @@ export function castDecision(
     kind,
     via,
     basis,
+    version,
     inPlaceOf: isDelegate ? approver.id : undefined,
     comment,
     options,

@@ -1,0 +1,53 @@
+import type { AccountId } from '../../shared/brand';
+import type { Assignment, AssignmentEvent, EventContext, Holder } from '../assignment-schema';
+import { stateOf } from './assignment';
+import type { Transition } from './transition';
+
+type Change = Pick<Transition, 'next' | 'events'>;
+
+/** Closed work has no holder, although Jira keeps its assignee. */
+export const activeHolderOf = (assignment: Assignment | undefined): Holder | undefined =>
+  assignment?.closed === undefined ? assignment?.holder : undefined;
+
+/** What each event of one change needs to be understood without the others. What didn't change is left out. */
+export function contextsOf(before: Assignment | undefined, change: Change, via?: string): readonly EventContext[] {
+  const { next, events } = change;
+  const former = activeHolderOf(before);
+  const holders = holdersAround(former?.id ?? null, change);
+  const states = [before === undefined ? 'unassigned' : stateOf(before), stateOf(next)] as const;
+  const isOnlyState = states[0] !== states[1] && new Set(holders).size === 1;
+  const resolvedAt = events.findIndex(({ type }) => type === 'assignment.resolved');
+  // A choice names its own pool and rules.
+  const routingAt = (index: number): Assignment['routing'] =>
+    index === resolvedAt ? undefined : ((index > resolvedAt ? next.routing : undefined) ?? before?.routing);
+
+  return events.map((event, index) => {
+    const [from = null, to = null] = holders.slice(index);
+    const { pool, table } = routingAt(index) ?? {};
+    if (from === to) return { pool, table, via, states: isOnlyState && event === events.at(-1) ? states : undefined };
+    const since = former?.id === from && former.how === 'jira' ? former.since : undefined;
+    return { pool, table, via, states, holders: [from, to], since };
+  });
+}
+
+/** The holder before the first event, and after each. A change that no event names goes to the one that led to it. */
+function holdersAround(first: AccountId | null, { next, events }: Change): readonly (AccountId | null)[] {
+  const holders = [first];
+  for (const [index, event] of events.entries()) {
+    const holder = holders[index] ?? null;
+    const isToldByNext = events[index + 1]?.type === 'assignment.reassigned';
+    holders.push(isToldByNext ? holder : holderAfter(event, holder));
+  }
+  const lastChange = events.findLastIndex(
+    ({ type }, index) => index === 0 || holders[index] !== holders[index + 1] || type === 'assignment.withdrawn',
+  );
+  return holders.fill(activeHolderOf(next)?.id ?? null, lastChange + 1);
+}
+
+function holderAfter(event: AssignmentEvent, holder: AccountId | null): AccountId | null {
+  if (event.type === 'assignment.accepted') return event.by;
+  if (event.type === 'assignment.reassigned' || event.type === 'assignment.overridden') return event.to ?? null;
+  if (event.type === 'assignment.resolved' && event.outcome === 'assigned') return event.to ?? null;
+  if (event.type === 'assignment.rejected' && event.who === holder) return null;
+  return event.type === 'assignment.closed' ? null : holder;
+}
