@@ -8,6 +8,7 @@ import type { ApprovalsApi, AttentionApi, ChoicesApi, DefinitionsApi, Delegation
 import type { RoutingSettingsApi } from '../assignments/api/contract';
 import type { AssignmentsApi } from '../assignments/api/panel-contract';
 import type { ScheduleApi } from '../assignments/schedule/api/contract';
+import type { AuditApi } from '../audit/contract';
 import type { TemplatesApi } from '../delivery/templates/contract';
 import type { HealthApi } from '../health/contract';
 import type { AccessApi, DigestApi, HistoryApi, LinkApi, PeopleApi, SlackApi } from '../settings/contract';
@@ -17,6 +18,7 @@ export type * from '../approvals/api/contract';
 export type * from '../assignments/api/contract';
 export type * from '../assignments/api/panel-contract';
 export type * from '../assignments/schedule/api/contract';
+export type * from '../audit/contract';
 export type * from '../delivery/templates/contract';
 export type * from '../health/contract';
 export type * from '../settings/contract';
@@ -37,6 +39,7 @@ export type UserApi = ApprovalsApi &
 export type AdminApi = DefinitionsApi &
   ChoicesApi &
   AttentionApi &
+  AuditApi &
   HistoryApi &
   NotificationsApi &
   AccessApi &

@@ -40,6 +40,7 @@ import type { DeliveryTargets } from '../slack/connections/delivery-targets';
 import type { SlackSettingsApi } from '../slack/setup/settings-api';
 import { remedyFor } from '../slack/web-api/remedies';
 import type { Subject } from '../subjects/core/model';
+import { createAuditCalls } from './audit';
 import type { AdminApi, UserApi } from './contract';
 import type { DeliveryHealth } from './delivery-health';
 import type { Engine } from './engine';
@@ -114,16 +115,18 @@ export function createDesk(ports: Ports, parts: Parts) {
   const history = createNotificationHistory(ports, { ...parts, words: WORDS });
   const addressOf = async (id: AccountId) => (await jira.emails([id]))?.get(id);
   const templates = createTemplateStore(ports);
+  const engineWords = [routingChangeWords, scheduleChangeWords, templateChangeWords];
   const adminApi = forAdministrators(jira.isAdmin, {
     ...parts.slack,
     ...routingSettings,
     ...scheduleCalls,
     ...history.calls,
+    ...createAuditCalls(ports, { ...parts, history: history.calls, engineWords }),
     ...createHistory({
       rows,
       audit,
       words: WORDS,
-      engineWords: [routingChangeWords, scheduleChangeWords, templateChangeWords],
+      engineWords,
       engine: history,
     }),
     ...createHealthCalls(ports, parts.deliveryHealth),

@@ -1,3 +1,4 @@
+import { csvLine } from '../shared/csv';
 import { ACCOUNT_ID } from '../shared/brand';
 import { tidy } from '../shared/names';
 import { err, ok, type Result } from '../shared/result';
@@ -117,13 +118,7 @@ export const writeMapping = (links: readonly Link[]): string =>
     ['accountId', 'slackUserId', 'team', 'trust', 'since'],
     ...links.map(({ account, user, team, trust, since }) => [account, user, team, trust, isoOf(since)]),
   ]
-    .map((cells) => `${cells.map(toCell).join(',')}\r\n`)
+    .map((cells) => csvLine(cells))
     .join('');
-
-/** Escapes values that a spreadsheet would run as a formula. */
-const toCell = (text: string): string => {
-  const harmless = /^[=+\-@\t\r]/.test(text) ? `'${text}` : text;
-  return /[",;\r\n]/.test(harmless) ? `"${harmless.replaceAll('"', '""')}"` : harmless;
-};
 
 const isoOf = (at: number) => new Date(at).toISOString();

@@ -54,7 +54,7 @@ export const createHistory = ({
   },
 });
 
-function toChangeViews(
+export function toChangeViews(
   { at, actor, event }: AuditEntry,
   engineWords: readonly ChangeWords[],
 ): readonly SettingChangeView[] {

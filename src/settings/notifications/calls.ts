@@ -7,7 +7,7 @@ import type { Found, Search } from '../../delivery/history/search';
 import { type Answer, answered, refused, type Served } from '../../shared/answer';
 import { parseOrThrow } from '../../shared/parse';
 import { subjectRef } from '../../subjects/core/model';
-import type { ViewerNames } from '../../subjects/viewer-names';
+import { HIDDEN_SUBJECT, NO_SUBJECT, type ViewerNames } from '../../subjects/viewer-names';
 import type { Administrator } from '../administrator';
 import type { EngineHistory } from '../engine';
 import { toNotificationView, type Words } from '../notification-view';
@@ -28,8 +28,6 @@ const key = z.string().check(z.refine((text) => recordOfToken(text) !== undefine
 const getInput = z.object({ key });
 const replayInput = z.object({ keys: z.array(key).check(z.maxLength(MAX_REPLAYED)) });
 
-const NO_SUBJECT = 'No work item or page that you can open matches this. Enter a key such as SHOP-1, or paste a link.';
-const HIDDEN = { 'work-item': 'A work item you can’t open', page: 'A page you can’t open' };
 const OBSTACLES: Record<Obstacle, string | undefined> = {
   'not-failed': undefined,
   'not-a-message': 'Only messages to people, thread replies, and comments can be resent.',
@@ -62,11 +60,12 @@ export function createNotificationCalls(parts: Parts): Served<NotificationsApi, 
       const view = {
         ...toNotificationView(row, words, about),
         kind: row.topic === NOT_ASKED ? 'request' : row.kind,
+        correlation: row.cause?.correlation,
         attempts: row.attempts || (row.sent?.attempts ?? 0),
       };
       if (about?.on === undefined) return view;
       const name = visible.get(subjectRef(about.on));
-      if (name === undefined) return { ...view, subject: HIDDEN[about.on.kind] };
+      if (name === undefined) return { ...view, subject: HIDDEN_SUBJECT[about.on.kind] };
       return { ...view, subject: `${name.key} ${name.title}`.trim(), subjectFilter: name.key || name.id };
     });
   }
@@ -120,7 +119,7 @@ export const withoutHiddenTitles =
     return new Map(
       described.map(([row, about]) => {
         const isHidden = about.on?.kind === 'page' && !visible.has(subjectRef(about.on));
-        return [row, isHidden ? { ...about, subject: HIDDEN.page } : about];
+        return [row, isHidden ? { ...about, subject: HIDDEN_SUBJECT.page } : about];
       }),
     );
   };

@@ -20,6 +20,8 @@ export type NotificationFilter = {
 export type NotificationRow = NotificationView & {
   /** The value of `subject` in a filter. Missing if there is no single subject, or the viewer can't open it. */
   subjectFilter?: string;
+  /** Of the event that caused it. */
+  correlation?: string;
 };
 
 export type NotificationPage<Row = NotificationRow> = {

@@ -60,7 +60,7 @@ const person = (id: PersonId) => ({ person: id });
 const people = (ids: readonly PersonId[]): HistoryText =>
   ids.flatMap((id, index) => (index === 0 ? [person(id)] : [', ', person(id)]));
 
-function historyText(approval: Approval, event: ApprovalEvent): HistoryText {
+export function historyText(approval: Approval, event: ApprovalEvent): HistoryText {
   const step = 'step' in event ? `“${approval.steps[event.step]?.name ?? event.step + 1}”` : '';
   switch (event.type) {
     case 'approval.started':
@@ -174,7 +174,7 @@ function staffedText({ asked, left }: Of<'step.staffed'>, step: string): History
 }
 
 /** The comment with an event. */
-function remarkIn(event: ApprovalEvent): string | undefined {
+export function remarkIn(event: ApprovalEvent): string | undefined {
   if (event.type === 'decision.made') return event.comment;
   return event.type === 'approver.reassigned' || event.type === 'approver.added' ? event.reason : undefined;
 }
