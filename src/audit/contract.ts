@@ -91,15 +91,15 @@ export type ExportView = {
 };
 
 /** The file is the texts of all parts in UTF-8. `share` is how much of the period is done. */
-export type ExportPart = { text: string } & (
-  | { ticket: string; entries: number; share: number }
-  | { done: ExportView }
-);
+export type ExportPart = { text: string } & ({ ticket: string; entries: number; share: number } | { done: ExportView });
 
 export type AuditApi = {
   'audit/trace': (input: TraceQuery & { cursor?: string }) => Answer<TracePage>;
   'audit/export': (input: ExportRequest) => Answer<ExportPart>;
   'audit/export-more': (input: { ticket: string }) => Answer<ExportPart>;
   /** The latest exports, or those of the file with this hash. */
-  'audit/exports': (input: { sha256?: string; cursor?: string }) => Answer<{ rows: readonly ExportView[]; cursor?: string }>;
+  'audit/exports': (input: {
+    sha256?: string;
+    cursor?: string;
+  }) => Answer<{ rows: readonly ExportView[]; cursor?: string }>;
 };

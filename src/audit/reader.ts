@@ -24,7 +24,13 @@ export type Reader = Pick<EngineAudit, 'recordsOn'> & {
 };
 
 const AT_ONCE = 4;
-const SOURCES: Readonly<Record<string, string>> = { slack: 'Slack', jira: 'Jira', confluence: 'Confluence', email: 'Email', api: 'API' };
+const SOURCES: Readonly<Record<string, string>> = {
+  slack: 'Slack',
+  jira: 'Jira',
+  confluence: 'Confluence',
+  email: 'Email',
+  api: 'API',
+};
 
 export const createReader = ({ audit, names, engines, others }: Deps): Reader => ({
   recordsOn: async (subject) => (await Promise.all(engines.map((engine) => engine.recordsOn(subject)))).flat(),
@@ -47,7 +53,13 @@ export const createReader = ({ audit, names, engines, others }: Deps): Reader =>
       if (on === undefined) return line;
       const named = visible.get(subjectRef(on));
       if (named !== undefined) return { ...line, subject: toAuditSubject(named) };
-      return { ...line, subject: { name: HIDDEN_SUBJECT[on.kind] }, remark: undefined, grounds: undefined, content: undefined };
+      return {
+        ...line,
+        subject: { name: HIDDEN_SUBJECT[on.kind] },
+        remark: undefined,
+        grounds: undefined,
+        content: undefined,
+      };
     });
   },
 });

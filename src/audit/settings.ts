@@ -13,7 +13,8 @@ export const describeSettings =
   };
 
 function textOf({ what, person, before, after, arePeople }: SettingChangeView): AuditText {
-  const shown = (value: string | undefined): AuditText[number] => (arePeople && value ? { person: value } : (value ?? '–'));
+  const shown = (value: string | undefined): AuditText[number] =>
+    arePeople && value ? { person: value } : (value ?? '–');
   const about = person === undefined ? [what] : [`${what} (`, { person }, ')'];
   if (before !== undefined) return [...about, ': ', shown(before), ' → ', shown(after)];
   return after === undefined ? about : [...about, ': ', shown(after)];

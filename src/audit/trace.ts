@@ -43,7 +43,9 @@ async function ofSubject({ names, reader, messages, clock }: Deps, typed: string
     subject: toAuditSubject(subject),
     lines: await reader.linesOf(entries),
     messages: sent.value.rows,
-    holdings: records.flatMap(({ id, holdingsFrom }) => holdingsFrom?.(entries.filter(({ record }) => record === id)) ?? []),
+    holdings: records.flatMap(
+      ({ id, holdingsFrom }) => holdingsFrom?.(entries.filter(({ record }) => record === id)) ?? [],
+    ),
     isCut: refs.length > MAX_SUBJECT_ENTRIES || sent.value.cursor !== undefined,
   });
 }
@@ -83,7 +85,9 @@ async function ofPerson(deps: Deps, person: string, cursor: string | undefined):
     at,
     lines: [...new Map(lines.map((line) => [line.id, line])).values()],
     messages: sent?.rows ?? [],
-    cursor: String(new URLSearchParams(unfinished.map(({ list, place = '' }): [string, string] => [list, place]))) || undefined,
+    cursor:
+      String(new URLSearchParams(unfinished.map(({ list, place = '' }): [string, string] => [list, place]))) ||
+      undefined,
     completeFrom: Math.max(0, ...unfinished.map(({ reached = at }) => reached)),
   });
 }

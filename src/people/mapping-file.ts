@@ -1,5 +1,5 @@
-import { csvLine } from '../shared/csv';
 import { ACCOUNT_ID } from '../shared/brand';
+import { csvLine } from '../shared/csv';
 import { tidy } from '../shared/names';
 import { err, ok, type Result } from '../shared/result';
 import { type FileRefusal, MAX_LINES, type MappingRow, type RowFault } from './core/mapping';

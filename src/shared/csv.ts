@@ -1,5 +1,6 @@
 /** One line of a CSV file. */
-export const csvLine = (cells: readonly string[], separator = ','): string => `${cells.map(toCell).join(separator)}\r\n`;
+export const csvLine = (cells: readonly string[], separator = ','): string =>
+  `${cells.map(toCell).join(separator)}\r\n`;
 
 /** Escapes values that a spreadsheet would run as a formula. */
 function toCell(text: string): string {

@@ -16,7 +16,8 @@ export type ViewerNames = {
   seesAll(workItemKeys: readonly string[]): Promise<boolean>;
 };
 
-export const NO_SUBJECT = 'No work item or page that you can open matches this. Enter a key such as SHOP-1, or paste a link.';
+export const NO_SUBJECT =
+  'No work item or page that you can open matches this. Enter a key such as SHOP-1, or paste a link.';
 export const HIDDEN_SUBJECT = { 'work-item': 'A work item you can’t open', page: 'A page you can’t open' };
 
 const AT_ONCE = 8;

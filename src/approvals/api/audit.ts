@@ -24,7 +24,10 @@ export const createApprovalAudit = ({ queries, storedOn }: Parts): EngineAudit =
   },
 
   recordsOn: async (subject) =>
-    (await storedOn(subject)).map((stored) => ({ ...stored, owed: stored.owed.map((each) => toAuditEntry(stored, each)) })),
+    (await storedOn(subject)).map((stored) => ({
+      ...stored,
+      owed: stored.owed.map((each) => toAuditEntry(stored, each)),
+    })),
 });
 
 function describe(approval: Approval, entry: AuditEntry): Description | undefined {

@@ -41,7 +41,11 @@ export const createAssignmentAudit = ({ assignments, pools }: Parts): EngineAudi
       {
         ...stored,
         owed: stored.owed.map((each) => toEntry(stored.id, each, ('by' in each.event && each.event.by) || 'system')),
-        holdingsFrom: (entries) => holdingsOf(stored.state, entries.flatMap((entry) => parse(entry) ?? [])),
+        holdingsFrom: (entries) =>
+          holdingsOf(
+            stored.state,
+            entries.flatMap((entry) => parse(entry) ?? []),
+          ),
       },
     ];
   },

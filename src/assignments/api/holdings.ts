@@ -27,7 +27,9 @@ export function holdingsOf(assignment: Assignment, log: readonly LoggedEvent[]):
   }
   const holder = activeHolderOf(assignment);
   catchUp(holder?.id, holder?.since);
-  return all.map((each, index) => ({ ...each, until: all[index + 1]?.from })).filter(({ from, until }) => from !== until);
+  return all
+    .map((each, index) => ({ ...each, until: all[index + 1]?.from }))
+    .filter(({ from, until }) => from !== until);
 }
 
 /** Work without a holder is created, closed, or reopened. */
@@ -44,17 +46,23 @@ const withStep = (holding: Holding, event: AssignmentEvent): Holding =>
   holding.person === undefined ? { ...holding, reasons: [...holding.reasons, withReason(event)] } : holding;
 
 const withReason = (event: AssignmentEvent): AuditText =>
-  'reason' in event && event.reason !== undefined ? [...sentenceOf(event), `:${quoted(event.reason)}`] : sentenceOf(event);
+  'reason' in event && event.reason !== undefined
+    ? [...sentenceOf(event), `:${quoted(event.reason)}`]
+    : sentenceOf(event);
 
 /** The last event gave them the work item. */
 function reasonsFor(person: string, log: readonly LoggedEvent[]): readonly AuditText[] {
   const events = log.map(({ event }) => event);
   const last = events.at(-1);
   if (last?.type === 'assignment.overridden') return [sentenceOf(last)];
-  if (last?.type === 'assignment.reassigned' && (last.how === 'chosen' || last.how === 'taken-over')) return [withReason(last)];
+  if (last?.type === 'assignment.reassigned' && (last.how === 'chosen' || last.how === 'taken-over'))
+    return [withReason(last)];
 
   const choice = events.findLast((event) => event.type === 'assignment.resolved');
-  const isChosen = last?.type === 'assignment.accepted' || last?.type === 'assignment.reassigned' || (last === choice && choice?.outcome === 'assigned');
+  const isChosen =
+    last?.type === 'assignment.accepted' ||
+    last?.type === 'assignment.reassigned' ||
+    (last === choice && choice?.outcome === 'assigned');
   if (last === undefined || !isChosen) return [foundInJira(person)];
   if (choice?.to !== person) return [withReason(last)];
   const request = events.findLast((event) => event.type === 'assignment.requested');

@@ -7,7 +7,11 @@ import type { Job } from './job';
 export type BatchDeps = { audit: Pick<Audit, 'page'>; reader: Reader; pools: PoolAudit };
 
 /** `read` is all that was looked at, and `entries` the part of it that belongs in the file. */
-type Batch = { readonly read: readonly AuditEntry[]; readonly entries: readonly AuditEntry[]; readonly cursor?: string };
+type Batch = {
+  readonly read: readonly AuditEntry[];
+  readonly entries: readonly AuditEntry[];
+  readonly cursor?: string;
+};
 
 /** Confluence may have to be asked about each entry, and a call has 25 seconds. */
 const PAGES = 3;
@@ -38,7 +42,10 @@ async function inPeriod({ audit }: BatchDeps, job: Job): Promise<Omit<Batch, 'en
 async function onSubject({ reader }: BatchDeps, subject: SubjectKey, cursor?: string): Promise<Omit<Batch, 'entries'>> {
   const keyOf = ({ record, sequence }: EntryRef): string => auditKey(record.id, sequence);
   const refs = refsOf(await reader.recordsOn(subject));
-  const start = Math.max(0, refs.findIndex((ref) => keyOf(ref) === cursor));
+  const start = Math.max(
+    0,
+    refs.findIndex((ref) => keyOf(ref) === cursor),
+  );
   const end = start + PAGES * PAGE;
   return { read: await reader.read(refs.slice(start, end)), cursor: refs.slice(end, end + 1).map(keyOf)[0] };
 }

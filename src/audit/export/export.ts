@@ -53,7 +53,18 @@ export async function startExport(deps: Deps, caller: Administrator, payload: un
   const timeZone = isTimeZone(Temporal, asked.timeZone) ? asked.timeZone : 'UTC';
   const scope = { subject: named && { kind: named.kind, id: named.id }, pool, from, to };
   const { accountId: by, siteUrl: site } = caller;
-  const job: Job = { v: 1, id: deps.ids.next('exp'), by, startedAt, scope, format, timeZone, separator, read: 0, entries: 0 };
+  const job: Job = {
+    v: 1,
+    id: deps.ids.next('exp'),
+    by,
+    startedAt,
+    scope,
+    format,
+    timeZone,
+    separator,
+    read: 0,
+    entries: 0,
+  };
   const about = named === undefined ? pool?.name : toAuditSubject(named).name;
   const exportedBy = (await loadNames(deps.profiles, [by]))(by);
   return answered(await writePart(deps, job, WRITERS[format](job).head({ about, site, exportedBy })));

@@ -14,12 +14,16 @@ type Writer = {
 };
 
 const iso = (at: number | undefined): string | undefined => (at === undefined ? undefined : new Date(at).toISOString());
-const cutNote = (time: string | undefined): string => `This file is incomplete. It stops at ${time}. Export again from that time.`;
+const cutNote = (time: string | undefined): string =>
+  `This file is incomplete. It stops at ${time}. Export again from that time.`;
 
 /** Excel reads UTF-8 only after a byte order mark. */
 function csv({ separator }: Job): Writer {
   const line = (row: Readonly<Record<string, unknown>>): string =>
-    csvLine(Object.keys(COLUMNS).map((name) => String(row[name] ?? '')), separator);
+    csvLine(
+      Object.keys(COLUMNS).map((name) => String(row[name] ?? '')),
+      separator,
+    );
   return {
     head: () => `\uFEFF${line(COLUMNS)}`,
     row: line,
@@ -47,7 +51,8 @@ th:nth-child(2) { width: 38% } th:nth-child(4) { width: 30% } small { display: b
 
 function printable({ scope, startedAt, timeZone }: Job): Writer {
   const { format } = new Intl.DateTimeFormat('en-US', { dateStyle: 'medium', timeStyle: 'long', timeZone });
-  const period = scope.from === undefined ? `Until ${format(scope.to)}` : `From ${format(scope.from)} to ${format(scope.to)}`;
+  const period =
+    scope.from === undefined ? `Until ${format(scope.to)}` : `From ${format(scope.from)} to ${format(scope.to)}`;
   const facts = (row: Row, ...names: readonly (keyof Row)[]): readonly Html[] =>
     names.flatMap((name) => (row[name] === undefined ? [] : [html`<small>${COLUMNS[name]}: ${row[name]}</small>`]));
   return {

@@ -35,7 +35,14 @@ export async function writeReceipt(
   file: Pick<ExportView, 'sha256' | 'cutAt'>,
 ): Promise<ExportView> {
   const event = { type: 'audit.exported', scope: job.scope, format: job.format, entries: job.entries, ...file };
-  const entry = { record: `${prefixOf(file.sha256)}${job.id}`, sequence: 1, at: clock.now(), actor: job.by, correlation, event };
+  const entry = {
+    record: `${prefixOf(file.sha256)}${job.id}`,
+    sequence: 1,
+    at: clock.now(),
+    actor: job.by,
+    correlation,
+    event,
+  };
   const { entity, key, value } = toAuditWrite({ ...entry, list: 'export' });
   await store.createEntity(entity, key, value);
   return toView(entry);
@@ -62,7 +69,13 @@ export async function listReceipts(
 const receiptIn = ({ event }: AuditEntry): z.output<typeof receipt> => readOrThrow(receipt, event, 'audit entry');
 
 function toView(entry: AuditEntry, about?: string): ExportView {
-  const { scope: { from, to }, format, entries, sha256, cutAt } = receiptIn(entry);
+  const {
+    scope: { from, to },
+    format,
+    entries,
+    sha256,
+    cutAt,
+  } = receiptIn(entry);
   return { id: entry.record, at: entry.at, by: entry.actor, about, from, to, format, entries, sha256, cutAt };
 }
 

@@ -32,10 +32,14 @@ export type Row = Record<keyof typeof COLUMNS, string | number | undefined> & { 
 type NameOf = (id: string) => string;
 
 export const peopleIn = ({ actor, from, to, text }: AuditLine): readonly string[] =>
-  [actor, from, to, ...text.map((part) => (typeof part === 'string' ? undefined : part.person))].filter((id) => id !== undefined);
+  [actor, from, to, ...text.map((part) => (typeof part === 'string' ? undefined : part.person))].filter(
+    (id) => id !== undefined,
+  );
 
 export async function loadNames(profiles: Pick<Profiles, 'load'>, ids: readonly string[]): Promise<NameOf> {
-  const known = await profiles.load(ids.map(toPersonId).filter((id): id is AccountId => !isExternal(id) && !isFormer(id)));
+  const known = await profiles.load(
+    ids.map(toPersonId).filter((id): id is AccountId => !isExternal(id) && !isFormer(id)),
+  );
   return (given) => {
     const id = toPersonId(given);
     if (isExternal(id)) return emailOf(id);
