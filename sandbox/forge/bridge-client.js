@@ -129,10 +129,53 @@
 
   const colorMode = new URLSearchParams(location.search).get('theme') === 'dark' ? 'dark' : 'light';
 
+  // https://developer.atlassian.com/platform/forge/apis-reference/ui-api-bridge/modal/
+  const MODAL_SIZES = {
+    small: { width: '400px', height: 'max(20vh, 320px)' },
+    medium: { width: '600px', height: 'max(40vh, 520px)' },
+    large: { width: '800px', height: 'max(70vh, 720px)' },
+  };
+  /** Set if this frame is the content of a modal. */
+  const modal = window.frameElement?.forgeModal;
+  const asJson = (value) => (value === undefined ? undefined : JSON.parse(JSON.stringify(value)));
+
+  // The product covers its whole page and loads the resource again, in a new frame that shares only JSON with this one.
+  const openModal = ({ resource, title, size, context, onClose, closeOnEscape, closeOnOverlayClick }) => {
+    if (resource !== null || title !== '' || !Object.hasOwn(MODAL_SIZES, size))
+      throw new Error('not emulated: a modal with a resource, a title, or this size');
+    const host = window.frameElement?.ownerDocument ?? document;
+    const dialog = host.createElement('dialog');
+    const frame = host.createElement('iframe');
+    const close = (payload) => {
+      dialog.remove();
+      onClose(asJson(payload));
+    };
+    const src = location.pathname + location.search;
+    Object.assign(frame, { title: 'Dialog', src, forgeModal: { context: asJson(context), close } });
+    Object.assign(frame.style, { display: 'block', width: '100%', height: '100%', border: '0' });
+    const boxShadow = '0 0 0 100vmax #050c1f66';
+    Object.assign(dialog.style, MODAL_SIZES[size], { padding: '0', border: '0', borderRadius: '8px', boxShadow });
+    dialog.ariaLabel = 'Baton';
+    dialog.addEventListener('cancel', (event) => (closeOnEscape ? close() : event.preventDefault()));
+    dialog.addEventListener('click', () => closeOnOverlayClick && close());
+    window.addEventListener('pagehide', () => dialog.remove());
+    dialog.append(frame);
+    host.body.append(dialog);
+    dialog.showModal();
+    return true;
+  };
+
+  const getContext = async () => {
+    const context = await ask('getContext');
+    const extension = modal === undefined ? context.extension : { ...context.extension, modal: modal.context };
+    return { ...context, extension, theme: { colorMode } };
+  };
+
   const commands = {
     createHistory,
     invoke: (data) => ask('invoke', data),
-    getContext: async () => ({ ...(await ask('getContext')), theme: { colorMode } }),
+    getContext,
+    openModal,
     fetchProduct: (data) => ask('fetchProduct', data),
     enableTheming: () => {
       document.documentElement.setAttribute('data-color-mode', colorMode);
@@ -144,7 +187,7 @@
     reload: () => location.reload(),
     // Jira reads the work item again and leaves the frame alone. The sandbox's page is always up to date.
     refresh: () => true,
-    close: (data) => tell('close', data),
+    close: (data) => (modal === undefined ? tell('close', data) : modal.close(data)),
     submit: async (data) => {
       await ask('submit', data);
       tell('submit', data);

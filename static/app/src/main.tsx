@@ -1,5 +1,4 @@
 import './app.css';
-import SectionMessage from '@atlaskit/section-message';
 import { setGlobalTheme } from '@atlaskit/tokens/set-global-theme';
 import { QueryClientProvider, useQuery } from '@tanstack/react-query';
 import type { ComponentType } from 'react';
@@ -7,11 +6,12 @@ import { createRoot } from 'react-dom/client';
 import { followTheme, loadContext, type PageContext, queries, reload } from './api';
 import { Loading, Problem } from './ui/feedback';
 import { ignoreStrayPresses, keepFocus } from './ui/page-guards';
+import { Message } from './ui/status';
 
 const UnknownPage = () => (
-  <SectionMessage appearance="warning" title="This page is newer than the app">
+  <Message tone="warning" title="This page is newer than the app">
     <p>Reload the browser tab. If this stays, ask a Jira administrator to update Baton.</p>
-  </SectionMessage>
+  </Message>
 );
 
 const actionPage = async () => (await import('./action/action-page')).ActionPage;

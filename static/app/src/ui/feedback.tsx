@@ -1,11 +1,11 @@
-import Button from '@atlaskit/button/new';
-import SectionMessage from '@atlaskit/section-message';
 import type { UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react';
 import type { Answer } from '../../../../src/app/contract';
 import { queries } from '../api';
 import { AppError } from '../retries';
+import { PlainButton } from './plain-button';
 import { isUnplaced } from './refusals';
+import { Message } from './status';
 
 /** Gray rows, which appear only if loading takes a while. */
 export const Loading = ({ what }: { what: string }) => (
@@ -26,25 +26,21 @@ type ProblemProps = {
 
 /** A failure that may go away on the next try. */
 export const Problem = ({ what, error, isRetrying = false, retry }: ProblemProps) => (
-  <div role="alert">
-    <SectionMessage appearance="error" title={what}>
-      <p>{error instanceof AppError ? error.message : 'Check your connection, then try again.'}</p>
-      <div className="actions">
-        <Button isLoading={isRetrying} onClick={retry}>
-          Try again
-        </Button>
-      </div>
-    </SectionMessage>
-  </div>
+  <Message tone="bad" title={what}>
+    <p>{error instanceof AppError ? error.message : 'Check your connection, then try again.'}</p>
+    <div className="actions">
+      <PlainButton isBusy={isRetrying} onClick={retry}>
+        Try again
+      </PlainButton>
+    </div>
+  </Message>
 );
 
 /** The app refused, and says why. */
 export const Refusal = ({ reason }: { reason: string }) => (
-  <div role="alert">
-    <SectionMessage appearance="warning">
-      <p>{reason}</p>
-    </SectionMessage>
-  </div>
+  <Message tone="warning">
+    <p>{reason}</p>
+  </Message>
 );
 
 type EmptyProps = { title: string; action?: ReactNode; children: ReactNode };

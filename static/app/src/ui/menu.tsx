@@ -82,11 +82,15 @@ export function Menu({ name, items }: Props): ReactNode {
 /** Safari doesn't focus a pressed button, so the menu would lose the focus and close before the click. */
 const leaveFocus = (event: MouseEvent): void => event.preventDefault();
 
-/** The frame ends where the page does, so a menu near an edge opens away from it. */
+const TRIGGER_PX = 32;
+
+/** The frame ends where the page does, so a menu near an edge opens away from it, or makes the page longer. */
 function enter(menu: HTMLElement | null): void {
+  document.body.style.minHeight = '';
   if (menu === null) return;
   const { top, bottom, left, height } = menu.getBoundingClientRect();
-  menu.toggleAttribute('data-upward', bottom > window.innerHeight && top > height);
+  const isUpward = menu.toggleAttribute('data-upward', bottom > window.innerHeight && top > height + TRIGGER_PX);
+  if (!isUpward) document.body.style.minHeight = `${window.scrollY + bottom}px`;
   menu.toggleAttribute('data-rightward', left < 0);
   menu.querySelector('button')?.focus();
 }

@@ -1,0 +1,37 @@
+import CheckIcon from '@atlaskit/icon/core/check-circle';
+import ClockIcon from '@atlaskit/icon/core/clock';
+import CrossIcon from '@atlaskit/icon/core/cross-circle';
+import MinusIcon from '@atlaskit/icon/core/minus';
+import WarningIcon from '@atlaskit/icon/core/status-warning';
+import type { ReactElement, ReactNode } from 'react';
+import styles from './status.module.css';
+import type { Badge } from './tone';
+
+const ICONS = { good: CheckIcon, bad: CrossIcon, warning: WarningIcon, waiting: ClockIcon, quiet: MinusIcon };
+
+/** An icon and words, so that color never tells a state alone. */
+export function Status({ tone, label }: Badge): ReactElement {
+  const Icon = ICONS[tone];
+  return (
+    <span className={styles.status} data-tone={tone}>
+      <Icon label="" size="small" />
+      {label}
+    </span>
+  );
+}
+
+type MessageProps = { tone: 'bad' | 'warning'; title?: string; children: ReactNode };
+
+/** Looks like Atlaskit's SectionMessage, which doesn't fit the panel's budget. */
+export function Message({ tone, title, children }: MessageProps): ReactElement {
+  const Icon = ICONS[tone];
+  return (
+    <div className={styles.message} data-tone={tone} role="alert">
+      <Icon label="" />
+      <div>
+        {title === undefined ? null : <strong>{title}</strong>}
+        {children}
+      </div>
+    </div>
+  );
+}
