@@ -11,6 +11,7 @@ import { countPages } from './pages';
 import { record } from './recording';
 import { countAssignment, countBurst } from './routing';
 import { raceRules } from './rules';
+import { countScreens } from './screens';
 import { countThousand } from './thousand';
 import { raceWarm } from './warm';
 
@@ -19,9 +20,12 @@ console.info = () => {};
 console.warn = () => {};
 console.error = () => {};
 
-/** `cold` measures only the first request of a cold process, and `routing` only assignments. */
+/** `cold` measures only the first request of a cold process, and each key of `named` only its parts. */
 const [, , only] = process.argv;
-const routing = [raceRules, countAssignment, countBurst];
+const named: Record<string, readonly (() => readonly Section[] | Promise<readonly Section[]>)[]> = {
+  routing: [raceRules, countAssignment, countBurst],
+  screens: [countScreens],
+};
 const counted = [
   countClicks,
   countNotifications,
@@ -34,9 +38,9 @@ const counted = [
 ];
 
 const sections: Section[] = [];
-const parts = [...(only === undefined ? counted : []), ...(only === 'cold' ? [] : routing)];
+const parts = only === undefined ? [...counted, ...Object.values(named).flat()] : (named[only] ?? []);
 for (const part of parts) sections.push(...(await part()));
-if (only !== 'routing') {
+if (only === undefined || only === 'cold') {
   await withBundles(async (bundles) => {
     const recording = await record();
     if (only === undefined) sections.push(...(await raceWarm(recording, bundles)));

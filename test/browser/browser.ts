@@ -11,15 +11,17 @@ declare module 'vitest' {
 let server: BrowserServer | undefined;
 
 /**
- * One headless Chromium for all files. The arguments that the package proposes are for one page in one process without
- * web security; tests open several pages and need the security that Forge's pages have.
+ * The arguments that the package proposes are for one page in one process without web security; tests open several
+ * pages and need the security that Forge's pages have.
  */
+export const launchOptions = async (): Promise<{ executablePath: string; args: string[] }> => ({
+  executablePath: await chromium.executablePath(),
+  args: ['--no-sandbox', '--headless', '--disable-gpu', '--disable-dev-shm-usage', '--font-render-hinting=none'],
+});
+
+/** One headless Chromium for all files. */
 export async function setup({ provide }: TestProject): Promise<void> {
-  server = await playwright.launchServer({
-    host: '127.0.0.1',
-    executablePath: await chromium.executablePath(),
-    args: ['--no-sandbox', '--headless', '--disable-gpu', '--disable-dev-shm-usage', '--font-render-hinting=none'],
-  });
+  server = await playwright.launchServer({ host: '127.0.0.1', ...(await launchOptions()) });
   provide('browser', server.wsEndpoint());
 }
 

@@ -1,0 +1,46 @@
+import { chromium } from 'playwright-core';
+import { build } from 'vite';
+import { launchOptions } from '../test/browser/browser';
+import { type Cost, openBusyCompany, openScreen, SCREENS, type Screen, stopPolling } from '../test/browser/screens';
+import { atMost, type Section } from './budget';
+import { printTable, round } from './table';
+
+const PANEL_KB = 110;
+
+const kilobytes = (bytes: number): number => round(bytes / 1_000, 1);
+
+/** What each page of the manifest loads in a browser with an empty cache. */
+export async function countScreens(): Promise<readonly Section[]> {
+  await build({ root: 'static/app', logLevel: 'error' });
+  const measured = await measure();
+  printTable(
+    'Screens: script and calls until everything is shown',
+    ['screen', 'KB, gzip', 'calls', ''],
+    measured.map(({ name, scriptBytes, calls }) => [name, kilobytes(scriptBytes), calls.length, calls.join(' ')]),
+  );
+  const lines = measured
+    .filter(({ module }) => module.place === 'issue' || module.place === 'content')
+    .flatMap(({ name, scriptBytes, calls }) => [
+      atMost(`${name}: KB of script, gzip`, kilobytes(scriptBytes), PANEL_KB),
+      atMost(`${name}: calls`, calls.length, 1),
+    ]);
+  return [{ title: 'Panel and byline until they can be used', lines }];
+}
+
+async function measure(): Promise<readonly (Screen & Cost)[]> {
+  const browser = await chromium.launch(await launchOptions());
+  const { sandbox } = await openBusyCompany();
+  try {
+    const measured: (Screen & Cost)[] = [];
+    for (const screen of SCREENS) {
+      const page = await browser.newPage();
+      await stopPolling(page);
+      measured.push({ ...screen, ...(await openScreen(page, sandbox, screen)) });
+      await page.close();
+    }
+    return measured;
+  } finally {
+    await browser.close();
+    await sandbox.close();
+  }
+}

@@ -1,0 +1,92 @@
+import { setTimeout } from 'node:timers/promises';
+import { gzipSync } from 'node:zlib';
+import type { Page, Request } from 'playwright-core';
+import { readManifest, type UiModule } from '../../sandbox/forge/manifest';
+import type { Sandbox } from '../../sandbox/sandbox';
+import { accountId } from '../../sandbox/world/world';
+import { type Checkout, openCheckout } from '../support/checkout';
+import { RETURN_POLICY, SHOP_2 } from '../support/story';
+
+export type Screen = {
+  /** The module's key, and the route of a subpage: `administration/health`. */
+  readonly name: string;
+  readonly module: UiModule;
+  readonly route: string;
+};
+
+/** Every page that the manifest names. */
+export const SCREENS: readonly Screen[] = readManifest().ui.flatMap((module) => {
+  const routes = module.sections?.flatMap(({ pages }) => pages.map(({ route }) => route)) ?? [''];
+  return routes.map((route) => ({ name: route === '' ? module.key : `${module.key}/${route}`, module, route }));
+});
+
+const PLACES: Record<UiModule['place'], Record<string, string>> = {
+  issue: { issueKey: 'SHOP-3' },
+  content: { contentId: RETURN_POLICY.id },
+  project: { project: 'SHOP' },
+  workflow: { project: 'SHOP', transition: '21' },
+  site: {},
+  automation: {},
+};
+
+/** Ben has approvals to decide, Lena leads a pool, and Ada is the admin. */
+function viewerOf({ module: { place, type }, route }: Screen): string {
+  if (type === 'jira:globalPage') return route === 'approvals' ? 'ben' : 'lena';
+  return place === 'issue' || place === 'content' ? 'ben' : 'ada';
+}
+
+/** A company with something to see on every screen. SHOP-3 has both an approval and an assignment. */
+export async function openBusyCompany(): Promise<Checkout> {
+  const company = await openCheckout({ port: 0, log: () => undefined });
+  const bug = { summary: 'Card payments fail in Safari', issuetype: { name: 'Bug' }, priority: { name: 'Highest' } };
+  const place = { kind: 'work-item', id: await company.createItem(accountId('ada'), bug) } as const;
+  await company.start('Release approval', { place });
+  await company.decide('cleo', 'approve', { place });
+  await company.start('Release approval');
+  await company.start('Purchase', { place: SHOP_2 });
+  await company.start('Policy page', { place: RETURN_POLICY });
+  await company.sandbox.travel(20_000);
+  return company;
+}
+
+export type Cost = { readonly scriptBytes: number; readonly calls: readonly string[] };
+
+const QUIET_MS = 400;
+const IS_DRAWN = `document.querySelector('#root > *') !== null && document.querySelector('.loading') === null`;
+
+/** Opens a screen and waits until it has loaded. Returns its scripts, gzipped, and its calls to app and product. */
+export async function openScreen(page: Page, { url }: Sandbox, screen: Screen, theme = 'light'): Promise<Cost> {
+  const { module, route } = screen;
+  const query = new URLSearchParams({ accountId: accountId(viewerOf(screen)), theme, ...PLACES[module.place] });
+  const requests: Request[] = [];
+  const note = (request: Request): number => requests.push(request);
+  // A new fragment alone would load nothing.
+  await page.goto('about:blank');
+  page.on('request', note);
+  await page.goto(`${url}/apps/${module.key}/?${query}#/${route}`);
+  let seen: number;
+  do {
+    seen = requests.length;
+    await Promise.all(requests.map((request) => request.response()));
+    await setTimeout(QUIET_MS);
+  } while (!(await page.evaluate(IS_DRAWN)) || seen < requests.length);
+  page.off('request', note);
+  const sizes = await Promise.all(requests.map(scriptBytesOf));
+  return { scriptBytes: sizes.reduce((sum, size) => sum + size, 0), calls: requests.flatMap(callIn) };
+}
+
+async function scriptBytesOf(request: Request): Promise<number> {
+  const response = /\/assets\/.*\.js$/.test(request.url()) ? await request.response() : null;
+  return response === null ? 0 : gzipSync(await response.body()).length;
+}
+
+function callIn(request: Request): readonly string[] {
+  const { cmd, data } = request.postDataJSON() ?? {};
+  if (cmd === 'invoke') return [data.functionKey];
+  return cmd === 'fetchProduct' ? [data.restPath.split('?')[0]] : [];
+}
+
+/** Keeps pages from refreshing by themselves, so that their calls don't depend on the speed of the machine. */
+export async function stopPolling(page: Page): Promise<void> {
+  await page.addInitScript('window.setInterval = () => 0');
+}
