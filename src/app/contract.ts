@@ -4,15 +4,25 @@
  * product as the viewer, or `mailto:` and an address.
  */
 
-import type { ApprovalsApi, AttentionApi, ChoicesApi, DefinitionsApi, DelegationsApi } from '../approvals/api/contract';
+import type {
+  ApprovalsApi,
+  AttentionApi,
+  ChoicesApi,
+  DefinitionsApi,
+  DelegationsApi,
+  InboxEntry,
+  OwnListsApi,
+  SubjectView,
+} from '../approvals/api/contract';
 import type { RoutingSettingsApi } from '../assignments/api/contract';
-import type { AssignmentsApi } from '../assignments/api/panel-contract';
+import type { AssignmentsApi, AssignmentView, OfferView } from '../assignments/api/panel-contract';
 import type { ScheduleApi } from '../assignments/schedule/api/contract';
 import type { AuditApi } from '../audit/contract';
 import type { TemplatesApi } from '../delivery/templates/contract';
 import type { HealthApi } from '../health/contract';
 import type { AccessApi, DigestApi, HistoryApi, LinkApi, PeopleApi, SlackApi } from '../settings/contract';
 import type { NotificationsApi } from '../settings/notifications/contract';
+import type { Answer } from '../shared/answer';
 
 export type * from '../approvals/api/contract';
 export type * from '../assignments/api/contract';
@@ -25,8 +35,26 @@ export type * from '../settings/contract';
 export type * from '../settings/notifications/contract';
 export type * from '../shared/answer';
 
+/** By account id. The page looks up missing ones. */
+export type Names = Readonly<Record<string, string>>;
+
+/** A part that failed is missing. */
+export type PanelView = {
+  approvals?: Answer<SubjectView>;
+  assignment?: Answer<AssignmentView | null>;
+  viewer: string;
+  names: Names;
+};
+
+/** `more` counts the offers that are not listed. */
+export type InboxView = { approvals: readonly InboxEntry[]; offers: readonly OfferView[]; more: number; names: Names };
+
+export type FirstViewsApi = { 'panel/get': () => Answer<PanelView>; 'inbox/get': () => Answer<InboxView> };
+
 /** The issue panel, the page's byline and the page "My approvals". */
 export type UserApi = ApprovalsApi &
+  FirstViewsApi &
+  OwnListsApi &
   RoutingSettingsApi &
   Pick<ChoicesApi, 'choices/fields' | 'choices/groups'> &
   AssignmentsApi &

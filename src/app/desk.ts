@@ -1,6 +1,7 @@
 import { createAdminApi } from '../approvals/api/admin';
 import { createUserApi } from '../approvals/api/api';
 import { createChoices } from '../approvals/api/choices';
+import { createOwnLists } from '../approvals/api/own-lists';
 import { createApprovalSettings } from '../approvals/api/settings';
 import type { Viewer } from '../approvals/api/viewer';
 import { createDeliveryPreview } from '../approvals/api/views/delivery-preview';
@@ -44,6 +45,7 @@ import { createAuditCalls } from './audit';
 import type { AdminApi, UserApi } from './contract';
 import type { DeliveryHealth } from './delivery-health';
 import type { Engine } from './engine';
+import { createFirstViews } from './first-views';
 import { createNotificationHistory } from './notification-history';
 import type { OnCall } from './on-call';
 import type { PeopleParts } from './people';
@@ -100,12 +102,17 @@ export function createDesk(ports: Ports, parts: Parts) {
   const routingSettings = createRoutingSettings(ports, parts);
   const choices = createChoices(parts);
 
+  const decisions = {
+    ...createUserApi({ ...ports, ...engine, ...parts, words: WORDS, isAdminOf, audit, previewDelivery }),
+    ...createPanelApi({ ...ports, ...parts.routing, jira, profiles: people.profiles }),
+  };
   const userApi = {
     'choices/fields': choices['choices/fields'],
     'choices/groups': choices['choices/groups'],
     ...routingSettings,
-    ...createUserApi({ ...ports, ...engine, ...parts, words: WORDS, isAdminOf, audit, previewDelivery }),
-    ...createPanelApi({ ...ports, ...parts.routing, jira, profiles: people.profiles }),
+    ...decisions,
+    ...createFirstViews(decisions, people.profiles),
+    ...createOwnLists({ ...engine, rows, jira }),
     ...createOwnLink(parts),
     ...createOwnDigest(parts),
     ...scheduleCalls,

@@ -95,6 +95,8 @@ export function createAssignmentQueries(store: Store) {
     idsIn,
     due,
     waitingIn: (pool: string, most?: number): Promise<readonly StoredAssignment[]> => allIn('waiting', { pool }, most),
+    heldBy: async (person: AccountId): Promise<readonly StoredAssignment[]> =>
+      (await allIn('open', { person })).filter(({ state }) => state.holder?.id === person),
     offeredTo: async (person: AccountId): Promise<readonly StoredAssignment[]> =>
       (await allIn('offered', { person })).filter(({ state }) => offerOf(state)?.to === person),
   };

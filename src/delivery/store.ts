@@ -10,6 +10,7 @@ import { dueOf } from './core/progress';
 import type { Group } from './engine';
 
 const OPEN = 'open';
+const DONE = 'done';
 /** Each list of what waits for a person counts this many requests. */
 const MOST_ASKED = 1_000;
 /** The stored name of a request. The keys of rows, and so the buttons of old messages, are derived from it. */
@@ -155,6 +156,17 @@ export function createNotificationStore(store: Store) {
       return asked;
     },
 
+    /** The records behind one page of a person's notifications that ask for nothing, newest first. */
+    async settledOf(
+      recipient: PersonId,
+      limit: number,
+      cursor?: string,
+    ): Promise<{ records: readonly string[]; cursor?: string }> {
+      const newest = { entity: 'notification', index: 'by-inbox', descending: true } as const;
+      const page = await store.query({ ...newest, partition: [recipient, DONE], limit, cursor });
+      return { records: page.rows.map(({ key, value }) => parseRow(key, value).record), cursor: page.cursor };
+    },
+
     create: (notification: Notification) =>
       store.createEntity('notification', notification.key, toWrite(notification).value),
 
@@ -190,7 +202,7 @@ function toWrite(notification: Notification): EntityWrite {
       createdAt,
       status: rest.progress.status,
       recipient: rest.recipient ?? 'nobody',
-      inbox: rest.asks ? OPEN : 'done',
+      inbox: rest.asks ? OPEN : DONE,
       step: `${record}#${rest.step}`,
       dueAt: dueOf(notification) ?? NEVER,
       data: { v: 1, ...rest, kind: toStoredKind(rest.kind), approvalId: record, astray: misdelivered },

@@ -28,6 +28,7 @@ describe('the inbox', () => {
     requester: 'ada',
     step: 0,
     stepName: 'Review',
+    since: NOW,
     task: decide,
     ...more,
   });

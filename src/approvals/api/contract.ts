@@ -148,6 +148,8 @@ export type StepView = {
     /** What happens after a tie, in words. */
     tie: string;
   };
+  /** Since when an open step waits. */
+  openedAt?: number;
   dueAt?: number;
   /** Why the step is stuck, and what to do. */
   deadlock?: string;
@@ -225,6 +227,7 @@ export type InboxEntry = {
   requester: string;
   step: number;
   stepName: string;
+  since: number;
   dueAt?: number;
   task: InboxTask;
 };
@@ -237,11 +240,36 @@ export type InboxTask =
       explain: readonly DecisionKind[];
       inPlaceOf?: string;
       isOwnRequest?: boolean;
+      vote?: StepView['vote'];
     }
   /** All votes are in, and the viewer is the moderator. */
   | { type: 'close-vote'; tied: readonly TiedOption[] }
   /** An approver asked for changes to the viewer's request. */
   | { type: 'resubmit'; by?: string; remark?: string };
+
+export type ListedApproval = Pick<InboxEntry, 'approvalId' | 'definitionName' | 'subject' | 'requester'> & {
+  startedAt: number;
+  /** The viewer's last one. */
+  decision?: { kind: DecisionKind; at: number; inPlaceOf?: string };
+  /** Missing if the viewer can't open the subject. */
+  progress?: Pick<ApprovalView, 'state' | 'outdated'> & {
+    isReturned: boolean;
+    waitingFor: readonly string[];
+    /** When the open step began, or the approval closed. */
+    since: number;
+    dueAt?: number;
+  };
+};
+
+/** Newest first. An approval can be on several pages. */
+type ListedApprovals = (input: { cursor?: string }) => Answer<{ rows: readonly ListedApproval[]; cursor?: string }>;
+
+export type OwnListsApi = {
+  /** The viewer's open requests. */
+  'approvals/requested': ListedApprovals;
+  /** What the viewer decided, and their closed requests, for as long as notifications about them are kept. */
+  'approvals/done': ListedApprovals;
+};
 
 export type TiedOption = { option: number; name: string };
 
@@ -312,6 +340,8 @@ export type AttentionApi = {
  */
 export type ApprovalsApi = {
   'approvals/list': () => Answer<SubjectView>;
+  /** `text` is the beginning of the description or page as it is now. */
+  'approvals/get': (input: { approvalId: string }) => Answer<{ approval: ApprovalView; text: string }>;
   'approvals/preview': (input: { definitionId: string }) => Answer<DryRunView>;
   /** `requestId` identifies an intended start, so that a repeated call starts nothing new. */
   'approvals/start': (input: { definitionId: string; requestId: string }) => Answer<ApprovalView>;

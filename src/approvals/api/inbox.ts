@@ -3,10 +3,11 @@ import type { AccountId } from '../../shared/brand';
 import { inParallel } from '../../shared/parallel';
 import { isOffered, needsComment } from '../core/commands/cast';
 import { isOwnRequest } from '../core/seat';
-import { changesAskedBy, dueOf, inPlaceOf, type Waiting } from '../notify/inbox';
+import { changesAskedBy, dueOf, inPlaceOf, type Waiting, waitsSince } from '../notify/inbox';
 import type { ApprovalsApi, InboxEntry, InboxTask } from './contract';
 import type { UserParts } from './present';
 import type { Viewer } from './viewer';
+import { toVoteView } from './views/approval-view';
 import { KINDS, tiedIn } from './views/may-view';
 
 const AT_ONCE = 4;
@@ -43,6 +44,7 @@ function toEntry(waiting: Waiting, viewer: AccountId): InboxEntry {
     requester: approval.requester,
     step: index,
     stepName: step.name,
+    since: waitsSince(waiting),
     dueAt,
     task: toTask(waiting, viewer),
   };
@@ -59,6 +61,7 @@ function toTask(waiting: Waiting, viewer: AccountId): InboxTask {
         explain,
         inPlaceOf: inPlaceOf(waiting, viewer),
         isOwnRequest: isOwnRequest(waiting.approval, waiting, viewer) || undefined,
+        vote: waiting.hidden ? undefined : toVoteView(waiting.step),
       };
     }
     case 'close-vote':

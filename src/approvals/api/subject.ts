@@ -11,7 +11,7 @@ import { inScope } from '../core/scope';
 import { readHistory } from '../history';
 import type { StoredApproval } from '../store';
 import type { ApprovalsApi, ApprovalView, DryRunView, HistoryView, SubjectView } from './contract';
-import { definitionId, requestId } from './inputs';
+import { approvalId, definitionId, requestId } from './inputs';
 import type { UserParts } from './present';
 import type { Viewer } from './viewer';
 import { toDefinitionSummary } from './views/definition-view';
@@ -21,10 +21,13 @@ import { ACCESS_NEEDED, NO_DEFINITION, refusedText } from './views/words';
 
 type Startable = { readonly definition: Definition; readonly state: SubjectState };
 
+const MAX_TEXT_CHARS = 600;
+
+const getInput = z.object({ approvalId });
 const previewInput = z.object({ definitionId });
 const startInput = z.object({ definitionId, requestId });
 
-type Calls = 'approvals/list' | 'approvals/preview' | 'approvals/start' | 'approvals/history';
+type Calls = 'approvals/list' | 'approvals/get' | 'approvals/preview' | 'approvals/start' | 'approvals/history';
 
 /** The approvals on the subject that the viewer looks at, and the definitions that can be started there. */
 export function createUserSubject(parts: UserParts): Pick<Served<ApprovalsApi, Viewer>, Calls> {
@@ -55,6 +58,13 @@ export function createUserSubject(parts: UserParts): Pick<Served<ApprovalsApi, V
     if (waiting.length === 0) return stored;
     await parts.upkeep.retryAccess(waiting);
     return parts.storedOn(subject);
+  }
+
+  async function get(viewer: Viewer, payload: unknown): Promise<Answer<{ approval: ApprovalView; text: string }>> {
+    const visible = await access.approval(viewer, parseOrThrow(getInput, payload, 'approval').approvalId);
+    if (!visible.ok) return visible.error;
+    const shown = await parts.showOne(visible.value.stored, viewer);
+    return shown.ok ? answered({ approval: shown.value, text: beginningOf(visible.value.state) }) : shown;
   }
 
   async function preview(viewer: Viewer, payload: unknown): Promise<Answer<DryRunView>> {
@@ -101,8 +111,14 @@ export function createUserSubject(parts: UserParts): Pick<Served<ApprovalsApi, V
 
   return {
     'approvals/list': list,
+    'approvals/get': get,
     'approvals/preview': preview,
     'approvals/start': start,
     'approvals/history': history,
   };
+}
+
+function beginningOf({ content: { parts } }: SubjectState): string {
+  const text = (parts.description ?? parts.body ?? '').trim();
+  return text.length > MAX_TEXT_CHARS ? `${text.slice(0, MAX_TEXT_CHARS).replace(/\s+\S{0,30}$/, '')}…` : text;
 }

@@ -2,6 +2,7 @@ import { type AccountId, isExternal } from '../../shared/brand';
 import type { Subject } from '../../subjects/core/model';
 import { inForce, newestFirst } from '../core/in-force';
 import type { Approval } from '../core/model';
+import { tally } from '../core/quorum';
 
 type State = Approval['status'] | 'outdated' | 'lapsed';
 
@@ -64,7 +65,18 @@ export function toSubjectProperty(kind: Subject['kind'], approvals: readonly App
   if (kind === 'work-item') return state;
   const foremost = foremostOf(approvals);
   if (foremost === undefined) return { ...state, title: 'Approvals', tooltip: 'Approvals of this page' };
-  return { ...state, title: LABELS[stateOf(foremost)], tooltip: foremost.definition.name };
+  return { ...state, title: bylineOf(foremost), tooltip: foremost.definition.name };
+}
+
+function bylineOf(approval: Approval): string {
+  const state = stateOf(approval);
+  if (state !== 'pending') return LABELS[state];
+  if (approval.steps.some(({ status }) => status === 'returned')) return 'Changes requested';
+  const missing = approval.steps
+    .filter(({ status }) => status === 'open')
+    .map(tally)
+    .reduce((sum, { needed, approved }) => sum + Math.max(0, needed - approved), 0);
+  return missing === 0 ? LABELS.pending : `Waiting for ${missing} ${missing === 1 ? 'approver' : 'approvers'}`;
 }
 
 export function toStateProperty(approvals: readonly Approval[]): StateProperty {

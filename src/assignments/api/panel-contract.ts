@@ -52,6 +52,8 @@ export type OfferView = {
   until: number;
 };
 
+export type AcceptedWork = Omit<OfferView, 'round' | 'until'> & { at: number };
+
 export type AssignmentsApi = {
   /** On a work item. Null if its space has no routing. */
   'assignments/view': () => Answer<AssignmentView | null>;
@@ -66,4 +68,6 @@ export type AssignmentsApi = {
   'assignments/pools': () => Answer<readonly { id: string; name: string }[]>;
   /** Work offered to the viewer, the earliest deadline first. `more` counts the offers that are not listed. */
   'assignments/offers': () => Answer<{ offers: readonly OfferView[]; more: number }>;
+  /** Open work that the viewer accepted: the latest 50. */
+  'assignments/accepted': () => Answer<readonly AcceptedWork[]>;
 };

@@ -21,14 +21,14 @@ import { idOf, toItem } from '../jira/item';
 import { poolNameOf, refusalText } from '../notify/words';
 import type { AssignmentQueries, StoredAssignment } from '../store';
 import { resolvedIn } from './explanation';
-import type { AssignmentsApi, AssignmentView, OfferView } from './panel-contract';
+import type { AcceptedWork, AssignmentsApi, AssignmentView, OfferView } from './panel-contract';
 import { toView } from './panel-view';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
   jira: Pick<Jira, 'workItemAsUser' | 'workItemsAsUser' | 'rightsOn' | 'isAssignable' | 'mayView'>;
   profiles: Pick<Profiles, 'load'>;
   assignments: Assignments;
-  queries: Pick<AssignmentQueries, 'offeredTo'>;
+  queries: Pick<AssignmentQueries, 'offeredTo' | 'heldBy'>;
   pools: Pick<Pools, 'listed'>;
   tables: Pick<Tables, 'space'>;
 };
@@ -125,6 +125,14 @@ export function createPanelApi(deps: Deps): Served<AssignmentsApi, Viewer> {
     return explain(handled.error, (await assignments.load(id))?.state ?? state, actor.by);
   }
 
+  async function visibleAmong<T extends { workItemId: string }>(items: readonly T[]): Promise<readonly T[]> {
+    const visible = await jira.workItemsAsUser(
+      items.map(({ workItemId }) => workItemId),
+      ['summary'],
+    );
+    return items.filter(({ workItemId }) => visible.some(({ id }) => id === workItemId));
+  }
+
   return {
     async 'assignments/view'(viewer) {
       const found = await find(viewer);
@@ -150,14 +158,20 @@ export function createPanelApi(deps: Deps): Served<AssignmentsApi, Viewer> {
     async 'assignments/offers'({ accountId }) {
       const all = (await queries.offeredTo(accountId)).flatMap(toOffer).sort((a, b) => a.until - b.until);
       const first = all.slice(0, LISTED_OFFERS);
-      const visible = await jira.workItemsAsUser(
-        first.map(({ workItemId }) => workItemId),
-        ['summary'],
-      );
-      const offers = first.filter(({ workItemId }) => visible.some(({ id }) => id === workItemId));
-      return answered({ offers, more: all.length - first.length });
+      return answered({ offers: await visibleAmong(first), more: all.length - first.length });
+    },
+
+    async 'assignments/accepted'({ accountId }) {
+      const all = (await queries.heldBy(accountId)).flatMap(toAccepted).sort((a, b) => b.at - a.at);
+      return answered(await visibleAmong(all.slice(0, LISTED_OFFERS)));
     },
   };
+}
+
+function toAccepted({ state }: StoredAssignment): readonly AcceptedWork[] {
+  const { id: workItemId, key, title, url } = subjectOf(state);
+  const { holder } = state;
+  return holder?.how === 'accepted' ? [{ workItemId, key, title, url, pool: poolNameOf(state), at: holder.since }] : [];
 }
 
 function toOffer({ state }: StoredAssignment): readonly OfferView[] {

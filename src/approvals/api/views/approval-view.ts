@@ -93,17 +93,18 @@ const notAsked = ({ approvers, excluded }: Step): Step['excluded'] => {
   return excluded.filter(({ id }) => !known.has(id));
 };
 
-function runningView(step: Step, unreadable: string | undefined): Pick<StepView, 'dueAt' | 'deadlock'> {
+function runningView(step: Step, unreadable: string | undefined): Pick<StepView, 'openedAt' | 'dueAt' | 'deadlock'> {
   if (step.status === 'resolving') return { deadlock: unreadable };
   if (step.status !== 'open') return {};
-  const { clock, deadlock } = step;
+  const { openedAt, clock, deadlock } = step;
   return {
+    openedAt,
     dueAt: clock?.dueAt,
     deadlock: unreadable ?? (deadlock && stuckText('This step', deadlock.reason, step.excluded)),
   };
 }
 
-function toVoteView(step: Step): StepView['vote'] {
+export function toVoteView(step: Step): StepView['vote'] {
   const { vote, approvers } = step;
   if (vote === undefined) return undefined;
   const counts = countVotes(vote, approvers);
