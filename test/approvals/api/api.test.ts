@@ -258,6 +258,7 @@ describe('the inbox', () => {
       requester: RITA,
       step: 0,
       stepName: 'Review',
+      since: HERE.startedAt,
       task: { type: 'decide', kinds: ['approve', 'reject', 'request-changes', 'abstain'], explain: [] },
     });
   });
