@@ -1,4 +1,4 @@
-import { judge, type Verdict } from '../ledger/judge';
+import { isRateLimit, judge, type Verdict } from '../ledger/judge';
 import { UnansweredMailError, waitReasonOf } from '../mail/mail-api';
 import type { People } from '../people/core/model';
 import type { Clock, Log, Wait } from '../ports';
@@ -10,6 +10,7 @@ import { askedAgain, claimed, delivered, failed, nextOf, putOff, settleDeserted,
 import { deferForQuietHours } from './core/quiet';
 import { asksOf, newNotification, unlessSettled } from './core/settled';
 import { spread } from './core/spread';
+import { withSetbacks } from './core/trace';
 import type { Snapshot } from './engine';
 import { isJustSeen, isSubjectHidden } from './hide-subject';
 import { recording } from './history/transcript';
@@ -30,6 +31,7 @@ export type Target = {
 
 type Reader = {
   readonly wording?: Wording;
+  readonly timeZone?: string;
   /** The row with its recipient's address, as far as it is known. */
   readonly address: (row: Notification, at: Instant) => Notification;
   readonly quietUntil?: Instant | undefined;
@@ -55,6 +57,7 @@ type Attempt =
       readonly hidden: true | undefined;
       readonly waitsFor: string | undefined;
       readonly unanswered: true | undefined;
+      readonly isRateLimited: boolean;
     };
 
 export type Deps = {
@@ -155,8 +158,15 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
   ): Promise<Notification | undefined> {
     let { unanswered } = row;
     for (let attempts = row.attempts; ; attempts += 1) {
-      const { telling, stamp } = recording({ row: { ...row, attempts }, snapshot, people, wording: reader.wording });
+      const { telling, stamp } = recording({
+        row: { ...row, attempts },
+        snapshot,
+        people,
+        wording: reader.wording,
+        timeZone: reader.timeZone,
+      });
       const tried = await attempt(telling);
+      const repeats = attempts - row.attempts;
       if (tried.type === 'arrived') {
         const shown = {
           shown: snapshot.sequence,
@@ -165,14 +175,22 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
           hidden: tried.hidden,
           digest: snapshot.digestOf?.(row),
         };
-        return storeOutcome(row, (present) => delivered({ ...present, ...stamp(clock.now()) }, shown));
+        log.info('message-sent', { notification: row.key, doing: row.claim?.doing, cause: row.cause?.correlation });
+        return storeOutcome(row, (present) =>
+          delivered({ ...withSetbacks(present, repeats), ...stamp(clock.now()) }, shown),
+        );
       }
       const { verdict, at, hidden, waitsFor } = tried;
       unanswered ??= tried.unanswered;
       if (verdict.type === 'again') continue;
 
       const after = await storeOutcome(row, (present) =>
-        failed({ ...present, attempts, hidden, waitsFor, unanswered }, verdict, at, snapshot.isAwaited(row)),
+        failed(
+          { ...withSetbacks(present, repeats, tried), attempts, hidden, waitsFor, unanswered },
+          verdict,
+          at,
+          snapshot.isAwaited(row),
+        ),
       );
       if (after !== undefined && needsTask(after, at)) reader.retryAt(after.retryAt);
       return after;
@@ -191,9 +209,24 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
       const at = clock.now();
       const verdict = spread(row, judge(error, row.attempts, at), at);
       const { key: notification, attempts, claim } = row;
-      log.warn('delivery-failed', { notification, doing: claim?.doing, attempts, verdict, ...describeError(error) });
+      log.warn('delivery-failed', {
+        notification,
+        cause: row.cause?.correlation,
+        doing: claim?.doing,
+        attempts,
+        verdict,
+        ...describeError(error),
+      });
       const unanswered = error instanceof UnansweredMailError || undefined;
-      return { type: 'failed', verdict, at, hidden, waitsFor: waitReasonOf(error), unanswered };
+      return {
+        type: 'failed',
+        verdict,
+        at,
+        hidden,
+        waitsFor: waitReasonOf(error),
+        unanswered,
+        isRateLimited: isRateLimit(error),
+      };
     }
   }
 
