@@ -21,6 +21,7 @@ import type { AuditApi } from '../audit/contract';
 import type { TemplatesApi } from '../delivery/templates/contract';
 import type { HealthApi } from '../health/contract';
 import type { AccessApi, DigestApi, HistoryApi, LinkApi, PeopleApi, SlackApi } from '../settings/contract';
+import type { MechanismApi, OwnMechanismApi } from '../settings/mechanism/contract';
 import type { NotificationsApi } from '../settings/notifications/contract';
 import type { Answer } from '../shared/answer';
 
@@ -32,6 +33,7 @@ export type * from '../audit/contract';
 export type * from '../delivery/templates/contract';
 export type * from '../health/contract';
 export type * from '../settings/contract';
+export type * from '../settings/mechanism/contract';
 export type * from '../settings/notifications/contract';
 export type * from '../shared/answer';
 
@@ -61,6 +63,7 @@ export type UserApi = ApprovalsApi &
   DelegationsApi &
   LinkApi &
   DigestApi &
+  OwnMechanismApi &
   ScheduleApi;
 
 /** The settings page. Every call is refused unless the caller is a Jira administrator. */
@@ -72,6 +75,7 @@ export type AdminApi = DefinitionsApi &
   NotificationsApi &
   AccessApi &
   HealthApi &
+  MechanismApi &
   PeopleApi &
   TemplatesApi &
   SlackApi &

@@ -14,6 +14,7 @@ import { createScheduleCalls } from '../assignments/schedule/api/calls';
 import { scheduleChangeWords } from '../assignments/schedule/history';
 import type { Confluence } from '../atlassian/confluence';
 import type { Jira } from '../atlassian/jira';
+import { isEmailSite } from '../delivery/core/mechanism';
 import type { OwnSettings } from '../delivery/digest/settings';
 import type { Notifier } from '../delivery/engine';
 import type { NotificationStore } from '../delivery/store';
@@ -30,6 +31,7 @@ import { createAccess } from '../settings/access';
 import { type Administrator, forAdministrators } from '../settings/administrator';
 import { createApiTokens } from '../settings/api-token';
 import { createHistory } from '../settings/history';
+import { createMechanismCalls, createOwnMechanismCalls } from '../settings/mechanism/calls';
 import { createOwnDigest } from '../settings/own-digest';
 import { createOwnLink } from '../settings/own-link';
 import { createPeopleSettings } from '../settings/people';
@@ -48,6 +50,7 @@ import type { Engine } from './engine';
 import { createFirstViews } from './first-views';
 import { createNotificationHistory } from './notification-history';
 import type { OnCall } from './on-call';
+import { emailReadersAmong } from './own-settings';
 import type { PeopleParts } from './people';
 import type { Routing } from './routing';
 import { createRoutingSettings } from './routing-settings';
@@ -85,6 +88,8 @@ export function createDesk(ports: Ports, parts: Parts) {
 
   const previewDelivery = createDeliveryPreview({
     siteMode: async () => (await connections.all()).settings.delivery,
+    isEmailSite: async () => isEmailSite((await connections.all()).mechanism),
+    emailReadersAmong: (accounts) => emailReadersAmong(ports, connections, accounts),
     targetOf: deliveryTargets.describe,
     find: people.directory.find,
     reachesExternals: mail.isConfigured,
@@ -115,6 +120,7 @@ export function createDesk(ports: Ports, parts: Parts) {
     ...createOwnLists({ ...engine, rows, jira }),
     ...createOwnLink(parts),
     ...createOwnDigest(parts),
+    ...createOwnMechanismCalls(parts),
     ...scheduleCalls,
   } satisfies Served<UserApi, Viewer>;
 
@@ -129,6 +135,7 @@ export function createDesk(ports: Ports, parts: Parts) {
     ...scheduleCalls,
     ...history.calls,
     ...createAuditCalls(ports, { ...parts, history: history.calls, engineWords }),
+    ...createMechanismCalls(ports.clock, parts),
     ...createHistory({
       rows,
       audit,

@@ -52,6 +52,7 @@ export function createDigestSender(ports: Ports, parts: Parts) {
     log,
     preferences: createPreferences(ports),
     loadWallClock,
+    policy: async () => (await connections.all()).mechanism,
     isActive: async (account) => (await profiles.load([account])).get(account)?.active === true,
     contentFor,
     post: createDigestPost({ connections, clientOf }),

@@ -10,6 +10,7 @@ import { SUMMARY_PREFIX } from '../assignments/notify/summary-id';
 import { assignmentButtons, bundleButtons } from '../assignments/slack/actions';
 import type { Jira } from '../atlassian/jira';
 import type { Site } from '../delivery/core/delivery';
+import { isEmailSite } from '../delivery/core/mechanism';
 import { causedBy } from '../delivery/core/trace';
 import { createDelivery } from '../delivery/deliver';
 import type { Pauses } from '../delivery/deliver-batch';
@@ -73,7 +74,7 @@ export function createNotifications(ports: Ports, parts: Parts) {
   const snapshot = ({ state, sequence }: StoredApproval) => snapshotOf(state, sequence, textsOf(state, sequence));
 
   async function site(): Promise<Site> {
-    const { connections: all, settings } = await connections.all();
+    const { connections: all, settings, mechanism } = await connections.all();
     const first = defaultOf(all);
     const usable = [...all.filter((each) => each === first), ...all.filter((each) => each !== first && isUsable(each))];
     const workspaces = usable.map((each) => ({
@@ -81,7 +82,7 @@ export function createNotifications(ports: Ports, parts: Parts) {
       channel: each.defaultChannel,
       isUnconfirmed: (id: string) => !mayReadTitles(each, id),
     }));
-    return { mode: settings.delivery, workspaces };
+    return { mode: settings.delivery, mechanism, workspaces };
   }
 
   const outages = createOutages(ports, 'slack');
@@ -116,7 +117,11 @@ export function createNotifications(ports: Ports, parts: Parts) {
       ...createSubjectSurface(subjects),
     },
   });
-  const tell = withSlackCopies(delivery.tell, { ...ports, rows, slackUserWith: parts.slackUserWith });
+  const tell = withSlackCopies(delivery.tell, {
+    ...ports,
+    rows,
+    slackUserWith: async (email) => (isEmailSite((await site()).mechanism) ? undefined : parts.slackUserWith(email)),
+  });
   const relay = createRelay({
     records: approvals.records,
     explain: toAuditEntry,

@@ -1,5 +1,5 @@
 import type { People } from '../people/core/model';
-import type { PreferenceStore } from '../people/preferences';
+import { type PreferenceStore, quietAt } from '../people/preferences';
 import type { Log, Store, StoreRef, TaskQueue } from '../ports';
 import {
   type AccountId,
@@ -28,10 +28,12 @@ import {
   withAudience,
 } from './core/channel';
 import { preferredIn, type Site } from './core/delivery';
+import { type Mechanism, routeFor } from './core/mechanism';
 import type { Audience, ChannelMessage, Doing, Notification, Planned } from './core/model';
-import { addressed } from './core/progress';
+import { addressed, routed } from './core/progress';
 import { createRowDelivery, type Deps as RowDeps } from './deliver-row';
 import { inTasks } from './due';
+import { missingEmailCopies } from './email-copies';
 import type { Snapshot } from './engine';
 import { replaceEarlier } from './replace-earlier';
 import { notificationKey } from './store';
@@ -43,7 +45,7 @@ export type Deps = RowDeps & {
   queue: TaskQueue;
   /** Where people are asked unless their step says otherwise. */
   site: () => Promise<Site>;
-  preferences: Pick<PreferenceStore, 'refs' | 'quietOf'>;
+  preferences: Pick<PreferenceStore, 'refs' | 'of'>;
   pauses: Pauses;
   /** The link to a row's message in Slack. */
   linkTo: (row: Notification) => Promise<string>;
@@ -135,8 +137,11 @@ export function createBatchDelivery(deps: Deps) {
       const fresh = told.flatMap((row) => (row?.kind === 'reminder' && !stored(row)?.slack?.posted ? [row] : []));
       const replaced = await inParallel(AT_ONCE, fresh, (row) => replaceEarlier(deps, row));
       for (const { key } of replaced.flat()) retries.set(key, clock.now());
-      const notices = await missingAccessNotices(deps, snapshot, told);
-      if (notices.length > 0) await deliverBatch(snapshot, notices, { mayCreate: true });
+      const following = [
+        ...(await missingAccessNotices(deps, snapshot, told)),
+        ...(await missingEmailCopies(deps, record, told)),
+      ];
+      if (following.length > 0) await deliverBatch(snapshot, following, { mayCreate: true });
     } finally {
       await pushRetries(record, retries);
     }
@@ -221,6 +226,7 @@ export function createBatchDelivery(deps: Deps) {
       return row;
     }
     const [account] = accountsIn([each.recipient]);
+    const own = account === undefined ? undefined : preferences.of(account, values);
     return deliverRow({
       key,
       planned: each,
@@ -229,9 +235,9 @@ export function createBatchDelivery(deps: Deps) {
       people: peopleFor(each),
       reader: {
         wording: wordingIn(values, log),
-        address: addressing(each, batch),
-        quietUntil:
-          account === undefined || snapshot.isUrgent?.(each) ? undefined : preferences.quietOf(account, values),
+        timeZone: own?.timeZone,
+        address: addressing(each, batch, own?.mechanism),
+        quietUntil: own === undefined || snapshot.isUrgent?.(each) ? undefined : quietAt(own, clock.now()),
         heldUntil: (present, doing, at) => heldUntil(present, doing, { at, people: peopleFor(each) }),
         retryAt: (dueAt) => retries.set(key, dueAt),
       },
@@ -270,6 +276,7 @@ function untoldIn(all: readonly Planned[], { step }: Planned, existing: Existing
 function addressing(
   each: Planned,
   { snapshot, site, peopleFor, existing, audiences }: Batch,
+  chosen: Mechanism | undefined,
 ): (row: Notification, at: Instant) => Notification {
   const audienceIn = (request: Planned) => audiences.get(notificationKey(snapshot.record, request));
   const way = wayFor(snapshot, each, site);
@@ -282,5 +289,6 @@ function addressing(
   const request = group && channelRequest(group, each.step);
   const stored = request && existing(request);
   const asked = stored && { row: withAudience(stored, audienceIn(request)), isEnough: way.mode === 'channel' };
-  return (row) => addressed(row, person, asked);
+  const route = account === undefined ? undefined : routeFor(chosen, site.mechanism);
+  return (row) => addressed(routed(row, route), person, asked);
 }

@@ -84,9 +84,9 @@ const eachOnce = (all: readonly Planned[]): readonly Planned[] => [
   ...new Map(
     all
       .filter(({ recipient }) => !isFormer(recipient))
-      .map(({ kind, step, recipient, round, topic, isKept }) => [
-        JSON.stringify([kind, step, recipient, round, topic]),
-        { kind, step, recipient, round, topic, isKept },
+      .map(({ kind, step, recipient, round, topic, isKept, isCopy }) => [
+        JSON.stringify([kind, step, recipient, round, topic, isCopy]),
+        { kind, step, recipient, round, topic, isKept, isCopy },
       ]),
   ).values(),
 ];

@@ -5,6 +5,7 @@ import type { EntityQuery, EntityWrite, Store } from '../ports';
 import { type PersonId, toAccountId, toPersonId, toSlackTeamId, toSlackUserId } from '../shared/brand';
 import { readOrThrow } from '../shared/parse';
 import { NEVER } from '../time/instant';
+import { ROUTES } from './core/mechanism';
 import { DOINGS, KINDS, type Notification, type Planned, type Status } from './core/model';
 import { dueOf } from './core/progress';
 import type { Group } from './engine';
@@ -48,6 +49,9 @@ const data = z.object({
   round: z.number(),
   topic: z.optional(z.string()),
   isKept: z.optional(z.literal(true)),
+  isCopy: z.optional(z.literal(true)),
+  route: z.optional(z.enum(ROUTES)),
+  mailRefused: z.optional(reason),
   directly: z.optional(reason),
   hidden: z.optional(z.literal(true)),
   cause: z.optional(z.object({ at: z.number(), correlation: z.string() })),
@@ -86,8 +90,8 @@ const row = z.object({ version: z.number(), createdAt: z.number(), data });
  * message's buttons: it starts with the record's id, so that one read gets both, and does not reveal the person.
  */
 export function notificationKey(record: string, planned: Planned): string {
-  const { kind: each, step, recipient, round, topic } = planned;
-  const name = [record, toStoredKind(each), step, recipient ?? '', round, topic ?? ''];
+  const { kind: each, step, recipient, round, topic, isCopy } = planned;
+  const name = [record, toStoredKind(each), step, recipient ?? '', round, topic ?? '', ...(isCopy ? ['copy'] : [])];
   const digest = createHash('sha256').update(JSON.stringify(name));
   return `${record}:${digest.digest('hex').slice(0, 24)}`;
 }

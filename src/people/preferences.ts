@@ -1,8 +1,9 @@
 import * as z from 'zod/mini';
 import { digestDueOf } from '../delivery/core/digest';
+import { MECHANISMS } from '../delivery/core/mechanism';
 import { type Preferences, quietUntil } from '../delivery/core/quiet';
 import { untilWritten, writeNext } from '../ledger/document';
-import type { Clock, Store, StoreRef } from '../ports';
+import type { Store, StoreRef } from '../ports';
 import type { AccountId, Instant, PersonId } from '../shared/brand';
 import { readOrThrow } from '../shared/parse';
 import { NEVER, timeOfDay } from '../time/instant';
@@ -39,6 +40,7 @@ const row = z.object({
     timeZone: z.string(),
     quietHours: z.optional(z.object({ from: z.string(), to: z.string() })),
     digest: z.optional(digest),
+    mechanism: z.optional(z.enum(MECHANISMS)),
   }),
 });
 
@@ -47,7 +49,7 @@ const ref = (account: PersonId) => ({ entity: 'preference', key: account }) as c
 export type StoredPreferences = { readonly version: number; readonly preferences: Preferences };
 
 /** Each person's own settings, with the state of their digest. */
-export function createPreferences({ store, clock }: { store: Store; clock: Clock }) {
+export function createPreferences({ store }: { store: Store }) {
   function parse(value: unknown): StoredPreferences {
     const { version, data } = readOrThrow(row, value, 'stored preferences');
     const { v: _, ...preferences } = data;
@@ -83,11 +85,10 @@ export function createPreferences({ store, clock }: { store: Store; clock: Clock
 
     refs: (people: readonly AccountId[]): readonly StoreRef[] => people.map(ref),
 
-    /** When the person's quiet hours end, from values that were loaded with `refs`. */
-    quietOf(account: AccountId, values: ReadonlyMap<string, unknown>): Instant | undefined {
+    /** From values that were loaded with `refs`. */
+    of(account: AccountId, values: ReadonlyMap<string, unknown>): Preferences | undefined {
       const value = values.get(account);
-      if (value === undefined) return undefined;
-      return quietAt(parse(value).preferences, clock.now());
+      return value === undefined ? undefined : parse(value).preferences;
     },
   };
 }

@@ -119,6 +119,8 @@ const SLACK: Readonly<Record<string, string>> = {
   actWithoutLogin: 'Decide from Slack without signing in',
   actionButtons: 'Action buttons',
   delivery: 'Where people are asked',
+  mechanism: 'How people get messages',
+  'allowed-mechanisms': 'What people can choose for their messages',
   workspace: 'Slack workspace',
   access: 'New access',
   name: 'Name of a Slack workspace',
@@ -135,7 +137,14 @@ const SLACK: Readonly<Record<string, string>> = {
 
 const PLACES: Readonly<Record<string, string>> = { direct: 'Direct messages', channel: 'Channel', both: 'Both' };
 
+const WAYS: Readonly<Record<string, string>> = { slack: 'Slack', email: 'Email', both: 'Slack and email' };
+
 function valueText(what: string, given: string | boolean | undefined): string | undefined {
   if (typeof given === 'boolean') return given ? 'on' : 'off';
+  if (what === 'mechanism' || what === 'allowed-mechanisms')
+    return given
+      ?.split(',')
+      .map((each) => WAYS[each])
+      .join(', ');
   return what === 'delivery' && given !== undefined ? PLACES[given] : given;
 }

@@ -1,6 +1,6 @@
 import { TOLD_IN_CHANNEL } from '../delivery/core/channel';
 import type { Notification } from '../delivery/core/model';
-import { isMailedOnly } from '../delivery/core/progress';
+import { startsWithEmail } from '../delivery/core/progress';
 import type { NoticeView, NotificationView } from './contract';
 import type { NotificationAbout } from './engine';
 
@@ -63,19 +63,23 @@ const isToldInChannel = ({ progress }: Notification) =>
   progress.status === 'suppressed' && progress.reason === TOLD_IN_CHANNEL;
 
 const isMailed = (row: Notification): boolean =>
-  isMailedOnly(row) ||
+  startsWithEmail(row) ||
   row.progress.status === 'fallen-back' ||
   ((row.progress.status === 'pending' || row.progress.status === 'dead') && row.progress.fallback !== undefined);
 
 const statusOf = ({ progress, claim }: Notification) =>
   progress.status === 'pending' && claim !== undefined ? 'sending' : progress.status;
 
-function reasonOf({ progress, directly, slack, waitsFor }: Notification, words: Words): string | undefined {
+function reasonOf(
+  { progress, directly, slack, waitsFor, mailRefused }: Notification,
+  words: Words,
+): string | undefined {
   if (progress.status === 'dead' && slack?.posted !== undefined) {
     return `The message was sent, but couldn’t be updated. ${words.reason(progress.reason)}`;
   }
   if ('reason' in progress) return words.reason(progress.reason);
   const delays = progress.status === 'pending' ? [progress.fallback ?? [], waitsFor ?? []].flat() : [];
   if (delays.length > 0) return delays.map((each) => words.reason(each)).join(' ');
+  if (mailRefused !== undefined) return `This person prefers email, which didn’t work. ${words.reason(mailRefused)}`;
   return directly === undefined ? undefined : `Told directly instead of in the channel. ${words.reason(directly)}`;
 }

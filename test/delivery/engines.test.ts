@@ -43,7 +43,7 @@ async function given(personOf = personInSlack, loadSnapshot?: () => Promise<Snap
     queue: fakeQueue(),
     wait: noWait,
     access: EVERYONE_SEES,
-    preferences: createPreferences({ store, clock }),
+    preferences: createPreferences({ store }),
     pauses: { refs: () => [], learn: () => {}, until: () => 0 },
     site: async () => ({ mode: 'direct', workspaces: [] }),
     membersIn: async () => new Set(),

@@ -99,7 +99,7 @@ export function givenMessenger({
     queue,
     store,
     rows: createNotificationStore(store),
-    preferences: createPreferences({ store, clock }),
+    preferences: createPreferences({ store }),
     pauses,
     wait,
     access,

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { deferForQuietHours, quietUntil } from '../../src/delivery/core/quiet';
-import { createPreferences } from '../../src/people/preferences';
+import { createPreferences, quietAt } from '../../src/people/preferences';
 import { ADA, notification } from '../support/builders';
 import { fakeClock, START } from '../support/fake-ports';
 import { createMemoryStore } from '../support/memory-store';
@@ -40,13 +40,14 @@ describe('quiet hours', () => {
 
   it('use the person’s time zone', async () => {
     const clock = fakeClock(Date.UTC(2026, 0, 15, 19, 30));
-    const preferences = createPreferences({ store: createMemoryStore({ clock }), clock });
+    const preferences = createPreferences({ store: createMemoryStore({ clock }) });
     await preferences.change(ADA, () => NIGHT);
     const values = new Map([[ADA as string, { version: 1, data: { v: 1, ...NIGHT } }]]);
 
     expect(await preferences.load(ADA)).toEqual(NIGHT);
-    expect(preferences.quietOf(ADA, values)).toBe(Date.UTC(2026, 0, 16, 6, 0));
-    expect(preferences.quietOf(ADA, new Map())).toBeUndefined();
+    expect(preferences.of(ADA, values)).toEqual(NIGHT);
+    expect(quietAt(NIGHT, clock.now())).toBe(Date.UTC(2026, 0, 16, 6, 0));
+    expect(preferences.of(ADA, new Map())).toBeUndefined();
   });
 });
 

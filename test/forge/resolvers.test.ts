@@ -98,6 +98,8 @@ const USER_CALLS: Record<keyof UserApi, true> = {
   'link/look': true,
   'link/enter': true,
   'link/remove': true,
+  'own-mechanism/get': true,
+  'own-mechanism/save': true,
   'digest/get': true,
   'digest/save': true,
   'digest/turn-off': true,
@@ -170,6 +172,8 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'templates/import': true,
   'health/services': true,
   'health/figures': true,
+  'mechanism/get': true,
+  'mechanism/save': true,
   'retention/get': true,
   'retention/save': true,
 };

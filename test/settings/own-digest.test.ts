@@ -13,7 +13,7 @@ import { createMemoryStore } from '../support/memory-store';
 /** It is Monday, 9:00 UTC. */
 async function given(before?: Preferences) {
   const clock = fakeClock();
-  const preferences = createPreferences({ store: createMemoryStore({ clock }), clock });
+  const preferences = createPreferences({ store: createMemoryStore({ clock }) });
   if (before !== undefined) await preferences.change(BEN, () => before);
   const ownSettings = createOwnSettings({ clock, preferences, loadWallClock });
   return { calls: createOwnDigest({ ownSettings }), preferences };

@@ -44,7 +44,7 @@ const rewrites: Partial<Record<EntityName, Rewrite>> = {
     await store.commit([toEndWrite(end, end.link)]);
   },
   async preference(store, key) {
-    const preferences = createPreferences({ store, clock: fakeClock() });
+    const preferences = createPreferences({ store });
     const present = await preferences.stored(toAccountId(key));
     if (present !== undefined) await preferences.replace(toAccountId(key), present);
   },

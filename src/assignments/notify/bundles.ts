@@ -106,7 +106,8 @@ export function createBundles({ store, clock, correlation }: Pick<Ports, 'store'
   async function join(id: string, draft: Draft): Promise<boolean> {
     // Only a message in Slack can grow. An email would never tell of the new members.
     const message = await createNotificationStore(store).load(notificationKey(id, messageOf(draft)));
-    if (message?.slack?.posted === undefined || message.progress.status === 'dead') return false;
+    if (message?.slack?.posted === undefined || message.progress.status === 'dead' || message.route === 'both')
+      return false;
     const changed = await records.change(
       id,
       command,

@@ -1,5 +1,6 @@
 import type { SlackTeamId } from '../../shared/brand';
 import { err, ok, type Result } from '../../shared/result';
+import { isEmailSite, type MechanismPolicy } from './mechanism';
 import type { ChannelMessage, Reason } from './model';
 
 export const DELIVERY_MODES = ['direct', 'channel', 'both'] as const;
@@ -17,6 +18,7 @@ export type Delivery = {
 /** Where this site asks people unless their step says otherwise. */
 export type Site = {
   readonly mode: DeliveryMode;
+  readonly mechanism?: MechanismPolicy;
   /** Those that work, the default first. */
   readonly workspaces: readonly {
     readonly team: SlackTeamId;
@@ -32,9 +34,9 @@ export type Way =
   | { readonly mode: 'channel' | 'both'; readonly place: Result<ChannelMessage, Reason> };
 
 /** Pure: the site's default holds unless `delivery` is set. */
-export function deliveryFor(delivery: Delivery | undefined, { mode: usual, workspaces }: Site): Way {
+export function deliveryFor(delivery: Delivery | undefined, { mode: usual, mechanism, workspaces }: Site): Way {
   const { mode, workspace, channel }: Delivery = delivery ?? { mode: usual };
-  if (mode === 'direct') return workspace === undefined ? { mode } : { mode, workspace };
+  if (mode === 'direct' || isEmailSite(mechanism)) return { mode: 'direct', workspace };
   const [first] = workspaces;
   if (first === undefined) return { mode, place: err('not-connected') };
 

@@ -62,7 +62,7 @@ export function digestDueOf(digest: Digest | undefined): Instant | undefined {
 export function nextDigestStep(
   digest: Digest | undefined,
   at: Instant,
-  { nextAt, quietUntil }: { nextAt: Instant; quietUntil: Instant | undefined },
+  { nextAt, quietUntil, prefersEmail }: { nextAt: Instant; quietUntil: Instant | undefined; prefersEmail?: boolean },
 ): DigestStep {
   if (digest?.status !== 'planned' || isHeld(digest.run?.claim, at)) return { type: 'nothing' };
   // The claim expired without an outcome, so the digest may have been sent.
@@ -76,9 +76,12 @@ export function nextDigestStep(
   if (quietUntil !== undefined && quietUntil > at && !isInProgress(run)) {
     return { type: 'store', digest: { ...due, run: { ...run, retryAt: quietUntil } } };
   }
-  const claim = takeClaim(run.fallback === undefined ? 'post' : 'email', at);
+  const claim = takeClaim(doingOf(run, prefersEmail), at);
   return { type: 'act', digest: { ...due, run: { ...run, attempts: run.attempts + 1, claim } } };
 }
+
+const doingOf = ({ fallback }: DigestRun, prefersEmail = false): 'post' | 'email' =>
+  fallback === undefined && !prefersEmail ? 'post' : 'email';
 
 const startRun = (digest: PlannedDigest, at: Instant, nextAt: Instant): PlannedDigest => ({
   ...digest,
@@ -97,9 +100,9 @@ export function finished(digest: PlannedDigest, last: DigestOutcome): Digest {
 }
 
 export function delivered(digest: ClaimedDigest, at: Instant): Digest {
-  const { fallback } = digest.run;
+  const { fallback, claim } = digest.run;
   const last: DigestOutcome =
-    fallback === undefined ? { at, status: 'sent' } : { at, status: 'fallen-back', reason: fallback };
+    claim.doing === 'post' ? { at, status: 'sent' } : { at, status: 'fallen-back', reason: fallback };
   return finished(digest, last);
 }
 

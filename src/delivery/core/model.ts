@@ -1,5 +1,6 @@
 import type { Claim } from '../../ledger/claim';
 import type { AccountId, Instant, PersonId, SlackTeamId, SlackUserId } from '../../shared/brand';
+import type { Route } from './mechanism';
 
 /** What a row is for. */
 export const KINDS = [
@@ -78,6 +79,8 @@ export type Planned = {
   readonly topic?: string;
   /** A notice shows the moment it was sent, unless it asks for something: then it is kept up to date. */
   readonly isKept?: true;
+  /** The email beside a message in Slack, for a reader who gets both. */
+  readonly isCopy?: true;
 };
 
 /** The topic of the request in Slack that a person without an account gets beside the email. */
@@ -98,6 +101,9 @@ export type Notification = Planned & {
   readonly subjectKey: string;
   /** Why this person got a direct message although the channel should have been enough. */
   readonly directly?: Reason;
+  readonly route?: Route;
+  /** Why a reader who prefers email is told in Slack. */
+  readonly mailRefused?: Reason;
   /** Set if the reader may not see the subject, as far as its product says: then nothing of it is shown. */
   readonly hidden?: true;
   /** Whether the reader can still answer: then it is in their inbox. */

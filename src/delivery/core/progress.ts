@@ -3,6 +3,7 @@ import type { Verdict } from '../../ledger/judge';
 import type { Person } from '../../people/core/model';
 import { type Instant, isExternal } from '../../shared/brand';
 import { besideChannel, type ChannelAsked, TOLD_IN_CHANNEL, turnedDown } from './channel';
+import type { Route } from './mechanism';
 import { deliveredBefore, takenBack } from './misdelivered';
 import { type Doing, type Notification, type Progress, type Reason, SLACK_COPY, type SlackMessage } from './model';
 
@@ -26,7 +27,8 @@ const FIRST_ROUTE: Record<Notification['kind'], Doing> = {
 
 /** The rows of people without an account have one route: email, or Slack for the copy beside it. */
 const isToExternal = ({ recipient }: Notification): boolean => recipient !== undefined && isExternal(recipient);
-export const isMailedOnly = (row: Notification): boolean => isToExternal(row) && row.topic !== SLACK_COPY;
+export const startsWithEmail = (row: Notification): boolean =>
+  isToExternal(row) ? row.topic !== SLACK_COPY : row.isCopy || row.route === 'email' || row.route === 'email-first';
 
 /** The reason on a row whose post or email was never answered. */
 export const NOT_SEEN: Reason = 'answer-not-seen';
@@ -67,6 +69,14 @@ export function settleDeserted(row: Notification, at: Instant): Notification {
   return failed(row, { type: 'unknown' }, at);
 }
 
+/** A row follows its reader's choice until something may have gone out. The same row if nothing changes. */
+export function routed(row: Notification, route: Route | undefined): Notification {
+  const { progress, attempts, unanswered, mailRefused, isCopy } = row;
+  const isOpen = progress.status === 'pending' && progress.fallback === undefined && !isCopy;
+  const isTried = attempts > 0 || unanswered || mailRefused !== undefined || wasPosted(row);
+  return isOpen && !isTried && row.route !== route ? { ...row, route } : row;
+}
+
 /**
  * Before the post the row learns its Slack user: a click is checked against that pair of account and user, even if the
  * answer to the post is never seen. A person whom Slack does not know gets an email at once, and a person who was asked
@@ -74,7 +84,7 @@ export function settleDeserted(row: Notification, at: Instant): Notification {
  */
 export function addressed(row: Notification, person: Person | undefined, asked?: ChannelAsked): Notification {
   const isOpen = row.progress.status === 'pending' && row.progress.fallback === undefined;
-  if (row.recipient === undefined || !isOpen || person === undefined || isMailedOnly(row)) return row;
+  if (row.recipient === undefined || !isOpen || person === undefined || startsWithEmail(row)) return row;
 
   const { slack } = person;
   if (slack.type === 'unresolved') return row;
@@ -86,7 +96,9 @@ export function addressed(row: Notification, person: Person | undefined, asked?:
   const known = { ...row, slack: reader };
   const beside = besideChannel(known, asked);
   if (beside === undefined) return known;
-  return 'inChannel' in beside ? suppressed(known, TOLD_IN_CHANNEL) : { ...known, directly: beside.directly };
+  if ('directly' in beside) return { ...known, directly: beside.directly };
+  // The channel is the Slack half of "both", which leaves the email.
+  return row.route === 'both' ? { ...row, route: 'email-first' } : suppressed(known, TOLD_IN_CHANNEL);
 }
 
 /** Nothing was attempted, because it cannot succeed before `until`. */
@@ -151,10 +163,17 @@ export function givenUp(row: Notification, reason: Reason, at: Instant, isAwaite
   const isDeadEnd = row.progress.fallback !== undefined || (row.lost !== undefined && !isAwaited);
   if (isDeadEnd) return { ...rest, progress: { ...row.progress, status: 'dead', reason } };
   if (row.kind === 'channel-request') return turnedDown(rest, reason, at);
+  if (startsWithEmail(row)) return notMailed(rest, reason, at);
   return row.recipient === undefined || isToExternal(row)
     ? { ...rest, progress: { status: 'dead', reason } }
     : { ...rest, attempts: 0, retryAt: at, progress: { status: 'pending', fallback: reason } };
 }
+
+/** Slack takes over only from an email that certainly didn't go out, because its own fallback is another email. */
+const notMailed = (row: Notification, reason: Reason, at: Instant): Notification =>
+  row.route === 'email-first' && reason !== NOT_SEEN && !row.unanswered
+    ? { ...row, route: undefined, mailRefused: reason, attempts: 0, retryAt: at }
+    : { ...row, progress: { status: 'dead', reason } };
 
 /** Slack will not change this message. Unless the workspace has to be connected again first, a new one replaces it, unless it was deleted and nothing is asked any more. */
 function notUpdated(row: Notification, reason: Reason, at: Instant, isAwaited: boolean): Notification {
@@ -245,7 +264,7 @@ function owedOf(row: Notification): Doing | undefined {
   if (row.misdelivered) return 'retract';
   switch (progress.status) {
     case 'pending':
-      if (progress.fallback === undefined && !isMailedOnly(row)) return FIRST_ROUTE[row.kind];
+      if (progress.fallback === undefined && !startsWithEmail(row)) return FIRST_ROUTE[row.kind];
       return row.kind === 'channel-request' ? 'direct' : 'email';
     case 'sent':
     case 'updated':

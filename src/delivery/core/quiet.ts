@@ -1,5 +1,6 @@
 import type { Instant } from '../../shared/brand';
 import type { Digest } from './digest';
+import type { Mechanism } from './mechanism';
 import type { Notification } from './model';
 
 /** `HH:MM` in the person's time zone. The hours may span midnight. */
@@ -10,6 +11,7 @@ export type Preferences = {
   readonly timeZone: string;
   readonly quietHours?: QuietHours;
   readonly digest?: Digest;
+  readonly mechanism?: Mechanism;
 };
 
 const MINUTE_MS = 60_000;

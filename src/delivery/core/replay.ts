@@ -1,7 +1,7 @@
 import { type AccountId, type Instant, isExternal } from '../../shared/brand';
 import type { Snapshot } from '../engine';
 import type { Kind, Notification } from './model';
-import { NOT_SEEN } from './progress';
+import { NOT_SEEN, startsWithEmail } from './progress';
 
 export type Obstacle = 'not-failed' | 'not-a-message' | 'arrived' | 'may-have-arrived' | 'outdated';
 
@@ -18,7 +18,7 @@ export function obstacleTo(
   if (row.slack?.posted !== undefined || row.lost !== undefined) return 'arrived';
   if (!REPLAYABLE.includes(row.kind)) return 'not-a-message';
   if (row.unanswered || progress.reason === NOT_SEEN || progress.fallback === NOT_SEEN) return 'may-have-arrived';
-  if (progress.fallback === undefined && mayHideAnAttempt(row)) return 'may-have-arrived';
+  if (progress.fallback === undefined && !startsWithEmail(row) && mayHideAnAttempt(row)) return 'may-have-arrived';
   const isNeeded = snapshot !== undefined && snapshot.settledReason(row) === undefined && !snapshot.isStale?.(row);
   return isNeeded ? undefined : 'outdated';
 }
@@ -33,5 +33,6 @@ export const replayed = (row: Notification, by: AccountId, at: Instant): Notific
   progress: { status: 'pending' },
   attempts: 0,
   retryAt: at,
+  mailRefused: undefined,
   replayed: { at, by },
 });

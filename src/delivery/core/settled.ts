@@ -6,10 +6,10 @@ import { replacesLost, revived, suppressed } from './progress';
 
 /** A row as it is first written: suppressed if the matter is already settled. */
 export function newNotification(
-  { kind, step, recipient, round, topic, isKept }: Planned,
+  { kind, step, recipient, round, topic, isKept, isCopy }: Planned,
   { key, snapshot, at }: { key: string; snapshot: Snapshot; at: Instant },
 ): Notification {
-  const planned = { kind, step, recipient, round, topic, isKept };
+  const planned = { kind, step, recipient, round, topic, isKept, isCopy };
   const row: Notification = {
     ...planned,
     key,
@@ -19,7 +19,7 @@ export function newNotification(
     record: snapshot.record,
     subjectKey: snapshot.subject?.key ?? '',
     createdAt: at,
-cause: snapshot.cause,
+    cause: snapshot.cause,
     progress: { status: 'pending' },
     attempts: 0,
     retryAt: at,
@@ -29,9 +29,9 @@ cause: snapshot.cause,
   return unlessSettled(row, snapshot);
 }
 
-/** Only a person has an inbox. */
+/** Only a person has an inbox, and it lists each matter once. */
 export const asksOf = (planned: Planned, snapshot: Snapshot): boolean =>
-  planned.recipient !== undefined && snapshot.isAwaited(planned);
+  planned.recipient !== undefined && !planned.isCopy && snapshot.isAwaited(planned);
 
 /** Suppresses a waiting notification once its matter is settled, and revives it if that is undone. */
 export function unlessSettled(row: Notification, snapshot: Snapshot): Notification {

@@ -14,6 +14,7 @@ import {
   nextDigestStep,
 } from '../core/digest';
 import { nextDayAfter } from '../core/digest-plan';
+import { type MechanismPolicy, mechanismFor } from '../core/mechanism';
 import { type DigestContent, isEmpty } from './content';
 
 export type Deps = {
@@ -21,6 +22,7 @@ export type Deps = {
   log: Log;
   preferences: Pick<PreferenceStore, 'stored' | 'replace'>;
   loadWallClock: () => Promise<WallClock>;
+  policy: () => Promise<MechanismPolicy | undefined>;
   /** Throws if Jira does not say. */
   isActive: (account: AccountId) => Promise<boolean>;
   contentFor: (account: AccountId, timeZone: string) => Promise<DigestContent>;
@@ -55,9 +57,10 @@ export function createDigests(deps: Deps) {
     const present = await preferences.stored(account);
     if (present?.preferences.digest?.status !== 'planned') return undefined;
     const at = clock.now();
-    const { timeZone, digest } = present.preferences;
+    const { timeZone, digest, mechanism } = present.preferences;
     const nextAt = nextDayAfter(await loadWallClock(), digest.plan, timeZone, at);
-    const turn = nextDigestStep(digest, at, { nextAt, quietUntil: quietAt(present.preferences, at) });
+    const prefersEmail = mechanismFor(mechanism, await deps.policy()) === 'email';
+    const turn = nextDigestStep(digest, at, { nextAt, prefersEmail, quietUntil: quietAt(present.preferences, at) });
     if (turn.type === 'nothing') return undefined;
 
     const stored = await preferences.replace(account, withDigest(present, turn.digest));

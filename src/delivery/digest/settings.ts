@@ -5,6 +5,7 @@ import { err, ok, type Result } from '../../shared/result';
 import type { WallClock } from '../../time/wall-clock';
 import type { DigestPlan } from '../core/digest';
 import { digestAfter } from '../core/digest-plan';
+import type { Mechanism } from '../core/mechanism';
 import type { Preferences, QuietHours } from '../core/quiet';
 
 type Deps = {
@@ -27,11 +28,7 @@ export function createOwnSettings({ clock, preferences, loadWallClock }: Deps) {
       const plan = planOf(present);
       const replanned = plan && digestAfter(present, { timeZone, plan }, { at, wallClock });
       const digest = replanned ?? present?.digest;
-      return {
-        timeZone,
-        quietHours: chosen.quietHours,
-        digest,
-      };
+      return { ...present, timeZone, quietHours: chosen.quietHours, digest };
     });
   }
 
@@ -50,7 +47,16 @@ export function createOwnSettings({ clock, preferences, loadWallClock }: Deps) {
     return ok(saved);
   }
 
-  return { load: preferences.load, setQuietHours, setDigest };
+  /** The time zone counts only for a person who has none yet: their emails name times in it. */
+  async function setMechanism(
+    account: AccountId,
+    chosen: { timeZone: string; mechanism: Mechanism | undefined },
+  ): Promise<Preferences> {
+    const timeZone = (await loadWallClock()).isTimeZone(chosen.timeZone) ? chosen.timeZone : 'UTC';
+    return preferences.change(account, (present) => ({ timeZone, ...present, mechanism: chosen.mechanism }));
+  }
+
+  return { load: preferences.load, setMechanism, setQuietHours, setDigest };
 }
 
 export type OwnSettings = ReturnType<typeof createOwnSettings>;

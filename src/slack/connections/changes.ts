@@ -1,3 +1,4 @@
+import { DEFAULT_POLICY } from '../../delivery/core/mechanism';
 import type { SlackTeamId } from '../../shared/brand';
 import { err, ok, type Result } from '../../shared/result';
 import { withoutTitles, withTitles } from './confirmed-channels';
@@ -51,7 +52,8 @@ export function connectWorkspace(secrets: SlackSecrets, installed: Installed): C
 
   const isDefault = connections.every((each) => !each.isDefault);
   const added: Connection = { ...installed, name: installed.teamName, isDefault, state: { status: 'healthy' } };
-  return ok({ ...secrets, connections: [...connections, added] });
+  const switched = connections.length === 0 ? { ...DEFAULT_POLICY, switchedAt: installed.installedAt } : undefined;
+  return ok({ ...secrets, mechanism: secrets.mechanism ?? switched, connections: [...connections, added] });
 }
 
 /** If the default workspace is removed, the first remaining one becomes the default. */

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { DELIVERY_MODES } from '../../delivery/core/delivery';
+import { MECHANISMS } from '../../delivery/core/mechanism';
 import { toAccountId, toSlackTeamId, toSlackUserId } from '../../shared/brand';
 import { type DeepReadonly, readOrThrow } from '../../shared/parse';
 
@@ -61,6 +62,13 @@ const settings = z.object({
   delivery: z.enum(DELIVERY_MODES),
 });
 
+/** `switchedAt`: the first workspace made Slack the usual way, and no admin has kept or undone that yet. */
+const mechanism = z.object({
+  usual: z.enum(MECHANISMS),
+  allowed: z.array(z.enum(MECHANISMS)),
+  switchedAt: z.optional(z.number()),
+});
+
 /** The last changes. The next change writes them to the audit log again, in case that failed. */
 const trail = z.lazy(() =>
   z.object({
@@ -98,6 +106,7 @@ const secrets = {
   settings: z._default(settings, DEFAULT_SETTINGS),
   /** The people whom administrators chose to be told about a lost connection. */
   contacts: z.optional(z.array(z.pipe(z.string(), z.transform(toAccountId)))),
+  mechanism: z.optional(mechanism),
   trail: z.optional(trail),
 };
 const second = z.object({ v: z.literal(2), ...secrets });

@@ -1,3 +1,4 @@
+import { DEFAULT_POLICY } from '../../delivery/core/mechanism';
 import type { Channel, Connection, SlackSecrets, SlackSettings } from './model';
 
 /** A change by an administrator. Secrets are never included, only that they changed. */
@@ -5,6 +6,8 @@ type SlackChange = {
   readonly type: 'slack-settings.changed';
   readonly what:
     | keyof SlackSettings
+    | 'mechanism'
+    | 'allowed-mechanisms'
     | 'workspace'
     | 'access'
     | 'name'
@@ -30,6 +33,7 @@ export function changesBetween(before: SlackSecrets, after: SlackSecrets): reado
   const teams = new Set([...before.connections, ...after.connections].map(({ team }) => team));
   const changed: readonly About[] = [
     ...settingsOf(before, after),
+    ...mechanismOf(before, after),
     ...[...teams].flatMap((team) => {
       const [one, other] = [before, after].map(({ connections }) => connections.find((each) => each.team === team));
       return workspaceOf(one, other);
@@ -45,6 +49,14 @@ const KEYS = ['actWithoutLogin', 'actionButtons', 'delivery'] as const satisfies
 
 const settingsOf = ({ settings: before }: SlackSecrets, { settings: after }: SlackSecrets) =>
   KEYS.flatMap((what) => difference({ what }, before[what], after[what]));
+
+const mechanismOf = (
+  { mechanism: before = DEFAULT_POLICY }: SlackSecrets,
+  { mechanism: after = DEFAULT_POLICY }: SlackSecrets,
+): readonly About[] => [
+  ...difference({ what: 'mechanism' }, before.usual, after.usual),
+  ...difference({ what: 'allowed-mechanisms' }, before.allowed.join(), after.allowed.join()),
+];
 
 function workspaceOf(before: Connection | undefined, after: Connection | undefined): readonly About[] {
   if (before === undefined || after === undefined) {

@@ -55,12 +55,17 @@ type Effects<C extends Call> = {
   gcTime?: number;
   /** The call changes nothing, so it is repeated like other reads. */
   isRead?: boolean;
+  /** Each change waits for the one before, so that the last of several quick choices stays. */
+  isInOrder?: boolean;
 };
 
 // biome-ignore lint/suspicious/noConfusingVoidType: it lets callers leave out the input of a call that has none.
 type Variables<C extends Call> = Parameters<Api[C]> extends [] ? void : Input<C>;
 
-export function useChange<C extends Call>(call: C, { done, updates, outdates = [], gcTime, isRead }: Effects<C> = {}) {
+export function useChange<C extends Call>(
+  call: C,
+  { done, updates, outdates = [], gcTime, isRead, isInOrder }: Effects<C> = {},
+) {
   const queries = useQueryClient();
   return useMutation({
     mutationFn: (input: Variables<C>) => ask(call, ...([input] as Parameters<Api[C]>)),
@@ -71,6 +76,7 @@ export function useChange<C extends Call>(call: C, { done, updates, outdates = [
       await outdate(outdates);
     },
     gcTime,
+    scope: isInOrder ? { id: call } : undefined,
     ...(isRead ? RETRIED : {}),
   });
 }

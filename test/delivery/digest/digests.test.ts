@@ -39,7 +39,7 @@ async function given(setting: Setting = {}) {
   const log = fakeLog();
   const memory = createMemoryStore({ clock });
   const store = around === undefined ? memory : memory.through(around);
-  const preferences = createPreferences({ store: memory, clock });
+  const preferences = createPreferences({ store: memory });
   const settings = createOwnSettings({ clock, preferences, loadWallClock });
   const posts = [...(setting.posts ?? [])];
   const mails = [...(setting.mails ?? [])];
@@ -60,9 +60,10 @@ async function given(setting: Setting = {}) {
   };
   const digests = () =>
     createDigests({
+      policy: async () => undefined,
       clock,
       log,
-      preferences: createPreferences({ store, clock }),
+      preferences: createPreferences({ store }),
       loadWallClock,
       isActive: async () => world.active,
       contentFor,
@@ -438,7 +439,7 @@ it('reads preferences stored before digests existed', async () => {
   const store = createMemoryStore({ clock });
   const quietHours = { from: '20:00', to: '07:00' };
   await store.createEntity('preference', BEN, { version: 1, data: { v: 1, timeZone: 'UTC', quietHours } });
-  const preferences = createPreferences({ store, clock });
+  const preferences = createPreferences({ store });
   const settings = createOwnSettings({ clock, preferences, loadWallClock });
 
   expect(await preferences.load(BEN)).toEqual({ timeZone: 'UTC', quietHours });
@@ -449,7 +450,7 @@ it('reads preferences stored before digests existed', async () => {
 
 it('keeps both of two settings saved at the same time', async () => {
   const clock = fakeClock();
-  const preferences = createPreferences({ store: createMemoryStore({ clock }), clock });
+  const preferences = createPreferences({ store: createMemoryStore({ clock }) });
   const settings = createOwnSettings({ clock, preferences, loadWallClock });
 
   await Promise.all([

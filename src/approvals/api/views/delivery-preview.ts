@@ -1,7 +1,7 @@
 import type { Delivery, DeliveryMode } from '../../../delivery/core/delivery';
 import type { Reach } from '../../../people/core/model';
 import type { Directory } from '../../../people/directory';
-import { isExternal, type PersonId, type SlackTeamId } from '../../../shared/brand';
+import { type AccountId, isExternal, type PersonId, type SlackTeamId } from '../../../shared/brand';
 import type { DeliveryTarget, DeliveryTargets } from '../../../slack/connections/delivery-targets';
 
 /** How an approver is notified. `nobody` means that no way exists. */
@@ -14,6 +14,8 @@ export type PreviewDelivery = (people: readonly PersonId[], delivery: Delivery |
 
 type Deps = {
   siteMode: () => Promise<DeliveryMode>;
+  isEmailSite: () => Promise<boolean>;
+  emailReadersAmong: (accounts: readonly AccountId[]) => Promise<readonly AccountId[]>;
   targetOf: DeliveryTargets['describe'];
   find: Directory['find'];
   /** Whether a mail service is configured, which people without an account need. */
@@ -21,19 +23,31 @@ type Deps = {
 };
 
 /** For the dry run: looks people up and sends nothing. */
-export function createDeliveryPreview({ siteMode, targetOf, find, reachesExternals }: Deps): PreviewDelivery {
+export function createDeliveryPreview({
+  siteMode,
+  isEmailSite,
+  emailReadersAmong,
+  targetOf,
+  find,
+  reachesExternals,
+}: Deps): PreviewDelivery {
   return async function previewDelivery(people, delivery) {
-    const wanted = delivery ?? { mode: await siteMode() };
+    const usesEmail = await isEmailSite();
+    const wanted: Delivery = usesEmail ? { mode: 'direct' } : (delivery ?? { mode: await siteMode() });
     const accounts = people.flatMap((id) => (isExternal(id) ? [] : [id]));
     const place = await targetOf(wanted);
     const prefer = wanted.mode === 'direct' ? wanted.workspace : place.workspace?.team;
-    const [known, mails] = await Promise.all([find(accounts, prefer), reachesExternals()]);
+    const [known, mails, emailReaders] = await Promise.all([
+      find(accounts, prefer),
+      reachesExternals(),
+      emailReadersAmong(accounts),
+    ]);
     const channelTeam = wanted.mode === 'channel' && place.channel !== undefined ? place.workspace?.team : undefined;
     const wayTo = (id: PersonId): ContactMethod => {
       if (isExternal(id)) return mails ? 'email' : 'nobody';
-      return inSlack(known.get(id)?.slack, channelTeam);
+      return emailReaders.includes(id) ? 'email' : inSlack(known.get(id)?.slack, channelTeam);
     };
-    return { where: whereText(wanted, place), to: new Map(people.map((id) => [id, wayTo(id)])) };
+    return { where: usesEmail ? 'email' : whereText(wanted, place), to: new Map(people.map((id) => [id, wayTo(id)])) };
   };
 }
 

@@ -20,6 +20,8 @@ function given({ site = 'direct' as DeliveryMode, place = RELEASES as object, ma
   const preferred: unknown[] = [];
   const previewDelivery = createDeliveryPreview({
     siteMode: async () => site,
+    isEmailSite: async () => false,
+    emailReadersAmong: async () => [],
     targetOf: async ({ mode }) => (mode === 'direct' ? { ...place, channel: undefined } : place),
     async find(_ids, prefer) {
       preferred.push(prefer);

@@ -1,0 +1,29 @@
+export const MECHANISMS = ['slack', 'email', 'both'] as const;
+export type Mechanism = (typeof MECHANISMS)[number];
+
+/** How a site reaches people, and what they may choose instead. `allowed` includes `usual`. */
+export type MechanismPolicy = { readonly usual: Mechanism; readonly allowed: readonly Mechanism[] };
+
+export const DEFAULT_POLICY: MechanismPolicy = { usual: 'slack', allowed: MECHANISMS };
+
+/**
+ * How a message travels, unless it goes to Slack with email as its fallback. `email-first` falls back to Slack. `both`
+ * goes to Slack as usual, and a copy follows by email.
+ */
+export const ROUTES = ['email', 'email-first', 'both'] as const;
+export type Route = (typeof ROUTES)[number];
+
+/** A choice that the site no longer allows is kept, and counts again once it does. */
+export const mechanismFor = (
+  chosen: Mechanism | undefined,
+  { usual, allowed }: MechanismPolicy = DEFAULT_POLICY,
+): Mechanism => (chosen !== undefined && allowed.includes(chosen) ? chosen : usual);
+
+/** Such a site uses Slack only for people who ask for it: not for channels, external approvers, or refused emails. */
+export const isEmailSite = (policy: MechanismPolicy | undefined): boolean => policy?.usual === 'email';
+
+export function routeFor(chosen: Mechanism | undefined, policy: MechanismPolicy | undefined): Route | undefined {
+  const mechanism = mechanismFor(chosen, policy);
+  if (mechanism === 'slack') return undefined;
+  return mechanism === 'email' && !isEmailSite(policy) ? 'email-first' : mechanism;
+}

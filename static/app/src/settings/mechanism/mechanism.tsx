@@ -1,0 +1,89 @@
+import Button from '@atlaskit/button/new';
+import { Checkbox } from '@atlaskit/checkbox';
+import SectionMessage from '@atlaskit/section-message';
+import { type FormEvent, type ReactElement, type ReactNode, useState } from 'react';
+import type { MechanismPolicy, Mechanism as Way } from '../../../../../src/app/contract';
+import { useAnswer, useChange, whenAccepted } from '../../api';
+import { mechanismTexts } from '../../texts/mechanism';
+import { Answered, Outcome } from '../../ui/feedback';
+import { Options } from './options';
+
+const { site: texts, switched, names, what, notSaved } = mechanismTexts;
+const WAYS: readonly Way[] = ['slack', 'email', 'both'];
+const SAVING = { done: ({ usual }: MechanismPolicy): string => texts.saved[usual], updates: 'mechanism/get' } as const;
+
+/** The site's choice of Slack, email, or both. There is none without a workspace. */
+export const Mechanism = (): ReactElement => (
+  <Answered query={useAnswer('mechanism/get')} what={what}>
+    {(view) => (view.hasSlack ? <PolicyForm saved={view} /> : null)}
+  </Answered>
+);
+
+function PolicyForm({ saved }: { saved: MechanismPolicy }): ReactElement {
+  const save = useChange('mechanism/save', SAVING);
+  const [draft, setDraft] = useState<MechanismPolicy>();
+  const { usual, allowed } = draft ?? saved;
+  const others = WAYS.filter((each) => each !== usual);
+  const isUnsaved =
+    usual !== saved.usual || others.some((each) => allowed.includes(each) !== saved.allowed.includes(each));
+
+  const toggle = (way: Way): void =>
+    setDraft({ usual, allowed: allowed.includes(way) ? allowed.filter((each) => each !== way) : [...allowed, way] });
+
+  function send(event: FormEvent): void {
+    event.preventDefault();
+    save.mutate(
+      { usual, allowed },
+      whenAccepted(() => setDraft(undefined)),
+    );
+  }
+
+  return (
+    <form className="card" aria-label={texts.title} onSubmit={send}>
+      <h2>{texts.title}</h2>
+      <Options
+        legend={texts.usual}
+        options={WAYS.map((value) => ({ value, label: names[value], about: texts.about[value] }))}
+        chosen={usual}
+        onChange={(chosen) => setDraft({ usual: chosen, allowed })}
+      />
+      <fieldset className="field">
+        <legend className="label">{texts.allowed}</legend>
+        {others.map((way) => (
+          <Checkbox key={way} label={names[way]} isChecked={allowed.includes(way)} onChange={() => toggle(way)} />
+        ))}
+      </fieldset>
+      <Outcome change={save} what={notSaved} />
+      <div className="actions">
+        <Button type="submit" appearance={isUnsaved ? 'primary' : 'default'} isLoading={save.isPending}>
+          {texts.save}
+        </Button>
+        <span className="subtle" role="status">
+          {isUnsaved ? texts.unsaved : ''}
+        </span>
+      </div>
+    </form>
+  );
+}
+
+/** Announces that the first workspace has switched the site to Slack, until an admin keeps or undoes that. */
+export function SwitchedToSlack(): ReactNode {
+  const { data } = useAnswer('mechanism/get');
+  const save = useChange('mechanism/save', SAVING);
+  if (!data?.ok || !data.value.isJustSwitched) return null;
+  const choose = (usual: Way): void => save.mutate({ usual, allowed: data.value.allowed });
+  return (
+    <SectionMessage title={switched.title}>
+      <p>{switched.text}</p>
+      <div className="actions">
+        <Button isDisabled={save.isPending} onClick={() => choose('slack')}>
+          {switched.keep}
+        </Button>
+        <Button isDisabled={save.isPending} onClick={() => choose('email')}>
+          {switched.undo}
+        </Button>
+      </div>
+      <Outcome change={save} what={notSaved} />
+    </SectionMessage>
+  );
+}
