@@ -35,7 +35,7 @@ const choose = (story: Story, who: PersonName, mechanism: Mechanism): Promise<An
 /** How many messages they see in Slack, and how many emails. */
 const got = (story: Story, who: PersonName): readonly number[] => [
   story.messages(who).length,
-  story.mailsTo(who).length,
+  story.sandbox.mail.all().filter(({ to }) => to.address.startsWith(`${who}@`)).length,
 ];
 
 const historyOf = async (story: Story, who: PersonName): Promise<readonly string[]> =>
