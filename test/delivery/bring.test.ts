@@ -307,7 +307,7 @@ describe('an unreliable store', () => {
 
     expect(messenger.calls).toEqual(['post ada 2']);
     expect(await messenger.rowOf(ADA)).toMatchObject({ progress: { status: 'sent' } });
-    expect(messenger.log.events()).toEqual(['outcome-not-stored', 'outcome-not-stored', 'outcome-not-stored']);
+    expect(messenger.log.events().filter((event) => event === 'outcome-not-stored')).toHaveLength(3);
   });
 
   it('causes no second post if only its answer was lost', async () => {

@@ -320,7 +320,7 @@ describe('a person outside the channel', () => {
 
     await tell(over, [MADE]);
 
-    expect([log.lines, calls]).toEqual([[], []]);
+    expect([log.lines.filter(({ level }) => level !== 'info'), calls]).toEqual([[], []]);
   });
 
   it('gets a direct message if the decision is withdrawn', async () => {

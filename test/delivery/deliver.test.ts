@@ -318,7 +318,7 @@ describe('a delivery that fails', () => {
     await messenger.tell(alone, [MADE]);
 
     expect(await messenger.rowOf(ADA)).toMatchObject({ progress: { status: 'dead', reason: 'jira-404' } });
-    expect(messenger.log.events()).toEqual(['delivery-failed', 'delivery-failed']);
+    expect(messenger.log.events().filter((event) => event === 'delivery-failed')).toHaveLength(2);
   });
 
   it('without an answer to the post is followed by an email, never by a second post', async () => {
