@@ -127,6 +127,11 @@ app:
         attributes:
           version: { type: integer }
           data: { type: any }
+      # An idempotency key of the web API, with its first answer.
+      - name: request
+        attributes:
+          version: { type: integer }
+          data: { type: any }
       # An account and a Slack user who are one person, written from both ends, so that each is read by key.
       - name: link
         attributes:

@@ -26,6 +26,7 @@ export const ENTITIES = [
   'delegation',
   'preference',
   'lease',
+  'request',
   'link',
   'assignment',
   'worker',
@@ -35,6 +36,9 @@ export const ENTITIES = [
   'template',
 ] as const;
 export type EntityName = (typeof ENTITIES)[number];
+
+/** The store deletes rows of these entities by itself, no sooner than this after their last write. */
+export const ENTITY_TTL_SECONDS = { request: 7 * 86_400 } as const;
 
 /** Indexed attributes, and `data`, which carries its own version number. */
 export type EntityValue = { readonly data: unknown } & Readonly<Record<string, unknown>>;

@@ -14,8 +14,10 @@ import type {
   OwnListsApi,
   SubjectView,
 } from '../approvals/api/contract';
+import type { ApprovalScope } from '../approvals/automation/scopes';
 import type { RoutingSettingsApi } from '../assignments/api/contract';
 import type { AssignmentsApi, AssignmentView, OfferView } from '../assignments/api/panel-contract';
+import type { AssignmentScope } from '../assignments/automation/scopes';
 import type { ScheduleApi } from '../assignments/schedule/api/contract';
 import type { AuditApi } from '../audit/contract';
 import type { TemplatesApi } from '../delivery/templates/contract';
@@ -24,6 +26,7 @@ import type { AccessApi, DigestApi, HistoryApi, LinkApi, PeopleApi, SlackApi } f
 import type { MechanismApi, OwnMechanismApi } from '../settings/mechanism/contract';
 import type { NotificationsApi } from '../settings/notifications/contract';
 import type { Answer } from '../shared/answer';
+import type { TokensApi } from '../web-api/contract';
 
 export type * from '../approvals/api/contract';
 export type * from '../assignments/api/contract';
@@ -36,6 +39,9 @@ export type * from '../settings/contract';
 export type * from '../settings/mechanism/contract';
 export type * from '../settings/notifications/contract';
 export type * from '../shared/answer';
+export type * from '../web-api/contract';
+
+export type ApiScope = ApprovalScope | AssignmentScope;
 
 /** By account id. The page looks up missing ones. */
 export type Names = Readonly<Record<string, string>>;
@@ -74,6 +80,7 @@ export type AdminApi = DefinitionsApi &
   HistoryApi &
   NotificationsApi &
   AccessApi &
+  TokensApi<ApiScope> &
   HealthApi &
   MechanismApi &
   PeopleApi &

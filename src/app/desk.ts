@@ -29,7 +29,6 @@ import type { MailSettingsStore } from '../mail/mail-settings';
 import type { Ports } from '../ports';
 import { createAccess } from '../settings/access';
 import { type Administrator, forAdministrators } from '../settings/administrator';
-import { createApiTokens } from '../settings/api-token';
 import { createHistory } from '../settings/history';
 import { createMechanismCalls, createOwnMechanismCalls } from '../settings/mechanism/calls';
 import { createOwnDigest } from '../settings/own-digest';
@@ -43,6 +42,8 @@ import type { DeliveryTargets } from '../slack/connections/delivery-targets';
 import type { SlackSettingsApi } from '../slack/setup/settings-api';
 import { remedyFor } from '../slack/web-api/remedies';
 import type { Subject } from '../subjects/core/model';
+import { createTokenCalls } from '../web-api/token-calls';
+import { API_SCOPES, openApiTokens } from './api-tokens';
 import { createAuditCalls } from './audit';
 import type { AdminApi, UserApi } from './contract';
 import type { DeliveryHealth } from './delivery-health';
@@ -144,11 +145,10 @@ export function createDesk(ports: Ports, parts: Parts) {
       engine: history,
     }),
     ...createHealthCalls(ports, parts.deliveryHealth),
+    ...createTokenCalls(ports, openApiTokens(ports), API_SCOPES),
     ...createAccess({
       logChange: (by, lines) => logChange(ports, by, lines),
       mail: createMailAdmin({ ...ports, settings: parts.mailSettings, mail, addressOf }),
-      tokens: createApiTokens(ports),
-      apiUrl: () => ports.webTriggerUrl('approvals-api'),
       engine: settings,
     }),
     ...createPeopleSettings({ people, rows, words: WORDS }),

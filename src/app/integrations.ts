@@ -1,5 +1,4 @@
 import { createActions } from '../approvals/automation/actions';
-import { createApi } from '../approvals/automation/api';
 import { createOperations } from '../approvals/automation/operations';
 import { createExternalPage } from '../approvals/external/handle';
 import type { LinkKey } from '../approvals/external/link';
@@ -8,24 +7,25 @@ import { createGate } from '../approvals/gate';
 import type { Jira } from '../atlassian/jira';
 import type { Profiles } from '../people/profiles';
 import type { Ports } from '../ports';
-import { createApiTokens } from '../settings/api-token';
 import type { AccountId } from '../shared/brand';
 import type { SubjectKey } from '../subjects/core/model';
+import type { ApiRequest } from '../web-api/request';
 import type { Engine } from './engine';
+import type { Routing } from './routing';
 
 type Parts = {
   engine: Engine;
+  routing: () => Promise<Routing>;
   jira: Jira;
   profiles: Profiles;
   linkKey: LinkKey;
 };
 
-/** Approvals without Baton's own pages: external approvers, the web API, automation actions and the workflow gate. */
-export function createIntegrations(ports: Ports, { engine, jira, profiles, linkKey }: Parts) {
+/** Baton without its own pages: external approvers, the web API, automation actions and the workflow gate. */
+export function createIntegrations(ports: Ports, { engine, routing, jira, profiles, linkKey }: Parts) {
   const { clock, correlation, log } = ports;
   const { approvals, definitions, subjects, storedOn } = engine;
 
-  const readSubject = (subject: SubjectKey) => subjects.read(subject);
   const readAsCaller = (subject: SubjectKey) => subjects.load(subject);
   /** A refusal does not rest on the cache: the account may have been activated since. */
   const isActive = async (id: AccountId): Promise<boolean> =>
@@ -45,7 +45,10 @@ export function createIntegrations(ports: Ports, { engine, jira, profiles, linkK
       correlation,
       log,
     }),
-    approvalsApi: createApi({ tokens: createApiTokens(ports), operations, read: readSubject, correlation, log }),
+    async webApi(request: ApiRequest) {
+      const { openWebApi } = await import('./web-api');
+      return openWebApi(ports, { engine, routing: await routing(), jira, operations })(request);
+    },
     automation: createActions({ operations, read: readAsCaller, isAdmin: jira.isAdmin, correlation }),
     gate: createGate({
       now: clock.now,

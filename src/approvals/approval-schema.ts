@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { owedShape } from '../ledger/owed';
 import { toAccountId, toApprovalId, toDefinitionId, toPersonId } from '../shared/brand';
 import type { DeepReadonly } from '../shared/parse';
 import { SUBJECT_KINDS } from '../subjects/core/model';
@@ -329,7 +330,7 @@ export const approvalRecord = z.object({
     v: z.literal(1),
     sequence: z.number(),
     approval,
-    owed: z.array(z.object({ sequence: z.number(), at: instant, correlation: z.string(), event: approvalEvent })),
+    owed: z.array(z.object({ ...owedShape, event: approvalEvent })),
     commands: z.array(z.string()),
   }),
 });

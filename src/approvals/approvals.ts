@@ -29,6 +29,7 @@ type StartRequest = {
   /** The person or app whose change started the approval. */
   readonly changedBy?: AccountId;
   readonly follows?: ApprovalId;
+  readonly token?: CommandId['token'];
 };
 
 export function createApprovals({ store, clock, queue, log, isLicensed, register }: Deps) {
@@ -37,7 +38,7 @@ export function createApprovals({ store, clock, queue, log, isLicensed, register
 
   async function begin(
     definition: Definition,
-    { state, requester, requestId, automatic = false, changedBy, follows }: StartRequest,
+    { state, requester, requestId, automatic = false, changedBy, follows, token }: StartRequest,
     correlation: string,
   ): Promise<Result<StoredApproval, StartRefusal>> {
     const { subject, facts, content } = state;
@@ -49,7 +50,7 @@ export function createApprovals({ store, clock, queue, log, isLicensed, register
     if (!(await isLicensed()) && (await records.load(id)) === undefined) return err('not-licensed');
 
     await register.enter(subject, id);
-    const { stored } = await records.create(id, { id: requestId, correlation }, started.value);
+    const { stored } = await records.create(id, { id: requestId, correlation, token }, started.value);
     await queueRelay(id);
     return ok(stored);
   }
@@ -73,7 +74,13 @@ export function createApprovals({ store, clock, queue, log, isLicensed, register
     if (applied === undefined) return err('not-found');
     if (!applied.ok) return applied;
 
-    log.info('command-applied', { record: id, command: what.type, repeated: applied.value.repeated, ...command });
+    log.info('command-applied', {
+      record: id,
+      command: what.type,
+      repeated: applied.value.repeated,
+      ...command,
+      token: command.token?.id,
+    });
     return ok(applied.value.stored);
   }
 

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { owedShape } from '../ledger/owed';
 import { toAccountId } from '../shared/brand';
 import type { DeepReadonly } from '../shared/parse';
 import { DEPARTURES, EXCLUSIONS, OBSTACLES, PROGRESSES, WHYS } from './core/codes';
@@ -95,7 +96,7 @@ const search = z.object({
 });
 
 /** `automatic` needed no acceptance; `chosen` by a lead or an admin; `jira` by hand in Jira. */
-const how = z.enum(['accepted', 'automatic', 'chosen', 'taken-over', 'taken-back', 'jira']);
+export const how = z.enum(['accepted', 'automatic', 'chosen', 'taken-over', 'taken-back', 'jira']);
 const holder = z.object({
   id: account,
   since: instant,
@@ -135,7 +136,15 @@ const write = z.object({
 });
 
 /** Why a search ended without a new holder. `hidden`: Jira does not show the work item to Baton. */
-const withdrawal = z.enum(['turned-off', 'no-rule', 'not-licensed', 'not-accepted', 'started', 'hidden', 'moved']);
+export const withdrawal = z.enum([
+  'turned-off',
+  'no-rule',
+  'not-licensed',
+  'not-accepted',
+  'started',
+  'hidden',
+  'moved',
+]);
 
 const assignment = z.object({
   item,
@@ -149,7 +158,7 @@ const assignment = z.object({
   isRenamed: flag,
   escalation: z.optional(escalation),
   write: z.optional(write),
-  /** A person removed the assignee in Jira, or closed or deleted the work item. */
+  /** A person removed the assignee, or closed or deleted the work item. */
   released: z.optional(z.object({ at: instant, by: maybeAccount })),
   closed: z.optional(z.object({ at: instant, by: maybeAccount, isDeleted: flag })),
   withdrawn: z.optional(withdrawal),
@@ -215,6 +224,8 @@ export const assignmentEvent = z.discriminatedUnion('type', [
   z.object({ type: z.literal('assignment.escalated'), ...escalation.shape }),
   /** A person changed the assignee in Jira. */
   z.object({ type: z.literal('assignment.overridden'), from: maybeAccount, to: maybeAccount, by: maybeAccount }),
+  /** A person removed the assignee, or ended the search, through Baton. */
+  z.object({ type: z.literal('assignment.released'), from: maybeAccount, by: account, reason: maybeText }),
   z.object({ type: z.literal('assignment.withdrawn'), because: withdrawal }),
   /** `stopped`: back in a status that is to do. */
   z.object({
@@ -242,15 +253,7 @@ export const assignmentRecord = z.object({
     v: z.literal(1),
     sequence: z.number(),
     assignment,
-    owed: z.array(
-      z.object({
-        sequence: z.number(),
-        at: instant,
-        correlation: z.string(),
-        event: assignmentEvent,
-        context: z.optional(eventContext),
-      }),
-    ),
+    owed: z.array(z.object({ ...owedShape, event: assignmentEvent, context: z.optional(eventContext) })),
     commands: z.array(z.string()),
   }),
 });

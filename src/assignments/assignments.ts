@@ -25,7 +25,13 @@ export function createAssignments(ports: Pick<Ports, 'store' | 'clock' | 'queue'
     const applied = await records.change(id, commandId, (state, now) => decide(state, command, now), options);
     if (applied === undefined) return err('not-found');
     if (!applied.ok) return applied;
-    log.info('command-applied', { record: id, command: command.type, repeated: applied.value.repeated, ...commandId });
+    log.info('command-applied', {
+      record: id,
+      command: command.type,
+      repeated: applied.value.repeated,
+      ...commandId,
+      token: commandId.token?.id,
+    });
     return ok(applied.value.stored);
   }
 

@@ -17,6 +17,8 @@ export type List = (typeof OPEN_LISTS)[number] | 'closed';
 /** The assignments of a pool, a space or a person. Without any of them, all. */
 export type Scope = { readonly pool?: string; readonly space?: string; readonly person?: string };
 
+export type AssignmentPage = { readonly found: readonly StoredAssignment[]; readonly cursor?: string };
+
 const NONE = 'none';
 /** Longer than any age, so that waiting work sorts by priority first. */
 const URGENCY_MS = 1e13;
@@ -77,6 +79,16 @@ export function createAssignmentQueries(store: Store) {
   const allIn = async (list: List, scope: Scope, most = MOST_LISTED): Promise<readonly StoredAssignment[]> =>
     (await byIds(await idsIn(list, scope, most))).filter(({ state }) => listOf(state) === list);
 
+  /** As the index has them, which lags behind. */
+  async function pageOf(
+    list: List,
+    scope: Scope,
+    page: Pick<EntityQuery, 'limit' | 'cursor'>,
+  ): Promise<AssignmentPage> {
+    const { rows, cursor } = await store.query({ ...queryOf(list, scope), descending: list === 'closed', ...page });
+    return { found: rows.map(({ value }) => assignmentCodec.parse(value)), cursor };
+  }
+
   /** What is due at `at`, and when the next falls due, if that is before `to`. */
   async function due(at: Instant, to: Instant, most: number): Promise<{ ids: readonly string[]; nextAt?: Instant }> {
     const ids: string[] = [];
@@ -93,6 +105,7 @@ export function createAssignmentQueries(store: Store) {
   return {
     byIds,
     idsIn,
+    pageOf,
     due,
     waitingIn: (pool: string, most?: number): Promise<readonly StoredAssignment[]> => allIn('waiting', { pool }, most),
     heldBy: async (person: AccountId): Promise<readonly StoredAssignment[]> =>

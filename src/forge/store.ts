@@ -1,5 +1,15 @@
 import { Filter, FilterConditions, ForgeKvsAPIError, kvs, Sort, WhereConditions } from '@forge/kvs';
-import type { EntityPage, EntityQuery, EntityValue, EntityWrite, Store, StoreRef, Wait } from '../ports';
+import {
+  ENTITY_TTL_SECONDS,
+  type EntityName,
+  type EntityPage,
+  type EntityQuery,
+  type EntityValue,
+  type EntityWrite,
+  type Store,
+  type StoreRef,
+  type Wait,
+} from '../ports';
 import { PermanentError, TransientError } from '../shared/errors';
 import { inChunks, inParallel } from '../shared/parallel';
 
@@ -29,7 +39,7 @@ export function createForgeStore(wait: Wait): Store {
 
     async createEntity(entity, key, value) {
       try {
-        await guarded(() => kvs.entity(entity).set(key, value, { keyPolicy: 'FAIL_IF_EXISTS' }));
+        await guarded(() => kvs.entity(entity).set(key, value, { keyPolicy: 'FAIL_IF_EXISTS', ...expiryOf(entity) }));
         return 'created';
       } catch (error) {
         // The status is documented; the error code is not.
@@ -42,6 +52,11 @@ export function createForgeStore(wait: Wait): Store {
     commit: (writes) => commit(guarded, writes),
     query: (asked) => query(guarded, asked),
   };
+}
+
+function expiryOf(entity: EntityName): { ttl: { value: number; unit: typeof SECONDS } } | undefined {
+  const { [entity]: value }: Partial<Record<EntityName, number>> = ENTITY_TTL_SECONDS;
+  return value === undefined ? undefined : { ttl: { value, unit: SECONDS } };
 }
 
 async function getMany(guarded: Guard, refs: readonly StoreRef[]): Promise<ReadonlyMap<string, unknown>> {
@@ -75,7 +90,7 @@ async function commit(guarded: Guard, writes: readonly EntityWrite[]): Promise<'
       ifVersion === undefined
         ? undefined
         : new Filter<EntityValue>().and('version', FilterConditions.equalTo(ifVersion));
-    transaction.set(key, value, { entityName: entity, conditions });
+    transaction.set(key, value, { entityName: entity, conditions }, expiryOf(entity));
   }
   try {
     await guarded(() => transaction.execute());

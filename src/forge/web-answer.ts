@@ -6,6 +6,7 @@ import { openInvocation } from './invocation';
 
 const webRequest = z.object({
   method: z._default(z.string(), 'POST'),
+  userPath: z.nullish(z.string()),
   body: z.pipe(
     z.nullish(z.string()),
     z.transform((body) => body ?? ''),
@@ -16,6 +17,8 @@ const webRequest = z.object({
 
 type WebRequest = {
   readonly method: string;
+  /** What follows the address of the web trigger. */
+  readonly path: string;
   readonly body: string;
   /** Keyed by lower-case name. */
   readonly headers: Readonly<Record<string, readonly string[]>>;
@@ -37,8 +40,10 @@ export const handleWebRequest =
   (work: (app: App, request: WebRequest) => Promise<WebAnswer>) => async (request: unknown) => {
     const { app, log, correlation } = openInvocation();
     try {
-      const { method, body, headers, queryParameters } = parseOrThrow(webRequest, request, 'request');
-      return toResponse(await work(app, { method, body, headers: byLowerCaseName(headers), query: queryParameters }));
+      const { method, userPath, body, headers, queryParameters: query } = parseOrThrow(webRequest, request, 'request');
+      return toResponse(
+        await work(app, { method, path: userPath ?? '', body, headers: byLowerCaseName(headers), query }),
+      );
     } catch (error) {
       log.error('request-failed', describeError(error));
       const status = error instanceof InvalidInputError ? 400 : 500;

@@ -2,4 +2,4 @@ import { handleWebRequest } from './web-answer';
 
 export const slackOauth = handleWebRequest(async (app, request) => (await app.slackAdmin()).callback(request));
 export const externalPage = handleWebRequest(async (app, request) => (await app.integrations()).externalPage(request));
-export const approvalsApi = handleWebRequest(async (app, request) => (await app.integrations()).approvalsApi(request));
+export const approvalsApi = handleWebRequest(async (app, request) => (await app.integrations()).webApi(request));

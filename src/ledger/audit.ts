@@ -69,10 +69,10 @@ const personIn = (event: AuditEntry['event']): string | undefined =>
 
 export function toEntry<E extends { type: string }>(
   record: string,
-  { sequence, at, correlation, event, context }: Owed<E>,
+  { sequence, at, correlation, token, event, context }: Owed<E>,
   actor: string,
 ): AuditEntry {
-  return { record, sequence, at, actor, correlation, event, context };
+  return { record, sequence, at, actor, correlation, event: { ...event, token }, context };
 }
 
 export function createAudit({ store }: { store: Store }) {

@@ -2,12 +2,14 @@ import type { Clock, EntityName, EntityWrite, Store } from '../ports';
 import type { Instant } from '../shared/brand';
 import { ConflictError } from '../shared/errors';
 import { ok, type Result } from '../shared/result';
+import type { TokenUse } from './owed';
 
 /** An event that has not been relayed yet. `sequence` numbers the events of a record, starting at 1. */
 export type Owed<E> = {
   readonly sequence: number;
   readonly at: Instant;
   readonly correlation: string;
+  readonly token?: TokenUse;
   readonly event: E;
   /** From `Codec.contextsOf`. */
   readonly context?: unknown;
@@ -39,7 +41,12 @@ export type Codec<S, E> = {
 };
 
 /** `via` is where a person or a script gave the command. */
-export type CommandId = { readonly id: string; readonly correlation: string; readonly via?: 'slack' | 'jira' | 'api' };
+export type CommandId = {
+  readonly id: string;
+  readonly correlation: string;
+  readonly via?: 'slack' | 'jira' | 'api';
+  readonly token?: TokenUse;
+};
 
 /** A change that can be repeated safely needs no id. */
 type Cause = Omit<CommandId, 'id'> & { readonly id?: string };
@@ -160,6 +167,7 @@ function advance<S, E>(
     sequence: stored.sequence + 1 + index,
     at,
     correlation: command.correlation,
+    token: command.token,
     event,
     context: contexts?.[index],
   }));

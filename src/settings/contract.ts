@@ -37,8 +37,6 @@ export type MailView =
 
 export type MailProvider = 'postmark' | 'sendgrid' | 'resend';
 
-export type ApiView = { url: string; token?: { createdAt: number; createdBy: string } };
-
 /** A change of the settings; `by` is missing for changes by Baton. Never includes a secret. */
 export type SettingChangeView = {
   /** Whether `before` and `after` are accounts. */
@@ -63,16 +61,12 @@ export type HistoryApi = {
   'settings/history': (input: { cursor?: string }) => Answer<{ rows: readonly SettingChangeView[]; cursor?: string }>;
 };
 
-/** The mail service, and the token for other programs. */
+/** The mail service. */
 export type AccessApi = {
   'mail/get': () => Answer<MailView>;
   'mail/save': (input: { provider: MailProvider; apiKey: string; from: string }) => Answer<MailView>;
   /** Sends an email to the caller. */
   'mail/test': () => Answer<{ sentTo: string }>;
-  'api/get': () => Answer<ApiView>;
-  /** The secret is shown only here. Replaces the previous token. */
-  'api/create-token': () => Answer<ApiView & { secret: string }>;
-  'api/revoke-token': () => Answer<ApiView>;
 };
 
 /** The delivery state of a person's request: a short row of the notification history. */

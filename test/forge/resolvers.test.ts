@@ -149,6 +149,8 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'mail/save': true,
   'mail/test': true,
   'api/get': true,
+  'api/add-token': true,
+  'api/remove-token': true,
   'api/create-token': true,
   'api/revoke-token': true,
   'notifications/list': true,

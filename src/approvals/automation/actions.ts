@@ -2,8 +2,10 @@ import * as z from 'zod/mini';
 import { type AccountId, toAccountId } from '../../shared/brand';
 import { isSameName } from '../../shared/names';
 import type { SubjectKey, SubjectState } from '../../subjects/core/model';
+import type { Outcome } from '../../web-api/outcome';
+import { textOrNumber } from '../../web-api/shapes';
 import type { ApprovalAnswer } from './answers';
-import { type Caller, type Operations, type Outcome, textOrNumber } from './operations';
+import type { Caller, Operations } from './operations';
 
 /** The output for later steps of a rule. */
 type ActionOutput = {
@@ -52,7 +54,8 @@ export function createActions({ operations, read, isAdmin, correlation }: Deps) 
       return work(given.data, callerOf(toAccountId(accountId)));
     };
 
-  const callerOf = (accountId: AccountId): Caller => ({ accountId, isAdmin, read });
+  const maySee: Caller['maySee'] = async (subject) => (await isAdmin()) || (await read(subject)) !== undefined;
+  const callerOf = (accountId: AccountId): Caller => ({ accountId, isAdmin, maySee, read });
 
   async function start(given: Inputs, caller: Caller): Promise<ActionAnswer> {
     const { definition, requester, requestId = correlation } = given;

@@ -1,37 +1,53 @@
-import type { Instant } from '../../shared/brand';
+import * as z from 'zod/mini';
+import type { DeepReadonly } from '../../shared/parse';
+import { SUBJECT_KINDS } from '../../subjects/core/model';
+import { described, time, toIso } from '../../web-api/shapes';
+import { DECISION_KINDS } from '../approval-schema';
 import type { Approval, Step } from '../core/model';
 import { currentApprovers } from '../core/steps';
 
-/** An approval in the web API. Times are ISO 8601 in UTC. */
-export type ApprovalAnswer = {
-  readonly approval: string;
-  readonly state: Approval['status'];
-  readonly definition: { readonly id: string; readonly name: string; readonly version: number };
-  readonly subject: Approval['subject'];
-  readonly requester: string;
-  readonly startedAt: string;
-  readonly closedAt?: string;
-  /** The time until which the last decision can be taken back. */
-  readonly finalAt?: string;
-  readonly validUntil?: string;
-  readonly outdated: boolean;
-  /** Account ids, or `mailto:` addresses, of approvers who have not decided in an open step. */
-  readonly waitingFor: readonly string[];
-  readonly steps: readonly StepAnswer[];
-};
+const stepAnswer = z.object({
+  name: z.string(),
+  state: described(
+    z.enum(['waiting', 'resolving', 'open', 'returned', 'approved', 'rejected', 'skipped', 'left-out', 'expired']),
+    '`resolving`: its approvers are being looked up. `returned`: changes requested. `left-out`: its condition did not apply.',
+  ),
+  dueAt: z.optional(time),
+  deadlock: described(z.optional(z.string()), 'Why an open step is stuck.'),
+  approvers: z.array(
+    z.object({
+      id: described(z.string(), 'An account ID, or `mailto:` and the address of an external approver.'),
+      decision: z.optional(z.enum(DECISION_KINDS)),
+      decidedBy: z.optional(z.string()),
+      decidedAt: z.optional(time),
+    }),
+  ),
+});
 
-type StepAnswer = {
-  readonly name: string;
-  readonly state: Step['status'];
-  readonly dueAt?: string;
-  readonly deadlock?: string;
-  readonly approvers: readonly {
-    readonly id: string;
-    readonly decision?: string;
-    readonly decidedBy?: string;
-    readonly decidedAt?: string;
-  }[];
-};
+/** An approval in the web API and in webhooks. */
+export const approvalAnswer = z.object({
+  approval: described(z.string(), 'Its ID.'),
+  state: z.enum(['pending', 'approved', 'rejected', 'expired', 'cancelled']),
+  definition: z.object({ id: z.string(), name: z.string(), version: z.number() }),
+  subject: z.object({
+    kind: z.enum(SUBJECT_KINDS),
+    id: z.string(),
+    key: described(z.string(), 'Empty for a page.'),
+    title: z.string(),
+    url: z.string(),
+    container: described(z.string(), 'The key of its space.'),
+  }),
+  requester: z.string(),
+  startedAt: time,
+  closedAt: z.optional(time),
+  finalAt: described(z.optional(time), 'Until then, the last decision can be undone.'),
+  validUntil: z.optional(time),
+  outdated: described(z.boolean(), 'The content has changed.'),
+  waitingFor: described(z.array(z.string()), 'The approvers who have yet to decide in an open step.'),
+  steps: z.array(stepAnswer),
+});
+export type ApprovalAnswer = DeepReadonly<z.output<typeof approvalAnswer>>;
+type StepAnswer = ApprovalAnswer['steps'][number];
 
 export const toApprovalAnswer = (approval: Approval): ApprovalAnswer => ({
   approval: approval.id,
@@ -78,5 +94,3 @@ function toStep(step: Step): StepAnswer {
     })),
   };
 }
-
-const toIso = (at: Instant): string => new Date(at).toISOString();

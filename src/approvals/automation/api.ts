@@ -1,99 +1,90 @@
-import type { Log } from '../../ports';
-import type { ApiToken, ApiTokens } from '../../settings/api-token';
-import { describeError } from '../../shared/errors';
-import { parseJson } from '../../shared/parse';
+import { err, ok } from '../../shared/result';
 import type { SubjectKey, SubjectState } from '../../subjects/core/model';
-import type { Caller, Failure, Operations, Outcome } from './operations';
-
-/** Header names are in lower case, with every value received. */
-type ApiRequest = {
-  readonly method: string;
-  readonly headers: Readonly<Record<string, readonly string[] | undefined>>;
-  readonly body: string;
-};
-type ApiAnswer = {
-  readonly status: number;
-  readonly headers: Readonly<Record<string, string>>;
-  readonly body: string;
-};
+import { type Route, route } from '../../web-api/endpoint';
+import { fail, type Outcome, refusalWithout } from '../../web-api/outcome';
+import { type ApiToken, toTokenUse, UNNAMED } from '../../web-api/tokens';
+import type { Visibility } from '../../web-api/visibility';
+import type { Unversioned } from '../../web-api/web-api';
+import type { ApprovalAnswer } from './answers';
+import { approvalEndpoints as endpoints } from './endpoints';
+import type { Caller, Operations } from './operations';
 
 type Deps = {
-  tokens: Pick<ApiTokens, 'verify'>;
   operations: Operations;
+  visibility: Visibility;
   /** Reads as the app. */
   read: (subject: SubjectKey) => Promise<SubjectState | undefined>;
-  correlation: string;
-  log: Log;
 };
 
-const MAX_BODY_CHARS = 64 * 1_024;
-const HEADERS = {
-  'content-type': 'application/json; charset=utf-8',
-  'cache-control': 'no-store',
-  'x-content-type-options': 'nosniff',
-};
-
-/** The web API: JSON in and out, with a token that an administrator created. */
-export function createApi({ tokens, operations, read, correlation, log }: Deps) {
-  async function handle(request: ApiRequest): Promise<ApiAnswer> {
-    try {
-      return await respond(request);
-    } catch (error) {
-      log.error('api-failed', describeError(error));
-      const message = `Something went wrong on our side. Send the same request again. Reference: ${correlation}`;
-      return refuse(500, 'failed', message);
-    }
+/** Approvals in the web API. A token starts and cancels them as the admin who created it, and never decides. */
+export function createApprovalsApi({ operations, visibility, read }: Deps): {
+  routes: readonly Route[];
+  unversioned: Unversioned;
+} {
+  function callerOf(token: ApiToken, creatorSees: Caller['maySee']): Caller {
+    // Scripts with the unnamed token rely on seeing all that Baton sees.
+    const maySee: Caller['maySee'] = async (subject) => token.id === UNNAMED || creatorSees(subject);
+    return {
+      accountId: token.createdBy,
+      token: toTokenUse(token),
+      isAdmin: async () => true,
+      maySee,
+      async read(subject) {
+        const state = await read(subject);
+        return state !== undefined && (await maySee(state.subject)) ? state : undefined;
+      },
+    };
   }
+  const writer = (token: ApiToken): Caller => callerOf(token, (subject) => visibility.now(token, subject));
+  const reader = (token: ApiToken): Caller =>
+    callerOf(token, async (subject) => (await visibility.lately(token, [subject])).includes(true));
 
-  async function respond({ method, headers, body }: ApiRequest): Promise<ApiAnswer> {
-    if (method !== 'POST') return withHeader(refuse(405, 'method', 'Send a POST request.'), { allow: 'POST' });
-    const token = await tokens.verify(headers.authorization ?? []);
-    if (token === undefined) {
-      const refusal = refuse(401, 'unauthorized', 'Send the header Authorization: Bearer and a token that is valid.');
-      return withHeader(refusal, { 'www-authenticate': 'Bearer' });
-    }
-    if (body.length > MAX_BODY_CHARS) return refuse(413, 'too-large', 'Send at most 64 KiB.');
-    const json = parseJson(body);
-    if (!json.ok) return refuse(400, 'no-json', `The body ${json.error}.`);
-    if (typeof json.value !== 'object' || json.value === null || Array.isArray(json.value)) {
-      return refuse(400, 'no-json', 'Send a JSON object.');
-    }
-    return perform({ ...json.value }, callerOf(token));
-  }
+  const routes = [
+    route(endpoints.startApproval, async (input, { token, commandId }) =>
+      written(await operations.startFrom({ ...input, requestId: commandId }, writer(token))),
+    ),
+    route(endpoints.listApprovals, async ({ workItem, page }, { token }) => {
+      const field = page === undefined ? 'workItem' : 'page';
+      if ((workItem === undefined) === (page === undefined))
+        return fail(400, 'invalid', 'Send either workItem or page.', field);
+      const subject = page === undefined ? { kind: 'work-item', key: workItem } : { kind: 'page', id: page };
+      const found = await operations.readFrom({ subject }, reader(token));
+      return found.ok ? ok({ approvals: found.value }) : err({ ...found.error, field });
+    }),
+    route(endpoints.readApproval, async ({ approval }, { token }) =>
+      one(await operations.readOne(approval, reader(token))),
+    ),
+    route(endpoints.cancelApproval, async (input, { token }) =>
+      written(await operations.cancelFrom(input, writer(token))),
+    ),
+  ];
 
-  async function perform({ action, ...input }: Readonly<Record<string, unknown>>, caller: Caller): Promise<ApiAnswer> {
+  const unversioned: Unversioned = async ({ action, ...input }, token) => {
     switch (action) {
       case 'start':
-        return answer(await operations.startFrom(input, caller), (value) => ({ approval: value }));
+        return refusalWithout('approvals:write', token) ?? one(await operations.startFrom(input, writer(token)));
       case 'cancel':
-        return answer(await operations.cancelFrom(input, caller), (value) => ({ approval: value }));
-      case 'read':
-        return answer(await operations.readFrom(input, caller), (value) => ({ approvals: value }));
+        return refusalWithout('approvals:write', token) ?? one(await operations.cancelFrom(input, writer(token)));
+      case 'read': {
+        const found = refusalWithout('approvals:read', token) ?? (await operations.readFrom(input, reader(token)));
+        return found.ok ? ok({ approvals: found.value }) : found;
+      }
       default:
-        return refuse(400, 'invalid', 'action must be one of start, cancel, read', { field: 'action' });
+        return fail(400, 'invalid', 'action must be one of start, cancel, read', 'action');
     }
-  }
+  };
 
-  const callerOf = ({ createdBy }: ApiToken): Caller => ({ accountId: createdBy, isAdmin: async () => true, read });
-
-  return handle;
+  return { routes, unversioned };
 }
 
-function answer<T>(outcome: Outcome<T>, toBody: (value: T) => object): ApiAnswer {
-  if (outcome.ok)
-    return { status: 200, headers: HEADERS, body: JSON.stringify({ ok: true, ...toBody(outcome.value) }) };
-  const { status, code, message, ...more } = outcome.error;
-  return refuse(status, code, message, more);
+const one = (outcome: Outcome<ApprovalAnswer>): Outcome<{ approval: ApprovalAnswer }> =>
+  outcome.ok ? ok({ approval: outcome.value }) : outcome;
+
+function written(
+  outcome: Outcome<ApprovalAnswer>,
+): Outcome<{ status: 'accepted' | 'completed'; approval: ApprovalAnswer }> {
+  if (!outcome.ok) return outcome;
+  const approval = outcome.value;
+  const isResolving = approval.state === 'pending' && approval.steps.some(({ state }) => state === 'resolving');
+  return ok({ status: isResolving ? 'accepted' : 'completed', approval });
 }
-
-const refuse = (
-  status: number,
-  code: string,
-  message: string,
-  more: Pick<Failure, 'field' | 'faults'> = {},
-): ApiAnswer => ({ status, headers: HEADERS, body: JSON.stringify({ ok: false, error: { code, message, ...more } }) });
-
-const withHeader = (given: ApiAnswer, more: Readonly<Record<string, string>>): ApiAnswer => ({
-  ...given,
-  headers: { ...given.headers, ...more },
-});

@@ -1,10 +1,8 @@
-import * as z from 'zod/mini';
-import { type AccountId, type ApprovalId, toAccountId, toApprovalId, toDefinitionId } from '../../shared/brand';
-import type { InputIssue } from '../../shared/errors';
-import { isSameName, tidy } from '../../shared/names';
-import { toIssues } from '../../shared/parse';
-import type { Result } from '../../shared/result';
-import type { SubjectKey, SubjectState } from '../../subjects/core/model';
+import type { TokenUse } from '../../ledger/owed';
+import { type AccountId, type ApprovalId, toDefinitionId } from '../../shared/brand';
+import { isSameName } from '../../shared/names';
+import type { Subject, SubjectKey, SubjectState } from '../../subjects/core/model';
+import { fail, invalid, type Outcome } from '../../web-api/outcome';
 import type { Approvals } from '../approvals';
 import { isDeleted } from '../core/approval';
 import type { Command } from '../core/command';
@@ -15,65 +13,20 @@ import { inScope } from '../core/scope';
 import type { Definitions } from '../definition/definitions';
 import type { StoredApproval } from '../store';
 import { type ApprovalAnswer, toApprovalAnswer } from './answers';
-
-type Checks = Parameters<ReturnType<typeof z.string>['check']>;
-
-/** Scripts and rules also send ids as numbers. */
-export const textOrNumber = (...checks: Checks) =>
-  z.pipe(
-    z.transform((value: unknown) => (Number.isSafeInteger(value) ? String(value) : value)),
-    z.string().check(...checks),
-  );
-const text = (...checks: Checks) => textOrNumber(z.overwrite(tidy), ...checks);
-
-const subject = z.discriminatedUnion('kind', [
-  z.strictObject({
-    kind: z.literal('work-item'),
-    key: text(z.regex(/^[A-Za-z][A-Za-z0-9_]*-\d+$|^\d+$/, 'must be the key of a work item, such as SHOP-1')),
-  }),
-  z.strictObject({
-    kind: z.literal('page'),
-    id: text(z.regex(/^\d+$/, 'must be the id of a page: digits')),
-  }),
-]);
-const approval = z.pipe(
-  text(z.regex(/^[A-Za-z0-9-]{1,80}$/, 'must be the id of an approval, such as apr-1f2e…')),
-  z.transform(toApprovalId),
-);
-const accountId = text(z.minLength(1, 'must be an account id'), z.maxLength(128, 'must be an account id'));
-const definition = text(
-  z.minLength(1, 'must be the id or the name of an approval definition'),
-  z.maxLength(200, 'must be the id or the name of an approval definition'),
-);
-
-/** Shared by the web API and the automation actions. */
-const startInput = z.strictObject({
-  definition,
-  subject,
-  requester: z.optional(z.pipe(accountId, z.transform(toAccountId))),
-  /** Identifies an intended start, so that a repeated call starts nothing new. */
-  requestId: textOrNumber(
-    z.trim(),
-    z.minLength(1, 'must name this start'),
-    z.maxLength(200, 'must be at most 200 characters'),
-  ),
-});
-const cancelInput = z.strictObject({ approval });
-const readOne = z.strictObject({ approval });
-const readAll = z.strictObject({ subject });
+import { approvalInput, type SubjectInput, startInput, subjectInput } from './inputs';
 
 /** Reads one approval or all of a subject. Faults name only the form that was meant. */
 function parseRead(given: unknown) {
   const namesOne = typeof given === 'object' && given !== null && 'approval' in given;
-  return namesOne ? readOne.safeParse(given) : readAll.safeParse(given);
+  return namesOne ? approvalInput.safeParse(given) : subjectInput.safeParse(given);
 }
-
-type SubjectInput = z.infer<typeof subject>;
 
 /** The account for which a call is made, and what it may see. */
 export type Caller = {
   readonly accountId: AccountId;
-  /** An administrator sees everything, starts approvals for others and cancels any approval. */
+  readonly token?: TokenUse;
+  readonly maySee: (subject: Subject) => Promise<boolean>;
+  /** An administrator starts approvals for others and cancels any approval. */
   readonly isAdmin: () => Promise<boolean>;
   /** Undefined if the subject does not exist or the caller may not see it. Also accepts the key of a work item. */
   readonly read: (subject: SubjectKey) => Promise<SubjectState | undefined>;
@@ -87,16 +40,6 @@ type Deps = {
   isActive: (accountId: AccountId) => Promise<boolean>;
   correlation: string;
 };
-
-/** `field` is the wrong input, if there is one. */
-export type Failure = {
-  readonly status: 400 | 403 | 404 | 409;
-  readonly code: string;
-  readonly message: string;
-  readonly field?: string;
-  readonly faults?: readonly InputIssue[];
-};
-export type Outcome<T> = Result<T, Failure>;
 
 export type Operations = ReturnType<typeof createOperations>;
 
@@ -114,13 +57,14 @@ export function createOperations({ definitions, approvals, storedOn, isActive, c
     const refused = await whyNotFor(requester, caller);
     if (refused !== undefined) return refused;
 
-    const begun = await approvals.begin(found.value, { state, requester, requestId: `api:${requestId}` }, correlation);
+    const request = { state, requester, requestId: `api:${requestId}`, token: caller.token };
+    const begun = await approvals.begin(found.value, request, correlation);
     if (begun.ok) return { ok: true, value: toApprovalAnswer(begun.value.state) };
     return fail(409, begun.error, REFUSED[begun.error]);
   }
 
   async function cancelFrom(given: unknown, caller: Caller): Promise<Outcome<ApprovalAnswer>> {
-    const input = cancelInput.safeParse(given);
+    const input = approvalInput.safeParse(given);
     if (!input.success) return invalid(input.error);
 
     const { approval: id } = input.data;
@@ -128,7 +72,7 @@ export function createOperations({ definitions, approvals, storedOn, isActive, c
     if (stored === undefined) return NO_APPROVAL;
     const command = await cancellationBy(caller, stored.state);
     if (command === undefined) return NOT_YOURS;
-    const result = await approvals.handle(id, command, { id: `api:cancel:${id}`, correlation });
+    const result = await approvals.handle(id, command, { id: `api:cancel:${id}`, correlation, token: caller.token });
     if (result.ok) return { ok: true, value: toApprovalAnswer(result.value.state) };
     if (result.error === 'not-found') return NO_APPROVAL;
     return (
@@ -149,13 +93,18 @@ export function createOperations({ definitions, approvals, storedOn, isActive, c
     return stored?.state.status === 'cancelled' ? { ok: true, value: toApprovalAnswer(stored.state) } : undefined;
   }
 
+  async function readOne(id: ApprovalId, caller: Caller): Promise<Outcome<ApprovalAnswer>> {
+    const stored = await findVisible(id, caller);
+    return stored === undefined ? NO_APPROVAL : { ok: true, value: toApprovalAnswer(stored.state) };
+  }
+
   /** Newest first. */
   async function readFrom(given: unknown, caller: Caller): Promise<Outcome<readonly ApprovalAnswer[]>> {
     const input = parseRead(given);
     if (!input.success) return invalid(input.error);
     if ('approval' in input.data) {
-      const stored = await findVisible(input.data.approval, caller);
-      return stored === undefined ? NO_APPROVAL : { ok: true, value: [toApprovalAnswer(stored.state)] };
+      const one = await readOne(input.data.approval, caller);
+      return one.ok ? { ok: true, value: [one.value] } : one;
     }
     const { subject } = input.data;
     const state = await caller.read(toKey(subject));
@@ -168,8 +117,7 @@ export function createOperations({ definitions, approvals, storedOn, isActive, c
   async function findVisible(id: ApprovalId, caller: Caller): Promise<StoredApproval | undefined> {
     const stored = await approvals.load(id);
     if (stored === undefined || isDeleted(stored.state)) return undefined;
-    const isVisible = (await caller.isAdmin()) || (await caller.read(stored.state.subject)) !== undefined;
-    return isVisible ? stored : undefined;
+    return (await caller.maySee(stored.state.subject)) ? stored : undefined;
   }
 
   async function findDefinition(wanted: string): Promise<Outcome<Definition>> {
@@ -192,11 +140,11 @@ export function createOperations({ definitions, approvals, storedOn, isActive, c
       : fail(400, 'requester-unknown', 'This account does not exist or is not active.', 'requester');
   }
 
-  return { startFrom, cancelFrom, readFrom };
+  return { startFrom, cancelFrom, readFrom, readOne };
 }
 
-/** The characters of stored definition ids. */
-const DEFINITION_ID = /^[A-Za-z0-9-]{1,80}$/;
+/** Anything else is a name, and costs no read by key. */
+const DEFINITION_ID = /^def-[A-Za-z0-9-]{1,76}$/;
 
 const REFUSED: Record<StartRefusal, string> = {
   'no-step-applies': 'No step of this definition applies to the subject, so nothing was started.',
@@ -206,11 +154,6 @@ const REFUSED: Record<StartRefusal, string> = {
 const toKey = (subject: SubjectInput): SubjectKey => ({
   kind: subject.kind,
   id: subject.kind === 'page' ? subject.id : subject.key.toUpperCase(),
-});
-
-const fail = (status: Failure['status'], code: string, message: string, field?: string): Outcome<never> => ({
-  ok: false,
-  error: { status, code, message, field },
 });
 
 const NO_APPROVAL = fail(404, 'no-approval', 'There is no such approval.', 'approval');
@@ -226,10 +169,3 @@ const noSubject = ({ kind }: SubjectInput): Outcome<never> =>
   kind === 'page'
     ? fail(404, 'no-subject', 'There is no such page, or it may not be read.', 'subject.id')
     : fail(404, 'no-subject', 'There is no such work item, or it may not be read.', 'subject.key');
-
-function invalid(error: z.core.$ZodError): Outcome<never> {
-  const faults = toIssues(error.issues);
-  const [first] = faults;
-  const message = faults.map(({ field, problem }) => `${field} ${problem}`).join('; ');
-  return { ok: false, error: { status: 400, code: 'invalid', message, field: first?.field, faults } };
-}

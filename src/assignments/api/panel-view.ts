@@ -2,11 +2,11 @@ import { phrase } from '../../delivery/templates/phrase';
 import { type Instant, toAccountId } from '../../shared/brand';
 import type { Assignment, Holder, Search, Withdrawal } from '../assignment-schema';
 import { nomineeOf, offerOf, stateOf } from '../core/assignment';
-import type { Actor, Command } from '../core/command';
+import type { Actor } from '../core/command';
 import { isInCharge, refusalOf } from '../core/decide';
 import { departureText, forbiddenText, obstacleText } from '../notify/words';
 import { type Resolved, toExplanation } from './explanation';
-import type { AssignmentView, Phrase } from './panel-contract';
+import type { AssignmentAction, AssignmentView, Phrase } from './panel-contract';
 
 type Reading = { readonly actor: Actor; readonly at: Instant; readonly resolved: Resolved | undefined };
 type Summary = Pick<AssignmentView, 'headline' | 'details'>;
@@ -148,7 +148,7 @@ function actionsOf(state: Assignment, actor: Actor): AssignmentView['actions'] {
   });
 }
 
-function likelyActions(state: Assignment, { by }: Actor): readonly Command['type'][] {
+function likelyActions(state: Assignment, { by }: Actor): readonly AssignmentAction['type'][] {
   const { holder, search, escalation } = state;
   if (offerOf(state)?.to === by) return ['accept', 'reassign'];
   if (holder?.id === by) return ['reassign', 'assign'];

@@ -4,7 +4,8 @@ import type { Ask, Assignment, Item, Search } from '../assignment-schema';
 import type { Progress } from './codes';
 
 /** As JQL and the audit log name it. */
-export type State = 'unassigned' | 'routed' | 'claimed' | 'in-progress' | 'blocked' | 'reassigned' | 'closed';
+export const STATES = ['unassigned', 'routed', 'claimed', 'in-progress', 'blocked', 'reassigned', 'closed'] as const;
+export type State = (typeof STATES)[number];
 
 export type Offer = Extract<Search['phase'], { type: 'offered' }>;
 

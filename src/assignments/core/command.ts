@@ -20,6 +20,11 @@ export type Command = Actor & { readonly round?: number } & (
     | { readonly type: 'assign'; readonly to?: AccountId; readonly reason?: string; readonly bundle?: string }
     | { readonly type: 'take-over'; readonly reason?: string }
     | { readonly type: 'route-again' }
+    /** Routes only a work item that has neither a holder nor a search. */
+    | { readonly type: 'request' }
+    | { readonly type: 'decline'; readonly reason?: string }
+    /** Leaves it without an assignee until a person asks for routing. */
+    | { readonly type: 'release'; readonly reason?: string }
   );
 
 export type Refusal =

@@ -49,5 +49,5 @@ function holderAfter(event: AssignmentEvent, holder: AccountId | null): AccountI
   if (event.type === 'assignment.reassigned' || event.type === 'assignment.overridden') return event.to ?? null;
   if (event.type === 'assignment.resolved' && event.outcome === 'assigned') return event.to ?? null;
   if (event.type === 'assignment.rejected' && event.who === holder) return null;
-  return event.type === 'assignment.closed' ? null : holder;
+  return event.type === 'assignment.closed' || event.type === 'assignment.released' ? null : holder;
 }

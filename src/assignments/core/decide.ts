@@ -1,9 +1,22 @@
 import type { AccountId } from '../../shared/brand';
 import { err, ok, type Result } from '../../shared/result';
 import type { Assignment } from '../assignment-schema';
-import { isAwaited, isStarted, offerOf } from './assignment';
+import { isAwaited, isStarted, type Offer, offerOf } from './assignment';
 import { type Actor, type Command, MAX_REASON_CHARS, type Refusal } from './command';
-import { ask, begin, emit, give, type Now, reject, setSearch, startSearch, type Transition } from './transition';
+import {
+  ask,
+  begin,
+  emit,
+  endSearch,
+  give,
+  type Now,
+  owedWrite,
+  reject,
+  set,
+  setSearch,
+  startSearch,
+  type Transition,
+} from './transition';
 
 type Decision = Result<Transition, Refusal>;
 type Of<Type extends Command['type']> = Extract<Command, { type: Type }>;
@@ -31,6 +44,12 @@ export function decide(assignment: Assignment, command: Command, now: Now): Deci
       return takeOver(t, { ...command, reason });
     case 'route-again':
       return routeAgain(t, command);
+    case 'request':
+      return (assignment.holder ?? assignment.search) === undefined ? routeAgain(t, command) : ok(t);
+    case 'decline':
+      return declineOffer(t, { ...command, reason });
+    case 'release':
+      return release(t, { ...command, reason });
   }
 }
 
@@ -44,11 +63,18 @@ export function refusalOf(assignment: Assignment, command: Command): Refusal | u
 export const isInCharge = ({ routing }: Assignment, { by, isAdmin = false }: Actor): boolean =>
   isAdmin || routing?.lead === by;
 
-function accept(t: Transition, { by, round }: Of<'accept'>): Decision {
-  const offer = offerOf(t.next);
+/** The open offer, if this person may answer it. */
+function offerFor(assignment: Assignment, by: AccountId, round: number | undefined): Result<Offer, Refusal> {
+  const offer = offerOf(assignment);
   if (offer === undefined || (round ?? offer.round) !== offer.round) return err('too-late');
-  if (offer.to !== by) return err('not-asked');
+  return offer.to === by ? ok(offer) : err('not-asked');
+}
 
+function accept(t: Transition, { by, round }: Of<'accept'>): Decision {
+  const found = offerFor(t.next, by, round);
+  if (!found.ok) return found;
+
+  const offer = found.value;
   const { search, routing } = t.next;
   const how = search?.cause === 'take-back' ? 'taken-back' : 'accepted';
   const pool = offer.why === 'named' ? undefined : routing?.pool;
@@ -77,6 +103,11 @@ function refusalForOthers(assignment: Assignment): Refusal {
 function askedSoFar({ next }: Transition): readonly AccountId[] {
   const offer = offerOf(next);
   return offer === undefined ? [] : [...next.asked, offer.to];
+}
+
+function declineOffer(t: Transition, { by, round, reason }: Of<'decline'>): Decision {
+  const offer = offerFor(t.next, by, round);
+  return offer.ok ? decline(t, { type: 'reassign', by, reason }) : offer;
 }
 
 function decline(t: Transition, { by, to, pool, reason }: Of<'reassign'>): Decision {
@@ -122,10 +153,20 @@ function takeOver(t: Transition, command: Of<'take-over'>): Decision {
   return ok(give(t, { id: by, how: 'taken-over', by }, reason));
 }
 
-function routeAgain(t: Transition, command: Of<'route-again'>): Decision {
+function routeAgain(t: Transition, command: Actor): Decision {
   const { by, mayAssign } = command;
   const { holder } = t.next;
   if (isStarted(t.next)) return err('in-progress');
   if (!mayAssign && holder?.id !== by && !isInCharge(t.next, command)) return err('not-allowed');
   return ok(startSearch(t, { cause: 'asked', by }, holder === undefined ? [] : [holder.id]));
+}
+
+function release(t: Transition, command: Of<'release'>): Decision {
+  const { by, reason } = command;
+  const { holder, search } = t.next;
+  if (holder?.id !== by && !isInCharge(t.next, command)) return err(refusalForOthers(t.next));
+  if (holder === undefined && search === undefined) return ok(t);
+  if (isStarted(t.next) && reason === undefined) return err('reason-required');
+  const released = set(endSearch(t), { holder: undefined, released: { at: t.at, by }, write: owedWrite(t) });
+  return ok(emit(released, { type: 'assignment.released', from: holder?.id, by, reason }));
 }

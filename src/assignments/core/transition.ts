@@ -69,16 +69,18 @@ export function standDown(t: Transition): Transition {
 export const withdraw = (t: Transition, because: Withdrawal): Transition =>
   emit(set(standDown(t), { withdrawn: because }), { type: 'assignment.withdrawn', because });
 
+/** The write that Jira is owed when the present holder is replaced or removed. */
+export function owedWrite({ next, at }: Transition): Assignment['write'] {
+  const { item, write, holder } = next;
+  // An earlier write may have reached Jira although Baton never saw the answer.
+  const unconfirmed = isUnwritten(next) ? [...(write?.replaces ?? []), holder?.id ?? null] : [];
+  return { status: 'owed', since: at, replaces: [...new Set([item.assignee ?? null, ...unconfirmed])] };
+}
+
 /** Ends the search with a new holder, who is yet to be written to Jira. */
 export function give(t: Transition, holder: Omit<Holder, 'since'>, reason?: string): Transition {
-  const { item, write, holder: former } = t.next;
-  // An earlier write may have reached Jira although Baton never saw the answer.
-  const unconfirmed = isUnwritten(t.next) ? [...(write?.replaces ?? []), former?.id ?? null] : [];
-  const replaces = [...new Set([item.assignee ?? null, ...unconfirmed])];
-  const given = set(endSearch(t), {
-    holder: { ...holder, since: t.at },
-    write: { status: 'owed', since: t.at, replaces },
-  });
+  const former = t.next.holder;
+  const given = set(endSearch(t), { holder: { ...holder, since: t.at }, write: owedWrite(t) });
   const { id: to, how, by } = holder;
   const from = former?.id === to ? undefined : former?.id;
   if (from === undefined && by === undefined) return given;

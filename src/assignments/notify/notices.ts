@@ -25,7 +25,9 @@ type Of<Type> = Extract<AssignmentEvent, { type: Type }>;
 export function noticeOf({ routing, holder }: Assignment, event: AssignmentEvent): Notice | undefined {
   const notice = (topic: Notice['topic'], to: AccountId | undefined, except?: AccountId): Notice | undefined =>
     to === undefined || to === except ? undefined : { topic, to };
-  if (event.type === 'assignment.reassigned') return notice('reassigned', event.from, event.by);
+  if (event.type === 'assignment.reassigned' || event.type === 'assignment.released') {
+    return notice('reassigned', event.from, event.by);
+  }
   if (event.type === 'assignment.resolved' && event.gone) return notice('holder-gone', routing?.lead, event.to);
   if (event.type === 'assignment.rejected' && event.because !== 'declined') return notice('refused', event.by);
   const isBack = event.type === 'assignment.withdrawn' && event.because === 'not-accepted';
@@ -42,6 +44,7 @@ export function isOutdated({ closed, holder, search }: Assignment, topic: string
 /** What the notice of an event says. */
 export function noticeStatement(assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent {
   if (event.type === 'assignment.reassigned') return reassigned(assignment, event, reader);
+  if (event.type === 'assignment.released') return say('reassigned', { status: standing(assignment, reader) });
   if (event.type === 'assignment.rejected') return refused(assignment, event, reader);
   if (event.type === 'assignment.forbidden') return say('forbidden', { space: spaceKeyOf(assignment.item) });
   if (event.type === 'assignment.resolved' && event.gone !== undefined && event.to !== undefined) {

@@ -53,6 +53,7 @@ function isChange({ asks }: Assignment, event: AssignmentEvent): boolean {
     case 'assignment.resolved':
     case 'assignment.accepted':
     case 'assignment.rejected':
+    case 'assignment.released':
     case 'assignment.withdrawn':
     case 'assignment.started':
     case 'assignment.blocked':

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createApi } from '../../../src/approvals/automation/api';
 import { toDefinitionId } from '../../../src/shared/brand';
+import { UNNAMED } from '../../../src/web-api/tokens';
 import { ADA, CLEO, decision, definition, OLGA, page, RITA, step } from '../../support/builders';
 import { START } from '../../support/fake-ports';
 import { givenApi, START_BODY } from './given-api';
@@ -187,10 +187,10 @@ describe('the request', () => {
 
     expect((await send(START_BODY, { authorization: [header, header] })).status).toBe(401);
     expect((await send(START_BODY, { authorization: [`${header}x`] })).status).toBe(401);
-    const { secret: next } = await tokens.create(OLGA);
+    const next = await tokens.replaceUnnamed(OLGA);
     expect((await send(START_BODY)).status).toBe(401);
     expect((await send(START_BODY, { authorization: [`Bearer ${next}`] })).status).toBe(200);
-    await tokens.revoke();
+    await tokens.revoke(UNNAMED);
     expect((await send(START_BODY, { authorization: [`Bearer ${next}`] })).status).toBe(401);
   });
 
@@ -247,7 +247,7 @@ describe('the request', () => {
         headers,
         fc.oneof(fc.json(), fc.string()),
         async (method, given, body) => {
-          const answer = await api({ method, headers: given, body });
+          const answer = await api({ path: '', query: {}, method, headers: given, body });
 
           expect(answer.status).toBeGreaterThanOrEqual(400);
           expect(JSON.parse(answer.body)).toMatchObject({ ok: false });
@@ -259,18 +259,12 @@ describe('the request', () => {
   });
 
   it('reports an unexpected error only by its correlation id', async () => {
-    const { tokens, operations, log, secret } = await givenApi();
-    const read = () => Promise.reject(new Error('secret of Jira'));
-    const api = createApi({ tokens, operations, read, correlation: 'c-9', log });
+    const { send } = await givenApi(undefined, new Error('secret of Jira'));
 
-    const answer = await api({
-      method: 'POST',
-      headers: { authorization: [`Bearer ${secret}`] },
-      body: JSON.stringify(START_BODY),
-    });
+    const { status, body } = await send(START_BODY);
 
-    expect(answer.status).toBe(500);
-    expect(answer.body).toContain('c-9');
-    expect(answer.body).not.toContain('secret');
+    expect(status).toBe(500);
+    expect(body.error.message).toContain('c-1');
+    expect(JSON.stringify(body)).not.toContain('secret');
   });
 });

@@ -1,12 +1,15 @@
 import { createApprovals } from '../../../src/approvals/approvals';
-import { createApi } from '../../../src/approvals/automation/api';
+import { createApprovalsApi } from '../../../src/approvals/automation/api';
 import { type Caller, createOperations } from '../../../src/approvals/automation/operations';
+import { APPROVAL_SCOPES } from '../../../src/approvals/automation/scopes';
 import type { Definition } from '../../../src/approvals/core/definition';
 import { createRegister } from '../../../src/approvals/register';
 import { createApprovalQueries } from '../../../src/approvals/store';
-import { createApiTokens } from '../../../src/settings/api-token';
 import type { AccountId } from '../../../src/shared/brand';
 import type { SubjectKey, SubjectState } from '../../../src/subjects/core/model';
+import { createApiTokens } from '../../../src/web-api/tokens';
+import { createVisibility } from '../../../src/web-api/visibility';
+import { createWebApi } from '../../../src/web-api/web-api';
 import { ADA, CLEO, definition, OLGA, page, RITA, subjectState, userStep } from '../../support/builders';
 import { fakeClock, fakeIds, fakeLog, fakeQueue, licensed, noWait } from '../../support/fake-ports';
 import { createMemoryStore } from '../../support/memory-store';
@@ -14,7 +17,7 @@ import { createMemoryStore } from '../../support/memory-store';
 const RELEASE = definition({ name: 'Release', steps: [userStep([ADA])] });
 
 /** Knows OPS-1 by its key and by its id, and one page; Cleo sees nothing, and Olga made the token. */
-export async function givenApi(definitions: readonly Definition[] = [RELEASE]) {
+export async function givenApi(definitions: readonly Definition[] = [RELEASE], fault?: Error) {
   const clock = fakeClock();
   const store = createMemoryStore({ clock });
   const log = fakeLog();
@@ -22,11 +25,12 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE]) {
   const approvals = createApprovals({ isLicensed: licensed, store, clock, log, queue: fakeQueue(), register });
   const queries = createApprovalQueries(store);
   const ids = fakeIds();
-  const tokens = createApiTokens({ store, clock, ids, log });
+  const tokens = createApiTokens({ store, clock, ids, log }, APPROVAL_SCOPES);
 
   const workItem = subjectState();
   const travel: SubjectState = { ...subjectState(), subject: page(), content: { version: 3, parts: { title: 'T' } } };
   async function read({ kind, id }: SubjectKey): Promise<SubjectState | undefined> {
+    if (fault !== undefined) throw fault;
     if (kind === 'page') return id === travel.subject.id ? travel : undefined;
     return id === 'OPS-1' || id === workItem.subject.id ? workItem : undefined;
   }
@@ -41,15 +45,18 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE]) {
     isActive: async (accountId) => accountId !== CLEO,
     correlation: 'c-1',
   });
-  const api = createApi({ tokens, operations, read, correlation: 'c-1', log });
-  const { secret } = await tokens.create(OLGA);
+  const ports = { store, clock, ids, log, wait: noWait, correlation: 'c-1' };
+  // The unnamed token does not depend on what its creator sees.
+  const visibility = createVisibility(ports, { accessOf: async () => 'no' });
+  const api = createWebApi(ports, { tokens, ...createApprovalsApi({ operations, visibility, read }) });
+  const secret = await tokens.replaceUnnamed(OLGA);
 
   async function send(
     body: unknown,
     { method = 'POST', authorization = [`Bearer ${secret}`] as readonly string[] } = {},
   ) {
     const text = typeof body === 'string' ? body : JSON.stringify(body);
-    const answer = await api({ method, headers: { authorization }, body: text });
+    const answer = await api({ method, path: '', query: {}, headers: { authorization }, body: text });
     return { status: answer.status, headers: answer.headers, body: JSON.parse(answer.body) };
   }
   const started = async (more: object = {}) =>
@@ -58,6 +65,7 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE]) {
   const callerOf = (accountId: AccountId, isAdmin = false): Caller => ({
     accountId,
     isAdmin: async () => isAdmin,
+    maySee: async () => accountId !== CLEO,
     read: accountId === CLEO ? async () => undefined : read,
   });
 

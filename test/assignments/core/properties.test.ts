@@ -40,7 +40,7 @@ const happening = fc.oneof(
   fc.record({
     nth,
     command: fc.record({
-      type: fc.constantFrom('reassign', 'assign', 'take-over', 'route-again'),
+      type: fc.constantFrom('reassign', 'assign', 'take-over', 'route-again', 'request', 'decline', 'release'),
       by: person,
       to: maybe(person),
       reason: maybe(fc.constant('Busy')),

@@ -1,0 +1,22 @@
+import { createApprovalsApi } from '../approvals/automation/api';
+import type { Operations } from '../approvals/automation/operations';
+import { createReadRoutes } from '../assignments/automation/reads';
+import { createWriteRoutes } from '../assignments/automation/writes';
+import type { Jira } from '../atlassian/jira';
+import type { Ports } from '../ports';
+import { createVisibility } from '../web-api/visibility';
+import { createWebApi, type WebApi } from '../web-api/web-api';
+import { openApiTokens } from './api-tokens';
+import type { Engine } from './engine';
+import type { Routing } from './routing';
+
+type Parts = { engine: Engine; routing: Routing; jira: Jira; operations: Operations };
+
+/** The web API with the routes of both engines. */
+export function openWebApi(ports: Ports, { engine, routing, jira, operations }: Parts): WebApi {
+  const visibility = createVisibility(ports, engine.access);
+  const approvals = createApprovalsApi({ operations, visibility, read: engine.subjects.read });
+  const work = { ...ports, ...routing, jira, visibility };
+  const routes = [...approvals.routes, ...createReadRoutes(work), ...createWriteRoutes(work)];
+  return createWebApi(ports, { tokens: openApiTokens(ports), routes, unversioned: approvals.unversioned });
+}

@@ -1,0 +1,38 @@
+import * as z from 'zod/mini';
+import { toAccountId, toApprovalId } from '../../shared/brand';
+import { described, text, textOrNumber, workItemKey } from '../../web-api/shapes';
+
+export const pageId = text(z.regex(/^\d+$/, 'must be the id of a page: digits'));
+const subject = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.literal('work-item'), key: workItemKey }),
+  z.strictObject({ kind: z.literal('page'), id: pageId }),
+]);
+export type SubjectInput = z.output<typeof subject>;
+
+const approval = z.pipe(
+  text(z.regex(/^[A-Za-z0-9-]{1,80}$/, 'must be the id of an approval, such as apr-1f2e…')),
+  z.transform(toApprovalId),
+);
+const requester = text(z.minLength(1, 'must be an account id'), z.maxLength(128, 'must be an account id'));
+const definition = text(
+  z.minLength(1, 'must be the id or the name of an approval definition'),
+  z.maxLength(200, 'must be the id or the name of an approval definition'),
+);
+
+/** Shared by the web API and the automation actions. */
+export const startInput = z.strictObject({
+  definition: described(definition, 'Its ID or name.'),
+  subject,
+  requester: described(
+    z.optional(z.pipe(requester, z.transform(toAccountId))),
+    'An account ID. Default: the admin who created the token.',
+  ),
+  /** Identifies an intended start, so that a repeated call starts nothing new. */
+  requestId: textOrNumber(
+    z.trim(),
+    z.minLength(1, 'must name this start'),
+    z.maxLength(200, 'must be at most 200 characters'),
+  ),
+});
+export const approvalInput = z.strictObject({ approval });
+export const subjectInput = z.strictObject({ subject });

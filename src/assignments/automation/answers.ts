@@ -1,0 +1,51 @@
+import * as z from 'zod/mini';
+import type { DeepReadonly } from '../../shared/parse';
+import { described, time, toIso } from '../../web-api/shapes';
+import { type Assignment, how, withdrawal } from '../assignment-schema';
+import { assignmentId, offerOf, STATES, stateOf, subjectOf } from '../core/assignment';
+import { OBSTACLES, WHYS } from '../core/codes';
+
+/** An assignment in the web API and in webhooks. It never says why a person was passed over. */
+export const assignmentAnswer = z.object({
+  assignment: described(z.string(), 'Its ID.'),
+  state: z.enum(STATES),
+  processing: described(z.boolean(), 'True while Baton has yet to choose a person, or to write the assignee to Jira.'),
+  workItem: z.object({ id: z.string(), key: z.string(), title: z.string(), url: z.string() }),
+  pool: z.optional(z.object({ id: z.string(), name: z.string() })),
+  rule: z.optional(z.object({ name: z.string(), version: z.number() })),
+  assignee: z.optional(z.object({ id: z.string(), since: time, how })),
+  offer: z.optional(z.object({ to: z.string(), round: z.number(), why: z.enum(WHYS), acceptBy: time })),
+  suggested: described(z.optional(z.string()), 'The account that the lead is asked to confirm.'),
+  waiting: z.optional(z.object({ since: time, because: z.enum(OBSTACLES) })),
+  withdrawn: described(z.optional(withdrawal), 'Why routing ended without a new assignee.'),
+  jiraWrite: described(
+    z.optional(z.enum(['owed', 'done', 'forbidden'])),
+    'Whether Jira has the assignee. `forbidden`: Baton lacks the permission to assign, and keeps trying.',
+  ),
+  releasedAt: z.optional(time),
+  closedAt: z.optional(time),
+});
+export type AssignmentAnswer = DeepReadonly<z.output<typeof assignmentAnswer>>;
+
+export function toAssignmentAnswer(assignment: Assignment): AssignmentAnswer {
+  const { routing, holder, search, write, withdrawn, released, closed } = assignment;
+  const { id, key, title, url } = subjectOf(assignment);
+  const offer = offerOf(assignment);
+  return {
+    assignment: assignmentId(id),
+    state: stateOf(assignment),
+    processing: search?.phase.type === 'due' || write?.status === 'owed',
+    workItem: { id, key, title, url },
+    pool: routing && { id: routing.pool, name: routing.poolName },
+    rule: routing && { name: routing.ruleName, version: routing.table },
+    assignee: holder && { id: holder.id, since: toIso(holder.since), how: holder.how },
+    offer: offer && { to: offer.to, round: offer.round, why: offer.why, acceptBy: toIso(offer.until) },
+    suggested: search?.phase.type === 'suggested' ? search.phase.to : undefined,
+    waiting:
+      search?.phase.type === 'waiting' ? { since: toIso(search.since), because: search.phase.obstacle } : undefined,
+    withdrawn,
+    jiraWrite: write?.status,
+    releasedAt: released && toIso(released.at),
+    closedAt: closed && toIso(closed.at),
+  };
+}

@@ -1,0 +1,41 @@
+import { fail, type Outcome } from '../../web-api/outcome';
+import { MAX_REASON_CHARS, type Refusal } from '../core/command';
+
+type Code = Refusal | 'not-found' | 'no-subject' | 'no-pool' | 'not-routed' | 'not-assignable';
+
+/** What a script is told. The texts for people name buttons, and speak to the person who was asked. */
+export const FAILURES: Record<Code, Outcome<never>> = {
+  'not-found': fail(
+    404,
+    'no-assignment',
+    'There is no such assignment, or the token’s creator can’t open its work item.',
+    'assignment',
+  ),
+  'no-subject': fail(
+    404,
+    'no-subject',
+    'There is no such work item, or the token’s creator can’t open it.',
+    'workItem',
+  ),
+  'no-pool': fail(404, 'no-pool', 'There is no pool with this ID or name.', 'pool'),
+  'not-routed': fail(409, 'not-routed', 'Routing isn’t turned on in the space of this work item.'),
+  'not-assignable': fail(
+    409,
+    'not-assignable',
+    'This person can’t open the work item, or can’t be assigned. Choose someone else.',
+    'to',
+  ),
+  closed: fail(409, 'closed', 'The work item is closed.'),
+  'too-late': fail(409, 'too-late', 'There is no such offer now. Read the assignment again.'),
+  'not-asked': fail(409, 'not-asked', 'The offer is for someone else. Read the assignment again.', 'person'),
+  'not-allowed': fail(403, 'not-allowed', 'Only the assignee, the pool’s lead or an admin can do this.'),
+  'in-progress': fail(409, 'in-progress', 'The work is in progress. Reassign it with a reason instead.'),
+  'reason-required': fail(400, 'reason-required', 'Send a reason.', 'reason'),
+  'reason-too-long': fail(400, 'invalid', `Shorten the reason to ${MAX_REASON_CHARS} characters.`, 'reason'),
+  'same-person': fail(
+    409,
+    'same-person',
+    'This person already has the work item or its offer. Choose someone else.',
+    'to',
+  ),
+};

@@ -1,0 +1,35 @@
+import type { Jira } from '../../atlassian/jira';
+import { isSameName } from '../../shared/names';
+import { ok } from '../../shared/result';
+import type { Outcome } from '../../web-api/outcome';
+import type { Assignments } from '../assignments';
+import { ASSIGNMENT_PREFIX, assignmentId } from '../core/assignment';
+import type { Pools } from '../definition/pools';
+import type { StoredAssignment } from '../store';
+import { FAILURES } from './failures';
+
+export type LookupDeps = {
+  jira: Pick<Jira, 'workItemAsApp'>;
+  assignments: Assignments;
+  pools: Pick<Pools, 'listed'>;
+};
+
+/** Takes the id of an assignment, or the key or id of its work item. The caller checks who may see it. */
+export async function findAssignment(
+  { jira, assignments }: LookupDeps,
+  name: string,
+): Promise<StoredAssignment | undefined> {
+  if (name.startsWith(ASSIGNMENT_PREFIX)) return assignments.load(name);
+  const workItem = await jira.workItemAsApp(name.toUpperCase(), ['summary']);
+  return workItem && assignments.load(assignmentId(workItem.id));
+}
+
+/** The id of the pool with this id or name, if one is named. */
+export async function findPool(
+  { pools }: LookupDeps,
+  wanted: string | undefined,
+): Promise<Outcome<string | undefined>> {
+  if (wanted === undefined) return ok(undefined);
+  const pool = (await pools.listed()).find(({ id, name }) => id === wanted || isSameName(name, wanted));
+  return pool === undefined ? FAILURES['no-pool'] : ok(pool.id);
+}

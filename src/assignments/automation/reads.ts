@@ -1,0 +1,49 @@
+import { PermanentError } from '../../shared/errors';
+import { ok } from '../../shared/result';
+import { type Route, route } from '../../web-api/endpoint';
+import { fail, type Outcome } from '../../web-api/outcome';
+import type { ApiToken } from '../../web-api/tokens';
+import type { Visibility } from '../../web-api/visibility';
+import { subjectOf } from '../core/assignment';
+import type { AssignmentPage, AssignmentQueries, List, Scope, StoredAssignment } from '../store';
+import { type AssignmentAnswer, toAssignmentAnswer } from './answers';
+import { assignmentEndpoints as endpoints, PAGE_SIZE } from './endpoints';
+import { FAILURES } from './failures';
+import { findAssignment, findPool, type LookupDeps } from './lookup';
+
+type Deps = LookupDeps & { queries: Pick<AssignmentQueries, 'pageOf'>; visibility: Visibility };
+
+/** Reading assignments through the web API. */
+export function createReadRoutes(deps: Deps): readonly Route[] {
+  const { queries, visibility } = deps;
+
+  async function visibleTo(token: ApiToken, all: readonly StoredAssignment[]): Promise<readonly AssignmentAnswer[]> {
+    const states = all.map(({ state }) => state);
+    const isVisible = await visibility.lately(token, states.map(subjectOf));
+    return states.filter((_, index) => isVisible[index]).map(toAssignmentAnswer);
+  }
+
+  async function pageOf(list: List, scope: Scope, cursor: string | undefined): Promise<Outcome<AssignmentPage>> {
+    try {
+      return ok(await queries.pageOf(list, scope, { limit: PAGE_SIZE, cursor }));
+    } catch (error) {
+      if (cursor === undefined || !(error instanceof PermanentError)) throw error;
+      return fail(400, 'invalid', 'cursor must come from the previous page of the same list', 'cursor');
+    }
+  }
+
+  return [
+    route(endpoints.listAssignments, async ({ list, person, cursor, pool: named }, { token }) => {
+      if (named !== undefined && person !== undefined)
+        return fail(400, 'invalid', 'Send pool or person, not both.', 'person');
+      const pool = await findPool(deps, named);
+      const page = pool.ok ? await pageOf(list, { pool: pool.value, person }, cursor) : pool;
+      return page.ok ? ok({ assignments: await visibleTo(token, page.value.found), cursor: page.value.cursor }) : page;
+    }),
+    route(endpoints.readAssignment, async (input, { token }) => {
+      const stored = await findAssignment(deps, input.assignment);
+      const [assignment] = stored === undefined ? [] : await visibleTo(token, [stored]);
+      return assignment === undefined ? FAILURES['not-found'] : ok({ assignment });
+    }),
+  ];
+}

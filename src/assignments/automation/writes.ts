@@ -1,0 +1,116 @@
+import type { Jira } from '../../atlassian/jira';
+import type { Ports } from '../../ports';
+import type { AccountId } from '../../shared/brand';
+import { ok } from '../../shared/result';
+import { toWorkItemState } from '../../subjects/work-item';
+import { type Call, type Route, route } from '../../web-api/endpoint';
+import type { Outcome } from '../../web-api/outcome';
+import { toTokenUse } from '../../web-api/tokens';
+import type { Visibility } from '../../web-api/visibility';
+import type { Item } from '../assignment-schema';
+import { assignmentId, spaceKeyOf, subjectOf } from '../core/assignment';
+import type { Actor, Command } from '../core/command';
+import { open, tracked } from '../core/report';
+import type { RoutedSpace } from '../definition/table-schema';
+import type { Tables } from '../definition/tables';
+import { idOf, toItem } from '../jira/item';
+import type { StoredAssignment } from '../store';
+import { type AssignmentAnswer, toAssignmentAnswer } from './answers';
+import { assignmentEndpoints as endpoints } from './endpoints';
+import { FAILURES } from './failures';
+import { findAssignment, findPool, type LookupDeps } from './lookup';
+
+type Deps = LookupDeps &
+  Pick<Ports, 'clock' | 'correlation'> & {
+    jira: Pick<Jira, 'isAssignable' | 'mayView'>;
+    tables: Pick<Tables, 'space'>;
+    visibility: Visibility;
+  };
+type Written = Outcome<{ status: 'accepted' | 'completed'; assignment: AssignmentAnswer }>;
+
+/**
+ * Changing assignments through the web API. A token acts as the admin who created it. Only an answer to an offer is in
+ * the name of the person who was asked, without further rights.
+ */
+export function createWriteRoutes(deps: Deps): readonly Route[] {
+  const { jira, assignments, tables, visibility, clock, correlation } = deps;
+
+  async function apply(current: StoredAssignment, command: Command, { token, commandId }: Call): Promise<Written> {
+    const cause = { id: commandId, correlation, via: 'api', token: toTokenUse(token) } as const;
+    const handled = await assignments.handle(current.id, command, cause, { current });
+    return handled.ok ? written(handled.value) : FAILURES[handled.error];
+  }
+
+  async function change(
+    name: string,
+    call: Call,
+    commandFor: (item: Item) => Promise<Outcome<Command>>,
+  ): Promise<Written> {
+    const stored = await findAssignment(deps, name);
+    if (stored === undefined || !(await visibility.now(call.token, subjectOf(stored.state))))
+      return FAILURES['not-found'];
+    // An interrupted request that took effect must not be refused for what has changed since.
+    if (stored.commands.includes(call.commandId)) return written(stored);
+    if (stored.state.withdrawn === 'turned-off') return FAILURES['not-routed'];
+    const command = await commandFor(stored.state.item);
+    return command.ok ? apply(stored, command.value, call) : command;
+  }
+
+  async function findOrCreate(key: string, { token, commandId }: Call): Promise<Outcome<StoredAssignment>> {
+    const workItem = await jira.workItemAsApp(key.toUpperCase());
+    if (workItem === undefined || !(await visibility.now(token, toWorkItemState(workItem, '').subject)))
+      return FAILURES['no-subject'];
+    const id = assignmentId(workItem.id);
+    const [stored, space] = await Promise.all([
+      assignments.load(id),
+      tables.space(idOf(workItem.fields.project) ?? 'none'),
+    ]);
+    if (stored?.commands.includes(commandId)) return ok(stored);
+    if (!space?.isOn || stored?.state.withdrawn === 'turned-off') return FAILURES['not-routed'];
+    return stored === undefined ? create(toItem(workItem, space), space) : ok(stored);
+  }
+
+  /** A work item has no assignment if it is older than the routing of its space, or its event has yet to arrive. */
+  async function create(item: Item, space: RoutedSpace): Promise<Outcome<StoredAssignment>> {
+    if (item.progress === 'closed') return FAILURES.closed;
+    const now = { at: clock.now(), sequence: 1 };
+    const first = open({ item }, space, now) ?? tracked(item, space, now);
+    return ok((await assignments.records.create(assignmentId(item.id), { correlation }, first)).stored);
+  }
+
+  /** The router checks this too, but only after the script has its answer. */
+  const canTake = async (item: Item, person: AccountId): Promise<boolean> =>
+    (await jira.isAssignable(spaceKeyOf(item), person)) && jira.mayView(item.key, person);
+
+  return [
+    route(endpoints.requestAssignment, async ({ workItem, again }, call) => {
+      const stored = await findOrCreate(workItem, call);
+      return stored.ok
+        ? apply(stored.value, { type: again ? 'route-again' : 'request', ...asAdmin(call) }, call)
+        : stored;
+    }),
+    route(endpoints.acceptAssignment, ({ assignment, person, round }, call) =>
+      change(assignment, call, async () => ok({ type: 'accept', by: person, round })),
+    ),
+    route(endpoints.declineAssignment, ({ assignment, person, round, reason }, call) =>
+      change(assignment, call, async () => ok({ type: 'decline', by: person, round, reason })),
+    ),
+    route(endpoints.reassignAssignment, ({ assignment, to, reason, pool: named }, call) =>
+      change(assignment, call, async (item) => {
+        if (to !== undefined && !(await canTake(item, to))) return FAILURES['not-assignable'];
+        const pool = await findPool(deps, named);
+        return pool.ok ? ok({ type: 'reassign', to, pool: pool.value, reason, ...asAdmin(call) }) : pool;
+      }),
+    ),
+    route(endpoints.releaseAssignment, ({ assignment, reason }, call) =>
+      change(assignment, call, async () => ok({ type: 'release', reason, ...asAdmin(call) })),
+    ),
+  ];
+}
+
+const asAdmin = ({ token }: Call): Actor => ({ by: token.createdBy, isAdmin: true });
+
+function written({ state }: StoredAssignment): Written {
+  const assignment = toAssignmentAnswer(state);
+  return ok({ status: assignment.processing ? 'accepted' : 'completed', assignment });
+}

@@ -1,0 +1,85 @@
+import * as z from 'zod/mini';
+import type { Ports } from '../ports';
+import type { Administrator } from '../settings/administrator';
+import { logChange, type TrailPorts } from '../settings/trail';
+import { type Answer, answered, type Refused, refused, type Served } from '../shared/answer';
+import type { AccountId } from '../shared/brand';
+import { tidy } from '../shared/names';
+import { parseOrThrow } from '../shared/parse';
+import { formatUtc } from '../time/instant';
+import type { ApiView, TokensApi } from './contract';
+import { type ApiTokens, MAX_TOKENS, type TokenRefusal, UNNAMED } from './tokens';
+
+const DAY_MS = 86_400_000;
+const MAX_DAYS = 365;
+const MAX_NAME_CHARS = 60;
+
+const REFUSED: Record<TokenRefusal, Refused> = {
+  'name-taken': refused('Another token has this name. Enter a different one.', 'name'),
+  'too-many': refused(`A site can have ${MAX_TOKENS} tokens. Revoke one first.`),
+};
+
+/** The settings page's calls. `known` lists the scopes of all engines. */
+export function createTokenCalls<Scope extends string>(
+  ports: TrailPorts & Pick<Ports, 'webTriggerUrl'>,
+  tokens: ApiTokens,
+  known: readonly Scope[],
+): Served<TokensApi<Scope>, Administrator> {
+  const draft = z.object({
+    name: z.string().check(z.overwrite(tidy), z.maxLength(MAX_NAME_CHARS)),
+    scopes: z.array(z.enum(known)),
+    days: z.int().check(z.gte(1), z.lte(MAX_DAYS)),
+  });
+  const knownOf = (scopes: readonly string[]): readonly Scope[] => known.filter((each) => scopes.includes(each));
+
+  async function view(): Promise<ApiView<Scope>> {
+    const [url, all] = await Promise.all([ports.webTriggerUrl('approvals-api'), tokens.list()]);
+    const unnamed = all.find(({ id }) => id === UNNAMED);
+    return {
+      url,
+      now: ports.clock.now(),
+      tokens: all.map((each) => ({ ...each, scopes: knownOf(each.scopes) })),
+      token: unnamed && { createdAt: unnamed.createdAt, createdBy: unnamed.createdBy },
+    };
+  }
+
+  async function revoke(id: string, by: AccountId): Promise<Answer<ApiView<Scope>>> {
+    const token = await tokens.revoke(id);
+    if (token !== undefined) {
+      const what = labelOf(id === UNNAMED ? undefined : token.name);
+      await logChange(ports, by, [{ what, before: 'active', after: 'revoked' }]);
+    }
+    return answered(await view());
+  }
+
+  return {
+    'api/get': async () => answered(await view()),
+
+    async 'api/add-token'({ accountId }, payload) {
+      const { name, days, scopes: chosen } = parseOrThrow(draft, payload, 'token');
+      if (name === '') return refused('Enter a name.', 'name');
+      if (chosen.length === 0) return refused('Select what the token can do.', 'scopes');
+      const [scopes, expiresAt] = [knownOf(chosen), ports.clock.now() + days * DAY_MS];
+      const added = await tokens.add({ name, scopes, expiresAt, createdBy: accountId });
+      if (!added.ok) return REFUSED[added.error];
+      const after = `created with ${scopes.join(', ')}; expires on ${formatUtc(expiresAt)}`;
+      await logChange(ports, accountId, [{ what: labelOf(name), after }]);
+      return answered({ secret: added.value });
+    },
+
+    'api/remove-token': async ({ accountId }, payload) =>
+      revoke(parseOrThrow(z.object({ id: z.string() }), payload, 'token').id, accountId),
+
+    async 'api/create-token'({ accountId }) {
+      const exists = (await tokens.list()).some(({ id }) => id === UNNAMED);
+      const secret = await tokens.replaceUnnamed(accountId);
+      const change = exists ? { before: 'active', after: 'replaced' } : { after: 'created' };
+      await logChange(ports, accountId, [{ what: labelOf(), ...change }]);
+      return answered({ ...(await view()), secret });
+    },
+
+    'api/revoke-token': ({ accountId }) => revoke(UNNAMED, accountId),
+  };
+}
+
+const labelOf = (name?: string): string => (name === undefined ? 'API token' : `API token “${name}”`);

@@ -1,0 +1,121 @@
+import { createHash, timingSafeEqual } from 'node:crypto';
+import * as z from 'zod/mini';
+import { createLease } from '../ledger/lease';
+import type { TokenUse } from '../ledger/owed';
+import type { Ports } from '../ports';
+import { type AccountId, toAccountId } from '../shared/brand';
+import { isSameName } from '../shared/names';
+import { type DeepReadonly, readOrThrow } from '../shared/parse';
+import { err, ok, type Result } from '../shared/result';
+
+export const MAX_TOKENS = 50;
+/** The id of the one token that has no name, scopes or expiry of its own. */
+export const UNNAMED = 'unnamed';
+
+const KEY = 'api';
+const BEARER = /^Bearer +(baton_[\w-]{20,100}) *$/i;
+
+const issued = z.object({
+  sha256: z.string(),
+  createdAt: z.number(),
+  createdBy: z.pipe(z.string(), z.transform(toAccountId)),
+});
+const named = z.extend(issued, {
+  id: z.string(),
+  name: z.string(),
+  scopes: z.array(z.string()),
+  expiresAt: z.optional(z.number()),
+});
+const stored = z.object({ v: z.literal(1), token: z.optional(issued), named: z._default(z.array(named), []) });
+type Stored = DeepReadonly<z.output<typeof stored>>;
+type Kept = Stored['named'][number];
+
+/** The token itself is shown once; only its digest is stored. */
+export type ApiToken = Omit<Kept, 'sha256'>;
+export type TokenRefusal = 'name-taken' | 'too-many';
+
+export type ApiTokens = {
+  readonly key: string;
+  /** Erasure rewrites the secret too, and must not bring back a token that was just revoked. */
+  exclusively<T>(work: () => Promise<T>): Promise<T>;
+  /** Oldest first, expired ones included. */
+  list(): Promise<readonly ApiToken[]>;
+  /** Returns the secret. */
+  add(draft: Omit<ApiToken, 'id' | 'createdAt'>): Promise<Result<string, TokenRefusal>>;
+  /** Returns the secret. */
+  replaceUnnamed(createdBy: AccountId): Promise<string>;
+  /** Returns the token, if it existed. */
+  revoke(id: string): Promise<ApiToken | undefined>;
+  /** The token in the header, even if it has expired. */
+  identify(authorization: readonly string[]): Promise<ApiToken | undefined>;
+};
+
+export function createApiTokens(
+  { store, clock, ids, log }: Pick<Ports, 'store' | 'clock' | 'ids' | 'log'>,
+  unnamedScopes: readonly string[],
+): ApiTokens {
+  const hold = createLease({ store, clock, log });
+
+  const read = async (): Promise<Stored> =>
+    readOrThrow(stored, (await store.getSecret(KEY)) ?? { v: 1 }, 'stored API tokens');
+
+  const allIn = ({ token, named }: Stored): readonly Kept[] =>
+    token === undefined ? named : [{ ...token, id: UNNAMED, name: 'Unnamed token', scopes: unnamedScopes }, ...named];
+
+  const change = <T>(decide: (present: Stored) => { next?: Stored; result: T }): Promise<T> =>
+    hold(KEY, async ({ assertHeld }) => {
+      const { next, result } = decide(await read());
+      assertHeld();
+      if (next !== undefined) await store.setSecret(KEY, next);
+      return result;
+    });
+
+  function issue(createdBy: AccountId): z.output<typeof issued> & { secret: string } {
+    const secret = `baton_${digestOf(ids.next('token') + ids.next('token')).toString('base64url')}`;
+    return { secret, sha256: digestOf(secret).toString('base64url'), createdAt: clock.now(), createdBy };
+  }
+
+  return {
+    key: KEY,
+    exclusively: (work) => hold(KEY, work),
+    list: async () => allIn(await read()).map(withoutDigest),
+
+    add: (draft) =>
+      change<Result<string, TokenRefusal>>((present) => {
+        const all = allIn(present);
+        if (all.length >= MAX_TOKENS) return { result: err('too-many') };
+        if (all.some(({ name }) => isSameName(name, draft.name))) return { result: err('name-taken') };
+        const { secret, ...token } = { ...draft, ...issue(draft.createdBy), id: ids.next('tok') };
+        return { next: { ...present, named: [...present.named, token] }, result: ok(secret) };
+      }),
+
+    replaceUnnamed(createdBy) {
+      const { secret, ...token } = issue(createdBy);
+      return change((present) => ({ next: { ...present, token }, result: secret }));
+    },
+
+    revoke: (id) =>
+      change((present) => {
+        const found = allIn(present).find((each) => each.id === id);
+        const token = id === UNNAMED ? undefined : present.token;
+        const next = { ...present, token, named: present.named.filter((each) => each.id !== id) };
+        return { next, result: found && withoutDigest(found) };
+      }),
+
+    async identify(authorization) {
+      const [, secret] = BEARER.exec(authorization[0] ?? '') ?? [];
+      if (secret === undefined || authorization.length > 1) return undefined;
+      const given = digestOf(secret);
+      const found = allIn(await read()).find(({ sha256 }) => {
+        const expected = Buffer.from(sha256, 'base64url');
+        return expected.length === given.length && timingSafeEqual(expected, given);
+      });
+      return found && withoutDigest(found);
+    },
+  };
+}
+
+export const toTokenUse = ({ id, name, createdBy }: ApiToken): TokenUse => ({ id, name, owner: createdBy });
+
+const withoutDigest = ({ sha256: _, ...token }: Kept): ApiToken => token;
+const digestOf = (text: string): Buffer => createHash('sha256').update(text).digest();
