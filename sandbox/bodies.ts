@@ -92,6 +92,12 @@ export const bodies = {
   'jira/deny': z.strictObject({ project: name, permission: z.enum(DENIABLE), to: z.array(name) }),
   'jira/panels': z.strictObject({ everywhere: z.boolean() }),
   'jira/add-panel': z.strictObject({ key: name }),
+  /** Without `domain`, the admin takes the permission back. */
+  egress: z.strictObject({ key: name, domain: name.optional() }),
+  receiver: z.strictObject({
+    answer: z.union([z.literal('down'), z.number().int().min(200).max(599)]),
+    host: name.optional(),
+  }),
   'jira/emails': z.strictObject({ refusal: z.enum(['not-approved', 'not-enabled']).optional() }),
   'confluence/create': z.strictObject({
     spaceId: name,

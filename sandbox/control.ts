@@ -46,6 +46,9 @@ export function createControl({ sandbox, manifest, changes }: Deps): Hono {
       sandbox.confluence.setActive(accountId, active);
     },
     'close-account': ({ accountId }) => sandbox.closeAccount(accountId),
+    egress: ({ key, domain }) =>
+      domain === undefined ? sandbox.egress.revoke(key) : sandbox.egress.allow(key, domain),
+    receiver: ({ answer, host }) => sandbox.receiver.answer(answer, host),
     reinstall: () => sandbox.reinstall(),
     group({ group, members }) {
       sandbox.jira.setMembers(group, members);
@@ -119,6 +122,7 @@ export function createControl({ sandbox, manifest, changes }: Deps): Hono {
   app.get('/state', (c) => c.json(sandbox.state()));
   app.get('/jira', (c) => c.json(sandbox.jira.workItems()));
   app.get('/confluence', (c) => c.json(sandbox.confluence.pages()));
+  app.get('/receiver', (c) => c.json(sandbox.receiver.all()));
   app.get('/world', (c) => c.json(presentWorld(sandbox, manifest)));
   app.get('/changes', (c) => streamChanges(c, changes));
   return app;

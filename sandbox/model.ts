@@ -34,7 +34,10 @@ export type SandboxOptions = {
 
 export type WebTriggerInit = { method?: string; headers?: Record<string, string | string[]>; body?: string };
 
-export type Sandbox = Pick<Parts, 'jira' | 'confluence' | 'slack' | 'mail' | 'kvs' | 'world' | 'signingSecret'> & {
+export type Sandbox = Pick<
+  Parts,
+  'jira' | 'confluence' | 'slack' | 'mail' | 'egress' | 'receiver' | 'kvs' | 'world' | 'signingSecret'
+> & {
   url?: string;
   clock: PartsDeps['clock'];
   faults: Faults;

@@ -2,6 +2,7 @@ import type { StoredClock } from './clock';
 import { type ConfluenceTwin, createConfluenceTwin } from './confluence/confluence';
 import type { Documents } from './documents';
 import type { Faults } from './faults';
+import { createEgressGrants, type EgressGrants } from './forge/egress-grants';
 import type { AppModule } from './forge/functions';
 import type { Turnstile } from './forge/gate';
 import { createHost, type Host } from './forge/host';
@@ -12,6 +13,7 @@ import { digest, toSite } from './forge/site';
 import { createJiraTwin, type JiraTwin } from './jira/jira';
 import { createMailApi } from './mail/api';
 import { createMailbox, type Mailbox } from './mail/mailbox';
+import { createReceiver, type Receiver } from './receiver';
 import { createSlackTwin, type SlackTwin, type SlackUrls } from './slack/slack';
 import type { World } from './world/world';
 
@@ -26,6 +28,8 @@ export type Parts = {
   confluence: ConfluenceTwin;
   slack: SlackTwin;
   mail: Mailbox;
+  egress: EgressGrants;
+  receiver: Receiver;
 };
 
 export type PartsDeps = {
@@ -98,9 +102,12 @@ export function createParts(deps: PartsDeps, { world, seed }: { world: World; se
   const products = { jira, confluence };
   const mailApi = createMailApi({ mailbox: mail, documents, clock });
   const site = toSite(world.site, manifest.appId);
-  const host: Host = createHost({ ...deps, site, kvs, products, slack, mailApi });
+  const egress = createEgressGrants(deps);
+  const receiver = createReceiver(deps);
+  const granted = { domains: egress.domains, fetch: receiver.fetch };
+  const host: Host = createHost({ ...deps, site, kvs, products, slack, mailApi, granted });
 
-  return { world, seed, random, signingSecret, host, kvs, jira, confluence, slack, mail };
+  return { world, seed, random, signingSecret, host, kvs, jira, confluence, slack, mail, egress, receiver };
 }
 
 async function toCall(request: Request) {

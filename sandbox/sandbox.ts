@@ -115,6 +115,12 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
     get mail() {
       return parts.mail;
     },
+    get egress() {
+      return parts.egress;
+    },
+    get receiver() {
+      return parts.receiver;
+    },
     get kvs() {
       return parts.kvs;
     },
@@ -161,6 +167,7 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
       await parts.host.preUninstall();
       await stop();
       parts = createParts(deps, parts);
+      parts.egress.clear();
       parts.kvs.clear();
       parts.host.deliveryStore.clear();
       start();

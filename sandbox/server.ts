@@ -64,7 +64,14 @@ export async function serve({ port, sandbox, host, deps: { manifest }, changes }
   app.post('/apps/:module/__bridge', async (c) => {
     const { jira, confluence, world } = sandbox;
     const products = { jira, confluence };
-    const bridge = createBridge({ manifest, resolvers: host().resolvers, products, world, submitted });
+    const bridge = createBridge({
+      manifest,
+      resolvers: host().resolvers,
+      products,
+      world,
+      submitted,
+      egress: sandbox.egress,
+    });
     const viewer = viewerOf(c);
     const result = await bridge(c.req.param('module'), viewer, bridgeCall.parse(await c.req.json()));
     return c.json({ result }, 200, { 'x-sandbox-now': String(sandbox.clock.now()) });

@@ -127,6 +127,49 @@
     };
   };
 
+  const element = (name, style, ...children) => {
+    const made = document.createElement(name);
+    Object.assign(made.style, style);
+    made.append(...children);
+    return made;
+  };
+
+  // Jira's own dialog, in which an admin lets the app reach more hosts. The app's page sees none of its events.
+  const askConsent = ({ egresses }) =>
+    new Promise((resolve, reject) => {
+      const title = 'Allow Baton to send data outside Atlassian?';
+      const hosts = egresses.flatMap(({ description, configured }) =>
+        configured.map(({ domain }) => element('p', {}, element('strong', {}, domain), ` – ${description}`)),
+      );
+      const buttons = ['Reject', 'Allow'].map((value) =>
+        Object.assign(element('button', { padding: '6px 12px', font: 'inherit' }, value), { value }),
+      );
+      const form = element(
+        'form',
+        { display: 'flex', gap: '8px', justifyContent: 'end', marginTop: '24px' },
+        ...buttons,
+      );
+      form.method = 'dialog';
+      const look = {
+        maxWidth: '440px',
+        margin: 'auto',
+        padding: '24px',
+        border: '0',
+        borderRadius: '8px',
+        boxShadow: '0 0 0 100vmax #0007',
+      };
+      const dialog = element('dialog', look, element('h2', { marginBottom: '12px' }, title), ...hosts, form);
+      dialog.ariaLabel = title;
+      dialog.addEventListener('keydown', (event) => event.stopPropagation());
+      dialog.addEventListener('close', () => {
+        dialog.remove();
+        if (dialog.returnValue === 'Allow') resolve();
+        else reject(new Error('The administrator rejected the egress.'));
+      });
+      document.body.append(dialog);
+      dialog.showModal();
+    });
+
   const colorMode = new URLSearchParams(location.search).get('theme') === 'dark' ? 'dark' : 'light';
 
   // https://developer.atlassian.com/platform/forge/apis-reference/ui-api-bridge/modal/
@@ -177,6 +220,9 @@
     getContext,
     openModal,
     fetchProduct: (data) => ask('fetchProduct', data),
+    __permission__egressGet: (data) => ask('__permission__egressGet', data),
+    __permission__egressSet: (data) => askConsent(data).then(() => ask('__permission__egressSet', data)),
+    __permission__egressDeleteGroup: (data) => ask('__permission__egressDeleteGroup', data),
     enableTheming: () => {
       document.documentElement.setAttribute('data-color-mode', colorMode);
       document.documentElement.setAttribute('data-theme', 'light:light dark:dark');

@@ -3,6 +3,7 @@ import type { ConfluenceTwin } from '../confluence/confluence';
 import type { JiraTwin } from '../jira/jira';
 import { NotEmulatedError } from '../twin';
 import type { World } from '../world/world';
+import type { EgressGrants } from './egress-grants';
 import type { Manifest, UiModule } from './manifest';
 import { withoutPoints } from './product-calls';
 import type { createResolvers } from './resolvers';
@@ -22,6 +23,7 @@ type Deps = {
   resolvers: ReturnType<typeof createResolvers>;
   products: { jira: JiraTwin; confluence: ConfluenceTwin };
   world: World;
+  egress: EgressGrants;
   /** What the forms of actions submitted, by action. */
   submitted: Map<string, unknown>;
 };
@@ -52,7 +54,15 @@ function transitionOf({ project, transition }: Viewer) {
 }
 
 /** The @forge/bridge commands that need the host. `bridge-client.js` handles the others in the frame. */
-export function createBridge({ manifest, resolvers, products, world, submitted }: Deps) {
+export function createBridge({ manifest, resolvers, products, world, submitted, egress }: Deps) {
+  const isAdmin = (viewer: Viewer): boolean =>
+    world.people.some(({ accountId, admin }) => accountId === viewer.accountId && admin);
+
+  function egressFor(viewer: Viewer): EgressGrants {
+    if (!isAdmin(viewer)) throw new Error('Only administrators can manage egress.');
+    return egress;
+  }
+
   function extensionOf(module: UiModule, viewer: Viewer): Record<string, unknown> {
     switch (module.place) {
       case 'issue':
@@ -79,8 +89,7 @@ export function createBridge({ manifest, resolvers, products, world, submitted }
 
   /** Stores the configuration that the page returned to the editor. */
   function configure(module: UiModule, viewer: Viewer, data: unknown): void {
-    const isAdmin = world.people.some(({ accountId, admin }) => accountId === viewer.accountId && admin);
-    if (!isAdmin) throw new Error('Only administrators can edit workflows.');
+    if (!isAdmin(viewer)) throw new Error('Only administrators can edit workflows.');
     const text = z.string().max(MAX_CONFIGURATION).parse(data);
     const rule = { module: module.module ?? module.key, configuration: configuration.parse(JSON.parse(text)) };
     const where = transitionOf(viewer);
@@ -160,6 +169,13 @@ export function createBridge({ manifest, resolvers, products, world, submitted }
         return submit(module, data);
       case 'configure':
         return configure(module, viewer, data);
+      case '__permission__egressGet':
+        z.strictObject({}).parse(data);
+        return { results: egressFor(viewer).all() };
+      case '__permission__egressSet':
+        return { results: egressFor(viewer).set(data) };
+      case '__permission__egressDeleteGroup':
+        return egressFor(viewer).revoke(z.strictObject({ key: z.string() }).parse(data).key);
       case 'fetchProduct':
         return await fetchProduct(viewer, data);
       default:

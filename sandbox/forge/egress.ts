@@ -9,6 +9,8 @@ type Deps = {
   gate: Pick<Gate, 'pass'>;
   slack: { fetch(request: Request): Promise<Response> };
   mailApi?: { fetch(request: Request): Promise<Response> };
+  /** The hosts that admins have allowed, and their stand-in. */
+  granted?: { domains(): readonly string[]; fetch(request: Request): Promise<Response> };
   /** The base URL of another Slack emulator on loopback, which is called over HTTP. */
   slackApiUrl: string | undefined;
 };
@@ -19,22 +21,28 @@ const LOOPBACK = ['127.0.0.1', 'localhost', '[::1]'];
 /** https://developer.atlassian.com/platform/forge/function-reference/nodejs-runtime/ */
 const PORTS = ['', '80', '8080', '443', '8443', '8444', '7990', '8089', '8090', '8085', '8060'];
 
-/** `fetch` as on Forge: HTTPS only, and only to hosts declared in the manifest. */
+/** `fetch` as on Forge: HTTPS only, and only to hosts declared in the manifest or allowed by an admin. */
 export function createEgress({
   manifest,
   gate,
   slack,
   mailApi,
+  granted,
   slackApiUrl,
 }: Deps): (invocation: RunningInvocation) => typeof fetch {
   const loopback = slackApiUrl === undefined ? undefined : loopbackOrigin(slackApiUrl);
 
   function routeOf(url: URL): (request: Request) => Promise<Response> {
     if (url.origin === loopback) return (request) => networkFetch(request);
-    if (!isAllowed(url, manifest.egress)) throw new EgressError(url);
+    if (!isAllowed(url, manifest.egress)) return grantedRouteOf(url);
     if (SLACK_HOSTS.includes(url.hostname)) return (request) => slack.fetch(request);
     if (mailApi !== undefined && MAIL_HOSTS.includes(url.hostname)) return (request) => mailApi.fetch(request);
     throw new NotEmulatedError(`egress to ${url.hostname}`);
+  }
+
+  function grantedRouteOf(url: URL): (request: Request) => Promise<Response> {
+    if (granted === undefined || !isAllowed(url, granted.domains())) throw new EgressError(url);
+    return granted.fetch;
   }
 
   return (invocation) =>

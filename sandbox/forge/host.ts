@@ -36,6 +36,7 @@ export type HostDeps = {
   slack: { fetch(request: Request): Promise<Response> };
   /** The emulated mail services. */
   mailApi?: { fetch(request: Request): Promise<Response> };
+  granted: Parameters<typeof createEgress>[0]['granted'];
   env: Readonly<Record<string, string>>;
   /** The base URL of web triggers. */
   origin(): string;
@@ -86,7 +87,7 @@ function logMissingFeatures<Args extends unknown[]>(
 
 /** Forge for one installation: everything between the products and the app's functions. */
 export function createHost(deps: HostDeps): Host {
-  const { manifest, site, documents, clock, faults, slack, kvs, products, turnstile = OPEN } = deps;
+  const { manifest, site, documents, clock, faults, kvs, products, turnstile = OPEN } = deps;
   const meter = createMeter(manifest.memoryMB);
   const gate = createGate({ clock, manualClock: deps.manualClock, faults, turnstile });
   const deliveryStore = createDeliveryStore(documents);
@@ -113,7 +114,7 @@ export function createHost(deps: HostDeps): Host {
   const queues = createQueues({ manifest, clock, faults, store: deliveryStore, nextEventId, wake: deps.wake });
   const privacy = createPrivacy(deps);
   const stargate = createStargate({ gate, privacy, queues, webTriggers });
-  const egress = createEgress({ manifest, gate, slack, mailApi: deps.mailApi, slackApiUrl: deps.env.SLACK_API_URL });
+  const egress = createEgress({ ...deps, gate, slackApiUrl: deps.env.SLACK_API_URL });
   const forgeFetch = createForgeFetch({ manifest, site, gate, kvs, products, stargate });
   const schedules = createSchedules({ manifest, site, functions, documents, clock });
   const deliveries = createDeliveries({ manifest, functions, store: deliveryStore, clock });

@@ -27,6 +27,7 @@ import type { MechanismApi, OwnMechanismApi } from '../settings/mechanism/contra
 import type { NotificationsApi } from '../settings/notifications/contract';
 import type { Answer } from '../shared/answer';
 import type { TokensApi } from '../web-api/contract';
+import type { WebhooksApi } from '../webhooks/contract';
 
 export type * from '../approvals/api/contract';
 export type * from '../assignments/api/contract';
@@ -40,6 +41,7 @@ export type * from '../settings/mechanism/contract';
 export type * from '../settings/notifications/contract';
 export type * from '../shared/answer';
 export type * from '../web-api/contract';
+export type * from '../webhooks/contract';
 
 export type ApiScope = ApprovalScope | AssignmentScope;
 
@@ -85,6 +87,7 @@ export type AdminApi = DefinitionsApi &
   MechanismApi &
   PeopleApi &
   TemplatesApi &
+  WebhooksApi &
   SlackApi &
   RoutingSettingsApi &
   ScheduleApi;

@@ -7,9 +7,11 @@ import type { Viewer } from '../approvals/api/viewer';
 import { createDeliveryPreview } from '../approvals/api/views/delivery-preview';
 import type { DelegationChange } from '../approvals/delegation-change';
 import type { InboxOf } from '../approvals/notify/inbox';
+import { APPROVAL_EVENTS } from '../approvals/notify/webhook-events';
 import { createPanelApi } from '../assignments/api/panel';
 import { createRights } from '../assignments/api/rights';
 import { routingChangeWords } from '../assignments/definition/changes';
+import { ASSIGNMENT_EVENTS } from '../assignments/notify/webhook-events';
 import { createScheduleCalls } from '../assignments/schedule/api/calls';
 import { scheduleChangeWords } from '../assignments/schedule/history';
 import type { Confluence } from '../atlassian/confluence';
@@ -45,6 +47,8 @@ import type { Subject } from '../subjects/core/model';
 import { createTokenCalls } from '../web-api/token-calls';
 import { API_SCOPES, openApiTokens } from './api-tokens';
 import { createAuditCalls } from './audit';
+import { createWebhookCalls } from '../webhooks/calls';
+import { webhookReason } from '../webhooks/words';
 import type { AdminApi, UserApi } from './contract';
 import type { DeliveryHealth } from './delivery-health';
 import type { Engine } from './engine';
@@ -77,7 +81,7 @@ type Parts = {
   delegationsChanged: DelegationChange;
 };
 
-const WORDS = { reason: createReasonText(remedyFor) };
+const WORDS = { reason: createReasonText((code) => webhookReason(code) ?? remedyFor(code)) };
 
 /** What the front ends call: the panels and pages of everybody, and the settings of administrators. */
 export function createDesk(ports: Ports, parts: Parts) {
@@ -151,6 +155,7 @@ export function createDesk(ports: Ports, parts: Parts) {
       mail: createMailAdmin({ ...ports, settings: parts.mailSettings, mail, addressOf }),
       engine: settings,
     }),
+    ...createWebhookCalls(ports, [APPROVAL_EVENTS, ASSIGNMENT_EVENTS]),
     ...createPeopleSettings({ people, rows, words: WORDS }),
     ...createTemplateCalls({ ...ports, listed: TEMPLATES, templates, subjects: engine.subjects }),
     ...createAdminApi({ ...engine, ...parts, audit, templates, previewDelivery }),

@@ -1,4 +1,4 @@
-import { dueRows, inTasks } from '../delivery/due';
+import { dueRows, IN_OUTBOX, inTasks } from '../delivery/due';
 import { type Leftover, searchIndex } from '../ledger/sweep';
 import type { Store } from '../ports';
 
@@ -59,6 +59,17 @@ export function createLeftovers(store: Pick<Store, 'query'>): readonly Leftover[
       async find(before, cursor) {
         const page = await dueRows(store, before, cursor);
         return { tasks: inTasks(page.rows), cursor: page.cursor };
+      },
+    },
+    {
+      name: 'owed-webhooks',
+      queue: 'commands',
+      // One task serves all webhooks. It names the one found, which may have been deleted.
+      async find(_before, cursor) {
+        const range = { from: IN_OUTBOX, to: IN_OUTBOX };
+        const page = await store.query({ entity: 'notification', index: 'by-due', range, limit: 1, cursor });
+        const ids = page.rows.map(({ value }) => String(Object(value).recipient));
+        return ids.length > 0 ? { tasks: [{ type: 'webhooks', ids }] } : { tasks: [], cursor: page.cursor };
       },
     },
     {

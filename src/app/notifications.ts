@@ -1,9 +1,10 @@
 import { createLinks, type LinkKey } from '../approvals/external/link';
 import { toAuditEntry } from '../approvals/history';
-import { type NumberedEvent, plan } from '../approvals/notify/plan';
+import { plan } from '../approvals/notify/plan';
 import { snapshotOf } from '../approvals/notify/snapshot';
 import { createTexts } from '../approvals/notify/texts';
 import { leftOutBy } from '../approvals/notify/unsent';
+import { approvalPublication } from '../approvals/notify/webhook-events';
 import { approvalButtons } from '../approvals/slack/actions';
 import type { StoredApproval } from '../approvals/store';
 import { SUMMARY_PREFIX } from '../assignments/notify/summary-id';
@@ -21,6 +22,7 @@ import { withSlackCopies } from '../delivery/slack-copies';
 import type { NotificationStore } from '../delivery/store';
 import { createEmailSurface, createLinkTo, createSlackSurface, createSubjectSurface } from '../delivery/surfaces';
 import { createOutages, type Outages } from '../health/outages';
+import { createReadAhead } from '../ledger/read-ahead';
 import { createRelay } from '../ledger/relay';
 import type { MailApi } from '../mail/mail-api';
 import type { Directory } from '../people/directory';
@@ -36,6 +38,8 @@ import { defaultOf, isUsable } from '../slack/connections/model';
 import { engineOf } from '../slack/engine';
 import type { SlackClient } from '../slack/web-api/client';
 import type { Pacing } from '../slack/web-api/rate-pacing';
+import { createPublisher } from '../webhooks/publish';
+import { WEBHOOKS } from '../webhooks/store';
 import type { Engine } from './engine';
 import type { OnCall } from './on-call';
 import type { PeopleParts } from './people';
@@ -61,7 +65,11 @@ type Parts = {
 };
 
 /** How events reach people and products: the relay, the notifications, and a way out for each thing to do. */
-export function createNotifications(ports: Ports, parts: Parts) {
+export function createNotifications(given: Ports, parts: Parts) {
+  // Webhooks come with a read that a relay needs anyway.
+  const ahead = createReadAhead(given.store);
+  const ports: Ports = { ...given, store: { ...given.store, getMany: ahead.getMany } };
+  const publish = createPublisher(ports);
   const { engine, jira, rows, directory, connections, clientOf, pacing, mail, linkKey, remarks } = parts;
   const { approvals, subjects, access, storedOn, upkeep } = engine;
 
@@ -127,10 +135,11 @@ export function createNotifications(ports: Ports, parts: Parts) {
     explain: toAuditEntry,
     log: ports.log,
     prepare: upkeep.prepare,
-    async handOn(stored, owed: readonly NumberedEvent[]) {
+    async handOn(stored, owed) {
       const present = causedBy(stored.owed, snapshot(stored));
       await tell(present, plan(stored.state, owed));
       await noteLeftOut({ ...ports, rows }, present, leftOutBy(stored.state, owed));
+      await publish(approvalPublication(stored, owed));
     },
   });
 
@@ -147,7 +156,7 @@ export function createNotifications(ports: Ports, parts: Parts) {
     (await import('../assignments/notify/bundle-notifier')).createBundleNotifier(await work()),
   );
   const ofAssignments = onDemand(async () =>
-    (await import('../assignments/notify/notifier')).createAssignmentNotifier({ ...(await work()), bundles }),
+    (await import('../assignments/notify/notifier')).createAssignmentNotifier({ ...(await work()), bundles, publish }),
   );
 
   const summaries = onDemand(async () =>
@@ -165,6 +174,7 @@ export function createNotifications(ports: Ports, parts: Parts) {
 
   /** Returns the function that relays each record of one task, whatever engines they belong to. */
   function relayFor(records: readonly string[]): (record: string) => Promise<void> {
+    ahead.expect([WEBHOOKS]);
     const relays = notifiers.map(({ prefix, notifier }) => ({
       prefix,
       load: lazily(() => notifier.relayFor(records.filter((record) => record.startsWith(prefix)))),

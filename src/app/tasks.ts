@@ -1,4 +1,3 @@
-import type { DeliveryHealth } from './delivery-health';
 import * as z from 'zod/mini';
 import { parseRoutingEvent, refsOf } from '../assignments/jira/event';
 import { routingTask } from '../assignments/task-schema';
@@ -14,6 +13,7 @@ import type { Bridge } from '../slack/bridge';
 import { slackTask } from '../slack/requests/tasks';
 import type { KnownSubjectEvent } from '../subjects/core/model';
 import { parseSubjectEvent, subjectTask } from '../subjects/product-event';
+import type { DeliveryHealth } from './delivery-health';
 import type { DigestSender } from './digest';
 import type { Engine } from './engine';
 import type { Notifications } from './notifications';
@@ -36,6 +36,7 @@ const commandTask = z.discriminatedUnion('type', [
   z.object({ type: z.literal('relinked'), relinked: accounts }),
   z.object({ type: z.literal('slack'), slack: slackTask }),
   z.object({ type: z.literal('personal-data'), version: z.number() }),
+  z.object({ type: z.literal('webhooks'), ids: z.optional(z.array(z.string())) }),
   z.object({ type: z.literal('retention'), from: z.number() }),
 ]);
 
@@ -68,7 +69,7 @@ export function createTasks({
   bridge,
   digests,
   personalData,
-deliveryHealth,
+  deliveryHealth,
 }: {
   ports: Ports;
   engine: Engine;
@@ -78,10 +79,11 @@ deliveryHealth,
   bridge: Pick<Bridge, 'runTask'>;
   digests: () => Promise<DigestSender>;
   personalData: PersonalData;
-deliveryHealth: DeliveryHealth;
+  deliveryHealth: DeliveryHealth;
 }) {
   const { clock, store, queue, log } = ports;
   const { definitions, upkeep, changes } = engine;
+  const webhooks = onDemand(async () => (await import('../webhooks/sender')).createSender(ports, engine.access));
   const retention = onDemand(async () => (await import('./retention')).openRetention(ports, engine));
 
   /** Most changes concern neither engine. One read tells, because Jira can send thousands a minute. */
@@ -143,6 +145,8 @@ deliveryHealth: DeliveryHealth;
         return bridge.runTask(task.slack);
       case 'personal-data':
         return personalData.runStep(task.version);
+      case 'webhooks':
+        return webhooks.run(task.ids);
       case 'retention':
         return retention.run(task.from);
       case 'review-routing':
@@ -186,11 +190,12 @@ deliveryHealth: DeliveryHealth;
       await (await routing()).upkeep.hourly();
       await (await notifications()).summaries.queueDue();
     },
-alertAdmins: deliveryHealth.alert,
-updateFigures: deliveryHealth.update,
+    alertAdmins: deliveryHealth.alert,
+    updateFigures: deliveryHealth.update,
     daily: definitions.relist,
     checkRouting: async () => (await routing()).upkeep.daily(),
     deleteOldNotifications: () => retention.run(0),
+    eraseWebhookSecrets: async () => (await import('../webhooks/secrets')).eraseAllSecrets(ports),
     reportPersonalData: personalData.daily,
   };
 }

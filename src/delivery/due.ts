@@ -6,6 +6,9 @@ import type { Planned } from './core/model';
 /** As many rows as one invocation brings up to date with one read. The queue takes only so many tasks a minute. */
 export const PER_TASK = 10;
 
+/** When the events of webhooks are due: after every date, so that a long backlog is in no other row's way. */
+export const IN_OUTBOX: Instant = 7e15;
+
 /** A task of the delivery queue: rows of one record, by key if they exist. */
 export type DeliveryTask = {
   readonly record: string;

@@ -4,14 +4,18 @@ import { pagesOf } from '../ledger/pages';
 import type { EntityQuery, EntityWrite, Store } from '../ports';
 import { type PersonId, toAccountId, toPersonId, toSlackTeamId, toSlackUserId } from '../shared/brand';
 import { readOrThrow } from '../shared/parse';
+import { SUBJECT_KINDS } from '../subjects/core/model';
 import { NEVER } from '../time/instant';
 import { ROUTES } from './core/mechanism';
-import { DOINGS, KINDS, type Notification, type Planned, type Status } from './core/model';
+import { DOINGS, isInOutbox, KINDS, type Notification, type Planned, type Status } from './core/model';
 import { dueOf } from './core/progress';
+import { IN_OUTBOX } from './due';
 import type { Group } from './engine';
 
 const OPEN = 'open';
 const DONE = 'done';
+/** A webhook has two lists in the index of inboxes, so that new events never wait behind those that keep failing. */
+export const OUTBOXES = { fresh: 'unsent', tried: 'retried' } as const;
 /** Each list of what waits for a person counts this many requests. */
 const MOST_ASKED = 1_000;
 /** The stored name of a request. The keys of rows, and so the buttons of old messages, are derived from it. */
@@ -74,6 +78,14 @@ const data = z.object({
   asking: z.optional(z.number()),
   replaced: z.optional(z.object({ ts: z.string(), by: z.string() })),
   audience: z.optional(z.object({ members: accounts, others: accounts })),
+  webhook: z.optional(
+    z.object({
+      name: z.string(),
+      type: z.string(),
+      subject: z.object({ kind: z.enum(SUBJECT_KINDS), id: z.string(), container: z.string() }),
+      data: z.record(z.string(), z.unknown()),
+    }),
+  ),
   shown: z.number(),
   wanted: z.number(),
   digest: z.optional(z.string()),
@@ -205,13 +217,18 @@ function toWrite(notification: Notification): EntityWrite {
       version,
       createdAt,
       status: rest.progress.status,
-      recipient: rest.recipient ?? 'nobody',
-      inbox: rest.asks ? OPEN : DONE,
+      recipient: (rest.kind === 'webhook' ? rest.topic : rest.recipient) ?? 'nobody',
+      inbox: listOf(notification),
       step: `${record}#${rest.step}`,
-      dueAt: dueOf(notification) ?? NEVER,
+      dueAt: isInOutbox(notification) ? IN_OUTBOX : (dueOf(notification) ?? NEVER),
       data: { v: 1, ...rest, kind: toStoredKind(rest.kind), approvalId: record, astray: misdelivered },
     },
   };
+}
+
+function listOf(each: Notification): string {
+  if (isInOutbox(each)) return each.attempts === 0 ? OUTBOXES.fresh : OUTBOXES.tried;
+  return each.asks ? OPEN : DONE;
 }
 
 function parseRow(key: string, value: unknown): Notification {

@@ -11,8 +11,8 @@ export const runRelay = (event: AsyncEvent) => consume(event, (app) => app.tasks
 export const runDelivery = (event: AsyncEvent) => consume(event, (app) => app.tasks.runDelivery(event.body));
 
 export async function runHourly() {
-const { tasks } = openInvocation().app;
-await inParallel(3, [tasks.hourly, tasks.alertAdmins, tasks.updateFigures], (work) => work());
+  const { tasks } = openInvocation().app;
+  await inParallel(3, [tasks.hourly, tasks.alertAdmins, tasks.updateFigures], (work) => work());
   return { statusCode: 204 };
 }
 
@@ -34,7 +34,9 @@ export async function runDaily() {
 
 export async function preUninstall(): Promise<void> {
   const { app } = openInvocation();
-  await (await app.slackAdmin()).uninstall();
+  await inParallel(2, [async () => (await app.slackAdmin()).uninstall(), app.tasks.eraseWebhookSecrets], (work) =>
+    work(),
+  );
 }
 
 const consume = (event: AsyncEvent, work: (app: App) => Promise<void>) =>

@@ -15,7 +15,7 @@ export type NotificationView = {
   /** What it is, if it is not about an approval. */
   label?: string;
   topic?: string;
-  surface: 'slack-message' | 'slack-channel' | 'email' | 'comment' | 'property' | 'change';
+  surface: 'slack-message' | 'slack-channel' | 'email' | 'comment' | 'property' | 'change' | 'webhook';
   status: NotificationStatus;
   /** Why it was not delivered as usual, in words. */
   reason?: string;
@@ -23,6 +23,8 @@ export type NotificationView = {
   /** Missing for channel messages and for changes to the subject. */
   recipient?: string;
   channel?: string;
+  /** The name of the webhook that it goes to. */
+  webhook?: string;
   /** The key of the work item, or the title of the page if the approval still exists. */
   subject: string;
   /** Missing if the approval no longer exists. */

@@ -24,8 +24,9 @@ export function toNotificationView(row: Notification, words: Words, about: Notif
     key: row.key,
     createdAt: row.createdAt,
     kind: row.kind,
-    label,
+    label: row.webhook?.type ?? label,
     topic,
+    webhook: row.webhook?.name,
     surface: surfaceOf(row),
     status: statusOf(row),
     reason: about.reason === undefined ? reasonOf(row, words) : words.reason(about.reason),
@@ -54,6 +55,8 @@ function surfaceOf(row: Notification): NotificationView['surface'] {
       return 'property';
     case 'effect':
       return 'change';
+    case 'webhook':
+      return 'webhook';
   }
 }
 

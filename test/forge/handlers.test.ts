@@ -142,7 +142,7 @@ it('waits for the store once in a sweep that finds nothing', async () => {
   await idle.drain();
 
   const usage = sum(idle.invocations().slice(before));
-  expect(usage).toMatchObject({ invocations: 1, reads: 8, writes: 0, pushes: 0, points: 0 });
+  expect(usage).toMatchObject({ invocations: 1, reads: 9, writes: 0, pushes: 0, points: 0 });
   expect(rounds).toBe(1);
 });
 

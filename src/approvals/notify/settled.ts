@@ -34,6 +34,7 @@ export function settledReason(approval: Approval, planned: Planned): string | un
     case 'outcome-comment':
     case 'state-property':
     case 'effect':
+    case 'webhook':
       return undefined;
   }
 }

@@ -1,5 +1,5 @@
-import { causedBy } from '../../delivery/core/trace';
 import type { Planned } from '../../delivery/core/model';
+import { causedBy } from '../../delivery/core/trace';
 import type { Notifier, Snapshot, Tell } from '../../delivery/engine';
 import { writeProperty } from '../../delivery/surfaces';
 import { type AuditEntry, createAudit, toEntry } from '../../ledger/audit';
@@ -10,6 +10,7 @@ import type { Ports } from '../../ports';
 import { describeError, UnreadableError } from '../../shared/errors';
 import { lazilyFor } from '../../shared/lazily';
 import type { Subjects } from '../../subjects/subjects';
+import type { Publish } from '../../webhooks/publish';
 import type { AssignmentEvent } from '../assignment-schema';
 import type { Pools } from '../definition/pools';
 import { assignmentCodec, type StoredAssignment } from '../store';
@@ -18,10 +19,12 @@ import { type Deps as ForbiddenDeps, forbiddenNotices } from './forbidden';
 import { type Events, plan } from './plan';
 import { changesProperty } from './property';
 import { createSnapshots } from './snapshot';
+import { assignmentPublication } from './webhook-events';
 
 type Deps = ForbiddenDeps & {
   log: Ports['log'];
   tell: Tell;
+  publish: Publish;
   directory: Pick<Directory, 'find'>;
   subjects: Pick<Subjects, 'putProperty'>;
   pools: Pick<Pools, 'load'>;
@@ -58,8 +61,9 @@ export function createAssignmentNotifier(deps: Deps): Notifier {
     const batch = [...values.values()].flatMap(readable);
     const noteBatch = lazilyFor((bundle: string) => bundles.membersChanged(bundle, batch));
 
-    async function handOn(stored: StoredAssignment, events: Events): Promise<void> {
+    async function handOn(stored: StoredAssignment, events: readonly Owed<AssignmentEvent>[]): Promise<void> {
       await notify(stored, events);
+      await deps.publish(assignmentPublication(stored, events));
       for (const bundle of stored.state.asks.flatMap((ask) => ask.bundle ?? [])) {
         await (batch.includes(stored) ? noteBatch(bundle) : bundles.membersChanged(bundle, [stored]));
       }

@@ -1,6 +1,7 @@
 import type { Claim } from '../../ledger/claim';
 import type { AccountId, Instant, PersonId, SlackTeamId, SlackUserId } from '../../shared/brand';
 import type { Route } from './mechanism';
+import type { Subject } from '../../subjects/core/model';
 
 /** What a row is for. */
 export const KINDS = [
@@ -16,6 +17,8 @@ export const KINDS = [
   'state-property',
   'outcome-comment',
   'effect',
+  /** One event for one webhook, whose id is the topic. `webhooks/` sends it. */
+  'webhook',
 ] as const;
 export type Kind = (typeof KINDS)[number];
 
@@ -131,6 +134,13 @@ export type Notification = Planned & {
   readonly asking?: number;
   /** Set once a reminder has taken over from the message at `ts`. `by` is the link to it. */
   readonly replaced?: { readonly ts: string; readonly by: string };
+  /** Only for a webhook: its name then, and the event. */
+  readonly webhook?: {
+    readonly name: string;
+    readonly type: string;
+    readonly subject: Pick<Subject, 'kind' | 'id' | 'container'>;
+    readonly data: Readonly<Record<string, unknown>>;
+  };
   /** Only for a request in a channel. */
   readonly audience?: Audience;
   /** The record's sequence that the reader sees, and the newest one that they should see. */
@@ -145,3 +155,6 @@ export type Notification = Planned & {
   readonly unanswered?: true;
   readonly replayed?: { readonly at: Instant; readonly by: string };
 };
+
+export const isInOutbox = ({ kind, progress }: Notification): boolean =>
+  kind === 'webhook' && progress.status === 'pending';

@@ -14,7 +14,7 @@ export type Next =
   | { readonly type: 'busy' }
   | { readonly type: 'act'; readonly doing: Doing };
 
-const FIRST_ROUTE: Record<Notification['kind'], Doing> = {
+const FIRST_ROUTE: Record<Notification['kind'], Doing | undefined> = {
   request: 'post',
   'channel-request': 'post',
   'channel-outcome': 'post',
@@ -23,6 +23,7 @@ const FIRST_ROUTE: Record<Notification['kind'], Doing> = {
   'outcome-comment': 'comment',
   'state-property': 'property',
   effect: 'effect',
+  webhook: undefined,
 };
 
 /** The rows of people without an account have one route: email, or Slack for the copy beside it. */

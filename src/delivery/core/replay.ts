@@ -15,6 +15,8 @@ export function obstacleTo(
 ): Obstacle | undefined {
   const { progress } = row;
   if (progress.status !== 'dead') return 'not-failed';
+  // An event stays true, and its receiver knows a repeat by its id.
+  if (row.kind === 'webhook') return undefined;
   if (row.slack?.posted !== undefined || row.lost !== undefined) return 'arrived';
   if (!REPLAYABLE.includes(row.kind)) return 'not-a-message';
   if (row.unanswered || progress.reason === NOT_SEEN || progress.fallback === NOT_SEEN) return 'may-have-arrived';

@@ -1,3 +1,4 @@
+import { INDEX_LAG_SECONDS } from '../../ledger/alarm';
 import type { Ports } from '../../ports';
 import type { AccountId } from '../../shared/brand';
 import { lazilyFor } from '../../shared/lazily';
@@ -39,9 +40,11 @@ export function createReplay({ clock, queue, log, rows, loadSnapshot }: Deps): R
     const written = await inParallel(AT_ONCE, missed, ({ row }) => rows.replace(replayed(row, by, clock.now())));
     const owed = written.filter((row) => row !== undefined);
     log.info('notifications-replayed', { notifications: owed.map(({ key }) => key) });
+    const messages = owed.filter(({ kind }) => kind !== 'webhook');
+    if (messages.length < owed.length) await queue.push('commands', { type: 'webhooks' }, INDEX_LAG_SECONDS);
     await queue.pushAll(
       'delivery',
-      inTasks(owed).map((task) => ({ task })),
+      inTasks(messages).map((task) => ({ task })),
     );
     return owed.length;
   }

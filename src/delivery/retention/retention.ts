@@ -6,6 +6,7 @@ import { describeError, UnreadableError } from '../../shared/errors';
 import { lazilyFor } from '../../shared/lazily';
 import { readOrThrow } from '../../shared/parse';
 import { NEVER } from '../../time/instant';
+import { isInOutbox } from '../core/model';
 import { dueOf, WHEN_CONNECTED } from '../core/progress';
 import { createNotificationStore } from '../store';
 import { DAY_MS } from './period';
@@ -45,7 +46,7 @@ export function createRetention(
   async function finishedAt(key: string, value: unknown, closedAtOf: ClosedAt): Promise<Instant> {
     try {
       const row = rows.parse(key, value);
-      const isInUse = row.asks || (dueOf(row) ?? NEVER) < WHEN_CONNECTED;
+      const isInUse = row.asks || isInOutbox(row) || (dueOf(row) ?? NEVER) < WHEN_CONNECTED;
       return isInUse ? NEVER : await closedAtOf(row.record);
     } catch (error) {
       if (!(error instanceof UnreadableError)) throw error;

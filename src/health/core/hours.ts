@@ -12,20 +12,26 @@ export type Counted = Pick<Notification, 'kind' | 'createdAt' | 'progress' | 'ca
   readonly sent?: { readonly at: Instant };
 };
 
-const ON_SUBJECT: readonly Notification['kind'][] = ['state-property', 'outcome-comment', 'effect'];
+const NOT_MESSAGES: readonly Notification['kind'][] = ['state-property', 'outcome-comment', 'effect', 'webhook'];
 
 export const hourOf = (at: Instant): Instant => at - (at % HOUR_MS);
 const sum = <T>(all: readonly T[], of: (each: T) => number): number => all.reduce((total, each) => total + of(each), 0);
 
 /** Only hours with messages. */
 export function toHours(rows: readonly Counted[]): readonly Hour[] {
-  const messages = rows.filter(({ kind }) => !ON_SUBJECT.includes(kind));
+  const messages = rows.filter(({ kind }) => !NOT_MESSAGES.includes(kind));
   const starts = new Set(messages.map(({ createdAt }) => hourOf(createdAt)));
-  return [...starts].map((at) => toHour(at, messages.filter(({ createdAt }) => hourOf(createdAt) === at)));
+  return [...starts].map((at) =>
+    toHour(
+      at,
+      messages.filter(({ createdAt }) => hourOf(createdAt) === at),
+    ),
+  );
 }
 
 function toHour(at: Instant, rows: readonly Counted[]): Hour {
-  const count = (status: Notification['progress']['status']): number => rows.filter(({ progress }) => progress.status === status).length;
+  const count = (status: Notification['progress']['status']): number =>
+    rows.filter(({ progress }) => progress.status === status).length;
   const latencies: Hour['latencies'] = {};
   for (const { sent, cause, createdAt } of rows) {
     if (sent === undefined) continue;
@@ -62,13 +68,20 @@ function percentileMs(hours: readonly Hour[], share: number): number | undefined
 }
 
 /** The last bar ends with the present hour. */
-export function toPeriod(all: readonly Hour[], now: Instant, { bars, hoursEach }: { bars: number; hoursEach: number }): PeriodView {
+export function toPeriod(
+  all: readonly Hour[],
+  now: Instant,
+  { bars, hoursEach }: { bars: number; hoursEach: number },
+): PeriodView {
   const barMs = hoursEach * HOUR_MS;
   const from = hourOf(now) + HOUR_MS - bars * barMs;
   const hours = all.filter(({ at }) => at >= from);
   const starts = Array.from({ length: bars }, (_, nth) => from + nth * barMs);
   return {
-    bars: starts.map((start) => ({ at: start, ...totalOf(hours.filter(({ at }) => at >= start && at < start + barMs)) })),
+    bars: starts.map((start) => ({
+      at: start,
+      ...totalOf(hours.filter(({ at }) => at >= start && at < start + barMs)),
+    })),
     total: totalOf(hours),
     medianMs: percentileMs(hours, 0.5),
     p90Ms: percentileMs(hours, 0.9),

@@ -9,7 +9,7 @@ export type NotificationFilter = {
   status?: Status;
   from?: number;
   to?: number;
-  type?: 'request' | 'reminder' | 'notice' | 'comment' | 'change';
+  type?: 'request' | 'reminder' | 'notice' | 'comment' | 'change' | 'webhook';
   product?: 'jira' | 'confluence';
   workspace?: string;
   /** Includes the properties that Baton writes for searches. Failed ones are always included. */

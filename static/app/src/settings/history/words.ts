@@ -20,6 +20,7 @@ export const TYPES: Labels<'type'> = {
   notice: 'Notices and outcomes',
   comment: 'Comments',
   change: 'Changes by Baton',
+  webhook: 'Webhook events',
 };
 export const PRODUCTS: Labels<'product'> = { jira: 'Jira', confluence: 'Confluence' };
 export const ORDERS: Labels<'order'> = { newest: 'Newest first', oldest: 'Oldest first' };
@@ -33,6 +34,7 @@ const KINDS: Record<NotificationView['kind'], string> = {
   'outcome-comment': 'Comment with the outcome',
   'state-property': 'State for searches',
   effect: 'Action after the outcome',
+  webhook: 'Event',
 };
 
 const SURFACES: Record<NotificationView['surface'], string> = {
@@ -42,6 +44,7 @@ const SURFACES: Record<NotificationView['surface'], string> = {
   comment: 'Comment',
   property: 'Property',
   change: 'Change',
+  webhook: 'Webhook',
 };
 
 /** Empty if no way was tried. */
@@ -53,8 +56,12 @@ export const subjectOf = ({ subject }: NotificationView): string => subject || '
 export const typeOf = ({ kind, label = KINDS[kind], topic, definitionName }: NotificationView): string =>
   [topic === undefined ? label : `${label}: ${topic}`, definitionName].filter(Boolean).join(' · ');
 
-export function readerOf({ recipient, surface, channel }: NotificationView, nameOf: (id: string) => string): string {
+export function readerOf(
+  { recipient, surface, channel, webhook }: NotificationView,
+  nameOf: (id: string) => string,
+): string {
   if (recipient !== undefined) return nameOf(recipient);
+  if (webhook !== undefined) return webhook;
   if (surface !== 'slack-channel') return 'The work item or page';
   return channel === undefined ? 'No channel' : `#${channel}`;
 }

@@ -1,0 +1,56 @@
+import type { Owed } from '../../ledger/record';
+import { asRecord } from '../../shared/parse';
+import type { EventGroup } from '../../webhooks/contract';
+import type { Publication, PublicEvent } from '../../webhooks/publish';
+import type { AssignmentEvent } from '../assignment-schema';
+import { stateOf, subjectOf } from '../core/assignment';
+import type { StoredAssignment } from '../store';
+
+export const ASSIGNMENT_EVENTS: EventGroup = {
+  name: 'Assignments',
+  events: {
+    'assignment.requested': 'Routing requested',
+    'assignment.resolved': 'Offered, assigned, or waiting',
+    'assignment.accepted': 'Accepted',
+    'assignment.rejected': 'Declined or not accepted',
+    'assignment.withdrawn': 'Offer withdrawn',
+    'assignment.reassigned': 'Reassigned',
+    'assignment.released': 'Released',
+    'assignment.escalated': 'Lead asked',
+    'assignment.overridden': 'Assignee changed in Jira',
+    'assignment.started': 'Work started',
+    'assignment.blocked': 'Work blocked',
+    'assignment.stopped': 'Work stopped',
+    'assignment.closed': 'Work done',
+    'assignment.repaired': 'Repaired by Baton',
+  },
+};
+
+export function assignmentPublication(
+  { id, state }: StoredAssignment,
+  relayed: readonly Owed<AssignmentEvent>[],
+): Publication {
+  const { holder, routing } = state;
+  const common = {
+    state: stateOf(state),
+    assignee: holder?.id,
+    pool: routing && { id: routing.pool, name: routing.poolName },
+  };
+  const events = relayed
+    .filter(({ event }) => event.type in ASSIGNMENT_EVENTS.events)
+    .map((owed) => ({ ...owed, event: { ...common, ...toPublic(owed.event) } }));
+  return { record: id, subject: subjectOf(state), events };
+}
+
+/** Members are named one by one: candidates, written reasons, and absences stay on the site. */
+function toPublic(event: AssignmentEvent): PublicEvent {
+  const { by, from, to, who, cause, because, outcome } = asRecord(event);
+  return {
+    type: event.type,
+    by,
+    from: from ?? who,
+    to,
+    outcome,
+    because: because === 'away' ? 'unavailable' : (because ?? cause),
+  };
+}

@@ -1,0 +1,37 @@
+import type { Answer } from '../shared/answer';
+
+export type WebhookDraft = { id: string; name: string; url: string; events: readonly string[] };
+
+export type WebhookView = WebhookDraft & {
+  isPaused: boolean;
+  /** Events show only what this admin may see. */
+  owner: string;
+  /** Events that have not arrived yet. `isCut` if there are more. */
+  waiting: { count: number; isCut: boolean };
+  sentAt?: number;
+  /** Set if the last attempt failed. */
+  failure?: { since: number; reason: string };
+};
+
+/** The events of one engine: what each type means. */
+export type EventGroup = { name: string; events: Readonly<Record<string, string>> };
+
+export type WebhooksView = { webhooks: readonly WebhookView[]; groups: readonly EventGroup[]; max: number };
+
+type Named = { id: string };
+
+/** The page chooses the id, `hook-` and a UUID, because it also names the permission for the host. */
+export type WebhooksApi = {
+  'webhooks/list': () => Answer<WebhooksView>;
+  /** Refuses what saving would refuse, before Jira asks the admin to allow the host. */
+  'webhooks/check': (input: WebhookDraft) => Answer<null>;
+  /** A secret is returned once. */
+  'webhooks/create': (input: WebhookDraft) => Answer<{ secret: string }>;
+  /** Makes the caller its owner. */
+  'webhooks/update': (input: WebhookDraft) => Answer<null>;
+  'webhooks/pause': (input: Named & { isPaused: boolean }) => Answer<null>;
+  'webhooks/replace-secret': (input: Named) => Answer<{ secret: string }>;
+  /** Refused with the reason if the test event does not arrive. */
+  'webhooks/test': (input: Named) => Answer<null>;
+  'webhooks/delete': (input: Named) => Answer<null>;
+};
