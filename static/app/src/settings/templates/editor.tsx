@@ -7,12 +7,15 @@ import { LeaveDialog } from '../../frame/leave-dialog';
 import { useUnsaved } from '../../frame/navigation';
 import { PageHeading } from '../../frame/page-heading';
 import { usePeople } from '../../people/people';
+import { templatesTexts } from '../../texts/templates';
 import { Answered, Outcome } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
 import { Instant } from '../../ui/time';
 import { Fields } from './fields';
 import { Preview, usePreview } from './preview';
 import styles from './templates.module.css';
+
+const texts = templatesTexts.editor;
 
 type Props = {
   template: TemplateView;
@@ -32,7 +35,7 @@ export function Editor({ template, subject, setSubject, close }: Props): ReactEl
   const { text, revision } = draft ?? { text: custom, revision: template.revision };
   const [isLeaving, setLeaving] = useState(false);
   const save = useChange('templates/save', {
-    done: 'Template saved',
+    done: texts.saved,
     updates: 'templates/list',
     outdates: ['templates/history'],
   });
@@ -54,30 +57,30 @@ export function Editor({ template, subject, setSubject, close }: Props): ReactEl
   return (
     <>
       <button ref={takeFocus} type="button" className="link" onClick={() => (isUnsaved ? setLeaving(true) : close())}>
-        All templates
+        {texts.back}
       </button>
       <PageHeading title={name}>
         <span className="subtle" role="status">
-          {isUnsaved ? 'Not saved yet' : ''}
+          {isUnsaved ? texts.unsaved : ''}
         </span>
         <Button appearance="subtle" isDisabled={isSame(text, standard)} onClick={() => edit(standard)}>
-          Reset to default
+          {texts.reset}
         </Button>
         <Button appearance="primary" isLoading={save.isPending} onClick={() => send(revision)}>
-          Save
+          {texts.save}
         </Button>
       </PageHeading>
-      <Outcome change={save} what="Couldn’t save the template" inputs={['label', 'body', 'email']} />
+      <Outcome change={save} what={texts.notSaved} inputs={['label', 'body', 'email']} />
       {refusal?.field === 'revision' ? (
         <div className="actions">
-          <Button onClick={() => send()}>Replace their text with mine</Button>
+          <Button onClick={() => send()}>{texts.overwrite}</Button>
         </div>
       ) : null}
       <div className={styles.editor}>
         <div>
           <Fields template={template} text={text} faults={refusal?.faults ?? preview.faults} onChange={edit} />
           {template.revision === 0 ? null : (
-            <Fold title="History" note="Who changed this template" isLazy>
+            <Fold title={texts.history} note={texts.historyNote} isLazy>
               <History id={id} restore={(earlier) => edit(earlier ?? standard)} />
             </Fold>
           )}
@@ -93,7 +96,7 @@ function History({ id, restore }: { id: string; restore: (text: CustomText | und
   const history = useAnswer('templates/history', { id });
   const { nameOf } = usePeople(history.data?.ok ? history.data.value.map(({ by }) => by) : []);
   return (
-    <Answered query={history} what="the history">
+    <Answered query={history} what={texts.whatHistory}>
       {(revisions) => (
         <ol className={styles.history}>
           {revisions.map(({ revision, at, by, text }, index) => (
@@ -103,16 +106,16 @@ function History({ id, restore }: { id: string; restore: (text: CustomText | und
                   {nameOf(by)}, <Instant at={at} />
                 </span>
                 {index === 0 ? (
-                  <span className="subtle">In use</span>
+                  <span className="subtle">{texts.inUse}</span>
                 ) : (
                   <Button spacing="compact" onClick={() => restore(text)}>
-                    Use this text
+                    {texts.restore}
                   </Button>
                 )}
               </div>
               <blockquote>
                 {text === undefined
-                  ? 'Default'
+                  ? texts.standard
                   : [text.label, text.body, text.email?.label, text.email?.body].filter(Boolean).join('\n')}
               </blockquote>
             </li>

@@ -2,17 +2,14 @@ import { Checkbox } from '@atlaskit/checkbox';
 import { type ComponentProps, type ReactElement, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import type { CustomText, Fault, TemplateView } from '../../../../../src/app/contract';
+import { templatesTexts } from '../../texts/templates';
 import { TextAreaField } from '../../ui/text-area-field';
 import { TextField } from '../../ui/text-field';
 import styles from './templates.module.css';
 
-const LABELS = {
-  label: 'Title',
-  body: 'Message',
-  'email.label': 'Email subject',
-  'email.body': 'Email message',
-} as const;
-type Path = keyof typeof LABELS;
+const texts = templatesTexts.fields;
+
+type Path = keyof typeof texts.labels;
 
 type Props = {
   template: TemplateView;
@@ -40,8 +37,8 @@ export function Fields({ template, text, faults, onChange }: Props): ReactElemen
     const problem = faults.find(({ field }) => field === path)?.problem;
     return {
       id: inputId(path),
-      label: LABELS[path],
-      error: problem && `The ${LABELS[path].toLowerCase()} ${problem}.`,
+      label: texts.labels[path],
+      error: problem && texts.fault(texts.labels[path], problem),
       onChange: (value) => onChange(withValue(text, path, value)),
       onFocus() {
         focused.current = path;
@@ -70,15 +67,10 @@ export function Fields({ template, text, faults, onChange }: Props): ReactElemen
   return (
     <>
       {template.hasLabel ? <TextField {...propsOf('label')} value={text.label} /> : null}
-      <TextAreaField
-        {...propsOf('body')}
-        hint="You can use *bold*, _italic_, `code` and <https://example.com|links>."
-        minimumRows={4}
-        value={text.body}
-      />
+      <TextAreaField {...propsOf('body')} hint={texts.markup} minimumRows={4} value={text.body} />
       {template.only === undefined ? (
         <div className="field">
-          <Checkbox label="Use a different text in email" isChecked={email !== undefined} onChange={toggleEmail} />
+          <Checkbox label={texts.ownEmail} isChecked={email !== undefined} onChange={toggleEmail} />
         </div>
       ) : null}
       {email && (
@@ -99,16 +91,16 @@ type VariablesProps = Pick<TemplateView, 'variables'> & {
 function Variables({ variables, insert }: VariablesProps): ReactElement {
   const example = variables.find(({ name }) => name === 'due')?.name ?? variables[0]?.name;
   return (
-    <section className={styles.variables} aria-label="Variables">
-      <h2>Variables</h2>
-      <p className="subtle">{`Select one to insert it. Text between {{#${example}}} and {{/${example}}} appears only if the variable has a value; with {{^${example}}}, only if it has none.`}</p>
+    <section className={styles.variables} aria-label={texts.variables}>
+      <h2>{texts.variables}</h2>
+      <p className="subtle">{texts.howTo(example)}</p>
       <ul>
         {variables.map((variable) => (
           <li key={variable.name}>
             <button
               type="button"
               className="link"
-              aria-label={`Insert ${variable.name}`}
+              aria-label={texts.insert(variable.name)}
               onClick={() => insert(variable)}
             >
               <code>{`{{${variable.isFlag ? '#' : ''}${variable.name}}}`}</code>

@@ -1,10 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import { query, useChange, whenAccepted } from '../../api';
-import { count } from '../../ui/duration';
+import { templatesTexts } from '../../texts/templates';
 import { Answered, Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
 import layout from '../../ui/layout.module.css';
+
+const texts = templatesTexts.importing;
 
 type Props = { json: string; cancel: string; close: () => void };
 
@@ -12,27 +14,23 @@ type Props = { json: string; cancel: string; close: () => void };
 export function ImportDialog({ json, cancel, close }: Props): ReactElement {
   const changes = useQuery({ ...query('templates/import', { json, isDryRun: true }), gcTime: 0 });
   const save = useChange('templates/import', {
-    done: (names) => `${count(names.length, 'template')} imported`,
+    done: (names) => texts.done(names.length),
     outdates: ['templates/list'],
   });
   return (
     <FormDialog
-      title="Import templates?"
-      confirm="Import templates"
+      title={texts.title}
+      confirm={texts.confirm}
       cancel={cancel}
       isReady={changes.data?.ok === true && changes.data.value.length > 0}
       isSending={save.isPending}
       send={() => save.mutate({ json }, whenAccepted(close))}
       close={close}
     >
-      <Answered query={changes} what="the file’s templates">
+      <Answered query={changes} what={texts.what}>
         {(names) => (
           <>
-            <p>
-              {names.length === 0
-                ? 'The file has no templates that differ from yours.'
-                : 'The file replaces these templates for the whole site:'}
-            </p>
+            <p>{names.length === 0 ? texts.same : texts.replaces}</p>
             <ul className={layout.bullets}>
               {names.map((name) => (
                 <li key={name}>{name}</li>
@@ -41,7 +39,7 @@ export function ImportDialog({ json, cancel, close }: Props): ReactElement {
           </>
         )}
       </Answered>
-      <Outcome change={save} what="Couldn’t import the templates" />
+      <Outcome change={save} what={texts.failed} />
     </FormDialog>
   );
 }

@@ -11,11 +11,14 @@ import type {
 } from '../../../../../src/app/contract';
 import { query } from '../../api';
 import { numbered } from '../../approval/steps';
+import { templatesTexts } from '../../texts/templates';
 import { Loaded } from '../../ui/feedback';
 import { refusalAt } from '../../ui/refusals';
 import { TextField } from '../../ui/text-field';
 import { parseSubject } from '../definitions/subject';
 import styles from './templates.module.css';
+
+const texts = templatesTexts.preview;
 
 const TYPING_PAUSE_MS = 400;
 
@@ -59,24 +62,24 @@ export function Preview({
   if (result.data?.ok && result.data.value !== lastValid) keep(result.data.value);
   const { messages = [], conditions = [] } = lastValid ?? {};
   return (
-    <section aria-label="Preview">
+    <section aria-label={texts.title}>
       {template.hasSubject ? (
         <TextField
-          label="Preview with a work item or page"
-          placeholder="Key or link"
-          hint="People, times and other details are examples."
+          label={texts.subject}
+          placeholder={texts.placeholder}
+          hint={texts.examples}
           error={refusalAt(result.data, 'subject')}
           value={subject}
           onChange={setSubject}
         />
       ) : null}
-      <Loaded query={result} what="the preview">
+      <Loaded query={result} what={texts.what}>
         {() => messages.map((message) => <Message key={message.surface} message={message} />)}
       </Loaded>
-      {faults.length === 0 ? null : <p className="field subtle">The preview shows your last text without errors.</p>}
+      {faults.length === 0 ? null : <p className="field subtle">{texts.lastValid}</p>}
       {conditions.length === 0 ? null : (
         <fieldset className={styles.conditions}>
-          <legend className="label">Optional parts in the preview</legend>
+          <legend className="label">{texts.optional}</legend>
           {conditions.map(({ name, isOn }) => (
             <Checkbox
               key={name}
@@ -91,8 +94,6 @@ export function Preview({
   );
 }
 
-const TITLES = { slack: 'Slack', email: 'Email', comment: 'Comment' } as const;
-
 function Message({
   message: { surface, headline, body, excerpt, facts, actions },
 }: {
@@ -100,12 +101,12 @@ function Message({
 }): ReactElement {
   const isSlack = surface === 'slack';
   return (
-    <section className={styles.message} aria-label={TITLES[surface]}>
-      <h2>{TITLES[surface]}</h2>
+    <section className={styles.message} aria-label={texts.surfaces[surface]}>
+      <h2>{texts.surfaces[surface]}</h2>
       <div className="card">
         {headline === '' ? null : (
           <p>
-            {isSlack ? null : <span className="secondary">Subject: </span>}
+            {isSlack ? null : <span className="secondary">{texts.emailSubject} </span>}
             <strong>{headline}</strong>
           </p>
         )}

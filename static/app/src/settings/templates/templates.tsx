@@ -1,10 +1,11 @@
 import Button from '@atlaskit/button/new';
 import Lozenge from '@atlaskit/lozenge';
 import { type ChangeEvent, type ReactElement, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import type { TemplateView } from '../../../../../src/app/contract';
 import { useAnswer, useChange, whenAccepted } from '../../api';
 import { PageHeading } from '../../frame/page-heading';
-import { count } from '../../ui/duration';
+import { templatesTexts } from '../../texts/templates';
 import { Answered, Empty, Outcome, Refusal } from '../../ui/feedback';
 import { readFile } from '../../ui/file-text';
 import { Fold } from '../../ui/fold';
@@ -15,23 +16,31 @@ import { Editor } from './editor';
 import { ImportDialog } from './import-dialog';
 import styles from './templates.module.css';
 
+const texts = templatesTexts.list;
+
 export function Templates(): ReactElement {
   const list = useAnswer('templates/list');
   const [openId, open] = useState<string>();
   const [search, setSearch] = useState('');
   const [subject, setSubject] = useState('');
   const template = list.data?.ok ? list.data.value.find(({ id }) => id === openId) : undefined;
+
+  function close(): void {
+    flushSync(() => open(undefined));
+    document.getElementById(`open-${openId}`)?.focus();
+  }
+
   if (template !== undefined) {
-    return <Editor template={template} subject={subject} setSubject={setSubject} close={() => open(undefined)} />;
+    return <Editor template={template} subject={subject} setSubject={setSubject} close={close} />;
   }
   return (
     <>
       <Heading />
-      <p className="secondary">Change what Baton’s messages say. Buttons and small print stay as they are.</p>
+      <p className="secondary">{texts.lead}</p>
       <div className={styles.search}>
-        <TextField label="Search by name, reader or text" isCompact value={search} onChange={setSearch} />
+        <TextField label={texts.search} isCompact value={search} onChange={setSearch} />
       </div>
-      <Answered query={list} what="the templates">
+      <Answered query={list} what={texts.what}>
         {(all) => (
           <Groups templates={all.filter((each) => matches(each, search))} isSearch={search !== ''} open={open} />
         )}
@@ -67,19 +76,19 @@ function Heading(): ReactElement {
 
   return (
     <>
-      <PageHeading title="Templates">
+      <PageHeading title={texts.title}>
         <input ref={picker} hidden type="file" accept=".json,application/json" onChange={read} />
-        <Button onClick={() => picker.current?.click()}>Import…</Button>
+        <Button onClick={() => picker.current?.click()}>{texts.import}</Button>
         <Button isLoading={download.isPending} onClick={() => download.mutate(undefined, whenAccepted(save))}>
-          Export
+          {texts.export}
         </Button>
       </PageHeading>
-      <Outcome change={download} what="Couldn’t export the templates" />
+      <Outcome change={download} what={texts.notExported} />
       {file &&
         (file.json === undefined ? (
-          <Refusal reason="The file is larger than 500 KB." />
+          <Refusal reason={texts.tooLarge} />
         ) : (
-          <ImportDialog json={file.json} cancel="Cancel" close={() => setFile(undefined)} />
+          <ImportDialog json={file.json} cancel={texts.cancel} close={() => setFile(undefined)} />
         ))}
     </>
   );
@@ -88,7 +97,7 @@ function Heading(): ReactElement {
 type ListProps = { templates: readonly TemplateView[]; open: (id: string) => void };
 
 function Groups({ templates, isSearch, open }: ListProps & { isSearch: boolean }): ReactElement {
-  if (templates.length === 0) return <Empty title="No templates found">Try fewer words.</Empty>;
+  if (templates.length === 0) return <Empty title={texts.noneFound}>{texts.tryFewer}</Empty>;
   const isFolded = ({ only, custom }: TemplateView): boolean => only === 'slack' && custom === undefined && !isSearch;
   return (
     <>
@@ -100,7 +109,7 @@ function Groups({ templates, isSearch, open }: ListProps & { isSearch: boolean }
             <h2>{group}</h2>
             <List templates={all.filter((each) => !isFolded(each))} open={open} />
             {folded.length === 0 ? null : (
-              <Fold title="Updates in Slack" note={`${count(folded.length, 'template')} for what a message says later`}>
+              <Fold title={texts.updates} note={texts.updatesNote(folded.length)}>
                 <List templates={folded} open={open} />
               </Fold>
             )}
@@ -114,10 +123,10 @@ function Groups({ templates, isSearch, open }: ListProps & { isSearch: boolean }
 function List({ templates, open }: ListProps): ReactElement {
   const nameOf = ({ id, name, custom }: TemplateView): ReactElement => (
     <span>
-      <button type="button" className="link" onClick={() => open(id)}>
+      <button id={`open-${id}`} type="button" className="link" onClick={() => open(id)}>
         {name}
       </button>{' '}
-      {custom && <Lozenge appearance="inprogress">Changed</Lozenge>}
+      {custom && <Lozenge appearance="inprogress">{texts.changed}</Lozenge>}
     </span>
   );
   return (
@@ -125,9 +134,9 @@ function List({ templates, open }: ListProps): ReactElement {
       rows={templates}
       keyOf={({ id }) => id}
       columns={[
-        { title: 'Message', cell: nameOf },
-        { title: 'Reader', cell: ({ reader }) => reader },
-        { title: 'Title', cell: ({ title }) => title },
+        { title: texts.messageColumn, cell: nameOf },
+        { title: texts.readerColumn, cell: ({ reader }) => reader },
+        { title: texts.titleColumn, cell: ({ title }) => title },
       ]}
     />
   );

@@ -1,0 +1,78 @@
+import { plural } from './plural';
+
+export const templatesTexts = {
+  list: {
+    title: 'Templates',
+    lead: 'Change what Baton’s messages say. Buttons and small print stay as they are.',
+    what: 'the templates',
+    search: 'Search by name, reader or text',
+    import: 'Import…',
+    export: 'Export',
+    cancel: 'Cancel',
+    notExported: 'Couldn’t export the templates',
+    tooLarge: 'The file is larger than 500 KB.',
+    noneFound: 'No templates found',
+    tryFewer: 'Try fewer words.',
+    changed: 'Changed',
+    messageColumn: 'Message',
+    readerColumn: 'Reader',
+    titleColumn: 'Title',
+    updates: 'Updates in Slack',
+    updatesNote: (count: number): string =>
+      plural(count, '# template for what a message says later', '# templates for what a message says later'),
+  },
+
+  editor: {
+    back: 'All templates',
+    reset: 'Reset to default',
+    save: 'Save',
+    saved: 'Template saved',
+    unsaved: 'Not saved yet',
+    notSaved: 'Couldn’t save the template',
+    overwrite: 'Replace their text with mine',
+    history: 'History',
+    historyNote: 'Who changed this template',
+    whatHistory: 'the history',
+    inUse: 'In use',
+    restore: 'Use this text',
+    standard: 'Default',
+  },
+
+  fields: {
+    markup: 'You can use *bold*, _italic_, `code` and <https://example.com|links>.',
+    ownEmail: 'Use a different text in email',
+    variables: 'Variables',
+    labels: {
+      label: 'Title',
+      body: 'Message',
+      'email.label': 'Email subject',
+      'email.body': 'Email message',
+    },
+    fault: (label: string, problem: string): string => `The ${label.toLowerCase()} ${problem}.`,
+    insert: (name: string): string => `Insert ${name}`,
+    howTo: (example = ''): string =>
+      `Select one to insert it. Text between {{#${example}}} and {{/${example}}} appears only if the variable has a value; with {{^${example}}}, only if it has none.`,
+  },
+
+  preview: {
+    title: 'Preview',
+    what: 'the preview',
+    subject: 'Preview with a work item or page',
+    placeholder: 'Key or link',
+    examples: 'People, times and other details are examples.',
+    lastValid: 'The preview shows your last text without errors.',
+    optional: 'Optional parts in the preview',
+    emailSubject: 'Subject:',
+    surfaces: { slack: 'Slack', email: 'Email', comment: 'Comment' },
+  },
+
+  importing: {
+    title: 'Import templates?',
+    confirm: 'Import templates',
+    what: 'the file’s templates',
+    same: 'The file has no templates that differ from yours.',
+    replaces: 'The file replaces these templates for the whole site:',
+    failed: 'Couldn’t import the templates',
+    done: (count: number): string => plural(count, '# template imported', '# templates imported'),
+  },
+};
