@@ -78,6 +78,7 @@ const jiraCalls = (jira: Jira): CallsOf<Jira> => ({
   findProjects: () => jira.findProjects('a'),
   projectRoles: () => jira.projectRoles('SHOP'),
   fields: () => jira.fields(),
+  fieldsAsApp: () => jira.fieldsAsApp(),
   workItems: () => jira.workItems(['10001'], ['summary']),
   searchWorkItems: () => jira.searchWorkItems({ jql: 'project = SHOP', fields: ['summary'], limit: 1 }),
   isAssignable: () => jira.isAssignable('SHOP', someone),

@@ -38,6 +38,7 @@ import { defaultOf, isUsable } from '../slack/connections/model';
 import { engineOf } from '../slack/engine';
 import type { SlackClient } from '../slack/web-api/client';
 import type { Pacing } from '../slack/web-api/rate-pacing';
+import { readableFields } from '../subjects/field-names';
 import { createPublisher } from '../webhooks/publish';
 import { WEBHOOKS } from '../webhooks/store';
 import type { Engine } from './engine';
@@ -74,6 +75,7 @@ export function createNotifications(given: Ports, parts: Parts) {
   const { approvals, subjects, access, storedOn, upkeep } = engine;
 
   const textsOf = createTexts({
+    loadFieldNames: lazily(() => readableFields(jira, ports.log)),
     directory,
     commentsOf: remarks.commentsIn,
     linkFor: createLinks({ key: linkKey.load, pageUrl: () => ports.webTriggerUrl('external-approval') }),

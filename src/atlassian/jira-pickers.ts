@@ -17,7 +17,14 @@ const MAX_RESULTS = 50;
 
 type Choice = { readonly id: string; readonly name: string };
 
-/** Choices for forms. All calls run as the current person, so Jira only returns what they may see. */
+type Field = Choice & { readonly type: string };
+
+const toFields = (body: unknown): readonly Field[] =>
+  readOrThrow(fields, body, 'jira fields').flatMap(({ id, name, schema }) =>
+    schema === undefined ? [] : [{ id, name, type: schema.type === 'array' ? `${schema.items}[]` : schema.type }],
+  );
+
+/** Choices for forms. They are read as the current person, so Jira only returns what they may see. */
 export function jiraPickers(calls: Calls) {
   return {
     async findGroups(text: string): Promise<readonly Choice[]> {
@@ -43,11 +50,8 @@ export function jiraPickers(calls: Calls) {
     },
 
     /** Array types are written as their item type with brackets, such as `user[]`. */
-    async fields(): Promise<readonly (Choice & { readonly type: string })[]> {
-      const body = await calls.asUser(getJira(['field']));
-      return readOrThrow(fields, body, 'jira fields').flatMap(({ id, name, schema }) =>
-        schema === undefined ? [] : [{ id, name, type: schema.type === 'array' ? `${schema.items}[]` : schema.type }],
-      );
-    },
+    fields: async (): Promise<readonly Field[]> => toFields(await calls.asUser(getJira(['field']))),
+
+    fieldsAsApp: async (): Promise<readonly Field[]> => toFields(await calls.asApp(getJira(['field']))),
   };
 }

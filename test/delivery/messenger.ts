@@ -163,6 +163,7 @@ export const inDelivery = ({ approval, sequence }: Snapshot) => toSnapshot(appro
 /** With the real texts of an approval without comments. */
 export const snapshotWithTexts = (approval: Approval) => toSnapshot(approval, 2, textsOf(approval, 2));
 const textsOf = createTexts({
+  loadFieldNames: async () => ({}),
   directory: { find: async () => new Map() },
   commentsOf: async () => new Map(),
   linkFor: async ({ row }, recipient) => ({ url: `https://hook.example/page?t=${row.key}-${recipient}`, until: START }),

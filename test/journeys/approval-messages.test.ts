@@ -74,6 +74,21 @@ describe('a reminder', () => {
   });
 });
 
+it('quotes the fields that the definition names, except people', async () => {
+  const story = await openStory();
+  const fields = { customfield_10103: 1200, customfield_10100: { accountId: PEOPLE.cleo.accountId } };
+  await story.editItem('SHOP-1', PEOPLE.ada.accountId, fields);
+  await story.define('Budget', [step(['ben', 'dev'])], {
+    terms: { changes: { parts: ['summary', ...Object.keys(fields)] } },
+  });
+  await story.start('Budget');
+
+  for (const text of [wordsOf(story.message('ben')), story.mailsTo('dev')[0]?.text]) {
+    expect(text).toContain('Amount: 1200');
+    expect(text).not.toMatch(/Approver:|Summary:/);
+  }
+});
+
 it('tells a requester who is also an approver nothing about their own actions', async () => {
   const story = await asking(['ada', 'ben']);
 

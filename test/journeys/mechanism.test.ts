@@ -51,6 +51,7 @@ describe.each([
   it.each([SHOP_1, RETURN_POLICY])('asks about a $kind and tells the outcome, each once', async (place) => {
     const story = await siteWith(usual);
     await story.start('Sign-off', { place });
+    await story.settle(1);
     expect(await historyOf(story, 'ben')).toEqual(rows);
     expect(await story.inbox('ben')).toHaveLength(1);
 

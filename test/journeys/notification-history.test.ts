@@ -3,7 +3,7 @@ import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
 import { defaultWorld } from '../../sandbox/world/world';
 import type { NotificationDetail, NotificationFilter, NotificationPage } from '../../src/app/contract';
 import { whileRefused } from '../support/failed-messages';
-import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_2, type Story, step, TEAM } from '../support/story';
+import { accepted, openStory, PEOPLE, RELEASES, RETURN_POLICY, SHOP_2, type Story, step, TEAM } from '../support/story';
 import { openWorkStory } from '../support/work-story';
 
 const { ada, ben, cleo, dev } = PEOPLE;
@@ -125,6 +125,23 @@ describe('what was sent', () => {
     expect(text.map((part) => (typeof part === 'string' ? part : 'Ada Brook')).join('')).toBe(
       `${mail?.subject}\n\n${mail?.text}`.trim(),
     );
+  });
+
+  it('keeps the site’s words of that time, and names people only by account on every surface', async () => {
+    const story = await openStory();
+    const delivery = { mode: 'both', workspace: TEAM, channel: { id: RELEASES, name: 'releases' } };
+    await story.define('Sign-off', [step(['ben', 'cleo', 'dev'])], { terms: { delivery } });
+    await story.admin('mechanism/save', { usual: 'both', allowed: [] });
+    const id = 'approval.request';
+    accepted(await story.admin('templates/save', { id, text: { label: 'Von {{requester}}', body: '*Bitte* lesen' } }));
+    await story.start('Sign-off');
+    accepted(await story.admin('templates/save', { id }));
+    for (const who of ['ben', 'cleo', 'dev'] as const) await story.decide(who, 'approve', 'Looks fine');
+    await story.settle();
+
+    expect(textOf(await newestTo(story, ben.accountId))).toMatch(/Von .*Bitte lesen/);
+    expect(textOf(await newestTo(story, ada.accountId))).toMatch(new RegExp(`${dev.accountId}.*Looks fine`));
+    expect(JSON.stringify(story.stored('notification'))).not.toMatch(/Castle|Brook|Dale|Ellis|@someone/);
   });
 
   it('stores no name of a person whom only the text mentions', async () => {

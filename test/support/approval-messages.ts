@@ -92,6 +92,7 @@ export function inComment(approval: Approval, people: People = EVERYONE): AdfDoc
 
 const textsOf = (approval: Approval, shown: Shown): Texts =>
   createTexts({
+    loadFieldNames: async () => ({}),
     directory: { find: async () => new Map() },
     commentsOf: async () => commentsOf(approval, shown),
     linkFor: async () => ({ url: DECISION_PAGE, until: START }),

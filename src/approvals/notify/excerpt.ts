@@ -1,16 +1,34 @@
 import type { Instant } from '../../shared/brand';
 import { EXCERPT_CHARS } from '../../subjects/core/model';
+import type { FieldNames } from '../../subjects/field-names';
 import type { Approval } from '../core/model';
 
 const TEXTS = ['description', 'body'];
-/** Other fields are stored by ID, which tells a reader nothing. */
-const FIELD_NAMES = { priority: 'Priority', duedate: 'Due date', labels: 'Labels', environment: 'Environment' };
+const TITLES = ['summary', 'title'];
+/** Jira is asked only for the names of other fields. */
+const FIELD_NAMES: FieldNames = {
+  priority: 'Priority',
+  duedate: 'Due date',
+  labels: 'Labels',
+  environment: 'Environment',
+};
 const MAX_LINES = 3;
+const MAX_FIELDS = 6;
 /** Where changes are ignored, the stored text can be trusted only at the start. */
 const FRESH_MS = 60_000;
 
+const fieldsIn = ({ parts }: Approval['basis']): readonly string[] =>
+  Object.keys(parts).filter((part) => !TEXTS.includes(part) && !TITLES.includes(part));
+
+export const needsFieldNames = ({ status, basis }: Approval): boolean =>
+  status === 'pending' && fieldsIn(basis).some((part) => !Object.hasOwn(FIELD_NAMES, part));
+
 /** The first lines of what is to be approved, without parts that may have changed since Baton read them. */
-export function excerptOf({ basis, changed, terms, startedAt }: Approval, askedAt: Instant = startedAt): string {
+export function excerptOf(
+  { basis, changed, terms, startedAt }: Approval,
+  askedAt: Instant = startedAt,
+  names: FieldNames = {},
+): string {
   if (terms.changes.onChange === 'ignore' && askedAt - startedAt > FRESH_MS) return '';
   const linesOf = (part: string): readonly string[] => {
     const text = changed?.changes.some((each) => each.part === part) ? '' : (basis.parts[part]?.excerpt ?? '');
@@ -18,9 +36,10 @@ export function excerptOf({ basis, changed, terms, startedAt }: Approval, askedA
     const lines = whole.split('\n').filter((line) => line.trim() !== '');
     return lines.length > MAX_LINES ? [...lines.slice(0, MAX_LINES - 1), `${lines[MAX_LINES - 1]} …`] : lines;
   };
-  const fields = Object.entries(FIELD_NAMES).flatMap(([part, name]) => {
+  const named = Object.entries({ ...names, ...FIELD_NAMES }).filter(([part]) => fieldsIn(basis).includes(part));
+  const fields = named.flatMap(([part, name]) => {
     const value = linesOf(part).join(', ');
     return value === '' ? [] : [`${name}: ${value}`];
   });
-  return [...TEXTS.flatMap(linesOf), ...fields].join('\n');
+  return [...TEXTS.flatMap(linesOf), ...fields.slice(0, MAX_FIELDS)].join('\n');
 }

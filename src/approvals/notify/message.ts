@@ -3,6 +3,7 @@ import type { Content } from '../../delivery/templates/content';
 import { joined, type Phrase, phrase } from '../../delivery/templates/phrase';
 import type { PersonId } from '../../shared/brand';
 import type { Change } from '../../subjects/core/model';
+import type { FieldNames } from '../../subjects/field-names';
 import type { Approval, Step } from '../core/model';
 import { decidedText } from '../core/words';
 import type { Offers } from '../slack/buttons';
@@ -16,6 +17,7 @@ export type Source = {
   readonly row: Planned & Partial<Notification>;
   /** By the sequence of their decisions. */
   readonly comments?: ReadonlyMap<number, string>;
+  readonly fieldNames?: FieldNames;
   /** A mail service recognizes a retry by its text, so an email leaves out what other approvers do meanwhile. */
   readonly isEmail?: boolean;
 };

@@ -82,7 +82,7 @@ function openRequest(source: Source, seat: Seat, reader: PersonId): ApprovalMess
   return {
     ...message,
     notes: [...(isOwnRequest(approval, seat, reader) ? [['This is your own request.']] : []), ...changeNotes(approval)],
-    excerpt: excerptOf(approval, source.row.createdAt),
+    excerpt: excerptOf(approval, source.row.createdAt, source.fieldNames),
     facts: [...stepFacts(source), ...(isRequesterKnown ? [] : [phrase`Requested by ${{ person: requester }}`])],
     details: decisionsSoFar(source, step),
     offers: { decide: step, reassign: approver.id === reader },

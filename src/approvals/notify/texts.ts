@@ -9,10 +9,12 @@ import { type ApprovalId, type ExternalId, type Instant, isExternal } from '../.
 import { lazily } from '../../shared/lazily';
 import { productOf } from '../../slack/ui/elements';
 import type { Subject, SubjectKey } from '../../subjects/core/model';
+import type { FieldNames } from '../../subjects/field-names';
 import { effectsOf } from '../core/approval';
 import type { Approval } from '../core/model';
 import { renderMessage } from '../slack/message';
 import { channelMessage, threadReply } from './channel';
+import { needsFieldNames } from './excerpt';
 import { withoutContent } from './hidden';
 import { type ApprovalMessage, decisionsIn, type Source } from './message';
 import { noticeMessage } from './notice';
@@ -23,6 +25,7 @@ import { PROPERTY, toSubjectProperty } from './state-property';
 type Link = { readonly url: string; readonly until: Instant };
 
 type Deps = {
+  loadFieldNames: () => Promise<FieldNames>;
   directory: Pick<Directory, 'find'>;
   /** By the sequence of their decisions. */
   commentsOf: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
@@ -38,7 +41,7 @@ const DECIDE: Record<Subject['kind'], string> = {
 
 /** Renders all notifications of an approval. */
 export const createTexts =
-  ({ directory, commentsOf, linkFor, approvalsOf }: Deps) =>
+  ({ directory, loadFieldNames, commentsOf, linkFor, approvalsOf }: Deps) =>
   (approval: Approval, sequence: number): Texts => {
     const { subject } = approval;
     const loadComments = lazily(() => commentsOf(approval.id));
@@ -51,7 +54,8 @@ export const createTexts =
       const { row } = told;
       const { recipient } = row;
       const comments = showsComments(approval, row) ? await loadComments() : undefined;
-      const message = messageOf({ approval: shownTo(row), row, comments, isEmail });
+      const fieldNames = recipient !== undefined && needsFieldNames(approval) ? await loadFieldNames() : undefined;
+      const message = messageOf({ approval: shownTo(row), row, comments, fieldNames, isEmail });
       const link =
         recipient !== undefined && isExternal(recipient) ? await linkFor({ approval, row }, recipient) : undefined;
       return { message, link, reading: await withNamedPeople(directory, message, told) };

@@ -1,3 +1,4 @@
+import type { Route } from '../../delivery/core/mechanism';
 import type { Notification, Reason } from '../../delivery/core/model';
 
 const LINK = 'Link this person to their Slack user under People.';
@@ -16,9 +17,15 @@ const ADVICE: Readonly<Record<Reason, string>> = {
   'told-in-channel': 'Select Related messages to see the message in the channel.',
 };
 
+const CHOSEN: Record<Route, string> = {
+  email: 'Email is the site’s default. Change that under Slack and email.',
+  'email-first': 'Email was chosen for this person, by them in My settings or by the site’s default.',
+  both: 'This person gets both Slack and email.',
+};
+
 /** What an admin can do about a notification that didn't arrive as usual. */
-export function adviceOn({ progress }: Notification): string | undefined {
-  if (!('reason' in progress)) return undefined;
+export function adviceOn({ progress, route, isCopy }: Notification): string | undefined {
+  if (!('reason' in progress)) return isCopy ? CHOSEN.both : route && CHOSEN[route];
   return progress.reason.startsWith('excluded-')
     ? 'If the step needs another approver, add one on the work item or page. Exclusions are set under Approvals.'
     : ADVICE[progress.reason];
