@@ -195,6 +195,17 @@ app:
             range: [dueAt]
           - name: by-owed
             range: [owedSince]
+      # The figures of one pool on one day, computed from the audit log.
+      - name: metric
+        attributes:
+          version: { type: integer }
+          list: { type: string }
+          at: { type: float }
+          data: { type: any }
+        indexes:
+          - name: by-list
+            partition: [list]
+            range: [at]
       # A small row for each routed space, and a row for each version of its rules.
       - name: routing-table
         attributes:

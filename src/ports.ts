@@ -32,6 +32,7 @@ export const ENTITIES = [
   'worker',
   'pool',
   'schedule',
+  'metric',
   'routing-table',
   'template',
 ] as const;

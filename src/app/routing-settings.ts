@@ -4,6 +4,7 @@ import { createPoolsApi } from '../assignments/api/pools';
 import { createRights } from '../assignments/api/rights';
 import type { Caller, SettingsParts } from '../assignments/api/settings-parts';
 import { createTablesApi } from '../assignments/api/tables';
+import { createTeamLoadApi } from '../assignments/metrics/calls';
 import type { Jira } from '../atlassian/jira';
 import type { Ports } from '../ports';
 import type { Served } from '../shared/answer';
@@ -40,5 +41,10 @@ export function createRoutingSettings(ports: Ports, given: Parts): Served<Routin
       await delegationsChanged(absence.who);
     },
   };
-  return { ...createPoolsApi(parts), ...createPoolChannels(parts), ...createTablesApi(parts) };
+  return {
+    ...createPoolsApi(parts),
+    ...createPoolChannels(parts),
+    ...createTablesApi(parts),
+    ...createTeamLoadApi({ ...deps, ...parts, jira }),
+  };
 }

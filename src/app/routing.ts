@@ -23,6 +23,9 @@ export function createRouting(ports: Ports, parts: Parts) {
     schedules: onDemand(async () => (await import('../assignments/schedule/schedules')).createSchedules(deps)),
   };
   const teams = onDemand(async () => (await import('../assignments/router/teams')).createTeams({ ...deps, ...setup }));
+  const metrics = onDemand(async () =>
+    (await import('../assignments/metrics/metrics')).createMetrics({ ...ports, ...setup }),
+  );
   const intake = onDemand(async () => (await import('../assignments/jira/intake')).createIntake(deps));
   const router = onDemand(async () => {
     const { createRouter } = await import('../assignments/router/router');
@@ -33,7 +36,7 @@ export function createRouting(ports: Ports, parts: Parts) {
     (await import('../assignments/upkeep')).createUpkeep({ ...deps, ...setup, intake, router }),
   );
 
-  return { assignments: deps.assignments, queries: deps.queries, ...setup, teams, intake, upkeep };
+  return { assignments: deps.assignments, queries: deps.queries, ...setup, teams, metrics, intake, upkeep };
 }
 
 export type Routing = ReturnType<typeof createRouting>;

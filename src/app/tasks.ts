@@ -35,6 +35,7 @@ const commandTask = z.discriminatedUnion('type', [
   /** People whose Slack user may have changed. */
   z.object({ type: z.literal('relinked'), relinked: accounts }),
   z.object({ type: z.literal('slack'), slack: slackTask }),
+  z.object({ type: z.literal('metrics') }),
   z.object({ type: z.literal('personal-data'), version: z.number() }),
   z.object({ type: z.literal('webhooks'), ids: z.optional(z.array(z.string())) }),
   z.object({ type: z.literal('retention'), from: z.number() }),
@@ -143,6 +144,8 @@ export function createTasks({
         return (await notifications()).redirect(task.relinked);
       case 'slack':
         return bridge.runTask(task.slack);
+      case 'metrics':
+        return (await routing()).metrics.update();
       case 'personal-data':
         return personalData.runStep(task.version);
       case 'webhooks':
@@ -189,6 +192,7 @@ export function createTasks({
     async hourly() {
       await (await routing()).upkeep.hourly();
       await (await notifications()).summaries.queueDue();
+      await (await routing()).metrics.update();
     },
     alertAdmins: deliveryHealth.alert,
     updateFigures: deliveryHealth.update,

@@ -98,7 +98,7 @@ export function createAudit({ store }: { store: Store }) {
 
 export type Audit = ReturnType<typeof createAudit>;
 
-function parseEntry(value: unknown): AuditEntry {
+export function parseEntry(value: unknown): AuditEntry {
   const { record, sequence, at, actor, data } = readOrThrow(row, value, 'audit entry');
   return { record, sequence, at, actor, correlation: data.correlation, event: data.event, context: data.context };
 }

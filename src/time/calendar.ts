@@ -13,6 +13,8 @@ export type Calendar = {
 export type WorkingTime = {
   /** Adds minutes of working time; negative minutes go back. */
   after(calendar: Calendar | undefined, from: Instant, minutes: number): Instant;
+  /** Milliseconds of working time; 0 unless `until` is later. */
+  between(calendar: Calendar | undefined, from: Instant, until: Instant): number;
   isTimeZone(name: string): boolean;
 };
 
@@ -24,12 +26,20 @@ const MAX_DAYS = 4_000;
 /** Loaded where a deadline is computed, so that a click is acknowledged without it. */
 export async function loadWorkingTime(): Promise<WorkingTime> {
   const { Temporal } = await import('temporal-polyfill');
+  const startOf = ({ timeZone }: Calendar, from: Instant): Start => ({
+    from,
+    day: Temporal.Instant.fromEpochMilliseconds(from).toZonedDateTimeISO(timeZone).toPlainDate(),
+  });
   return {
     after(calendar, from, minutes) {
       // Without any hours the search would never end.
       if (calendar === undefined || !hasHours(calendar)) return from + minutes * MINUTE_MS;
-      const start = Temporal.Instant.fromEpochMilliseconds(from).toZonedDateTimeISO(calendar.timeZone);
-      return addWorkingMinutes(calendar, { from, day: start.toPlainDate() }, minutes);
+      return addWorkingMinutes(calendar, startOf(calendar, from), minutes);
+    },
+    between(calendar, from, until) {
+      if (until <= from) return 0;
+      if (calendar === undefined || !hasHours(calendar)) return until - from;
+      return workingMsUntil(calendar, startOf(calendar, from), until);
     },
     isTimeZone: (name) => isTimeZone(Temporal, name),
   };
@@ -53,6 +63,14 @@ function addWorkingMinutes(calendar: Calendar, { from, day }: Start, minutes: nu
     }
   }
   return from + direction * MAX_DAYS * 24 * 60 * MINUTE_MS;
+}
+
+function workingMsUntil(calendar: Calendar, { from, day }: Start, until: Instant): number {
+  // A day may have only 23 hours.
+  const length = Math.min(MAX_DAYS, Math.ceil((until - from) / (23 * 60 * MINUTE_MS)) + 1);
+  return Array.from({ length }, (_, days) => spansOf(calendar, day.add({ days })))
+    .flat()
+    .reduce((sum, { start, end }) => sum + Math.max(0, Math.min(end, until) - Math.max(start, from)), 0);
 }
 
 const hasHours = ({ hours }: Calendar) => hours.some(({ from, to }) => from < to);

@@ -12,7 +12,7 @@ import { toPoolSummary, toPoolView } from './pool-view';
 import { type Caller, type SettingsParts, savedFirst } from './settings-parts';
 import { spaceName } from './tables';
 
-const poolId = z.string().check(z.regex(/^[\w-]{1,100}$/, 'must be the ID of a pool'));
+export const poolId = z.string().check(z.regex(/^[\w-]{1,100}$/, 'must be the ID of a pool'));
 const listInput = z._default(z.object({ space: z.optional(spaceName) }), {});
 const poolInput = z.object({ id: poolId, space: z.optional(spaceName) });
 const draftInput = z.object({ id: z.optional(poolId), version: z._default(z.int(), 0), pool: z.unknown() });

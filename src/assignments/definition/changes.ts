@@ -3,7 +3,19 @@ import type { ChangeWords } from '../../settings/history';
 import type { Pool } from './pool-schema';
 
 const text = z.optional(z.string());
-const aspect = z.enum(['name', 'lead', 'groups', 'capacity', 'hours', 'channel', 'skills', 'share', 'joined', 'left']);
+const aspect = z.enum([
+  'name',
+  'lead',
+  'groups',
+  'capacity',
+  'hours',
+  'channel',
+  'summaries',
+  'skills',
+  'share',
+  'joined',
+  'left',
+]);
 const poolChange = z.object({ what: aspect, person: text, before: text, after: text });
 
 const event = z.discriminatedUnion('type', [
@@ -39,12 +51,13 @@ export function changesBetween(before: Pool, after: Pool): { changes: readonly P
 
 const idsOf = ({ members }: Pool): readonly string[] => members.map(({ id }) => id);
 
-const aspectsOf = ({ name, groups, capacity, hours, channel }: Pool): Aspects => ({
+const aspectsOf = ({ name, groups, capacity, hours, channel, summaries = 'daily and weekly' }: Pool): Aspects => ({
   name,
   groups: groups.map((each) => each.name).join(', '),
   capacity: String(capacity),
   hours: hours && hoursText(hours),
   channel: channel && `#${channel.name}`,
+  summaries,
 });
 
 function aspectsOfMember({ people }: Pool, person: string): Aspects {
@@ -81,6 +94,7 @@ const ASPECTS: Record<Aspect, string> = {
   capacity: 'capacity',
   hours: 'working hours',
   channel: 'Slack channel',
+  summaries: 'summaries for the lead',
   skills: 'skills',
   share: 'share of full time',
   joined: 'member added',

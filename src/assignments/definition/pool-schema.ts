@@ -28,6 +28,8 @@ export const poolDraft = z.strictObject({
   capacity: z._default(z.number(), 10),
   /** Without hours, members can be asked at any time. */
   hours: z.optional(calendar),
+  /** Which summaries the lead gets. Without it, the daily and the weekly one. */
+  summaries: z.optional(z.enum(['daily', 'weekly', 'off'])),
   /** Offers go here, with a mention, instead of to each person. */
   channel: z.optional(z.strictObject({ ...named.shape, workspace: z.pipe(z.string(), z.transform(toSlackTeamId)) })),
 });

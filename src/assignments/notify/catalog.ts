@@ -24,6 +24,10 @@ const VARIABLES = {
   since: variable.text('The previous working day', 'Fri, Oct 9'),
   accepted: variable.text('Accepted offers, if there were offers', '42 of 47 offers'),
   load: variable.text('Open work by person, as a sentence', 'Open work: Sam Reyes 6 of 8, Ben Castle 3 of 8.'),
+  toRoute: variable.text('From creation to the first offer or assignee', '9 in 10 within 1 minute'),
+  toAccept: variable.text('From creation to acceptance', 'half within 6 minutes, 9 in 10 within 28 minutes'),
+  toStart: variable.text('From creation to the start of work', 'half within 70 minutes, 9 in 10 within 5 hours'),
+  exceptions: variable.text('Missed offers, overrides, and repairs, if any', '3 missed offers, 1 repair'),
   takenBack: variable.flag('The rule replaced a choice made in Jira'),
   canCheck: variable.flag('The message has the button Check again'),
 };
@@ -31,6 +35,7 @@ const VARIABLES = {
 const OPEN = { buttons: ['Open in Jira'] };
 const HELD = { facts: ['Support', 'Why you: it’s your turn'], buttons: ['Reassign…', 'Open in Jira'] };
 const OFFER = { ...HELD, buttons: ['Accept', ...HELD.buttons], link: 'Accept or reassign in Jira' };
+const SUMMARY = { facts: ['Times are in working hours'], buttons: ['Open Team load'], link: 'Open Team load' };
 const LIST = { about: '12 work items' };
 
 /** The default texts of all messages about assignments. */
@@ -311,7 +316,23 @@ export const workCatalog = defineCatalog('assignment', VARIABLES, {
     variables: ['pool', 'waiting', 'since', 'accepted', 'load'],
     label: 'Team summary',
     body: '{{waiting}}\n{{#accepted}}Since {{since}}, the pool accepted {{accepted}}.{{/accepted}}\n{{load}}',
-    example: { ...OPEN, about: 'Support, Mon, Oct 12' },
+    example: { ...SUMMARY, about: 'Support, Mon, Oct 12' },
+  },
+  'weekly-summary': {
+    name: 'Weekly team summary',
+    reader: 'Lead',
+    variables: ['pool', 'waiting', 'accepted', 'toRoute', 'toAccept', 'toStart', 'exceptions', 'load'],
+    label: 'Team summary',
+    body: [
+      '{{waiting}}',
+      '{{#accepted}}Last week, the pool accepted {{accepted}}.{{/accepted}}',
+      '{{#toRoute}}From creation to finding someone: {{toRoute}}.{{/toRoute}}',
+      '{{#toAccept}}From creation to acceptance: {{toAccept}}.{{/toAccept}}',
+      '{{#toStart}}From creation to the start of work: {{toStart}}.{{/toStart}}',
+      '{{#exceptions}}Worth a look: {{exceptions}}.{{/exceptions}}',
+      '{{load}}',
+    ].join('\n'),
+    example: { ...SUMMARY, about: 'Support, week of Mon, Oct 5' },
   },
   comment: {
     name: 'Comment with the reason',

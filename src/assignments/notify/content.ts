@@ -7,7 +7,7 @@ import { workCatalog } from './catalog';
 export type WorkContent = Content & {
   readonly buttons?: readonly ButtonId[];
   /** Where "Open in Jira" leads. Screen readers hear `name` with each button. */
-  readonly link?: { readonly url: string; readonly name: string };
+  readonly link?: { readonly url: string; readonly name: string; readonly label?: string };
 };
 
 export function about(assignment: Assignment, statement: WorkContent): WorkContent {

@@ -1,22 +1,23 @@
 import type { Notifier, Snapshot, Tell } from '../../delivery/engine';
 import { type Phrase, phrase } from '../../delivery/templates/phrase';
-import { createAudit } from '../../ledger/audit';
 import type { Directory } from '../../people/directory';
-import { createPreferences } from '../../people/preferences';
 import type { Ports } from '../../ports';
 import type { Instant } from '../../shared/brand';
 import { lazilyFor } from '../../shared/lazily';
 import { inChunks, inParallel } from '../../shared/parallel';
 import { type Calendar, loadWorkingTime } from '../../time/calendar';
+import { addDays, datesIn, mondayOf } from '../../time/dates';
 import { loadWallClock } from '../../time/wall-clock';
 import { capacityOf, type Pool } from '../definition/pool-schema';
 import type { Pools } from '../definition/pools';
+import type { Metrics } from '../metrics/metrics';
+import type { Dates } from '../metrics/store';
 import { loadWorkers } from '../router/workers';
 import type { AssignmentQueries } from '../store';
 import { workCatalog } from './catalog';
 import type { WorkContent } from './content';
-import { tallyOffers, tallyText } from './offer-tally';
 import { SUMMARY_PREFIX, summaryId } from './summary-id';
+import { acceptedText, exceptionsText, timingText } from './summary-words';
 import { textsOf } from './texts';
 import { waitingText } from './waiting';
 
@@ -25,6 +26,7 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> & {
   directory: Pick<Directory, 'find'>;
   pools: Pick<Pools, 'all' | 'load'>;
   queries: Pick<AssignmentQueries, 'waitingIn'>;
+  metrics: Pick<Metrics, 'figures' | 'timeZoneOf'>;
   pageUrl: () => Promise<string>;
 };
 
@@ -33,8 +35,8 @@ export type Summaries = Notifier & {
   queueDue(): Promise<void>;
 };
 
-/** From the beginning of a pool's previous working day to that of its latest. */
-type Period = { readonly pool: Pool; readonly from: Instant; readonly until: Instant; readonly timeZone: string };
+/** What a summary covers. `morning` is when the pool's latest working day began. */
+type Period = Dates & { readonly pool: Pool; readonly morning: Instant; readonly isWeek: boolean };
 
 const DAY_MS = 86_400_000;
 /** Two hourly runs, in case one is lost. Both name the same notification. */
@@ -45,43 +47,55 @@ const NAMED = 10;
 /** For a pool without working hours, in its lead's time zone. */
 const EVERY_MORNING = [1, 2, 3, 4, 5, 6, 7].map((day) => ({ day, from: '09:00', to: '17:00' }));
 
-/** A lead's summary of each working day on which work was offered or is waiting. It names no work item. */
+/**
+ * A lead's summary of each working day on which work was offered or is waiting. On the first working day of a week, it
+ * covers the week before instead. It names no work item.
+ */
 export function createSummaries(deps: Deps): Summaries {
-  const { store, clock, queue, tell, directory, pools, queries, pageUrl } = deps;
-  const preferences = createPreferences(deps);
-  const talliesOf = lazilyFor((from: Instant, until: Instant) => tallyOffers(createAudit(deps), from, until));
+  const { store, clock, queue, tell, directory, pools, queries, metrics, pageUrl } = deps;
+  const figuresOf = lazilyFor(async (period: Period) => (await metrics.figures(period.pool, period)).total);
   const mornings = lazilyFor((hours: Calendar) => morningsOf(hours, clock.now()));
 
   async function periodOf(pool: Pool | undefined): Promise<Period | undefined> {
-    if (pool === undefined) return undefined;
-    const hours = pool.hours ?? {
-      timeZone: (await preferences.load(pool.lead))?.timeZone ?? 'UTC',
-      holidays: [],
-      hours: EVERY_MORNING,
-    };
-    const [until, from] = await mornings(hours);
-    return until === undefined
-      ? undefined
-      : { pool, from: from ?? until - LOOK_BACK_MS, until, timeZone: hours.timeZone };
+    if (pool === undefined || pool.summaries === 'off') return undefined;
+    const hours = pool.hours ?? { timeZone: await metrics.timeZoneOf(pool), holidays: [], hours: EVERY_MORNING };
+    const [morning, before] = await mornings(hours);
+    if (morning === undefined) return undefined;
+    const dateOf = datesIn(hours.timeZone);
+    const [first, last] = [dateOf(before ?? morning - LOOK_BACK_MS), dateOf(morning)];
+    const monday = mondayOf(last);
+    if (first < monday && pool.summaries !== 'daily') {
+      return { pool, morning, isWeek: true, first: addDays(monday, -7), last: addDays(monday, -1) };
+    }
+    return pool.summaries === 'weekly' ? undefined : { pool, morning, isWeek: false, first, last };
   }
 
   const load = async (id: string): Promise<Period | undefined> =>
     periodOf(await pools.load(id.slice(SUMMARY_PREFIX.length)));
 
-  async function contentOf({ pool, from, until, timeZone }: Period): Promise<WorkContent> {
-    const tally = (await talliesOf(from, until))?.get(pool.id);
-    const dayOf = new Intl.DateTimeFormat('en-US', { timeZone, weekday: 'short', month: 'short', day: 'numeric' })
-      .format;
+  async function contentOf(period: Period): Promise<WorkContent> {
+    const { pool, first, last, isWeek } = period;
+    const figures = await figuresOf(period);
+    const both = {
+      pool: pool.name,
+      waiting: await waitingText(queries, pool.id),
+      accepted: acceptedText(figures),
+      load: await loadText(store, pool),
+    };
+    const statement = isWeek
+      ? workCatalog.say('weekly-summary', {
+          ...both,
+          toRoute: timingText(figures.toRoute),
+          toAccept: timingText(figures.toAccept),
+          toStart: timingText(figures.toStart),
+          exceptions: exceptionsText(figures),
+        })
+      : workCatalog.say('summary', { ...both, since: dayText(first) });
     return {
-      ...workCatalog.say('summary', {
-        pool: pool.name,
-        waiting: await waitingText(queries, pool.id),
-        since: dayOf(from),
-        accepted: tally && tallyText(tally),
-        load: await loadText(store, pool),
-      }),
-      about: `${pool.name}, ${dayOf(until)}`,
-      link: { url: `${await pageUrl()}/pools`, name: pool.name },
+      ...statement,
+      about: `${pool.name}, ${isWeek ? `week of ${dayText(first)}` : dayText(last)}`,
+      facts: pool.hours && [['Times are in working hours']],
+      link: { url: `${await pageUrl()}/load/${pool.id}`, name: pool.name, label: 'Open Team load' },
     };
   }
 
@@ -91,7 +105,7 @@ export function createSummaries(deps: Deps): Summaries {
     sequence: 1,
     groupOf: () => undefined,
     settledReason: ({ round, recipient }) =>
-      round === period?.until && recipient === period.pool.lead ? undefined : 'outdated-before-sent',
+      round === period?.morning && recipient === period.pool.lead ? undefined : 'outdated-before-sent',
     isAwaited: () => false,
     accountsIn: () => (period === undefined ? [] : [period.pool.lead]),
     texts: textsOf(directory, async () => {
@@ -103,11 +117,12 @@ export function createSummaries(deps: Deps): Summaries {
   async function relay(id: string): Promise<void> {
     const period = await load(id);
     if (period === undefined) return;
-    const { pool, from, until } = period;
-    const hadNoOffers = (await talliesOf(from, until))?.has(pool.id) === false;
-    if (hadNoOffers && (await queries.waitingIn(pool.id, 1)).length === 0) return;
+    const { pool, morning, isWeek } = period;
+    const { offers, toRoute } = await figuresOf(period);
+    const hasNews = offers > 0 || (isWeek && toRoute !== undefined);
+    if (!hasNews && (await queries.waitingIn(pool.id, 1)).length === 0) return;
     await tell(snapshotOf(id, period), {
-      told: [{ kind: 'notice', step: 0, round: until, recipient: pool.lead }],
+      told: [{ kind: 'notice', step: 0, round: morning, recipient: pool.lead }],
       updated: [],
     });
   }
@@ -118,7 +133,7 @@ export function createSummaries(deps: Deps): Summaries {
     async queueDue() {
       const periods = await inParallel(POOLS_PER_TASK, await pools.all(), periodOf);
       const due = periods.flatMap((each) =>
-        each && clock.now() - each.until < DUE_MS ? [summaryId(each.pool.id)] : [],
+        each && clock.now() - each.morning < DUE_MS ? [summaryId(each.pool.id)] : [],
       );
       await queue.pushAll(
         'relay',
@@ -127,6 +142,9 @@ export function createSummaries(deps: Deps): Summaries {
     },
   };
 }
+
+const dayText = (date: string): string =>
+  new Date(date).toLocaleDateString('en-US', { timeZone: 'UTC', weekday: 'short', month: 'short', day: 'numeric' });
 
 /** When the last working days began, the latest first. */
 async function morningsOf(hours: Calendar, now: Instant): Promise<readonly Instant[]> {

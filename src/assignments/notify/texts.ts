@@ -28,7 +28,7 @@ export const textsOf = (
     const { buttons = [], link, list } = content;
     const text = buttons.some((id) => id === 'accept' || id === 'accept-all')
       ? 'Accept or reassign in Jira'
-      : 'Open in Jira';
+      : (link?.label ?? 'Open in Jira');
     const mail = drawMail(content, await withNamedPeople(directory, content, told), link && { text, url: link.url });
     return { ...mail, workItem: list?.[0]?.subject.id };
   },

@@ -32,6 +32,6 @@ export function buttonsOf(
           style: PRIMARY.includes(id) ? 'primary' : undefined,
         }),
       ),
-    ...(link === undefined ? [] : [{ ...button('open', 'Open in Jira'), url: link.url }]),
+    ...(link === undefined ? [] : [{ ...button('open', link.label ?? 'Open in Jira'), url: link.url }]),
   ];
 }

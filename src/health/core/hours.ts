@@ -1,5 +1,6 @@
 import type { Notification } from '../../delivery/core/model';
 import type { Instant } from '../../shared/brand';
+import { merged, percentile } from '../../shared/histogram';
 import type { Counts, PeriodView } from '../contract';
 
 export const HOUR_MS = 3_600_000;
@@ -58,13 +59,8 @@ const totalOf = (hours: readonly Hour[]): Counts => ({
 });
 
 function percentileMs(hours: readonly Hour[], share: number): number | undefined {
-  const buckets = hours.flatMap(({ latencies }) => Object.entries(latencies)).sort(([a], [b]) => Number(a) - Number(b));
-  let left = sum(buckets, ([, count]) => count) * share;
-  for (const [bucket, count] of buckets) {
-    left -= count;
-    if (left <= 0) return Math.round(GROWTH ** Number(bucket));
-  }
-  return undefined;
+  const bucket = percentile(merged(hours.map(({ latencies }) => latencies)), share);
+  return bucket === undefined ? undefined : Math.round(GROWTH ** bucket);
 }
 
 /** The last bar ends with the present hour. */

@@ -1,0 +1,112 @@
+import * as z from 'zod/mini';
+import type { Jira } from '../../atlassian/jira';
+import { type Answer, answered, refused, type Served } from '../../shared/answer';
+import { parseOrThrow } from '../../shared/parse';
+import { addDays, datesIn } from '../../time/dates';
+import { toView } from '../api/panel-view';
+import { toPoolView } from '../api/pool-view';
+import { poolId } from '../api/pools';
+import type { Caller, SettingsParts } from '../api/settings-parts';
+import { assignmentId, progressOf, subjectOf } from '../core/assignment';
+import type { Progress } from '../core/codes';
+import type { Pool } from '../definition/pool-schema';
+import type { StoredPool } from '../definition/pools';
+import { loadWorkers } from '../router/workers';
+import type { AssignmentQueries } from '../store';
+import type { LoadView, TeamLoadApi, WaitingItem } from './contract';
+import type { Metrics } from './metrics';
+
+type Parts = SettingsParts & {
+  jira: Pick<Jira, 'workItemsAsUser'>;
+  queries: Pick<AssignmentQueries, 'byIds' | 'idsIn'>;
+  metrics: Metrics;
+};
+
+const MAX_DAYS = 90;
+/** Of waiting and of offered work each. Every work item costs a REST point. */
+const MOST_LISTED = 25;
+const MOST_OPEN_READ = 500;
+
+const nowInput = z.object({ pool: poolId });
+const figuresInput = z.object({
+  pool: poolId,
+  days: z.int().check(z.refine((days) => days >= 1 && days <= MAX_DAYS, `must be between 1 and ${MAX_DAYS}`)),
+});
+
+/** The page "Team load". */
+export function createTeamLoadApi(parts: Parts): Served<TeamLoadApi, Caller> {
+  const { store, clock, jira, rights, pools, queries, metrics } = parts;
+
+  async function ifVisible<T>(
+    { accountId }: Caller,
+    id: string,
+    view: (stored: StoredPool) => Promise<T>,
+  ): Promise<Answer<T>> {
+    const stored = await pools.find(id);
+    if (stored !== undefined && (await rights.maySeePool(accountId, stored.pool))) return answered(await view(stored));
+    return refused('This pool was archived, or you’re not in it. Its lead or a Jira admin can add you.');
+  }
+
+  async function progressIn({ members }: Pool): Promise<LoadView['progress']> {
+    const workers = await loadWorkers(
+      store,
+      members.map(({ id }) => id),
+    );
+    const ids = new Set([...workers.values()].flatMap(({ open }) => open.map(assignmentId)));
+    if (ids.size > MOST_OPEN_READ) return undefined;
+    const all = (await queries.byIds([...ids])).map(({ state }) => state);
+    return Object.fromEntries(
+      [...workers].map(([id, { open }]) => {
+        const held = all.filter(({ holder, item }) => holder?.id === id && open.includes(item.id));
+        const count = (progress: Progress): number => held.filter(({ item }) => progressOf(item) === progress).length;
+        return [id, { inProgress: count('in-progress'), blocked: count('blocked') }];
+      }),
+    );
+  }
+
+  async function waitingIn(
+    { accountId: by }: Caller,
+    { id: pool }: Pool,
+  ): Promise<Pick<LoadView, 'waiting' | 'isWaitingCut'>> {
+    const lists = await Promise.all(
+      (['waiting', 'offered'] as const).map((list) => queries.idsIn(list, { pool }, MOST_LISTED + 1)),
+    );
+    const found = await queries.byIds([...new Set(lists.flatMap((ids) => ids.slice(0, MOST_LISTED)))]);
+    const visible = await jira.workItemsAsUser(
+      found.map(({ state }) => state.item.id),
+      ['summary'],
+    );
+    const reading = { actor: { by, isAdmin: await rights.isAdmin() }, at: clock.now(), resolved: undefined };
+    const waiting = found.flatMap(({ state }): readonly WaitingItem[] => {
+      const { id, key, title, url } = subjectOf(state);
+      if (state.search === undefined || !visible.some((each) => each.id === id)) return [];
+      return [{ id, key, title, url, since: state.search.since, view: toView(state, reading) }];
+    });
+    return {
+      waiting: waiting.sort((a, b) => a.since - b.since),
+      isWaitingCut: lists.some((ids) => ids.length > MOST_LISTED),
+    };
+  }
+
+  return {
+    'load/now': (caller, payload) =>
+      ifVisible(caller, parseOrThrow(nowInput, payload, 'query').pool, async (stored) => {
+        const [pool, progress, waiting] = await Promise.all([
+          toPoolView(parts, caller, stored),
+          progressIn(stored.pool),
+          waitingIn(caller, stored.pool),
+        ]);
+        return { pool, progress, ...waiting };
+      }),
+
+    'load/figures'(caller, payload) {
+      const { pool: id, days } = parseOrThrow(figuresInput, payload, 'query');
+      return ifVisible(caller, id, async ({ pool }) => {
+        const last = datesIn(await metrics.timeZoneOf(pool))(clock.now());
+        const figures = await metrics.figures(pool, { first: addDays(last, 1 - days), last });
+        if (await rights.mayEditPool(caller.accountId, pool)) return figures;
+        return { ...figures, people: figures.people.filter((each) => each.id === caller.accountId) };
+      });
+    },
+  };
+}

@@ -1,0 +1,84 @@
+import type { AccountId, Instant } from '../../../shared/brand';
+import type { AssignmentEvent } from '../../assignment-schema';
+
+/** What a new work item reaches, each at most once. */
+const MILESTONES = ['routed', 'taken', 'started'] as const;
+type Milestone = (typeof MILESTONES)[number];
+
+export type Measure = Milestone | 'offered' | 'accepted' | 'declined' | 'missed' | 'overridden' | 'repaired';
+
+/** One thing to count. */
+export type Sample = {
+  readonly measure: Measure;
+  readonly pool: string;
+  readonly at: Instant;
+  /** Set for an offer and for what became of it. */
+  readonly offer?: { readonly to: AccountId; readonly at: Instant };
+  /** Set if it took time. */
+  readonly since?: Instant;
+  /** Its time runs through nights and weekends. */
+  readonly isOnCall?: boolean;
+};
+
+export type Entry = { readonly at: Instant; readonly event: AssignmentEvent };
+
+/** What the earlier events of a work item mean for the next one. */
+type Course = Pick<Sample, 'offer' | 'isOnCall'> & { readonly pool?: string; readonly ahead: readonly Milestone[] };
+
+/** Takes the events of one work item in order. Work that no pool was asked for counts nowhere. */
+export function samplesOf(entries: readonly Entry[], createdAt: Instant): readonly Sample[] {
+  let course: Course = { ahead: [] };
+  return entries.flatMap((entry): readonly Sample[] => {
+    const { at, event } = entry;
+    const reached = course.ahead.filter((each) => each === milestoneOf(event));
+    course = advance({ ...course, ahead: course.ahead.filter((each) => !reached.includes(each)) }, entry);
+    const { pool, isOnCall, offer } = course;
+    if (pool === undefined) return [];
+    const found = [...reached.map((measure) => ({ measure, since: createdAt })), ...countsOf(event, offer)];
+    return found.map((each) => ({ ...each, pool, at, isOnCall }));
+  });
+}
+
+function milestoneOf(event: AssignmentEvent): Milestone | undefined {
+  if (event.type === 'assignment.accepted') return 'taken';
+  if (event.type === 'assignment.started') return 'started';
+  const isChoice = event.type === 'assignment.resolved' && ['offered', 'assigned'].includes(event.outcome);
+  return isChoice || event.type === 'assignment.reassigned' ? 'routed' : undefined;
+}
+
+function countsOf(
+  event: AssignmentEvent,
+  offer: Course['offer'],
+): readonly Pick<Sample, 'measure' | 'offer' | 'since'>[] {
+  if (event.type === 'assignment.overridden') return [{ measure: 'overridden' }];
+  if (offer === undefined) return [];
+  if (event.type === 'assignment.resolved') return [{ measure: 'offered', offer }];
+  if (event.type === 'assignment.accepted') return [{ measure: 'accepted', offer, since: offer.at }];
+  if (event.type !== 'assignment.rejected') return [];
+  if (event.because === 'declined') return [{ measure: 'declined', offer }];
+  return event.because === 'timed-out' ? [{ measure: 'missed', offer }] : [];
+}
+
+function advance(course: Course, { at, event }: Entry): Course {
+  if (event.type === 'assignment.resolved') return afterChoice(course, event, at);
+  if (event.type === 'assignment.reassigned' || event.type === 'assignment.overridden') return held(course);
+  if (event.type === 'assignment.closed') return { ...course, ahead: [] };
+  if (event.type === 'assignment.withdrawn' && event.because === 'moved') return { ahead: [] };
+  if (event.type !== 'assignment.requested') return course;
+  if (event.cause === 'created') return { ahead: MILESTONES };
+  // It wasn't routed when it was new, so the time since then says nothing about the pool.
+  return course.pool === undefined ? { ahead: [] } : course;
+}
+
+function afterChoice(
+  { ahead }: Course,
+  { outcome, pool, to, why }: Extract<AssignmentEvent, { type: 'assignment.resolved' }>,
+  at: Instant,
+): Course {
+  if (outcome === 'shadow') return { ahead: [] };
+  const course = { ahead, pool, isOnCall: why === 'on-call' };
+  if (outcome === 'offered') return { ...course, offer: to && { to, at } };
+  return outcome === 'assigned' ? held(course) : course;
+}
+
+const held = (course: Course): Course => ({ ...course, ahead: course.ahead.filter((each) => each === 'started') });

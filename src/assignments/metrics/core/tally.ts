@@ -1,0 +1,42 @@
+import { merged, percentile, sizeOf } from '../../../shared/histogram';
+import type { Figures, Timing } from '../contract';
+import type { Tally } from '../store';
+import type { Measure } from './samples';
+
+/** Seconds, rounded as people read them: whole minutes from one minute on, with two significant digits. */
+export function bucketOf(ms: number): number {
+  const seconds = Math.round(ms / 1_000);
+  return seconds < 60 ? seconds : 60 * Number(Math.round(seconds / 60).toPrecision(2));
+}
+
+/** Merges the values that have the same name. */
+export function mergedByName<T>(
+  all: readonly Readonly<Record<string, T>>[],
+  merge: (values: readonly T[]) => T,
+): Record<string, T> {
+  const names = [...new Set(all.flatMap((each) => Object.keys(each)))];
+  return Object.fromEntries(names.map((name) => [name, merge(all.flatMap((each) => each[name] ?? []))]));
+}
+
+export const sumOf = (tallies: readonly Tally[]): Tally => mergedByName(tallies, merged);
+
+export function toFigures(tally: Tally): Figures {
+  const count = (measure: Measure): number => sizeOf(tally[measure] ?? {});
+  function timing(measure: Measure): Timing | undefined {
+    const [median, p90] = [0.5, 0.9].map((share) => percentile(tally[measure] ?? {}, share));
+    if (median === undefined || p90 === undefined) return undefined;
+    return { count: count(measure), medianSeconds: median, p90Seconds: p90 };
+  }
+  return {
+    toRoute: timing('routed'),
+    toAccept: timing('taken'),
+    toStart: timing('started'),
+    toAnswer: timing('accepted'),
+    offers: count('offered'),
+    accepted: count('accepted'),
+    declined: count('declined'),
+    missed: count('missed'),
+    overrides: count('overridden'),
+    repairs: count('repaired'),
+  };
+}

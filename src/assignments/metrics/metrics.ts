@@ -1,0 +1,114 @@
+import { createPreferences } from '../../people/preferences';
+import type { Ports } from '../../ports';
+import type { Instant } from '../../shared/brand';
+import { lazily } from '../../shared/lazily';
+import { inParallel } from '../../shared/parallel';
+import { loadWorkingTime } from '../../time/calendar';
+import { datesBetween, datesIn } from '../../time/dates';
+import type { Pool } from '../definition/pool-schema';
+import type { Pools } from '../definition/pools';
+import type { PeriodFigures } from './contract';
+import { bucketOf, mergedByName, sumOf, toFigures } from './core/tally';
+import { type Batch, completeUntil, readSamples } from './read-log';
+import { changeDay, type Dates, type Day, emptyDay, loadDays, loadProgress, saveProgress } from './store';
+
+type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> & { pools: Pick<Pools, 'load'> };
+
+export type Metrics = {
+  /** Adds new entries of the audit log to the stored days. A run may be skipped, repeated, or cut short. */
+  update(): Promise<void>;
+  /** The stored days, with what has happened since the last run. */
+  figures(pool: Pool, dates: Dates): Promise<PeriodFigures>;
+  /** Where the pool's days begin and end: by its hours, or else by its lead. */
+  timeZoneOf(pool: Pool): Promise<string>;
+};
+
+/** What one sample adds to its day. */
+type Addition = Omit<Day, 'until'> & { readonly at: Instant };
+
+const ENTRIES = { perRun: 300, perView: 100 };
+const PAUSE_SECONDS = 20;
+const AT_ONCE = 4;
+
+/** Figures of each pool and day, computed from the audit log, so that routing keeps no counter. */
+export function createMetrics(deps: Deps): Metrics {
+  const { store, clock, queue, pools } = deps;
+  const preferences = createPreferences(deps);
+
+  const timeZoneOf: Metrics['timeZoneOf'] = async ({ hours, lead }) =>
+    hours?.timeZone ?? (await preferences.load(lead))?.timeZone ?? 'UTC';
+
+  const unstored = lazily(async () => {
+    const span = { from: (await loadProgress(store)).until, until: clock.now() + 1 };
+    const batch = await readSamples(store, span, ENTRIES.perView);
+    return { ...batch, isCut: batch.until < span.until };
+  });
+
+  async function addToPool(id: string, batch: Batch): Promise<void> {
+    const pool = await pools.load(id);
+    if (pool === undefined) return;
+    const additions = await additionsOf(pool, await timeZoneOf(pool), batch);
+    for (const date of new Set(additions.map((each) => each.date))) {
+      await changeDay(store, id, date, (day) => extended(day, additions, batch.until));
+    }
+  }
+
+  return {
+    timeZoneOf,
+
+    async update() {
+      const [{ version, until: from }, until] = await Promise.all([
+        loadProgress(store),
+        completeUntil(store, clock.now()),
+      ]);
+      const batch = await readSamples(store, { from, until }, ENTRIES.perRun);
+      if (batch.isEmpty) return;
+      await inParallel(AT_ONCE, [...new Set(batch.samples.map(({ pool }) => pool))], (id) => addToPool(id, batch));
+      const isSaved = await saveProgress(store, { version, until: batch.until });
+      if (isSaved && batch.until < until) await queue.push('commands', { type: 'metrics' }, PAUSE_SECONDS);
+    },
+
+    async figures(pool, dates) {
+      // In this order, a run in between leaves no gap.
+      const batch = await unstored();
+      const [stored, timeZone] = await Promise.all([loadDays(store, pool.id, dates), timeZoneOf(pool)]);
+      const additions = await additionsOf(pool, timeZone, batch);
+      const days = datesBetween(dates.first, dates.last).map((date) =>
+        extended(stored.find((each) => each.date === date) ?? emptyDay(date), additions, batch.until),
+      );
+      const { total, people } = joined(days);
+      return {
+        timeZone,
+        countedUntil: batch.isCut ? batch.until : undefined,
+        total: toFigures(total),
+        days: days.map((day) => ({ date: day.date, ...toFigures(day.total) })),
+        people: Object.entries(people).map(([id, tally]) => ({ id, ...toFigures(tally) })),
+      };
+    },
+  };
+}
+
+async function additionsOf(pool: Pool, timeZone: string, { samples }: Batch): Promise<readonly Addition[]> {
+  const { between } = await loadWorkingTime();
+  const dateOf = datesIn(timeZone);
+  return samples
+    .filter((sample) => sample.pool === pool.id)
+    .map(({ measure, at, since = at, offer, isOnCall }) => {
+      const hours = pool.people.find(({ id }) => id === offer?.to)?.hours ?? pool.hours;
+      const total = { [measure]: { [bucketOf(between(isOnCall ? undefined : hours, since, at))]: 1 } };
+      return { at, date: dateOf(offer?.at ?? at), total, people: offer ? { [offer.to]: total } : {} };
+    });
+}
+
+function extended(day: Day, additions: readonly Addition[], until: Instant): Day {
+  const missing = additions.filter(({ date, at }) => date === day.date && at >= day.until);
+  return { date: day.date, until: Math.max(day.until, until), ...joined([day, ...missing]) };
+}
+
+const joined = (parts: readonly (Day | Addition)[]): Pick<Day, 'total' | 'people'> => ({
+  total: sumOf(parts.map(({ total }) => total)),
+  people: mergedByName(
+    parts.map(({ people }) => people),
+    sumOf,
+  ),
+});

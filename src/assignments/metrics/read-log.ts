@@ -1,0 +1,74 @@
+import { type AuditEntry, auditKey, parseEntry } from '../../ledger/audit';
+import { pagesOf } from '../../ledger/pages';
+import type { Store } from '../../ports';
+import type { Instant } from '../../shared/brand';
+import { asRecord } from '../../shared/parse';
+import { assignmentEvent, assignmentRecord } from '../assignment-schema';
+import { type Entry, type Sample, samplesOf } from './core/samples';
+
+/** Includes `from`, but not `until`. */
+type Span = { readonly from: Instant; readonly until: Instant };
+/** `until` is earlier than asked if there was more to read. */
+export type Batch = { readonly samples: readonly Sample[]; readonly until: Instant; readonly isEmpty: boolean };
+
+/** How far back a work item's events are read, to learn its pool and its latest offer. */
+const EARLIER_EVENTS = 60;
+/** Leaves time for a running invocation, and for the indexes. */
+const SETTLING_MS = 2 * 60_000;
+/** A record that can't be relayed holds the count back no longer than this. */
+const LONGEST_WAIT_MS = 86_400_000;
+
+/** The audit log has all events before this instant. An event gets its entry only when it is relayed. */
+export async function completeUntil(store: Store, now: Instant): Promise<Instant> {
+  const range = { from: now - LONGEST_WAIT_MS, to: now - SETTLING_MS };
+  for await (const [oldest] of pagesOf(store, { entity: 'assignment', index: 'by-owed', range })) {
+    if (oldest !== undefined) return Number(asRecord(oldest.value).owedSince);
+  }
+  return range.to;
+}
+
+/** What there is to count in about `most` entries of the audit log. */
+export async function readSamples(store: Store, span: Span, most: number): Promise<Batch> {
+  const { entries, until } = await readEntries(store, span, most);
+  const records = [...new Set(entries.map(({ record }) => record))].map((key) => {
+    const own = entries.filter(({ record }) => record === key);
+    return { key, own, earlier: keysBefore(key, Math.min(...own.map(({ sequence }) => sequence))) };
+  });
+  const rows = await store.getMany([
+    ...records.map(({ key }) => ({ entity: 'assignment', key }) as const),
+    ...records.flatMap(({ earlier }) => earlier.map((key) => ({ entity: 'audit', key }) as const)),
+  ]);
+  const samples = records.flatMap(({ key, own, earlier }) => {
+    const all = [...earlier.filter((each) => rows.has(each)).map((each) => parseEntry(rows.get(each))), ...own];
+    const item = assignmentRecord.safeParse(rows.get(key)).data?.data.assignment.item;
+    return item ? samplesOf(all.sort((a, b) => a.sequence - b.sequence).flatMap(toEvent), item.createdAt) : [];
+  });
+  return { samples: samples.filter(({ at }) => at >= span.from && at < until), until, isEmpty: entries.length === 0 };
+}
+
+/** Stops only between two instants, because the next batch begins at an instant. */
+async function readEntries(
+  store: Store,
+  { from, until }: Span,
+  most: number,
+): Promise<{ entries: readonly AuditEntry[]; until: Instant }> {
+  const entries: AuditEntry[] = [];
+  if (until <= from) return { entries, until };
+  const range = { from, to: until - 1 };
+  for await (const rows of pagesOf(store, { entity: 'audit', index: 'by-list', partition: ['assignment'], range })) {
+    entries.push(...rows.map(({ value }) => parseEntry(value)));
+    const reached = entries.at(-1)?.at ?? from;
+    if (entries.length >= most && reached !== entries[0]?.at)
+      return { entries: entries.filter(({ at }) => at < reached), until: reached };
+  }
+  return { entries, until };
+}
+
+const keysBefore = (record: string, sequence: number): readonly string[] =>
+  Array.from({ length: Math.min(sequence - 1, EARLIER_EVENTS) }, (_, n) => auditKey(record, sequence - 1 - n));
+
+/** Skips events of other kinds, so that one of them can't stop the count for good. */
+function toEvent({ at, event }: AuditEntry): readonly Entry[] {
+  const { data } = assignmentEvent.safeParse(event);
+  return data === undefined ? [] : [{ at, event: data }];
+}

@@ -1,0 +1,59 @@
+import * as z from 'zod/mini';
+import { untilWritten, writeNext } from '../../ledger/document';
+import { pagesOf } from '../../ledger/pages';
+import type { Store } from '../../ports';
+import type { Instant } from '../../shared/brand';
+import { type DeepReadonly, readOrThrow } from '../../shared/parse';
+
+/** For each measure, a histogram of the seconds that it took. */
+const tally = z.record(z.string(), z.record(z.string(), z.number()));
+/** One pool on one day. It holds all events before `until`, so that none is added twice. */
+const day = z.object({ date: z.string(), until: z.number(), total: tally, people: z.record(z.string(), tally) });
+const dayRow = z.object({ version: z.number(), data: z.object({ v: z.literal(1), day }) });
+const progressRow = z.optional(
+  z.object({ version: z.number(), data: z.object({ v: z.literal(1), until: z.number() }) }),
+);
+
+export type Tally = DeepReadonly<z.output<typeof tally>>;
+export type Day = DeepReadonly<z.output<typeof day>>;
+/** Both are included. */
+export type Dates = { readonly first: string; readonly last: string };
+/** All events before `until` are in the days of their pools. */
+type Progress = { readonly version: number; readonly until: Instant };
+
+const PROGRESS = { entity: 'metric', key: 'progress' } as const;
+const listOf = (pool: string): string => `day:${pool}`;
+
+export const emptyDay = (date: string): Day => ({ date, until: 0, total: {}, people: {} });
+
+export async function loadProgress(store: Store): Promise<Progress> {
+  const row = readOrThrow(progressRow, await store.getEntity(PROGRESS.entity, PROGRESS.key), 'metric');
+  return { version: row?.version ?? 0, until: row?.data.until ?? 0 };
+}
+
+/** False if another run came first. */
+export const saveProgress = (store: Store, { version, until }: Progress): Promise<boolean> =>
+  writeNext(store, { ...PROGRESS, version }, { list: 'none', at: 0, data: { v: 1, until } });
+
+export async function changeDay(store: Store, pool: string, date: string, change: (day: Day) => Day): Promise<void> {
+  const key = `${listOf(pool)}:${date}`;
+  await untilWritten(`metric ${key}`, async () => {
+    const row = readOrThrow(z.optional(dayRow), await store.getEntity('metric', key), 'metric');
+    const value = {
+      list: listOf(pool),
+      at: Date.parse(date),
+      data: { v: 1, day: change(row?.data.day ?? emptyDay(date)) },
+    };
+    return (await writeNext(store, { entity: 'metric', key, version: row?.version ?? 0 }, value)) || undefined;
+  });
+}
+
+/** Days on which nothing happened are missing. */
+export async function loadDays(store: Store, pool: string, { first, last }: Dates): Promise<readonly Day[]> {
+  const range = { from: Date.parse(first), to: Date.parse(last) };
+  const days: Day[] = [];
+  for await (const rows of pagesOf(store, { entity: 'metric', index: 'by-list', partition: [listOf(pool)], range })) {
+    days.push(...rows.map(({ value }) => readOrThrow(dayRow, value, 'metric').data.day));
+  }
+  return days;
+}

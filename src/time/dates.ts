@@ -1,0 +1,18 @@
+import type { Instant } from '../shared/brand';
+
+// Dates are written `YYYY-MM-DD`.
+
+const DAY_MS = 86_400_000;
+
+/** Tells the date of an instant in this time zone. Swedish writes dates as ISO 8601 does. */
+export const datesIn = (timeZone: string): ((at: Instant) => string) =>
+  new Intl.DateTimeFormat('sv-SE', { timeZone }).format;
+
+export const addDays = (date: string, days: number): string =>
+  new Date(Date.parse(date) + days * DAY_MS).toISOString().slice(0, 10);
+
+export const mondayOf = (date: string): string => addDays(date, -((new Date(date).getUTCDay() + 6) % 7));
+
+/** Includes both. */
+export const datesBetween = (first: string, last: string): readonly string[] =>
+  Array.from({ length: (Date.parse(last) - Date.parse(first)) / DAY_MS + 1 }, (_, n) => addDays(first, n));
