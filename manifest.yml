@@ -284,6 +284,7 @@ modules:
         function: user-resolver
       pages:
         - { title: My approvals, route: approvals }
+        - { title: Team load, route: load }
         - { title: My pools, route: pools }
   jira:projectSettingsPage:
     - key: space-routing

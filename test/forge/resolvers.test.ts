@@ -48,6 +48,8 @@ const SCHEDULE_CALLS = {
 
 /** A record, so that the compiler reports a missing call. */
 const ROUTING_CALLS = {
+  'load/now': true,
+  'load/figures': true,
   'pools/list': true,
   'pools/get': true,
   'pools/check': true,

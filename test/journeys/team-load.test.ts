@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import type { LoadView, PeriodFigures } from '../../src/assignments/metrics/contract';
+import { APP_ID } from '../support/atlassian-twins';
 import { account, berlin, nameOf, OFFICE_HOURS, openHelpDesk } from '../support/help-desk';
 import { accepted } from '../support/story';
 
@@ -80,7 +81,9 @@ describe('the present load', () => {
   it('lists only waiting work that Jira shows to the viewer', async () => {
     await open();
     const [secret, plain] = [await desk.report(), await desk.report()];
-    await desk.after(desk.sandbox.jira.RESTRICT);
+    await desk.after(
+      desk.sandbox.jira.restrict(secret, { users: [APP_ID, account('ana'), account('eva')] }, account('eva')),
+    );
 
     expect((await now('ana')).waiting.map(({ id }) => id)).toEqual([secret, plain]);
     expect((await now('lea')).waiting.map(({ id }) => id)).toEqual([plain]);
@@ -89,7 +92,7 @@ describe('the present load', () => {
   it('counts work in progress for its holder only during a hand-over', async () => {
     await open();
     const id = await acceptAfter(1);
-    await desk.after(desk.sandbox.jira.START);
+    await desk.after(desk.sandbox.jira.start(id, account('ana')));
     await desk.act(id, 'ana', { type: 'reassign', reason: 'Training' });
 
     expect((await now()).progress).toMatchObject({

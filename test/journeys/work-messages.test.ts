@@ -287,6 +287,33 @@ describe('the lead', () => {
     expect(story.read('ben')[0]).toContain('Jira doesn’t show this yet.');
   });
 
+  it.each([
+    [undefined, ['Tue, Oct 13', 'week of Mon, Oct 12']],
+    ['daily', ['Tue, Oct 13']],
+    ['weekly', ['week of Mon, Oct 12']],
+    ['off', []],
+  ])('with summaries set to %s gets %j', async (summaries, expected) => {
+    await reported({ pool: { summaries } });
+    await story.answer('ben', 'accept');
+    await story.hours(8 * 24);
+
+    expect(story.headlines('ada')).toEqual(expected.map((period) => `Team summary: Support, ${period}`));
+  });
+
+  it('reads last week’s times and missed offers on Monday', async () => {
+    await reported({ pool: { summaries: 'weekly' }, rule: { acceptMinutes: 30 } });
+    await story.settle(40);
+    await story.answer('cleo', 'accept');
+    await story.hours(7 * 24 + 1);
+
+    expect(story.read('ada')[0]?.split('\n').slice(2, 6)).toEqual([
+      'Last week, the pool accepted 1 of 2 offers, within 10 minutes.',
+      'From creation to finding someone: within 1 minute.',
+      'From creation to acceptance: within 40 minutes.',
+      'Worth a look: 1 missed offer.',
+    ]);
+  });
+
   it('gets one summary the next morning, and none after a day without offers', async () => {
     await reported();
     await story.answer('ben', 'reassign', {});
@@ -296,7 +323,7 @@ describe('the lead', () => {
 
     expect(story.read('ada')).toEqual([
       expect.stringMatching(
-        /^Team summary: Support, Tue, Oct 13\nNothing is waiting.\nSince Mon, Oct 12, the pool accepted 1 of 2 offers, within 12 minutes.\nOpen work: .*@cleo \d of 10/,
+        /^Team summary: Support, Tue, Oct 13\nNothing is waiting.\nSince Mon, Oct 12, the pool accepted 1 of 2 offers, within 11 minutes.\nOpen work: .*@cleo \d of 10/,
       ),
     ]);
   });

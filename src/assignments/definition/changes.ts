@@ -51,13 +51,13 @@ export function changesBetween(before: Pool, after: Pool): { changes: readonly P
 
 const idsOf = ({ members }: Pool): readonly string[] => members.map(({ id }) => id);
 
-const aspectsOf = ({ name, groups, capacity, hours, channel, summaries = 'daily and weekly' }: Pool): Aspects => ({
+const aspectsOf = ({ name, groups, capacity, hours, channel, summaries }: Pool): Aspects => ({
   name,
   groups: groups.map((each) => each.name).join(', '),
   capacity: String(capacity),
   hours: hours && hoursText(hours),
   channel: channel && `#${channel.name}`,
-  summaries,
+  summaries: summaries ?? 'daily and weekly',
 });
 
 function aspectsOfMember({ people }: Pool, person: string): Aspects {

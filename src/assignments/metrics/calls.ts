@@ -80,10 +80,10 @@ export function createTeamLoadApi(parts: Parts): Served<TeamLoadApi, Caller> {
     const waiting = found.flatMap(({ state }): readonly WaitingItem[] => {
       const { id, key, title, url } = subjectOf(state);
       if (state.search === undefined || !visible.some((each) => each.id === id)) return [];
-      return [{ id, key, title, url, since: state.search.since, view: toView(state, reading) }];
+      return [{ id, key, title, url, ageMs: reading.at - state.search.since, view: toView(state, reading) }];
     });
     return {
-      waiting: waiting.sort((a, b) => a.since - b.since),
+      waiting: waiting.sort((a, b) => b.ageMs - a.ageMs),
       isWaitingCut: lists.some((ids) => ids.length > MOST_LISTED),
     };
   }

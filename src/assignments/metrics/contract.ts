@@ -31,7 +31,7 @@ export type PeriodFigures = {
   people: readonly (Figures & { id: string })[];
 };
 
-export type WaitingItem = { id: string; key: string; title: string; url: string; since: number; view: AssignmentView };
+export type WaitingItem = { id: string; key: string; title: string; url: string; ageMs: number; view: AssignmentView };
 
 export type LoadView = {
   pool: PoolView;

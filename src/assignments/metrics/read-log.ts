@@ -29,7 +29,21 @@ export async function completeUntil(store: Store, now: Instant): Promise<Instant
 
 /** What there is to count in about `most` entries of the audit log. */
 export async function readSamples(store: Store, span: Span, most: number): Promise<Batch> {
-  const { entries, until } = await readEntries(store, span, most);
+  const repairs = await readEntries(store, 'repair', span, most);
+  const { entries, until } = await readEntries(store, 'assignment', { ...span, until: repairs.until }, most);
+  const samples = [...(await samplesIn(store, entries)), ...repairs.entries.flatMap(toRepair)];
+  return {
+    samples: samples.filter(({ at }) => at >= span.from && at < until),
+    until,
+    isEmpty: entries.length + repairs.entries.length === 0,
+  };
+}
+
+const toRepair = ({ at, event: { pool } }: AuditEntry): readonly Sample[] =>
+  typeof pool === 'string' ? [{ measure: 'repaired', pool, at }] : [];
+
+/** Includes the samples of each work item's earlier events. */
+async function samplesIn(store: Store, entries: readonly AuditEntry[]): Promise<readonly Sample[]> {
   const records = [...new Set(entries.map(({ record }) => record))].map((key) => {
     const own = entries.filter(({ record }) => record === key);
     return { key, own, earlier: keysBefore(key, Math.min(...own.map(({ sequence }) => sequence))) };
@@ -38,24 +52,24 @@ export async function readSamples(store: Store, span: Span, most: number): Promi
     ...records.map(({ key }) => ({ entity: 'assignment', key }) as const),
     ...records.flatMap(({ earlier }) => earlier.map((key) => ({ entity: 'audit', key }) as const)),
   ]);
-  const samples = records.flatMap(({ key, own, earlier }) => {
+  return records.flatMap(({ key, own, earlier }) => {
     const all = [...earlier.filter((each) => rows.has(each)).map((each) => parseEntry(rows.get(each))), ...own];
     const item = assignmentRecord.safeParse(rows.get(key)).data?.data.assignment.item;
     return item ? samplesOf(all.sort((a, b) => a.sequence - b.sequence).flatMap(toEvent), item.createdAt) : [];
   });
-  return { samples: samples.filter(({ at }) => at >= span.from && at < until), until, isEmpty: entries.length === 0 };
 }
 
 /** Stops only between two instants, because the next batch begins at an instant. */
 async function readEntries(
   store: Store,
+  list: 'assignment' | 'repair',
   { from, until }: Span,
   most: number,
 ): Promise<{ entries: readonly AuditEntry[]; until: Instant }> {
   const entries: AuditEntry[] = [];
   if (until <= from) return { entries, until };
   const range = { from, to: until - 1 };
-  for await (const rows of pagesOf(store, { entity: 'audit', index: 'by-list', partition: ['assignment'], range })) {
+  for await (const rows of pagesOf(store, { entity: 'audit', index: 'by-list', partition: [list], range })) {
     entries.push(...rows.map(({ value }) => parseEntry(value)));
     const reached = entries.at(-1)?.at ?? from;
     if (entries.length >= most && reached !== entries[0]?.at)

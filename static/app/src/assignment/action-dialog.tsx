@@ -10,14 +10,20 @@ import { TextAreaField } from '../ui/text-area-field';
 import { useActing } from './act';
 import { ACTION_LABELS } from './view';
 
-export type ActionDialogProps = { type: 'reassign' | 'assign' | 'take-over'; view: AssignmentView; close: () => void };
+export type ActionDialogProps = {
+  type: 'reassign' | 'assign' | 'take-over';
+  view: AssignmentView;
+  /** Needed outside the work item's panel. */
+  workItemId?: string;
+  close: () => void;
+};
 
 /** Any other target is the id of a pool. */
 const NEXT = ':next';
 const PERSON = ':person';
 
 /** Asks who should get the work item, and why. */
-export function ActionDialog({ type, view, close }: ActionDialogProps): ReactElement {
+export function ActionDialog({ type, view, workItemId, close }: ActionDialogProps): ReactElement {
   const acting = useActing();
   const [target, setTarget] = useState(type === 'assign' ? PERSON : NEXT);
   const [person, setPerson] = useState<Person>();
@@ -34,7 +40,7 @@ export function ActionDialog({ type, view, close }: ActionDialogProps): ReactEle
     setSubmitted(true);
     if (missing.to !== undefined || missing.reason !== undefined) return;
     const action = { type, ...receiverOf(target, person), reason: reason.trim() || undefined };
-    acting.mutate({ action, round: view.round }, whenAccepted(close));
+    acting.mutate({ action, round: view.round, workItemId }, whenAccepted(close));
   }
 
   return (

@@ -1,16 +1,16 @@
 import CheckIcon from '@atlaskit/icon/core/check-circle';
 import type { ReactElement, ReactNode } from 'react';
-import type { AssignmentView, Explanation, Phrase } from '../../../../src/assignments/api/panel-contract';
+import type { AssignmentView, Explanation } from '../../../../src/assignments/api/panel-contract';
 import { Face } from '../people/face';
 import { type People, usePeople } from '../people/people';
 import { PersonLine } from '../people/person-line';
 import { Answered } from '../ui/feedback';
 import { Fold } from '../ui/fold';
-import { Instant } from '../ui/time';
 import { AssignmentActions } from './actions';
 import styles from './assignment.module.css';
 import { peopleNamedIn } from './view';
 import { useAssignment } from './watch';
+import { Words } from './words';
 
 /** Who has the open work item, and why. Takes no room while it loads, because most spaces have no routing. */
 export function Assignment(): ReactNode {
@@ -84,9 +84,3 @@ function Why({
     </Fold>
   );
 }
-
-const Words = ({ phrase, people }: { phrase: Phrase; people: People }): ReactNode =>
-  phrase.map((part) => {
-    if (typeof part === 'string') return part;
-    return 'person' in part ? people.nameOf(part.person) : <Instant key={part.at} at={part.at} />;
-  });

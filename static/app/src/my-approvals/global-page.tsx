@@ -9,6 +9,12 @@ const PAGES: readonly [Page, ...Page[]] = [
     title: 'My approvals',
     load: async () => (await import('./my-approvals-page')).MyApprovalsPage,
   },
+  {
+    route: 'load',
+    title: 'Team load',
+    hasOwnHeading: true,
+    load: async () => (await import('../team-load/team-load')).TeamLoad,
+  },
   { route: 'pools', title: 'My pools', load: async () => (await import('../routing/my-pools')).MyPools },
 ];
 

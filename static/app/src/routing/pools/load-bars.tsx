@@ -46,7 +46,7 @@ const STATUSES: Record<MemberView['status'], string> = {
   inactive: 'Deactivated',
 };
 
-const notesOn = ({ isOnCall, status, backAt, sharePercent }: MemberView): readonly string[] =>
+export const notesOn = ({ isOnCall, status, backAt, sharePercent }: MemberView): readonly string[] =>
   [
     isOnCall ? 'On call' : '',
     backAt === undefined ? STATUSES[status] : `Away, back ${formatDay(backAt)}`,

@@ -12,7 +12,14 @@ import { FormDialog } from '../../ui/form-dialog';
 import { namedIn } from './pool-draft';
 
 /** What a change of a pool can make outdated. */
-export const POOL_READS: readonly Call[] = ['pools/list', 'pools/get', 'routing/check', 'routing/test', 'schedule/get'];
+export const POOL_READS: readonly Call[] = [
+  'pools/list',
+  'pools/get',
+  'load/now',
+  'routing/check',
+  'routing/test',
+  'schedule/get',
+];
 
 type Props = {
   title: string;

@@ -1,0 +1,13 @@
+import { dateFormat, formatNumber } from '../ui/locale';
+
+const day = dateFormat({ month: 'short', day: 'numeric', timeZone: 'UTC' });
+const inUnit = (number: number, unit: string): string =>
+  formatNumber(number, { style: 'unit', unit, maximumFractionDigits: 1 });
+
+export const formatDate = (date: string): string => day(Date.parse(date));
+
+/** Never in days, because a working day has no fixed length. */
+export function formatSeconds(seconds: number): string {
+  if (seconds < 60) return inUnit(seconds, 'second');
+  return seconds < 7_200 ? inUnit(seconds / 60, 'minute') : inUnit(seconds / 3_600, 'hour');
+}

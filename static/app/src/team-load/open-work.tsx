@@ -1,0 +1,77 @@
+import type { ReactElement } from 'react';
+import type { MemberView } from '../../../../src/assignments/api/contract';
+import type { LoadView } from '../../../../src/assignments/metrics/contract';
+import { usePeople } from '../people/people';
+import { PersonLine } from '../people/person-line';
+import { notesOn } from '../routing/pools/load-bars';
+import { teamLoadTexts } from '../texts/team-load';
+import { describeRow, Legend, type Series } from '../ui/column-chart';
+import { FigureCard } from './figure-card';
+import styles from './team-load.module.css';
+
+type Row = MemberView & { inProgress: number; blocked: number };
+
+const texts = teamLoadTexts.open;
+const OPEN: Series<Row> = { title: texts.open, color: 'var(--ds-chart-brand)', value: ({ open }) => open };
+const BY_PROGRESS: readonly Series<Row>[] = [
+  { title: texts.inProgress, color: 'var(--ds-chart-brand)', value: ({ inProgress }) => inProgress },
+  {
+    title: texts.notStarted,
+    color: 'var(--ds-background-accent-blue-subtler-pressed)',
+    value: ({ open, inProgress, blocked }) => Math.max(0, open - inProgress - blocked),
+  },
+  { title: texts.blocked, color: 'var(--ds-chart-danger)', value: ({ blocked }) => blocked },
+];
+
+const lengthOf = ({ open, capacity }: Row): number => Math.max(1, open, capacity);
+
+/** The fullest first. */
+export function OpenWork({ pool: { name, members }, progress }: LoadView): ReactElement {
+  const people = usePeople(members.map(({ id }) => id));
+  const rows = members
+    .map((member) => ({ ...member, inProgress: 0, blocked: 0, ...progress?.[member.id] }))
+    .sort((a, b) => b.open * a.capacity - a.open * b.capacity);
+  const series = progress === undefined ? [OPEN] : BY_PROGRESS;
+  const longest = Math.max(...rows.map(lengthOf));
+  return (
+    <FigureCard<Row>
+      title={texts.title}
+      note={rows.length === 0 ? texts.noMembers : texts.note}
+      scope={name}
+      rows={rows}
+      heading={{ title: teamLoadTexts.person, text: ({ id }) => people.nameOf(id) }}
+      measures={[...new Set([...series, OPEN]), { title: texts.capacity, value: ({ capacity }) => capacity }]}
+      legend={<Legend series={series} />}
+      chart={
+        <ul className={styles.loads}>
+          {rows.map((row) => (
+            <li key={row.id}>
+              <PersonLine id={row.id} people={people} notes={notesOn(row)} />
+              <Bar row={row} series={series} longest={longest} />
+              <span className={row.open > row.capacity ? 'warning' : undefined}>
+                {texts.ofCapacity(row.open, row.capacity)}
+              </span>
+            </li>
+          ))}
+        </ul>
+      }
+    />
+  );
+}
+
+function Bar({ row, series, longest }: { row: Row; series: readonly Series<Row>[]; longest: number }): ReactElement {
+  const label = describeRow(series, row).join(', ');
+  return (
+    <span
+      className={styles.bar}
+      role="img"
+      aria-label={label}
+      title={label}
+      style={{ width: `${(100 * lengthOf(row)) / longest}%` }}
+    >
+      {series.map(({ color, value }) => (
+        <span key={color} style={{ background: color, width: `${(100 * (value(row) ?? 0)) / lengthOf(row)}%` }} />
+      ))}
+    </span>
+  );
+}

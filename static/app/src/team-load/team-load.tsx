@@ -1,0 +1,94 @@
+import Button from '@atlaskit/button/new';
+import Select from '@atlaskit/select';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { type ReactElement, useState } from 'react';
+import type { PoolSummary } from '../../../../src/assignments/api/contract';
+import { query, useAnswer } from '../api';
+import { useNavigation } from '../frame/navigation';
+import { PageHeading } from '../frame/page-heading';
+import { teamLoadTexts as texts } from '../texts/team-load';
+import { Answered, Empty } from '../ui/feedback';
+import type { Option } from '../ui/field';
+import { OpenWork } from './open-work';
+import { Period } from './period';
+import { Summaries } from './summaries';
+import styles from './team-load.module.css';
+import { Waiting } from './waiting';
+
+const PERIODS = [7, 30, 90].map((days) => ({ value: days, label: texts.period.last(days) }));
+/** Each look costs a REST point for every waiting work item. */
+const REFRESH_MS = 5 * 60_000;
+
+/** Summaries link to `load/<pool>`. */
+export function TeamLoad(): ReactElement {
+  const { below, goTo } = useNavigation();
+  const [days, setDays] = useState(30);
+  const list = useAnswer('pools/list', {});
+  const pools = list.data?.ok ? list.data.value.pools : [];
+  const pool = pools.find(({ id }) => id === below[0]) ?? pools[0];
+  return (
+    <>
+      <PageHeading title={texts.title}>
+        {pool && (
+          <div className={styles.filters}>
+            <Filter
+              label={texts.pool}
+              options={pools.map(({ id, name }) => ({ value: id, label: name }))}
+              value={pool.id}
+              onChange={(id) => goTo(`load/${id}`)}
+            />
+            <Filter label={texts.period.label} options={PERIODS} value={days} onChange={setDays} />
+          </div>
+        )}
+      </PageHeading>
+      <Answered query={list} what={texts.what.pools}>
+        {({ mayCreate }) => {
+          if (pool !== undefined) return <PoolLoad key={pool.id} pool={pool} days={days} />;
+          const { title, text } = mayCreate ? texts.noPools : texts.notInPool;
+          return (
+            <Empty
+              title={title}
+              action={mayCreate && <Button onClick={() => goTo('pools')}>{texts.noPools.action}</Button>}
+            >
+              {text}
+            </Empty>
+          );
+        }}
+      </Answered>
+    </>
+  );
+}
+
+type FilterProps<T> = { label: string; options: readonly Option<T>[]; value: T; onChange: (value: T) => void };
+
+const Filter = <T,>({ label, options, value, onChange }: FilterProps<T>): ReactElement => (
+  <Select<Option<T>>
+    aria-label={label}
+    spacing="compact"
+    menuPosition="fixed"
+    options={options}
+    value={options.find((option) => option.value === value)}
+    onChange={(option) => option && onChange(option.value)}
+  />
+);
+
+function PoolLoad({ pool: { id: pool, name }, days }: { pool: PoolSummary; days: number }): ReactElement {
+  const now = useQuery({ ...query('load/now', { pool }), refetchInterval: REFRESH_MS });
+  const figures = useQuery({ ...query('load/figures', { pool, days }), placeholderData: keepPreviousData });
+  return (
+    <div className={styles.page}>
+      <Answered query={now} what={texts.what.now}>
+        {(view) => (
+          <>
+            <OpenWork {...view} />
+            <Waiting {...view} />
+          </>
+        )}
+      </Answered>
+      <Answered query={figures} what={texts.what.figures}>
+        {(period) => <Period {...period} poolName={name} />}
+      </Answered>
+      {now.data?.ok ? <Summaries pool={now.data.value.pool} /> : null}
+    </div>
+  );
+}

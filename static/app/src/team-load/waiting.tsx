@@ -1,0 +1,75 @@
+import Button from '@atlaskit/button/new';
+import { type ReactElement, useState } from 'react';
+import type { LoadView, WaitingItem } from '../../../../src/assignments/metrics/contract';
+import { openTab, outdate } from '../api';
+import { ActionDialog } from '../assignment/action-dialog';
+import { peopleNamedIn } from '../assignment/view';
+import { Words } from '../assignment/words';
+import { type People, usePeople } from '../people/people';
+import { teamLoadTexts } from '../texts/team-load';
+import { formatDuration } from '../ui/duration';
+import styles from './team-load.module.css';
+
+const texts = teamLoadTexts.waiting;
+const SHOWN_FIRST = 5;
+/** The router updates people's loads a few seconds after a choice. */
+const ROUTER_MS = 6_000;
+
+export function Waiting({ waiting, isWaitingCut }: LoadView): ReactElement {
+  const people = usePeople(waiting.flatMap(({ view }) => peopleNamedIn(view)));
+  const [isAll, setAll] = useState(false);
+  const [assigning, setAssigning] = useState<WaitingItem>();
+
+  function close(): void {
+    setAssigning(undefined);
+    setTimeout(() => outdate(['load/now']), ROUTER_MS);
+    void outdate(['load/now']);
+  }
+
+  return (
+    <section className={styles.waiting} aria-label={texts.title}>
+      <h2>{texts.title}</h2>
+      {waiting.length === 0 && !isWaitingCut ? <p className="secondary">{texts.empty}</p> : null}
+      <ul>
+        {waiting.slice(0, isAll ? undefined : SHOWN_FIRST).map((item) => (
+          <Row key={item.id} item={item} people={people} assign={() => setAssigning(item)} />
+        ))}
+      </ul>
+      {waiting.length > SHOWN_FIRST ? (
+        <p>
+          <button type="button" className="link" onClick={() => setAll(!isAll)}>
+            {isAll ? texts.showFewer : texts.showAll(waiting.length)}
+          </button>
+        </p>
+      ) : null}
+      {isWaitingCut ? <p className="subtle">{texts.cut}</p> : null}
+      {assigning && <ActionDialog type="assign" view={assigning.view} workItemId={assigning.id} close={close} />}
+    </section>
+  );
+}
+
+type RowProps = { item: WaitingItem; people: People; assign: () => void };
+
+function Row({ item: { key, title, url, ageMs, view }, people, assign }: RowProps): ReactElement {
+  const { headline, details, problem, offeredTo, suggested, actions } = view;
+  const reason = problem ?? ((offeredTo ?? suggested) ? headline : (details[0] ?? headline));
+  return (
+    <li>
+      <div>
+        <button type="button" className="link" onClick={() => openTab(url)}>
+          {key}
+        </button>{' '}
+        {title}
+        <p className="secondary">
+          <Words phrase={reason} people={people} />
+        </p>
+      </div>
+      <span className="secondary">{formatDuration(ageMs)}</span>
+      {actions.some(({ type }) => type === 'assign') ? (
+        <Button spacing="compact" aria-label={texts.assignItem(key)} onClick={assign}>
+          {texts.assign}
+        </Button>
+      ) : null}
+    </li>
+  );
+}

@@ -1,0 +1,78 @@
+import type { ReactElement } from 'react';
+import styles from './column-chart.module.css';
+import { formatNumber } from './locale';
+
+/** `color` is a design token, such as `var(--ds-chart-brand)`. */
+export type Series<Row> = { title: string; color: string; value: (row: Row) => number | undefined };
+
+type Props<Row> = {
+  label: string;
+  rows: readonly Row[];
+  /** Different for each row. */
+  nameOf: (row: Row) => string;
+  series: readonly Series<Row>[];
+  format?: (value: number) => string;
+  /** Each series includes the one before it, like percentiles. */
+  isCumulative?: boolean;
+};
+
+const MOST_NAMES = 7;
+
+/** Stacked columns. Offer a table too, for keyboards and screen readers. */
+export function ColumnChart<Row>({
+  label,
+  rows,
+  nameOf,
+  series,
+  format = formatNumber,
+  isCumulative,
+}: Props<Row>): ReactElement {
+  const partsOf = (row: Row): { color: string; size: number }[] =>
+    series.map(({ color, value }, n) => ({
+      color,
+      size: (value(row) ?? 0) - (isCumulative ? (series[n - 1]?.value(row) ?? 0) : 0),
+    }));
+  const most = Math.max(1, ...rows.map((row) => partsOf(row).reduce((sum, { size }) => sum + size, 0)));
+  const named =
+    rows.length <= MOST_NAMES ? rows : rows.filter((_, n) => [0, rows.length >> 1, rows.length - 1].includes(n));
+  return (
+    <div className={styles.chart} role="img" aria-label={label}>
+      {format(most)}
+      <div className={styles.columns}>
+        {rows.map((row) => (
+          <div key={nameOf(row)} title={[nameOf(row), ...describeRow(series, row, format)].join('\n')}>
+            {partsOf(row).map(({ color, size }) =>
+              size > 0 ? <span key={color} style={{ background: color, height: `${(100 * size) / most}%` }} /> : null,
+            )}
+          </div>
+        ))}
+      </div>
+      <div className={styles.axis} data-complete={named === rows}>
+        {named.map((row) => (
+          <span key={nameOf(row)}>{nameOf(row)}</span>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+export const describeRow = <Row,>(
+  series: readonly Series<Row>[],
+  row: Row,
+  format: (value: number) => string = formatNumber,
+): readonly string[] =>
+  series.flatMap(({ title, value }) => {
+    const number = value(row);
+    return number === undefined ? [] : [`${title}: ${format(number)}`];
+  });
+
+export const Legend = <Row,>({ series, total }: { series: readonly Series<Row>[]; total?: Row }): ReactElement => (
+  <ul className={styles.legend}>
+    {series.map(({ title, color, value }) => (
+      <li key={title}>
+        <span style={{ background: color }} />
+        {title} {total === undefined ? null : <strong>{formatNumber(value(total) ?? 0)}</strong>}
+      </li>
+    ))}
+  </ul>
+);

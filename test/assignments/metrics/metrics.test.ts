@@ -1,0 +1,122 @@
+import { describe, expect, it } from 'vitest';
+import type { AssignmentEvent } from '../../../src/assignments/assignment-schema';
+import { pool as poolSchema } from '../../../src/assignments/definition/pool-schema';
+import { samplesOf } from '../../../src/assignments/metrics/core/samples';
+import { createMetrics } from '../../../src/assignments/metrics/metrics';
+import { assignmentCodec } from '../../../src/assignments/store';
+import { toAuditWrite } from '../../../src/ledger/audit';
+import type { Store } from '../../../src/ports';
+import { toAccountId } from '../../../src/shared/brand';
+import { fakeClock, fakeQueue } from '../../support/fake-ports';
+import { createMemoryStore } from '../../support/memory-store';
+import { assignment, HOUR_MS, item, NOW } from '../core/given-assignment';
+
+const ANA = toAccountId('ana');
+const POOL = poolSchema.parse({ id: 'pool-1', name: 'Support', lead: 'lea', members: [] });
+const CHOICE = { type: 'assignment.resolved', to: ANA, table: 1, rule: 0, pool: POOL.id, candidates: [] } as const;
+const EVENTS = {
+  created: { type: 'assignment.requested', cause: 'created', key: 'SHOP-1' },
+  asked: { type: 'assignment.requested', cause: 'asked', key: 'SHOP-1' },
+  offered: { ...CHOICE, outcome: 'offered' },
+  assigned: { ...CHOICE, outcome: 'assigned' },
+  waiting: { ...CHOICE, outcome: 'waiting' },
+  shadow: { ...CHOICE, outcome: 'shadow' },
+  accepted: { type: 'assignment.accepted', by: ANA },
+  declined: { type: 'assignment.rejected', who: ANA, because: 'declined' },
+  away: { type: 'assignment.rejected', who: ANA, because: 'away' },
+  chosen: { type: 'assignment.reassigned', to: ANA, how: 'chosen' },
+  overridden: { type: 'assignment.overridden', to: ANA },
+  started: { type: 'assignment.started' },
+} satisfies Record<string, AssignmentEvent>;
+
+it.each<[readonly (keyof typeof EVENTS)[], string]>([
+  [['created', 'offered', 'accepted', 'started', 'started'], 'routed offered taken accepted started'],
+  [
+    ['created', 'offered', 'declined', 'asked', 'offered', 'accepted'],
+    'routed offered declined offered taken accepted',
+  ],
+  [['created', 'assigned', 'asked', 'offered', 'accepted'], 'routed offered accepted'],
+  [['created', 'offered', 'away', 'waiting', 'overridden'], 'routed offered overridden'],
+  [['created', 'waiting', 'chosen'], 'routed'],
+  [['created', 'asked', 'offered', 'accepted'], 'offered accepted'],
+  [['created', 'shadow', 'overridden', 'started'], ''],
+])('counts %j as "%s"', (names, measures) => {
+  const entries = names.map((name) => ({ at: NOW, event: EVENTS[name] }));
+  expect(
+    samplesOf(entries, NOW)
+      .map(({ measure }) => measure)
+      .join(' '),
+  ).toBe(measures);
+});
+
+function givenLog() {
+  const [clock, queue] = [fakeClock(NOW + HOUR_MS), fakeQueue()];
+  const store = createMemoryStore({ clock });
+  const metrics = (some: Partial<Store> = {}) =>
+    createMetrics({ store: { ...store, ...some }, clock, queue, pools: { load: async () => POOL } });
+
+  /** A work item that is created and offered at this instant. */
+  async function offer(id: number, at: number, { isRelayed = true } = {}): Promise<void> {
+    const record = `asg-${id}`;
+    const events = [EVENTS.created, EVENTS.offered].map((event, n) => ({
+      sequence: n + 1,
+      at,
+      correlation: 'c',
+      event,
+    }));
+    const state = assignment({ item: item({ id: String(id), createdAt: at }) });
+    const stored = { id: record, version: 1, sequence: 2, state, owed: isRelayed ? [] : events, commands: [] };
+    await store.commit([
+      { entity: 'assignment', key: record, value: { ...assignmentCodec.write(stored), version: 1 } },
+      ...(isRelayed ? events : []).map((each) =>
+        toAuditWrite({ ...each, record, actor: 'system', list: 'assignment' }),
+      ),
+    ]);
+  }
+  return {
+    store,
+    clock,
+    queue,
+    metrics,
+    offer,
+    figures: () => metrics().figures(POOL, { first: '2026-12-14', last: '2026-12-14' }),
+  };
+}
+
+describe('an update', () => {
+  it('counts once when it dies before noting its progress, and then runs twice at the same time', async () => {
+    const { metrics, offer, figures, clock, store } = givenLog();
+    await offer(1, NOW);
+    const createEntity: Store['createEntity'] = (entity, key, value) =>
+      key === 'progress' ? Promise.reject(new Error('died')) : store.createEntity(entity, key, value);
+    await expect(metrics({ createEntity }).update()).rejects.toThrow('died');
+    await offer(2, clock.now());
+    clock.advance(HOUR_MS);
+    await Promise.all([metrics().update(), metrics().update()]);
+
+    expect((await figures()).total.offers).toBe(2);
+  });
+
+  it('waits for an event that is relayed hours late', async () => {
+    const { metrics, offer, figures, clock } = givenLog();
+    await offer(1, NOW, { isRelayed: false });
+    await offer(2, NOW + 1);
+    clock.advance(5 * HOUR_MS);
+    await metrics().update();
+    await offer(1, NOW);
+    await metrics().update();
+
+    expect((await figures()).total.offers).toBe(2);
+  });
+
+  it('catches up in steps after skipped runs, and says how far it has counted', async () => {
+    const { metrics, offer, figures, clock, queue } = givenLog();
+    for (let n = 0; n < 500; n += 1) await offer(n, NOW + Math.floor(n / 170));
+    clock.advance(100 * HOUR_MS);
+    expect(await figures()).toMatchObject({ countedUntil: NOW + 1, total: { offers: 170 } });
+
+    do await metrics().update();
+    while (queue.take('commands').length > 0);
+    expect(await figures()).toMatchObject({ countedUntil: undefined, total: { offers: 500 } });
+  });
+});

@@ -1,0 +1,54 @@
+import { text } from 'node:stream/consumers';
+import { expect, it } from 'vitest';
+import { account, berlin, OFFICE_HOURS, openHelpDesk } from '../support/help-desk';
+import { choose, pageForEach, press } from './page';
+
+let desk: Awaited<ReturnType<typeof openHelpDesk>>;
+
+/** Two days of work. The last work item, SHOP-7, is still on offer. */
+const opened = pageForEach({
+  path: '/mail',
+  async open() {
+    desk = await openHelpDesk({ port: 0 });
+    await desk.rules([{ pool: await desk.pool({ hours: OFFICE_HOURS, capacity: 4 }), acceptMinutes: 30 }]);
+    for (const minutes of [40, 5, 12, 20]) {
+      if (minutes === 20) await desk.until(berlin(15, '10:00'));
+      const id = await desk.report();
+      await desk.sandbox.travel(minutes * 60_000);
+      const holder = desk.asked(id) ?? '';
+      await desk.act(id, holder, { type: 'accept' });
+      if (minutes > 15) await desk.after(desk.sandbox.jira.start(id, account(holder)));
+    }
+    await desk.report();
+    return desk.sandbox;
+  },
+});
+
+it('lets a lead read and download the figures, assign waiting work, and turn summaries off', async () => {
+  const { page, sandbox } = opened;
+  await page.goto(`${sandbox.url}/apps/my-approvals/?accountId=${account('lea')}#/load`);
+  await page.getByRole('button', { name: 'To accept Half within 12 min' }).waitFor();
+
+  await choose(page, 'Period', 'Last 7 days');
+  await page.getByText('Dec 9').first().waitFor();
+  await press(page, 'More actions for Offers');
+  await page.keyboard.press('Enter');
+  await page.getByRole('row', { name: 'Dec 14 3 0 1 0' }).waitFor();
+  await press(page, 'More actions for How long it takes');
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('menuitem', { name: 'Download CSV' }).press('Enter'),
+  ]);
+  expect((await text(await file.createReadStream())).replaceAll('"', '')).toContain('2026-12-14,3,720,2400');
+
+  await press(page, 'Assign SHOP-7');
+  await choose(page, 'Person', 'Ana');
+  await press(page, 'Assign');
+  await page.getByText('None of the work items that you can open is waiting.').waitFor();
+  await page.locator('section:focus').waitFor();
+
+  await press(page, 'Change summaries');
+  await choose(page, 'Send a summary', 'Never');
+  await press(page, 'Save');
+  await page.getByText('The lead gets no summaries.').waitFor();
+});
