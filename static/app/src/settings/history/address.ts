@@ -1,5 +1,7 @@
 import type { NotificationFilter } from '../../../../../src/app/contract';
-import { ORDERS, PRODUCTS, RESULTS, TYPES } from './words';
+import { historyTexts } from '../../texts/history';
+
+const { orders, products, results, types } = historyTexts.row;
 
 /** The filter as the address holds it, such as `history/status=dead&from=2027-01-04`. Days are the viewer's own. */
 export type Choices = Partial<Record<keyof NotificationFilter, string>>;
@@ -17,10 +19,10 @@ export const toFilter = (choices: Choices): NotificationFilter => ({
   subject: choices.subject,
   person: choices.person,
   workspace: choices.workspace,
-  status: keyIn(RESULTS, choices.status),
-  type: keyIn(TYPES, choices.type),
-  product: keyIn(PRODUCTS, choices.product),
-  order: keyIn(ORDERS, choices.order),
+  status: keyIn(results, choices.status),
+  type: keyIn(types, choices.type),
+  product: keyIn(products, choices.product),
+  order: keyIn(orders, choices.order),
   technical: choices.technical !== undefined,
   from: instantOf(choices.from, '00:00'),
   to: instantOf(choices.to, '23:59:59.999'),

@@ -5,11 +5,14 @@ import type { NotificationDetail } from '../../../../../src/app/contract';
 import { useAnswer } from '../../api';
 import { History } from '../../approval/history';
 import { usePeople } from '../../people/people';
+import { historyTexts } from '../../texts/history';
 import { Answered, Outcome } from '../../ui/feedback';
 import { Instant } from '../../ui/time';
 import styles from './history.module.css';
 import { useReplay } from './replay';
 import { subjectOf } from './words';
+
+const texts = historyTexts.detail;
 
 type Props = { rowKey: string; showSubject: (subject: string) => void };
 type Shown = { row: NotificationDetail };
@@ -18,25 +21,25 @@ type Shown = { row: NotificationDetail };
 export function Detail({ rowKey, showSubject }: Props): ReactElement {
   const replay = useReplay();
   return (
-    <Answered query={useAnswer('notifications/get', { key: rowKey })} what="the notification">
+    <Answered query={useAnswer('notifications/get', { key: rowKey })} what={texts.what}>
       {(row) => (
-        <section className={styles.detail} aria-label="Details">
+        <section className={styles.detail} aria-label={texts.title}>
           <div>
-            <h2>{row.sent === undefined ? 'What to do' : 'What was sent'}</h2>
+            <h2>{row.sent === undefined ? texts.whatToDo : texts.whatWasSent}</h2>
             <SentText row={row} />
             <p>{[row.obstacle, row.advice].join(' ').trim()}</p>
             <div className="actions">
               {row.status === 'dead' && row.obstacle === undefined ? (
                 <Button appearance="primary" isLoading={replay.isPending} onClick={() => replay.mutate([row.key])}>
-                  Resend
+                  {texts.resend}
                 </Button>
               ) : null}
               {row.subjectFilter === undefined ? null : (
-                <Button onClick={() => showSubject(row.subjectFilter ?? '')}>Related messages</Button>
+                <Button onClick={() => showSubject(row.subjectFilter ?? '')}>{texts.related}</Button>
               )}
               {row.label === undefined ? <ApprovalHistory approvalId={row.approvalId} name={subjectOf(row)} /> : null}
             </div>
-            <Outcome change={replay} what="Couldn’t resend the message" />
+            <Outcome change={replay} what={texts.notResent} />
           </div>
           <Trace row={row} />
         </section>
@@ -46,26 +49,24 @@ export function Detail({ rowKey, showSubject }: Props): ReactElement {
 }
 
 const WITHOUT_TEXT: Partial<Record<NotificationDetail['status'], string>> = {
-  suppressed: 'Nothing. Baton left this message out on purpose.',
-  pending: 'Nothing. Baton will send this message by itself.',
-  sending: 'Nothing. Baton is sending this message now.',
+  suppressed: texts.leftOut,
+  pending: texts.waiting,
+  sending: texts.sending,
 };
 
 function SentText({ row: { sent, status, obstacle, advice } }: Shown): ReactNode {
   const { nameOf } = usePeople(sent?.text?.map((part) => (typeof part === 'string' ? undefined : part.person)) ?? []);
   if (sent === undefined) {
-    if (status === 'dead') return obstacle === undefined && <p>Nothing arrived. Fix the cause, then select Resend.</p>;
-    return (
-      advice === undefined && <p>{WITHOUT_TEXT[status] ?? 'Nothing. It was delivered, but Baton kept no text.'}</p>
-    );
+    if (status === 'dead') return obstacle === undefined && <p>{texts.missed}</p>;
+    return advice === undefined && <p>{WITHOUT_TEXT[status] ?? texts.noText}</p>;
   }
-  if (sent.text === undefined) return <p>The text is hidden, because you can’t open everything it’s about.</p>;
+  if (sent.text === undefined) return <p>{texts.hidden}</p>;
   return (
     <>
       <blockquote>
         {sent.text.map((part) => (typeof part === 'string' ? part : nameOf(part.person))).join('')}
       </blockquote>
-      {sent.isCut ? <p className="subtle">The message was longer. Baton kept only the beginning.</p> : null}
+      {sent.isCut ? <p className="subtle">{texts.cut}</p> : null}
     </>
   );
 }
@@ -75,15 +76,15 @@ function Trace({
 }: Shown): ReactElement {
   const { nameOf } = usePeople([replayed?.by]);
   const moments: readonly [number | undefined, string][] = [
-    [createdAt, 'Created'],
-    [replayed?.at, `Resent by ${replayed && nameOf(replayed.by)}`],
-    [sent?.at, 'Sent'],
-    [updatedAt, 'Last updated in Slack'],
-    [retryAt, 'Next attempt'],
+    [createdAt, texts.created],
+    [replayed?.at, texts.resentBy(replayed && nameOf(replayed.by))],
+    [sent?.at, texts.sent],
+    [updatedAt, texts.updated],
+    [retryAt, texts.nextAttempt],
   ];
   return (
     <div>
-      <h2>What happened</h2>
+      <h2>{texts.whatHappened}</h2>
       <ol>
         {moments.map(([at, what]) =>
           at === undefined ? null : (
@@ -93,10 +94,10 @@ function Trace({
           ),
         )}
       </ol>
-      {firstReason === undefined ? null : <p>Baton tried email because Slack didn’t work. {firstReason}</p>}
-      {attempts === 0 ? null : <p>Attempts: {attempts}</p>}
+      {firstReason === undefined ? null : <p>{texts.triedEmail(firstReason)}</p>}
+      {attempts === 0 ? null : <p>{texts.attempts(attempts)}</p>}
       <details className="subtle">
-        <summary>ID in the logs</summary>
+        <summary>{texts.logId}</summary>
         {key}
       </details>
     </div>
@@ -109,18 +110,18 @@ function ApprovalHistory({ approvalId, name }: { approvalId: string; name: strin
   const close = () => setOpen(false);
   return (
     <>
-      <Button onClick={() => setOpen(true)}>Approval history</Button>
+      <Button onClick={() => setOpen(true)}>{texts.approvalHistory}</Button>
       <ModalTransition>
         {isOpen ? (
           <Modal onClose={close} width="large">
             <ModalHeader hasCloseButton>
-              <ModalTitle>History of {name}</ModalTitle>
+              <ModalTitle>{texts.historyOf(name)}</ModalTitle>
             </ModalHeader>
             <ModalBody>
               <History approvalId={approvalId} />
             </ModalBody>
             <ModalFooter>
-              <Button onClick={close}>Close</Button>
+              <Button onClick={close}>{texts.close}</Button>
             </ModalFooter>
           </Modal>
         ) : null}

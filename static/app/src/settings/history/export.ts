@@ -1,9 +1,12 @@
 import type { Answer, NotificationFilter, NotificationRow } from '../../../../../src/app/contract';
 import { ask, load } from '../../api';
 import { loadPeople } from '../../people/people';
+import { historyTexts } from '../../texts/history';
 import { csvOf } from '../../ui/csv';
 import { saveFile } from '../../ui/save-file';
 import { readerOf, resultOf, subjectOf, typeOf, wayOf } from './words';
+
+const texts = historyTexts.csv;
 
 /** Keeps an export from using up the store's reads per minute. */
 const MAX_REQUESTS = 50;
@@ -21,7 +24,7 @@ export async function saveCsv(filter: NotificationFilter): Promise<Answer<undefi
   }
   const { nameOf } = await loadPeople(rows.map(({ recipient }) => recipient));
   const text = csvOf([
-    ['Time', 'About', 'Message', 'To', 'Way', 'Result', 'Reason', 'Attempts', 'ID'],
+    texts.columns,
     ...rows.map((row) => [
       new Date(row.createdAt).toISOString(),
       subjectOf(row),
@@ -36,5 +39,5 @@ export async function saveCsv(filter: NotificationFilter): Promise<Answer<undefi
   ]);
   saveFile({ fileName: `notifications${cursor === undefined ? '' : '-partial'}.csv`, text, type: 'text/csv' });
   if (cursor === undefined) return { ok: true, value: undefined };
-  return { ok: false, error: `The file has only the first ${rows.length} rows. Choose dates to save the rest.` };
+  return { ok: false, error: texts.cut(rows.length) };
 }

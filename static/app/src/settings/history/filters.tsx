@@ -2,11 +2,15 @@ import { type ReactElement, useState } from 'react';
 import { useAnswer } from '../../api';
 import { usePeople } from '../../people/people';
 import { PersonField } from '../../people/people-picker';
+import { historyTexts } from '../../texts/history';
 import { SelectField } from '../../ui/field';
 import { TextField } from '../../ui/text-field';
 import type { Choices } from './address';
 import styles from './history.module.css';
-import { ORDERS, PRODUCTS, RESULTS, TYPES } from './words';
+
+const texts = historyTexts.filters;
+
+const { orders, products, results, types } = historyTexts.row;
 
 type Props = { choices: Choices; change: (changed: Choices) => void };
 type Named = Props & { name: keyof Choices; label: string };
@@ -19,16 +23,16 @@ export function Filters(props: Props): ReactElement {
   return (
     <search className={styles.filters}>
       <PersonField
-        label="Person"
+        label={texts.person}
         hint=""
         allowsAddresses
         chosen={person === undefined ? undefined : { accountId: person, name: people.nameOf(person) }}
         onChange={(chosen) => props.change({ person: chosen?.accountId })}
       />
-      <Typed {...props} name="subject" label="Work item or page" type="search" />
-      <Choice {...props} name="status" label="Result" labels={{ '': 'Any result', ...RESULTS }} />
+      <Typed {...props} name="subject" label={texts.subject} type="search" />
+      <Choice {...props} name="status" label={texts.result} labels={{ '': texts.anyResult, ...results }} />
       <button type="button" className="link" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
-        Date, order, and more{more === 0 ? '' : ` (${more} set)`}
+        {texts.more(more)}
       </button>
       {isExpanded ? <MoreFilters {...props} /> : null}
     </search>
@@ -42,12 +46,12 @@ function MoreFilters(props: Props): ReactElement {
   );
   return (
     <>
-      <Typed {...props} name="from" label="From" type="date" />
-      <Typed {...props} name="to" label="To" type="date" />
-      <Choice {...props} name="order" label="Order" labels={{ '': ORDERS.newest, oldest: ORDERS.oldest }} />
-      <Choice {...props} name="type" label="Type" labels={{ '': 'Any type', ...TYPES }} />
-      <Choice {...props} name="product" label="Product" labels={{ '': 'Any product', ...PRODUCTS }} />
-      <Choice {...props} name="workspace" label="Slack workspace" labels={{ '': 'Any workspace', ...workspaces }} />
+      <Typed {...props} name="from" label={texts.from} type="date" />
+      <Typed {...props} name="to" label={texts.to} type="date" />
+      <Choice {...props} name="order" label={texts.order} labels={{ '': orders.newest, oldest: orders.oldest }} />
+      <Choice {...props} name="type" label={texts.type} labels={{ '': texts.anyType, ...types }} />
+      <Choice {...props} name="product" label={texts.product} labels={{ '': texts.anyProduct, ...products }} />
+      <Choice {...props} name="workspace" label={texts.workspace} labels={{ '': texts.anyWorkspace, ...workspaces }} />
     </>
   );
 }
@@ -71,7 +75,7 @@ function Typed({ choices, change, name, label, type }: Named & { type: 'search' 
     <TextField
       label={label}
       type={type}
-      placeholder={type === 'search' ? 'Key or link, then Enter' : undefined}
+      placeholder={type === 'search' ? texts.placeholder : undefined}
       value={text}
       onChange={(value) => {
         setDraft({ text: value, basis });

@@ -2,9 +2,12 @@ import Button from '@atlaskit/button/new';
 import type { InfiniteData, UseInfiniteQueryResult } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import type { Answer, NotificationFilter, NotificationPage } from '../../../../../src/app/contract';
+import { historyTexts } from '../../texts/history';
 import { Refusal } from '../../ui/feedback';
-import { Instant } from '../../ui/time';
+import { formatInstant } from '../../ui/time';
 import styles from './history.module.css';
+
+const texts = historyTexts.paging;
 
 type Props = {
   list: UseInfiniteQueryResult<InfiniteData<Answer<NotificationPage>>>;
@@ -21,11 +24,11 @@ export function MoreRows({ list, order }: Props): ReactNode {
     <div className={styles.more}>
       {searchedTo === undefined ? null : (
         <span role="status">
-          Searched {order === 'oldest' ? 'up' : 'back'} to <Instant at={searchedTo} />
+          {(order === 'oldest' ? texts.searchedUpTo : texts.searchedBackTo)(formatInstant(searchedTo))}
         </span>
       )}
       <Button isLoading={list.isFetchingNextPage} onClick={() => list.fetchNextPage()}>
-        {searchedTo === undefined ? 'Load more' : 'Keep searching'}
+        {searchedTo === undefined ? texts.loadMore : texts.keepSearching}
       </Button>
     </div>
   );

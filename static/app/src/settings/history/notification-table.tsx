@@ -1,24 +1,28 @@
-import Lozenge, { type ThemeAppearance } from '@atlaskit/lozenge';
 import { type ReactElement, useState } from 'react';
 import type { NotificationRow, NotificationStatus } from '../../../../../src/app/contract';
 import { useNavigation } from '../../frame/navigation';
 import { usePeople } from '../../people/people';
+import { historyTexts } from '../../texts/history';
 import layout from '../../ui/layout.module.css';
+import { Status } from '../../ui/status';
 import { Table } from '../../ui/table';
 import { Instant } from '../../ui/time';
+import type { Tone } from '../../ui/tone';
 import { routeTo } from './address';
 import { Detail } from './detail';
 import styles from './history.module.css';
 import { readerOf, resultOf, subjectOf, typeOf, wayOf } from './words';
 
-const APPEARANCES: Record<NotificationStatus, ThemeAppearance> = {
-  dead: 'removed',
-  'fallen-back': 'moved',
-  suppressed: 'default',
-  pending: 'default',
-  sending: 'inprogress',
-  sent: 'success',
-  updated: 'success',
+const texts = historyTexts.table;
+
+const TONES: Record<NotificationStatus, Tone> = {
+  dead: 'bad',
+  'fallen-back': 'warning',
+  suppressed: 'quiet',
+  pending: 'waiting',
+  sending: 'waiting',
+  sent: 'good',
+  updated: 'good',
 };
 
 type Props = {
@@ -50,9 +54,9 @@ export function NotificationTable({ rows, opensUnsent }: Props): ReactElement {
         rows={rows}
         keyOf={({ key }) => key}
         columns={[
-          { title: 'Message', cell: message },
+          { title: texts.message, cell: message },
           {
-            title: 'To',
+            title: texts.to,
             cell: (row) => (
               <>
                 {readerOf(row, nameOf)}
@@ -60,8 +64,8 @@ export function NotificationTable({ rows, opensUnsent }: Props): ReactElement {
               </>
             ),
           },
-          { title: 'Time', cell: ({ createdAt }) => <Instant at={createdAt} /> },
-          { title: 'Result', cell: (row) => <Result row={row} /> },
+          { title: texts.time, cell: ({ createdAt }) => <Instant at={createdAt} /> },
+          { title: texts.result, cell: (row) => <Result row={row} /> },
         ]}
         below={({ key }) =>
           key === open && <Detail rowKey={key} showSubject={(subject) => goTo(routeTo({ subject }))} />
@@ -73,8 +77,8 @@ export function NotificationTable({ rows, opensUnsent }: Props): ReactElement {
 
 const Result = ({ row }: { row: NotificationRow }): ReactElement => (
   <>
-    <Lozenge appearance={APPEARANCES[row.status]}>{resultOf(row)}</Lozenge>
+    <Status tone={TONES[row.status]} label={resultOf(row)} />
     {row.reason === undefined ? null : <p className={layout.note}>{row.reason}</p>}
-    {row.attempts > 1 ? <p className="subtle">{row.attempts} attempts</p> : null}
+    {row.attempts > 1 ? <p className="subtle">{texts.attempts(row.attempts)}</p> : null}
   </>
 );

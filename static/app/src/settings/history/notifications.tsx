@@ -5,6 +5,7 @@ import type { NotificationFilter, NotificationPage } from '../../../../../src/ap
 import { ask } from '../../api';
 import { useNavigation } from '../../frame/navigation';
 import { PageHeading } from '../../frame/page-heading';
+import { historyTexts } from '../../texts/history';
 import { Empty, Loaded, Outcome } from '../../ui/feedback';
 import { Menu } from '../../ui/menu';
 import { usePages } from '../../ui/table';
@@ -15,6 +16,8 @@ import styles from './history.module.css';
 import { MoreRows } from './more-rows';
 import { NotificationTable } from './notification-table';
 import { ResendFailed, refresh } from './replay';
+
+const texts = historyTexts.page;
 
 /** Every message that Baton owed someone, and what became of it. */
 export function Notifications(): ReactElement {
@@ -28,26 +31,26 @@ export function Notifications(): ReactElement {
   const saving = useMutation({ mutationFn: saveCsv });
   return (
     <>
-      <PageHeading title="History">
-        <span role="status">{saving.isPending ? 'Preparing the file…' : ''}</span>
+      <PageHeading title={texts.title}>
+        <span role="status">{saving.isPending ? texts.preparing : ''}</span>
         <ResendFailed filter={filter} />
         <Button isLoading={list.isRefetching} onClick={refresh}>
-          Refresh
+          {texts.refresh}
         </Button>
         <Menu
-          name="the history"
+          name={texts.menu}
           items={[
-            !saving.isPending && { label: 'Save as CSV', choose: () => saving.mutate(filter) },
+            !saving.isPending && { label: texts.saveCsv, choose: () => saving.mutate(filter) },
             {
-              label: filter.technical ? 'Hide technical rows' : 'Show technical rows',
+              label: filter.technical ? texts.hideTechnical : texts.showTechnical,
               choose: () => change({ technical: filter.technical ? '' : 'yes' }),
             },
           ]}
         />
       </PageHeading>
-      <Outcome change={saving} what="Couldn’t save the file" />
+      <Outcome change={saving} what={texts.notSaved} />
       <Filters choices={choices} change={change} />
-      <Loaded query={list} what="the notification history">
+      <Loaded query={list} what={texts.what}>
         {({ pages }) => (
           <>
             <Results
@@ -74,7 +77,7 @@ function Results({ pages, filter }: { pages: readonly NotificationPage[]; filter
     <>
       {last.notes.length === 0 ? null : (
         <section className={`card ${styles.notes}`}>
-          <h2>Why this person wasn’t asked</h2>
+          <h2>{texts.notAsked}</h2>
           {[...new Set(last.notes)].map((note) => (
             <p key={note}>{note}</p>
           ))}
@@ -90,15 +93,13 @@ function Results({ pages, filter }: { pages: readonly NotificationPage[]; filter
 }
 
 function NoRows({ filter, isFinished }: { filter: NotificationFilter; isFinished: boolean }): ReactElement {
-  if (!isFinished) return <Empty title="Nothing found so far">Continue the search, or change the filter.</Empty>;
+  if (!isFinished) return <Empty title={texts.noneSoFar}>{texts.continueSearch}</Empty>;
   if (!Object.values(filter).some(Boolean)) {
-    return <Empty title="No notifications yet">Messages about approvals and assignments will be listed here.</Empty>;
+    return <Empty title={texts.noneYet}>{texts.willBeListed}</Empty>;
   }
   return (
-    <Empty title="No matching notifications">
-      {filter.person !== undefined && filter.subject === undefined
-        ? 'Enter a work item or page to see why this person wasn’t asked.'
-        : 'Remove a filter to see more.'}
+    <Empty title={texts.noMatch}>
+      {filter.person !== undefined && filter.subject === undefined ? texts.enterSubject : texts.removeFilter}
     </Empty>
   );
 }

@@ -4,11 +4,14 @@ import { type ReactElement, type ReactNode, useState } from 'react';
 import type { Answer, CheckedRow, NotificationFilter } from '../../../../../src/app/contract';
 import { announce, ask, outdate, whenAccepted } from '../../api';
 import { usePeople } from '../../people/people';
+import { historyTexts } from '../../texts/history';
 import { Loaded, Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
 import { Table, usePages } from '../../ui/table';
 import { MoreRows } from './more-rows';
-import { messages, readerOf, subjectOf, typeOf } from './words';
+import { readerOf, subjectOf, typeOf } from './words';
+
+const texts = historyTexts.replay;
 
 const PER_CALL = 50;
 /** By then most messages have left the queue. */
@@ -33,7 +36,7 @@ async function replayAll(keys: readonly string[]): Promise<Answer<number>> {
     if (!answer.ok) return answer;
     queued += answer.value.queued;
   }
-  announce(queued === 0 ? 'Nothing was left to resend' : `Resending ${messages(queued)}`);
+  announce(queued === 0 ? texts.nothingLeft : texts.done(queued));
   return { ok: true, value: queued };
 }
 
@@ -41,7 +44,7 @@ export function ResendFailed({ filter }: { filter: NotificationFilter }): ReactE
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <Button onClick={() => setOpen(true)}>Resend failed</Button>
+      <Button onClick={() => setOpen(true)}>{texts.open}</Button>
       {isOpen ? <Preview filter={filter} close={() => setOpen(false)} /> : null}
     </>
   );
@@ -57,8 +60,8 @@ function Preview({ filter, close }: { filter: NotificationFilter; close: () => v
   const missed = rows.filter(({ obstacle }) => obstacle === undefined);
   return (
     <FormDialog
-      title="Resend failed messages"
-      confirm={missed.length === 0 ? 'Resend' : `Resend ${messages(missed.length)}`}
+      title={texts.title}
+      confirm={missed.length === 0 ? texts.resend : texts.confirm(missed.length)}
       width="medium"
       isReady={missed.length > 0 && !list.isFetching}
       isSending={replay.isPending}
@@ -70,20 +73,16 @@ function Preview({ filter, close }: { filter: NotificationFilter; close: () => v
       }
       close={close}
     >
-      <Loaded query={list} what="the failed messages">
+      <Loaded query={list} what={texts.what}>
         {() => (
           <>
-            <p>
-              {rows.length === 0
-                ? 'No failed messages were found with this filter.'
-                : 'Only people who missed a message get it. It shows how things stand now.'}
-            </p>
+            <p>{rows.length === 0 ? texts.none : texts.lead}</p>
             <Recipients rows={[...missed, ...rows.filter((row) => !missed.includes(row))]} />
             <MoreRows list={list} order={filter.order} />
           </>
         )}
       </Loaded>
-      <Outcome change={replay} what="Couldn’t resend all messages" />
+      <Outcome change={replay} what={texts.failed} />
     </FormDialog>
   );
 }
@@ -95,9 +94,9 @@ function Recipients({ rows }: { rows: readonly CheckedRow[] }): ReactNode {
       rows={rows}
       keyOf={({ key }) => key}
       columns={[
-        { title: 'To', cell: (row) => readerOf(row, nameOf) },
+        { title: texts.to, cell: (row) => readerOf(row, nameOf) },
         {
-          title: 'Message',
+          title: texts.message,
           cell: (row) => (
             <>
               {subjectOf(row)}
@@ -105,7 +104,7 @@ function Recipients({ rows }: { rows: readonly CheckedRow[] }): ReactNode {
             </>
           ),
         },
-        { title: 'Resend', cell: ({ obstacle }) => (obstacle === undefined ? 'Yes' : `No. ${obstacle}`) },
+        { title: texts.resend, cell: ({ obstacle }) => (obstacle === undefined ? texts.yes : texts.no(obstacle)) },
       ]}
     />
   );
