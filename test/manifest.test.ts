@@ -100,6 +100,8 @@ const confluenceCalls = (confluence: Confluence): CallsOf<Confluence> => ({
   addPageLabel: () => confluence.addPageLabel('50001', 'x'),
   addPageComment: () => confluence.addPageComment({ id: '50001', url: 'https://site.example/wiki/50001' }, TEXT, 'm'),
   hasPageComment: () => confluence.hasPageComment('50001', 'm'),
+  findPageComment: () => confluence.findPageComment('50001', 'm'),
+  editPageComment: () => confluence.editPageComment({ id: '60001', version: 1, blocks: [], mentioned: [] }, []),
   pageProperty: () => confluence.pageProperty('50001', 'k'),
   setPageProperty: () => confluence.setPageProperty('50001', 'k', {}),
   viewRestrictions: () => confluence.viewRestrictions('50001'),

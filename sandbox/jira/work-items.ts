@@ -20,6 +20,7 @@ const idOrKeyOf = (named: Reference): string => String('id' in named ? named.id 
 const bulkBody = z.strictObject({
   issueIdsOrKeys: z.array(z.string()).min(1).max(MAX_FETCHED),
   fields: z.array(z.string()).optional(),
+  properties: z.array(z.string()).max(5).optional(),
 });
 const createFields = z.looseObject({
   project: reference,
@@ -35,11 +36,9 @@ export function workItemHandlers(site: JiraSite) {
     const expand = call.query.get('expand') ?? '';
     if (!['', 'changelog'].includes(expand)) throw new NotEmulatedError('jira expand of a work item');
     const requested = call.query.getAll('properties').flatMap((each) => each.split(','));
-    const found = item.properties.filter(({ key }) => requested.includes(key) || requested.includes('*all'));
-    const properties = Object.fromEntries(found.map(({ key, value }) => [key, value]));
     const issue = beans.issue(item, selectFields(site, item, call.query.getAll('fields')));
     const more = {
-      ...(requested.length === 0 ? {} : { properties }),
+      ...selectProperties(item, requested),
       ...(expand === '' ? {} : { changelog: beans.changelog(item) }),
     };
     return { status: 200, body: { ...issue, ...more }, points: 2 };
@@ -47,12 +46,15 @@ export function workItemHandlers(site: JiraSite) {
 
   /** Work items that are missing or hidden are left out without an error. */
   function fetchMany(call: Call): Reply {
-    const { issueIdsOrKeys, fields = ['*navigable'] } = readJson(call, bulkBody);
+    const { issueIdsOrKeys, fields = ['*navigable'], properties = [] } = readJson(call, bulkBody);
     const found = issueIdsOrKeys.flatMap((each) => store.find(each) ?? []);
     const issues = [...new Map(found.map((item) => [item.id, item])).values()]
       .filter((item) => access.canSee(call.actor, item))
       .sort((a, b) => Number(a.id) - Number(b.id))
-      .map((item) => beans.issue(item, selectFields(site, item, fields)));
+      .map((item) => ({
+        ...beans.issue(item, selectFields(site, item, fields)),
+        ...selectProperties(item, properties),
+      }));
     return { status: 200, body: { issues, issueErrors: [] }, points: 1 + issues.length };
   }
 
@@ -137,6 +139,11 @@ export function workItemHandlers(site: JiraSite) {
       return { status: 204 };
     },
   } satisfies Partial<JiraHandlers>;
+}
+
+function selectProperties(item: WorkItemRecord, requested: readonly string[]): object {
+  const found = item.properties.filter(({ key }) => requested.includes(key) || requested.includes('*all'));
+  return requested.length === 0 ? {} : { properties: Object.fromEntries(found.map(({ key, value }) => [key, value])) };
 }
 
 /** Exactly one field identifies the person; `null` clears the assignee. */

@@ -18,6 +18,7 @@ import type { ApprovalScope } from '../approvals/automation/scopes';
 import type { RoutingSettingsApi } from '../assignments/api/contract';
 import type { AssignmentsApi, AssignmentView, OfferView } from '../assignments/api/panel-contract';
 import type { AssignmentScope } from '../assignments/automation/scopes';
+import type { ReconciliationApi } from '../assignments/reconcile/contract';
 import type { ScheduleApi } from '../assignments/schedule/api/contract';
 import type { AuditApi } from '../audit/contract';
 import type { TemplatesApi } from '../delivery/templates/contract';
@@ -32,6 +33,7 @@ import type { WebhooksApi } from '../webhooks/contract';
 export type * from '../approvals/api/contract';
 export type * from '../assignments/api/contract';
 export type * from '../assignments/api/panel-contract';
+export type * from '../assignments/reconcile/contract';
 export type * from '../assignments/schedule/api/contract';
 export type * from '../audit/contract';
 export type * from '../delivery/templates/contract';
@@ -85,6 +87,7 @@ export type AdminApi = DefinitionsApi &
   TokensApi<ApiScope> &
   HealthApi &
   MechanismApi &
+  ReconciliationApi &
   PeopleApi &
   TemplatesApi &
   WebhooksApi &

@@ -12,6 +12,7 @@ import { createPanelApi } from '../assignments/api/panel';
 import { createRights } from '../assignments/api/rights';
 import { routingChangeWords } from '../assignments/definition/changes';
 import { ASSIGNMENT_EVENTS } from '../assignments/notify/webhook-events';
+import { createReconciliationCalls } from '../assignments/reconcile/calls';
 import { createScheduleCalls } from '../assignments/schedule/api/calls';
 import { scheduleChangeWords } from '../assignments/schedule/history';
 import type { Confluence } from '../atlassian/confluence';
@@ -148,6 +149,7 @@ export function createDesk(ports: Ports, parts: Parts) {
       engineWords,
       engine: history,
     }),
+    ...createReconciliationCalls({ ...ports, ...parts.routing }),
     ...createHealthCalls(ports, parts.deliveryHealth),
     ...createTokenCalls(ports, openApiTokens(ports), API_SCOPES),
     ...createAccess({

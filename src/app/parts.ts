@@ -89,7 +89,8 @@ export function createParts(ports: Ports, given: Given) {
     const { definitions } = engine;
     const pools = onDemand(async () => (await routing()).pools);
     const ways = { connections, plainClientOf, clientOf, find, jira, mail };
-    return createSlackHealth(ports, { ...ways, definitions, pools, profiles, rows });
+    const noteStale = async (row: Notification) => (await routing()).assignments.noteStaleMessage(row);
+    return createSlackHealth(ports, { ...ways, definitions, pools, profiles, rows, noteStale });
   });
   const deliveryHealth = onDemand(async () => {
     const { createDeliveryHealth } = await import('./delivery-health');
@@ -149,6 +150,7 @@ export function createParts(ports: Ports, given: Given) {
       onCall,
       notifications,
       bridge: given.slack,
+      repairMessages: health.repairMessages,
       digests,
       personalData,
       deliveryHealth,

@@ -1,4 +1,5 @@
 import type { Pools } from '../assignments/definition/pools';
+import type { Notification } from '../delivery/core/model';
 import { WHEN_CONNECTED } from '../delivery/core/progress';
 import { dueRows, inTasks } from '../delivery/due';
 import type { NotificationStore } from '../delivery/store';
@@ -26,6 +27,7 @@ type Parts = Omit<NotifierParts, 'clock'> & {
   pools: Pick<Pools, 'all'>;
   profiles: Pick<Profiles, 'activeOf'>;
   rows: Pick<NotificationStore, 'load' | 'replace'>;
+  noteStale: (row: Notification) => Promise<void>;
 };
 
 const ROWS_PER_TASK = 100;
@@ -37,7 +39,7 @@ const AT_ONCE = 4;
 /** Judges Slack connections, tells administrators about lost ones, and catches up on those that are back. */
 export function createSlackHealth(
   { clock, log, queue, store }: Ports,
-  { plainClientOf, definitions, pools, profiles, rows, ...parts }: Parts,
+  { plainClientOf, definitions, pools, profiles, rows, noteStale, ...parts }: Parts,
 ) {
   const { connections } = parts;
   const contactMethod = createOwnerNotifier({ clock, ...parts });
@@ -76,11 +78,6 @@ export function createSlackHealth(
   /** Called after every authorization. Must not throw: the workspace is connected in any case. */
   async function connected(team: SlackTeamId): Promise<void> {
     await health.checkNew(team);
-    await catchUp(team);
-  }
-
-  /** Also runs daily, because channels change and the index of late updates lags. */
-  async function catchUp(team: SlackTeamId): Promise<void> {
     await lookAtChannels(team);
     try {
       await findLateUpdates(team);
@@ -89,7 +86,7 @@ export function createSlackHealth(
     }
   }
 
-  /** Finds the messages that could not be updated while their workspace was disconnected. */
+  /** Finds the messages that could not be updated while Slack was down, or their workspace disconnected. */
   async function findLateUpdates(team: SlackTeamId): Promise<void> {
     const late: string[] = [];
     for (let cursor: string | undefined, more = true; more; more = cursor !== undefined) {
@@ -108,6 +105,7 @@ export function createSlackHealth(
     const resumed = await inParallel(AT_ONCE, keys, async (key) => {
       const row = await rows.load(key);
       if (row?.retryAt !== WHEN_CONNECTED || row.slack?.team !== team) return [];
+      await noteStale(row);
       const due = await rows.replace({ ...row, retryAt: clock.now() });
       return due === undefined ? [] : [due];
     });
@@ -117,10 +115,16 @@ export function createSlackHealth(
     );
   }
 
+  async function forEachWorkspace(work: (team: SlackTeamId) => Promise<void>): Promise<void> {
+    for (const { team } of (await connections.all()).connections.filter(isUsable)) await work(team);
+  }
+
   async function daily(): Promise<void> {
     await health.notifyAll();
-    for (const { team } of (await connections.all()).connections.filter(isUsable)) await catchUp(team);
+    await forEachWorkspace(lookAtChannels);
   }
+
+  const repairMessages = (): Promise<void> => forEachWorkspace(findLateUpdates);
 
   async function handleEvent(event: ConnectionEvent): Promise<void> {
     switch (event.type) {
@@ -142,7 +146,7 @@ export function createSlackHealth(
     }
   }
 
-  return { ...health, connected, contacts, channelsOf, lookAtChannels, daily, handleEvent };
+  return { ...health, connected, contacts, channelsOf, lookAtChannels, daily, repairMessages, handleEvent };
 }
 
 export type SlackHealth = ReturnType<typeof createSlackHealth>;

@@ -68,6 +68,7 @@ export function createTasks({
   onCall,
   notifications,
   bridge,
+  repairMessages,
   digests,
   personalData,
   deliveryHealth,
@@ -78,6 +79,7 @@ export function createTasks({
   onCall: Pick<OnCall, 'changes'>;
   notifications: () => Promise<Notifications>;
   bridge: Pick<Bridge, 'runTask'>;
+  repairMessages: () => Promise<void>;
   digests: () => Promise<DigestSender>;
   personalData: PersonalData;
   deliveryHealth: DeliveryHealth;
@@ -155,6 +157,10 @@ export function createTasks({
       case 'review-routing':
         await (await routing()).upkeep.run(task);
         return task.scope.person === undefined ? undefined : onCall.changes.refreshFor(task.scope.person);
+      case 'reconcile':
+        await repairMessages();
+        await onCall.changes.refreshAll();
+        return (await routing()).upkeep.run(task);
       case 'route':
       case 'review-assignments':
       case 'search-space':
@@ -189,6 +195,7 @@ export function createTasks({
     runCommand,
     runRelay,
     runDelivery,
+    repairMessages,
     async hourly() {
       await (await routing()).upkeep.hourly();
       await (await notifications()).summaries.queueDue();

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { owedShape } from '../ledger/owed';
 import { toAccountId } from '../shared/brand';
 import type { DeepReadonly } from '../shared/parse';
-import { DEPARTURES, EXCLUSIONS, OBSTACLES, PROGRESSES, WHYS } from './core/codes';
+import { DEPARTURES, DRIFTS, EXCLUSIONS, OBSTACLES, PROGRESSES, WHYS } from './core/codes';
 
 /** An assignment and its events as they are stored. */
 const account = z.pipe(z.string(), z.transform(toAccountId));
@@ -174,6 +174,8 @@ const assignment = z.object({
   unread: z.optional(
     z.object({
       by: maybeAccount,
+      /** A search showed the difference, and no event. */
+      isFound: flag,
       assigned: z.optional(z.object({ at: instant, to: maybeAccount, by: maybeAccount })),
     }),
   ),
@@ -222,10 +224,17 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     reason: maybeText,
   }),
   z.object({ type: z.literal('assignment.escalated'), ...escalation.shape }),
-  /** A person changed the assignee in Jira. */
-  z.object({ type: z.literal('assignment.overridden'), from: maybeAccount, to: maybeAccount, by: maybeAccount }),
   /** A person removed the assignee, or ended the search, through Baton. */
   z.object({ type: z.literal('assignment.released'), from: maybeAccount, by: account, reason: maybeText }),
+  /** A person changed the assignee in Jira: at `changedAt`, if Baton learned of it late. */
+  z.object({
+    type: z.literal('assignment.overridden'),
+    from: maybeAccount,
+    to: maybeAccount,
+    by: maybeAccount,
+    changedAt: z.optional(instant),
+  }),
+  z.object({ type: z.literal('assignment.repaired'), cause: z.enum(DRIFTS), key: z.string(), pool: maybeText }),
   z.object({ type: z.literal('assignment.withdrawn'), because: withdrawal }),
   /** `stopped`: back in a status that is to do. */
   z.object({

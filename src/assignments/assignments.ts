@@ -1,12 +1,16 @@
 import { createAlarm, INDEX_LAG_SECONDS } from '../ledger/alarm';
+import type { Notification } from '../delivery/core/model';
 import { type ChangeOptions, type CommandId, createRecords } from '../ledger/record';
 import type { Ports } from '../ports';
 import { describeError } from '../shared/errors';
 import { inParallel } from '../shared/parallel';
 import { err, ok, type Result } from '../shared/result';
 import type { Assignment, AssignmentEvent } from './assignment-schema';
+import { ASSIGNMENT_PREFIX } from './core/assignment';
 import type { Command, Refusal } from './core/command';
 import { decide } from './core/decide';
+import { noteRepair } from './core/repair';
+import { begin } from './core/transition';
 import { assignmentCodec, type Scope, type StoredAssignment } from './store';
 
 type Options = ChangeOptions<Assignment, AssignmentEvent>;
@@ -16,8 +20,8 @@ type Order = { readonly id: string; readonly command: Command; readonly current?
 const AT_ONCE = 8;
 
 /** Records what people ask for, and leaves the rest to the router. */
-export function createAssignments(ports: Pick<Ports, 'store' | 'clock' | 'queue' | 'log'>) {
-  const { store, clock, queue, log } = ports;
+export function createAssignments(ports: Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'correlation'>) {
+  const { store, clock, queue, log, correlation } = ports;
   const records = createRecords({ store, clock, codec: assignmentCodec });
   const alarm = createAlarm(ports, 'route');
 
@@ -64,7 +68,14 @@ export function createAssignments(ports: Pick<Ports, 'store' | 'clock' | 'queue'
   const review = (scope: Scope): Promise<void> =>
     queued(queue.push('commands', { type: 'review-routing', scope }, INDEX_LAG_SECONDS));
 
-  return { handle, handleAll, review, records, load: records.load };
+  /** Counts a message that is out of date in Slack, once however often it is tried. The sweep relays the event. */
+  async function noteStaleMessage({ record, key, shown }: Notification): Promise<void> {
+    if (!record.startsWith(ASSIGNMENT_PREFIX)) return;
+    const commandId = { id: `${key}@${shown}`, correlation };
+    await records.change(record, commandId, (state, now) => ok(noteRepair(begin(state, now), 'stale-message')));
+  }
+
+  return { handle, handleAll, review, noteStaleMessage, records, load: records.load };
 }
 
 export type Assignments = ReturnType<typeof createAssignments>;

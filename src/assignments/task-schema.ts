@@ -15,7 +15,10 @@ export const routingTask = z.discriminatedUnion('type', [
     ids: z.array(z.string()),
     reads: z.optional(z.boolean()),
     tries: z._default(z.number(), 0),
+    /** Its place in a check of all open assignments. */
+    page: z.optional(z.object({ startedAt: z.number(), index: z.number(), unreadable: z.number() })),
   }),
+  z.object({ type: z.literal('reconcile'), startedAt: z.number() }),
   z.object({
     type: z.literal('search-space'),
     space: z.string(),

@@ -1,26 +1,23 @@
-import type { Jira } from '../atlassian/jira';
 import { INDEX_LAG_SECONDS } from '../ledger/alarm';
 import type { Ports } from '../ports';
 import { describeError, PermanentError } from '../shared/errors';
 import { inChunks, inParallel } from '../shared/parallel';
 import type { Pools } from './definition/pools';
-import type { RoutedSpace } from './definition/table-schema';
 import type { Tables } from './definition/tables';
-import type { Intake } from './jira/intake';
-import { REPORTED_FIELDS } from './jira/item';
+import { createProgress } from './reconcile/progress';
+import { createSearch, type Deps as SearchDeps } from './reconcile/search';
 import { queueRelays } from './router/relays';
 import type { Router } from './router/router';
 import { type AssignmentQueries, OPEN_LISTS, type Scope } from './store';
 import type { RoutingTask } from './task-schema';
 
-type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log'> & {
-  jira: Pick<Jira, 'searchWorkItems'>;
-  pools: Pick<Pools, 'all' | 'refresh'>;
-  tables: Pick<Tables, 'space' | 'spaces' | 'refresh'>;
-  queries: Pick<AssignmentQueries, 'idsIn'>;
-  intake: Pick<Intake, 'found'>;
-  router: Router;
-};
+type Deps = SearchDeps &
+  Pick<Ports, 'queue' | 'log'> & {
+    pools: Pick<Pools, 'all' | 'refresh'>;
+    tables: Pick<Tables, 'space' | 'spaces' | 'refresh'>;
+    queries: Pick<AssignmentQueries, 'idsIn' | 'byIds'>;
+    router: Router;
+  };
 type Of<Type extends RoutingTask['type']> = Extract<RoutingTask, { type: Type }>;
 
 export type Upkeep = {
@@ -31,15 +28,6 @@ export type Upkeep = {
   daily(): Promise<void>;
 };
 
-const searches = (minutes: number): Record<Of<'search-space'>['what'], string> => ({
-  changed: `(created >= "-${minutes}m" OR assignee CHANGED AFTER "-${minutes}m" OR status CHANGED AFTER "-${minutes}m")`,
-  missed: 'created >= "-26h" AND assignee is EMPTY AND statusCategory != Done',
-  assigned: 'assignee is not EMPTY AND statusCategory != Done',
-});
-/** Covers the lag of Jira's search. */
-const OVERLAP_MINUTES = 10;
-const LONGEST_GAP_SECONDS = 7 * 86_400;
-const searchedKey = (space: string): string => `router:searched:${space}`;
 const PAGE = 100;
 /** Between two pages, so that long lists leave room for people who are waiting. */
 const PAUSE_SECONDS = 10;
@@ -50,7 +38,8 @@ const JUST_TURNED_ON_MS = 30 * 60_000;
 
 /** The background work of routing. */
 export function createUpkeep(deps: Deps): Upkeep {
-  const { store, clock, queue, log, jira, pools, tables, queries, intake, router } = deps;
+  const { clock, queue, log, pools, tables, queries, router } = deps;
+  const [searchPage, progress] = [createSearch(deps), createProgress(deps)];
 
   const spread = (tasks: readonly RoutingTask[], firstSeconds = 0): Promise<void> =>
     queue.pushAll(
@@ -78,36 +67,41 @@ export function createUpkeep(deps: Deps): Upkeep {
 
   async function reviewPage(task: Of<'review-assignments'>): Promise<void> {
     const ids = [...(await router.run(task))];
-    if (ids.length === 0) return;
+    const page = task.page && { ...task.page, unreadable: task.page.unreadable + (await unreadableIn(task, ids)) };
+    if (ids.length === 0) return page && progress.finish(page, page.unreadable);
     const tries = task.tries + 1;
     if (tries === REVIEW_TRIES) return log.error('review-given-up', { assignments: ids.length });
-    await spread([{ ...task, ids, tries }], tries * INDEX_LAG_SECONDS);
+    await spread([{ ...task, ids, tries, page }], tries * INDEX_LAG_SECONDS);
   }
 
-  /** Since the last search for changes that was completed, because Forge can skip or delay a scheduled run. */
-  async function periodOf({ id, since }: RoutedSpace): Promise<NonNullable<Of<'search-space'>['period']>> {
-    const key = searchedKey(id);
-    const searchedAt = Number((await store.getMany([{ key }])).get(key) ?? 0);
-    const at = clock.now();
-    const from = Math.max(searchedAt, since, at - LONGEST_GAP_SECONDS * 1_000);
-    return { at, minutes: Math.ceil((at - from) / 60_000) + OVERLAP_MINUTES };
+  async function unreadableIn({ ids }: Of<'review-assignments'>, left: readonly string[]): Promise<number> {
+    const reviewed = await queries.byIds(ids.filter((id) => !left.includes(id)));
+    return reviewed.filter(({ state }) => state.postponed !== undefined).length;
+  }
+
+  /** Compares each open assignment with Jira, and searches for work items that have none. */
+  async function reconcile({ startedAt }: Of<'reconcile'>): Promise<void> {
+    const spaces = await routedSpaces();
+    const pages = inChunks(PAGE, [...new Set((await inParallel(1, spaces, (space) => idsIn({ space }))).flat())]);
+    await progress.begin(
+      startedAt,
+      pages.map(({ length }) => length),
+    );
+    await spread([...searchesOf(spaces, 'changed'), ...searchesOf(spaces, 'missed')]);
+    await spread(
+      pages.map((ids, index) => ({
+        type: 'review-assignments',
+        ids: [...ids],
+        reads: true,
+        tries: 0,
+        page: { startedAt, index, unreadable: 0 },
+      })),
+    );
   }
 
   async function search(task: Of<'search-space'>): Promise<void> {
-    const space = await tables.space(task.space);
-    if (!space?.isOn) return;
-    const period = task.period ?? (await periodOf(space));
-    const jql = `project = ${space.id} AND ${searches(period.minutes)[task.what]} ORDER BY created ASC`;
-    const { items, cursor } = await jira.searchWorkItems({
-      jql,
-      fields: REPORTED_FIELDS,
-      limit: PAGE,
-      cursor: task.cursor,
-    });
-    await intake.found(space, items);
-    if (cursor !== undefined) return spread([{ ...task, cursor, period }], PAUSE_SECONDS);
-    if (task.what === 'changed')
-      await store.setMany([{ key: searchedKey(space.id), value: period.at }], LONGEST_GAP_SECONDS);
+    const next = await searchPage(task);
+    if (next !== undefined) await spread([next], PAUSE_SECONDS);
   }
 
   async function refresh({ scope }: Of<'refresh-routing'>): Promise<void> {
@@ -139,6 +133,8 @@ export function createUpkeep(deps: Deps): Upkeep {
           return review(task);
         case 'review-assignments':
           return reviewPage(task);
+        case 'reconcile':
+          return reconcile(task);
         case 'search-space':
           return unlessRefused(task, search(task));
         case 'refresh-routing':
@@ -146,20 +142,22 @@ export function createUpkeep(deps: Deps): Upkeep {
       }
     },
 
-    hourly: async () =>
-      spread((await routedSpaces()).map((space) => ({ type: 'search-space', space, what: 'changed' }))),
+    hourly: async () => spread(searchesOf(await routedSpaces(), 'changed')),
 
     async daily() {
       const withGroups = (await pools.all()).filter(({ groups }) => groups.length > 0);
       const ofSpace = ({ id: space, isOn }: { id: string; isOn: boolean }): readonly RoutingTask[] => [
         { type: 'refresh-routing', scope: { space } },
-        { type: 'search-space', space, what: 'missed' },
-        { type: 'review-routing', scope: { space }, reads: isOn },
+        ...(isOn ? [] : [{ type: 'review-routing', scope: { space } } as const]),
       ];
       await spread([
         ...withGroups.map(({ id: pool }): RoutingTask => ({ type: 'refresh-routing', scope: { pool } })),
         ...(await tables.spaces()).flatMap(ofSpace),
+        { type: 'reconcile', startedAt: clock.now() },
       ]);
     },
   };
 }
+
+const searchesOf = (spaces: readonly string[], what: Of<'search-space'>['what']): readonly RoutingTask[] =>
+  spaces.map((space) => ({ type: 'search-space', space, what }));

@@ -52,11 +52,10 @@ export type FoundWorkItems = { readonly items: readonly FoundWorkItem[]; readonl
 /** The calls that routing makes. They run as the app, unless their name says otherwise. */
 export function jiraRouting(calls: Calls) {
   async function fetchChunk(
-    ids: readonly string[],
-    fields: readonly string[],
+    wanted: { issueIdsOrKeys: readonly string[]; fields: readonly string[]; properties?: readonly string[] },
     send = calls.asApp,
   ): Promise<readonly WorkItem[]> {
-    const body = await send(post(['issue', 'bulkfetch'], { issueIdsOrKeys: ids, fields }));
+    const body = await send(post(['issue', 'bulkfetch'], wanted));
     const { issues, issueErrors } = readOrThrow(fetched, body, 'jira work items');
     // Jira lists only retriable failures here. Leaving those work items out would make them look deleted.
     if (issueErrors.length > 0) throw new TransientError('jira bulkfetch incomplete');
@@ -84,14 +83,20 @@ export function jiraRouting(calls: Calls) {
 
   return {
     /** In no particular order. Work items that are deleted or hidden from Baton are missing. */
-    async workItems(ids: readonly string[], fields: readonly string[]): Promise<readonly WorkItem[]> {
+    async workItems(
+      ids: readonly string[],
+      fields: readonly string[],
+      properties?: readonly string[],
+    ): Promise<readonly WorkItem[]> {
       const chunks = inChunks(PAGE, [...new Set(ids)]);
-      return (await inParallel(AT_ONCE, chunks, (chunk) => fetchChunk(chunk, fields))).flat();
+      return (
+        await inParallel(AT_ONCE, chunks, (chunk) => fetchChunk({ issueIdsOrKeys: chunk, fields, properties }))
+      ).flat();
     },
 
     /** At most 100. Work items that the current person may not see are missing. */
     workItemsAsUser: async (ids: readonly string[], fields: readonly string[]): Promise<readonly WorkItem[]> =>
-      ids.length === 0 ? [] : fetchChunk(ids, fields, calls.asUser),
+      ids.length === 0 ? [] : fetchChunk({ issueIdsOrKeys: ids, fields }, calls.asUser),
 
     /** Reads as many pages as `limit` takes. Jira's search index can lag behind recent changes. */
     async searchWorkItems(search: WorkItemSearch): Promise<FoundWorkItems> {

@@ -3,7 +3,8 @@ import { type AccountId, type Instant, toAccountId } from '../shared/brand';
 import { readOrThrow } from '../shared/parse';
 import { type Calls, getJira } from './calls';
 
-export const workItem = z.object({ id: z.string(), key: z.string(), fields: z.record(z.string(), z.unknown()) });
+const values = z.record(z.string(), z.unknown());
+export const workItem = z.object({ id: z.string(), key: z.string(), fields: values, properties: z.optional(values) });
 const server = z.object({ baseUrl: z.string() });
 
 /** Comments and worklogs can be long and are never part of what is approved. */

@@ -12,7 +12,7 @@ export const runDelivery = (event: AsyncEvent) => consume(event, (app) => app.ta
 
 export async function runHourly() {
   const { tasks } = openInvocation().app;
-  await inParallel(3, [tasks.hourly, tasks.alertAdmins, tasks.updateFigures], (work) => work());
+  await inParallel(3, [tasks.hourly, tasks.repairMessages, tasks.alertAdmins, tasks.updateFigures], (work) => work());
   return { statusCode: 204 };
 }
 

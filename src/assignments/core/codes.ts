@@ -39,3 +39,7 @@ export const OBSTACLES = [
   'no-members',
 ] as const;
 export type Obstacle = (typeof OBSTACLES)[number];
+
+/** Why Baton, Jira and Slack disagreed. */
+export const DRIFTS = ['missed-event', 'late-write', 'property-changed', 'stale-message'] as const;
+export type Drift = (typeof DRIFTS)[number];

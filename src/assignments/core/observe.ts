@@ -3,6 +3,11 @@ import type { Assignment, Item } from '../assignment-schema';
 import { hasBegun, isStarted, isUnwritten, nomineeOf, progressOf } from './assignment';
 import { emit, endSearch, followJira, set, setSearch, startSearch, type Transition, withdraw } from './transition';
 
+/** Who set the assignee in Jira and when, as far as that is known. */
+type Choice = { readonly by?: AccountId; readonly at?: Instant };
+
+const LATE_MS = 60_000;
+
 /** Brings an assignment in line with its work item as Jira shows it now. */
 export function observe(t: Transition, item: Item): Transition {
   const before = t.next;
@@ -16,16 +21,16 @@ export function observe(t: Transition, item: Item): Transition {
   if (item.progress === 'closed') return close(item.assignee === before.holder?.id ? seen : followJira(seen), { by });
 
   const isManual = isManualChange(before, item);
-  const chooser = chooserOf(before, item);
+  const choice = choiceOf(before, item);
   const hasArrived = before.closed !== undefined || before.item.space !== item.space;
   const open = set(seen, { closed: undefined });
   // Workflows and moves often empty the assignee. That is no release.
-  if (hasArrived && isManual && item.assignee !== undefined) return override(open, chooser);
+  if (hasArrived && isManual && item.assignee !== undefined) return override(open, choice);
   if (before.closed !== undefined) return reopen(open, by);
   if (hasArrived) return move(open, by);
 
   const checked = before.item.security === item.security ? seen : setSearch(seen, { hiddenFrom: undefined });
-  return noteProgress(isManual ? overrideOrTakeBack(checked, chooser) : confirmIfWritten(checked), before, by);
+  return noteProgress(isManual ? overrideOrTakeBack(checked, choice) : confirmIfWritten(checked), before, by);
 }
 
 export function close(t: Transition, how: { by?: AccountId; isDeleted?: true }): Transition {
@@ -35,13 +40,13 @@ export function close(t: Transition, how: { by?: AccountId; isDeleted?: true }):
   return emit(set(ended, { closed: { at: t.at, ...how } }), { type: 'assignment.closed', by: how.by });
 }
 
-const chooserOf = ({ unread }: Assignment, { assignee }: Item): AccountId | undefined =>
-  unread?.assigned?.to === assignee ? unread?.assigned?.by : undefined;
+const choiceOf = ({ unread }: Assignment, { assignee }: Item): Choice | undefined =>
+  unread?.assigned?.to === assignee ? unread?.assigned : undefined;
 
 const isRenamed = (before: Assignment, { key, title }: Item): true | undefined =>
   before.asks.length > 0 && (before.item.title !== title || before.item.key !== key) ? true : before.isRenamed;
 
-function isManualChange(before: Assignment, { assignee }: Item): boolean {
+export function isManualChange(before: Assignment, { assignee }: Item): boolean {
   const { write, holder, item, unread } = before;
   const assigned = unread?.assigned;
   // A change there and back leaves no trace but its event.
@@ -54,16 +59,17 @@ function isManualChange(before: Assignment, { assignee }: Item): boolean {
 }
 
 /** What a person did in Jira stands. */
-export function override(t: Transition, by: AccountId | undefined): Transition {
+export function override(t: Transition, { by, at = t.at }: Choice = {}): Transition {
   const { holder, item } = t.next;
   const released = item.assignee === undefined ? { at: t.at, by } : undefined;
   const followed = set(endSearch(followJira(t, by)), { released });
-  return emit(followed, { type: 'assignment.overridden', from: holder?.id, to: item.assignee, by });
+  const changedAt = t.at - at > LATE_MS ? at : undefined;
+  return emit(followed, { type: 'assignment.overridden', from: holder?.id, to: item.assignee, by, changedAt });
 }
 
-function overrideOrTakeBack(t: Transition, by: AccountId | undefined): Transition {
-  const overridden = override(t, by);
-  if (!takesBack(t.next, by)) return overridden;
+function overrideOrTakeBack(t: Transition, choice: Choice | undefined): Transition {
+  const overridden = override(t, choice);
+  if (!takesBack(t.next, choice?.by)) return overridden;
   return setSearch(startSearch(overridden, { cause: 'take-back' }, t.next.asked), { formerHolder: t.next.holder?.id });
 }
 

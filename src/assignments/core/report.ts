@@ -3,12 +3,15 @@ import type { Assignment, Item } from '../assignment-schema';
 import type { RoutedSpace } from '../definition/table-schema';
 import { isUnwritten } from './assignment';
 import { observe, override } from './observe';
+import { noteMissed } from './repair';
 import { begin, followJira, type Now, set, setSearch, startSearch, type Transition } from './transition';
 
 /** What an event or a search says about a work item. It may be outdated by the time it arrives. */
 export type Report = {
   readonly item: Omit<Item, 'isFlagged' | 'security'>;
   readonly by?: AccountId;
+  /** It comes from a search. */
+  readonly isFound?: true;
   /** Baton made the change. */
   readonly isOwn?: boolean;
   /** Set if the change replaced the assignee. */
@@ -29,12 +32,15 @@ export function open(report: Report, space: Pick<RoutedSpace, 'siteUrl' | 'since
   // The report may be the late one of a work item that is closed by now.
   const t = set(tracked(item, space, now), { unread: {} });
   const isChosen = replaced !== undefined && (arrival === undefined || item.assignee !== undefined);
-  if (isChosen) return override(set(t, { holder: undefined }), by);
+  if (isChosen) return override(set(t, { holder: undefined }), { by, at: item.updatedAt });
   if (arrival === 'reopened') return setSearch(startSearch(t, { cause: arrival, by }), { formerHolder: item.assignee });
   if (arrival === 'moved' && (item.progress === 'to-do' || item.assignee === undefined)) {
     return startSearch(set(t, { holder: undefined }), { cause: arrival, by });
   }
-  if (item.createdAt >= space.since) return startSearch(t, { cause: 'created' });
+  if (item.createdAt >= space.since) {
+    const created = startSearch(t, { cause: 'created' });
+    return report.isFound ? noteMissed(created, item.createdAt) : created;
+  }
   return item.assignee === undefined ? undefined : t;
 }
 
@@ -43,17 +49,23 @@ export function open(report: Report, space: Pick<RoutedSpace, 'siteUrl' | 'since
  * events never matters. Undefined if there is nothing new.
  */
 export function applyReport(t: Transition, report: Report): Transition | undefined {
-  const { item: known, postponed, closed, unread } = t.next;
+  const { item: known, closed, unread } = t.next;
   const { item, by, replaced, isOwn } = report;
   if (closed?.isDeleted) return undefined;
   if (isOwn && replaced !== undefined) return giveBack(t, report);
   if (!isNews(t.next, report)) return undefined;
 
+  if (report.isFound) return wakeIfHidden(set(t, { unread: unread ?? { isFound: true } }));
+
   const isLatest = replaced !== undefined && item.updatedAt >= (unread?.assigned?.at ?? 0);
   const assigned = isLatest ? { at: item.updatedAt, to: item.assignee, by } : unread?.assigned;
   const noted = set(t, { unread: { by: item.updatedAt < known.updatedAt ? unread?.by : by, assigned } });
-  if (continues(t.next, report)) return observe(noted, { ...known, ...item });
-  return postponed?.isHidden ? set(noted, { postponed: { ...postponed, until: t.at } }) : noted;
+  return continues(t.next, report) ? observe(noted, { ...known, ...item }) : wakeIfHidden(noted);
+}
+
+function wakeIfHidden(t: Transition): Transition {
+  const { postponed } = t.next;
+  return postponed?.isHidden ? set(t, { postponed: { ...postponed, until: t.at } }) : t;
 }
 
 const COMPARED = ['key', 'title', 'space', 'assignee', 'progress'] as const;
@@ -84,7 +96,7 @@ function giveBack(t: Transition, { item, replaced }: Report): Transition | undef
   if (write === undefined || item.assignee !== holder?.id || item.updatedAt < write.since) return undefined;
   if (write.replaces.includes(chosen ?? null)) return undefined;
 
-  return set(override(set(t, { item: { ...known, assignee: chosen } }), unread?.assigned?.by), {
+  return set(override(set(t, { item: { ...known, assignee: chosen } }), { by: unread?.assigned?.by }), {
     item: { ...known, assignee: item.assignee },
     write: { status: 'owed', since: t.at, replaces: [item.assignee ?? null] },
   });

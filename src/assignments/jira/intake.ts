@@ -75,7 +75,8 @@ export function createIntake(deps: Deps): Intake {
       const known = new Map(stored.map((each) => [each.id, each]));
       const changed = await inParallel(AT_ONCE, items, async (item) => {
         const id = assignmentId(item.id);
-        return (await update(id, known.get(id), reporting({ item: toReportedItem(item, space) }, space))) ? [id] : [];
+        const report: Report = { item: toReportedItem(item, space), isFound: true };
+        return (await update(id, known.get(id), reporting(report, space))) ? [id] : [];
       });
       if (changed.flat().length > 0) await alarm.now(changed.flat());
     },

@@ -95,5 +95,8 @@ function readable(value: unknown): readonly StoredAssignment[] {
 
 function explain({ id }: StoredAssignment, owed: Owed<AssignmentEvent>): AuditEntry {
   const by = 'by' in owed.event ? owed.event.by : undefined;
-  return { ...toEntry(id, owed, by ?? 'system'), list: 'assignment' };
+  return {
+    ...toEntry(id, owed, by ?? 'system'),
+    list: owed.event.type === 'assignment.repaired' ? 'repair' : 'assignment',
+  };
 }

@@ -13,6 +13,8 @@ type Property = {
   readonly acceptBy?: string;
 };
 
+export const PROPERTY_KEY = 'baton-assignment';
+
 export function propertyOf(assignment: Assignment): { readonly key: string; readonly value: Property } {
   const { routing } = assignment;
   const offer = offerOf(assignment);
@@ -24,16 +26,18 @@ export function propertyOf(assignment: Assignment): { readonly key: string; read
     offeredTo: offer?.to,
     acceptBy: offer && new Date(offer.until).toISOString(),
   };
-  return { key: 'baton-assignment', value };
+  return { key: PROPERTY_KEY, value };
+}
+
+/** Whether the work item was routed, and Baton can still write to it. */
+export function hasProperty({ routing, wasRouted, closed, postponed, withdrawn }: Assignment): boolean {
+  if (routing === undefined && !wasRouted) return false;
+  return !closed?.isDeleted && !postponed?.isHidden && withdrawn !== 'hidden';
 }
 
 /** Judged by the events, because storing the last value or reading it from Jira costs more than a needless write. */
-export function changesProperty(assignment: Assignment, events: Events): boolean {
-  const { routing, wasRouted, closed, postponed, withdrawn } = assignment;
-  if (routing === undefined && !wasRouted) return false;
-  if (closed?.isDeleted || postponed?.isHidden || withdrawn === 'hidden') return false;
-  return events.some(({ event }) => isChange(assignment, event));
-}
+export const changesProperty = (assignment: Assignment, events: Events): boolean =>
+  hasProperty(assignment) && events.some(({ event }) => isChange(assignment, event));
 
 function isChange({ asks }: Assignment, event: AssignmentEvent): boolean {
   switch (event.type) {
@@ -41,6 +45,8 @@ function isChange({ asks }: Assignment, event: AssignmentEvent): boolean {
     case 'assignment.written':
     case 'assignment.forbidden':
       return false;
+    case 'assignment.repaired':
+      return event.cause === 'property-changed';
     case 'assignment.requested':
       return event.cause === 'reopened';
     case 'assignment.reassigned': {

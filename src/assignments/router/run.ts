@@ -19,7 +19,7 @@ import type { AssignmentQueries } from '../store';
 import type { Teams } from './teams';
 
 export type RouterDeps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'ids' | 'correlation' | 'isLicensed'> & {
-  jira: Pick<Jira, 'workItems' | 'assign'>;
+  jira: Pick<Jira, 'workItems' | 'workItemWithHistory' | 'ownAccount' | 'assign' | 'setProperty'>;
   access: Pick<SubjectAccess, 'accessOf'>;
   assignments: Pick<Assignments, 'records'>;
   queries: AssignmentQueries;
@@ -43,6 +43,7 @@ export function openRun(deps: RouterDeps) {
     at,
     isLate: (): boolean => clock.now() > at + WORK_MS,
     isLicensed: lazily(deps.isLicensed),
+    ownAccount: lazily(deps.jira.ownAccount),
 
     /** Without rules for a space in which routing is off, or was never set up. */
     tableIn: lazilyFor(async (spaceId: string) => {

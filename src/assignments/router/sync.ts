@@ -5,11 +5,13 @@ import { TransientError } from '../../shared/errors';
 import { inParallel } from '../../shared/parallel';
 import type { Assignment, Item } from '../assignment-schema';
 import { carriersOf, isUnwritten, offerOf, spaceKeyOf } from '../core/assignment';
-import { confirmWrite, forbidWrite, hide, observe } from '../core/observe';
+import { confirmWrite, forbidWrite, hide } from '../core/observe';
 import { refuseHolder } from '../core/review';
 import { begin, set, setSearch, type Transition } from '../core/transition';
 import { idOf, toItem } from '../jira/item';
+import { PROPERTY_KEY } from '../notify/property';
 import type { StoredAssignment } from '../store';
+import { compareItem, compareProperty } from './compare';
 import type { Run } from './run';
 
 /** An assignment after Jira was read and written, as far as that was needed. */
@@ -61,13 +63,14 @@ export function createSync(run: Run): Sync {
       .workItems(
         all.map(({ state }) => state.item.id),
         fields,
+        [PROPERTY_KEY],
       )
       .then((items) => new Map(items.map((each) => [each.id, each])));
 
     await inParallel(AT_ONCE, all, async (stored) => {
       const before = reread.has(stored.id) ? doubtingAccess(unchanged(stored)) : unchanged(stored);
       try {
-        const synced = await syncOne(before, (await fetched).get(stored.state.item.id));
+        const synced = await syncOne(before, (await fetched).get(stored.state.item.id), reread.has(stored.id));
         done.set(keyOf(stored), synced);
       } catch (error) {
         done.set(keyOf(stored), {
@@ -83,13 +86,19 @@ export function createSync(run: Run): Sync {
   const lagsBehind = (read: Item, known: Item): boolean =>
     read.updatedAt < known.updatedAt && at - known.updatedAt < READ_LAG_MS;
 
-  async function syncOne({ stored, transition }: Synced, workItem: WorkItem | undefined): Promise<Synced> {
+  async function syncOne(
+    { stored, transition }: Synced,
+    workItem: WorkItem | undefined,
+    isCheck: boolean,
+  ): Promise<Synced> {
     const { item: known, postponed } = stored.state;
     if (workItem === undefined) return { stored, transition: hidden(transition, postponed?.since) };
     const item = toItem(workItem, (await run.tableIn(idOf(workItem.fields.project) ?? known.space)).space, known);
     if (lagsBehind(item, known)) throw new TransientError('jira lags');
 
-    const seen = observe(transition, item);
+    const read = await compareItem(run, transition, item);
+    // While events are owed, the relay has yet to write the property.
+    const seen = isCheck && stored.owed.length === 0 ? await compareProperty(run, read, workItem) : read;
     const written = isUnwritten(seen.next) && !run.isLate() ? await write(seen, postponed?.since) : seen;
     return {
       stored,

@@ -37,6 +37,8 @@ export type ScheduleChanges = {
   refresh(poolId: string): Promise<void>;
   /** The same for all pools of a person whose absences have changed. */
   refreshFor(person: string): Promise<void>;
+  /** The same for all pools, which also restores Slack user groups that were edited by hand. */
+  refreshAll(): Promise<void>;
 };
 
 export function createScheduleChanges(deps: Deps): ScheduleChanges {
@@ -98,6 +100,9 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
       await handle(poolId, { type: 'report-absence', ...absence });
     },
     refresh,
+    async refreshAll() {
+      for (const { id } of await pools.all()) await refresh(id);
+    },
     async refreshFor(person) {
       for (const { id, members } of await pools.all()) {
         if (members.some((member) => member.id === person)) await refresh(id);

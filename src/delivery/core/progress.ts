@@ -39,8 +39,8 @@ const LONGEST_RETRY_MS = 900_000;
 const MAX_REPEATS = 18;
 const TOO_MANY: Reason = 'too-many-attempts';
 const DELETED: readonly Reason[] = ['message_not_found', 'cannot_find_message'];
-/** Slack takes neither posts nor updates until an administrator connects the workspace again. */
-const NOT_CONNECTED: Reason = 'not-connected';
+/** Slack takes no updates until an administrator connects the workspace again, or until a long outage ends. */
+const UNREACHABLE: readonly Reason[] = ['not-connected', TOO_MANY];
 /** When updates are due that wait for that: after every date, and before `NEVER`. */
 export const WHEN_CONNECTED: Instant = 8e15;
 /** After this many new messages for one row, an email is less of a nuisance. */
@@ -176,11 +176,11 @@ const notMailed = (row: Notification, reason: Reason, at: Instant): Notification
     ? { ...row, route: undefined, mailRefused: reason, attempts: 0, retryAt: at }
     : { ...row, progress: { status: 'dead', reason } };
 
-/** Slack will not change this message. Unless the workspace has to be connected again first, a new one replaces it, unless it was deleted and nothing is asked any more. */
+/** A message that Slack refuses to change is replaced, unless it was deleted and asks for nothing any more. */
 function notUpdated(row: Notification, reason: Reason, at: Instant, isAwaited: boolean): Notification {
   const dead: Notification = { ...row, attempts: 0, retryAt: 0, progress: { status: 'dead', reason } };
   if (row.slack?.posted === undefined || (DELETED.includes(reason) && !isAwaited)) return dead;
-  if (reason === NOT_CONNECTED) return { ...dead, retryAt: WHEN_CONNECTED };
+  if (UNREACHABLE.includes(reason)) return { ...dead, retryAt: WHEN_CONNECTED };
 
   const { posted, ...place } = row.slack;
   const lost = [...(row.lost ?? []), posted];
@@ -213,9 +213,9 @@ export const askedAgain = (row: Notification): Notification =>
 
 const wasPosted = ({ slack, lost }: Notification): boolean => slack?.posted !== undefined || lost !== undefined;
 
-/** The message is there, but the workspace was disconnected when it should have changed. */
+/** The message is there, but Slack was out of reach when it should have changed. */
 const isUpdateLate = ({ progress, slack }: Notification): boolean =>
-  progress.status === 'dead' && progress.reason === NOT_CONNECTED && slack?.posted !== undefined;
+  progress.status === 'dead' && UNREACHABLE.includes(progress.reason) && slack?.posted !== undefined;
 
 export function suppressed(row: Notification, reason: Reason): Notification {
   const { claim: _, ...rest } = row;

@@ -1,0 +1,44 @@
+import * as z from 'zod/mini';
+import type { Ports } from '../../ports';
+import type { Instant } from '../../shared/brand';
+import type { CheckView } from './contract';
+
+const check = z.object({ startedAt: z.number(), pages: z.optional(z.array(z.number())) });
+
+const KEY = 'reconcile:check';
+const KEPT_SECONDS = 7 * 86_400;
+/** All pages are queued for the first 15 minutes. */
+const LONGEST_CHECK_MS = 30 * 60_000;
+
+export type Page = { readonly startedAt: Instant; readonly index: number };
+const keyOf = ({ startedAt, index }: Page): string => `${KEY}:${startedAt}:${index}`;
+
+export type Progress = {
+  /** `pages` holds the size of each page. */
+  begin(startedAt: Instant, pages?: readonly number[]): Promise<void>;
+  finish(page: Page, unreadable: number): Promise<void>;
+  view(): Promise<CheckView | undefined>;
+};
+
+/** How far the latest check is. Each page has a key of its own, so pages can finish twice and in any order. */
+export function createProgress({ store, clock }: Pick<Ports, 'store' | 'clock'>): Progress {
+  return {
+    begin: (startedAt, pages) => store.setMany([{ key: KEY, value: { startedAt, pages } }], KEPT_SECONDS),
+    finish: (page, unreadable) => store.setMany([{ key: keyOf(page), value: unreadable }], KEPT_SECONDS),
+
+    async view() {
+      const { data } = check.safeParse((await store.getMany([{ key: KEY }])).get(KEY));
+      if (data === undefined) return undefined;
+      const { startedAt } = data;
+      const pages = (data.pages ?? []).map((size, index) => ({ size, key: keyOf({ startedAt, index }) }));
+      const results = await store.getMany(pages.map(({ key }) => ({ key })));
+      const total = data.pages && sum(data.pages);
+      const checked = sum(pages.map(({ key, size }) => (results.has(key) ? size : 0)));
+      const unfinished = clock.now() - startedAt < LONGEST_CHECK_MS ? 'running' : 'interrupted';
+      const unreadable = sum([...results.values()].map(Number));
+      return { state: checked === total ? 'done' : unfinished, startedAt, total, checked, unreadable };
+    },
+  };
+}
+
+const sum = (all: readonly number[]): number => all.reduce((total, each) => total + each, 0);

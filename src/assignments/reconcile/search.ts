@@ -1,0 +1,55 @@
+import type { Jira } from '../../atlassian/jira';
+import type { Ports } from '../../ports';
+import type { RoutedSpace } from '../definition/table-schema';
+import type { Tables } from '../definition/tables';
+import type { Intake } from '../jira/intake';
+import { REPORTED_FIELDS } from '../jira/item';
+import type { RoutingTask } from '../task-schema';
+
+export type Deps = Pick<Ports, 'store' | 'clock'> & {
+  jira: Pick<Jira, 'searchWorkItems'>;
+  tables: Pick<Tables, 'space'>;
+  intake: Pick<Intake, 'found'>;
+};
+type Task = Extract<RoutingTask, { type: 'search-space' }>;
+
+const searches = (minutes: number): Record<Task['what'], string> => ({
+  changed: `(created >= "-${minutes}m" OR assignee CHANGED AFTER "-${minutes}m" OR status CHANGED AFTER "-${minutes}m")`,
+  missed: 'created >= "-26h" AND assignee is EMPTY AND statusCategory != Done',
+  assigned: 'assignee is not EMPTY AND statusCategory != Done',
+});
+/** Covers the lag of Jira's search. */
+const OVERLAP_MINUTES = 10;
+const LONGEST_GAP_SECONDS = 7 * 86_400;
+const searchedKey = (space: string): string => `router:searched:${space}`;
+const PAGE = 100;
+
+/** Searches a space for work that Baton has not heard of. Takes in one page, and returns the task for the next. */
+export function createSearch({ store, clock, jira, tables, intake }: Deps): (task: Task) => Promise<Task | undefined> {
+  /** Since the last search for changes that was completed, because Forge can skip or delay a scheduled run. */
+  async function periodOf({ id, since }: RoutedSpace): Promise<NonNullable<Task['period']>> {
+    const key = searchedKey(id);
+    const searchedAt = Number((await store.getMany([{ key }])).get(key) ?? 0);
+    const at = clock.now();
+    const from = Math.max(searchedAt, since, at - LONGEST_GAP_SECONDS * 1_000);
+    return { at, minutes: Math.ceil((at - from) / 60_000) + OVERLAP_MINUTES };
+  }
+
+  return async (task) => {
+    const space = await tables.space(task.space);
+    if (!space?.isOn) return undefined;
+    const period = task.period ?? (await periodOf(space));
+    const jql = `project = ${space.id} AND ${searches(period.minutes)[task.what]} ORDER BY created ASC`;
+    const { items, cursor } = await jira.searchWorkItems({
+      jql,
+      fields: REPORTED_FIELDS,
+      limit: PAGE,
+      cursor: task.cursor,
+    });
+    await intake.found(space, items);
+    if (cursor !== undefined) return { ...task, cursor, period };
+    if (task.what === 'changed')
+      await store.setMany([{ key: searchedKey(space.id), value: period.at }], LONGEST_GAP_SECONDS);
+    return undefined;
+  };
+}

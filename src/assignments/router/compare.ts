@@ -1,0 +1,38 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { WorkItem } from '../../atlassian/jira-work-items';
+import { PermanentError } from '../../shared/errors';
+import type { Item } from '../assignment-schema';
+import { type AssigneeChange, isUnexplained, noteRepair, reconcile } from '../core/repair';
+import type { Transition } from '../core/transition';
+import { hasProperty, propertyOf } from '../notify/property';
+import type { Run } from './run';
+
+/** The changelog costs REST points, so it is read only for an assignee that no event explains. */
+export async function compareItem(run: Run, t: Transition, item: Item): Promise<Transition> {
+  return reconcile(t, item, isUnexplained(t.next, item) ? await lastAssigneeChange(run, item) : undefined);
+}
+
+async function lastAssigneeChange(run: Run, { id, updatedAt }: Item): Promise<AssigneeChange | undefined> {
+  const changes = (await run.jira.workItemWithHistory(id))?.history.changes;
+  const last = changes?.find(({ at, items }) => at <= updatedAt && items.some(({ field }) => field === 'assignee'));
+  return last && { at: last.at, by: last.by, isOwn: last.by === (await run.ownAccount()) };
+}
+
+/**
+ * Anyone who can edit a work item can write its properties, and Jira sends no event for that. It counts as a repair only
+ * once Jira has taken it. The relay then writes it again, in case this write overtook a newer one.
+ */
+export async function compareProperty(run: Run, t: Transition, { id, properties }: WorkItem): Promise<Transition> {
+  const { key, value } = propertyOf(t.next);
+  const isChanging = t.events.length > 0 || t.next.search?.phase.type === 'due';
+  if (isChanging || !hasProperty(t.next) || run.isLate()) return t;
+  if (isDeepStrictEqual(properties?.[key], JSON.parse(JSON.stringify(value)))) return t;
+  try {
+    await run.jira.setProperty(id, key, value);
+    return noteRepair(t, 'property-changed');
+  } catch (error) {
+    if (!(error instanceof PermanentError)) throw error;
+    run.log.warn('property-not-repaired', { workItem: id, code: error.code });
+    return t;
+  }
+}
