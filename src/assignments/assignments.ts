@@ -1,5 +1,5 @@
-import { createAlarm, INDEX_LAG_SECONDS } from '../ledger/alarm';
 import type { Notification } from '../delivery/core/model';
+import { createAlarm, INDEX_LAG_SECONDS } from '../ledger/alarm';
 import { type ChangeOptions, type CommandId, createRecords } from '../ledger/record';
 import type { Ports } from '../ports';
 import { describeError } from '../shared/errors';

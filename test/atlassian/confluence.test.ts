@@ -14,6 +14,7 @@ type Ask = (confluence: Confluence) => Promise<unknown>;
 const CALLS: readonly [name: string, as: 'app' | 'person', routes: readonly string[], ask: Ask][] = [
   ['pageAsUser', 'person', ['GET /pages/{id}', 'GET /spaces/{id}'], (confluence) => confluence.pageAsUser('50001')],
   ['pageAsApp', 'app', ['GET /pages/{id}', 'GET /spaces/{id}'], (confluence) => confluence.pageAsApp('50001', 1)],
+  ['pageTitleAsUser', 'person', ['GET /pages/{id}'], (confluence) => confluence.pageTitleAsUser('50001')],
   ['pageVersions', 'app', ['GET /pages/{id}/versions'], (confluence) => confluence.pageVersions('50001')],
   ['addPageLabel', 'app', ['POST v1'], (confluence) => confluence.addPageLabel('50001', 'approved')],
   ['addPageComment', 'app', ['POST /footer-comments'], (confluence) => confluence.addPageComment(PAGE, APPROVED, 'm')],
@@ -22,6 +23,22 @@ const CALLS: readonly [name: string, as: 'app' | 'person', routes: readonly stri
     'app',
     ['GET /pages/{id}/footer-comments'],
     (confluence) => confluence.hasPageComment('50001', 'm'),
+  ],
+  [
+    'findPageComment',
+    'app',
+    ['GET /pages/{id}/footer-comments'],
+    (confluence) => confluence.findPageComment('50001', 'm'),
+  ],
+  [
+    'editPageComment',
+    'app',
+    ['POST /footer-comments', 'GET /pages/{id}/footer-comments', 'PUT /footer-comments/{comment-id}'],
+    async (confluence) => {
+      await confluence.addPageComment(PAGE, APPROVED, 'm');
+      const comment = await confluence.findPageComment('50001', 'm');
+      return comment && confluence.editPageComment(comment, APPROVED.content);
+    },
   ],
   ['pageProperty', 'app', ['GET /pages/{page-id}/properties'], (confluence) => confluence.pageProperty('50001', 'k')],
   [

@@ -35,6 +35,7 @@ async function everyCall() {
   const asked: readonly Promise<unknown>[] = [
     client.post(USER, MESSAGE, { threadTs: PLACE.ts }),
     client.update(PLACE, MESSAGE),
+    client.permalink(PLACE),
     client.openView('1.2.3', { ...VIEW, blocks: [] }),
     client.updateView({ id: 'V1', hash: '1.a' }, { ...VIEW, blocks: [] }),
     client.publishHome(USER, { type: 'home', blocks: [] }, '1.a'),

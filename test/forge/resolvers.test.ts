@@ -186,6 +186,8 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'health/figures': true,
   'mechanism/get': true,
   'mechanism/save': true,
+  'reconciliation/get': true,
+  'reconciliation/start': true,
   'retention/get': true,
   'retention/save': true,
 };

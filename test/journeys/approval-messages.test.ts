@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
 import { buttonsOf, choicesOf, wordsOf } from '../support/slack-reading';
 import {
-  accepted,
   openStory,
   PEOPLE,
   type PersonName,
@@ -166,12 +165,9 @@ it('replies in the channel’s thread with progress, once for decisions close to
 });
 
 it('keeps a page without a mail service to one comment, and notifies each person once', async () => {
-  const story = await openStory();
-  const { slack, confluence } = story.sandbox;
+  const story = await openStory({ prepare: false });
   const place = RETURN_POLICY;
-  const comments = () => confluence.page(place.id)?.comments.map(({ text }) => text);
-  accepted(await story.admin('mail/remove'));
-  slack.revoke(TEAM);
+  const comments = () => story.sandbox.confluence.page(place.id)?.comments.map(({ text }) => text);
   await story.define('Policy check', [step(['ben', 'cleo'])]);
 
   await story.start('Policy check', { place });

@@ -196,14 +196,24 @@ describe('a swap', () => {
 });
 
 describe('the Slack user group', () => {
-  const listed = z.object({ usergroups: z.array(z.object({ users: z.array(z.string()) })) });
-  async function members(): Promise<readonly string[]> {
+  const listed = z.object({ usergroups: z.array(z.object({ id: z.string(), users: z.array(z.string()) })) });
+  async function askSlack(path: string): Promise<unknown> {
     const headers = { authorization: `Bearer ${story.sandbox.world.workspaces[0]?.app.token}` };
-    const response = await story.sandbox.slack.fetch(
-      new Request('https://slack.com/api/usergroups.list?include_users=true', { headers }),
-    );
-    return listed.parse(await response.json()).usergroups.flatMap(({ users }) => users);
+    return (await story.sandbox.slack.fetch(new Request(`https://slack.com/api/${path}`, { headers }))).json();
   }
+  const groups = async () => listed.parse(await askSlack('usergroups.list?include_users=true')).usergroups;
+  const members = async () => (await groups()).flatMap(({ users }) => users);
+
+  it('is restored by the next comparison if it was edited in Slack', async () => {
+    await call('lena', 'schedule/set-user-group', { handle: 'duty' });
+    await askSlack(`usergroups.users.update?usergroup=${(await groups())[0]?.id}&users=${PEOPLE.ada.slack}`);
+    expect(await members()).toEqual([PEOPLE.ada.slack]);
+
+    await story.admin('reconciliation/start');
+    await story.settle(1);
+
+    expect(await members()).toEqual([PEOPLE.ben.slack]);
+  });
 
   it('holds the person on call, or else the lead', async () => {
     await call('lena', 'schedule/set-user-group', { handle: '@Platform-OnCall' });

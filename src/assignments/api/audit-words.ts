@@ -35,6 +35,13 @@ const WITHDRAWN: Record<Of<'withdrawn'>['because'], string> = {
   moved: 'the work item moved to another space',
 };
 
+const REPAIRED: Record<Of<'repaired'>['cause'], string> = {
+  'missed-event': 'Baton caught up with a change that Jira hadn’t reported',
+  'late-write': 'Baton restored the assignee, because Jira had applied an earlier write late',
+  'property-changed': 'Baton restored the values for JQL, which had been changed in Jira',
+  'stale-message': 'Baton retried a message that was out of date in Slack',
+};
+
 /** An event as the audit log says it. It quotes nothing of the work item. */
 export function sentenceOf(event: AssignmentEvent): AuditText {
   switch (event.type) {
@@ -66,6 +73,8 @@ export function sentenceOf(event: AssignmentEvent): AuditText {
       return [named(event.by), ' moved the work back to do'];
     case 'assignment.closed':
       return [named(event.by), ' closed the work item'];
+    case 'assignment.repaired':
+      return [REPAIRED[event.cause]];
     case 'assignment.written':
       return ['Jira confirmed ', named(event.to, 'no one'), ' as the assignee'];
     case 'assignment.forbidden':

@@ -69,8 +69,10 @@ export function createSync(run: Run): Sync {
 
     await inParallel(AT_ONCE, all, async (stored) => {
       const before = reread.has(stored.id) ? doubtingAccess(unchanged(stored)) : unchanged(stored);
+      // While events are owed, the relay has yet to write the property.
+      const checksProperty = reread.has(stored.id) && stored.owed.length === 0;
       try {
-        const synced = await syncOne(before, (await fetched).get(stored.state.item.id), reread.has(stored.id));
+        const synced = await syncOne(before, (await fetched).get(stored.state.item.id), checksProperty);
         done.set(keyOf(stored), synced);
       } catch (error) {
         done.set(keyOf(stored), {
@@ -89,7 +91,7 @@ export function createSync(run: Run): Sync {
   async function syncOne(
     { stored, transition }: Synced,
     workItem: WorkItem | undefined,
-    isCheck: boolean,
+    checksProperty: boolean,
   ): Promise<Synced> {
     const { item: known, postponed } = stored.state;
     if (workItem === undefined) return { stored, transition: hidden(transition, postponed?.since) };
@@ -97,8 +99,7 @@ export function createSync(run: Run): Sync {
     if (lagsBehind(item, known)) throw new TransientError('jira lags');
 
     const read = await compareItem(run, transition, item);
-    // While events are owed, the relay has yet to write the property.
-    const seen = isCheck && stored.owed.length === 0 ? await compareProperty(run, read, workItem) : read;
+    const seen = checksProperty ? await compareProperty(run, read, workItem) : read;
     const written = isUnwritten(seen.next) && !run.isLate() ? await write(seen, postponed?.since) : seen;
     return {
       stored,

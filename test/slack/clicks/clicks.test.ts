@@ -273,7 +273,7 @@ describe('a refused click', () => {
     [
       'who can start it again after a change',
       { ...approvalOf(), outdatedAt: START },
-      ['The content changed', DATE, '<@U-rita> can start it again'],
+      ['The content changed', DATE, '<@U-rita> can restart the approval'],
     ],
     [
       'who may decide',
@@ -293,10 +293,7 @@ describe('a refused click', () => {
   it.each<[Refusal | 'not-found', string]>([
     ['step-not-open', 'It’s not your turn yet. Baton will ask you.'],
     ['not-found', 'Baton can’t find this approval. Check in Jira or Confluence.'],
-    [
-      'asked-anew',
-      'There’s a newer request. Decide there.',
-    ],
+    ['asked-anew', 'There’s a newer request. Decide there.'],
     ['comment-required', 'Enter a comment.'],
   ])('explains the refusal %s', async (refusal, text) => {
     const { click, told, log } = givenBridge({ refusal });

@@ -1,0 +1,80 @@
+import Button from '@atlaskit/button/new';
+import { useQuery } from '@tanstack/react-query';
+import type { ReactElement } from 'react';
+import type { CheckView, ReconciliationView } from '../../../../../src/app/contract';
+import { query, useChange } from '../../api';
+import { reconciliationTexts as texts } from '../../texts/reconciliation';
+import { Answered, Outcome } from '../../ui/feedback';
+import styles from '../../ui/layout.module.css';
+import { formatNumber } from '../../ui/locale';
+import { Table } from '../../ui/table';
+import { formatDay, formatInstant } from '../../ui/time';
+
+const POLL_MS = 3_000;
+/** Repairs reach the audit log a moment after the check has ended. */
+const WATCHED_MS = 60_000;
+
+export function Reconciliation(): ReactElement {
+  const start = useChange('reconciliation/start', { updates: 'reconciliation/get' });
+  const view = useQuery({
+    ...query('reconciliation/get'),
+    refetchInterval: ({ state: { data } }) =>
+      (data?.ok && data.value.check?.state === 'running') || Date.now() - start.submittedAt < WATCHED_MS
+        ? POLL_MS
+        : false,
+  });
+  return (
+    <Answered query={view} what={texts.what}>
+      {({ hasRouting, check, ...counted }) =>
+        hasRouting && (
+          <section className="card">
+            <div className="card-title">
+              <h2>{texts.title}</h2>
+              <Button
+                spacing="compact"
+                isLoading={start.isPending || check?.state === 'running'}
+                onClick={() => start.mutate()}
+              >
+                {texts.start}
+              </Button>
+            </div>
+            <p className="subtle">{texts.about}</p>
+            <Outcome change={start} what={texts.notStarted} />
+            <p role="status" className={styles.note}>
+              {check && progressOf(check)} {check?.unreadable ? texts.unreadable(check.unreadable) : null}
+            </p>
+            <Drift {...counted} />
+          </section>
+        )
+      }
+    </Answered>
+  );
+}
+
+function progressOf({ state, startedAt, checked, total }: CheckView): string {
+  switch (state) {
+    case 'running':
+      return total === undefined ? texts.starting : texts.running(checked, total);
+    case 'done':
+      return texts.done(checked, formatInstant(startedAt));
+    case 'interrupted':
+      return texts.interrupted(formatInstant(startedAt));
+  }
+}
+
+function Drift({ drift, countedFrom }: Pick<ReconciliationView, 'drift' | 'countedFrom'>): ReactElement {
+  const day = formatDay(countedFrom);
+  if (drift.length === 0) return <p>{texts.noDrift(day)}</p>;
+  return (
+    <Table
+      rows={drift}
+      keyOf={({ cause }) => cause}
+      columns={[
+        { title: texts.columns.cause(day), cell: ({ cause }) => texts.drift[cause].cause },
+        { title: texts.columns.count, cell: ({ count }) => formatNumber(count) },
+        { title: texts.columns.repair, cell: ({ cause }) => texts.drift[cause].repair },
+        { title: texts.columns.keys, cell: ({ keys }) => keys.join(', ') },
+      ]}
+    />
+  );
+}

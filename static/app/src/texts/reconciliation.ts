@@ -1,0 +1,29 @@
+import { formatNumber } from '../ui/locale';
+import { plural } from './plural';
+
+export const reconciliationTexts = {
+  title: 'Comparison with Jira and Slack',
+  what: 'the comparison',
+  start: 'Compare now',
+  notStarted: 'The comparison didn’t start',
+  about: 'Baton looks for missed changes every hour, and compares all open assignments every day.',
+  starting: 'Counting open assignments…',
+  running: (checked: number, total: number) => `Compared ${formatNumber(checked)} of ${formatNumber(total)}…`,
+  done: (total: number, time: string) =>
+    `Last compared ${time}: ${plural(total, '# open assignment', '# open assignments')}.`,
+  interrupted: (time: string) => `The comparison of ${time} didn’t finish. Start it again.`,
+  unreadable: (count: number) =>
+    plural(
+      count,
+      'Jira didn’t return # work item. It may be deleted, or hidden from Baton. Baton keeps trying.',
+      'Jira didn’t return # work items. They may be deleted, or hidden from Baton. Baton keeps trying.',
+    ),
+  noDrift: (day: string) => `No differences since ${day}.`,
+  columns: { cause: (day: string) => `Differences since ${day}`, count: 'Times', repair: 'Repair', keys: 'Latest' },
+  drift: {
+    'missed-event': { cause: 'Jira didn’t report a change', repair: 'Baton follows Jira' },
+    'late-write': { cause: 'Jira applied an earlier write late', repair: 'Baton restores the assignee' },
+    'property-changed': { cause: 'The values for JQL were changed', repair: 'Baton restores them' },
+    'stale-message': { cause: 'A message was out of date', repair: 'Baton updates it when Slack is back' },
+  },
+};
