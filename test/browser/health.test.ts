@@ -17,9 +17,9 @@ it('shows an outage with the messages of the day, and saves the retention', asyn
   await page.goto(addressOf('settings', sandbox, 'ada'));
   await page.getByRole('tab', { name: 'Health', exact: true }).click();
   await page.getByText('Slack hasn’t been reachable since').waitFor();
+  await page.getByText('3 messages went by email since then.').waitFor();
   await page.getByText('Show as a table').click();
   expect(await page.locator('td[data-label="Fell back"]').allTextContents()).toEqual(['1', '3']);
-  await page.screenshot({ path: '/tmp/health/a.png', fullPage: true });
 
   await press(page, 'Edit retention');
   await page.getByLabel('Days to keep notifications').fill('90');

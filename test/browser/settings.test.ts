@@ -179,7 +179,7 @@ it('previews an imported file of linked accounts, applies it, and lists people w
 
 it('lists problems that need an administrator, with a link that works by keyboard', async () => {
   const page = await openTab('Health');
-  await page.getByText('Nothing needs you').waitFor();
+  await page.getByText('All clear').waitFor();
 
   opened.sandbox.slack.revoke(TEAM);
   const problem = page.getByRole('listitem').filter({ hasText: 'Baton’s access was revoked.' });

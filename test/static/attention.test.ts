@@ -62,7 +62,7 @@ describe('the attention list', () => {
     ).toEqual([
       ['Lighthouse', 'slack'],
       ['Mail service', 'mail'],
-      ['People who were not reached', 'history'],
+      ['1 message didn’t arrive', 'history/status=dead'],
       ['API token', 'automation'],
       ['OPS-1 Open the new bridge', stuck.subject.url],
     ]);
@@ -82,14 +82,12 @@ describe('the attention list', () => {
       { mail: { configured: true, provider: 'resend', from: 'x', changedAt: NOW - 90 * DAY_MS } },
       'Its key is older than 90 days.',
     ],
-    ['an undelivered message', { dead: [dead('ben')] }, 'One message to one person could not'],
-    [
-      'several undelivered messages',
-      { dead: [dead('ben'), dead('ben', NOW - 1), dead('cleo')] },
-      '3 messages to 2 people could not',
-    ],
+    ['an undelivered message', { dead: [dead('ben')] }, '1 person missed'],
+    ['several undelivered messages', { dead: [dead('ben'), dead('ben', NOW - 1), dead('cleo')] }, '2 people missed'],
     ['an undelivered message of last week', { dead: [dead('ben', NOW - 7 * DAY_MS)] }, undefined],
     ['a message without a recipient', { dead: [dead(undefined)] }, undefined],
+    ['a first deletion that is still ahead', { retention: { days: 30, startsAt: NOW + DAY_MS } }, 'closed for 30 days'],
+    ['a retention that is running', { retention: { days: 30 } }, undefined],
     ['a stuck step', { stuck: [stuck] }, stuck.problem],
   ])('reports %s', (_what, findings, text) => {
     expect(itemsOf(findings).map((each) => each.text)).toEqual(

@@ -4,11 +4,16 @@ import type {
   ChannelUseView,
   MailView,
   NotificationView,
+  RetentionView,
   SlackView,
 } from '../../../../../src/app/contract';
+import { healthTexts } from '../../texts/health';
+import { dateFormat } from '../../ui/locale';
+
+const texts = healthTexts.findings;
 
 /** Where to fix it: a page of the settings, or the work item or page. */
-type Link = { route: 'slack' | 'mail' | 'automation' | 'history'; label: string } | { url: string };
+type Link = { route: string; label: string } | { url: string };
 
 /** Something that an administrator should fix. */
 export type AttentionItem = {
@@ -28,10 +33,13 @@ export type Findings = {
   slack?: Pick<SlackView, 'connections' | 'warnings'>;
   channels?: readonly ChannelUseView[];
   mail?: MailView;
+  retention?: RetentionView;
   api?: Pick<ApiView, 'token'>;
   /** Undelivered notifications, newest first; only the first page of them. */
   dead?: readonly NotificationView[];
 };
+
+const formatDate = dateFormat({ dateStyle: 'medium' });
 
 const DAY_MS = 24 * 3_600_000;
 const MAX_SECRET_AGE_MS = 90 * DAY_MS;
@@ -39,7 +47,7 @@ const RECENT_MS = 7 * DAY_MS;
 
 /** The items with the widest effect come first, single approvals last. */
 export const toItems = (
-  { stuck = [], slack, channels = [], mail, api, dead = [] }: Findings,
+  { stuck = [], slack, channels = [], mail, api, retention, dead = [] }: Findings,
   now: number,
 ): AttentionItem[] => [
   ...(slack === undefined ? [] : slackItems(slack)),
@@ -47,14 +55,15 @@ export const toItems = (
   ...(mail === undefined ? [] : mailItems(mail, now)),
   ...undeliveredItems(dead, now),
   ...tokenItems(api?.token, now),
+  ...(retention === undefined ? [] : retentionItems(retention)),
   ...stuck.map(stuckItem),
 ];
 
 function slackItems({ connections, warnings }: NonNullable<Findings['slack']>): AttentionItem[] {
-  const link = { route: 'slack', label: 'Open Slack settings' } as const;
+  const link = { route: 'slack', label: texts.openSlack } as const;
   if (connections.length === 0) {
-    const text = 'No Slack workspace is connected. People are asked by e-mail, and in Jira and Confluence.';
-    return [{ id: 'slack', title: 'Slack', text, remedy: 'Create the Slack app, and connect a workspace.', link }];
+    const text = texts.noWorkspace;
+    return [{ id: 'slack', title: texts.slack, text, remedy: texts.connectSlack, link }];
   }
   return warnings.map(({ about, ...warning }) => ({
     ...warning,
@@ -68,46 +77,35 @@ const channelItem = ({ teamId, id, name, workspace }: ChannelUseView): Attention
   id: `channel ${teamId} ${id}`,
   title: `#${name}`,
   context: workspace,
-  text: 'This channel isn’t confirmed, so people get direct messages instead.',
-  remedy: 'Confirm it under Slack channels below, or choose another channel.',
+  text: texts.unconfirmed,
+  remedy: texts.confirmChannel,
 });
 
 function mailItems(mail: MailView, now: number): AttentionItem[] {
-  const item = { id: 'mail', title: 'Mail service', link: { route: 'mail', label: 'Open mail settings' } } as const;
+  const item = { id: 'mail', title: texts.mail, link: { route: 'mail', label: texts.openMail } } as const;
   if (mail.configured) {
     if (now - mail.changedAt < MAX_SECRET_AGE_MS) return [];
-    const remedy = 'Make a new one at the mail service, and enter it here.';
-    return [{ ...item, since: mail.changedAt, text: 'Its key is older than 90 days.', remedy }];
+    const remedy = texts.replaceKey;
+    return [{ ...item, since: mail.changedAt, text: texts.oldKey, remedy }];
   }
   const { neededBy = [] } = mail;
   if (neededBy.length === 0) return [];
-  const text = `People without an Atlassian account are asked in ${listNames(neededBy)}, and nothing reaches them.`;
-  return [{ ...item, text, remedy: 'Choose a mail service, and enter its key.' }];
-}
-
-const MAX_NAMES = 3;
-
-function listNames(names: readonly string[]): string {
-  const shown = names.slice(0, MAX_NAMES).map((name) => `“${name}”`);
-  return `${shown.join(', ')}${names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : ''}`;
+  const text = texts.mailNeeded(neededBy);
+  return [{ ...item, text, remedy: texts.chooseMail }];
 }
 
 function undeliveredItems(dead: readonly NotificationView[], now: number): AttentionItem[] {
   const recent = dead.filter(({ createdAt, recipient }) => recipient !== undefined && now - createdAt < RECENT_MS);
-  const [newest] = recent;
-  if (newest === undefined) return [];
+  if (recent.length === 0) return [];
   const people = new Set(recent.map(({ recipient }) => recipient)).size;
-  const messages = recent.length === 1 ? 'One message' : `${recent.length} messages`;
-  return [
-    {
-      id: 'undelivered',
-      title: 'People who were not reached',
-      since: newest.createdAt,
-      text: `${messages} to ${people === 1 ? 'one person' : `${people} people`} could not be delivered in the last seven days.`,
-      remedy: 'Look who they are and why, then link these people to Slack, or ask them in person.',
-      link: { route: 'history', label: 'Open notification history' },
-    },
-  ];
+  const link = { route: 'history/status=dead', label: texts.openFailed };
+  return [{ id: 'undelivered', title: texts.undelivered(recent.length), text: texts.missedBy(people), link }];
+}
+
+function retentionItems({ days, startsAt }: RetentionView): AttentionItem[] {
+  if (startsAt === undefined) return [];
+  const link = { route: 'history', label: texts.openHistory };
+  return [{ id: 'retention', title: texts.deletionStarts(formatDate(startsAt)), text: texts.deletion(days), link }];
 }
 
 function tokenItems(token: ApiView['token'], now: number): AttentionItem[] {
@@ -115,11 +113,11 @@ function tokenItems(token: ApiView['token'], now: number): AttentionItem[] {
   return [
     {
       id: 'token',
-      title: 'API token',
+      title: texts.token,
       since: token.createdAt,
-      text: 'It is older than 90 days.',
-      remedy: 'Make a new one, and enter it where the old one is used: that one stops working.',
-      link: { route: 'automation', label: 'Open automation settings' },
+      text: texts.oldToken,
+      remedy: texts.replaceToken,
+      link: { route: 'automation', label: texts.openApi },
     },
   ];
 }
@@ -127,7 +125,7 @@ function tokenItems(token: ApiView['token'], now: number): AttentionItem[] {
 const stuckItem = ({ approvalId, definitionName, subject, step, problem, since }: AttentionEntry): AttentionItem => ({
   id: `${approvalId} ${step}`,
   title: [subject.key, subject.title].filter((part) => part !== '').join(' '),
-  context: `${definitionName} · step “${step}”`,
+  context: texts.step(definitionName, step),
   since,
   text: problem,
   link: { url: subject.url },

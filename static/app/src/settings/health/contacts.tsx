@@ -4,9 +4,12 @@ import type { ContactsView } from '../../../../../src/app/contract';
 import { useChange, whenAccepted } from '../../api';
 import { usePeople } from '../../people/people';
 import { PeopleField } from '../../people/people-picker';
+import { healthTexts } from '../../texts/health';
 import { Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
 import styles from '../../ui/layout.module.css';
+
+const texts = healthTexts.contacts;
 
 export function Contacts({ contacts: { accounts, isChosen } }: { contacts: ContactsView }): ReactElement {
   const [isEditing, setEditing] = useState(false);
@@ -14,16 +17,15 @@ export function Contacts({ contacts: { accounts, isChosen } }: { contacts: Conta
   return (
     <section className="card">
       <div className="card-title">
-        <h2>Contacts</h2>
+        <h2>{texts.title}</h2>
         <Button spacing="compact" onClick={() => setEditing(true)}>
-          Edit contacts
+          {texts.edit}
         </Button>
       </div>
       <p className="subtle">
-        If Slack or your mail service stops working, Baton tells these people once a day through the other one.
-        {isChosen ? null : ' Until you choose, they are the admins who have saved settings.'}
+        {texts.lead} {isChosen ? null : texts.byDefault}
       </p>
-      <p className={styles.note}>{accounts.length === 0 ? 'No contacts yet' : accounts.map(nameOf).join(', ')}</p>
+      <p className={styles.note}>{accounts.length === 0 ? texts.none : accounts.map(nameOf).join(', ')}</p>
       {isEditing ? <EditContacts saved={accounts} close={() => setEditing(false)} /> : null}
     </section>
   );
@@ -32,22 +34,22 @@ export function Contacts({ contacts: { accounts, isChosen } }: { contacts: Conta
 function EditContacts({ saved, close }: { saved: readonly string[]; close: () => void }): ReactElement {
   const [accounts, setAccounts] = useState(saved);
   const { nameOf } = usePeople(accounts);
-  const change = useChange('slack/save-contacts', { done: 'The contacts are saved', updates: 'slack/contacts' });
+  const change = useChange('slack/save-contacts', { done: texts.saved, updates: 'slack/contacts' });
   return (
     <FormDialog
-      title="Edit contacts"
-      confirm="Save"
+      title={texts.edit}
+      confirm={texts.save}
       isSending={change.isPending}
       send={() => change.mutate({ accounts }, whenAccepted(close))}
       close={close}
     >
       <PeopleField
-        label="Contacts"
-        hint="Up to 10 Jira admins. Leave it empty to tell the admins who have saved settings."
+        label={texts.title}
+        hint={texts.hint}
         chosen={accounts.map((accountId) => ({ accountId, name: nameOf(accountId) }))}
         onChange={(people) => setAccounts(people.map(({ accountId }) => accountId))}
       />
-      <Outcome change={change} what="The contacts were not saved" />
+      <Outcome change={change} what={texts.notSaved} />
     </FormDialog>
   );
 }

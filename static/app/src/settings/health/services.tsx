@@ -1,48 +1,59 @@
 import Button from '@atlaskit/button/new';
-import Lozenge from '@atlaskit/lozenge';
 import SectionMessage from '@atlaskit/section-message';
-import type { ReactElement } from 'react';
+import type { ReactElement, ReactNode } from 'react';
 import type { ServiceView } from '../../../../../src/app/contract';
-import { openTab } from '../../api';
+import { openTab, useAnswer } from '../../api';
 import { useNavigation } from '../../frame/navigation';
+import { healthTexts } from '../../texts/health';
+import { Status } from '../../ui/status';
 import { formatInstant } from '../../ui/time';
 import styles from './health.module.css';
 
-const NAMES = { slack: 'Slack', mail: 'Mail service' };
-const STATES = {
-  working: { text: 'Working', appearance: 'success' },
-  unsure: { text: 'Last attempt failed', appearance: 'moved' },
-  down: { text: 'Not working', appearance: 'removed' },
-  'not-set-up': { text: 'Not connected', appearance: 'default' },
-} as const;
+const texts = healthTexts.services;
+
+const TONES = { working: 'good', unsure: 'warning', down: 'bad', 'not-set-up': 'quiet' } as const;
+/** The first message that failed was created a moment before the outage was noted. */
+const LEAD_MS = 30_000;
 
 export const Services = ({ services }: { services: readonly ServiceView[] }): ReactElement => (
   <section className={`card ${styles.services}`}>
-    <h2>Services</h2>
+    <h2>{texts.title}</h2>
     {services.map(({ service, state }) => (
       <p key={service}>
-        {NAMES[service]} <Lozenge appearance={STATES[state].appearance}>{STATES[state].text}</Lozenge>
+        {texts.names[service]} <Status tone={TONES[state]} label={texts.states[state]} />
       </p>
     ))}
   </section>
 );
 
-export function Outage({ service, outage }: ServiceView): ReactElement | null {
+export function Outage({ service, outage }: ServiceView): ReactNode {
   const { goTo } = useNavigation();
   if (outage === undefined) return null;
   return (
-    <SectionMessage appearance="error" title={`${outage.title} since ${formatInstant(outage.since)}`}>
-      <p>{outage.remedy}</p>
+    <SectionMessage appearance="error" title={texts.since(outage.title, formatInstant(outage.since))}>
+      <p>
+        {outage.remedy} {service === 'slack' && <EmailedSince at={outage.since} />}
+      </p>
       {service === 'slack' ? (
         <div className="actions">
-          <Button onClick={() => goTo('history/status=fallen-back')}>See what went by email</Button>
-          <Button onClick={() => openTab('https://slack-status.com')}>Slack status</Button>
+          <Button onClick={() => goTo('history/status=fallen-back')}>{texts.seeEmailed}</Button>
+          <Button onClick={() => openTab('https://slack-status.com')}>{texts.slackStatus}</Button>
         </div>
       ) : (
         <div className="actions">
-          <Button onClick={() => goTo('history/status=dead')}>See failed messages</Button>
+          <Button onClick={() => goTo('history/status=dead')}>{texts.seeFailed}</Button>
         </div>
       )}
     </SectionMessage>
   );
+}
+
+function EmailedSince({ at }: { at: number }): ReactNode {
+  const { data } = useAnswer('notifications/list', { status: 'fallen-back' });
+  if (!data?.ok) return null;
+  const { rows, cursor } = data.value;
+  const since = rows.filter(({ createdAt }) => createdAt >= at - LEAD_MS);
+  const count = since.filter(({ surface }) => surface === 'email').length;
+  if (count === 0) return null;
+  return cursor !== undefined && since.length === rows.length ? texts.emailedAtLeast(count) : texts.emailed(count);
 }

@@ -1,0 +1,62 @@
+import Button from '@atlaskit/button/new';
+import type { ReactElement, ReactNode } from 'react';
+import { openTab } from '../../api';
+import { useNavigation } from '../../frame/navigation';
+import { healthTexts } from '../../texts/health';
+import { formatInstant } from '../../ui/time';
+import type { AttentionItem } from './attention-items';
+import styles from './health.module.css';
+
+const texts = healthTexts.attention;
+
+type Props = {
+  items: readonly AttentionItem[];
+  /** There is no outage either, and everything could be checked. */
+  isAllClear: boolean;
+  /** Buttons beside the heading. */
+  children: ReactNode;
+};
+
+export const AttentionList = ({ items, isAllClear, children }: Props): ReactElement => (
+  <section className={styles.attention}>
+    <header>
+      <h2>{isAllClear ? texts.allClear : texts.title}</h2>
+      {children}
+    </header>
+    {items.length === 0 ? (
+      <p className="secondary">{isAllClear ? texts.allWorks : texts.nothingElse}</p>
+    ) : (
+      <ul>
+        {items.map((item) => (
+          <Item key={item.id} {...item} />
+        ))}
+      </ul>
+    )}
+  </section>
+);
+
+function Item({ title, context, since, text, remedy, link }: AttentionItem): ReactElement {
+  const facts = [context, since && texts.since(formatInstant(since))].filter(Boolean).join(' · ');
+  return (
+    <li>
+      <div>
+        <h3>{title}</h3>
+        <p className="secondary">
+          {text} {remedy}
+        </p>
+        {facts === '' ? null : <p className="subtle">{facts}</p>}
+      </div>
+      {link && <OpenButton title={title} link={link} />}
+    </li>
+  );
+}
+
+function OpenButton({ title, link }: Required<Pick<AttentionItem, 'title' | 'link'>>): ReactElement {
+  const { goTo } = useNavigation();
+  if ('route' in link) return <Button onClick={() => goTo(link.route)}>{link.label}</Button>;
+  return (
+    <Button aria-label={texts.openNamed(title)} onClick={() => openTab(link.url)}>
+      {texts.open}
+    </Button>
+  );
+}

@@ -1,0 +1,118 @@
+import { plural } from './plural';
+
+export const healthTexts = {
+  page: {
+    what: 'what needs attention',
+    refresh: 'Refresh',
+    notLoaded: 'Couldn’t load everything',
+    loadMore: 'Load more',
+  },
+
+  attention: {
+    title: 'Needs your attention',
+    allClear: 'All clear',
+    allWorks: 'Messages arrive, and every open approval has someone who can decide.',
+    nothingElse: 'Nothing else was found.',
+    open: 'Open',
+    openNamed: (name: string): string => `Open ${name}`,
+    since: (time: string): string => `Since ${time}`,
+  },
+
+  findings: {
+    slack: 'Slack',
+    openSlack: 'Open Slack settings',
+    noWorkspace: 'No Slack workspace is connected. People get email instead.',
+    connectSlack: 'Create the Slack app, and connect a workspace.',
+    unconfirmed: 'This channel isn’t confirmed, so people get direct messages instead.',
+    confirmChannel: 'Confirm it under Slack channels below, or choose another channel.',
+    mail: 'Mail service',
+    openMail: 'Open mail settings',
+    oldKey: 'Its key is older than 90 days.',
+    replaceKey: 'Create a new one at the mail service, and enter it in Baton.',
+    chooseMail: 'Choose a mail service, and enter its key.',
+    openFailed: 'See and resend',
+    openHistory: 'Open History',
+    token: 'API token',
+    oldToken: 'It is older than 90 days.',
+    replaceToken: 'Make a new one, and enter it where the old one is used: that one stops working.',
+    openApi: 'Open API settings',
+    mailNeeded: (definitions: readonly string[]): string =>
+      `People without an Atlassian account are asked in ${listNames(definitions)}, and nothing reaches them.`,
+    undelivered: (count: number): string => plural(count, '# message didn’t arrive', '# messages didn’t arrive'),
+    missedBy: (people: number): string =>
+      plural(
+        people,
+        '# person missed something in the last seven days.',
+        '# people missed something in the last seven days.',
+      ),
+    deletionStarts: (day: string): string => `Baton starts deleting old notifications on ${day}`,
+    deletion: (days: number): string =>
+      `They go once their approval or assignment has been closed for ${days} days. To keep them, save the history as CSV or edit the retention below.`,
+    step: (definition: string, step: string): string => `${definition} · step “${step}”`,
+  },
+
+  services: {
+    title: 'Services',
+    seeEmailed: 'See what went by email',
+    slackStatus: 'Slack status',
+    seeFailed: 'See failed messages',
+    names: { slack: 'Slack', mail: 'Mail service' },
+    states: { working: 'Working', unsure: 'Last attempt failed', down: 'Not working', 'not-set-up': 'Not connected' },
+    since: (outage: string, time: string): string => `${outage} since ${time}`,
+    emailed: (count: number): string =>
+      plural(count, '# message went by email since then.', '# messages went by email since then.'),
+    emailedAtLeast: (count: number): string => `${count} or more messages went by email since then.`,
+  },
+
+  figures: {
+    title: 'Messages',
+    chart: 'Messages over time. The table below has the same figures.',
+    table: 'Show as a table',
+    from: 'From',
+    cut: 'There were too many messages to count them all, so some figures are too low.',
+    periods: { day: '24 hours', week: '7 days' },
+    none: { day: 'No messages in the last 24 hours.', week: 'No messages in the last 7 days.' },
+    counts: {
+      sent: 'Sent',
+      fallenBack: 'Fell back',
+      failed: 'Failed',
+      retries: 'Retries',
+      rateLimits: 'Rate limit waits',
+    },
+    latency: (median: string, p90: string): string =>
+      `From event to message: half within ${median}, 90% within ${p90}.`,
+    setbacks: (retries: number, waits: number): string =>
+      `${plural(retries, '# retry', '# retries')} and ${plural(waits, '# wait', '# waits')} for a rate limit.`,
+  },
+
+  contacts: {
+    title: 'Contacts',
+    edit: 'Edit contacts',
+    none: 'No contacts yet',
+    hint: 'Up to 10 Jira admins. Leave it empty to tell the admins who have saved settings.',
+    byDefault: 'Until you choose, they are the admins who have saved settings.',
+    save: 'Save',
+    saved: 'The contacts are saved',
+    notSaved: 'The contacts were not saved',
+    lead: 'If Slack or your mail service stops working, Baton tells these people once a day through the other one.',
+  },
+
+  retention: {
+    title: 'Retention',
+    edit: 'Edit retention',
+    days: 'Days to keep notifications',
+    hint: 'At least 7. Deleted notifications can’t be restored.',
+    save: 'Save',
+    saved: 'Retention is saved',
+    notSaved: 'Retention was not saved',
+    rule: (days: number): string =>
+      `Baton deletes a notification from the history ${days} days after its approval or assignment has closed. Decisions, the audit log, and messages in Slack stay.`,
+  },
+};
+
+const MAX_NAMES = 3;
+
+function listNames(names: readonly string[]): string {
+  const shown = names.slice(0, MAX_NAMES).map((name) => `“${name}”`);
+  return `${shown.join(', ')}${names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : ''}`;
+}
