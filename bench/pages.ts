@@ -1,13 +1,11 @@
 import { createSandbox } from '../sandbox/sandbox';
 import { accepted, PEOPLE, type Story, storyOf } from '../test/support/story';
 import { holds, type Section } from './budget';
+import { fillStore } from './fill';
 import { measured, type Usage } from './usage';
 
 const FEW = 100;
 const MANY = 100_000;
-const BATCH = 25;
-/** The store's limit of writes per minute. */
-const WRITES_A_MINUTE = 2_500;
 
 /** Copies of one real request, an hour apart, in other approvals. */
 async function fill(story: Story, total: number): Promise<void> {
@@ -19,12 +17,7 @@ async function fill(story: Story, total: number): Promise<void> {
     key: template.key.replace(':', `${n}:`),
     value: { ...template.value, createdAt: sandbox.clock.now() - (n + 1) * 3_600_000 },
   }));
-  for (let at = 0; at < items.length; at += BATCH) {
-    if (at % WRITES_A_MINUTE === 0) sandbox.clock.advance(60_000);
-    const chunk = items.slice(at, at + BATCH);
-    const { status } = await sandbox.kvs.handle(sandbox.world.site.installationId, '/api/v1/batch/set', chunk);
-    if (status !== 200) throw new Error(`the store refused ${chunk.length} rows: ${status}`);
-  }
+  await fillStore(sandbox, items);
 }
 
 type Pages = Record<'newest' | 'byPerson' | 'bySubject' | 'byDate' | 'byStatus' | 'panel', Usage>;

@@ -12,6 +12,7 @@ import { record } from './recording';
 import { countAssignment, countBurst } from './routing';
 import { raceRules } from './rules';
 import { countScreens } from './screens';
+import { countTeamLoad } from './team-load';
 import { countThousand } from './thousand';
 import { raceWarm } from './warm';
 
@@ -23,6 +24,7 @@ console.error = () => {};
 /** `cold` measures only the first request of a cold process, and each key of `named` only its parts. */
 const [, , only] = process.argv;
 const named: Record<string, readonly (() => readonly Section[] | Promise<readonly Section[]>)[]> = {
+  load: [countTeamLoad],
   routing: [raceRules, countAssignment, countBurst],
   screens: [countScreens],
 };

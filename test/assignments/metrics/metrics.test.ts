@@ -97,6 +97,17 @@ describe('an update', () => {
     expect((await figures()).total.offers).toBe(2);
   });
 
+  it('counts repairs, which have a list of their own', async () => {
+    const { metrics, figures, store } = givenLog();
+    const event: AssignmentEvent = { type: 'assignment.repaired', cause: 'late-write', key: 'SHOP-1', pool: POOL.id };
+    await store.commit([
+      toAuditWrite({ record: 'asg-1', sequence: 5, at: NOW, actor: 'system', correlation: 'c', list: 'repair', event }),
+    ]);
+    await metrics().update();
+
+    expect((await figures()).total.repairs).toBe(1);
+  });
+
   it('waits for an event that is relayed hours late', async () => {
     const { metrics, offer, figures, clock } = givenLog();
     await offer(1, NOW, { isRelayed: false });

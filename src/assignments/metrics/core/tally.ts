@@ -5,7 +5,7 @@ import type { Measure } from './samples';
 
 /** Seconds, rounded as people read them: whole minutes from one minute on, with two significant digits. */
 export function bucketOf(ms: number): number {
-  const seconds = Math.round(ms / 1_000);
+  const seconds = Math.max(1, Math.round(ms / 1_000));
   return seconds < 60 ? seconds : 60 * Number(Math.round(seconds / 60).toPrecision(2));
 }
 

@@ -52,7 +52,8 @@ type RowProps = { item: WaitingItem; people: People; assign: () => void };
 
 function Row({ item: { key, title, url, ageMs, view }, people, assign }: RowProps): ReactElement {
   const { headline, details, problem, offeredTo, suggested, actions } = view;
-  const reason = problem ?? ((offeredTo ?? suggested) ? headline : (details[0] ?? headline));
+  const [detail] = details;
+  const status = (offeredTo ?? suggested) && detail ? [...headline, '. ', ...detail] : detail;
   return (
     <li>
       <div>
@@ -61,10 +62,10 @@ function Row({ item: { key, title, url, ageMs, view }, people, assign }: RowProp
         </button>{' '}
         {title}
         <p className="secondary">
-          <Words phrase={reason} people={people} />
+          <Words phrase={problem ?? status ?? headline} people={people} />
         </p>
       </div>
-      <span className="secondary">{formatDuration(ageMs)}</span>
+      <span className="secondary">{texts.age(formatDuration(ageMs))}</span>
       {actions.some(({ type }) => type === 'assign') ? (
         <Button spacing="compact" aria-label={texts.assignItem(key)} onClick={assign}>
           {texts.assign}

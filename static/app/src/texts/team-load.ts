@@ -39,6 +39,7 @@ export const teamLoadTexts = {
     cut: 'More work items are waiting. These are the most urgent ones that you can open.',
     showAll: (count: number) => `Show all ${formatNumber(count)}`,
     showFewer: 'Show fewer',
+    age: (duration: string) => `Waiting for ${duration}`,
     assign: 'Assign…',
     assignItem: (key: string) => `Assign ${key}`,
   },
@@ -81,7 +82,7 @@ export const teamLoadTexts = {
   people: {
     title: 'Offers per person',
     note: 'Time to accept counts from a person’s own offer, in their working hours. Only the lead and admins see everyone.',
-    median: 'Half within',
+    median: 'Half accepted within',
     p90: '9 in 10 within',
   },
   summaries: {
