@@ -179,7 +179,6 @@ it('keeps a page without a mail service to one comment, and notifies each person
 
   expect(comments()).toEqual([expect.stringContaining('Policy check: approved')]);
   expect(comments()?.[0]).not.toContain('needs your approval');
-  for (const who of ['ada', 'ben', 'cleo'] as const) {
-    expect(story.mailsTo(who).filter(({ via }) => via === 'confluence-mention')).toHaveLength(1);
-  }
+  const mentioned = story.sandbox.mail.ofProducts().map(({ to }) => to.name);
+  expect(mentioned.toSorted()).toEqual(['Ada Brook', 'Ben Castle', 'Cleo Dale']);
 });
