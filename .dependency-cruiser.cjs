@@ -57,13 +57,13 @@ module.exports = {
       { path: '^src/app[./]' },
     ),
     rule('app-is-host-neutral', { path: '^src/app[./]' }, { dependencyTypes: ['core'] }),
-    // One schema reads a definition at both ends.
+    // One schema reads each kind of file at both ends.
     rule(
       'static-takes-only-types',
       { path: '^static/' },
       {
         path: '^src/',
-        pathNot: '^src/approvals/definition/definition-contract\\.ts$',
+        pathNot: '^src/(approvals/definition/definition-contract|site-file/file-schema)\\.ts$',
         dependencyTypesNot: ['type-only'],
       },
     ),

@@ -13,6 +13,7 @@ import type {
   InboxEntry,
   OwnListsApi,
   SubjectView,
+  TrialApi,
 } from '../approvals/api/contract';
 import type { ApprovalScope } from '../approvals/automation/scopes';
 import type { RoutingSettingsApi } from '../assignments/api/contract';
@@ -29,6 +30,8 @@ import type { NotificationsApi } from '../settings/notifications/contract';
 import type { Answer } from '../shared/answer';
 import type { TokensApi } from '../web-api/contract';
 import type { WebhooksApi } from '../webhooks/contract';
+import type { SetupApi } from '../setup/contract';
+import type { SiteFileApi } from '../site-file/contract';
 
 export type * from '../approvals/api/contract';
 export type * from '../assignments/api/contract';
@@ -41,7 +44,9 @@ export type * from '../health/contract';
 export type * from '../settings/contract';
 export type * from '../settings/mechanism/contract';
 export type * from '../settings/notifications/contract';
+export type * from '../setup/contract';
 export type * from '../shared/answer';
+export type * from '../site-file/contract';
 export type * from '../web-api/contract';
 export type * from '../webhooks/contract';
 
@@ -89,6 +94,9 @@ export type AdminApi = DefinitionsApi &
   MechanismApi &
   ReconciliationApi &
   PeopleApi &
+  SetupApi &
+  SiteFileApi &
+  TrialApi &
   TemplatesApi &
   WebhooksApi &
   SlackApi &

@@ -3,6 +3,7 @@ import { createUserApi } from '../approvals/api/api';
 import { createChoices } from '../approvals/api/choices';
 import { createOwnLists } from '../approvals/api/own-lists';
 import { createApprovalSettings } from '../approvals/api/settings';
+import { createTrialCalls } from '../approvals/api/trial';
 import type { Viewer } from '../approvals/api/viewer';
 import { createDeliveryPreview } from '../approvals/api/views/delivery-preview';
 import type { DelegationChange } from '../approvals/delegation-change';
@@ -38,10 +39,12 @@ import { createOwnDigest } from '../settings/own-digest';
 import { createOwnLink } from '../settings/own-link';
 import { createPeopleSettings } from '../settings/people';
 import { logChange } from '../settings/trail';
+import { createSetupCalls } from '../setup/calls';
 import type { Served } from '../shared/answer';
 import type { AccountId } from '../shared/brand';
 import type { Connections } from '../slack/connections/connections';
 import type { DeliveryTargets } from '../slack/connections/delivery-targets';
+import type { CheckClient } from '../slack/setup/check-client';
 import type { SlackSettingsApi } from '../slack/setup/settings-api';
 import { remedyFor } from '../slack/web-api/remedies';
 import type { Subject } from '../subjects/core/model';
@@ -50,7 +53,7 @@ import { createWebhookCalls } from '../webhooks/calls';
 import { webhookReason } from '../webhooks/words';
 import { API_SCOPES, openApiTokens } from './api-tokens';
 import { createAuditCalls } from './audit';
-import type { AdminApi, UserApi } from './contract';
+import type { HelpApi, UserApi } from './contract';
 import type { DeliveryHealth } from './delivery-health';
 import type { Engine } from './engine';
 import { createFirstViews } from './first-views';
@@ -60,6 +63,7 @@ import { emailReadersAmong } from './own-settings';
 import type { PeopleParts } from './people';
 import type { Routing } from './routing';
 import { createRoutingSettings } from './routing-settings';
+import { withSiteFile } from './site-file';
 import { TEMPLATES } from './templates';
 
 type Parts = {
@@ -70,6 +74,7 @@ type Parts = {
   people: PeopleParts;
   connections: Connections;
   slack: SlackSettingsApi;
+  checkClient: CheckClient;
   deliveryTargets: DeliveryTargets;
   rows: NotificationStore;
   loadSnapshot: Notifier['snapshot'];
@@ -135,7 +140,7 @@ export function createDesk(ports: Ports, parts: Parts) {
   const addressOf = async (id: AccountId) => (await jira.emails([id]))?.get(id);
   const templates = createTemplateStore(ports);
   const engineWords = [routingChangeWords, scheduleChangeWords, templateChangeWords];
-  const adminApi = forAdministrators(jira.isAdmin, {
+  const adminApi = withSiteFile(ports, parts, {
     ...parts.slack,
     ...routingSettings,
     ...scheduleCalls,
@@ -159,9 +164,12 @@ export function createDesk(ports: Ports, parts: Parts) {
     }),
     ...createWebhookCalls(ports, [APPROVAL_EVENTS, ASSIGNMENT_EVENTS]),
     ...createPeopleSettings({ people, rows, words: WORDS }),
+    ...createSetupCalls({ ...ports, ...parts }),
+    ...createTrialCalls({ ...ports, ...engine, jira, rows, words: WORDS }),
     ...createTemplateCalls({ ...ports, listed: TEMPLATES, templates, subjects: engine.subjects }),
     ...createAdminApi({ ...engine, ...parts, audit, templates, previewDelivery }),
-  } satisfies Served<AdminApi, Administrator>);
+  });
 
-  return { userApi, adminApi };
+  const help: Served<HelpApi, Administrator> = { 'setup/contacts': parts.slack['slack/contacts'] };
+  return { userApi, adminApi: { ...forAdministrators(jira.isAdmin, adminApi), ...help } };
 }

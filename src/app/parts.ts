@@ -117,9 +117,9 @@ export function createParts(ports: Ports, given: Given) {
   });
   const desk = lazily(async () => {
     const { createDesk } = await import('./desk');
-    const { desk: slack, deliveryTargets } = await slackAdmin();
+    const { desk: slack, deliveryTargets, checkClient } = await slackAdmin();
     const products = { engine, jira, confluence };
-    const slackParts = { connections, slack, deliveryTargets };
+    const slackParts = { connections, slack, deliveryTargets, checkClient };
     return createDesk(ports, {
       routing: await routing(),
       people,

@@ -7,7 +7,8 @@ import type { Connection, Connections } from '../slack/connections/connections';
 import { createDeliveryTargets } from '../slack/connections/delivery-targets';
 import { createInboundCheck } from '../slack/connections/inbound-check';
 import { revokeAllTokens } from '../slack/connections/uninstall';
-import { createOAuth } from '../slack/setup/oauth';
+import { createClientCheck } from '../slack/setup/check-client';
+import { createOAuth, type OAuthDeps } from '../slack/setup/oauth';
 import { createSelfCheck } from '../slack/setup/self-check';
 import { createSlackSettings } from '../slack/setup/settings-api';
 import type { SlackClient } from '../slack/web-api/client';
@@ -32,12 +33,15 @@ export function createSlackAdmin(ports: Ports, parts: Parts) {
   const { config, connections, client, find, health, clientOf, plainClientOf } = parts;
   const { clock, ids, store, http, webTriggerUrl } = ports;
 
+  const tokenExchange: Pick<OAuthDeps, 'redirectUrl' | 'exchange'> = {
+    redirectUrl: () => webTriggerUrl('slack-oauth'),
+    exchange: (code) => exchangeCode({ http, apiUrl: config.slackApiUrl }, code),
+  };
   const oauth = createOAuth({
     ...ports,
     connections,
     authorizeUrl: config.slackAuthorizeUrl,
-    redirectUrl: () => webTriggerUrl('slack-oauth'),
-    exchange: (code) => exchangeCode({ http, apiUrl: config.slackApiUrl }, code),
+    ...tokenExchange,
     clientOf: client,
     connected: health.connected,
   });
@@ -77,6 +81,7 @@ export function createSlackAdmin(ports: Ports, parts: Parts) {
 
   return {
     desk,
+    checkClient: createClientCheck(tokenExchange),
     deliveryTargets: createDeliveryTargets({ connections, clientOf: plainClientOf }),
     callback: oauth.callback,
     daily,

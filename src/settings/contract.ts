@@ -173,7 +173,7 @@ export type ConnectionView = {
   defaultChannel?: { id: string; name: string };
 };
 
-export type SlackWarning = { about: string; text: string; remedy: string; since?: number };
+export type SlackWarning = { about: string; text: string; remedy: string; since?: number; isAboutClicks?: true };
 
 export type SlackView = {
   /** The manifest for the site's own Slack app, and Slack's page for a new app filled in with it. */

@@ -59,11 +59,11 @@ it('creates a definition from the gallery, tries it in a dry run and starts it',
   await expect.poll(() => sandbox.slack.messages(TEAM).length).toBe(1);
 });
 
-it('creates the Slack app and connects a second workspace, even if the page is reloaded before it is confirmed', async () => {
+it('creates the Slack app and connects a second workspace, even if the page is reloaded meanwhile', async () => {
   const page = await openTab('Slack and email');
   const { clientId, clientSecret, signingSecret } = opened.sandbox.slack.app();
   const create = page.getByRole('button', { name: 'Create Slack app' });
-  if (!(await create.isVisible())) await page.getByText('Make the app').click();
+  await page.getByText('Credentials', { exact: true }).click();
   const app = await follow(create);
   const shown = await app.locator('main').textContent();
   expect([clientId, clientSecret, signingSecret].filter((each) => !shown?.includes(each))).toEqual([]);
@@ -72,34 +72,33 @@ it('creates the Slack app and connects a second workspace, even if the page is r
   const credentials = page.getByRole('form', { name: 'Credentials of the Slack app' });
   await credentials.getByLabel('Signing secret').fill(signingSecret);
   await credentials.getByRole('button', { name: 'Save' }).click();
-  await page.getByRole('button', { name: 'Change the credentials' }).waitFor();
+  await page.getByRole('button', { name: 'Change credentials' }).waitFor();
 
   const consent = await follow(page.getByRole('button', { name: 'Connect a workspace' }));
+  await openTab('Slack and email');
   await consent.getByLabel('Who are you').selectOption(`${RETAIL.team}/${RETAIL.user}`);
   await consent.getByRole('button', { name: 'Allow' }).click();
   await consent.getByText('Almost done').waitFor();
-  await openTab('Slack and email');
-  await page.getByRole('button', { name: 'Connect Lighthouse Retail' }).click();
 
   const retail = page.getByRole('article', { name: 'Lighthouse Retail' });
   await retail.getByRole('button', { name: 'Send a test message' }).click();
-  await retail.getByText(`You are the Slack user ${RETAIL.user}.`).waitFor();
+  await retail.getByText('Baton found you in Slack.').waitFor();
 });
 
 it('asks for a default channel before people can be asked in one, and tests it in both directions', async () => {
   const page = await openTab('Slack and email');
   const { sandbox } = opened;
   const lighthouse = page.getByRole('article', { name: 'Lighthouse', exact: true });
-  const form = page.getByRole('form', { name: 'How messages behave' });
+  const form = page.getByRole('form', { name: 'Message settings' });
 
-  await form.getByLabel('Action buttons').uncheck({ force: true });
+  await form.getByLabel('Show Approve and Reject').uncheck({ force: true });
   await form.getByRole('radio', { name: 'Both' }).check({ force: true });
   await form.getByRole('button', { name: 'Save' }).click();
   await form.getByRole('alert').getByText('choose the default channel', { exact: false }).waitFor();
   await chooseChannel(lighthouse, 'Default channel', 'releases');
-  await form.getByText('The channel is #releases', { exact: false }).waitFor();
+  await page.getByText('Default channel saved').waitFor();
   await form.getByRole('button', { name: 'Save' }).click();
-  await page.getByText('How messages behave is saved').waitFor();
+  await page.getByText('Message settings saved').waitFor();
 
   await lighthouse.getByRole('button', { name: 'Send a test message' }).click();
   const lines = lighthouse.getByRole('list', { name: 'Result of the test' }).getByRole('listitem');
@@ -111,7 +110,7 @@ it('asks for a default channel before people can be asked in one, and tests it i
 
   await openTab('Slack and email');
   await form.waitFor();
-  expect(await form.getByLabel('Action buttons').isChecked()).toBe(false);
+  expect(await form.getByLabel('Show Approve and Reject').isChecked()).toBe(false);
   expect(await form.getByRole('radio', { name: 'Both' }).isChecked()).toBe(true);
 });
 
@@ -134,7 +133,8 @@ it('joins the channel of a definition when it is saved', async () => {
 
 it('leads from a definition to the Slack tab when Slack is not connected', async () => {
   const page = await openTab('Slack and email');
-  await page.getByRole('button', { name: 'Remove', exact: true }).click();
+  await page.getByRole('button', { name: 'More actions for Lighthouse' }).press('Enter');
+  await page.getByRole('menuitem', { name: 'Remove' }).press('Enter');
   await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click();
   await page.getByRole('article', { name: 'Lighthouse', exact: true }).waitFor({ state: 'detached' });
 
@@ -145,7 +145,7 @@ it('leads from a definition to the Slack tab when Slack is not connected', async
   await page.getByRole('button', { name: 'Connect Slack' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Leave' }).click();
 
-  await page.getByRole('heading', { name: 'The Slack app' }).waitFor();
+  await page.getByRole('heading', { name: 'Slack app' }).waitFor();
 });
 
 it('previews an imported file of linked accounts, applies it, and lists people whom Slack does not reach', async () => {
@@ -161,19 +161,20 @@ it('previews an imported file of linked accounts, applies it, and lists people w
 
   const excelText = Buffer.from(`\ufeff${lines.join('\r\n')}`, 'utf16le');
   const file = { name: 'links.csv', mimeType: 'text/csv', buffer: excelText };
-  await page.getByLabel('File (CSV)').setInputFiles(file);
+  await page.getByText('Import or export links').click();
+  await page.locator('input[type="file"]').setInputFiles(file);
   await page.getByText('To be linked: 1. Linked before: 0. Refused: 2.').waitFor();
-  const remove = page.getByRole('button', { name: 'Remove the link of Ben Castle' });
+  const remove = page.getByRole('button', { name: 'Remove link of Ben Castle' });
   expect(await remove.count()).toBe(0);
   await page.getByRole('button', { name: 'Link 1 person' }).click();
   await page.getByText('Linked: 1.', { exact: false }).waitFor();
   await remove.click();
   await remove.waitFor({ state: 'detached' });
 
-  const rows = page.getByRole('region', { name: 'Who is who' }).getByRole('row');
-  await page.getByLabel('Only people whom Slack does not reach').check();
+  const rows = page.getByRole('region', { name: 'Slack accounts' }).getByRole('row');
+  await page.getByLabel('Only people without Slack').press('Space');
   await rows.filter({ hasText: 'Dev Ellis' }).waitFor();
-  expect(await rows.filter({ hasText: 'Dev Ellis' }).textContent()).toMatch(/Not found.*E-mail instead/);
+  expect(await rows.filter({ hasText: 'Dev Ellis' }).textContent()).toMatch(/Gets email instead/);
   expect(await rows.count()).toBe(2);
 });
 
@@ -206,7 +207,6 @@ it.each([
   await page.goto(addressOf(module, sandbox, 'ada'));
 
   await page.getByRole('heading', { name: title, exact: true }).waitFor();
-  await page.getByRole('button', { name: 'New definition' }).waitFor();
 });
 
 it('shows approvals in the issue context, which is on every work item', async () => {

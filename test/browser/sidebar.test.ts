@@ -1,6 +1,9 @@
 import type { FrameLocator, Locator } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { addressOf, pageForEach } from './page';
+import { SANDBOX_MAIL_KEY } from '../../sandbox/mail/api';
+import { storyOf } from '../support/story';
+import { activate, tabTo } from './keys';
+import { addressOf, pageForEach, press } from './page';
 
 const opened = pageForEach();
 
@@ -39,5 +42,38 @@ it('tells people without permission who can help', async () => {
   const { page, sandbox } = opened;
   await page.goto(addressOf('administration', sandbox, 'ben'));
 
-  await page.getByText('Only Jira admins can open this page').waitFor();
+  await page.getByRole('heading', { name: 'Only Jira admins can open this page', level: 1 }).waitFor();
+  await page.getByText('Ada Brook can help.').waitFor();
+});
+
+it('says on each page that Slack is down, and leads to Health', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  sandbox.faults.add([{ at: 'slack:*', kind: 'server-error', times: 1_000 }]);
+  await story.start('Release approval');
+  await story.settle(20);
+  const line = page.getByText('Slack can’t be reached, so requests arrive by email.');
+
+  for (const title of ['Approvals', 'Routing', 'Templates', 'People']) {
+    await page.goto(`${addressOf('administration', sandbox, 'ada')}#/${title.toLowerCase()}`);
+    await page.getByRole('heading', { name: title, level: 1 }).waitFor();
+    await line.waitFor();
+  }
+  await press(page, 'See Health');
+
+  await page.getByRole('heading', { name: 'Health', level: 1 }).waitFor();
+  expect(await line.count()).toBe(0);
+});
+
+it('changes and tests the email service by keyboard, at its former address too', async () => {
+  const { page, sandbox } = opened;
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/mail`);
+  await activate(page, 'Change service');
+  await tabTo(page.getByLabel('API key'));
+  await page.keyboard.type(`${SANDBOX_MAIL_KEY}\n`);
+  await page.getByText('Email service saved').waitFor();
+  await activate(page, 'Send test email');
+
+  await page.getByText('Check your inbox.').waitFor();
+  expect(sandbox.mail.all()).toHaveLength(1);
 });

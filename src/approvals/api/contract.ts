@@ -89,6 +89,20 @@ export type DefinitionsApi = {
   }) => Answer<DryRunView>;
 };
 
+/** Only the admin who was asked sees a test that is waiting. */
+export type TrialView =
+  | { state: 'none' }
+  | { state: 'waiting'; key: string; url: string; notice?: NoticeView }
+  | { state: 'decided'; via: Via };
+
+export type TrialApi = {
+  'trial/get': () => Answer<TrialView>;
+  /** The newest work item that the caller has reported. */
+  'trial/suggest': () => Answer<{ key?: string }>;
+  /** Cancels the previous test if it is still open. */
+  'trial/start': (input: { key: string; requestId: string }) => Answer<TrialView>;
+};
+
 /** Values to choose from in a definition. */
 export type ChoicesApi = {
   'choices/groups': (input: { query: string }) => Answer<readonly Choice[]>;

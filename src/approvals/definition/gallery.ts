@@ -64,6 +64,20 @@ const group = (index: number, question: string): Blank => ({
   question,
 });
 
+const simple: GalleryEntry = {
+  key: 'simple',
+  title: 'Simple approval',
+  about: 'For anything that needs one yes. You can add steps later.',
+  blanks: [people(0, 'Who approves? One of them is enough.')],
+  draft: {
+    name: 'Simple approval',
+    description: 'One approval is enough.',
+    scope: { type: 'global' },
+    steps: [step('Approval', PEOPLE)],
+    terms: terms('tell'),
+  },
+};
+
 const change: GalleryEntry = {
   key: 'change',
   title: 'Change',
@@ -316,6 +330,7 @@ const choice: GalleryEntry = {
 
 /** In the order in which they are offered. */
 export const GALLERY: readonly GalleryEntry[] = [
+  simple,
   change,
   urgentChange,
   purchase,

@@ -66,7 +66,7 @@ export function refusalText({ reason, code }: InstallFailure): PageText {
 export const PAGES = {
   ready: [
     'Almost done',
-    'Go back to the page with Baton’s settings, and confirm the workspace there.',
+    'Go back to Baton’s settings in Jira. The workspace connects there by itself.',
     'You can close this page.',
   ],
   'no-state': [

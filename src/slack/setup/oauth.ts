@@ -42,7 +42,7 @@ const RETRY_WAITS_MS = [500, 1_000, 2_000, 3_000, 3_500];
 
 /**
  * OAuth v2. The callback does not prove which Jira user is calling, so it connects nothing: it exchanges the code and
- * parks the installation until the administrator who began confirms it in the same browser.
+ * parks the installation until the settings page that began claims it, in the same browser.
  * https://docs.slack.dev/authentication/installing-with-oauth
  */
 export function createOAuth(deps: OAuthDeps) {

@@ -80,7 +80,7 @@ export function createSelfCheck({ clientOf, find, reasonText, ids, inboundCheck 
   };
 
   function mappingLine(user: string | undefined, reach: Reach | undefined): SlackCheckLine {
-    if (user !== undefined) return line('mapping', 'ok', `You are the Slack user ${user}.`);
+    if (user !== undefined) return line('mapping', 'ok', 'Baton found you in Slack.');
     if (reach === undefined || reach.type === 'unresolved') {
       return line('mapping', 'problem', 'Jira or Slack did not say who you are in Slack.', TRY_AGAIN);
     }

@@ -325,7 +325,7 @@ const REFUSALS = {
     'delivery',
   ],
   'channel-needed': [
-    'People are asked in this channel by default. Choose another one, or have people asked in direct messages first, under “How messages behave”.',
+    'People are asked in this channel by default. Choose another one, or have people asked in direct messages first, under Message settings.',
     'channel',
   ],
   'default-needs-channel': [

@@ -114,7 +114,7 @@ function missingChannel(secrets: SlackSecrets): readonly SlackWarning[] {
 function refusedRequest({ signingSecrets, connections }: SlackSecrets, refused?: Refusal): readonly SlackWarning[] {
   const since = signingSecrets.at(-1)?.since ?? 0;
   if (refused === undefined || refused.at < since || connections.length === 0) return [];
-  return [{ about: 'Clicks in Slack', ...refusedWords(refused), since: refused.at }];
+  return [{ about: 'Clicks in Slack', ...refusedWords(refused), since: refused.at, isAboutClicks: true }];
 }
 
 /** Does not claim that Slack sent the request, because anyone can send one that is refused. */

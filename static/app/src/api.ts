@@ -1,11 +1,11 @@
 import { makeInvoke, requestConfluence, requestJira, router, showFlag, view } from '@forge/bridge';
 import { QueryClient, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { AdminApi, Answer, UserApi } from '../../../src/app/contract';
+import type { AdminApi, Answer, HelpApi, UserApi } from '../../../src/app/contract';
 import { AppError, ProductError, pauseMs, shouldRetry } from './retries';
 import { setLocale } from './ui/locale';
 
 /** All calls of the front end. The resolver of a page serves only the calls of that page. */
-type Api = UserApi & AdminApi;
+type Api = UserApi & AdminApi & HelpApi;
 export type Call = keyof Api;
 export type Input<C extends Call> = Parameters<Api[C]>[0];
 export type Value<C extends Call> = Api[C] extends (...input: never[]) => Answer<infer V> ? V : never;

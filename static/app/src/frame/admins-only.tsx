@@ -1,7 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { readJira } from '../api';
-import { Empty } from '../ui/feedback';
+import { query, readJira } from '../api';
+import { usePeople } from '../people/people';
+import { frameTexts as texts } from '../texts/frame';
+import styles from './frame.module.css';
 
 type Props = {
   /** The key of a space whose admins are admitted too. */
@@ -16,12 +18,20 @@ export function AdminsOnly({ space, children }: Props): ReactNode {
     queryFn: () => isAdmin(space),
     staleTime: Number.POSITIVE_INFINITY,
   });
-  if (isAdmitted !== false) return children;
+  return isAdmitted === false ? <NoPermission space={space} /> : children;
+}
+
+const NAMED = 3;
+
+function NoPermission({ space }: Pick<Props, 'space'>): ReactNode {
+  const { data } = useQuery({ ...query('setup/contacts'), enabled: space === undefined });
+  const contacts = data?.ok ? data.value.accounts.slice(0, NAMED) : [];
+  const { nameOf } = usePeople(contacts);
   return (
-    <main>
-      <Empty title={`Only ${space === undefined ? 'Jira admins' : `admins of ${space}`} can open this page`}>
-        Ask one of them to make the change. Your own approvals and pools are under Apps → My approvals.
-      </Empty>
+    <main className={styles.refusal}>
+      <h1>{space === undefined ? texts.onlyAdmins : texts.onlyAdminsOf(space)}</h1>
+      <p>{contacts.length === 0 ? texts.askAdmin : texts.canHelp(contacts.map(nameOf))}</p>
+      <p className="secondary">{texts.ownWork}</p>
     </main>
   );
 }

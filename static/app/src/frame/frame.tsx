@@ -8,15 +8,16 @@ import {
   useSyncExternalStore,
 } from 'react';
 import { reload } from '../api';
+import { frameTexts as texts } from '../texts/frame';
 import { Loading, Problem } from '../ui/feedback';
 import { Tabs } from '../ui/tab-list';
 import styles from './frame.module.css';
 import { LeaveDialog } from './leave-dialog';
 import { NavigationContext, type Routes } from './navigation';
-import { PageHeading } from './page-heading';
+import { NoticeContext, PageHeading } from './page-heading';
 
 export type Page = {
-  /** As in manifest.yml. */
+  /** As in manifest.yml, or one part below such a route. */
   route: string;
   /** Another route that opens the page. */
   alias?: string;
@@ -33,12 +34,15 @@ type Props = {
   routes: Routes;
   /** For modules that Jira gives no sidebar. */
   hasTabs?: boolean;
+  /** Shown below the heading of each page. */
+  Notice?: ComponentType<{ route: string }>;
 };
 
 /** Shows the open page of a module. A page with unsaved changes stays until the viewer agrees to leave it. */
-export function Frame({ pages, routes, hasTabs = false }: Props): ReactElement {
+export function Frame({ pages, routes, hasTabs = false, Notice }: Props): ReactElement {
   const [route, ...below] = useSyncExternalStore(routes.subscribe, routes.current).split('/');
-  const wanted = pages.find((page) => page.route === route || page.alias === route) ?? pages[0];
+  const subpage = pages.find((page) => page.route === `${route}/${below[0]}`);
+  const wanted = subpage ?? pages.find((page) => page.route === route || page.alias === route) ?? pages[0];
   const [shown, show] = useState(wanted);
   const [unsavedForms, setUnsavedForms] = useState(0);
   const holdPage = useCallback(() => {
@@ -52,15 +56,21 @@ export function Frame({ pages, routes, hasTabs = false }: Props): ReactElement {
     if (!isUnsaved) show(wanted);
   }, [isUnsaved, wanted]);
 
-  const content = <Content key={shown.route} page={shown} />;
+  const content = (
+    <NoticeContext.Provider value={Notice && <Notice route={shown.route} />}>
+      <Content key={shown.route} page={shown} />
+    </NoticeContext.Provider>
+  );
   return (
     <NavigationContext.Provider value={{ below, goTo: routes.open, isUnsaved, holdPage }}>
       <main className={styles.frame}>
         {hasTabs ? (
           <Tabs
-            label="Baton’s settings"
-            tabs={pages.map(({ route: id, title }) => ({ id, label: title }))}
-            open={shown.route}
+            label={texts.tabs}
+            tabs={pages
+              .filter((page) => !page.route.includes('/'))
+              .map(({ route: id, title }) => ({ id, label: title }))}
+            open={shown.route.replace(/\/.*/, '')}
             onOpen={routes.open}
           >
             {content}
@@ -82,7 +92,7 @@ function Content({ page: { route, title, hasOwnHeading, load } }: { page: Page }
     queryFn: async () => ({ Body: await load() }),
     staleTime: Number.POSITIVE_INFINITY,
   });
-  const placeholder = isError ? <Problem what="Couldn’t load the page" retry={reload} /> : <Loading what="the page" />;
+  const placeholder = isError ? <Problem what={texts.notLoaded} retry={reload} /> : <Loading what={texts.page} />;
   return (
     <>
       {hasOwnHeading && data !== undefined ? null : <PageHeading title={title} />}

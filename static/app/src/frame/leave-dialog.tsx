@@ -1,15 +1,16 @@
 import type { ReactElement } from 'react';
+import { frameTexts as texts } from '../texts/frame';
 import { FormDialog } from '../ui/form-dialog';
 
 export const LeaveDialog = ({ stay, leave }: { stay: () => void; leave: () => void }): ReactElement => (
   <FormDialog
-    title="Leave without saving?"
-    confirm="Leave without saving"
-    cancel="Keep editing"
+    title={texts.leave.title}
+    confirm={texts.leave.confirm}
+    cancel={texts.leave.cancel}
     appearance="warning"
     send={leave}
     close={stay}
   >
-    <p>Your changes are lost when you leave.</p>
+    <p>{texts.leave.text}</p>
   </FormDialog>
 );

@@ -1,5 +1,6 @@
 import Button from '@atlaskit/button/new';
 import { useId, useRef, useState } from 'react';
+import { settingsTexts as texts } from '../texts/settings';
 import styles from '../ui/layout.module.css';
 
 type Props = { label: string; value: string; isMultiline?: boolean };
@@ -16,8 +17,8 @@ export function CopyField({ label, value, isMultiline = false }: Props) {
     (input.current ?? textArea.current)?.select();
     const written = navigator.clipboard?.writeText(value) ?? Promise.reject(new Error('no clipboard'));
     written.then(
-      () => setStatus('Copied'),
-      () => setStatus('Press Ctrl+C or ⌘C to copy'),
+      () => setStatus(texts.copied),
+      () => setStatus(texts.copyByHand),
     );
   }
 
@@ -33,8 +34,8 @@ export function CopyField({ label, value, isMultiline = false }: Props) {
         ) : (
           <input {...shared} ref={input} className="input" onFocus={(event) => event.target.select()} />
         )}
-        <Button aria-label={`Copy ${label}`} onClick={copy}>
-          Copy
+        <Button aria-label={texts.copyOf(label)} onClick={copy}>
+          {texts.copy}
         </Button>
       </div>
       <p className="subtle" role="status">

@@ -2,41 +2,55 @@ import type { ComponentType } from 'react';
 import { AdminsOnly } from '../frame/admins-only';
 import { Frame, type Page } from '../frame/frame';
 import { localRoutes, sidebarRoutes } from '../frame/navigation';
+import { settingsTexts } from '../texts/settings';
+import { OutageLine } from './outage-line';
+
+const { titles } = settingsTexts;
 
 /** A new page also needs its line under `sections` in manifest.yml. */
 const PAGES: readonly [Page, ...Page[]] = [
-  { route: 'approvals', title: 'Approvals', load: async () => (await import('./definitions/definitions')).Definitions },
+  {
+    route: 'approvals',
+    title: titles.approvals,
+    load: async () => (await import('./definitions/definitions')).Definitions,
+  },
   {
     route: 'routing',
-    title: 'Routing',
+    title: titles.routing,
     hasOwnHeading: true,
     load: async () => (await import('../routing/routing-page')).RoutingPage,
   },
-  { route: 'health', title: 'Health', load: async () => (await import('./health/health')).Health },
-  { route: 'slack', alias: 'mail', title: 'Slack and email', load: async () => (await import('./slack/slack')).Slack },
+  { route: 'health', title: titles.health, load: async () => (await import('./health/health')).Health },
+  { route: 'slack', alias: 'mail', title: titles.slack, load: async () => (await import('./slack/slack')).Slack },
   {
     route: 'templates',
-    title: 'Templates',
+    title: titles.templates,
     hasOwnHeading: true,
     load: async () => (await import('./templates/templates')).Templates,
   },
-  { route: 'people', title: 'People', load: async () => (await import('./people/people')).People },
+  { route: 'people', title: titles.people, load: async () => (await import('./people/people')).People },
   {
     route: 'history',
-    title: 'History',
+    title: titles.history,
     hasOwnHeading: true,
     load: async () => (await import('./history/notifications')).Notifications,
   },
   {
     route: 'automation',
-    title: 'API and webhooks',
+    title: titles.automation,
     load: async () => (await import('./automation/automation')).Automation,
   },
-  { route: 'changes', title: 'Audit log', load: async () => (await import('./changes/changes')).Changes },
+  { route: 'changes', title: titles.changes, load: async () => (await import('./changes/changes')).Changes },
   {
     route: 'get-started',
-    title: 'Set up Baton',
+    title: titles.getStarted,
+    hasOwnHeading: true,
     load: async () => (await import('./get-started/get-started')).GetStarted,
+  },
+  {
+    route: 'get-started/file',
+    title: titles.siteFile,
+    load: async () => (await import('./site-file/site-file')).SiteFile,
   },
 ];
 
@@ -46,7 +60,7 @@ export async function loadSettings(module: string): Promise<ComponentType> {
   const routes = hasSidebar ? await sidebarRoutes(PAGES[0].route) : localRoutes(module);
   return () => (
     <AdminsOnly>
-      <Frame pages={PAGES} routes={routes} hasTabs={!hasSidebar} />
+      <Frame pages={PAGES} routes={routes} hasTabs={!hasSidebar} Notice={OutageLine} />
     </AdminsOnly>
   );
 }

@@ -1,5 +1,6 @@
 import Button from '@atlaskit/button/new';
 import type { ComponentProps, FormEvent, ReactNode } from 'react';
+import { settingsTexts as texts } from '../texts/settings';
 import { TextField } from '../ui/text-field';
 
 type Props = {
@@ -9,7 +10,7 @@ type Props = {
   isSending: boolean;
   /** `textOf` reads an input by its name. */
   send: (textOf: (name: string) => string, form: HTMLFormElement) => void;
-  cancel?: { label: string; close: () => void };
+  cancel?: () => void;
   children: ReactNode;
 };
 
@@ -28,8 +29,8 @@ export function TextForm({ label, submit, isSubtle = false, isSending, send, can
           {submit}
         </Button>
         {cancel && (
-          <Button appearance="subtle" onClick={cancel.close}>
-            {cancel.label}
+          <Button appearance="subtle" onClick={cancel}>
+            {texts.cancel}
           </Button>
         )}
       </div>

@@ -1,41 +1,97 @@
 import Button from '@atlaskit/button/new';
+import SectionMessage from '@atlaskit/section-message';
+import type { ReactElement } from 'react';
+import { useAnswer, useChange } from '../../api';
 import { useNavigation } from '../../frame/navigation';
-import styles from '../../ui/layout.module.css';
-import { Definitions } from '../definitions/definitions';
-import { Slack } from '../slack/slack';
+import { PageHeading } from '../../frame/page-heading';
+import { setupTexts as texts } from '../../texts/get-started';
+import { settingsTexts } from '../../texts/settings';
+import { slackTexts } from '../../texts/slack';
+import { Answered, Outcome } from '../../ui/feedback';
+import layout from '../../ui/layout.module.css';
+import styles from './get-started.module.css';
+import { isConnected, type Setup, stepsOf, usesSlack } from './progress';
+import { StepList } from './step-list';
 
-/** The same parts as the settings, in the order of the first use. */
-export function GetStarted() {
-  const { isUnsaved, goTo } = useNavigation();
+export function GetStarted(): ReactElement {
+  const reads = [
+    useAnswer('slack/get'),
+    useAnswer('setup/get'),
+    useAnswer('definitions/list', {}),
+    useAnswer('trial/get'),
+  ] as const;
+  const [{ data: slack }, { data: choices }, { data: definitions }, { data: trial }] = reads;
+  const setup =
+    slack?.ok && choices?.ok && definitions?.ok && trial?.ok
+      ? { slack: slack.value, choices: choices.value, definitions: definitions.value, trial: trial.value }
+      : undefined;
+  const steps = setup ? stepsOf(setup) : [];
+  const done = steps.filter(({ isDone }) => isDone).length;
+  const unanswered = reads.find(({ data, isError }) => isError || !data?.ok);
   return (
-    <div className={styles.stack}>
-      <p className="subtle">Takes about 5 minutes. You can leave and come back.</p>
-      {isUnsaved ? null : (
-        <section aria-label="Step 1">
-          <h2>1. Connect Slack</h2>
-          <p>No Slack? Skip this step. People then get email.</p>
-          <Slack />
-        </section>
-      )}
-      <section aria-label="Step 2">
-        <h2>2. Create a definition</h2>
-        <p>A definition says who approves, and when.</p>
-        <Definitions />
-      </section>
-      <section aria-label="Step 3">
-        <h2>3. Start an approval</h2>
-        <p>
-          Open a work item, expand <strong>Approvals and routing</strong> on the right, and select{' '}
-          <strong>Start approval</strong>. You find the settings again in Jira’s settings, under Apps.
-        </p>
-      </section>
-      <section aria-label="Step 4">
-        <h2>4. Route new work (optional)</h2>
-        <p>Rules offer each new work item to the right person.</p>
-        <div className="actions">
-          <Button onClick={() => goTo('routing')}>Set up routing</Button>
+    <>
+      <PageHeading title={settingsTexts.titles.getStarted} lead={texts.lead}>
+        <span className="secondary" role="status">
+          {setup && texts.progress(done, steps.length)}
+        </span>
+      </PageHeading>
+      {setup && (
+        <div className={layout.stack}>
+          <StepList setup={setup} />
+          {done === steps.length && <Ready setup={setup} />}
+          <OtherWays setup={setup} />
         </div>
-      </section>
+      )}
+      {unanswered && (
+        <Answered<unknown> query={unanswered} what={texts.what}>
+          {() => null}
+        </Answered>
+      )}
+    </>
+  );
+}
+
+function Ready({ setup }: { setup: Setup }): ReactElement {
+  const { goTo } = useNavigation();
+  return (
+    <SectionMessage appearance="success" title={texts.ready.title}>
+      <p>{texts.ready.text}</p>
+      {usesSlack(setup) && <p>{slackTexts.app.events}</p>}
+      <div className="actions">
+        <Button onClick={() => goTo('approvals')}>{texts.ready.approvals}</Button>
+        <Button onClick={() => goTo('routing')}>{texts.ready.routing}</Button>
+      </div>
+    </SectionMessage>
+  );
+}
+
+function OtherWays({
+  setup: {
+    slack,
+    choices: { isEmailOnly },
+  },
+}: {
+  setup: Setup;
+}): ReactElement {
+  const { goTo } = useNavigation();
+  const choose = useChange('setup/choose', { updates: 'setup/get' });
+  return (
+    <div className={styles.otherWays}>
+      {!isConnected(slack) && (
+        <p>
+          {isEmailOnly ? texts.emailOnly : texts.noSlack}{' '}
+          <button type="button" className="link" onClick={() => choose.mutate({ isEmailOnly: !isEmailOnly })}>
+            {isEmailOnly ? texts.useSlack : texts.useEmail}
+          </button>
+        </p>
+      )}
+      <p>
+        {texts.otherSite}{' '}
+        <button type="button" className="link" onClick={() => goTo('get-started/file')}>
+          {texts.toFile}
+        </button>
+      </p>
+      <Outcome change={choose} what={texts.notSaved} />
     </div>
   );
 }

@@ -4,18 +4,22 @@ import { Radio } from '@atlaskit/radio';
 import { type FormEvent, type ReactNode, useId, useState } from 'react';
 import type { SlackSettings, SlackView } from '../../../../../src/app/contract';
 import { useSlackChange } from '../../api';
+import { useUnsaved } from '../../frame/navigation';
+import { slackTexts } from '../../texts/slack';
 import { Outcome } from '../../ui/feedback';
 import { refusalAt } from '../../ui/refusals';
 import styles from './slack.module.css';
 
+const texts = slackTexts.messages;
 const KEYS = ['actWithoutLogin', 'actionButtons', 'delivery'] as const satisfies readonly (keyof SlackSettings)[];
 
 /** What messages offer, and where people are asked unless a definition says otherwise. */
 export function Behavior({ slack }: { slack: SlackView }) {
   const { settings } = slack;
   const [draft, setDraft] = useState(settings);
-  const save = useSlackChange('slack/save-settings', 'How messages behave is saved');
+  const save = useSlackChange('slack/save-settings', texts.saved);
   const isUnsaved = KEYS.some((key) => draft[key] !== settings[key]);
+  useUnsaved(isUnsaved);
 
   function send(event: FormEvent) {
     event.preventDefault();
@@ -23,54 +27,39 @@ export function Behavior({ slack }: { slack: SlackView }) {
   }
 
   return (
-    <section aria-labelledby="slack-behavior">
-      <h2 id="slack-behavior">How messages behave</h2>
-      <form className={`card ${styles.behavior}`} onSubmit={send} aria-labelledby="slack-behavior">
-        <Switch
-          label="Action buttons"
-          isOn={draft.actionButtons}
-          onChange={(actionButtons) => setDraft({ ...draft, actionButtons })}
-        >
-          Messages offer the answers that a step allows. Without them a message only offers to view the approval.
-        </Switch>
-        <Switch
-          label="Decide from Slack without signing in"
-          isOn={draft.actWithoutLogin}
-          onChange={(actWithoutLogin) => setDraft({ ...draft, actWithoutLogin })}
-        >
-          A button decides at once, for the person who is signed in to Slack. Without it buttons lead to the work item
-          or page, where people sign in and decide.
-        </Switch>
-        <p className="subtle">
-          Messages that are there already follow when they next change. Until then, a button that should be gone decides
-          nothing: it says where to decide instead.
-        </p>
+    <form onSubmit={send} aria-label={texts.title}>
+      <h2>{texts.title}</h2>
+      <div className={styles.columns}>
         <DeliveryModeField
           error={refusalAt(save.data, 'delivery')}
           value={draft.delivery}
           onChange={(delivery) => setDraft({ ...draft, delivery })}
         />
-        <p className="subtle">{describeChannel(slack)} A definition, or a step of it, can say otherwise.</p>
-        <Outcome change={save} what="How messages behave was not saved" inputs={['delivery']} />
-        <div className="actions">
-          <Button type="submit" appearance="primary" isDisabled={!isUnsaved} isLoading={save.isPending}>
-            Save
+        <fieldset className="field">
+          <legend className="label">{texts.buttons}</legend>
+          {(['actionButtons', 'actWithoutLogin'] as const).map((key) => (
+            <Switch
+              key={key}
+              label={texts[key]}
+              isOn={draft[key]}
+              onChange={(isOn) => setDraft({ ...draft, [key]: isOn })}
+            >
+              {texts[`${key}Note`]}
+            </Switch>
+          ))}
+        </fieldset>
+      </div>
+      <Outcome change={save} what={texts.notSaved} inputs={['delivery']} />
+      {isUnsaved && (
+        <div className={styles.line}>
+          <Button type="submit" appearance="primary" isLoading={save.isPending}>
+            {slackTexts.save}
           </Button>
-          <span className="subtle" role="status">
-            {isUnsaved ? 'Not saved yet' : ''}
-          </span>
+          <p className="subtle">{texts.unsaved}</p>
         </div>
-      </form>
-    </section>
+      )}
+    </form>
   );
-}
-
-function describeChannel({ connections }: SlackView): string {
-  const { name, defaultChannel } = connections.find(({ isDefault }) => isDefault) ?? {};
-  if (name === undefined) return 'A channel can be chosen once a workspace is connected.';
-  return defaultChannel === undefined
-    ? `The channel is the default channel of ${name}, which has none: choose it under Workspaces first.`
-    : `The channel is #${defaultChannel.name}, the default channel of ${name}.`;
 }
 
 type SwitchProps = { label: string; isOn: boolean; onChange: (isOn: boolean) => void; children: ReactNode };
@@ -95,21 +84,13 @@ function Switch({ label, isOn, onChange, children }: SwitchProps) {
 type Mode = SlackSettings['delivery'];
 type ModeProps = { id?: string; error: string | undefined; value: Mode; onChange: (mode: Mode) => void };
 
-const MODES: readonly { value: Mode; label: string; about: string }[] = [
-  { value: 'direct', label: 'Direct message', about: 'Each person is asked alone, in a message from Baton.' },
-  {
-    value: 'channel',
-    label: 'Channel',
-    about: 'One message asks everybody in a channel. Whoever is not in it is still told alone.',
-  },
-  { value: 'both', label: 'Both', about: 'Each person is asked alone, and one message in a channel shows it to all.' },
-];
+const MODES = (['direct', 'channel', 'both'] as const).map((value) => ({ value, ...texts.modes[value] }));
 
 export function DeliveryModeField({ id, error, value, onChange }: ModeProps) {
   const name = useId();
   return (
     <fieldset className="field" id={id} tabIndex={-1}>
-      <legend className="label">Where people are asked</legend>
+      <legend className="label">{texts.sendTo}</legend>
       {MODES.map((mode) => (
         <div key={mode.value} className={styles.explained}>
           <Radio

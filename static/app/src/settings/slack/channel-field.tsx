@@ -1,6 +1,11 @@
 import { type ReactElement, useState } from 'react';
-import { useAnswer } from '../../api';
+import type { ConnectionView } from '../../../../../src/app/contract';
+import { useAnswer, useSlackChange } from '../../api';
 import { type Channel, ChannelPicker, type ChannelPickerProps, ConfirmChannel } from '../../form/channel-picker';
+import { slackTexts } from '../../texts/slack';
+import { Outcome } from '../../ui/feedback';
+import { refusalAt } from '../../ui/refusals';
+import styles from './slack.module.css';
 
 /** An admin confirms each channel the first time they choose it. */
 export function ChannelField({ teamId, onChange, ...picker }: ChannelPickerProps): ReactElement {
@@ -25,5 +30,28 @@ export function ChannelField({ teamId, onChange, ...picker }: ChannelPickerProps
         />
       )}
     </>
+  );
+}
+
+/** Saves each choice at once. */
+export function DefaultChannel({
+  connection: { teamId, defaultChannel },
+}: {
+  connection: ConnectionView;
+}): ReactElement {
+  const texts = slackTexts.workspaces;
+  const change = useSlackChange('slack/set-channel', texts.channelSaved);
+  return (
+    <div className={styles.narrow}>
+      <ChannelField
+        teamId={teamId}
+        label={texts.channel}
+        error={refusalAt(change.data, 'channel')}
+        isBusy={change.isPending}
+        chosen={defaultChannel}
+        onChange={(channel) => change.mutate({ teamId, channel: channel?.id ?? null })}
+      />
+      <Outcome change={change} what={texts.notChanged} inputs={['channel']} />
+    </div>
   );
 }

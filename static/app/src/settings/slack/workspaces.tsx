@@ -1,236 +1,146 @@
 import Button from '@atlaskit/button/new';
 import Lozenge from '@atlaskit/lozenge';
-import { useState } from 'react';
+import { type ReactElement, useState } from 'react';
 import type { ConnectionView, SlackView } from '../../../../../src/app/contract';
-import { openTab, useChange, useSlackChange, whenAccepted } from '../../api';
+import { useChange, useSlackChange, whenAccepted } from '../../api';
+import { useNavigation } from '../../frame/navigation';
 import { usePeople } from '../../people/people';
-import { Outcome } from '../../ui/feedback';
+import { slackTexts } from '../../texts/slack';
+import { Empty, Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
+import { Menu } from '../../ui/menu';
 import { refusalAt } from '../../ui/refusals';
 import { TextField } from '../../ui/text-field';
-import { Instant } from '../../ui/time';
-import { SecretField, TextForm } from '../text-form';
-import { AttemptCard, useStoredAttempt } from './attempt';
-import { ChannelField } from './channel-field';
-import { SelfCheck } from './self-check';
+import { formatInstant } from '../../ui/time';
+import { DefaultChannel } from './channel-field';
+import { useConnecting } from './connect';
+import { CheckResult } from './self-check';
 import styles from './slack.module.css';
 
+const texts = slackTexts.workspaces;
+
 /** The connected workspaces, and how to connect another one. */
-export function Workspaces({ slack: { connections, most, client } }: { slack: SlackView }) {
-  const begin = useChange('slack/begin');
-  const [attempt, setAttempt] = useStoredAttempt();
-
-  const authorize = (teamId?: string) =>
-    begin.mutate(
-      { teamId },
-      {
-        onSuccess: (answer) => {
-          if (!answer.ok) return;
-          setAttempt(answer.value);
-          void openTab(answer.value.url);
-        },
-      },
+export function Workspaces({ slack: { connections, most, client } }: { slack: SlackView }): ReactElement {
+  const { begin, isBusy, status } = useConnecting();
+  const { goTo } = useNavigation();
+  const canConnect = client !== undefined && !isBusy;
+  if (client === undefined && connections.length === 0) {
+    const setUp = (
+      <Button appearance="primary" onClick={() => goTo('get-started')}>
+        {texts.setUp}
+      </Button>
     );
-
+    return (
+      <Empty title={texts.none} action={setUp}>
+        {texts.noneText}
+      </Empty>
+    );
+  }
   return (
-    <section className={styles.workspaces} aria-labelledby="slack-workspaces">
-      <div>
-        <h2 id="slack-workspaces">Workspaces</h2>
-        <p className="subtle">
-          {connections.length} of at most {most}. People are asked in the default workspace, unless a definition names
-          another one.
-        </p>
+    <section className={styles.workspaces} aria-label={texts.title}>
+      <div className={styles.line}>
+        <h2>{texts.title}</h2>
+        <p className="secondary">{client ? texts.count(connections.length, most) : texts.needsCredentials}</p>
+        {canConnect && connections.length < most && (
+          <Button onClick={() => begin()}>{slackTexts.connect.button}</Button>
+        )}
       </div>
-      {connections.map((connection) => (
-        <Workspace
-          key={connection.teamId}
-          connection={connection}
-          authorize={client === undefined ? undefined : () => authorize(connection.teamId)}
-        />
+      {status}
+      {connections.map((each) => (
+        <Workspace key={each.teamId} connection={each} authorize={canConnect && (() => begin(each.teamId))} />
       ))}
-      {attempt === undefined ? null : (
-        <AttemptCard key={attempt.attempt} attempt={attempt} close={() => setAttempt(undefined)} />
-      )}
-      <Outcome change={begin} what="Slack’s page could not be opened" />
-      {client === undefined ? (
-        <p className="subtle">Save the credentials of the Slack app first, then connect a workspace.</p>
-      ) : (
-        <div className="actions">
-          <Button
-            appearance="primary"
-            isDisabled={connections.length >= most}
-            isLoading={begin.isPending}
-            onClick={() => authorize()}
-          >
-            Connect a workspace
-          </Button>
-        </div>
-      )}
-      <details>
-        <summary>Connect with a bot token instead</summary>
-        <TokenForm />
-      </details>
     </section>
   );
 }
 
-const STATES: Record<ConnectionView['state'], string> = {
-  healthy: 'Connected',
-  revoked: 'Access revoked',
-  uninstalled: 'App removed',
-  broken: 'Refused by Slack',
-};
+type WorkspaceProps = { connection: ConnectionView; authorize: (() => void) | false };
 
-type WorkspaceProps = {
-  connection: ConnectionView;
-  /** Needs the credentials of the app. */
-  authorize: (() => void) | undefined;
-};
-
-function Workspace({ connection, authorize }: WorkspaceProps) {
+function Workspace({ connection, authorize }: WorkspaceProps): ReactElement {
   const { teamId, name, teamName, installedAt, installedBy, isDefault, state } = connection;
   const [open, setOpen] = useState<'rename' | 'remove'>();
-  const makeDefault = useSlackChange('slack/set-default', `${name} is the default workspace`);
-  const people = usePeople([installedBy]);
-  const close = () => setOpen(undefined);
+  const makeDefault = useSlackChange('slack/set-default', texts.madeDefault(name));
+  const check = useChange('slack/check', { outdates: ['slack/get'] });
+  const { nameOf } = usePeople([installedBy]);
+  const close = (): void => setOpen(undefined);
   return (
     <article className="card" aria-label={name}>
-      <div className="card-title">
+      <div className={styles.line}>
         <h3>{name}</h3>
-        <span className={styles.badges}>
-          <Lozenge appearance={state === 'healthy' ? 'success' : 'removed'}>{STATES[state]}</Lozenge>
-          {isDefault ? <Lozenge appearance="inprogress">Default</Lozenge> : null}
-        </span>
-      </div>
-      <p className="subtle">
-        {teamName === name ? null : `${teamName} in Slack. `}
-        Connected <Instant at={installedAt} />
-        {installedBy === undefined ? ' with a bot token.' : ` by ${people.nameOf(installedBy)}.`}
-      </p>
-      {open === 'rename' ? <RenameForm connection={connection} close={close} /> : null}
-      <DefaultChannel connection={connection} />
-      <SelfCheck teamId={teamId} />
-      <Outcome change={makeDefault} what="The default workspace was not changed" />
-      <div className="actions">
-        {authorize === undefined ? null : (
-          <Button appearance={state === 'healthy' ? 'default' : 'primary'} onClick={authorize}>
-            Authorize again
+        <Lozenge appearance={state === 'healthy' ? 'success' : 'removed'}>{texts.states[state]}</Lozenge>
+        {isDefault && <Lozenge>{texts.isDefault}</Lozenge>}
+        <p className="subtle">
+          {texts.since(formatInstant(installedAt), installedBy && nameOf(installedBy))}{' '}
+          {teamName !== name && texts.inSlack(teamName)}
+        </p>
+        {authorize && state !== 'healthy' && (
+          <Button appearance="primary" onClick={authorize}>
+            {texts.authorize}
           </Button>
         )}
-        {isDefault ? null : (
-          <Button isLoading={makeDefault.isPending} onClick={() => makeDefault.mutate({ teamId })}>
-            Make it the default
-          </Button>
-        )}
-        <Button onClick={() => setOpen('rename')}>Rename</Button>
-        <Button appearance="subtle" onClick={() => setOpen('remove')}>
-          Remove
+        <Button isLoading={check.isPending} onClick={() => check.mutate({ teamId })}>
+          {slackTexts.check.send}
         </Button>
+        <Menu
+          name={name}
+          items={[
+            authorize && { label: texts.authorize, choose: authorize },
+            !isDefault && { label: texts.makeDefault, choose: () => makeDefault.mutate({ teamId }) },
+            { label: texts.rename, choose: () => setOpen('rename') },
+            { label: texts.remove, choose: () => setOpen('remove') },
+          ]}
+        />
       </div>
-      {open === 'remove' ? <RemoveDialog connection={connection} close={close} /> : null}
+      <Outcome change={check} what={slackTexts.check.failed} />
+      {check.data?.ok && <CheckResult result={check.data.value} />}
+      <Outcome change={makeDefault} what={texts.notChanged} />
+      <DefaultChannel connection={connection} />
+      {open === 'rename' && <RenameDialog connection={connection} close={close} />}
+      {open === 'remove' && <RemoveDialog connection={connection} close={close} />}
     </article>
   );
 }
 
-function DefaultChannel({ connection: { teamId, defaultChannel } }: { connection: ConnectionView }) {
-  const change = useSlackChange('slack/set-channel', 'The default channel is changed');
-  return (
-    <>
-      <ChannelField
-        teamId={teamId}
-        label="Default channel"
-        hint="Where people are asked in a channel, unless a definition names another one."
-        error={refusalAt(change.data, 'channel')}
-        isBusy={change.isPending}
-        chosen={defaultChannel}
-        onChange={(channel) => change.mutate({ teamId, channel: channel?.id ?? null })}
-      />
-      <Outcome change={change} what="The channel was not changed" inputs={['channel']} />
-    </>
-  );
-}
+type DialogProps = { connection: ConnectionView; close: () => void };
 
-type ConnectionProps = { connection: ConnectionView; close: () => void };
-
-function RenameForm({ connection: { teamId, name }, close }: ConnectionProps) {
-  const rename = useSlackChange('slack/rename', 'The workspace has another name here');
-
-  return (
-    <TextForm
-      label={`Rename ${name}`}
-      submit="Rename"
-      isSending={rename.isPending}
-      send={(textOf) => rename.mutate({ teamId, name: textOf('name') }, whenAccepted(close))}
-      cancel={{ label: 'Cancel', close }}
-    >
-      <TextField
-        name="name"
-        label="Name"
-        hint="Only in Baton; Slack keeps its own."
-        error={refusalAt(rename.data, 'name')}
-        isRequired
-        maxLength={80}
-        defaultValue={name}
-      />
-      <Outcome change={rename} what="The name was not changed" inputs={['name']} />
-    </TextForm>
-  );
-}
-
-function RemoveDialog({ connection: { teamId, name }, close }: ConnectionProps) {
-  const remove = useSlackChange('slack/delete', `${name} is removed`);
+function RenameDialog({ connection, close }: DialogProps): ReactElement {
+  const rename = useSlackChange('slack/rename', texts.renamed);
+  const [name, setName] = useState(connection.name);
   return (
     <FormDialog
-      title={`Remove ${name}?`}
-      confirm="Remove"
-      cancel="Keep the workspace"
+      title={texts.renameOf(connection.name)}
+      confirm={texts.rename}
+      cancel={slackTexts.cancel}
+      isSending={rename.isPending}
+      send={() => rename.mutate({ teamId: connection.teamId, name }, whenAccepted(close))}
+      close={close}
+    >
+      <TextField
+        label={texts.name}
+        hint={texts.nameHint}
+        error={refusalAt(rename.data, 'name')}
+        maxLength={80}
+        value={name}
+        onChange={setName}
+      />
+      <Outcome change={rename} what={texts.notChanged} inputs={['name']} />
+    </FormDialog>
+  );
+}
+
+function RemoveDialog({ connection: { teamId, name }, close }: DialogProps): ReactElement {
+  const remove = useSlackChange('slack/delete', texts.removed(name));
+  return (
+    <FormDialog
+      title={texts.removeOf(name)}
+      confirm={texts.remove}
+      cancel={slackTexts.cancel}
       appearance="warning"
       isSending={remove.isPending}
       send={() => remove.mutate({ teamId }, whenAccepted(close))}
       close={close}
     >
-      <p>
-        Baton loses its access to this workspace. Its buttons there stop working, and people get emails instead. The
-        Slack app stays in the workspace’s list of apps until someone removes it in Slack.
-      </p>
-      <Outcome change={remove} what="The workspace was not removed" />
+      <p>{texts.removeText}</p>
+      <Outcome change={remove} what={texts.notChanged} />
     </FormDialog>
-  );
-}
-
-/** Connects the workspace where the app was created, without Slack's consent page. */
-function TokenForm() {
-  const connect = useSlackChange('slack/connect', 'The workspace is connected');
-
-  return (
-    <TextForm
-      label="Connect with a bot token"
-      submit="Connect Slack"
-      isSubtle
-      isSending={connect.isPending}
-      send={(textOf, form) =>
-        connect.mutate(
-          { botToken: textOf('botToken'), signingSecret: textOf('signingSecret') },
-          whenAccepted(() => form.reset()),
-        )
-      }
-    >
-      <p className="subtle">Both are kept as secrets and never shown again.</p>
-      <SecretField
-        name="botToken"
-        label="Bot token"
-        hint="Install App → Bot User OAuth Token. It starts with xoxb-."
-        error={refusalAt(connect.data, 'botToken')}
-        isRequired
-      />
-      <SecretField
-        name="signingSecret"
-        label="Signing secret"
-        hint="Basic Information → App Credentials."
-        error={refusalAt(connect.data, 'signingSecret')}
-        isRequired
-      />
-      <Outcome change={connect} what="Slack could not be connected" inputs={['botToken', 'signingSecret']} />
-    </TextForm>
   );
 }

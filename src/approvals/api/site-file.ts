@@ -1,0 +1,73 @@
+import type { Administrator } from '../../settings/administrator';
+import { answered, refusedFor, type Served } from '../../shared/answer';
+import { isSameName } from '../../shared/names';
+import { channelNote, type References } from '../../site-file/references';
+import type { Section } from '../../site-file/section';
+import type { Asked, Draft, StepDefinition } from '../core/definition';
+import { parseDraft } from '../definition/definition-contract';
+import type { Definitions } from '../definition/definitions';
+import type { DefinitionsApi } from './contract';
+
+const contentOf = ({ description, scope, steps, startWhen, terms }: Draft): Omit<Draft, 'name'> => ({
+  description,
+  scope,
+  steps,
+  startWhen,
+  terms,
+});
+
+/** Active definitions. A missing approver blocks one, because leaving them out would change who decides. */
+export const definitionSection = (
+  definitions: Pick<Definitions, 'list'>,
+  api: Served<DefinitionsApi, Administrator>,
+): Section => ({
+  kind: 'definition',
+  items: async () => (await definitions.list()).map((each) => ({ name: each.name, value: contentOf(each) })),
+
+  async plan({ name, value }, { caller, references }) {
+    const draft = parseDraft({ ...value, name });
+    if (!draft.ok) return refusedFor(draft.error);
+    const definition = await adapt(await references.peopleAndFields(draft.value), references);
+    const checked = await api['definitions/check'](caller, { definition });
+    if (!checked.ok) return checked;
+    if (checked.value.faults.length > 0) return refusedFor(checked.value.faults);
+
+    const present = (await definitions.list()).find((each) => isSameName(each.name, name));
+    const channels = [definition.terms, ...definition.steps].flatMap(({ delivery }) => delivery?.channel ?? []);
+    return answered({
+      present: present && contentOf(present),
+      wanted: contentOf(definition),
+      notes: [...(definition.startWhen ? ['Starts automatically.'] : []), ...channels.map(channelNote)],
+      save: () => api['definitions/save'](caller, { id: present?.id, version: present?.version, definition }),
+    });
+  },
+});
+
+async function adapt(draft: Draft, references: References): Promise<Draft> {
+  const { scope, terms } = draft;
+  const { projects, spaces } = scope.type === 'chosen' ? scope : { projects: [], spaces: [] };
+  const absent = await references.absentSpaces(projects, spaces);
+  references.notes.push(
+    ...absent.map((key) => `This site has no space ${key}. The approval applies there once it exists.`),
+  );
+  const project = projects.find((key) => !absent.includes(key));
+
+  async function adaptAsked(asks: Asked): Promise<Asked> {
+    if (asks.type === 'group') return { ...asks, groups: await references.groups(asks.groups) };
+    return asks.type === 'role' ? { ...asks, role: await references.role(asks.role, project) } : asks;
+  }
+
+  const steps: StepDefinition[] = [];
+  for (const step of draft.steps) {
+    steps.push({
+      ...step,
+      asks: await adaptAsked(step.asks),
+      delivery: step.delivery && (await references.delivery(step.delivery)),
+    });
+  }
+  return {
+    ...draft,
+    steps,
+    terms: { ...terms, delivery: terms.delivery && (await references.delivery(terms.delivery)) },
+  };
+}

@@ -1,0 +1,96 @@
+import * as z from 'zod/mini';
+import type { Jira } from '../../atlassian/jira';
+import type { NotificationStore } from '../../delivery/store';
+import type { Ports } from '../../ports';
+import type { Administrator } from '../../settings/administrator';
+import { toNoticeView, type Words } from '../../settings/notification-view';
+import { loadProgress, saveProgress } from '../../setup/progress';
+import { type Answer, answered, refused, type Served } from '../../shared/answer';
+import { type AccountId, toApprovalId, toDefinitionId } from '../../shared/brand';
+import { parseOrThrow } from '../../shared/parse';
+import { createInboundCheck } from '../../slack/connections/inbound-check';
+import type { Subjects } from '../../subjects/subjects';
+import type { Approvals } from '../approvals';
+import type { Definition } from '../core/definition';
+import type { Approval } from '../core/model';
+import { readersOf } from '../core/steps';
+import { definedStep, definedTerms } from '../definition/definition-contract';
+import type { TrialApi, TrialView } from './contract';
+import { requestId } from './inputs';
+import { NO_SUCH_SUBJECT, refusedText } from './views/words';
+
+type Parts = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
+  approvals: Pick<Approvals, 'begin' | 'handle' | 'load'>;
+  subjects: Pick<Subjects, 'load'>;
+  jira: Pick<Jira, 'searchWorkItems'>;
+  rows: Pick<NotificationStore, 'requestsOf'>;
+  words: Words;
+};
+
+const startInput = z.object({
+  key: z.string().check(z.trim(), z.toUpperCase(), z.regex(/^\w{1,80}-\d{1,12}$/, 'must look like SHOP-1')),
+  requestId,
+});
+
+/** It is never saved, so no workflow rule can depend on it. */
+const definitionFor = (admin: AccountId): Definition => ({
+  id: toDefinitionId('trial'),
+  version: 1,
+  owner: admin,
+  name: 'Baton test',
+  description: '',
+  scope: { type: 'global' },
+  steps: [definedStep.parse({ name: 'Test', asks: { type: 'user', people: [admin] }, quorum: { type: 'any' } })],
+  terms: definedTerms.parse({ changes: { onChange: 'ignore' }, delivery: { mode: 'direct' } }),
+});
+
+/** The last step of Get started: a real approval that asks only the admin. */
+export function createTrialCalls(parts: Parts): Served<TrialApi, Administrator> {
+  const { store, correlation, approvals, subjects, jira, rows, words } = parts;
+
+  async function latest(): Promise<Approval | undefined> {
+    const { trial } = await loadProgress(store);
+    return trial === undefined ? undefined : (await approvals.load(toApprovalId(trial)))?.state;
+  }
+
+  async function view(approval: Approval | undefined, viewer: AccountId): Promise<Answer<TrialView>> {
+    const decision = approval?.steps[0]?.approvers.find((each) => each.decision)?.decision;
+    if (decision !== undefined) return answered({ state: 'decided', via: decision.via });
+    if (approval?.status !== 'pending' || approval.requester !== viewer) return answered({ state: 'none' });
+    const { id, steps, subject } = approval;
+    const requestOf = await rows.requestsOf(
+      id,
+      steps.map((step) => ({ readers: readersOf(step) })),
+    );
+    const row = requestOf(0, viewer);
+    return answered({ state: 'waiting', key: subject.key, url: subject.url, notice: row && toNoticeView(row, words) });
+  }
+
+  return {
+    'trial/get': async ({ accountId }) => view(await latest(), accountId),
+
+    async 'trial/suggest'({ accountId }) {
+      const jql = `reporter = "${accountId}" ORDER BY created DESC`;
+      const { items } = await jira.searchWorkItems({ jql, fields: ['summary'], limit: 1, as: 'asUser' });
+      return answered({ key: items[0]?.key });
+    },
+
+    async 'trial/start'({ accountId, siteUrl }, payload) {
+      const input = parseOrThrow(startInput, payload, 'test');
+      const state = await subjects.load({ kind: 'work-item', id: input.key }, siteUrl);
+      if (state === undefined) return refused(NO_SUCH_SUBJECT['work-item'], 'key');
+      await createInboundCheck(parts).begin();
+      const request = { state, requester: accountId, requestId: input.requestId };
+      const begun = await approvals.begin(definitionFor(accountId), request, correlation);
+      if (!begun.ok) return refused(refusedText(begun.error, 'work-item'));
+
+      const previous = await latest();
+      if (previous?.status === 'pending' && previous.id !== begun.value.id) {
+        const cancel = { type: 'cancel', by: { type: 'account', accountId }, reason: 'by-admin' } as const;
+        await approvals.handle(previous.id, cancel, { id: `trial:${input.requestId}`, correlation });
+      }
+      await saveProgress(store, { trial: begun.value.id });
+      return view(begun.value.state, accountId);
+    },
+  };
+}

@@ -1,0 +1,73 @@
+import type {
+  ConnectionView,
+  DefinitionSummary,
+  SetupChoices,
+  SlackView,
+  TrialView,
+} from '../../../../../src/app/contract';
+import { setupTexts as texts } from '../../texts/get-started';
+
+export type Setup = {
+  slack: SlackView;
+  choices: SetupChoices;
+  definitions: readonly DefinitionSummary[];
+  trial: TrialView;
+};
+
+export type StepProps = { setup: Setup; close: () => void };
+
+export type StepId = 'app' | 'workspace' | 'delivery' | 'definition' | 'trial';
+
+/** A step that is done has its result as the title. */
+export type Step = { id: StepId; title: string; isDone: boolean };
+
+export const workspaceOf = ({ connections }: SlackView): ConnectionView | undefined =>
+  connections.find(({ isDefault }) => isDefault);
+
+export const isConnected = (slack: SlackView): boolean => workspaceOf(slack)?.state === 'healthy';
+
+export const usesSlack = ({ slack, choices }: Setup): boolean => isConnected(slack) || !choices.isEmailOnly;
+
+/** Reads progress from the settings themselves, so a step opens again when what it set up is gone. */
+export function stepsOf(setup: Setup): readonly Step[] {
+  const { slack, definitions } = setup;
+  const [first] = definitions;
+  const definition = step(
+    'definition',
+    texts.definition.title,
+    first && texts.definition.done(first.name, definitions.length),
+  );
+  if (!usesSlack(setup)) return [definition, step('trial', texts.trial.titleByEmail, trialResult(setup))];
+  const workspace = isConnected(slack) ? workspaceOf(slack) : undefined;
+  return [
+    step('app', texts.app.title, (slack.client ?? workspace) && texts.app.done),
+    step('workspace', texts.workspace.title, workspace && texts.workspace.done(workspace.name)),
+    step('delivery', texts.delivery.title, workspace && deliveryResult(setup, workspace)),
+    definition,
+    step('trial', texts.trial.title, workspace && trialResult(setup)),
+  ];
+}
+
+const step = (id: StepId, task: string, result: string | undefined): Step => ({
+  id,
+  title: result ?? task,
+  isDone: result !== undefined,
+});
+
+function deliveryResult(
+  { slack, choices, definitions }: Setup,
+  { defaultChannel }: ConnectionView,
+): string | undefined {
+  const { delivery } = slack.settings;
+  if (delivery !== 'direct') return defaultChannel && texts.delivery[delivery](defaultChannel.name);
+  // A site that has approvals has lived with the default.
+  return choices.isDeliveryChosen || definitions.length > 0 ? texts.delivery.direct : undefined;
+}
+
+function trialResult(setup: Setup): string | undefined {
+  const { trial, slack } = setup;
+  if (trial.state !== 'decided') return undefined;
+  if (trial.via === 'slack') return texts.trial.done;
+  const hasButtons = usesSlack(setup) && slack.settings.actionButtons && slack.settings.actWithoutLogin;
+  return hasButtons ? undefined : texts.trial.doneElsewhere;
+}

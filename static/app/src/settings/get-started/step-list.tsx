@@ -1,0 +1,80 @@
+import Button from '@atlaskit/button/new';
+import CheckIcon from '@atlaskit/icon/core/check-circle';
+import { type ComponentType, type ReactElement, useEffect, useRef, useState } from 'react';
+import { useNavigation } from '../../frame/navigation';
+import { setupTexts as texts } from '../../texts/get-started';
+import { FirstDefinition } from './first-definition';
+import styles from './get-started.module.css';
+import { type Setup, type Step, type StepId, type StepProps, stepsOf } from './progress';
+import { AppStep, DeliveryStep, OwnSlackUser, WorkspaceStep } from './slack-steps';
+import { Trial } from './trial';
+
+const BODIES: Record<StepId, ComponentType<StepProps>> = {
+  app: AppStep,
+  workspace: WorkspaceStep,
+  delivery: DeliveryStep,
+  definition: FirstDefinition,
+  trial: Trial,
+};
+
+/** Steps whose result is changed on a page of its own. */
+const PAGES: Partial<Record<StepId, string>> = { workspace: 'slack', definition: 'approvals' };
+
+/** Opens the first step that isn't done, and moves the focus along. */
+export function StepList({ setup }: { setup: Setup }): ReactElement {
+  const { goTo } = useNavigation();
+  const steps = stepsOf(setup);
+  const [reopened, reopen] = useState<StepId>();
+  const open = (steps.find(({ id }) => id === reopened) ?? steps.find(({ isDone }) => !isDone))?.id;
+  const heading = useRef<HTMLHeadingElement>(null);
+  const focused = useRef(open);
+  useEffect(() => {
+    if (focused.current !== open) heading.current?.focus();
+    focused.current = open;
+  }, [open]);
+
+  function change(id: StepId): void {
+    const page = PAGES[id];
+    if (page === undefined) reopen(id === open ? undefined : id);
+    else goTo(page);
+  }
+
+  return (
+    <ol className={styles.steps}>
+      {steps.map((step, index) => {
+        const { id, title, isDone } = step;
+        const Body = BODIES[id];
+        const isOpen = id === open;
+        return (
+          <li key={id} aria-current={isOpen && 'step'} data-done={isDone}>
+            <div className={styles.title}>
+              <span className={styles.mark}>{isDone ? <CheckIcon label={texts.done} /> : index + 1}</span>
+              <h2 ref={isOpen ? heading : undefined} tabIndex={-1}>
+                {title}
+              </h2>
+              {isDone && id === 'workspace' && <OwnSlackUser />}
+              {isDone && <ChangeButton {...step} isOpen={isOpen} change={() => change(id)} />}
+            </div>
+            {isOpen && (
+              <div className={styles.body}>
+                <Body setup={setup} close={() => reopen(undefined)} />
+              </div>
+            )}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+function ChangeButton({ id, title, isOpen, change }: Step & { isOpen: boolean; change: () => void }): ReactElement {
+  const action = id === 'trial' ? texts.trial.repeat : texts.change;
+  const label = isOpen ? texts.close : action;
+  return (
+    <span className={styles.change}>
+      <Button appearance="subtle" spacing="compact" aria-label={texts.actionOn(label, title)} onClick={change}>
+        {label}
+      </Button>
+    </span>
+  );
+}

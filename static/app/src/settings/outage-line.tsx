@@ -1,0 +1,42 @@
+import SectionMessage from '@atlaskit/section-message';
+import { useQuery } from '@tanstack/react-query';
+import type { ReactElement } from 'react';
+import { query } from '../api';
+import styles from '../frame/frame.module.css';
+import { useNavigation } from '../frame/navigation';
+import { settingsTexts as texts } from '../texts/settings';
+
+/** Jira's sidebar can't mark Health, so each page says when messages don't arrive. */
+export function OutageLine({ route }: { route: string }): ReactElement | null {
+  const { data } = useQuery(query('health/services'));
+  const services = data?.ok ? data.value : [];
+  const lacksSlack = services.some(({ service, state }) => service === 'slack' && state === 'not-set-up');
+  const { data: setup } = useQuery({ ...query('setup/get'), enabled: lacksSlack });
+  if (route === 'health') return null;
+
+  const [down, second] = services.filter(({ state }) => state === 'down');
+  if (down !== undefined) {
+    return (
+      <Line appearance="warning" text={texts.down[second ? 'both' : down.service]} link={texts.seeHealth} to="health" />
+    );
+  }
+  const isUnfinished = lacksSlack && setup?.ok && !setup.value.isEmailOnly;
+  if (!isUnfinished || route === 'get-started' || route === 'slack') return null;
+  return <Line appearance="information" text={texts.notConnected} link={texts.setUp} to="get-started" />;
+}
+
+type LineProps = { appearance: 'warning' | 'information'; text: string; link: string; to: string };
+
+function Line({ appearance, text, link, to }: LineProps): ReactElement {
+  const { goTo } = useNavigation();
+  return (
+    <div className={styles.notice} role="status">
+      <SectionMessage appearance={appearance}>
+        {text}{' '}
+        <button type="button" className="link" onClick={() => goTo(to)}>
+          {link}
+        </button>
+      </SectionMessage>
+    </div>
+  );
+}

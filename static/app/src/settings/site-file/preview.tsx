@@ -1,0 +1,97 @@
+import Button from '@atlaskit/button/new';
+import Checkbox from '@atlaskit/checkbox';
+import Lozenge from '@atlaskit/lozenge';
+import { type ReactElement, useState } from 'react';
+import type { SiteItem } from '../../../../../src/app/contract';
+import { useUnsaved } from '../../frame/navigation';
+import { PersonField } from '../../people/people-picker';
+import type { Person } from '../../people/person';
+import { siteFileTexts as texts } from '../../texts/site-file';
+import { Problem } from '../../ui/feedback';
+import { type Column, Table } from '../../ui/table';
+import { isImportable, type Row, useRows } from './rows';
+import styles from './site-file.module.css';
+
+const APPEARANCES = { new: 'new', changed: 'moved', same: 'default', blocked: 'removed', imported: 'success' } as const;
+
+const COLUMNS: readonly Column<Row>[] = [
+  { title: texts.columns.kind, cell: ({ item }) => texts.kinds.get(item.kind) ?? texts.setting },
+  {
+    title: texts.columns.outcome,
+    cell: ({ outcome }) => <Lozenge appearance={APPEARANCES[outcome]}>{texts.outcomes[outcome]}</Lozenge>,
+  },
+  {
+    title: texts.columns.notes,
+    cell: ({ missing, notes }) =>
+      [...missing.map(({ kind, name }) => texts.missing[kind](name)), ...notes].map((text) => <p key={text}>{text}</p>),
+  },
+];
+
+/** What each item of a file would do on this site, and then what it did. */
+export function Preview({ name, items }: { name: string; items: readonly SiteItem[] }): ReactElement {
+  const [replacements, setReplacements] = useState<Record<string, Person | undefined>>({});
+  const [skipped, setSkipped] = useState<Record<number, boolean>>({});
+  const { rows, progress, error, check, importRows } = useRows(items, replacements);
+  const isImporting = progress?.of === 'importing';
+  useUnsaved(isImporting);
+  const chosen = rows.filter((row) => isImportable(row) && !skipped[row.index]);
+  const absent = new Set([
+    ...Object.keys(replacements),
+    ...rows.flatMap(({ missing }) => missing.flatMap(({ id }) => id ?? [])),
+  ]);
+  const nameOf = (id: string): string => items.find(({ names }) => names?.[id])?.names?.[id] ?? id;
+
+  const choice = (row: Row): ReactElement =>
+    isImportable(row) ? (
+      <Checkbox
+        label={row.item.name}
+        isChecked={!skipped[row.index]}
+        onChange={() => setSkipped({ ...skipped, [row.index]: !skipped[row.index] })}
+      />
+    ) : (
+      <span className={styles.fixed}>{row.item.name}</span>
+    );
+
+  return (
+    <section className={styles.preview} aria-label={name}>
+      <h2>{name}</h2>
+      <fieldset disabled={isImporting}>
+        <Table
+          rows={rows}
+          keyOf={({ index }) => index}
+          columns={[{ title: texts.columns.item, cell: choice }, ...COLUMNS]}
+        />
+        <div className={styles.people}>
+          {[...absent].sort().map((id) => (
+            <PersonField
+              key={id}
+              label={texts.replace(nameOf(id))}
+              chosen={replacements[id]}
+              onChange={(person) => setReplacements({ ...replacements, [id]: person })}
+            />
+          ))}
+        </div>
+      </fieldset>
+      {error !== null && progress === undefined ? (
+        <Problem what={texts.stopped} error={error} retry={check} />
+      ) : (
+        <div className={`actions ${styles.footer}`}>
+          {chosen.length > 0 && (
+            <Button appearance="primary" isLoading={progress !== undefined} onClick={() => importRows(chosen)}>
+              {texts.import(chosen.length)}
+            </Button>
+          )}
+          <Button onClick={() => progress ?? check()}>{texts.checkAgain}</Button>
+          <p role="status">{progress ? texts[progress.of](progress.done, progress.all) : summaryOf(rows)}</p>
+        </div>
+      )}
+    </section>
+  );
+}
+
+function summaryOf(rows: readonly Row[]): string {
+  const count = (wanted: Row['outcome']): number => rows.filter(({ outcome }) => outcome === wanted).length;
+  const before = rows.some(isImportable) ? texts.preview : texts.nothing;
+  const state = count('imported') > 0 ? texts.imported(count('imported')) : before;
+  return count('blocked') > 0 ? `${state} ${texts.blocked(count('blocked'))}` : state;
+}

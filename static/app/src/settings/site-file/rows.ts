@@ -1,0 +1,94 @@
+import { useMutation, useQuery } from '@tanstack/react-query';
+import { useId, useState } from 'react';
+import type { Answer, ItemView, SiteItem } from '../../../../../src/app/contract';
+import { ask, load, queries } from '../../api';
+
+export type Row = Omit<ItemView, 'outcome'> & {
+  index: number;
+  item: SiteItem;
+  outcome: ItemView['outcome'] | 'imported';
+};
+
+/** The accounts that take the places of missing people. */
+export type Replacements = Readonly<Record<string, { accountId: string } | undefined>>;
+
+type Rows = {
+  rows: readonly Row[];
+  progress?: { of: 'checking' | 'importing'; done: number; all: number };
+  error: Error | null;
+  check: () => void;
+  importRows: (chosen: readonly Row[]) => void;
+};
+
+export const isImportable = ({ outcome }: Row): boolean => outcome === 'new' || outcome === 'changed';
+
+/** One call per item, in the file's order, keeps each call within Forge's limits of size and time. */
+export function useRows(items: readonly SiteItem[], replacements: Replacements): Rows {
+  const [rows, setRows] = useState<readonly Row[]>([]);
+  const [done, setDone] = useState(0);
+
+  function show(row: Row): void {
+    setRows((before) => [...before.slice(0, row.index), row, ...before.slice(row.index + 1)]);
+    setDone((count) => count + 1);
+  }
+
+  async function checkAll({ signal }: { signal: AbortSignal }): Promise<null> {
+    setDone(0);
+    const earlier: Pick<SiteItem, 'kind' | 'name'>[] = [];
+    for (const [index, written] of items.entries()) {
+      const item = withReplacements(written, replacements);
+      const view = viewOf(
+        await load(['site/preview', item, earlier.length], () => ask('site/preview', { item, earlier })),
+      );
+      signal.throwIfAborted();
+      if (view.outcome === 'new') earlier.push({ kind: item.kind, name: item.name });
+      show({ ...view, index, item });
+    }
+    return null;
+  }
+
+  async function importAll(chosen: readonly Row[]): Promise<void> {
+    setDone(0);
+    for (const { index, item } of chosen) {
+      const view = viewOf(await ask('site/import', { item }));
+      show({ ...view, index, item, outcome: view.outcome === 'blocked' ? 'blocked' : 'imported' });
+    }
+  }
+
+  const checking = useQuery({
+    queryKey: [useId(), replacements],
+    queryFn: checkAll,
+    retry: false,
+    gcTime: 0,
+    staleTime: Number.POSITIVE_INFINITY,
+  });
+  // Other pages would open their forms with the settings from before the import.
+  const importing = useMutation({
+    mutationFn: importAll,
+    onSettled: () => queries.removeQueries({ type: 'inactive' }),
+  });
+
+  function progress(): Rows['progress'] {
+    if (importing.isPending) return { of: 'importing', done, all: importing.variables.length };
+    return checking.isFetching ? { of: 'checking', done, all: items.length } : undefined;
+  }
+
+  return {
+    rows,
+    progress: progress(),
+    error: checking.error ?? importing.error,
+    check() {
+      importing.reset();
+      void checking.refetch();
+    },
+    importRows: importing.mutate,
+  };
+}
+
+const viewOf = (answer: Answer<ItemView>): ItemView =>
+  answer.ok ? answer.value : { outcome: 'blocked', missing: [], notes: [answer.error] };
+
+const withReplacements = (item: SiteItem, replacements: Replacements): SiteItem =>
+  JSON.parse(JSON.stringify(item), (_name, value: unknown) =>
+    typeof value === 'string' ? (replacements[value]?.accountId ?? value) : value,
+  );

@@ -1,0 +1,63 @@
+import Button from '@atlaskit/button/new';
+import { type ReactElement, useState } from 'react';
+import { MAX_FILE_BYTES, parseSiteFile } from '../../../../../src/site-file/file-schema';
+import { useChange, whenAccepted } from '../../api';
+import { useNavigation } from '../../frame/navigation';
+import { siteFileTexts as texts } from '../../texts/site-file';
+import { Outcome, Refusal } from '../../ui/feedback';
+import layout from '../../ui/layout.module.css';
+import { saveFile } from '../../ui/save-file';
+import { FileButton } from '../file-button';
+import { Preview } from './preview';
+
+type Chosen = { id: string; name: string; items: ReturnType<typeof parseSiteFile> };
+
+export function SiteFile(): ReactElement {
+  const { goTo, isUnsaved: isImporting } = useNavigation();
+  const download = useChange('site/export');
+  const [file, setFile] = useState<Chosen>();
+
+  const exportAll = (): void =>
+    download.mutate(
+      undefined,
+      whenAccepted(({ fileName, json }) => saveFile({ fileName, text: json, type: 'application/json' })),
+    );
+
+  const open = (text: string | undefined, name: string): void =>
+    setFile({
+      id: crypto.randomUUID(),
+      name,
+      items: text === undefined ? { ok: false, error: texts.tooLarge } : parseSiteFile(text),
+    });
+
+  return (
+    <div className={layout.stack}>
+      <div>
+        <p>{texts.intro}</p>
+        <p className="secondary">{texts.leftOut}</p>
+        <div className="actions">
+          <Button isLoading={download.isPending} onClick={exportAll}>
+            {texts.export}
+          </Button>
+          <FileButton
+            label={texts.choose}
+            accept=".json,application/json"
+            maxBytes={MAX_FILE_BYTES}
+            isBusy={isImporting}
+            open={open}
+          />
+          <Button appearance="subtle" onClick={() => goTo('get-started')}>
+            {texts.back}
+          </Button>
+        </div>
+        <Outcome change={download} what={texts.notExported} />
+      </div>
+      {file &&
+        (file.items.ok ? (
+          <Preview key={file.id} name={file.name} items={file.items.value} />
+        ) : (
+          <Refusal reason={file.items.error} />
+        ))}
+    </div>
+  );
+}

@@ -1,0 +1,111 @@
+import Button from '@atlaskit/button/new';
+import { useQuery } from '@tanstack/react-query';
+import { type ReactElement, useEffect, useState } from 'react';
+import type { Answer, SlackAttemptView } from '../../../../../src/app/contract';
+import { openTab, query, useChange, type Value, whenAccepted } from '../../api';
+import { slackTexts } from '../../texts/slack';
+import { Loaded, Outcome, Refusal } from '../../ui/feedback';
+
+const texts = slackTexts.connect;
+
+type Attempt = Value<'slack/begin'>;
+
+type Connecting = {
+  /** With `teamId`, that workspace is authorized again. */
+  begin: (teamId?: string) => void;
+  isBusy: boolean;
+  status: ReactElement;
+};
+
+const REFRESH_MS = 2_000;
+
+/** Opens Slack's consent page, and connects the workspace as soon as Baton is allowed there. */
+export function useConnecting(): Connecting {
+  const [attempt, setAttempt] = useState(readAttempt);
+  const [refusal, setRefusal] = useState<string>();
+  const begin = useChange('slack/begin');
+
+  function store(next: Attempt | undefined, reason?: string): void {
+    setAttempt(next);
+    setRefusal(reason);
+    if (next === undefined) storage()?.removeItem(STORAGE_KEY);
+    else storage()?.setItem(STORAGE_KEY, JSON.stringify(next));
+  }
+
+  function open(begun: Attempt): void {
+    store(begun);
+    void openTab(begun.url);
+  }
+
+  return {
+    begin: (teamId) => begin.mutate({ teamId }, whenAccepted(open)),
+    isBusy: begin.isPending || attempt !== undefined,
+    status: (
+      <>
+        <Outcome change={begin} what={texts.notOpened} />
+        {refusal && <Refusal reason={refusal} />}
+        {attempt && <Waiting key={attempt.attempt} {...attempt} end={(reason) => store(undefined, reason)} />}
+      </>
+    ),
+  };
+}
+
+function Waiting({ attempt, token, url, end }: Attempt & { end: (reason?: string) => void }): ReactElement {
+  const progress = useQuery({ ...query('slack/attempt', { attempt, token }), refetchInterval: REFRESH_MS });
+  const answer = progress.data;
+  const allowed = answer?.ok && 'teamName' in answer.value ? answer.value.teamName : undefined;
+  const claim = useChange('slack/claim', {
+    done: allowed && texts.done(allowed),
+    updates: 'slack/get',
+    outdates: ['health/services'],
+  });
+
+  useEffect(() => {
+    const refusal = claim.data?.ok === false ? claim.data.error : answer && refusalIn(answer);
+    if (refusal !== undefined || claim.isSuccess) return end(refusal);
+    if (allowed === undefined || !claim.isIdle) return;
+    // The answer can close the step that shows this component.
+    storage()?.removeItem(STORAGE_KEY);
+    claim.mutate({ attempt, token });
+  });
+
+  return (
+    <div>
+      <Loaded query={progress} what={texts.what}>
+        {() => <p role="status">{texts.waiting}</p>}
+      </Loaded>
+      <Outcome change={claim} what={texts.failed} />
+      <div className="actions">
+        <Button onClick={() => openTab(url)}>{texts.reopen}</Button>
+        <Button appearance="subtle" onClick={() => end()}>
+          {slackTexts.cancel}
+        </Button>
+      </div>
+    </div>
+  );
+}
+
+function refusalIn(answer: Answer<SlackAttemptView>): string | undefined {
+  if (!answer.ok) return answer.error;
+  return answer.value.state === 'refused' ? texts.refused(answer.value.title, answer.value.text) : undefined;
+}
+
+/** The attempt survives a reload of this tab. */
+const STORAGE_KEY = 'baton-slack-attempt';
+
+/** Reading `sessionStorage` throws where the browser blocks storage in frames. */
+function storage(): Storage | undefined {
+  try {
+    return window.sessionStorage;
+  } catch (error) {
+    if (error instanceof DOMException) return undefined;
+    throw error;
+  }
+}
+
+function readAttempt(): Attempt | undefined {
+  const text = storage()?.getItem(STORAGE_KEY) ?? null;
+  // Only this tab writes it.
+  const stored = text === null ? undefined : (JSON.parse(text) as Attempt);
+  return stored !== undefined && Date.now() < stored.expiresAt ? stored : undefined;
+}

@@ -1,0 +1,19 @@
+import { locale } from '../ui/locale';
+
+export const frameTexts = {
+  tabs: 'Baton’s settings',
+  page: 'the page',
+  notLoaded: 'Couldn’t load the page',
+  leave: {
+    title: 'Leave without saving?',
+    text: 'Your changes will be lost.',
+    confirm: 'Leave without saving',
+    cancel: 'Keep editing',
+  },
+  onlyAdmins: 'Only Jira admins can open this page',
+  onlyAdminsOf: (space: string) => `Only admins of ${space} can open this page`,
+  canHelp: (names: readonly string[]) =>
+    `${new Intl.ListFormat(locale(), { type: 'disjunction' }).format(names)} can help.`,
+  askAdmin: 'Ask one of them to make the change.',
+  ownWork: 'Your own approvals and pools are in Jira’s sidebar, under Apps.',
+};

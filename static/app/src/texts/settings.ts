@@ -1,0 +1,28 @@
+export const settingsTexts = {
+  titles: {
+    getStarted: 'Set up Baton',
+    siteFile: 'Export or import the setup',
+    health: 'Health',
+    approvals: 'Approvals',
+    routing: 'Routing',
+    slack: 'Slack and email',
+    templates: 'Templates',
+    people: 'People',
+    history: 'History',
+    automation: 'API and webhooks',
+    changes: 'Audit log',
+  },
+  down: {
+    slack: 'Slack can’t be reached, so requests arrive by email.',
+    mail: 'The email service isn’t working, so some emails are delayed.',
+    both: 'Slack and the email service aren’t working, so some requests are delayed.',
+  },
+  seeHealth: 'See Health',
+  notConnected: 'Slack isn’t connected, so requests arrive by email.',
+  setUp: 'Set up Slack',
+  cancel: 'Cancel',
+  copy: 'Copy',
+  copyOf: (label: string) => `Copy ${label}`,
+  copied: 'Copied',
+  copyByHand: 'Press Ctrl+C or ⌘C to copy',
+};

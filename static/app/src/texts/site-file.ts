@@ -1,0 +1,47 @@
+import type { Missing } from '../../../../src/app/contract';
+import { plural } from './plural';
+
+export const siteFileTexts = {
+  intro: 'One file holds your approvals, templates, pools, routing rules and settings. Another site can start from it.',
+  leftOut:
+    'Not in the file: secrets, Slack workspaces, the email service, API tokens, webhooks, on-call schedules, linked accounts and history.',
+  back: 'Back to Get started',
+  export: 'Export setup',
+  notExported: 'Couldn’t export the setup',
+  choose: 'Import a file',
+  tooLarge: 'The file is larger than 4 MB. Split it, and import each part.',
+  checking: (done: number, all: number) => `Checked ${done} of ${all}…`,
+  importing: (done: number, all: number) => `Imported ${done} of ${all}…`,
+  preview: 'This is a preview. Nothing changes until you import.',
+  nothing: 'There’s nothing to import.',
+  imported: (count: number) => plural(count, 'Imported # item.', 'Imported # items.'),
+  blocked: (count: number) => plural(count, '# item can’t be imported yet.', '# items can’t be imported yet.'),
+  stopped: 'Couldn’t finish. What was imported stays, and it’s safe to try again.',
+  import: (count: number) => plural(count, 'Import # item', 'Import # items'),
+  checkAgain: 'Check again',
+  replace: (name: string) => `Instead of ${name}`,
+  columns: { item: 'Item', kind: 'Type', outcome: 'Result', notes: 'Notes' },
+  kinds: new Map([
+    ['definition', 'Approval'],
+    ['pool', 'Pool'],
+    ['routing', 'Routing rules'],
+    ['templates', 'Templates'],
+  ]),
+  setting: 'Setting',
+  outcomes: {
+    new: 'New',
+    changed: 'Replaces yours',
+    same: 'Already here',
+    blocked: 'Can’t import',
+    imported: 'Imported',
+  },
+  missing: {
+    person: (name) => `${name} has no active account here. Invite them, or choose someone else below.`,
+    group: (name) => `This site needs a group named “${name}”.`,
+    role: (name) => `This site needs a role named “${name}”.`,
+    field: (name) => `This site needs a field named “${name}”.`,
+    space: (name) => `This site needs a space ${name} that Baton can open.`,
+    status: (name) => `The space needs a status named “${name}”.`,
+    pool: (name) => `Import or create the pool ${name} first.`,
+  } satisfies Record<Missing['kind'], (name: string) => string>,
+};

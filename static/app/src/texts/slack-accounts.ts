@@ -1,0 +1,51 @@
+import { plural } from './plural';
+
+/** The page "People" in the settings. */
+export const accountTexts = {
+  lead: 'Baton finds people in Slack by their email address. Anyone else can type /baton link there.',
+  title: 'Slack accounts',
+  what: 'people',
+  filter: 'Only people without Slack',
+  empty: 'No people yet',
+  emptyText: 'People appear after their first notification.',
+  allFound: 'Everyone in this list is in Slack.',
+  columns: { person: 'Person', slack: 'In Slack', matched: 'Matched by', actions: 'Actions' },
+  user: (user: string, workspace: string) => `${user} in ${workspace}`,
+  unreachable: 'Gets email instead',
+  unknown: 'Not known right now',
+  trusts: { verified: 'Self-linked', admin: 'Admin', 'email-match': 'Email' },
+  linkedBy: (name: string, time: string) => `${name}, ${time}`,
+  remove: 'Remove link',
+  removeOf: (name: string) => `Remove link of ${name}`,
+  removed: 'Link removed',
+  notRemoved: 'Couldn’t remove the link',
+  trust: {
+    label: 'Who can decide from Slack',
+    hint: 'Everyone gets messages. Email addresses can be reassigned, so self-linking is safest.',
+    options: [
+      { value: 'email-match', label: 'Anyone matched, including by email' },
+      { value: 'admin', label: 'People linked by an admin or themselves' },
+      { value: 'verified', label: 'Only people who linked themselves' },
+    ],
+    saved: 'Setting saved',
+    notSaved: 'Couldn’t save the setting',
+  },
+  file: {
+    title: 'Import or export links',
+    note: 'CSV, up to 500 lines',
+    format:
+      'The first line names the columns: accountId or email, slackUserId or slackEmail, and team if you have several workspaces.',
+    choose: 'Import links',
+    tooLarge: 'The file is larger than 300 KB. Split it, and import each part.',
+    planned: (linked: number, same: number, refused: number) =>
+      `To be linked: ${linked}. Linked before: ${same}. Refused: ${refused}.`,
+    applied: (linked: number, same: number, refused: number) =>
+      `Linked: ${linked}. Linked before: ${same}. Refused: ${refused}.`,
+    columns: { line: 'Line', account: 'Account', slack: 'Slack user', problem: 'Why not' },
+    apply: (count: number) => plural(count, 'Link # person', 'Link # people'),
+    imported: 'Links imported',
+    notImported: 'Couldn’t import the file',
+    export: 'Export links',
+    notExported: 'Couldn’t export the links',
+  },
+} as const;

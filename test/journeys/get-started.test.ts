@@ -1,0 +1,41 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { defaultWorld } from '../../sandbox/world/world';
+import { accepted, openStory, PEOPLE, SHOP_1_NAME, type Story, TEAM } from '../support/story';
+
+/** Dev is a second admin, whose email address Slack doesn't know. */
+async function open(): Promise<Story> {
+  const people = defaultWorld.people.map((each) => ({ ...each, admin: each.admin || each.name === 'Dev Ellis' }));
+  const story = await openStory({ world: { ...defaultWorld, people } });
+  onTestFinished(() => story.sandbox.close());
+  return story;
+}
+
+it('sends a repeated test once, replaces it with a new one, and hides it from other admins', async () => {
+  const story = await open();
+  for (const requestId of ['request-1', 'request-1', 'request-2']) {
+    accepted(await story.admin('trial/start', { key: ' shop-1 ', requestId }));
+    await story.sandbox.drain();
+  }
+
+  expect(story.headlines('ada')).toEqual([
+    expect.stringMatching(/cancelled/i),
+    expect.stringContaining(`Approval requested: ${SHOP_1_NAME}`),
+  ]);
+  expect(accepted(await story.admin('trial/get', {}, 'dev'))).toEqual({ state: 'none' });
+  expect(await story.admin('trial/start', { key: 'SHOP-99', requestId: 'request-3' })).toMatchObject({ field: 'key' });
+});
+
+it('links an admin to the Slack user who allowed Baton only on request', async () => {
+  const story = await open();
+  const { sandbox } = story;
+  accepted(await story.admin('slack/save-app', sandbox.slack.app()));
+  const begun = accepted(await story.admin('slack/begin', { teamId: TEAM }, 'dev'));
+  await sandbox.webTrigger(sandbox.slack.authorize(begun.url, { team: TEAM, user: PEOPLE.ben.slack, allow: true }), {
+    method: 'GET',
+  });
+  accepted(await story.admin('slack/claim', begun, 'dev'));
+
+  expect(accepted(await story.admin('setup/me', {}, 'dev'))).toEqual({ state: 'missing', installer: 'Ben Castle' });
+  expect((await story.admin('setup/link-me', {}, 'ada')).ok).toBe(false);
+  expect(accepted(await story.admin('setup/link-me', {}, 'dev'))).toEqual({ state: 'found', name: 'Ben Castle' });
+});

@@ -1,0 +1,133 @@
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { SANDBOX_MAIL_KEY } from '../../sandbox/mail/api';
+import { routingWorld } from '../../sandbox/world/checkout';
+import type { ItemView, SiteItem } from '../../src/app/contract';
+import { parseSiteFile } from '../../src/site-file/file-schema';
+import { accepted, openStory, PEOPLE, RELEASES, type Story, step, TEAM } from '../support/story';
+
+let story: Story;
+beforeEach(async () => {
+  story = await openStory({ world: routingWorld });
+});
+afterEach(() => story.sandbox.close());
+
+async function exported(): Promise<readonly SiteItem[]> {
+  return accepted(parseSiteFile(accepted(await story.admin('site/export')).json));
+}
+
+const imported = async (item: SiteItem): Promise<ItemView> => accepted(await story.admin('site/import', { item }));
+const named = async (name: string): Promise<SiteItem | undefined> =>
+  (await exported()).find((each) => each.name === name);
+
+const definition = (more: Record<string, unknown>): SiteItem => ({
+  kind: 'definition',
+  name: 'Imported',
+  value: { steps: [step(['ben'], more)] },
+  names: { customfield_99999: 'Approvers', customfield_99998: 'Cost center' },
+});
+
+it('gives a new site the same setup, without secrets, and changes nothing the second time', async () => {
+  accepted(await story.admin('slack/set-channel', { teamId: TEAM, channel: RELEASES }));
+  accepted(await story.admin('slack/save-settings', { delivery: 'both', actionButtons: false, actWithoutLogin: true }));
+  accepted(await story.admin('people/save-settings', { actTrust: 'admin' }));
+  accepted(await story.admin('retention/save', { days: 200 }));
+  accepted(await story.admin('routing/switch', { space: 'SHOP', isOn: false }));
+  accepted(await story.admin('templates/save', { id: 'approval.request', text: { label: 'Yours', body: 'Decide.' } }));
+  const items = await exported();
+  const secrets = { botToken: routingWorld.workspaces[0]?.app.token, signingSecret: story.sandbox.signingSecret };
+  for (const secret of [...Object.values(secrets), SANDBOX_MAIL_KEY])
+    expect(JSON.stringify(items)).not.toContain(secret);
+  await story.sandbox.close();
+  story = await openStory({ world: routingWorld, prepare: false, seed: 2 });
+  accepted(await story.admin('slack/connect', { ...secrets, signingSecret: story.sandbox.signingSecret }));
+
+  const entries = story.stored('audit').length;
+  const previews: string[] = [];
+  for (const item of items)
+    previews.push(accepted(await story.admin('site/preview', { item, earlier: items })).outcome);
+  expect(story.stored('audit')).toHaveLength(entries);
+  for (const [index, item] of items.entries()) expect((await imported(item)).outcome).toBe(previews[index]);
+
+  expect(await exported()).toEqual(items);
+  expect(accepted(await story.admin('settings/history')).rows).toContainEqual(
+    expect.objectContaining({ what: 'Imported from a file', after: 'SHOP (routing)', by: PEOPLE.ada.accountId }),
+  );
+  const audit = story.stored('audit');
+  for (const item of items) expect((await imported(item)).outcome).toBe('same');
+  expect(story.stored('audit')).toEqual(audit);
+});
+
+it('finds groups, roles, fields and channels by name where their IDs differ', async () => {
+  const field = accepted(await story.admin('choices/fields')).find(({ name }) => name === 'Approvers')?.id;
+  const stepsWith = (ids: Record<string, string | undefined>): object[] => [
+    step([], { name: 'A', asks: { type: 'group', groups: [{ id: ids.group, name: 'finance' }] } }),
+    step([], { name: 'B', asks: { type: 'role', role: { id: ids.role, name: 'Approvers' } } }),
+    step([], {
+      name: 'C',
+      asks: { type: 'field', field: { id: ids.field, name: 'Approvers' } },
+      when: { op: 'exists', fact: `field:${ids.field}` },
+      delivery: { mode: 'channel', workspace: ids.team, channel: { id: ids.channel, name: 'releases' } },
+    }),
+  ];
+  const steps = stepsWith({
+    group: 'other',
+    role: '7',
+    field: 'customfield_99999',
+    team: 'T0OTHER',
+    channel: 'C0OTHER',
+  });
+
+  const view = await imported({
+    ...definition({}),
+    value: { steps, scope: { type: 'chosen', projects: ['OPS', 'SHOP'] } },
+  });
+
+  expect(view.notes).toEqual([
+    expect.stringContaining('no space OPS'),
+    expect.stringContaining('Everyone in #releases'),
+  ]);
+  expect((await named('Imported'))?.value.steps).toMatchObject(
+    stepsWith({ group: routingWorld.groups[1]?.id, role: '10101', field, team: TEAM, channel: RELEASES }),
+  );
+});
+
+const routing = (name: string, pool: string, statusMap = {}): SiteItem => ({
+  kind: 'routing',
+  name,
+  value: { isOn: true, statusMap, rules: [{ name: 'All', pool, strategy: 'round-robin' }] },
+});
+
+it.each([
+  ['group', 'legal', definition({ asks: { type: 'group', groups: [{ id: 'x', name: 'legal' }] } })],
+  ['field', 'Cost center', definition({ when: { op: 'exists', fact: 'field:customfield_99998' } })],
+  ['space', 'OPS', routing('OPS', 'Checkout')],
+  ['pool', 'Night', routing('WARE', 'Night')],
+  ['status', 'Parked', routing('WARE', 'Checkout', { Parked: 'blocked' })],
+])('names a missing %s and imports nothing of its item', async (kind, name, item) => {
+  expect(await imported(item)).toMatchObject({ outcome: 'blocked', missing: [{ kind, name }] });
+  expect(await named(item.name)).toBeUndefined();
+});
+
+it('imports a pool without a missing member and channel, and says so', async () => {
+  const [ben, dev] = [PEOPLE.ben.accountId, PEOPLE.dev.accountId];
+  story.sandbox.jira.setActive(dev, false);
+  const value = {
+    lead: ben,
+    people: [{ id: ben }, { id: dev }],
+    channel: { id: 'C0X', name: 'night', workspace: TEAM },
+  };
+
+  const { notes } = await imported({ kind: 'pool', name: 'Night', value, names: { [dev]: 'Dev Ellis' } });
+
+  expect(notes.join()).toMatch(/can’t find #night.*Left out.*Dev Ellis/);
+  expect((await named('Night'))?.value.people).toMatchObject([{ id: ben }]);
+});
+
+it('blocks an item of an unknown kind or with a faulty value', async () => {
+  for (const kind of ['robot', 'definition', 'pool', 'routing', 'retention', 'slack', 'templates']) {
+    expect(await imported({ kind, name: 'SHOP', value: { days: 1 } })).toMatchObject({
+      outcome: 'blocked',
+      notes: [expect.any(String)],
+    });
+  }
+});
