@@ -63,6 +63,8 @@ export type Sandbox = Pick<
   personalDataReports(): readonly (readonly string[])[];
   /** Uninstalls the app and installs it again, with an empty store. The products keep their state. */
   reinstall(): Promise<void>;
+  /** Whether that has happened since the last reset. */
+  isReinstalled(): boolean;
   reset(options?: { seed?: number; world?: World }): Promise<void>;
   close(): Promise<void>;
 };

@@ -22,7 +22,7 @@ const START = Date.UTC(2026, 9, 12, 8);
 export async function createSandbox(options: SandboxOptions = {}): Promise<Sandbox> {
   const manual = options.clock !== 'running';
   const documents = openDocuments(options.database ?? ':memory:');
-  const stored = documents.collection<{ world: World; seed: number }>('sandbox');
+  const stored = documents.collection<{ world: World; seed: number; isReinstalled?: true }>('sandbox');
   const reopened = stored.get('world');
   const clock = createStoredClock(documents, {
     mode: manual ? 'manual' : 'running',
@@ -170,8 +170,10 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
       parts.egress.clear();
       parts.kvs.clear();
       parts.host.deliveryStore.clear();
+      stored.put('world', { world: parts.world, seed: parts.seed, isReinstalled: true });
       start();
     },
+    isReinstalled: () => stored.get('world')?.isReinstalled === true,
     async reset({ seed = parts.seed, world = worldToRestore() } = {}) {
       await stop();
       faults.clear();

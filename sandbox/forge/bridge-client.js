@@ -97,6 +97,8 @@
   const navigate = async ({ url, type, ...location }) => {
     tell('navigate', { url, type, ...location });
     if (url === undefined || !/^https?:/.test(url)) return;
+    if (url.startsWith('https://app.slack.com/'))
+      return window.parent.document.querySelector('section.slack')?.scrollIntoView();
     const { siteUrl } = await ask('getContext');
     if (!url.startsWith(siteUrl)) window.open(playedHere(url), '_blank', 'noopener');
   };

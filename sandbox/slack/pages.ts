@@ -87,8 +87,7 @@ export function newAppPage(app: AppSettings, query: URLSearchParams): string {
     `<h1>Your Slack app, in the sandbox</h1>
     <p>At Slack you would choose a workspace here, and press Create. The sandbox stands in for Slack: its app is made
     already, and nothing leaves this machine.</p>
-    ${given === null ? '' : describeManifest(requested)}
-    <p>Enter these in Baton’s settings, under Slack, and save them:</p>
+    <p>Copy these into Baton, in the other tab. One click selects a value.</p>
     <dl>${[
       ['Client ID', clientId],
       ['Client secret', clientSecret],
@@ -96,7 +95,8 @@ export function newAppPage(app: AppSettings, query: URLSearchParams): string {
     ]
       .map(([term = '', value = '']) => `<dt>${term}</dt><dd><code>${escapeHtml(value)}</code></dd>`)
       .join('')}</dl>
-    <p>Then press Connect a workspace there, and choose “Lighthouse Retail”: it is not connected yet.</p>`,
+    <p>Then connect a workspace there: “Lighthouse” on a fresh installation, otherwise “Lighthouse Retail”.</p>
+    ${given === null ? '' : describeManifest(requested)}`,
   );
 }
 
@@ -112,7 +112,7 @@ const STYLE = `
   main { background: #fff; border-radius: 8px; margin: 8vh auto; max-width: 30rem; padding: 2rem; }
   h1 { font-size: 1.4rem; line-height: 1.3; margin: 0 0 1rem; }
   select { display: block; font: inherit; margin: .25rem 0 1rem; padding: .4rem; width: 100%; }
-  li { margin: .25rem 0; } dt { color: #616061; font-size: .8rem; } dd { margin: 0 0 .75rem; overflow-wrap: anywhere; } code { color: #616061; font-size: .8rem; }
+  li { margin: .25rem 0; } dt { color: #616061; font-size: .8rem; } dd { margin: 0 0 .75rem; overflow-wrap: anywhere; } dd code { user-select: all; } code { color: #616061; font-size: .8rem; }
   footer { display: flex; gap: .75rem; justify-content: flex-end; margin-top: 1.5rem; }
   button { background: #fff; border: 1px solid #bbb; border-radius: 4px; font: inherit; font-weight: 700; padding: .5rem 1.25rem; }
   button[value=allow] { background: #007a5a; border-color: #007a5a; color: #fff; }`;

@@ -13,6 +13,7 @@ export function presentWorld(sandbox: Sandbox, manifest: Manifest) {
     app: { accountId: APP_ACCOUNT.accountId, name: APP_ACCOUNT.name },
     workspaces: sandbox.slack.workspaces(),
     surfaces: manifest.ui.map(({ type, key, place, sections }) => ({ type, key, place, sections })),
+    isReinstalled: sandbox.isReinstalled(),
     now: sandbox.clock.now(),
     url: sandbox.url,
   };

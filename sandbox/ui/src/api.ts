@@ -9,6 +9,7 @@ const section = z.object({ header: text, pages: z.array(z.object({ title: z.stri
 
 const world = z.object({
   site: z.object({ url: text }),
+  isReinstalled: z.boolean().default(false),
   people: z.array(
     z.object({
       accountId: z.string(),
@@ -32,6 +33,7 @@ const world = z.object({
     z.object({
       teamId: z.string(),
       name: z.string(),
+      authorized: z.boolean().default(true),
       installed: z.boolean().default(true),
       enterprise: z.object({ name: z.string() }).optional(),
       channels: z.array(z.object({ id: z.string(), name: text, isArchived: z.boolean().default(false) })).default([]),

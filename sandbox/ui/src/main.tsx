@@ -42,7 +42,7 @@ function App() {
         }}
       />
       <main>
-        <Story key={generation} sandbox={{ items: items.data, people: world.data.people, pages, screens }}>
+        <Story key={generation} sandbox={{ ...world.data, items: items.data, pages, screens }}>
           {(chapter) => (
             <div className="stage">
               <JiraWindow world={world.data} items={items.data} />

@@ -8,6 +8,9 @@ export const hrefOfPage = (id: string): string => `#page-${id}`;
 
 export const pageIdOf = (place: string): string | undefined => /^page-(\d+)$/.exec(place)?.[1];
 
+export const hrefOfSettings = (route: string): string => `#settings/${route}`;
+export const settingsRouteOf = (place: string): string | undefined => /^settings\/(.*)$/.exec(place)?.[1];
+
 export const MY_APPROVALS = 'my-approvals';
 
 /** The route below My approvals; undefined for other places. */

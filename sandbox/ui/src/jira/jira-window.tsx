@@ -2,7 +2,7 @@ import { useId, useState } from 'react';
 import type { WorkItem, World } from '../api';
 import { ConfluenceView } from '../confluence/confluence-view';
 import { Tabs } from '../parts';
-import { globalRouteOf, pageIdOf, usePlace } from '../places';
+import { globalRouteOf, pageIdOf, settingsRouteOf, usePlace } from '../places';
 import { Frame, FrameWithSidebar } from './frame';
 import { WorkItemView } from './work-item';
 
@@ -55,6 +55,8 @@ export function JiraWindow({ world, items }: Props) {
         <div className="wide">
           <FrameWithSidebar
             world={world}
+            key={place}
+            first={settingsRouteOf(place)}
             title="Baton’s settings"
             surface="administration"
             query={{ accountId: viewerId }}
@@ -103,5 +105,6 @@ export function JiraWindow({ world, items }: Props) {
 
 function tabOf(place: string, pageId: string | undefined): string {
   if (globalRouteOf(place) !== undefined) return 'mine';
+  if (settingsRouteOf(place) !== undefined) return 'settings';
   return pageId === undefined ? 'item' : 'confluence';
 }

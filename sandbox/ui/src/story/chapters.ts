@@ -10,9 +10,12 @@ import {
   type SandboxView,
   type Step,
 } from './progress';
+import { setupChapter } from './setup';
 
 /** Stories to try, with the progress of each. */
 export function chaptersOf(sandbox: SandboxView): readonly Chapter[] {
+  // The other stories need the definitions and pools that a fresh installation lacks.
+  if (sandbox.isReinstalled) return [setupChapter(sandbox)];
   const approvals = [
     { id: 'release', title: 'A release', steps: release(sandbox) },
     { id: 'policy', title: 'A policy page', steps: policy(sandbox) },
@@ -20,7 +23,7 @@ export function chaptersOf(sandbox: SandboxView): readonly Chapter[] {
     { id: 'supplier', title: 'A supplier', steps: supplier(sandbox) },
     { id: 'away', title: 'Someone is away', steps: away(sandbox) },
   ].map((each) => ({ ...each, involves: isOutsideTeam }));
-  return [...approvals, bugChapter(sandbox)].filter((each) => each !== undefined);
+  return [...approvals, bugChapter(sandbox), setupChapter(sandbox)].filter((each) => each !== undefined);
 }
 
 function release(sandbox: SandboxView): Step[] {

@@ -1,14 +1,14 @@
+import type { ReactNode } from 'react';
 import type { ConfluencePage, WorkItem, World } from '../api';
 import { openDecisions } from '../slack/elements';
 import type { Screen, SlackMessage } from '../slack/schema';
 
-export type Step = { title: string; hint: string; done: boolean };
+export type Step = { title: string; hint: string; action?: ReactNode; done: boolean };
 /** `involves` chooses the Slack windows that are shown beside it. */
 export type Chapter = { id: string; title: string; steps: readonly Step[]; involves: (screen: Screen) => boolean };
 
 /** The stories derive their progress from what people see. */
-export type SandboxView = {
-  people: World['people'];
+export type SandboxView = Pick<World, 'people' | 'workspaces' | 'isReinstalled'> & {
   items: readonly WorkItem[];
   pages: readonly ConfluencePage[];
   screens: readonly Screen[];

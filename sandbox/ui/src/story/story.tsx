@@ -51,12 +51,13 @@ function Steps({ steps }: { steps: readonly Step[] }) {
   const next = steps.findIndex(({ done }) => !done);
   return (
     <ol className="story" aria-label="A story to try">
-      {steps.map(({ title, hint, done }, index) => (
+      {steps.map(({ title, hint, action, done }, index) => (
         <li key={title} className={done ? 'done' : ''} aria-current={index === next ? 'step' : undefined}>
           <span className="story-mark">{done ? '✓' : index + 1}</span>
           <span>
             <strong>{title}</strong>
             <span>{done ? 'Done' : hint}</span>
+            {done ? null : action}
           </span>
         </li>
       ))}
