@@ -27,11 +27,11 @@ import type { HealthApi } from '../health/contract';
 import type { AccessApi, DigestApi, HistoryApi, LinkApi, PeopleApi, SlackApi } from '../settings/contract';
 import type { MechanismApi, OwnMechanismApi } from '../settings/mechanism/contract';
 import type { NotificationsApi } from '../settings/notifications/contract';
+import type { SetupApi } from '../setup/contract';
 import type { Answer } from '../shared/answer';
+import type { SiteFileApi } from '../site-file/contract';
 import type { TokensApi } from '../web-api/contract';
 import type { WebhooksApi } from '../webhooks/contract';
-import type { SetupApi } from '../setup/contract';
-import type { SiteFileApi } from '../site-file/contract';
 
 export type * from '../approvals/api/contract';
 export type * from '../assignments/api/contract';

@@ -1,20 +1,23 @@
 import * as z from 'zod/mini';
 import { DELIVERY_MODES } from '../delivery/core/delivery';
+import { MECHANISMS } from '../delivery/core/mechanism';
 import { RETENTION_DAYS } from '../delivery/retention/period';
 import type { TemplatesApi } from '../delivery/templates/contract';
 import type { HealthApi } from '../health/contract';
 import { TRUSTS } from '../people/core/model';
 import type { Administrator } from '../settings/administrator';
 import type { PeopleApi, SlackApi } from '../settings/contract';
+import type { MechanismApi } from '../settings/mechanism/contract';
 import { type Answer, answered, type Served } from '../shared/answer';
 import { parseOrThrow } from '../shared/parse';
 import type { Item } from './file-schema';
 import { channelNote } from './references';
 import { accepted, type Section } from './section';
 
-type Api = Served<SlackApi & PeopleApi & HealthApi & TemplatesApi, Administrator>;
+type Api = Served<SlackApi & MechanismApi & PeopleApi & HealthApi & TemplatesApi, Administrator>;
 type Call = (caller: Administrator, payload: unknown) => Promise<Answer<unknown>>;
 
+const WAYS = { slack: 'in Slack', email: 'by email', both: 'in Slack and by email' };
 const WHO_DECIDES = {
   verified: 'Only people who linked themselves can decide from Slack.',
   admin: 'People linked by an admin or themselves can decide from Slack.',
@@ -24,6 +27,14 @@ const WHO_DECIDES = {
 /** The items that belong to no engine. Each schema lists what is exported, so no secret can come along. */
 export const settingSections = (api: Api): readonly Section[] => [
   slackSection(api),
+  setting({
+    kind: 'mechanism',
+    name: 'Slack or email',
+    schema: z.object({ usual: z.enum(MECHANISMS), allowed: z.array(z.enum(MECHANISMS)) }),
+    get: api['mechanism/get'],
+    save: api['mechanism/save'],
+    note: ({ usual }) => `Messages arrive ${WAYS[usual]}.`,
+  }),
   setting({
     kind: 'people',
     name: 'Who can decide from Slack',

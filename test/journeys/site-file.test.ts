@@ -30,6 +30,7 @@ it('gives a new site the same setup, without secrets, and changes nothing the se
   accepted(await story.admin('slack/set-channel', { teamId: TEAM, channel: RELEASES }));
   accepted(await story.admin('slack/save-settings', { delivery: 'both', actionButtons: false, actWithoutLogin: true }));
   accepted(await story.admin('people/save-settings', { actTrust: 'admin' }));
+  accepted(await story.admin('mechanism/save', { usual: 'both', allowed: [] }));
   accepted(await story.admin('retention/save', { days: 200 }));
   accepted(await story.admin('routing/switch', { space: 'SHOP', isOn: false }));
   accepted(await story.admin('templates/save', { id: 'approval.request', text: { label: 'Yours', body: 'Decide.' } }));

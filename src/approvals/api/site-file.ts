@@ -33,15 +33,22 @@ export const definitionSection = (
     if (checked.value.faults.length > 0) return refusedFor(checked.value.faults);
 
     const present = (await definitions.list()).find((each) => isSameName(each.name, name));
-    const channels = [definition.terms, ...definition.steps].flatMap(({ delivery }) => delivery?.channel ?? []);
     return answered({
       present: present && contentOf(present),
       wanted: contentOf(definition),
-      notes: [...(definition.startWhen ? ['Starts automatically.'] : []), ...channels.map(channelNote)],
+      notes: notesOn(definition),
       save: () => api['definitions/save'](caller, { id: present?.id, version: present?.version, definition }),
     });
   },
 });
+
+const notesOn = ({ startWhen, terms, steps }: Draft): readonly string[] => [
+  ...(startWhen ? ['Starts automatically.'] : []),
+  ...[terms, ...steps].flatMap(({ delivery }) => delivery?.channel ?? []).map(channelNote),
+  ...steps.flatMap(({ asks }) =>
+    asks.type === 'external' ? `Sends the content to ${asks.emails.join(', ')}, which needs an email service.` : [],
+  ),
+];
 
 async function adapt(draft: Draft, references: References): Promise<Draft> {
   const { scope, terms } = draft;

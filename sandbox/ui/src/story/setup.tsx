@@ -16,7 +16,7 @@ export function setupChapter(sandbox: SandboxView): Chapter {
     steps: [
       {
         title: 'Install Baton',
-        hint: 'You’re Ada, the admin. This starts over with nothing set up; “Start over…” brings the other stories back.',
+        hint: 'You’re Ada, the admin. This starts over with nothing set up, so what you did in other stories is lost.',
         action: <Install />,
         done: isReinstalled,
       },

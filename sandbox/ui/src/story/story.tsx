@@ -26,6 +26,9 @@ export function Story({ sandbox, children }: Props): ReactNode {
       <section className="window" aria-label="Stories">
         <div className="window-body">
           <Tabs label="Stories to try" tabs={tabs} open={open} onOpen={choose} />
+          {sandbox.isReinstalled && next ? (
+            <p className="story-after">“Start over…” at the top brings the other stories back.</p>
+          ) : null}
         </div>
       </section>
       {children(chapters.find(({ id }) => id === open))}

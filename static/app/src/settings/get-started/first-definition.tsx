@@ -30,7 +30,7 @@ export function FirstDefinition(): ReactElement {
           {all.filter(needsOnlyPeople).map((each) => (
             <li key={each.key} className="card">
               <h3>{each.title}</h3>
-              <p className="secondary">{each.form.description}</p>
+              <p className="secondary">{each.about}</p>
               <Button aria-label={texts.pick(each.title)} onClick={() => setTemplate(each)}>
                 {texts.use}
               </Button>

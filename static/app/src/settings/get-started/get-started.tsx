@@ -9,6 +9,7 @@ import { settingsTexts } from '../../texts/settings';
 import { slackTexts } from '../../texts/slack';
 import { Answered, Outcome } from '../../ui/feedback';
 import layout from '../../ui/layout.module.css';
+import { SwitchedToSlack } from '../mechanism/mechanism';
 import styles from './get-started.module.css';
 import { isConnected, type Setup, stepsOf, usesSlack } from './progress';
 import { StepList } from './step-list';
@@ -39,6 +40,7 @@ export function GetStarted(): ReactElement {
         <div className={layout.stack}>
           <StepList setup={setup} />
           {done === steps.length && <Ready setup={setup} />}
+          {setup.choices.isEmailOnly && <SwitchedToSlack />}
           <OtherWays setup={setup} />
         </div>
       )}

@@ -6,6 +6,7 @@ import type { MechanismPolicy, Mechanism as Way } from '../../../../../src/app/c
 import { useAnswer, useChange, whenAccepted } from '../../api';
 import { mechanismTexts } from '../../texts/mechanism';
 import { Answered, Outcome } from '../../ui/feedback';
+import { Fold } from '../../ui/fold';
 import { Options } from './options';
 
 const { site: texts, switched, names, what, notSaved } = mechanismTexts;
@@ -15,7 +16,13 @@ const SAVING = { done: ({ usual }: MechanismPolicy): string => texts.saved[usual
 /** The site's choice of Slack, email, or both. There is none without a workspace. */
 export const Mechanism = (): ReactElement => (
   <Answered query={useAnswer('mechanism/get')} what={what}>
-    {(view) => (view.hasSlack ? <PolicyForm saved={view} /> : null)}
+    {(view) =>
+      view.hasSlack ? (
+        <Fold title={texts.title} note={names[view.usual]}>
+          <PolicyForm saved={view} />
+        </Fold>
+      ) : null
+    }
   </Answered>
 );
 
@@ -39,8 +46,7 @@ function PolicyForm({ saved }: { saved: MechanismPolicy }): ReactElement {
   }
 
   return (
-    <form className="card" aria-label={texts.title} onSubmit={send}>
-      <h2>{texts.title}</h2>
+    <form aria-label={texts.title} onSubmit={send}>
       <Options
         legend={texts.usual}
         options={WAYS.map((value) => ({ value, label: names[value], about: texts.about[value] }))}

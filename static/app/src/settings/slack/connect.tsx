@@ -57,7 +57,7 @@ function Waiting({ attempt, token, url, end }: Attempt & { end: (reason?: string
   const claim = useChange('slack/claim', {
     done: allowed && texts.done(allowed),
     updates: 'slack/get',
-    outdates: ['health/services'],
+    outdates: ['health/services', 'mechanism/get'],
   });
 
   useEffect(() => {

@@ -1,7 +1,7 @@
 import Button from '@atlaskit/button/new';
 import { type ReactElement, useState } from 'react';
 import type { SlackView } from '../../../../../src/app/contract';
-import { useSlackChange, whenAccepted } from '../../api';
+import { useChange, useSlackChange, whenAccepted } from '../../api';
 import { slackTexts } from '../../texts/slack';
 import { Outcome } from '../../ui/feedback';
 import { refusalAt } from '../../ui/refusals';
@@ -69,7 +69,7 @@ export function SigningSecretForm({ close }: { close?: () => void }): ReactEleme
 /** Connects the workspace where the app was created, without Slack's consent page. */
 export function TokenForm(): ReactElement {
   const { token } = slackTexts;
-  const connect = useSlackChange('slack/connect', token.done);
+  const connect = useChange('slack/connect', { done: token.done, updates: 'slack/get', outdates: ['mechanism/get'] });
   return (
     <TextForm
       label={token.title}

@@ -8,6 +8,7 @@ import { Fold } from '../../ui/fold';
 import layout from '../../ui/layout.module.css';
 import { CopyField } from '../copy-field';
 import { Mail } from '../mail/mail';
+import { Mechanism, SwitchedToSlack } from '../mechanism/mechanism';
 import { Behavior } from './behavior';
 import { Credentials, TokenForm } from './credentials';
 import styles from './slack.module.css';
@@ -22,8 +23,14 @@ export const Slack = (): ReactElement => (
     {(slack) => (
       <div className={styles.page}>
         {slack.warnings.length > 0 && <Warnings slack={slack} />}
+        <SwitchedToSlack />
         <Workspaces slack={slack} />
-        {slack.connections.length > 0 && <Behavior slack={slack} />}
+        {slack.connections.length > 0 && (
+          <div>
+            <Behavior slack={slack} />
+            <Mechanism />
+          </div>
+        )}
         <Mail />
         <SlackApp slack={slack} />
       </div>
