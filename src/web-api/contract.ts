@@ -20,7 +20,11 @@ export type ApiView<Scope = string> = {
 /** Tokens for the web API. A secret is shown only when it is created. */
 export type TokensApi<Scope = string> = {
   'api/get': () => Answer<ApiView<Scope>>;
-  'api/add-token': (input: { name: string; scopes: readonly Scope[]; days: number }) => Answer<{ secret: string }>;
+  'api/add-token': (input: {
+    name: string;
+    scopes: readonly Scope[];
+    days: number;
+  }) => Answer<{ id: string; name: string; secret: string }>;
   'api/remove-token': (input: { id: string }) => Answer<ApiView<Scope>>;
   /** Replaces the unnamed token. */
   'api/create-token': () => Answer<ApiView<Scope> & { secret: string }>;

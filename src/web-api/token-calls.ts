@@ -64,7 +64,7 @@ export function createTokenCalls<Scope extends string>(
       if (!added.ok) return REFUSED[added.error];
       const after = `created with ${scopes.join(', ')}; expires on ${formatUtc(expiresAt)}`;
       await logChange(ports, accountId, [{ what: labelOf(name), after }]);
-      return answered({ secret: added.value });
+      return answered({ ...added.value, name });
     },
 
     'api/remove-token': async ({ accountId }, payload) =>

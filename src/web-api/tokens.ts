@@ -33,6 +33,7 @@ type Kept = Stored['named'][number];
 /** The token itself is shown once; only its digest is stored. */
 export type ApiToken = Omit<Kept, 'sha256'>;
 export type TokenRefusal = 'name-taken' | 'too-many';
+type Added = Result<{ id: string; secret: string }, TokenRefusal>;
 
 export type ApiTokens = {
   readonly key: string;
@@ -40,8 +41,7 @@ export type ApiTokens = {
   exclusively<T>(work: () => Promise<T>): Promise<T>;
   /** Oldest first, expired ones included. */
   list(): Promise<readonly ApiToken[]>;
-  /** Returns the secret. */
-  add(draft: Omit<ApiToken, 'id' | 'createdAt'>): Promise<Result<string, TokenRefusal>>;
+  add(draft: Omit<ApiToken, 'id' | 'createdAt'>): Promise<Added>;
   /** Returns the secret. */
   replaceUnnamed(createdBy: AccountId): Promise<string>;
   /** Returns the token, if it existed. */
@@ -81,12 +81,12 @@ export function createApiTokens(
     list: async () => allIn(await read()).map(withoutDigest),
 
     add: (draft) =>
-      change<Result<string, TokenRefusal>>((present) => {
+      change<Added>((present) => {
         const all = allIn(present);
         if (all.length >= MAX_TOKENS) return { result: err('too-many') };
         if (all.some(({ name }) => isSameName(name, draft.name))) return { result: err('name-taken') };
         const { secret, ...token } = { ...draft, ...issue(draft.createdBy), id: ids.next('tok') };
-        return { next: { ...present, named: [...present.named, token] }, result: ok(secret) };
+        return { next: { ...present, named: [...present.named, token] }, result: ok({ id: token.id, secret }) };
       }),
 
     replaceUnnamed(createdBy) {

@@ -1,5 +1,10 @@
+import { text } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
-import { addressOf, pageForEach } from './page';
+import { parse } from 'yaml';
+import { EXAMPLES } from '../../static/app/src/settings/automation/examples';
+import { clientWith } from '../support/api-client';
+import { storyOf } from '../support/story';
+import { addressOf, pageForEach, press } from './page';
 
 const opened = pageForEach({ path: '/mail' });
 
@@ -27,4 +32,34 @@ it.each(['cancel-approval', 'read-approval'])('opens the form of the action %s',
   await page.goto(addressOf(action, sandbox, 'ada'));
 
   await page.getByLabel('Approval ID').fill('apr-1');
+});
+
+it('creates a token by keyboard that runs the examples until it is revoked', async () => {
+  const { page, sandbox } = opened;
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/automation`);
+  await press(page, 'Create token');
+  await page.getByLabel('Name').press('Enter');
+  await page.getByText('Enter a name.').waitFor();
+  await page.getByLabel('Start and cancel approvals').press('Space');
+  await page.getByLabel('Name').fill('Deploy pipeline');
+  await page.keyboard.press('Enter');
+
+  const secret = await page.locator('input[readonly]:focus').inputValue();
+  const url = await page.getByLabel('Address', { exact: true }).inputValue();
+  const api = clientWith(storyOf(sandbox), { url, secret });
+  const outcomes = async () =>
+    (await Promise.all(EXAMPLES.map(({ path, write }) => (write ? api.post(path, write.body) : api.get(path))))).map(
+      ({ outcome }) => outcome,
+    );
+  expect(await outcomes()).toEqual([expect.stringMatching(/^20/), '200', '403 missing-scope', '404 no-assignment']);
+  expect(await page.getByRole('row', { name: 'Deploy pipeline' }).textContent()).toContain('In 90 days');
+
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download OpenAPI document')]);
+  expect(parse(await text(await download.createReadStream())).servers[0].url).toBe(url);
+
+  await press(page, 'Revoke Deploy pipeline');
+  await press(page, 'Revoke token');
+  await page.locator('button:focus', { hasText: 'Create token' }).waitFor();
+  expect(await page.getByLabel('Token', { exact: true }).count()).toBe(0);
+  expect(new Set(await outcomes())).toEqual(new Set(['401 unauthorized']));
 });

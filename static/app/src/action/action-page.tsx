@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { loadContext, type PageContext } from '../api';
 import gate from '../gate/gate.module.css';
+import { actionTexts } from '../texts/action';
 import { Loaded } from '../ui/feedback';
 import { TextField } from '../ui/text-field';
 import { errorOf, INPUTS, startingInputs, withInput } from './inputs';
@@ -11,7 +12,7 @@ import { errorOf, INPUTS, startingInputs, withInput } from './inputs';
 export function ActionPage() {
   const context = useQuery({ queryKey: ['action'], queryFn: loadContext, staleTime: Number.POSITIVE_INFINITY });
   return (
-    <Loaded query={context} what="the action">
+    <Loaded query={context} what={actionTexts.what}>
       {(loaded) => <ActionForm {...loaded} />}
     </Loaded>
   );

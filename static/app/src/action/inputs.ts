@@ -1,26 +1,17 @@
-export type Inputs = Readonly<Record<string, string>>;
-type Input = { readonly name: string; readonly label: string; readonly hint: string };
+import { actionTexts } from '../texts/action';
 
-const definition = { name: 'definition', label: 'Approval definition', hint: 'The name or the ID.' };
-const workItemKey = {
-  name: 'workItemKey',
-  label: 'Work item key',
-  hint: 'Such as SHOP-1, or {{issue.key}} for the work item of the rule.',
-};
-const pageId = { name: 'pageId', label: 'Page ID', hint: 'For an approval of a page instead of a work item.' };
-const approvalId = { name: 'approvalId', label: 'Approval ID', hint: 'Starting or reading an approval returns it.' };
+export type Inputs = Readonly<Record<string, string>>;
+type Name = keyof typeof actionTexts.inputs;
+type Input = { readonly name: Name; readonly label: string; readonly hint: string };
+
+const withTexts = (...names: readonly Name[]): readonly Input[] =>
+  names.map((name) => ({ name, ...actionTexts.inputs[name] }));
 
 /** The inputs of each action, by its key in the manifest. */
 export const INPUTS: Readonly<Record<string, readonly Input[]>> = {
-  'start-approval': [
-    definition,
-    workItemKey,
-    pageId,
-    { name: 'requester', label: 'Requester', hint: 'An account ID. Otherwise the owner of the connection.' },
-    { name: 'requestId', label: 'Request ID', hint: 'The same ID starts nothing a second time.' },
-  ],
-  'cancel-approval': [approvalId],
-  'read-approval': [approvalId, workItemKey, pageId, definition],
+  'start-approval': withTexts('definition', 'workItemKey', 'pageId', 'requester', 'requestId'),
+  'cancel-approval': withTexts('approvalId'),
+  'read-approval': withTexts('approvalId', 'workItemKey', 'pageId', 'definition'),
 };
 
 /** A new action is about the work item of the rule. */
@@ -29,7 +20,7 @@ export function startingInputs(action: string, saved: unknown): Inputs {
     typeof value === 'string' || typeof value === 'number' ? [[name, String(value)]] : [],
   );
   if (known.length > 0) return Object.fromEntries(known);
-  return INPUTS[action]?.includes(workItemKey) ? { workItemKey: '{{issue.key}}' } : {};
+  return INPUTS[action]?.some(({ name }) => name === 'workItemKey') ? { workItemKey: '{{issue.key}}' } : {};
 }
 
 /** An empty input is left out, because Automation would check its type. */

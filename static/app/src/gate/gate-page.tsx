@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import type { Answer, DefinitionSummary } from '../../../../src/app/contract';
 import { ask, loadContext } from '../api';
+import { gateTexts as texts } from '../texts/gate';
 import { DefinitionField } from '../ui/definition-field';
 import { Answered, Empty, Problem } from '../ui/feedback';
 import styles from './gate.module.css';
@@ -18,7 +19,7 @@ export function GatePage() {
   // Loaded once, so that a refresh does not replace a choice in progress.
   const gate = useQuery({ queryKey: ['gate'], queryFn: loadGate, staleTime: Number.POSITIVE_INFINITY, gcTime: 0 });
   return (
-    <Answered query={gate} what="the rule">
+    <Answered query={gate} what={texts.what}>
       {({ isReadOnly, chosen, definitions }) => (
         <main className={styles.gate}>
           {isReadOnly ? <GateSummary chosen={chosen} /> : <GateForm chosen={chosen} definitions={definitions} />}
@@ -59,33 +60,22 @@ function GateForm({ chosen, definitions }: Omit<Gate, 'isReadOnly'>) {
   const [definition, setDefinition] = useState(chosen.status === 'known' ? chosen.definition : undefined);
   const rule = useRule(definition);
   if (definitions.length === 0) {
-    return (
-      <Empty title="There is no approval definition yet">
-        Create one in Jira’s settings, under Apps → Baton, then come back and choose it here.
-      </Empty>
-    );
+    return <Empty title={texts.none}>{texts.noneHint}</Empty>;
   }
-  const gone = chosen.status === 'gone' ? 'The definition chosen before is not there any more.' : undefined;
+  const gone = chosen.status === 'gone' ? texts.gone : undefined;
   return (
     <>
-      <p>
-        A work item passes this transition only while the newest approval by the chosen definition is approved, and what
-        was approved has not changed since.
-      </p>
+      <p>{texts.intro}</p>
       <DefinitionField
         definitions={definitions}
         chosen={definition}
         hint={gone}
-        error={
-          rule.wasRequested && definition === undefined ? 'Choose the definition that has to be approved.' : undefined
-        }
+        error={rule.wasRequested && definition === undefined ? texts.required : undefined}
         onChange={setDefinition}
       />
-      <p className="subtle">
-        If this transition’s screen has the Summary field, also add the rule “Summary unchanged”.
-      </p>
+      <p className="subtle">{texts.summaryField}</p>
       {definition?.archived === true ? <ArchivedWarning name={definition.name} /> : null}
-      {rule.hasFailed ? <Problem what="Jira does not listen to this page" retry={rule.retry} /> : null}
+      {rule.hasFailed ? <Problem what={texts.notConnected} retry={rule.retry} /> : null}
     </>
   );
 }
@@ -118,23 +108,16 @@ function useRule(definition: DefinitionSummary | undefined) {
 /** The rule in the read-only view of a workflow. */
 function GateSummary({ chosen }: { chosen: SavedChoice }) {
   if (chosen.status !== 'known') {
-    const isMissing = chosen.status === 'none';
     return (
-      <SectionMessage
-        appearance="warning"
-        title={isMissing ? 'No approval definition is chosen' : 'The chosen approval definition is not there any more'}
-      >
-        <p>Nothing passes this transition until this rule is edited and a definition is chosen.</p>
+      <SectionMessage appearance="warning" title={texts.titles[chosen.status]}>
+        <p>{texts.blocked}</p>
       </SectionMessage>
     );
   }
   const { name, description, archived } = chosen.definition;
   return (
     <>
-      <p>
-        The newest approval by <strong>“{name}”</strong> has to be approved, and what was approved must not have changed
-        since.
-      </p>
+      <p>{texts.summary(name)}</p>
       <p className="subtle">{description}</p>
       {archived ? <ArchivedWarning name={name} /> : null}
     </>
@@ -142,7 +125,7 @@ function GateSummary({ chosen }: { chosen: SavedChoice }) {
 }
 
 const ArchivedWarning = ({ name }: { name: string }) => (
-  <SectionMessage appearance="warning" title={`“${name}” is archived`}>
-    <p>No new approval starts by it, so what is not approved yet stays where it is. Choose another definition.</p>
+  <SectionMessage appearance="warning" title={texts.archived(name)}>
+    <p>{texts.archivedHint}</p>
   </SectionMessage>
 );

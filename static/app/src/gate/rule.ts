@@ -1,3 +1,5 @@
+import { gateTexts } from '../texts/gate';
+
 /** Returns the id of the chosen definition, if any. Jira returns a configuration as the text that was saved. */
 export function parseRule(saved: unknown): string | undefined {
   const rule = typeof saved === 'string' ? parseText(saved) : saved;
@@ -7,7 +9,7 @@ export function parseRule(saved: unknown): string | undefined {
 
 /** The workflow editor shows `description` in its list of rules. */
 export const serializeRule = ({ id, name }: { id: string; name: string }): string =>
-  JSON.stringify({ definitionId: id, description: `“${name}” must be approved.` });
+  JSON.stringify({ definitionId: id, description: gateTexts.inRuleList(name) });
 
 function parseText(text: string): unknown {
   try {

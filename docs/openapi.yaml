@@ -1,0 +1,722 @@
+# Generated from the endpoints: npx vitest run --project fast test/web-api/openapi --update
+
+openapi: 3.1.0
+info:
+  title: Baton
+  version: "1"
+  description: Approvals and assignments for Jira and Confluence. Answers may gain members and values; requests with
+    unknown members are refused. People are Atlassian account IDs.
+  license: { name: Apache 2.0, identifier: Apache-2.0 }
+servers:
+  - url: https://baton.invalid
+    description: The address in Baton’s settings, under API and webhooks.
+paths:
+  /v1/approvals:
+    post:
+      operationId: startApproval
+      summary: Start an approval
+      description: Answers 202 while Baton looks up the first approvers.
+      security:
+        - token: [ approvals:write ]
+      parameters:
+        - { $ref: "#/components/parameters/IdempotencyKey" }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                definition: { description: Its ID or name., type: string, minLength: 1, maxLength: 200 }
+                subject:
+                  oneOf:
+                    - type: object
+                      properties:
+                        kind: { type: string, const: work-item }
+                        key: { type: string, pattern: "^[A-Za-z][A-Za-z0-9_]{0,254}-\\d{1,18}$|^\\d{1,18}$" }
+                      required: [ kind, key ]
+                      additionalProperties: false
+                    - type: object
+                      properties:
+                        kind: { type: string, const: page }
+                        id: { type: string, pattern: ^\d+$ }
+                      required: [ kind, id ]
+                      additionalProperties: false
+                requester:
+                  description: "An account ID. Default: the admin who created the token."
+                  type: string
+                  minLength: 1
+                  maxLength: 128
+              required: [ definition, subject ]
+              additionalProperties: false
+      responses:
+        "200": { $ref: "#/components/responses/ApprovalResult" }
+        "202": { $ref: "#/components/responses/ApprovalResult" }
+        "400":
+          $ref: "#/components/responses/Failure"
+          description: "`ambiguous`, `out-of-scope`, `requester-unknown`"
+        "404": { $ref: "#/components/responses/Failure", description: "`no-definition`, `no-subject`" }
+        "409":
+          $ref: "#/components/responses/Failure"
+          description: "`no-step-applies`, `not-licensed`"
+        default: { $ref: "#/components/responses/Failure" }
+    get:
+      operationId: listApprovals
+      summary: List the approvals of a work item or page, newest first
+      security:
+        - token: [ approvals:read ]
+      parameters:
+        - name: workItem
+          in: query
+          required: false
+          description: Its key or ID. Send this or `page`.
+          schema: { type: string, pattern: "^[A-Za-z][A-Za-z0-9_]{0,254}-\\d{1,18}$|^\\d{1,18}$" }
+        - name: page
+          in: query
+          required: false
+          description: The ID of a Confluence page.
+          schema: { type: string, pattern: ^\d+$ }
+      responses:
+        "200":
+          description: Found
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  ok: { type: boolean, const: true }
+                  approvals:
+                    type: array
+                    items: { $ref: "#/components/schemas/Approval" }
+                required: [ ok, approvals ]
+        "404": { $ref: "#/components/responses/Failure", description: "`no-subject`" }
+        default: { $ref: "#/components/responses/Failure" }
+  /v1/approvals/{approval}:
+    get:
+      operationId: readApproval
+      summary: Read an approval
+      security:
+        - token: [ approvals:read ]
+      parameters:
+        - name: approval
+          in: path
+          required: true
+          schema: { type: string, pattern: "^[A-Za-z0-9-]{1,80}$" }
+      responses:
+        "200":
+          description: Found
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  ok: { type: boolean, const: true }
+                  approval: { $ref: "#/components/schemas/Approval" }
+                required: [ ok, approval ]
+        "404": { $ref: "#/components/responses/Failure", description: "`no-approval`" }
+        default: { $ref: "#/components/responses/Failure" }
+  /v1/approvals/{approval}/cancel:
+    post:
+      operationId: cancelApproval
+      summary: Cancel an approval
+      description: Cancelling it again succeeds too.
+      security:
+        - token: [ approvals:write ]
+      parameters:
+        - name: approval
+          in: path
+          required: true
+          schema: { type: string, pattern: "^[A-Za-z0-9-]{1,80}$" }
+        - { $ref: "#/components/parameters/IdempotencyKey" }
+      responses:
+        "200": { $ref: "#/components/responses/ApprovalResult" }
+        "202": { $ref: "#/components/responses/ApprovalResult" }
+        "404": { $ref: "#/components/responses/Failure", description: "`no-approval`" }
+        "409": { $ref: "#/components/responses/Failure", description: "`approval-closed`" }
+        default: { $ref: "#/components/responses/Failure" }
+  /v1/assignments:
+    post:
+      operationId: requestAssignment
+      summary: Route a work item by the rules of its space
+      description: Changes nothing if it has an assignee or is being routed, unless `again` is set.
+      security:
+        - token: [ assignments:write ]
+      parameters:
+        - { $ref: "#/components/parameters/IdempotencyKey" }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                workItem:
+                  description: Its key or ID.
+                  type: string
+                  pattern: ^[A-Za-z][A-Za-z0-9_]{0,254}-\d{1,18}$|^\d{1,18}$
+                again: { description: "Starts over, like Route again in Jira.", type: boolean }
+              required: [ workItem ]
+              additionalProperties: false
+      responses:
+        "200": { $ref: "#/components/responses/AssignmentResult" }
+        "202": { $ref: "#/components/responses/AssignmentResult" }
+        "404": { $ref: "#/components/responses/Failure", description: "`no-subject`" }
+        "409":
+          $ref: "#/components/responses/Failure"
+          description: "`closed`, `not-routed`, `in-progress`"
+        default: { $ref: "#/components/responses/Failure" }
+    get:
+      operationId: listAssignments
+      summary: List assignments
+      description: At most 25 at a time, and a few seconds behind. Follow `cursor` until it is missing, also after an empty page.
+      security:
+        - token: [ assignments:read ]
+      parameters:
+        - name: list
+          in: query
+          required: true
+          description: "`offered` includes suggestions, and `open` is the rest of what is not closed. `closed` has the newest
+            first."
+          schema:
+            type: string
+            enum: [ offered, waiting, open, closed ]
+        - name: pool
+          in: query
+          required: false
+          description: The ID or name of a pool.
+          schema: { type: string, minLength: 1, maxLength: 200 }
+        - name: person
+          in: query
+          required: false
+          description: The account that is asked, or else the assignee. Not with `pool`.
+          schema: { type: string, pattern: "^[A-Za-z0-9:._-]{1,128}$" }
+        - name: cursor
+          in: query
+          required: false
+          schema: { type: string, minLength: 1, maxLength: 4000 }
+      responses:
+        "200":
+          description: Found
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  ok: { type: boolean, const: true }
+                  assignments:
+                    type: array
+                    items: { $ref: "#/components/schemas/Assignment" }
+                  cursor: { type: string }
+                required: [ ok, assignments ]
+        "404": { $ref: "#/components/responses/Failure", description: "`no-pool`" }
+        default: { $ref: "#/components/responses/Failure" }
+  /v1/assignments/{assignment}:
+    get:
+      operationId: readAssignment
+      summary: Read an assignment
+      security:
+        - token: [ assignments:read ]
+      parameters:
+        - name: assignment
+          in: path
+          required: true
+          description: Its ID, such as asg-10001, or the key of its work item.
+          schema: { type: string, pattern: "^[A-Za-z][A-Za-z0-9_]{0,254}-\\d{1,18}$|^\\d{1,18}$" }
+      responses:
+        "200":
+          description: Found
+          content:
+            application/json:
+              schema:
+                type: object
+                properties:
+                  ok: { type: boolean, const: true }
+                  assignment: { $ref: "#/components/schemas/Assignment" }
+                required: [ ok, assignment ]
+        "404": { $ref: "#/components/responses/Failure", description: "`no-assignment`" }
+        default: { $ref: "#/components/responses/Failure" }
+  /v1/assignments/{assignment}/accept:
+    post:
+      operationId: acceptAssignment
+      summary: Accept an offer for the person who was asked
+      security:
+        - token: [ assignments:answer ]
+      parameters:
+        - name: assignment
+          in: path
+          required: true
+          description: Its ID, such as asg-10001, or the key of its work item.
+          schema: { type: string, pattern: "^[A-Za-z][A-Za-z0-9_]{0,254}-\\d{1,18}$|^\\d{1,18}$" }
+        - { $ref: "#/components/parameters/IdempotencyKey" }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                person:
+                  description: The account that answers. It must be `offer.to`.
+                  type: string
+                  pattern: ^[A-Za-z0-9:._-]{1,128}$
+                round:
+                  description: "`offer.round`, so that a late answer never counts for a newer offer."
+                  type: integer
+                  minimum: 1
+                  maximum: 9007199254740991
+              required: [ person ]
+              additionalProperties: false
+      responses:
+        "200": { $ref: "#/components/responses/AssignmentResult" }
+        "202": { $ref: "#/components/responses/AssignmentResult" }
+        "404": { $ref: "#/components/responses/Failure", description: "`no-assignment`" }
+        "409":
+          $ref: "#/components/responses/Failure"
+          description: "`closed`, `not-routed`, `too-late`, `not-asked`"
+        default: { $ref: "#/components/responses/Failure" }
+  /v1/assignments/{assignment}/decline:
+    post:
+      operationId: declineAssignment
+      summary: Decline an offer for the person who was asked
+      security:
+        - token: [ assignments:answer ]
+      parameters:
+        - name: assignment
+          in: path
+          required: true
+          description: Its ID, such as asg-10001, or the key of its work item.
+          schema: { type: string, pattern: "^[A-Za-z][A-Za-z0-9_]{0,254}-\\d{1,18}$|^\\d{1,18}$" }
+        - { $ref: "#/components/parameters/IdempotencyKey" }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                person:
+                  description: The account that answers. It must be `offer.to`.
+                  type: string
+                  pattern: ^[A-Za-z0-9:._-]{1,128}$
+                round:
+                  description: "`offer.round`, so that a late answer never counts for a newer offer."
+                  type: integer
+                  minimum: 1
+                  maximum: 9007199254740991
+                reason: { type: string, maxLength: 300 }
+              required: [ person ]
+              additionalProperties: false
+      responses:
+        "200": { $ref: "#/components/responses/AssignmentResult" }
+        "202": { $ref: "#/components/responses/AssignmentResult" }
+        "404": { $ref: "#/components/responses/Failure", description: "`no-assignment`" }
+        "409":
+          $ref: "#/components/responses/Failure"
+          description: "`closed`, `not-routed`, `too-late`, `not-asked`"
+        default: { $ref: "#/components/responses/Failure" }
+  /v1/assignments/{assignment}/reassign:
+    post:
+      operationId: reassignAssignment
+      summary: Offer the work to a person, to another pool, or to the next person
+      description: Needs a reason if it has an assignee, who keeps it until someone accepts.
+      security:
+        - token: [ assignments:write ]
+      parameters:
+        - name: assignment
+          in: path
+          required: true
+          description: Its ID, such as asg-10001, or the key of its work item.
+          schema: { type: string, pattern: "^[A-Za-z][A-Za-z0-9_]{0,254}-\\d{1,18}$|^\\d{1,18}$" }
+        - { $ref: "#/components/parameters/IdempotencyKey" }
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                to: { description: An account ID., type: string, pattern: "^[A-Za-z0-9:._-]{1,128}$" }
+                pool: { description: The ID or name of a pool., type: string, minLength: 1, maxLength: 200 }
+                reason: { type: string, maxLength: 300 }
+              required: []
+              additionalProperties: false
+      responses:
+        "200": { $ref: "#/components/responses/AssignmentResult" }
+        "202": { $ref: "#/components/responses/AssignmentResult" }
+        "400": { $ref: "#/components/responses/Failure", description: "`reason-required`" }
+        "404": { $ref: "#/components/responses/Failure", description: "`no-assignment`, `no-pool`" }
+        "409":
+          $ref: "#/components/responses/Failure"
+          description: "`closed`, `not-routed`, `same-person`, `not-assignable`"
+        default: { $ref: "#/components/responses/Failure" }
+  /v1/assignments/{assignment}/release:
+    post:
+      operationId: releaseAssignment
+      summary: Remove the assignee, and stop routing until it is requested again
+      description: Work in progress needs a reason.
+      security:
+        - token: [ assignments:write ]
+      parameters:
+        - name: assignment
+          in: path
+          required: true
+          description: Its ID, such as asg-10001, or the key of its work item.
+          schema: { type: string, pattern: "^[A-Za-z][A-Za-z0-9_]{0,254}-\\d{1,18}$|^\\d{1,18}$" }
+        - { $ref: "#/components/parameters/IdempotencyKey" }
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              type: object
+              properties:
+                reason: { type: string, maxLength: 300 }
+              required: []
+              additionalProperties: false
+      responses:
+        "200": { $ref: "#/components/responses/AssignmentResult" }
+        "202": { $ref: "#/components/responses/AssignmentResult" }
+        "400": { $ref: "#/components/responses/Failure", description: "`reason-required`" }
+        "404": { $ref: "#/components/responses/Failure", description: "`no-assignment`" }
+        "409": { $ref: "#/components/responses/Failure", description: "`closed`, `not-routed`" }
+        default: { $ref: "#/components/responses/Failure" }
+webhooks:
+  event:
+    post:
+      operationId: receiveEvent
+      summary: An event of an approval or an assignment
+      description: Signed as in https://www.standardwebhooks.com. Events can arrive twice and out of order.
+      parameters:
+        - name: webhook-id
+          in: header
+          required: true
+          description: The same for every attempt.
+          schema: { type: string }
+        - name: webhook-timestamp
+          in: header
+          required: true
+          description: The time of this attempt, in seconds since the epoch.
+          schema: { type: string }
+        - name: webhook-signature
+          in: header
+          required: true
+          description: One signature for each valid secret, separated by spaces.
+          schema: { type: string }
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/WebhookEvent" }
+      responses:
+        2XX: { description: The event has arrived. }
+        default: { description: "Baton tries again later, except after 400, 413, and 422." }
+components:
+  securitySchemes:
+    token:
+      type: http
+      scheme: bearer
+      description: Each call names the scope that it needs.
+  parameters:
+    IdempotencyKey:
+      name: Idempotency-Key
+      in: header
+      required: true
+      description: Your own ID for this write. For 7 days, the same token and key get the first answer again.
+      schema: { type: string, pattern: "^[ -~]{1,200}$" }
+  responses:
+    ApprovalResult:
+      description: Completed (200), or accepted for processing (202)
+      content:
+        application/json:
+          schema: { $ref: "#/components/schemas/ApprovalResult" }
+    AssignmentResult:
+      description: Completed (200), or accepted for processing (202)
+      content:
+        application/json:
+          schema: { $ref: "#/components/schemas/AssignmentResult" }
+    Failure:
+      description: |-
+        Codes that all calls share:
+        - 400: `invalid`, `no-json`
+        - 401: `unauthorized`
+        - 403: `missing-scope`
+        - 404: `no-path`
+        - 405: `method`
+        - 409: `still-running`
+        - 413: `too-large`
+        - 422: `key-reused`
+        - 500: `failed`
+      content:
+        application/json:
+          schema: { $ref: "#/components/schemas/Failure" }
+  schemas:
+    Approval:
+      type: object
+      properties:
+        approval: { type: string, description: Its ID. }
+        state:
+          type: string
+          enum: [ pending, approved, rejected, expired, cancelled ]
+        definition:
+          type: object
+          properties:
+            id: { type: string }
+            name: { type: string }
+            version: { type: number }
+          required: [ id, name, version ]
+        subject:
+          type: object
+          properties:
+            kind:
+              type: string
+              enum: [ work-item, page ]
+            id: { type: string }
+            key: { type: string, description: Empty for a page. }
+            title: { type: string }
+            url: { type: string }
+            container: { type: string, description: The key of its space. }
+          required: [ kind, id, key, title, url, container ]
+        requester: { type: string }
+        startedAt: { type: string, format: date-time }
+        closedAt: { type: string, format: date-time }
+        finalAt:
+          description: Until then, the last decision can be undone.
+          type: string
+          format: date-time
+        validUntil: { type: string, format: date-time }
+        outdated: { type: boolean, description: The content has changed. }
+        waitingFor:
+          type: array
+          items: { type: string }
+          description: The approvers who have yet to decide in an open step.
+        steps:
+          type: array
+          items:
+            type: object
+            properties:
+              name: { type: string }
+              state:
+                type: string
+                enum: [ waiting, resolving, open, returned, approved, rejected, skipped, left-out, expired ]
+                description: "`resolving`: its approvers are being looked up. `returned`: changes requested. `left-out`: its condition
+                  did not apply."
+              dueAt: { type: string, format: date-time }
+              deadlock: { description: Why an open step is stuck., type: string }
+              approvers:
+                type: array
+                items:
+                  type: object
+                  properties:
+                    id:
+                      type: string
+                      description: An account ID, or `mailto:` and the address of an external approver.
+                    decision:
+                      type: string
+                      enum: [ approve, reject, request-changes, abstain, vote ]
+                    decidedBy: { type: string }
+                    decidedAt: { type: string, format: date-time }
+                  required: [ id ]
+            required: [ name, state, approvers ]
+      required: [ approval, state, definition, subject, requester, startedAt, outdated, waitingFor, steps ]
+    Assignment:
+      type: object
+      properties:
+        assignment: { type: string, description: Its ID. }
+        state:
+          type: string
+          enum: [ unassigned, routed, claimed, in-progress, blocked, reassigned, closed ]
+        processing:
+          type: boolean
+          description: True while Baton has yet to choose a person, or to write the assignee to Jira.
+        workItem:
+          type: object
+          properties:
+            id: { type: string }
+            key: { type: string }
+            title: { type: string }
+            url: { type: string }
+          required: [ id, key, title, url ]
+        pool:
+          type: object
+          properties:
+            id: { type: string }
+            name: { type: string }
+          required: [ id, name ]
+        rule:
+          type: object
+          properties:
+            name: { type: string }
+            version: { type: number }
+          required: [ name, version ]
+        assignee:
+          type: object
+          properties:
+            id: { type: string }
+            since: { type: string, format: date-time }
+            how:
+              type: string
+              enum: [ accepted, automatic, chosen, taken-over, taken-back, jira ]
+          required: [ id, since, how ]
+        offer:
+          type: object
+          properties:
+            to: { type: string }
+            round: { type: number }
+            why:
+              type: string
+              enum: [ round-robin, least-loaded, on-call, parent, component, reporter, before, named ]
+            acceptBy: { type: string, format: date-time }
+          required: [ to, round, why, acceptBy ]
+        suggested: { description: The account that the lead is asked to confirm., type: string }
+        waiting:
+          type: object
+          properties:
+            since: { type: string, format: date-time }
+            because:
+              type: string
+              enum: [ unavailable, not-accepted, lacks-skill, cannot-see, not-assignable, no-members ]
+          required: [ since, because ]
+        withdrawn:
+          description: Why routing ended without a new assignee.
+          type: string
+          enum: [ turned-off, no-rule, not-licensed, not-accepted, started, hidden, moved ]
+        jiraWrite:
+          description: "Whether Jira has the assignee. `forbidden`: Baton lacks the permission to assign, and keeps trying."
+          type: string
+          enum: [ owed, done, forbidden ]
+        releasedAt: { type: string, format: date-time }
+        closedAt: { type: string, format: date-time }
+      required: [ assignment, state, processing, workItem ]
+    ApprovalResult:
+      type: object
+      properties:
+        ok: { type: boolean, const: true }
+        status:
+          type: string
+          enum: [ accepted, completed ]
+          description: "`accepted` (202): stored, and Baton does the rest in the background. `completed` (200): the answer shows
+            the result."
+        approval: { $ref: "#/components/schemas/Approval" }
+        repeated:
+          description: An earlier request had the same idempotency key.
+          type: boolean
+          const: true
+      required: [ ok, status, approval ]
+    AssignmentResult:
+      type: object
+      properties:
+        ok: { type: boolean, const: true }
+        status:
+          type: string
+          enum: [ accepted, completed ]
+          description: "`accepted` (202): stored, and Baton does the rest in the background. `completed` (200): the answer shows
+            the result."
+        assignment: { $ref: "#/components/schemas/Assignment" }
+        repeated:
+          description: An earlier request had the same idempotency key.
+          type: boolean
+          const: true
+      required: [ ok, status, assignment ]
+    Failure:
+      type: object
+      properties:
+        ok: { type: boolean, const: false }
+        error:
+          type: object
+          properties:
+            code: { type: string, description: For programs. It never changes. }
+            message: { type: string, description: "For people: what to do." }
+            field: { description: The first input that is wrong., type: string }
+            faults:
+              type: array
+              items:
+                type: object
+                properties:
+                  field: { type: string }
+                  problem: { type: string }
+                required: [ field, problem ]
+          required: [ code, message ]
+        repeated:
+          description: An earlier request had the same idempotency key.
+          type: boolean
+          const: true
+      required: [ ok, error ]
+    WebhookEvent:
+      type: object
+      properties:
+        type:
+          type: string
+          enum:
+            [
+              approval.started,
+              step.opened,
+              decision.made,
+              decision.withdrawn,
+              step.escalated,
+              approval.settled,
+              approval.outdated,
+              approval.lapsed,
+              assignment.requested,
+              assignment.resolved,
+              assignment.accepted,
+              assignment.rejected,
+              assignment.withdrawn,
+              assignment.reassigned,
+              assignment.released,
+              assignment.escalated,
+              assignment.overridden,
+              assignment.started,
+              assignment.blocked,
+              assignment.stopped,
+              assignment.closed,
+              assignment.repaired,
+              webhook.tested
+            ]
+        timestamp: { type: string, format: date-time, description: When it happened. }
+        data:
+          type: object
+          properties:
+            id:
+              type: string
+              description: The ID of the approval or assignment, with which the API returns the rest.
+            sequence: { description: Orders the events of one ID., type: number }
+            hidden:
+              description: The webhook’s owner can’t open the subject, so the rest is left out.
+              type: boolean
+              const: true
+            subject:
+              type: object
+              properties:
+                kind:
+                  type: string
+                  enum: [ work-item, page ]
+                id: { type: string }
+                key: { type: string }
+                space: { type: string }
+              required: [ kind, id, space ]
+            state: { description: As in the API., type: string }
+            correlation: { description: Finds the event in the trace., type: string }
+            by: { description: Who acted., type: string }
+            from: { description: Who had the work item or its offer., type: string }
+            to: { description: Who is asked or assigned., type: string }
+            outcome: { description: For `approval.settled` and `assignment.resolved`., type: string }
+            definition:
+              type: object
+              properties:
+                id: { type: string }
+                name: { type: string }
+                version: { type: number }
+              required: [ id, name, version ]
+            step: { description: An index into the approval’s steps., type: number }
+            decision: { description: For `decision.made`., type: string }
+            for: { description: The approver for whom a delegate decided., type: string }
+            pool:
+              type: object
+              properties:
+                id: { type: string }
+                name: { type: string }
+              required: [ id, name ]
+            assignee: { description: Who has the work item., type: string }
+            because: { description: "A code for the cause, such as `timed-out`.", type: string }
+          required: [ id ]
+      required: [ type, timestamp, data ]

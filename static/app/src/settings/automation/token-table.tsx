@@ -1,0 +1,82 @@
+import Button from '@atlaskit/button/new';
+import type { ReactElement } from 'react';
+import type { ApiScope, TokenView } from '../../../../../src/app/contract';
+import { usePeople } from '../../people/people';
+import { automationTexts } from '../../texts/automation';
+import { dateFormat } from '../../ui/locale';
+import { Status } from '../../ui/status';
+import { Table } from '../../ui/table';
+
+type Props = { tokens: readonly TokenView<ApiScope>[]; now: number; revoke: (token: TokenView) => void };
+
+const DAY_MS = 86_400_000;
+const WARNING_DAYS = 14;
+const formatDate = dateFormat({ dateStyle: 'medium' });
+const texts = automationTexts.tokens;
+
+export function TokenTable({ tokens, now, revoke }: Props): ReactElement {
+  const people = usePeople(tokens.map(({ createdBy }) => createdBy));
+  return (
+    <Table
+      rows={tokens}
+      keyOf={({ id }) => id}
+      columns={[
+        {
+          title: texts.columns.name,
+          cell: ({ name, expiresAt }) => (
+            <div>
+              <strong>{name}</strong>
+              {expiresAt === undefined ? <div className="subtle">{texts.unnamedHint}</div> : null}
+            </div>
+          ),
+        },
+        {
+          title: texts.columns.scopes,
+          cell: ({ scopes }) => (
+            <div>
+              {scopes.map((each) => (
+                <div key={each}>{automationTexts.scopes[each]}</div>
+              ))}
+            </div>
+          ),
+        },
+        {
+          title: texts.columns.created,
+          cell: ({ createdAt, createdBy }) => (
+            <div>
+              {texts.age(Math.floor((now - createdAt) / DAY_MS))}
+              <div className="subtle">{texts.creator(people.nameOf(createdBy))}</div>
+            </div>
+          ),
+        },
+        { title: texts.columns.expires, cell: ({ expiresAt }) => <Expiry at={expiresAt} now={now} /> },
+        {
+          title: texts.columns.actions,
+          short: '',
+          isTitleHidden: true,
+          cell: (token) => (
+            <Button
+              spacing="compact"
+              aria-label={automationTexts.revoke.label(token.name)}
+              onClick={() => revoke(token)}
+            >
+              {automationTexts.revoke.button}
+            </Button>
+          ),
+        },
+      ]}
+    />
+  );
+}
+
+function Expiry({ at, now }: { at: number | undefined; now: number }): ReactElement {
+  if (at === undefined) return <Status tone="warning" label={texts.never} />;
+  const days = Math.ceil((at - now) / DAY_MS);
+  const label = days > 0 ? texts.expiresIn(days) : texts.expired;
+  return (
+    <div>
+      {days > WARNING_DAYS ? label : <Status tone={days > 0 ? 'warning' : 'bad'} label={label} />}
+      <div className="subtle">{formatDate(at)}</div>
+    </div>
+  );
+}

@@ -1,0 +1,51 @@
+import { API_SCOPES } from '../../src/app/api-tokens';
+import type { ApprovalAnswer } from '../../src/approvals/automation/answers';
+import type { AssignmentAnswer } from '../../src/assignments/automation/answers';
+import { assertDocumented } from './documented-api';
+import { accepted, type Story } from './story';
+
+/** The members of all answers. Each answer has some of them. */
+type Body = {
+  approval: ApprovalAnswer;
+  approvals: ApprovalAnswer[];
+  assignment: AssignmentAnswer;
+  assignments: AssignmentAnswer[];
+  cursor?: string;
+  repeated?: true;
+  error?: { code: string; message: string; field?: string };
+};
+/** `outcome` is the status, with the code of an error. */
+export type ApiResponse = Body & { outcome: string };
+
+export type ApiClient = {
+  url: string;
+  secret: string;
+  get(target: string): Promise<ApiResponse>;
+  /** With a new idempotency key, unless one is given. */
+  post(target: string, body?: object, key?: string): Promise<ApiResponse>;
+};
+
+/** Ada creates a token, by default with all scopes. */
+export async function openApi(story: Story, token: object = {}): Promise<ApiClient> {
+  const { secret } = accepted(
+    await story.admin('api/add-token', { name: 'CI', scopes: API_SCOPES, days: 30, ...token }),
+  );
+  return clientWith(story, { url: accepted(await story.admin('api/get')).url, secret });
+}
+
+/** Holds every answer under /v1 against docs/openapi.yaml. */
+export function clientWith({ sandbox }: Story, { url, secret }: Pick<ApiClient, 'url' | 'secret'>): ApiClient {
+  let requests = 0;
+  async function send(method: string, target: string, sent?: object, key?: string): Promise<ApiResponse> {
+    requests += 1;
+    const headers = { Authorization: `Bearer ${secret}`, 'Idempotency-Key': key ?? `key-${requests}` };
+    const response = await sandbox.webTrigger(url + target, { method, headers, body: JSON.stringify(sent) });
+    const { status } = response;
+    const body: Body = JSON.parse(await response.text());
+    const isFromBaton = response.headers.has('correlation-id');
+    if (isFromBaton && target !== '')
+      assertDocumented({ method, path: target.replace(/\?.*/, ''), sent, status, body });
+    return { ...body, outcome: `${status} ${body.error?.code ?? ''}`.trim() };
+  }
+  return { url, secret, get: (target) => send('GET', target), post: (...request) => send('POST', ...request) };
+}

@@ -1,0 +1,53 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { Ajv2020 } from 'ajv/dist/2020';
+import addFormats from 'ajv-formats';
+import { parse } from 'yaml';
+import { parametersIn } from '../../src/web-api/endpoint';
+
+type Body = { content: { 'application/json': { schema: object } } };
+type Answer = Body & { $ref?: string; description: string };
+type Operation = {
+  operationId: string;
+  security: [{ token: [string] }];
+  requestBody?: Body;
+  responses: Record<string, Answer>;
+};
+type OpenApi = { paths: Record<string, Record<string, Operation>>; components: { responses: Record<string, Answer> } };
+
+/** Objects are closed here, so that a member which the document leaves out fails. */
+const { paths, components }: OpenApi = parse(readFileSync('docs/openapi.yaml', 'utf8'), (_, value) =>
+  Object(value).type === 'object' ? { ...Object(value), additionalProperties: false } : value,
+);
+const ajv = addFormats(new Ajv2020({ strict: false }));
+
+export const OPERATIONS = Object.entries(paths).flatMap(([path, methods]) =>
+  Object.entries(methods).map(([method, operation]) => ({ ...operation, path, method: method.toUpperCase() })),
+);
+
+function assertFits(schema: object | undefined, value: unknown): void {
+  const validate = ajv.compile({ allOf: [schema ?? false], components });
+  assert(validate(value), `${JSON.stringify(validate.errors)} in ${JSON.stringify(value)}`);
+}
+
+export const assertDocumentedEvent = (event: unknown): void =>
+  assertFits({ $ref: '#/components/schemas/WebhookEvent' }, event);
+
+type Exchange = { method: string; path: string; sent: unknown; status: number; body: { error?: { code: string } } };
+
+/** Throws unless docs/openapi.yaml describes the answer, and the request too if it succeeded. */
+export function assertDocumented({ method, path, sent, status, body }: Exchange): void {
+  const operation = OPERATIONS.find((each) => each.method === method && parametersIn(path, each));
+  const own = operation?.responses[status];
+  const shared = components.responses[own === undefined ? 'Failure' : (own.$ref?.split('/').at(-1) ?? '')];
+  assertFits((shared ?? own)?.content['application/json'].schema, body);
+  if (body.error !== undefined) {
+    const common = shared?.description.split('\n').find((line) => line.startsWith(`- ${status}`));
+    assert(
+      `${own?.description} ${common}`.includes(`\`${body.error.code}\``),
+      `undocumented: ${status} ${body.error.code}`,
+    );
+  } else if (sent !== undefined) {
+    assertFits(operation?.requestBody?.content['application/json'].schema, sent);
+  }
+}
