@@ -15,6 +15,7 @@ import { countScreens } from './screens';
 import { countTeamLoad } from './team-load';
 import { countThousand } from './thousand';
 import { raceWarm } from './warm';
+import { countWebApi } from './web-api';
 
 // The app's own log lines.
 console.info = () => {};
@@ -25,6 +26,7 @@ console.error = () => {};
 const [, , only] = process.argv;
 const named: Record<string, readonly (() => readonly Section[] | Promise<readonly Section[]>)[]> = {
   load: [countTeamLoad],
+  api: [countWebApi],
   routing: [raceRules, countAssignment, countBurst],
   screens: [countScreens],
 };

@@ -8,6 +8,7 @@ import { MAX_DELEGATES, MAX_RULES } from '../src/people/core/delegation';
 import { MAX_LINES } from '../src/people/core/mapping';
 import { MAX_CONNECTIONS } from '../src/slack/connections/model';
 import { appManifest, SCOPES } from '../src/slack/setup/app-manifest';
+import { MAX_TOKENS } from '../src/web-api/tokens';
 
 const read = (page: string) => readFileSync(page, 'utf8');
 const slack = read('docs/slack.md');
@@ -43,6 +44,7 @@ it.each([
   ['Delegates in a period', MAX_DELEGATES],
   ['Periods per person', MAX_RULES],
   ['Lines in an imported file of linked accounts', MAX_LINES],
+  ['API tokens', MAX_TOKENS],
   ['Workspaces', MAX_CONNECTIONS],
 ])('states the limit that the code enforces: %s', (what, limit) => {
   const row = limits.split('\n').find((line) => line.startsWith(`| ${what} | `));

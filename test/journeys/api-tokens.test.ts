@@ -1,0 +1,106 @@
+import { expect, it } from 'vitest';
+import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
+import { API_SCOPES } from '../../src/app/api-tokens';
+import { clientWith, openApi } from '../support/api-client';
+import { OPERATIONS } from '../support/documented-api';
+import { accepted, openStory, PEOPLE, RETURN_POLICY, step } from '../support/story';
+
+const [ADA, BEN] = [PEOPLE.ada.accountId, PEOPLE.ben.accountId];
+const START = { definition: 'Release approval', subject: { kind: 'work-item', key: 'SHOP-1' } };
+const LIST = '/v1/approvals?workItem=SHOP-1';
+
+it.each(API_SCOPES)('refuses just the calls and actions of %s to a token that lacks it', async (scope) => {
+  const story = await openStory();
+  const api = await openApi(story, { scopes: API_SCOPES.filter((each) => each !== scope) });
+  for (const { method, path, security } of OPERATIONS) {
+    const { outcome } = await (method === 'GET' ? api.get : api.post)(path.replace(/\{\w+\}/, '1'));
+    expect(outcome, path).toMatch(security[0].token[0] === scope ? '403 missing-scope' : /invalid|no-a/);
+  }
+  for (const [action, needed] of Object.entries({ start: 'write', cancel: 'write', read: 'read' })) {
+    expect((await api.post('', { action })).outcome).toBe(
+      scope === `approvals:${needed}` ? '403 missing-scope' : '400 invalid',
+    );
+  }
+});
+
+it('ends a token when it expires or is revoked, leaves the others alone, and logs it without the secret', async () => {
+  const story = await openStory();
+  const [brief, revoked, kept] = [
+    await openApi(story, { name: 'Brief', days: 1 }),
+    await openApi(story),
+    await openApi(story, { name: 'Kept' }),
+  ];
+  const { tokens } = accepted(await story.admin('api/get'));
+  expect((await brief.get(LIST)).outcome).toBe('200');
+
+  await story.admin('api/remove-token', { id: tokens[1]?.id });
+  await story.admin('api/revoke-token');
+  await story.hours(24);
+
+  expect((await brief.get(LIST)).error?.message).toContain('“Brief” expired');
+  expect([(await revoked.get(LIST)).outcome, (await kept.get(LIST)).outcome]).toEqual(['401 unauthorized', '200']);
+  const everything = JSON.stringify(story.sandbox.kvs.dump(story.sandbox.world.site.installationId));
+  expect(everything).toContain('"API token “CI”","after":"created with approvals:read');
+  expect(everything).toContain('"API token “CI”","before":"active","after":"revoked"');
+  expect(everything).not.toContain(kept.secret);
+  expect(JSON.stringify(tokens)).not.toContain('sha256');
+});
+
+it('shows a named token what its creator sees, and the unnamed one all approvals and no assignments', async () => {
+  const story = await openStory();
+  const [named, unnamed] = [await openApi(story), clientWith(story, accepted(await story.admin('api/create-token')))];
+  const { approval } = (await named.post('/v1/approvals', START)).approval;
+  await story.sandbox.jira.restrict('SHOP-1', { users: [BEN, APP_ACCOUNT.accountId] }, ADA);
+
+  expect((await named.get(LIST)).outcome).toBe('404 no-subject');
+  expect((await named.post('/v1/approvals', START)).outcome).toBe('404 no-subject');
+  expect((await named.get(`/v1/approvals/${approval}`)).outcome).toBe('404 no-approval');
+  expect((await named.post('', { action: 'cancel', approval })).outcome).toBe('404 no-approval');
+  expect((await unnamed.get(LIST)).approvals).toHaveLength(1);
+  expect((await unnamed.get('/v1/assignments?list=open')).outcome).toBe('403 missing-scope');
+});
+
+it('starts, lists and cancels approvals of a page until the creator is deactivated', async () => {
+  const story = await openStory();
+  await story.define('Review', [step(['ben'])]);
+  const api = await openApi(story);
+  const start = { definition: 'Review', subject: RETURN_POLICY, requester: BEN };
+
+  const { approval } = (await api.post('/v1/approvals', start)).approval;
+  expect(await api.post(`/v1/approvals/${approval}/cancel`)).toMatchObject({ outcome: '200', status: 'completed' });
+  expect((await api.get(`/v1/approvals?page=${RETURN_POLICY.id}`)).approvals).toMatchObject([{ state: 'cancelled' }]);
+
+  story.sandbox.jira.setActive(ADA, false);
+  await story.settle(11);
+  expect((await api.post('/v1/approvals', start)).outcome).toBe('404 no-subject');
+  expect((await api.get(LIST)).outcome).toBe('404 no-subject');
+});
+
+it('names what is wrong with a request, and leaves its key unused', async () => {
+  const api = await openApi(await openStory());
+  const fieldOf = async (...request: Parameters<typeof api.post>) => (await api.post(...request)).error?.field;
+
+  expect(await fieldOf('/v1/approvals', { ...START, urgent: true }, 'k')).toBe('urgent');
+  expect(await fieldOf('/v1/approvals?dryRun=true', START, 'k')).toBe('dryRun');
+  expect(await fieldOf('/v1/approvals/apr-1/cancel', { approval: 'apr-2' }, 'k')).toBe('approval');
+  expect(await fieldOf('/v1/approvals', START, '')).toBe('Idempotency-Key');
+  expect((await api.get(`${LIST}&state=pending`)).error?.field).toBe('state');
+  expect((await api.get(`${LIST}&workItem=SHOP-2`)).outcome).toBe('400 invalid');
+  expect((await api.get('/v2/approvals')).outcome).toBe('404 no-path');
+  expect((await api.get('/v1/approvals/apr-1/cancel')).outcome).toBe('405 method');
+  expect((await api.post('/v1/approvals', START, 'k')).approval.state).toBe('pending');
+});
+
+it('repeats the first answer, whatever the order of members, and has the store delete it', async () => {
+  const story = await openStory();
+  const api = await openApi(story);
+  const first = await api.post('/v1/approvals', START, 'k');
+  await api.post(`/v1/approvals/${first.approval.approval}/cancel`);
+
+  const { subject, definition } = START;
+  expect(await api.post('/v1/approvals', { subject, definition }, 'k')).toEqual({ ...first, repeated: true });
+  expect((await api.post('/v1/approvals', { ...START, requester: BEN }, 'k')).outcome).toBe('422 key-reused');
+  expect(story.stored('request')).toHaveLength(2);
+  await story.hours(10 * 24);
+  expect(story.stored('request')).toEqual([]);
+});

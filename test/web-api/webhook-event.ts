@@ -1,0 +1,37 @@
+import * as z from 'zod/mini';
+import { APPROVAL_EVENTS } from '../../src/approvals/notify/webhook-events';
+import { ASSIGNMENT_EVENTS } from '../../src/assignments/notify/webhook-events';
+import { SUBJECT_KINDS } from '../../src/subjects/core/model';
+import { described, time } from '../../src/web-api/shapes';
+
+const text = (description: string): z.ZodMiniType => described(z.optional(z.string()), description);
+
+/** The body of a webhook, for docs/openapi.yaml. */
+export const webhookEvent = z.object({
+  type: z.enum([...Object.keys({ ...APPROVAL_EVENTS.events, ...ASSIGNMENT_EVENTS.events }), 'webhook.tested']),
+  timestamp: described(time, 'When it happened.'),
+  data: z.object({
+    id: described(z.string(), 'The ID of the approval or assignment, with which the API returns the rest.'),
+    sequence: described(z.optional(z.number()), 'Orders the events of one ID.'),
+    hidden: described(
+      z.optional(z.literal(true)),
+      'The webhook’s owner can’t open the subject, so the rest is left out.',
+    ),
+    subject: z.optional(
+      z.object({ kind: z.enum(SUBJECT_KINDS), id: z.string(), key: z.optional(z.string()), space: z.string() }),
+    ),
+    state: text('As in the API.'),
+    correlation: text('Finds the event in the trace.'),
+    by: text('Who acted.'),
+    from: text('Who had the work item or its offer.'),
+    to: text('Who is asked or assigned.'),
+    outcome: text('For `approval.settled` and `assignment.resolved`.'),
+    definition: z.optional(z.object({ id: z.string(), name: z.string(), version: z.number() })),
+    step: described(z.optional(z.number()), 'An index into the approval’s steps.'),
+    decision: text('For `decision.made`.'),
+    for: text('The approver for whom a delegate decided.'),
+    pool: z.optional(z.object({ id: z.string(), name: z.string() })),
+    assignee: text('Who has the work item.'),
+    because: text('A code for the cause, such as `timed-out`.'),
+  }),
+});
