@@ -29,17 +29,9 @@ const named: Record<string, readonly (() => readonly Section[] | Promise<readonl
   api: [countWebApi],
   routing: [raceRules, countAssignment, countBurst],
   screens: [countScreens],
+  notifications: [countNotifications, countPages],
 };
-const counted = [
-  countClicks,
-  countNotifications,
-  countHundred,
-  countThousand,
-  countMorning,
-  countPages,
-  countIdle,
-  raceDecide,
-];
+const counted = [countClicks, countHundred, countThousand, countMorning, countIdle, raceDecide];
 
 const sections: Section[] = [];
 const parts = only === undefined ? [...counted, ...Object.values(named).flat()] : (named[only] ?? []);
