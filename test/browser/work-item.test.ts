@@ -88,7 +88,7 @@ it('shows why an approver gets an email, and fits the start dialog on a laptop',
   expect((box?.y ?? 900) + (box?.height ?? 0)).toBeLessThan(900);
   await start.click();
 
-  await panel().getByText('No Slack user has this person’s e-mail address.', { exact: false }).first().waitFor();
+  await panel().getByText('No Slack user has this person’s email address.', { exact: false }).first().waitFor();
   expect(sandbox.mail.all().map(({ to }) => to.name)).toEqual(['Dev Ellis']);
 });
 

@@ -65,7 +65,7 @@ const approvedBy =
 
 const approvalRecord = z.looseObject({ approval: z.looseObject({ status: z.string() }) });
 /** An email, the last resort, may have left when its sender died. */
-const MAYBE_SENT = 'The answer to the sending was never seen, so it was not sent a second time.';
+const MAYBE_SENT = 'Baton got no confirmation. The message may have arrived, so it wasn’t repeated.';
 
 /** Everyone asked exactly once, every message showing this headline, and nothing left to do. */
 const finished =

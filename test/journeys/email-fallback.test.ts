@@ -27,7 +27,7 @@ it('emails an approver who has no Slack user, and takes their decision in the pa
   expect(await requestTo(story, 'dev')).toMatchObject({
     surface: 'email',
     status: 'fallen-back',
-    reason: 'No Slack user has this person’s e-mail address.',
+    reason: 'No Slack user has this person’s email address.',
   });
   await story.press('ben', 'approve');
   await story.decide('dev', 'approve');

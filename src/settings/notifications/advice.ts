@@ -1,5 +1,6 @@
 import type { Route } from '../../delivery/core/mechanism';
 import type { Notification, Reason } from '../../delivery/core/model';
+import { NOT_SEEN } from '../../delivery/core/progress';
 
 const LINK = 'Link this person to their Slack user under People.';
 const ASK = 'Ask the reader whether it arrived. They also find open requests in Jira, under My approvals.';
@@ -26,6 +27,7 @@ const CHOSEN: Record<Route, string> = {
 /** What an admin can do about a notification that didn't arrive as usual. */
 export function adviceOn({ progress, route, isCopy }: Notification): string | undefined {
   if (!('reason' in progress)) return isCopy ? CHOSEN.both : route && CHOSEN[route];
+  if (progress.status === 'fallen-back' && progress.reason === NOT_SEEN) return undefined;
   return progress.reason.startsWith('excluded-')
     ? 'If the step needs another approver, add one on the work item or page. Exclusions are set under Approvals.'
     : ADVICE[progress.reason];
