@@ -1,31 +1,35 @@
 import type { Answer } from '../shared/answer';
 
-/** `startsAt` is set until the first deletion is due. */
-export type RetentionView = { days: number; startsAt?: number };
+/** `startsAt` is set until the first deletion is due. `hasBacklog`: the history is older than retention. */
+export type RetentionView = { days: number; startsAt?: number; hasBacklog?: boolean };
 
 /** "since" and a time can follow the title. */
 export type OutageView = { title: string; since: number; remedy: string };
 
 /** `unsure`: the last call failed, which is not yet an outage. */
-export type ServiceView = { service: 'slack' | 'mail'; state: 'working' | 'unsure' | 'down' | 'not-set-up'; outage?: OutageView };
+export type ServiceView = {
+  service: 'slack' | 'mail';
+  state: 'working' | 'unsure' | 'down' | 'not-set-up';
+  outage?: OutageView;
+};
 
 export type Counts = { sent: number; fallenBack: number; failed: number; retries: number; rateLimits: number };
 
 export type PeriodView = {
-bars: readonly (Counts & { at: number })[];
-total: Counts;
-/** From event to message, including quiet hours. */
-medianMs?: number;
-p90Ms?: number;
-/** Not every message could be read. */
-isCut: boolean;
+  bars: readonly (Counts & { at: number })[];
+  total: Counts;
+  /** From event to message, including quiet hours. */
+  medianMs?: number;
+  p90Ms?: number;
+  /** Not every message could be read. */
+  isCut: boolean;
 };
 
 export type FiguresView = { day: PeriodView; week: PeriodView };
 
 export type HealthApi = {
-'health/services'(): Answer<readonly ServiceView[]>;
-'health/figures'(): Answer<FiguresView>;
+  'health/services'(): Answer<readonly ServiceView[]>;
+  'health/figures'(): Answer<FiguresView>;
   'retention/get'(): Answer<RetentionView>;
   'retention/save'(input: { days: number }): Answer<RetentionView>;
 };

@@ -36,6 +36,9 @@ it('changes a template with a live preview, resets it, and imports it again with
   await page.getByText('Not saved yet').waitFor({ state: 'hidden' });
   expect(await savedBody()).toBeUndefined();
 
+  await press(page, 'All templates');
+  expect(await page.locator(':focus').textContent()).toBe('Offer');
+
   await page.getByRole('tab', { name: 'Approvals' }).click();
   await press(page, 'New definition');
   await page

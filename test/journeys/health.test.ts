@@ -68,3 +68,13 @@ it('logs a late message with the correlation ID of its event', async () => {
   expect(info).toHaveBeenCalledWith(expect.stringMatching(`"message-sent".*"cause":"${cause}"`));
   info.mockRestore();
 });
+
+it.each([
+  [0, false],
+  [3, true],
+])('warns of the first deletion if the history is %i days old: %s', async (days, hasBacklog) => {
+  await story.start('Launch');
+  story.sandbox.clock.advance(days * 86_400_000);
+
+  expect(accepted(await story.admin('retention/get'))).toMatchObject({ hasBacklog });
+});

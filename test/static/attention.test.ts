@@ -86,8 +86,12 @@ describe('the attention list', () => {
     ['several undelivered messages', { dead: [dead('ben'), dead('ben', NOW - 1), dead('cleo')] }, '2 people missed'],
     ['an undelivered message of last week', { dead: [dead('ben', NOW - 7 * DAY_MS)] }, undefined],
     ['a message without a recipient', { dead: [dead(undefined)] }, undefined],
-    ['a first deletion that is still ahead', { retention: { days: 30, startsAt: NOW + DAY_MS } }, 'closed for 30 days'],
-    ['a retention that is running', { retention: { days: 30 } }, undefined],
+    [
+      'a first deletion that is still ahead',
+      { retention: { days: 30, startsAt: NOW + DAY_MS, hasBacklog: true } },
+      'closed for 30 days',
+    ],
+    ['the first deletion on a new site', { retention: { days: 30, startsAt: NOW + DAY_MS } }, undefined],
     ['a stuck step', { stuck: [stuck] }, stuck.problem],
   ])('reports %s', (_what, findings, text) => {
     expect(itemsOf(findings).map((each) => each.text)).toEqual(

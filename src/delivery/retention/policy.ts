@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { untilWritten, writeNext } from '../../ledger/document';
 import { changeWrites, type TrailPorts } from '../../settings/trail';
-import type { AccountId } from '../../shared/brand';
+import type { AccountId, Instant } from '../../shared/brand';
 import { readOrThrow } from '../../shared/parse';
 import { DAY_MS, RETENTION_DAYS } from './period';
 
@@ -24,6 +24,13 @@ export const loadPolicy = ({ store, clock }: Pick<TrailPorts, 'store' | 'clock'>
     const data = { v: 1, days: RETENTION_DAYS.usual, startsAt: hasHistory ? clock.now() + GRACE_MS : 0 } as const;
     return (await writeNext(store, { ...POLICY, version: 0 }, { data })) ? { version: 1, data } : undefined;
   });
+
+/** A new site has messages before its first daily job too, but none that are days older. */
+export async function hasBacklog({ store }: Pick<TrailPorts, 'store'>, startsAt: Instant): Promise<boolean> {
+  const range = { from: 0, to: startsAt - GRACE_MS - 2 * DAY_MS };
+  const { rows, cursor } = await store.query({ entity: 'notification', index: 'by-time', range, limit: 1 });
+  return rows.length > 0 || cursor !== undefined;
+}
 
 export const savePolicy = (ports: TrailPorts, days: number, by: AccountId): Promise<Stored> =>
   untilWritten(POLICY.key, async () => {

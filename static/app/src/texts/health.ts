@@ -105,6 +105,7 @@ export const healthTexts = {
     save: 'Save',
     saved: 'Retention is saved',
     notSaved: 'Retention was not saved',
+    startsOn: (day: string): string => `Nothing is deleted before ${day}.`,
     rule: (days: number): string =>
       `Baton deletes a notification from the history ${days} days after its approval or assignment has closed. Decisions, the audit log, and messages in Slack stay.`,
   },

@@ -17,9 +17,8 @@ export const templatesTexts = {
     messageColumn: 'Message',
     readerColumn: 'Reader',
     titleColumn: 'Title',
-    updates: 'Updates in Slack',
-    updatesNote: (count: number): string =>
-      plural(count, '# template for what a message says later', '# templates for what a message says later'),
+
+    more: (count: number): string => plural(count, '# more template', '# more templates'),
   },
 
   editor: {

@@ -102,8 +102,8 @@ function undeliveredItems(dead: readonly NotificationView[], now: number): Atten
   return [{ id: 'undelivered', title: texts.undelivered(recent.length), text: texts.missedBy(people), link }];
 }
 
-function retentionItems({ days, startsAt }: RetentionView): AttentionItem[] {
-  if (startsAt === undefined) return [];
+function retentionItems({ days, startsAt, hasBacklog }: RetentionView): AttentionItem[] {
+  if (startsAt === undefined || !hasBacklog) return [];
   const link = { route: 'history', label: texts.openHistory };
   return [{ id: 'retention', title: texts.deletionStarts(formatDate(startsAt)), text: texts.deletion(days), link }];
 }

@@ -14,6 +14,7 @@ import { Channels } from './channels';
 import { Contacts } from './contacts';
 import { Figures } from './figures';
 import own from './health.module.css';
+import { Reconciliation } from './reconciliation';
 import { Retention } from './retention';
 import { Outage, Services } from './services';
 
@@ -76,6 +77,7 @@ export function Health(): ReactElement {
           </div>
         ) : null}
         <Delivery services={answerOf(services)} figures={answerOf(figures)} />
+        <Reconciliation />
         {channels.length === 0 ? null : <Channels channels={channels} />}
         {contacts.data?.ok ? <Contacts contacts={contacts.data.value} /> : null}
         {retention.data?.ok ? <Retention retention={retention.data.value} /> : null}

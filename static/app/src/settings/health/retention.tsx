@@ -7,10 +7,11 @@ import { Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
 import { refusalAt } from '../../ui/refusals';
 import { TextField } from '../../ui/text-field';
+import { formatDay } from '../../ui/time';
 
 const texts = healthTexts.retention;
 
-export function Retention({ retention: { days } }: { retention: RetentionView }): ReactElement {
+export function Retention({ retention: { days, startsAt } }: { retention: RetentionView }): ReactElement {
   const [isEditing, setEditing] = useState(false);
   return (
     <section className="card">
@@ -20,7 +21,9 @@ export function Retention({ retention: { days } }: { retention: RetentionView })
           {texts.edit}
         </Button>
       </div>
-      <p className="subtle">{texts.rule(days)}</p>
+      <p className="subtle">
+        {texts.rule(days)} {startsAt && texts.startsOn(formatDay(startsAt))}
+      </p>
       {isEditing ? <EditRetention saved={days} close={() => setEditing(false)} /> : null}
     </section>
   );

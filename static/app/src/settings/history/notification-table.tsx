@@ -31,12 +31,14 @@ type Props = {
   opensUnsent: boolean;
 };
 
+const firstUnsent = (rows: readonly NotificationRow[]): NotificationRow | undefined =>
+  rows.find(({ status }) => ['dead', 'suppressed', 'pending'].includes(status)) ??
+  rows.find(({ status }) => status === 'fallen-back');
+
 export function NotificationTable({ rows, opensUnsent }: Props): ReactElement {
   const { goTo } = useNavigation();
   const { nameOf } = usePeople(rows.map(({ recipient }) => recipient));
-  const [open, setOpen] = useState(
-    rows.find(({ status }) => opensUnsent && status !== 'sent' && status !== 'updated')?.key,
-  );
+  const [open, setOpen] = useState(opensUnsent ? firstUnsent(rows)?.key : undefined);
 
   const message = (row: NotificationRow): ReactElement => (
     <button

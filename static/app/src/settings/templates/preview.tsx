@@ -83,7 +83,7 @@ export function Preview({
           {conditions.map(({ name, isOn }) => (
             <Checkbox
               key={name}
-              label={name}
+              label={template.variables.find((each) => each.name === name)?.description ?? name}
               isChecked={shown[name] ?? isOn}
               onChange={(event) => show(name, event.currentTarget.checked)}
             />

@@ -27,7 +27,9 @@ export function Templates(): ReactElement {
 
   function close(): void {
     flushSync(() => open(undefined));
-    document.getElementById(`open-${openId}`)?.focus();
+    const link = document.getElementById(`open-${openId}`);
+    link?.closest('details')?.setAttribute('open', '');
+    link?.focus();
   }
 
   if (template !== undefined) {
@@ -94,22 +96,26 @@ function Heading(): ReactElement {
   );
 }
 
+/** Changed templates are always shown. */
+const SHOWN_PER_GROUP = 4;
+
 type ListProps = { templates: readonly TemplateView[]; open: (id: string) => void };
 
 function Groups({ templates, isSearch, open }: ListProps & { isSearch: boolean }): ReactElement {
   if (templates.length === 0) return <Empty title={texts.noneFound}>{texts.tryFewer}</Empty>;
-  const isFolded = ({ only, custom }: TemplateView): boolean => only === 'slack' && custom === undefined && !isSearch;
+
   return (
     <>
       {[...new Set(templates.map(({ group }) => group))].map((group) => {
         const all = templates.filter((each) => each.group === group);
-        const folded = all.filter(isFolded);
+        const first = all.filter(({ only }) => only !== 'slack').slice(0, SHOWN_PER_GROUP);
+        const folded = isSearch ? [] : all.filter((each) => !first.includes(each) && each.custom === undefined);
         return (
           <section key={group} className={styles.group} aria-label={group}>
             <h2>{group}</h2>
-            <List templates={all.filter((each) => !isFolded(each))} open={open} />
+            <List templates={all.filter((each) => !folded.includes(each))} open={open} />
             {folded.length === 0 ? null : (
-              <Fold title={texts.updates} note={texts.updatesNote(folded.length)}>
+              <Fold title={texts.more(folded.length)}>
                 <List templates={folded} open={open} />
               </Fold>
             )}
