@@ -1,0 +1,49 @@
+import { permissions } from '@forge/bridge';
+import type { Answer, WebhookDraft } from '../../../../../src/app/contract';
+import { ask, queries } from '../../api';
+import { webhooksTexts as texts } from '../../texts/webhooks';
+
+/** Forge keeps the allowed hosts in groups. Each webhook has one, under its id. */
+type Group = Parameters<typeof permissions.egress.set>[0]['egresses'][number];
+
+// The bridge doesn't export the enum.
+const BACKEND = 'FETCH_BACKEND_SIDE' as Group['configured'][number]['type'][number];
+
+export const GROUPS = {
+  queryKey: ['egress'],
+  queryFn: async (): Promise<readonly Group[]> => (await permissions.egress.get({})).results,
+};
+
+export const isAllowed = (groups: readonly Group[], url: string): boolean =>
+  groups.some(({ configured }) => configured.some(({ domain }) => domain === new URL(url).origin));
+
+/** Lets Jira ask the admin, unless this webhook has its host already. */
+export async function allowHost({ id, name, url }: WebhookDraft): Promise<Answer<null>> {
+  const { origin, host } = new URL(url);
+  const groups = await GROUPS.queryFn();
+  if (
+    isAllowed(
+      groups.filter(({ key }) => key === id),
+      url,
+    )
+  )
+    return { ok: true, value: null };
+  await releaseUnusedHosts();
+  const group: Group = { key: id, description: texts.grant(name), configured: [{ domain: origin, type: [BACKEND] }] };
+  // The bridge rejects both if the admin declines and if it fails.
+  const isGranted = await permissions.egress.set({ egresses: [group] }).then(
+    () => true,
+    () => false,
+  );
+  await queries.invalidateQueries(GROUPS);
+  return isGranted ? { ok: true, value: null } : { ok: false, error: texts.notAllowed(host), field: 'url' };
+}
+
+/** Includes hosts that were allowed for a webhook that was never saved. */
+export async function releaseUnusedHosts(): Promise<void> {
+  const groups = await GROUPS.queryFn();
+  const listed = await ask('webhooks/list');
+  if (!listed.ok) return;
+  const unused = groups.filter(({ key }) => !listed.value.webhooks.some(({ id }) => id === key));
+  for (const { key } of unused) await permissions.egress.deleteGroup({ key });
+}

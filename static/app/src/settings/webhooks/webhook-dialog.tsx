@@ -1,0 +1,117 @@
+import Checkbox from '@atlaskit/checkbox';
+import { useMutation } from '@tanstack/react-query';
+import { type ReactElement, useState } from 'react';
+import type { Answer, EventGroup, WebhookDraft } from '../../../../../src/app/contract';
+import { ask, outdate } from '../../api';
+import { webhooksTexts } from '../../texts/webhooks';
+import { Outcome } from '../../ui/feedback';
+import { FormDialog } from '../../ui/form-dialog';
+import { refusalAt } from '../../ui/refusals';
+import { TextField } from '../../ui/text-field';
+import { allowHost } from './hosts';
+import styles from './webhooks.module.css';
+
+const texts = webhooksTexts.form;
+
+type Props = {
+  /** Missing for a new one. */
+  webhook?: WebhookDraft;
+  groups: readonly EventGroup[];
+  created?: (id: string, secret: string) => void;
+  close: () => void;
+};
+type Saved = { secret: string } | null;
+
+export function WebhookDialog({ webhook, groups, created, close }: Props): ReactElement {
+  const [draft, setDraft] = useState<WebhookDraft>(
+    () => webhook ?? { id: `hook-${crypto.randomUUID()}`, name: '', url: '', events: [] },
+  );
+  const save = useMutation({
+    async mutationFn(input: WebhookDraft): Promise<Answer<Saved>> {
+      const checked = await ask('webhooks/check', input);
+      const allowed = checked.ok ? await allowHost(input) : checked;
+      return allowed.ok ? ask(webhook ? 'webhooks/update' : 'webhooks/create', input) : allowed;
+    },
+    async onSuccess(answer) {
+      await outdate(['webhooks/list']);
+      if (!answer.ok) return;
+      close();
+      if (answer.value) created?.(draft.id, answer.value.secret);
+    },
+    gcTime: 0,
+  });
+  const errorAt = (field: keyof WebhookDraft): string | undefined =>
+    save.variables?.[field] === draft[field] ? refusalAt(save.data, field) : undefined;
+
+  return (
+    <FormDialog
+      title={webhook ? texts.edit(webhook.name) : webhooksTexts.add}
+      confirm={webhook ? texts.save : webhooksTexts.add}
+      cancel={texts.cancel}
+      width="medium"
+      isSending={save.isPending}
+      send={() => save.mutate(draft)}
+      close={close}
+    >
+      <Outcome change={save} what={texts.failed} inputs={['name', 'url', 'events']} />
+      <TextField
+        label={texts.name}
+        value={draft.name}
+        error={errorAt('name')}
+        onChange={(name) => setDraft({ ...draft, name })}
+      />
+      <TextField
+        label={texts.url}
+        type="url"
+        placeholder={texts.example}
+        hint={texts.urlHint}
+        value={draft.url}
+        error={errorAt('url')}
+        onChange={(url) => setDraft({ ...draft, url })}
+      />
+      <fieldset className="field">
+        <legend className="label">{texts.events}</legend>
+        <p className="subtle">{texts.access}</p>
+        {errorAt('events') ? (
+          <p className="error" role="alert">
+            {texts.noEvents}
+          </p>
+        ) : null}
+        <div className={styles.groups}>
+          {groups.map((group) => (
+            <Events
+              key={group.name}
+              group={group}
+              chosen={draft.events}
+              choose={(events) => setDraft({ ...draft, events })}
+            />
+          ))}
+        </div>
+      </fieldset>
+    </FormDialog>
+  );
+}
+
+type EventsProps = { group: EventGroup; chosen: readonly string[]; choose: (events: readonly string[]) => void };
+
+function Events({ group: { name, events }, chosen, choose }: EventsProps): ReactElement {
+  const types = Object.keys(events);
+  const has = (type: string): boolean => chosen.includes(type);
+  const toggle = (some: readonly string[]): void =>
+    choose([...chosen.filter((type) => !some.includes(type)), ...(some.every(has) ? [] : some)]);
+  return (
+    <fieldset className={styles.group} aria-label={name}>
+      <Checkbox
+        label={<strong>{name}</strong>}
+        isChecked={types.every(has)}
+        isIndeterminate={types.some(has) && !types.every(has)}
+        onChange={() => toggle(types)}
+      />
+      {types.map((type) => (
+        <div key={type} title={type}>
+          <Checkbox label={events[type]} isChecked={has(type)} onChange={() => toggle([type])} />
+        </div>
+      ))}
+    </fieldset>
+  );
+}

@@ -1,0 +1,72 @@
+import { formatNumber } from '../ui/locale';
+import { plural } from './plural';
+
+export const webhooksTexts = {
+  tabs: { label: 'API and webhooks', api: 'Web API', webhooks: 'Webhooks' },
+  what: 'webhooks',
+  intro: 'Baton posts signed events to your systems, and keeps trying for three days if one is down.',
+  add: 'Add webhook',
+  full: (max: number) => `A site can have ${max} webhooks. To add another, delete one.`,
+  empty: 'No webhooks yet',
+  emptyHint: 'Add one to start a deployment when a release is approved, or to report who accepted which work item.',
+  grant: (name: string) => `Events for the webhook “${name}”`,
+  notAllowed: (host: string) => `Baton may not send to ${host} yet. Try again, and allow it when Jira asks.`,
+
+  form: {
+    edit: (name: string) => `Edit ${name}`,
+    save: 'Save',
+    cancel: 'Cancel',
+    name: 'Name',
+    url: 'URL',
+    example: 'https://hooks.example.com/baton',
+    urlHint: 'Jira asks you to allow a new host.',
+    events: 'Events',
+    noEvents: 'Choose at least one event.',
+    access: 'Events have no titles or comments, and have details only for work items and pages that you can see.',
+    failed: 'Couldn’t save the webhook',
+  },
+
+  states: {
+    blocked: 'Host not allowed',
+    paused: 'Paused',
+    failing: 'Failing',
+    working: 'Working',
+    unused: 'Nothing sent yet',
+  },
+  events: (count: number) => plural(count, '# event type', '# event types'),
+  owner: (name: string) => `Sees what ${name} can see`,
+  lastSent: (time: string) => `Last sent ${time}`,
+  failure: (time: string, reason: string) => `Failing since ${time}. ${reason}`,
+  blocked: 'Events fail until you allow the host. Then resend them from History.',
+  paused: 'Events wait for up to three days. After that, you can resend them from History.',
+  waiting: ({ count, isCut }: { count: number; isCut: boolean }) =>
+    isCut ? `At least ${formatNumber(count)} events waiting` : plural(count, '# event waiting', '# events waiting'),
+
+  allow: 'Allow host',
+  test: 'Send test event',
+  tested: (name: string) => `${name} received the test event`,
+  testFailed: 'Couldn’t send the test event',
+  edit: 'Edit',
+  pause: 'Pause',
+  resume: 'Resume',
+  history: 'Show in History',
+  changeFailed: 'Couldn’t change the webhook',
+
+  secret: {
+    title: (name: string) => `Copy the secret of ${name}`,
+    label: 'Signing secret',
+    hint: 'Baton shows it only now. Your receiver checks each event with it, using any Standard Webhooks library.',
+    done: 'I’ve copied it',
+  },
+  replace: {
+    action: 'Replace secret',
+    title: (name: string) => `Replace the secret of ${name}?`,
+    hint: 'For 24 hours, Baton signs with the old and the new secret. Give your receiver the new one by then.',
+  },
+  remove: {
+    action: 'Delete',
+    title: (name: string) => `Delete ${name}?`,
+    hint: 'Events that are still waiting won’t be sent. To keep them, pause the webhook instead.',
+    done: (name: string) => `Deleted ${name}`,
+  },
+};
