@@ -18,6 +18,7 @@ import type {
 import type { ApprovalScope } from '../approvals/automation/scopes';
 import type { RoutingSettingsApi } from '../assignments/api/contract';
 import type { AssignmentsApi, AssignmentView, OfferView } from '../assignments/api/panel-contract';
+import type { SwitchesApi } from '../assignments/api/switches-contract';
 import type { AssignmentScope } from '../assignments/automation/scopes';
 import type { ReconciliationApi } from '../assignments/reconcile/contract';
 import type { ScheduleApi } from '../assignments/schedule/api/contract';
@@ -36,6 +37,7 @@ import type { WebhooksApi } from '../webhooks/contract';
 export type * from '../approvals/api/contract';
 export type * from '../assignments/api/contract';
 export type * from '../assignments/api/panel-contract';
+export type * from '../assignments/api/switches-contract';
 export type * from '../assignments/reconcile/contract';
 export type * from '../assignments/schedule/api/contract';
 export type * from '../audit/contract';
@@ -99,6 +101,7 @@ export type AdminApi = DefinitionsApi &
   TrialApi &
   TemplatesApi &
   WebhooksApi &
+  SwitchesApi &
   SlackApi &
   RoutingSettingsApi &
   ScheduleApi;

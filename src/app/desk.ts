@@ -11,6 +11,7 @@ import type { InboxOf } from '../approvals/notify/inbox';
 import { APPROVAL_EVENTS } from '../approvals/notify/webhook-events';
 import { createPanelApi } from '../assignments/api/panel';
 import { createRights } from '../assignments/api/rights';
+import { createSwitchesApi } from '../assignments/api/switches';
 import { routingChangeWords } from '../assignments/definition/changes';
 import { ASSIGNMENT_EVENTS } from '../assignments/notify/webhook-events';
 import { createReconciliationCalls } from '../assignments/reconcile/calls';
@@ -162,6 +163,7 @@ export function createDesk(ports: Ports, parts: Parts) {
       mail: createMailAdmin({ ...ports, settings: parts.mailSettings, mail, addressOf }),
       engine: settings,
     }),
+    ...createSwitchesApi({ ...ports, ...parts.routing, jira }),
     ...createWebhookCalls(ports, [APPROVAL_EVENTS, ASSIGNMENT_EVENTS]),
     ...createPeopleSettings({ people, rows, words: WORDS }),
     ...createSetupCalls({ ...ports, ...parts }),

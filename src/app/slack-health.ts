@@ -60,16 +60,17 @@ export function createSlackHealth(
 
   /** The channels that definitions and pools name in this workspace. */
   async function channelsOf({ team, isDefault }: Connection) {
-    const deliveries = (await definitions.list()).flatMap(({ terms, steps }) => [
-      terms.delivery,
-      ...steps.map(({ delivery }) => delivery),
-    ]);
+    const deliveries = (await definitions.list()).flatMap(({ name, terms, steps }) =>
+      [terms, ...steps].map(({ delivery }) => delivery && { ...delivery, usedBy: name }),
+    );
     const ofDefinitions = deliveries.flatMap((each) => {
       const isHere = each?.workspace === undefined ? isDefault : each.workspace === team;
-      return isHere && each?.mode !== 'direct' && each?.channel !== undefined ? [each.channel] : [];
+      return isHere && each?.mode !== 'direct' && each?.channel !== undefined
+        ? [{ ...each.channel, usedBy: each.usedBy }]
+        : [];
     });
-    const ofPools = (await pools.all()).flatMap(({ channel }) =>
-      channel?.workspace === team ? [{ id: channel.id, name: channel.name, isByLead: true }] : [],
+    const ofPools = (await pools.all()).flatMap(({ channel, name }) =>
+      channel?.workspace === team ? [{ id: channel.id, name: channel.name, usedBy: name, isByLead: true }] : [],
     );
     return [...ofDefinitions, ...ofPools];
   }

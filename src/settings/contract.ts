@@ -155,6 +155,9 @@ export type ChannelUseView = Omit<SlackChannelView, 'kind'> & {
   teamId: string;
   workspace: string;
   isConfirmed: boolean;
+  /** The names of the definitions and pools that post there. */
+  usedBy: readonly string[];
+  isDefault: boolean;
 };
 
 /** The people who are told about a lost connection. `isChosen` is false while Baton picks them. */

@@ -216,17 +216,10 @@ it('shows approvals in the issue context, which is on every work item', async ()
   await page.getByRole('button', { name: 'Start approval' }).waitFor();
 });
 
-it('stops and confirms a channel, and edits the contacts under Health', async () => {
+it('edits the contacts under Health', async () => {
   const story = storyOf(opened.sandbox);
-  await story.admin('slack/set-channel', { teamId: TEAM, channel: 'C0RELEASE' });
   const page = await openTab('Health');
-  const warning = page.getByText('This channel isn’t confirmed');
 
-  await page.getByRole('button', { name: 'Stop using #releases' }).click();
-  await warning.waitFor();
-  await page.getByRole('button', { name: 'Confirm #releases' }).click();
-  await page.getByRole('button', { name: 'Use this channel' }).click();
-  await warning.waitFor({ state: 'detached' });
   await page.getByRole('button', { name: 'Edit contacts' }).click();
   await page.getByRole('combobox', { name: 'Contacts' }).fill('Ben');
   await page.getByRole('option', { name: 'Ben Castle' }).click();

@@ -66,15 +66,16 @@ export async function runBackTest(
 }
 
 /** Searches as the viewer, so that Jira leaves out what they may not see. Undefined if that is the whole space. */
-async function latestItems(
-  { jira }: SettingsParts,
-  { id }: Project,
+export async function latestItems(
+  { jira }: Pick<SettingsParts, 'jira'>,
+  { id }: Pick<Project, 'id'>,
   rules: readonly Rule[],
+  limit = TESTED,
 ): Promise<readonly FoundWorkItem[] | undefined> {
   const fields = [...fieldsFor(undefined, rules), 'resolutiondate'];
   const jql = `project = ${id} ORDER BY created DESC, key DESC`;
   try {
-    return (await jira.searchWorkItems({ jql, fields, limit: TESTED, changelog: true, as: 'asUser' })).items;
+    return (await jira.searchWorkItems({ jql, fields, limit, changelog: true, as: 'asUser' })).items;
   } catch (error) {
     if (error instanceof PermanentError && error.code === 'jira-400') return undefined;
     throw error;

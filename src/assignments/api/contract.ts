@@ -52,7 +52,14 @@ export type PoolView = PoolSummary & {
   members: readonly MemberView[];
 };
 
-export type SpaceSummary = { id: string; key: string; name: string; isOn: boolean; version: number };
+export type SpaceSummary = {
+  id: string;
+  key: string;
+  name: string;
+  isOn: boolean;
+  isShadow?: boolean;
+  version: number;
+};
 
 export type TableVersionView = { version: number; savedAt: number; savedBy: string };
 
@@ -127,14 +134,15 @@ export type TablesApi = {
   /** Up to 20 versions below `before`, the newest first. */
   'routing/versions': (input: { space: string; before?: number }) => Answer<readonly TableVersionView[]>;
   'routing/check': (input: { space: string; table: TableInput }) => Answer<RoutingCheck>;
-  /** `version` is that of the space when the editor opened. The first save turns routing on. */
+  /** `version` is that of the space when the editor opened. The first save turns routing on, or starts shadow mode. */
   'routing/save': (input: {
     space: string;
     version: number;
     table: TableInput;
+    isShadow?: boolean;
   }) => Answer<TableView & Pick<RoutingCheck, 'warnings'>>;
   /** Turning it off withdraws open offers. */
-  'routing/switch': (input: { space: string; isOn: boolean }) => Answer<SpaceSummary>;
+  'routing/switch': (input: { space: string; isOn: boolean; isShadow?: boolean }) => Answer<SpaceSummary>;
   'routing/test': (input: { space: string; table: TableInput }) => Answer<BackTestView>;
 };
 

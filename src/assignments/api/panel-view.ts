@@ -16,7 +16,7 @@ const EVENT_DELAY_MS = 15_000;
 
 const SHADOW: Summary = {
   headline: ['No assignee'],
-  details: [['The rule is in shadow mode, so Baton only records its choice.']],
+  details: [['Routing was in shadow mode, so Baton only recorded its choice.']],
 };
 
 export function toView(state: Assignment, { actor, at, resolved }: Reading): AssignmentView {

@@ -15,8 +15,9 @@ const version = z.int().check(z.minimum(0));
 const getInput = z.object({ space: spaceName, version: z.optional(version) });
 const versionsInput = z.object({ space: spaceName, before: z.optional(version) });
 const draftInput = z.object({ space: spaceName, table: z.unknown() });
-const saveInput = z.object({ ...draftInput.shape, version });
-const switchInput = z.object({ space: spaceName, isOn: z.boolean() });
+const shadow = { isShadow: z.optional(z.boolean()) };
+const saveInput = z.object({ ...draftInput.shape, ...shadow, version });
+const switchInput = z.object({ space: spaceName, isOn: z.boolean(), ...shadow });
 
 const PAGE = 20;
 const AT_ONCE = 4;
@@ -60,7 +61,14 @@ export function createTablesApi(parts: SettingsParts): Served<TablesApi, Caller>
 
   async function view({ id, key, name }: Space, wanted?: number): Promise<Answer<TableView>> {
     const [stored, statuses] = await Promise.all([tables.space(id), jira.statusesOf(id)]);
-    const space = { id, key, name, isOn: stored?.isOn ?? false, version: stored?.tableVersion ?? 0 };
+    const space = {
+      id,
+      key,
+      name,
+      isOn: stored?.isOn ?? false,
+      isShadow: stored?.isShadow,
+      version: stored?.tableVersion ?? 0,
+    };
     const shown = wanted ?? space.version;
     if (shown > space.version) return refused(`The rules of ${key} have no version ${shown}.`, 'version');
     if (shown === 0) return answered({ space, statuses, table: { rules: [], statusMap: {} } });
@@ -98,7 +106,13 @@ export function createTablesApi(parts: SettingsParts): Served<TablesApi, Caller>
         warnings.ofTable(project, table.value, 'save'),
         jira.statusesOf(project.id),
       ]);
-      const stored = await tables.save({ project, table: table.value, opened: input.version, by });
+      const stored = await tables.save({
+        project,
+        table: table.value,
+        opened: input.version,
+        by,
+        isShadow: input.isShadow,
+      });
       if (!stored.ok) return stored.error.type === 'changed' ? savedFirst(profiles, stored.error.by) : POOL_GONE;
       await assignments.review({ space: project.id });
       const space = toSummary(stored.value);
@@ -106,9 +120,9 @@ export function createTablesApi(parts: SettingsParts): Served<TablesApi, Caller>
       return answered({ space, statuses, table: table.value, saved, warnings: found });
     }),
 
-    'routing/switch': inSpace(switchInput, async ({ id, key, isHidden }, { isOn }, { accountId }) => {
-      if (isHidden && isOn) return HIDDEN;
-      const stored = await tables.turn(id, isOn, accountId);
+    'routing/switch': inSpace(switchInput, async ({ id, key, isHidden }, to, { accountId }) => {
+      if (isHidden && to.isOn) return HIDDEN;
+      const stored = await tables.turn(id, to, accountId);
       if (stored === undefined) return refused(`${key} has no rules yet. Publish rules to start routing.`);
       await assignments.review({ space: id });
       return answered(toSummary(stored));
@@ -122,11 +136,12 @@ export function createTablesApi(parts: SettingsParts): Served<TablesApi, Caller>
   };
 }
 
-const toSummary = ({ name, space: { id, key, isOn, tableVersion } }: StoredSpace): SpaceSummary => ({
+const toSummary = ({ name, space: { id, key, isOn, isShadow, tableVersion } }: StoredSpace): SpaceSummary => ({
   id,
   key,
   name,
   isOn,
+  isShadow,
   version: tableVersion,
 });
 

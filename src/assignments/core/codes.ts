@@ -43,3 +43,7 @@ export type Obstacle = (typeof OBSTACLES)[number];
 /** Why Baton, Jira and Slack disagreed. */
 export const DRIFTS = ['missed-event', 'late-write', 'property-changed', 'stale-message'] as const;
 export type Drift = (typeof DRIFTS)[number];
+
+/** Of the switch of a space or a pool. */
+export const POSITIONS = ['off', 'shadow', 'on'] as const;
+export type Position = (typeof POSITIONS)[number];

@@ -34,7 +34,7 @@ export function resolve(t: Transition, situation: Situation): Resolution {
 }
 
 /** When a person passes work on, they expect an offer, whatever the rule's mode. */
-const isPassedOn = ({ cause, to, pool, by }: Search): boolean =>
+export const isPassedOn = ({ cause, to, pool, by }: Search): boolean =>
   cause === 'hand-over' || to !== undefined || (cause === 'asked' && pool !== undefined && by !== undefined);
 
 /** A fallback pool belongs to the rule that named it. */

@@ -2,10 +2,18 @@ import * as z from 'zod/mini';
 import { writeNext } from '../../ledger/document';
 import type { EntityValue, EntityWrite, Store } from '../../ports';
 import { type DeepReadonly, readOrThrow } from '../../shared/parse';
+import { POSITIONS } from '../core/codes';
 
 const lists = z.object({
-  /** Active pools, each with the spaces whose rules use it. */
-  pools: z.array(z.object({ id: z.string(), name: z.string(), spaces: z.array(z.string()) })),
+  /** Active pools, each with the spaces whose rules use it, and its switch, which is on at first. */
+  pools: z.array(
+    z.object({
+      id: z.string(),
+      name: z.string(),
+      spaces: z.array(z.string()),
+      position: z.optional(z.enum(POSITIONS)),
+    }),
+  ),
   spaces: z.array(z.string()),
 });
 const row = z.object({ version: z.number(), data: z.object({ v: z.literal(1), ...lists.shape }) });

@@ -22,7 +22,7 @@ const event = z.discriminatedUnion('type', [
   z.object({ type: z.enum(['pool.created', 'pool.archived']), name: z.string() }),
   z.object({ type: z.literal('pool.changed'), name: z.string(), changes: z.array(poolChange), more: z.number() }),
   z.object({ type: z.literal('routing-table.saved'), space: z.string(), version: z.number(), rules: z.number() }),
-  z.object({ type: z.literal('routing.switched'), space: z.string(), isOn: z.boolean() }),
+  z.object({ type: z.literal('routing.switched'), space: z.string(), before: text, after: text }),
 ]);
 
 type Aspect = z.output<typeof aspect>;
@@ -122,7 +122,7 @@ export const routingChangeWords: ChangeWords = (given) => {
       return [{ what: `Routing rules of ${data.space}`, before, after }];
     }
     case 'routing.switched':
-      return [{ what: `Routing in ${data.space}`, before: data.isOn ? 'off' : 'on', after: data.isOn ? 'on' : 'off' }];
+      return [{ what: `Routing in ${data.space}`, before: data.before, after: data.after }];
   }
 };
 

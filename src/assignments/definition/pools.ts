@@ -3,11 +3,13 @@ import type { Jira } from '../../atlassian/jira';
 import { toAuditWrite } from '../../ledger/audit';
 import { untilWritten } from '../../ledger/document';
 import type { EntityWrite, Ports } from '../../ports';
+import { changeWrites } from '../../settings/trail';
 import { type AccountId, type Instant, toAccountId } from '../../shared/brand';
 import { isSameName } from '../../shared/names';
 import { inParallel } from '../../shared/parallel';
 import { type DeepReadonly, readOrThrow } from '../../shared/parse';
 import { err, ok, type Result } from '../../shared/result';
+import type { Position } from '../core/codes';
 import { type Catalog, commitCatalog, loadCatalog } from './catalog';
 import { changesBetween } from './changes';
 import { MAX_MEMBERS, MAX_POOLS } from './limits';
@@ -52,6 +54,8 @@ export type Pools = {
   save(save: Save): Promise<Result<StoredPool, PoolRefusal>>;
   /** Refuses with the ids of the spaces that use the pool. */
   archive(id: string, by: AccountId): Promise<Result<null, readonly string[]>>;
+  /** False if the pool was archived. */
+  turn(id: string, position: Position, by: AccountId): Promise<boolean>;
   /** Looks up its groups again. True if the members changed. */
   refresh(id: string): Promise<boolean>;
 };
@@ -104,6 +108,17 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
       return (await commitCatalog(store, { ...catalog, pools }, writes)) ? ok(null) : undefined;
     });
 
+  const turn: Pools['turn'] = (id, position, by) =>
+    untilWritten(`pool ${id}`, async () => {
+      const catalog = await loadCatalog(store);
+      const present = catalog.pools.find((each) => each.id === id);
+      if (present === undefined) return false;
+      const pools = catalog.pools.map((each) => (each === present ? { ...each, position } : each));
+      const line = { what: `Pool ${present.name}: routing`, before: present.position ?? 'on', after: position };
+      const writes = changeWrites({ store, clock, ids, correlation }, by, [line]);
+      return (await commitCatalog(store, { ...catalog, pools }, writes)) || undefined;
+    });
+
   const refresh: Pools['refresh'] = (id) =>
     untilWritten(`pool ${id}`, async () => {
       const present = await find(id);
@@ -149,6 +164,7 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
       return untilWritten(`pool ${id}`, () => saveOnce(id, save));
     },
     archive,
+    turn,
     refresh,
   };
 }

@@ -36,6 +36,8 @@ export const routedSpace = z.object({
   key: z.string(),
   siteUrl: z.string(),
   isOn: z.boolean(),
+  /** While it is on, all its rules only record their choice. */
+  isShadow: z.optional(z.boolean()),
   /** When it was last turned on. Older work items count as load, but are routed only on request. */
   since: z.number(),
   tableVersion: z.number(),

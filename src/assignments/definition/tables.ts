@@ -8,6 +8,7 @@ import type { AccountId } from '../../shared/brand';
 import { lazilyFor } from '../../shared/lazily';
 import { type DeepReadonly, readOrThrow } from '../../shared/parse';
 import { err, ok, type Result } from '../../shared/result';
+import { positionOf } from '../core/switches';
 import { type Catalog, commitCatalog, loadCatalog } from './catalog';
 import { parseStoredSpace, type StoredSpace, spaceRef } from './space-row';
 import { poolsOf, type RoutedSpace, type Rule, routedSpace, type TableDraft, tableDraft } from './table-schema';
@@ -26,7 +27,16 @@ export type TableRefusal = { readonly type: 'changed'; readonly by?: AccountId }
 /** What Jira knows of a space. */
 type SpaceFacts = Pick<RoutedSpace, 'id' | 'key' | 'siteUrl' | 'doneStatuses' | 'priorities' | 'flagField'>;
 /** `opened` is the version that was edited; 0 for the first. */
-type Save = { readonly project: Project; readonly table: TableDraft; readonly opened: number; readonly by: AccountId };
+type Save = {
+  readonly project: Project;
+  readonly table: TableDraft;
+  readonly opened: number;
+  readonly by: AccountId;
+  /** Only for the first version. */
+  readonly isShadow?: boolean;
+};
+/** Without `isShadow`, the space stays in or out of shadow mode. */
+type Switch = Pick<RoutedSpace, 'isOn' | 'isShadow'>;
 
 export type Tables = {
   space(projectId: string): Promise<RoutedSpace | undefined>;
@@ -40,7 +50,7 @@ export type Tables = {
   lookUp(project: Project): Promise<SpaceFacts>;
   save(save: Save): Promise<Result<StoredSpace, TableRefusal>>;
   /** Undefined for a space without rules. */
-  turn(projectId: string, isOn: boolean, by: AccountId): Promise<StoredSpace | undefined>;
+  turn(projectId: string, to: Switch, by: AccountId): Promise<StoredSpace | undefined>;
   /** Reads key, statuses and priorities again. A space that Baton cannot see keeps what it has. */
   refresh(projectId: string): Promise<void>;
 };
@@ -86,21 +96,32 @@ export function createTables({ store, clock, correlation, jira }: Deps): Tables 
     if (!used.every((id) => catalog.pools.some((each) => each.id === id))) return err({ type: 'pool-gone' });
 
     const saved = { version: opened + 1, savedAt: clock.now(), savedBy: by, table };
-    const { isOn, since } = present?.space ?? { isOn: true, since: saved.savedAt };
-    const space = { ...facts, isOn, since, tableVersion: saved.version, savedBy: by, statusMap: table.statusMap };
+    const { isOn, isShadow, since } = present?.space ?? { isOn: true, isShadow: save.isShadow, since: saved.savedAt };
+    const space = {
+      ...facts,
+      isOn,
+      isShadow,
+      since,
+      tableVersion: saved.version,
+      savedBy: by,
+      statusMap: table.statusMap,
+    };
     const next = { version: (present?.version ?? 0) + 1, name: project.name, space };
     const event = { type: 'routing-table.saved', space: space.key, version: saved.version, rules: table.rules.length };
     const writes = [toWrite(next), toVersionWrite(space.id, saved), toAudit(next, by, event)];
     return (await commitCatalog(store, withUses(catalog, space.id, used), writes)) ? ok(next) : undefined;
   }
 
-  async function turn(projectId: string, isOn: boolean, by: AccountId): Promise<StoredSpace | undefined> {
+  async function turn(projectId: string, to: Switch, by: AccountId): Promise<StoredSpace | undefined> {
     const { stored } = await untilWritten(`space ${projectId}`, async () => {
       const present = await find(projectId);
-      if (present === undefined || present.space.isOn === isOn) return { stored: present };
-      const space = { ...present.space, isOn, since: isOn ? clock.now() : present.space.since };
+      if (present === undefined) return { stored: present };
+      const { isOn, isShadow = present.space.isShadow } = to;
+      const space = { ...present.space, isOn, isShadow, since: present.space.isOn ? present.space.since : clock.now() };
+      const [before, after] = [present.space, space].map(positionOf);
+      if (before === after) return { stored: present };
       const next = { ...present, version: present.version + 1, space };
-      const audit = toAudit(next, by, { type: 'routing.switched', space: space.key, isOn });
+      const audit = toAudit(next, by, { type: 'routing.switched', space: space.key, before, after });
       return (await store.commit([toWrite(next), audit])) === 'committed' ? { stored: next } : undefined;
     });
     return stored;

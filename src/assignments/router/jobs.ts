@@ -2,9 +2,11 @@ import { inParallel } from '../../shared/parallel';
 import type { Assignment } from '../assignment-schema';
 import { nomineeOf, spaceKeyOf } from '../core/assignment';
 import type { Match } from '../core/match';
+import { isPassedOn } from '../core/resolve';
 import { followSwitch, type Roster, review } from '../core/review';
 import { type Job, needsPerson } from '../core/step';
-import { type Transition, withdraw } from '../core/transition';
+import { poolPosition } from '../core/switches';
+import { setSearch, type Transition, withdraw } from '../core/transition';
 import { toItemFacts } from '../jira/item';
 import type { StoredAssignment } from '../store';
 import type { Run } from './run';
@@ -42,18 +44,33 @@ async function prepare(run: Run, synced: Synced): Promise<Job> {
   // Without the work item's fields it stays due, and the next pass reads them.
   if (match === undefined) return settled(synced.workItem === undefined ? t : withdraw(t, 'no-rule'));
   const roster = await rosterOf(run, t.next, synced, match);
-  return { transition: t, roster, match: { ...match, table: space.tableVersion } };
+  return { transition: await leaveSwitchedPool(run, t), roster, match: { ...match, table: space.tableVersion } };
 }
 
-/** A round keeps its rule. Only work that waits follows an edit. */
+/** A search leaves a fallback pool that is no longer on. */
+async function leaveSwitchedPool(run: Run, t: Transition): Promise<Transition> {
+  const { search } = t.next;
+  const stays =
+    search === undefined || isPassedOn(search) || poolPosition(await run.listedPools(), search.pool) === 'on';
+  return stays ? t : setSearch(t, { pool: undefined });
+}
+
+/**
+ * A round keeps its rule, unless a switch turns it off. Only work that waits follows an edit. Work that a person passes
+ * on is offered whatever the switches say.
+ */
 async function matchOf(
   run: Run,
   { item, search, routing }: Assignment,
   { workItem }: Synced,
 ): Promise<Match | undefined> {
-  const { space, rules, match } = await run.tableIn(item.space);
+  const { space, published, switched } = await run.tableIn(item.space);
+  const { rules, match } = await (search && isPassedOn(search) ? published : switched)();
   const rule = routing && routing.table === space?.tableVersion ? rules[routing.rule] : undefined;
-  const kept = routing && rule && search?.demand && { index: routing.rule, rule, demand: search.demand };
+  const kept =
+    routing && rule && rule.mode !== 'off' && search?.demand
+      ? { index: routing.rule, rule, demand: search.demand }
+      : undefined;
   if (workItem === undefined || (kept !== undefined && search?.phase.type !== 'waiting')) return kept;
   return match(toItemFacts(workItem));
 }

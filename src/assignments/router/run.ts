@@ -9,9 +9,11 @@ import type { Assignment } from '../assignment-schema';
 import type { Assignments } from '../assignments';
 import { subjectOf } from '../core/assignment';
 import { tableOf } from '../core/match';
+import { positionOf, underSwitches } from '../core/switches';
 import { set, type Transition } from '../core/transition';
 import type { Assignable } from '../definition/assignable';
 import type { Pools } from '../definition/pools';
+import type { Rule } from '../definition/table-schema';
 import type { Tables } from '../definition/tables';
 import { fieldsFor } from '../jira/item';
 import type { Bundles } from '../notify/bundles';
@@ -24,7 +26,7 @@ export type RouterDeps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'ids'
   assignments: Pick<Assignments, 'records'>;
   queries: AssignmentQueries;
   tables: Pick<Tables, 'space' | 'rules'>;
-  pools: Pick<Pools, 'all'>;
+  pools: Pick<Pools, 'all' | 'listed'>;
   assignable: Pick<Assignable, 'among'>;
   teams: Teams;
   bundles: Pick<Bundles, 'create' | 'joinOrCreate'>;
@@ -37,19 +39,25 @@ const WORK_MS = 12_000;
 export function openRun(deps: RouterDeps) {
   const { clock, log, tables, teams, access } = deps;
   const at = clock.now();
+  const listedPools = lazily(deps.pools.listed);
 
   return {
     ...deps,
     at,
     isLate: (): boolean => clock.now() > at + WORK_MS,
+    listedPools,
     isLicensed: lazily(deps.isLicensed),
     ownAccount: lazily(deps.jira.ownAccount),
 
-    /** Without rules for a space in which routing is off, or was never set up. */
+    /** Without rules for a space in which routing is off, or was never set up. `switched` follows the switches. */
     tableIn: lazilyFor(async (spaceId: string) => {
       const space = await tables.space(spaceId);
       const rules = space?.isOn ? await tables.rules(space) : [];
-      return { space, rules, fields: fieldsFor(space, rules), match: tableOf(rules, space?.priorities ?? []) };
+      const toTable = (some: readonly Rule[]) => ({ rules: some, match: tableOf(some, space?.priorities ?? []) });
+      const switched = lazily(async () =>
+        toTable(space ? underSwitches(rules, { space: positionOf(space), pools: await listedPools() }) : []),
+      );
+      return { space, fields: fieldsFor(space, rules), published: lazily(async () => toTable(rules)), switched };
     }),
     team: once(async (poolId: string, spaceKey: string) => (await teams.load(poolId, spaceKey))?.(at)),
     presenceOf: once((id: AccountId) => teams.presenceOf(id, at)),

@@ -7,6 +7,7 @@ import type { Assignment, Item } from '../assignment-schema';
 import { carriersOf, isUnwritten, offerOf, spaceKeyOf } from '../core/assignment';
 import { confirmWrite, forbidWrite, hide } from '../core/observe';
 import { refuseHolder } from '../core/review';
+import { poolPosition } from '../core/switches';
 import { begin, set, setSearch, type Transition } from '../core/transition';
 import { idOf, toItem } from '../jira/item';
 import { PROPERTY_KEY } from '../notify/property';
@@ -49,11 +50,16 @@ export function createSync(run: Run): Sync {
   });
 
   async function needsRead(state: Assignment): Promise<boolean> {
-    const { postponed, unread, write, search, routing, item } = state;
+    const { postponed, unread, write, search } = state;
     if (postponed !== undefined) return postponed.until <= at;
     if (unread !== undefined || (isUnwritten(state) && (write?.retryAt ?? at) <= at)) return true;
-    if (search?.phase.type === 'waiting') return routing?.table !== (await run.tableIn(item.space)).space?.tableVersion;
+    if (search?.phase.type === 'waiting') return hasLostRule(state);
     return search?.phase.type === 'due' || (offerOf(state)?.until ?? Number.POSITIVE_INFINITY) <= at;
+  }
+
+  async function hasLostRule({ routing, item }: Assignment): Promise<boolean> {
+    const { space } = await run.tableIn(item.space);
+    return routing?.table !== space?.tableVersion || poolPosition(await run.listedPools(), routing?.pool) === 'off';
   }
 
   async function readAll(all: readonly StoredAssignment[], reread: ReadonlySet<string>): Promise<void> {

@@ -70,7 +70,7 @@ export function createChannelsInUse({ log, connections, clientOf, channelsOf }: 
 /** The default channel and the named ones, each once. */
 export function inUse(connection: Connection, named: readonly Channel[]): readonly Channel[] {
   const all = [connection.defaultChannel ?? [], named].flat();
-  return [...new Map(all.map((each) => [presentId(connection, each.id), each])).values()];
+  return [...new Map(all.map(({ id, name }) => [presentId(connection, id), { id, name }])).values()];
 }
 
 type Findings = Required<Pick<Connection, 'lostChannels' | 'confirmedChannels' | 'sharedChannels'>>;

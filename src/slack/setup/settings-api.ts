@@ -27,13 +27,13 @@ import type { Connection, Connections } from '../connections/connections';
 import { type Contacts, MAX_CONTACTS } from '../connections/contacts';
 import * as credentials from '../connections/credentials';
 import type { InboundCheck } from '../connections/inbound-check';
-import { type Channel, isUsable, MAX_CONNECTIONS, type SlackSecrets } from '../connections/model';
+import { isUsable, MAX_CONNECTIONS, type SlackSecrets } from '../connections/model';
 import type { SlackClient } from '../web-api/client';
 import { remedyFor } from '../web-api/remedies';
 import type { SlackAddresses } from './app-manifest';
 import { type OAuth, toInstalled } from './oauth';
 import { inboundLine, type SelfCheck } from './self-check';
-import { toAttemptView, toChannelViews, toSlackView } from './settings-view';
+import { type NamedChannel, toAttemptView, toChannelViews, toSlackView } from './settings-view';
 
 export type SlackSettingsDeps = {
   store: Store;
@@ -51,7 +51,7 @@ export type SlackSettingsDeps = {
   /** Finds out which channels in use Baton cannot post in. */
   lookAtChannels: (team: SlackTeamId) => Promise<void>;
   /** The channels that engines name in this workspace. */
-  channelsOf: (connection: Connection) => Promise<readonly Channel[]>;
+  channelsOf: (connection: Connection) => Promise<readonly NamedChannel[]>;
   contacts: () => Promise<Contacts>;
 };
 

@@ -55,13 +55,18 @@ export function toSlackView(
   };
 }
 
-export function toChannelViews(connection: Connection, named: readonly Channel[]): readonly ChannelUseView[] {
+/** `usedBy` is the name of the setting that names the channel. */
+export type NamedChannel = Channel & { readonly usedBy: string };
+
+export function toChannelViews(connection: Connection, named: readonly NamedChannel[]): readonly ChannelUseView[] {
   const { team, name: workspace, titleChannels = [], sharedChannels: shared = [], confirmedChannels = [] } = connection;
   return inUse(connection, [...named, ...titleChannels]).map(({ id, name }) => ({
     id,
     name,
     teamId: team,
     workspace,
+    usedBy: [...new Set(named.filter((each) => hasChannel(connection, [each], id)).map(({ usedBy }) => usedBy))],
+    isDefault: hasChannel(connection, [connection.defaultChannel ?? []].flat(), id),
     isConfirmed: mayReadTitles(connection, id),
     isShared: hasChannel(connection, [...shared, ...confirmedChannels], id) || undefined,
   }));

@@ -9,6 +9,7 @@ import { lazilyFor } from '../../../shared/lazily';
 import { nameKey } from '../../../shared/names';
 import { formatUtc } from '../../../time/instant';
 import type { RoutingWarning } from '../../api/contract';
+import { poolPosition } from '../../core/switches';
 import type { Schedules } from '../../schedule/schedules';
 import type { Assignable } from '../assignable';
 import type { Pool, PoolDraft } from '../pool-schema';
@@ -129,11 +130,18 @@ export function createWarnings(deps: Deps): Warnings {
     ];
   }
 
-  async function memberTexts(space: Space, pool: Staffed, occasion: Occasion): Promise<Texts> {
+  const listedPools = lazilyFor(pools.listed);
+
+  async function memberTexts(space: Space, pool: Staffed & Pool, occasion: Occasion): Promise<Texts> {
     if (pool.active.length === 0)
       return [`${pool.name} has no active members. Add people to it, or choose another pool.`];
     const isUnreachable = (await notInSlack(pool)).length === pool.active.length;
+    const position = poolPosition(await listedPools(), pool.id);
     return [
+      ...textIf(
+        position !== 'on',
+        `${pool.name} is ${position === 'off' ? 'turned off' : 'in shadow mode'} and gets no new work. A Jira admin can turn it on under Health, in Switches.`,
+      ),
       ...textIf(isUnreachable, slackText(`any member of ${pool.name}`)),
       ...(await notAssignable(space, pool, occasion)),
     ];

@@ -24,7 +24,7 @@ export const healthTexts = {
     noWorkspace: 'No Slack workspace is connected. People get email instead.',
     connectSlack: 'Create the Slack app, and connect a workspace.',
     unconfirmed: 'This channel isn’t confirmed, so people get direct messages instead.',
-    confirmChannel: 'Confirm it under Slack channels below, or choose another channel.',
+    confirmChannel: 'Turn it on under Switches, or choose another channel.',
     mail: 'Mail service',
     openMail: 'Open mail settings',
     oldKey: 'Its key is older than 90 days.',

@@ -1,6 +1,7 @@
 import Button from '@atlaskit/button/new';
 import SectionMessage from '@atlaskit/section-message';
 import { type ReactNode, useState } from 'react';
+import { switchesTexts } from '../../texts/switches';
 import { count } from '../../ui/duration';
 import { Problem, Refusal } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
@@ -12,20 +13,22 @@ export function PublishButtons({ editor, showRules }: Props & { showRules: () =>
   const [isDiscarding, setDiscarding] = useState(false);
   if (editor.changes === 0) return null;
   const changes = count(editor.changes, 'change');
+  const publish = (isShadow?: boolean): void => {
+    showRules();
+    editor.publish({ isShadow });
+  };
   return (
     <>
       <span className="secondary" role="status">
         {changes}
       </span>
       <Button onClick={() => setDiscarding(true)}>Discard</Button>
-      <Button
-        appearance="primary"
-        isLoading={editor.save.isPending}
-        onClick={() => {
-          showRules();
-          editor.publish();
-        }}
-      >
+      {editor.isFirst ? (
+        <Button isDisabled={editor.save.isPending} onClick={() => publish(true)}>
+          {switchesTexts.inRouting.publish}
+        </Button>
+      ) : null}
+      <Button appearance="primary" isLoading={editor.save.isPending} onClick={() => publish()}>
         Publish
       </Button>
       {isDiscarding ? (
@@ -50,7 +53,13 @@ export function PublishButtons({ editor, showRules }: Props & { showRules: () =>
 /** Why the draft wasn't published. */
 export function PublishOutcome({ editor: { save, faults, publish, discard } }: Props): ReactNode {
   if (save.error !== null)
-    return <Problem what="Couldn’t publish the rules" error={save.error} retry={() => publish()} />;
+    return (
+      <Problem
+        what="Couldn’t publish the rules"
+        error={save.error}
+        retry={() => publish({ isShadow: save.variables?.isShadow })}
+      />
+    );
   if (save.data?.ok !== false) return null;
   if (save.data.field === 'version') {
     return (

@@ -3,15 +3,19 @@ import SectionMessage from '@atlaskit/section-message';
 import { type ReactElement, useState } from 'react';
 import type { SpaceSummary } from '../../../../../src/assignments/api/contract';
 import { useChange, whenAccepted } from '../../api';
+import { switchesTexts } from '../../texts/switches';
 import { Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
 import styles from '../routing.module.css';
 
 /** Stops and resumes routing in a space at once, whatever the draft says. */
-export function RoutingSwitch({ space: { key, isOn, version } }: { space: SpaceSummary }): ReactElement {
+export function RoutingSwitch({ space: { key, isOn, isShadow, version } }: { space: SpaceSummary }): ReactElement {
   const [isAsking, setAsking] = useState(false);
   const change = useChange('routing/switch', {
-    done: (space) => `Routing in ${key} is ${space.isOn ? 'on' : 'stopped'}`,
+    done: (space) =>
+      space.isOn && space.isShadow
+        ? switchesTexts.inRouting.shadow(key)
+        : `Routing in ${key} is ${space.isOn ? 'on' : 'stopped'}`,
     outdates: ['routing/get', 'routing/spaces'],
   });
   const close = (): void => setAsking(false);
@@ -27,6 +31,25 @@ export function RoutingSwitch({ space: { key, isOn, version } }: { space: SpaceS
           </Button>
         </div>
         <Outcome change={change} what="Couldn’t resume routing" />
+      </SectionMessage>
+    );
+  }
+  if (isShadow) {
+    return (
+      <SectionMessage appearance="discovery" title={switchesTexts.inRouting.shadow(key)}>
+        <p>{switchesTexts.shadow}</p>
+        <div className="actions">
+          <Button
+            isLoading={change.isPending}
+            onClick={() => change.mutate({ space: key, isOn: true, isShadow: false })}
+          >
+            {switchesTexts.confirm.on}
+          </Button>
+          <Button appearance="subtle" onClick={() => turn(false)}>
+            {switchesTexts.confirm.off}
+          </Button>
+        </div>
+        <Outcome change={change} what={switchesTexts.failed} />
       </SectionMessage>
     );
   }

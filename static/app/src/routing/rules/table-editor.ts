@@ -11,6 +11,8 @@ export type TableEditor = RoutingCheck & {
   draft: TableDraft;
   table: TableInput;
   changes: number;
+  /** The space has no published rules yet. */
+  isFirst: boolean;
   /** The key of the rule whose form is open. */
   openKey: number | undefined;
   check: UseQueryResult<Answer<RoutingCheck>>;
@@ -23,7 +25,7 @@ export type TableEditor = RoutingCheck & {
   /** Inserts a rule and opens its form. */
   addRule: (rule: RuleInput, index: number) => void;
   discard: () => void;
-  publish: (options?: { overwrites: boolean }) => void;
+  publish: (options?: { overwrites?: boolean; isShadow?: boolean }) => void;
 };
 
 type State = {
@@ -73,6 +75,7 @@ export function useTableEditor(latest: TableView): TableEditor {
     draft,
     table,
     changes,
+    isFirst: latest.space.version === 0,
     openKey,
     check,
     save,
@@ -91,7 +94,7 @@ export function useTableEditor(latest: TableView): TableEditor {
     },
     publish: (options) =>
       save.mutate(
-        { space, version: (options?.overwrites ? latest : base).space.version, table },
+        { space, version: (options?.overwrites ? latest : base).space.version, table, isShadow: options?.isShadow },
         { onSuccess: showAnswer },
       ),
   };

@@ -10,7 +10,6 @@ import { usePages } from '../../ui/table';
 import { useNow } from '../../ui/time';
 import { toItems } from './attention-items';
 import { AttentionList } from './attention-list';
-import { Channels } from './channels';
 import { Contacts } from './contacts';
 import { Figures } from './figures';
 import own from './health.module.css';
@@ -78,7 +77,6 @@ export function Health(): ReactElement {
         ) : null}
         <Delivery services={answerOf(services)} figures={answerOf(figures)} />
         <Reconciliation />
-        {channels.length === 0 ? null : <Channels channels={channels} />}
         {contacts.data?.ok ? <Contacts contacts={contacts.data.value} /> : null}
         {retention.data?.ok ? <Retention retention={retention.data.value} /> : null}
       </div>

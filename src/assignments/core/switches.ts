@@ -1,0 +1,26 @@
+import type { Catalog } from '../definition/catalog';
+import type { RoutedSpace, Rule } from '../definition/table-schema';
+import type { Position } from './codes';
+
+/** The switch of one space, and those of all pools. */
+export type Switches = { readonly space: Position; readonly pools: Catalog['pools'] };
+
+export function positionOf({ isOn, isShadow }: Pick<RoutedSpace, 'isOn' | 'isShadow'>): Position {
+  if (!isOn) return 'off';
+  return isShadow ? 'shadow' : 'on';
+}
+
+export const poolPosition = (pools: Switches['pools'], id: string | undefined): Position =>
+  pools.find((each) => each.id === id)?.position ?? 'on';
+
+/** The rules in force, at their indexes. Of the space's switch, the pool's, and the rule's mode, the lowest holds. */
+export const underSwitches = (rules: readonly Rule[], { space, pools }: Switches): readonly Rule[] =>
+  rules.map((rule) => {
+    const all = [space, poolPosition(pools, rule.pool), rule.mode];
+    const mode = (['off', 'shadow'] as const).find((each) => all.includes(each)) ?? rule.mode;
+    return {
+      ...rule,
+      mode,
+      fallbackPool: poolPosition(pools, rule.fallbackPool) === 'on' ? rule.fallbackPool : undefined,
+    };
+  });

@@ -1,0 +1,94 @@
+import type { ReactElement } from 'react';
+import type { Destination, Position, SwitchPreview, SwitchView } from '../../../../../src/app/contract';
+import { usePeople } from '../../people/people';
+import { switchesTexts as texts } from '../../texts/switches';
+import layout from '../../ui/layout.module.css';
+import { Table } from '../../ui/table';
+import styles from './switches.module.css';
+
+type Props = { target: SwitchView; wanted: Position; preview: SwitchPreview };
+
+/** What a switch would do to open work, and to work like the latest. */
+export function Preview(props: Props): ReactElement {
+  const { target, wanted, preview } = props;
+  const effects = effectsOnOpenWork(props);
+  return (
+    <>
+      {effects.length === 0 ? null : (
+        <ul className={layout.bullets}>
+          {effects.map((effect) => (
+            <li key={effect}>{effect}</li>
+          ))}
+        </ul>
+      )}
+      {preview.tested === 0 ? (
+        <p className="secondary">{texts.untested}</p>
+      ) : (
+        <section>
+          <h3>{texts.tested(preview.tested, preview.spaces)}</h3>
+          <div className={styles.sides}>
+            <Side title={texts.before} position={target.position} preview={preview} />
+            <Side title={texts.after} position={wanted} preview={preview} />
+          </div>
+        </section>
+      )}
+      {wanted === 'on' && preview.choices.length > 0 ? <Choices choices={preview.choices} /> : null}
+    </>
+  );
+}
+
+function effectsOnOpenWork({ target: { kind, position }, wanted, preview }: Props): readonly string[] {
+  if (wanted === 'on') return kind === 'space' && position === 'off' ? [texts.resumes] : [];
+  const { offered, waiting } = preview.open;
+  const ofOffers = kind === 'space' && wanted === 'off' ? texts.offersEnd : texts.offersStay;
+  const ofWaiting = kind === 'pool' && wanted === 'off' ? texts.waitingMoves : texts.waitingEnds;
+  return [offered.count > 0 ? ofOffers(offered) : [], waiting.count > 0 ? ofWaiting(waiting) : []].flat();
+}
+
+function lookOf({ pool, isShadow }: Destination): string | undefined {
+  if (pool === undefined) return styles.off;
+  return isShadow ? styles.shadow : styles.on;
+}
+
+const Side = ({
+  title,
+  position,
+  preview,
+}: {
+  title: string;
+  position: Position;
+  preview: SwitchPreview;
+}): ReactElement => (
+  <div>
+    <p className="label">{title}</p>
+    <ul aria-label={title}>
+      {preview.destinations
+        .filter(({ counts }) => counts[position] > 0)
+        .map((each) => (
+          <li key={`${each.pool} ${each.isShadow}`} className={lookOf(each)}>
+            {texts.destination(each, each.counts[position])}
+            <span className={styles.bar} style={{ width: `${(100 * each.counts[position]) / preview.tested}%` }} />
+          </li>
+        ))}
+    </ul>
+  </div>
+);
+
+function Choices({ choices }: Pick<SwitchPreview, 'choices'>): ReactElement {
+  const people = usePeople(choices.flatMap(({ chosen, assignee }) => [chosen, assignee]));
+  const nameOf = (id: string | undefined): string => (id === undefined ? texts.choices.none : people.nameOf(id));
+  return (
+    <section>
+      <h3>{texts.choices.title}</h3>
+      <Table
+        rows={choices}
+        keyOf={({ key }) => key}
+        columns={[
+          { title: texts.choices.item, cell: ({ key, title }) => `${key} ${title}` },
+          { title: texts.choices.chosen, cell: ({ chosen }) => nameOf(chosen) },
+          { title: texts.choices.assignee, cell: ({ assignee }) => nameOf(assignee) },
+        ]}
+      />
+    </section>
+  );
+}

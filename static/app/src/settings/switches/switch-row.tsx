@@ -1,0 +1,39 @@
+import { type ReactElement, type ReactNode, useState } from 'react';
+import type { Position } from '../../../../../src/app/contract';
+import { switchesTexts as texts } from '../../texts/switches';
+import styles from './switches.module.css';
+
+type Props = {
+  name: string;
+  note: string;
+  positions: readonly Position[];
+  position: Position;
+  /** The dialog that explains and makes the change. `want(undefined)` closes it. */
+  children: (wanted: Position, want: (position: Position | undefined) => void) => ReactNode;
+};
+
+export function SwitchRow({ name, note, positions, position, children }: Props): ReactElement {
+  const [wanted, want] = useState<Position>();
+  return (
+    <li className={styles.row}>
+      <div>
+        <strong>{name}</strong>
+        <p className="secondary">{note}</p>
+      </div>
+      <fieldset className={styles.positions} aria-label={name}>
+        {positions.map((each) => (
+          <button
+            key={each}
+            type="button"
+            className={styles[each]}
+            aria-pressed={each === position}
+            onClick={() => want(each === position ? undefined : each)}
+          >
+            {texts.positions[each]}
+          </button>
+        ))}
+      </fieldset>
+      {wanted === undefined ? null : children(wanted, want)}
+    </li>
+  );
+}

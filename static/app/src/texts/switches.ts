@@ -1,0 +1,100 @@
+import type { Destination, Position, SwitchPreview } from '../../../../src/app/contract';
+import { plural } from './plural';
+
+type Count = SwitchPreview['open']['offered'];
+const counted =
+  (one: string, other: string) =>
+  ({ count, isCut }: Count): string =>
+    plural(count, one, isCut ? `More than ${other}` : other);
+
+const POSITIONS = { off: 'Off', shadow: 'Shadow', on: 'On' };
+
+export const switchesTexts = {
+  tabs: { label: 'Health', overview: 'Overview', switches: 'Switches' },
+  intro:
+    'Start in shadow mode: Baton records who it would choose, and asks no one. You see what a switch changes before you confirm it.',
+  what: { switches: 'switches', channels: 'channels', preview: 'what would change' },
+  positions: POSITIONS,
+  openRouting: 'Open Routing',
+  related: ({ name, position }: { name: string; position: Position }) =>
+    position === 'on' ? name : `${name} (${POSITIONS[position].toLowerCase()})`,
+
+  space: {
+    title: 'Routing in spaces',
+    empty: 'A space gets a switch once it has routing rules.',
+    related: (pools: readonly string[]) => `Routes to ${pools.join(', ')}`,
+    off: 'Baton routes nothing in this space. Assignees and rules stay as they are.',
+  },
+  pool: {
+    title: 'Pools',
+    empty: 'No pools yet.',
+    related: (spaces: readonly string[]) =>
+      spaces.length === 0 ? 'No rule uses it' : `Gets work from ${spaces.join(', ')}`,
+    off: 'Baton skips the rules of this pool, so the next matching rule decides. Members keep their work and can reassign it.',
+  },
+  shadow: 'Baton records who it would choose for new work items. It asks no one and sets no assignee.',
+  on: 'New work items are offered or assigned as their rules say. Those that came in meanwhile stay as they are.',
+
+  title: {
+    off: (name: string) => `Turn off ${name}?`,
+    shadow: (name: string) => `Put ${name} in shadow mode?`,
+    on: (name: string) => `Turn on ${name}?`,
+  },
+  confirm: { off: 'Turn off', shadow: 'Start shadow mode', on: 'Turn on' },
+  done: {
+    off: (name: string) => `${name} is off`,
+    shadow: (name: string) => `${name} is in shadow mode`,
+    on: (name: string) => `${name} is on`,
+  },
+  failed: 'Couldn’t change the switch',
+  inRouting: {
+    publish: 'Publish in shadow mode',
+    shadow: (space: string) => `Routing in ${space} is in shadow mode`,
+  },
+  shadowFirst: 'Try shadow mode first',
+
+  offersEnd: counted('# open offer is withdrawn.', '# open offers are withdrawn.'),
+  offersStay: counted('# open offer can still be accepted.', '# open offers can still be accepted.'),
+  waitingEnds: counted(
+    '# waiting work item is left for you to assign.',
+    '# waiting work items are left for you to assign.',
+  ),
+  waitingMoves: counted(
+    '# waiting work item goes to the next matching rule, if there is one.',
+    '# waiting work items go to the next matching rule, if there is one.',
+  ),
+  resumes: 'Work items whose routing was interrupted are routed again.',
+  tested: (count: number, spaces: readonly string[]) =>
+    plural(
+      count,
+      `For the latest work item in ${spaces.join(', ')}`,
+      `For the latest # work items in ${spaces.join(', ')}`,
+    ),
+  untested: 'There are no work items that you can see to try it with.',
+  before: 'Now',
+  after: 'Afterward',
+  destination({ pool, isShadow }: Destination, count: number): string {
+    if (pool === undefined) return `${count} not routed`;
+    return isShadow ? `${count} only recorded for ${pool}` : `${count} routed to ${pool}`;
+  },
+  choices: {
+    title: 'What shadow mode recorded',
+    item: 'Work item',
+    chosen: 'Baton’s choice',
+    assignee: 'Assignee in Jira',
+    none: 'No one',
+  },
+
+  channel: {
+    title: 'Slack channels',
+    empty: 'No definition or pool uses a channel.',
+    usedBy: (workspace: string, names: readonly string[]) =>
+      names.length === 0 ? `In ${workspace}, not in use` : `In ${workspace}, for ${names.join(', ')}`,
+    asDefault: 'approvals without a channel of their own',
+    off: 'People get direct messages instead. Messages that are already in the channel stay there.',
+    on: (name: string) =>
+      `Everyone in ${name} can read the titles of work items and pages there, even without access to Jira or Confluence. Restricted ones never go to a channel.`,
+    shared: 'People from other companies are in this channel.',
+    affects: 'This changes new messages for:',
+  },
+};
