@@ -221,7 +221,6 @@ modules:
       title: Approvals and routing
       resource: app
       icon: resource:app;icon.svg
-      viewportSize: medium
       resolver:
         function: user-resolver
   # Issue panels show only where they were added; this is on every work item.
@@ -283,9 +282,10 @@ modules:
       resolver:
         function: user-resolver
       pages:
-        - { title: My approvals, route: approvals }
+        - { title: My work, route: approvals }
         - { title: Team load, route: load }
         - { title: My pools, route: pools }
+        - { title: My settings, route: settings }
   jira:projectSettingsPage:
     - key: space-routing
       title: Routing

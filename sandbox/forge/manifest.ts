@@ -110,6 +110,7 @@ const uiModule = z
     resource: key.optional(),
     resolver: z.looseObject({ function: key }).optional(),
     dynamicProperties: z.strictObject({ function: key }).optional(),
+    contentPropertyKey: z.string().optional(),
     useAsConfig: z.boolean().optional(),
     useAsGetStarted: z.boolean().optional(),
     pages: subpages.optional(),
@@ -162,6 +163,8 @@ export type UiModule = {
   resource?: string;
   resolver?: { function: string };
   dynamicProperties?: { function: string };
+  /** The property of a page from which its byline takes title and tooltip. */
+  contentPropertyKey?: string;
   /** What Jira lists in its sidebar. */
   sections?: readonly z.infer<typeof section>[];
 };

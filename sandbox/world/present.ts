@@ -12,7 +12,13 @@ export function presentWorld(sandbox: Sandbox, manifest: Manifest) {
     /** The account that restrictions must include for the app. */
     app: { accountId: APP_ACCOUNT.accountId, name: APP_ACCOUNT.name },
     workspaces: sandbox.slack.workspaces(),
-    surfaces: manifest.ui.map(({ type, key, place, sections }) => ({ type, key, place, sections })),
+    surfaces: manifest.ui.map(({ type, key, place, sections, contentPropertyKey }) => ({
+      type,
+      key,
+      place,
+      sections,
+      contentPropertyKey,
+    })),
     isReinstalled: sandbox.isReinstalled(),
     now: sandbox.clock.now(),
     url: sandbox.url,

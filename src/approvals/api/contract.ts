@@ -266,7 +266,7 @@ export type ListedApproval = Pick<InboxEntry, 'approvalId' | 'definitionName' | 
   /** The viewer's last one. */
   decision?: { kind: DecisionKind; at: number; inPlaceOf?: string };
   /** Missing if the viewer can't open the subject. */
-  progress?: Pick<ApprovalView, 'state' | 'outdated'> & {
+  progress?: Pick<ApprovalView, 'state' | 'outdated' | 'lapsed'> & {
     isReturned: boolean;
     waitingFor: readonly string[];
     /** When the open step began, or the approval closed. */

@@ -106,6 +106,7 @@ function progressOf(approval: Approval): ListedApproval['progress'] {
   return {
     state: approval.status,
     outdated: approval.outdatedAt !== undefined,
+    lapsed: approval.status !== 'pending' && approval.validity === 'lapsed',
     isReturned: approval.steps.some(({ status }) => status === 'returned'),
     waitingFor: [...new Set(open.flatMap(({ approvers }) => approvers.filter(isUndecided).map(({ id }) => id)))],
     since: approval.status === 'pending' ? (open[0]?.openedAt ?? approval.startedAt) : approval.closedAt,

@@ -102,6 +102,8 @@ export type PageContext = {
   colorMode?: string;
   /** The key of the Jira space that the page is in. */
   space?: string;
+  /** Set in a modal that another page of the app has opened. */
+  dialog?: unknown;
   /** `entryPoint` is `create`, `edit` or `view`; `configuration` is what Jira saved. */
   rule: { entryPoint: unknown; configuration: unknown };
   /** What was filled in for an action of Automation, and what is wrong with it. */
@@ -130,6 +132,7 @@ async function readContext(): Promise<PageContext> {
     siteUrl,
     colorMode: theme?.colorMode,
     space: extension.project?.key,
+    dialog: extension.modal?.name === undefined ? undefined : extension.modal,
     rule: { entryPoint: extension.entryPoint, configuration: extension.validatorConfig },
     action: { inputs: Object(extension.data).inputs, errors: extension.errors },
   };

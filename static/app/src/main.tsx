@@ -14,13 +14,14 @@ const UnknownPage = () => (
   </Message>
 );
 
+const panelPage = async () => (await import('./panel/panel-page')).PanelPage;
 const actionPage = async () => (await import('./action/action-page')).ActionPage;
 
 /** By module type, or by module key where a type has several pages. Each page has its own chunk, so that the panel does not load the settings. */
 const PAGES: Record<string, ((context: PageContext) => Promise<ComponentType>) | undefined> = {
-  'jira:issuePanel': async () => (await import('./panel/panel-page')).WorkItemPanel,
-  'jira:issueContext': async () => (await import('./panel/panel-page')).WorkItemPanel,
-  'confluence:contentBylineItem': async () => (await import('./panel/panel-page')).PagePanel,
+  'jira:issuePanel': panelPage,
+  'jira:issueContext': panelPage,
+  'confluence:contentBylineItem': panelPage,
   'jira:globalPage': async () => (await import('./my-approvals/global-page')).loadGlobalPage(),
   'jira:adminPage': async ({ module }) => (await import('./settings/settings-page')).loadSettings(module),
   'jira:projectSettingsPage': async ({ space = '' }) => (await import('./routing/space-page')).spacePageOf(space),
@@ -33,10 +34,11 @@ const PAGES: Record<string, ((context: PageContext) => Promise<ComponentType>) |
 async function loadPage(): Promise<{ Page: ComponentType }> {
   try {
     const context = await loadContext();
-    const { type, module, colorMode } = context;
+    const { type, module, colorMode, dialog } = context;
     // A host that cannot switch themes leaves the page in the theme of the context.
     await Promise.allSettled([followTheme()]);
     await setTheme(colorMode);
+    if (dialog !== undefined) return { Page: await (await import('./dialog/dialog-page')).loadDialog(dialog) };
     return { Page: (await (PAGES[module] ?? PAGES[type])?.(context)) ?? UnknownPage };
   } catch (error) {
     // The message about it needs a theme too.

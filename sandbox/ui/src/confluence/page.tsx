@@ -83,10 +83,11 @@ function Byline({ page, surfaces, viewerId }: Omit<Props, 'nameOf'>) {
   const popupId = useId();
   const surface = surfaces.find(({ type }) => type === 'confluence:contentBylineItem');
   if (surface === undefined) return null;
+  const { title = 'Approvals', tooltip } = Object(page.properties[surface.contentPropertyKey ?? '']);
   return (
     <>
-      <button type="button" aria-expanded={isOpen} aria-controls={popupId} onClick={() => setOpen(!isOpen)}>
-        <img src="./icon.svg" alt="" /> Approvals
+      <button type="button" aria-expanded={isOpen} aria-controls={popupId} title={tooltip} onClick={() => setOpen(!isOpen)}>
+        <img src="./icon.svg" alt="" /> {title}
       </button>
       <div id={popupId} className="popup" hidden={!isOpen}>
         {isOpen ? (

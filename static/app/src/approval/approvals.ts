@@ -1,25 +1,18 @@
-import type { ThemeAppearance } from '@atlaskit/lozenge';
-import type { Answer, ApprovalView, DryRunView, StepView, SubjectView } from '../../../../src/app/contract';
+import type { Answer, ApprovalView, DryRunView, SubjectView } from '../../../../src/app/contract';
+import { approvalTexts as texts } from '../texts/approval';
+import type { Badge } from '../ui/tone';
+import { turnIn } from './turns';
 
-type Badge = { label: string; appearance: ThemeAppearance };
+type Progress = Pick<ApprovalView, 'state' | 'outdated' | 'lapsed'> & { isReturned: boolean };
 
-const STATES: Record<ApprovalView['state'], Badge> = {
-  pending: { label: 'Pending', appearance: 'inprogress' },
-  approved: { label: 'Approved', appearance: 'success' },
-  rejected: { label: 'Rejected', appearance: 'removed' },
-  expired: { label: 'Expired', appearance: 'moved' },
-  cancelled: { label: 'Cancelled', appearance: 'default' },
-};
+const TONES = { pending: 'waiting', approved: 'good', rejected: 'bad', expired: 'warning', cancelled: 'quiet' } as const;
 
-/** The state of an approval, then what limits it. */
-export function badgesOf({ state, steps, outdated, lapsed, archived }: ApprovalView): readonly [Badge, ...Badge[]] {
-  const isReturned = state === 'pending' && steps.some((step) => step.state === 'returned');
-  return [
-    isReturned ? { label: 'Changes requested', appearance: 'moved' } : STATES[state],
-    ...(outdated ? [{ label: 'Outdated', appearance: 'moved' } as const] : []),
-    ...(lapsed ? [{ label: 'No longer valid', appearance: 'moved' } as const] : []),
-    ...(archived ? [{ label: 'Archived', appearance: 'default' } as const] : []),
-  ];
+/** What limits an approval, or else its state. */
+export function badgeOf({ state, outdated, lapsed, isReturned }: Progress): Badge {
+  if (lapsed) return { tone: 'warning', label: texts.states.lapsed };
+  if (state === 'pending' && isReturned) return { tone: 'warning', label: texts.states.returned };
+  if (outdated && (state === 'pending' || state === 'approved')) return { tone: 'warning', label: texts.states.outdated };
+  return { tone: TONES[state], label: texts.states[state] };
 }
 
 /** Everyone whose name the panel shows; undefined for a role that no one has. */
@@ -50,36 +43,15 @@ export const peopleInDryRun = ({ steps }: Pick<DryRunView, 'steps'>): string[] =
 export const stuckSteps = ({ steps }: Pick<DryRunView, 'steps'>): DryRunView['steps'] =>
   steps.filter(({ included, problem }) => included && problem !== undefined);
 
-/** Sorts approvals by start, newest first, and separates archived ones. */
-export function arrange(approvals: readonly ApprovalView[]) {
-  const newestFirst = approvals.toSorted((one, other) => other.startedAt - one.startedAt);
-  return {
-    current: newestFirst.filter(({ archived }) => !archived),
-    archived: newestFirst.filter(({ archived }) => archived),
-  };
+/** What waits for the viewer, then what is open, then the rest; each newest first. */
+export function arrange(approvals: readonly ApprovalView[]): Record<'current' | 'archived', readonly ApprovalView[]> {
+  const sorted = approvals.toSorted((one, other) => rankOf(one) - rankOf(other) || other.startedAt - one.startedAt);
+  return { current: sorted.filter(({ archived }) => !archived), archived: sorted.filter(({ archived }) => archived) };
 }
 
-/** Who sent a step back to the requester: the delegate, if one decided. */
-export function returnedBy(step: StepView | undefined): string | undefined {
-  const approver = step?.approvers.find(({ decision }) => decision?.kind === 'request-changes');
-  return approver?.decision?.by ?? approver?.id;
-}
-
-/** Whether only the viewer, as moderator of a vote, holds it up: everyone who is asked has voted. */
-export function awaitsClosing({ may: { closeVote }, steps }: ApprovalView): boolean {
-  const step = closeVote === undefined || closeVote.inPlace ? undefined : steps[closeVote.step];
-  const asked = step?.approvers.filter(({ left }) => left === undefined) ?? [];
-  return asked.length > 0 && asked.every(({ decision }) => decision !== undefined);
-}
-
-/** One line for the head of the panel. */
-export function summarize(approvals: readonly ApprovalView[]): string {
-  const pending = approvals.filter(({ state }) => state === 'pending');
-  const yours = pending.filter((approval) => approval.may.decide !== undefined || awaitsClosing(approval)).length;
-  if (yours > 0) return yours === 1 ? '1 approval waits for you' : `${yours} approvals wait for you`;
-  if (pending.length > 0)
-    return pending.length === 1 ? '1 approval is pending' : `${pending.length} approvals are pending`;
-  return approvals.length === 0 ? '' : 'Nothing is pending';
+function rankOf(approval: ApprovalView): number {
+  if (turnIn(approval) !== undefined) return 0;
+  return approval.state === 'pending' ? 1 : 2;
 }
 
 type CachedAnswer = Answer<SubjectView> | undefined;
@@ -101,20 +73,7 @@ export const withApproval = (cached: CachedAnswer, approval: ApprovalView): Cach
 export const withoutApproval = (cached: CachedAnswer, deletedId: string): CachedAnswer =>
   withApprovals(cached, (approvals) => approvals.filter(({ id }) => id !== deletedId));
 
-/** The index behind the list lags, so an approval that started this recently may be missing from it. */
-const JUST_STARTED_MS = 60_000;
-
-/** Adds approvals that started too recently to be in the latest list. */
-export function withJustStarted(cached: CachedAnswer, latest: Answer<SubjectView>, now: number): Answer<SubjectView> {
-  if (!cached?.ok || !latest.ok) return latest;
-  const listed = new Set(latest.value.approvals.map(({ id }) => id));
-  const missing = cached.value.approvals.filter(
-    ({ id, startedAt }) => !listed.has(id) && startedAt > now - JUST_STARTED_MS,
-  );
-  return { ok: true, value: { ...latest.value, approvals: [...missing, ...latest.value.approvals] } };
-}
-
-/** Whether an approval can change without the viewer: by a decision, an edit, or the end of the time to undo. */
-export const canChange = (answer: CachedAnswer, now: number): boolean =>
-  answer?.ok === true &&
-  answer.value.approvals.some(({ state, final }) => state === 'pending' || (final?.at ?? 0) > now);
+/** Each look costs REST points, so the panel slows down while nothing changes, and stops once everything is final. */
+export const refreshAfterMs = (approvals: readonly ApprovalView[], unchangedMs: number): number | false =>
+  approvals.some(({ state, final }) => state === 'pending' || final !== undefined) &&
+  Math.min(15_000, Math.max(3_000, unchangedMs / 10));

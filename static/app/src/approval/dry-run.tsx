@@ -1,123 +1,71 @@
-import SectionMessage from '@atlaskit/section-message';
-import type { ReactNode } from 'react';
+import type { ReactElement } from 'react';
 import type { DryRunView } from '../../../../src/app/contract';
-import { Face } from '../people/face';
 import { type People, usePeople } from '../people/people';
-import { Instant } from '../ui/time';
+import { PersonLine } from '../people/person-line';
+import { approvalTexts, stepTexts } from '../texts/approval';
+import { dryRunTexts as texts } from '../texts/dry-run';
+import { type Fact, Facts } from '../ui/facts';
+import { Message } from '../ui/status';
+import { formatWhen } from '../ui/when';
 import styles from './approval.module.css';
 import { peopleInDryRun, stuckSteps } from './approvals';
-import { Excluded, FoldedList, StepGroups } from './step-card';
-import { numbered, toGroups } from './steps';
+import { Excluded, FoldedList, StepGroups } from './step-lists';
+import { toGroups } from './steps';
 
 type Step = DryRunView['steps'][number];
-type Approver = Step['people'][number];
 
 /** The steps as they would run now, and why the approval cannot start. */
-export function DryRun({ run }: { run: DryRunView }) {
+export function DryRun({ run }: { run: DryRunView }): ReactElement {
   const { steps, problems } = run;
   const people = usePeople(peopleInDryRun(run));
   return (
     <div>
       {problems.length === 0 ? null : (
-        <Warning title="This approval can’t start now">
+        <Message tone="warning" title={texts.cannotStart}>
           {problems.map((problem) => (
             <p key={problem}>{problem}</p>
           ))}
-        </Warning>
+        </Message>
       )}
       {problems.length > 0 || stuckSteps(run).length === 0 ? null : (
-        <Warning title="This approval would get stuck">
-          <p>An admin can correct the definition first, or add an approver after the start.</p>
-        </Warning>
+        <Message tone="warning" title={texts.stuck}>
+          <p>{texts.stuckHint}</p>
+        </Message>
       )}
-      <StepGroups groups={toGroups(steps, (step, previous) => step.group === previous.group)} label="What would happen">
-        {(step) => <PlannedStep step={step} people={people} />}
+      <StepGroups groups={toGroups(steps, (step, previous) => step.group === previous.group)} label={texts.title}>
+        {(step) => (
+          <section aria-label={texts.step(step.name)}>
+            <strong>{step.name}</strong>
+            {step.included ? <Plan step={step} people={people} /> : <p className="subtle">{stepTexts.states['left-out']}</p>}
+          </section>
+        )}
       </StepGroups>
     </div>
   );
 }
 
-const Warning = ({ title, children }: { title: string; children: ReactNode }) => (
-  <div role="alert">
-    <SectionMessage appearance="warning" title={title}>
-      {children}
-    </SectionMessage>
-  </div>
-);
-
-type Props = { step: Step; people: People };
-
-function PlannedStep({ step, people }: Props) {
-  const { name, included, asks, quorum, where, problem } = step;
-  if (!included) {
-    return (
-      <section className={styles.step} aria-label={`Step ${name}: left out`}>
-        <strong>{name}</strong>
-        <p className="subtle">Left out: its condition does not hold.</p>
-      </section>
-    );
-  }
-  return (
-    <section
-      className={problem === undefined ? styles.step : `${styles.step} ${styles.stuck}`}
-      aria-label={`Step ${name}`}
-    >
-      <strong>{name}</strong>
-      <p className="subtle">
-        Asks {asks}; {quorum}. Where: {where}.
-      </p>
-      {problem === undefined ? null : <p className="error">{problem}</p>}
-      <FoldedList items={step.people}>
-        {(approver) => <PlannedApprover key={approver.id} approver={approver} people={people} />}
-      </FoldedList>
-      <Excluded excluded={step.excluded} people={people} />
-      <Deadlines step={step} people={people} />
-    </section>
-  );
-}
-
-type ApproverProps = { approver: Approver; people: People };
-
-const PlannedApprover = ({ approver: { id, delegates, reachedBy, cannotOpen }, people }: ApproverProps) => (
-  <li className={styles.approver}>
-    <Face name={people.nameOf(id)} picture={people.pictureOf(id)} />
-    <div>
-      <p>
-        <strong>{people.nameOf(id)}</strong> <span>{REACHED_BY[reachedBy]}</span>
-      </p>
-      {cannotOpen ? <p className="error">Can’t open it yet. Give them access, or choose another approver.</p> : null}
-      {delegates.length === 0 ? null : (
-        <p className="subtle">While they are away, {delegates.map(people.nameOf).join(', ')} can decide too</p>
+const Plan = ({ step, people }: { step: Step; people: People }): ReactElement => (
+  <>
+    <p className="subtle">{texts.asks(step.asks, step.quorum, step.where)}</p>
+    <Facts items={deadlinesOf(step, people)} />
+    {step.problem === undefined ? null : <p className="error">{step.problem}</p>}
+    <FoldedList items={step.people}>
+      {({ id, delegates, reachedBy, cannotOpen }) => (
+        <li key={id} className={styles.approver}>
+          <PersonLine id={id} people={people} />
+          <span className={reachedBy === 'nobody' ? 'error' : 'subtle'}>{texts.reachedBy[reachedBy]}</span>
+          {cannotOpen ? <p className="error">{texts.cannotOpen}</p> : null}
+          {delegates.length === 0 ? null : <p className="subtle">{texts.delegates(delegates.map(people.nameOf).join(', '))}</p>}
+        </li>
       )}
-    </div>
-  </li>
+    </FoldedList>
+    <Excluded excluded={step.excluded} people={people} />
+  </>
 );
-
-const REACHED_BY: Record<Approver['reachedBy'], string> = {
-  'slack-message': 'in a direct message',
-  'slack-channel': 'in the channel',
-  email: 'by e-mail',
-  nobody: 'cannot be reached: no Slack user and no e-mail address',
-};
 
 /** The times if the step opened now. */
-function Deadlines({ step: { dueAt, reminders, escalations }, people }: Props) {
-  if (dueAt === undefined) return null;
-  return (
-    <ul className={`subtle ${styles.deadlines}`}>
-      {reminders.map((at) => (
-        <li key={at}>
-          Reminder <Instant at={at} />
-        </li>
-      ))}
-      {numbered(escalations).map(({ number, item: { at, to } }) => (
-        <li key={number}>
-          Also asks {people.nameOf(to)} <Instant at={at} />
-        </li>
-      ))}
-      <li>
-        Due <Instant at={dueAt} />
-      </li>
-    </ul>
-  );
-}
+const deadlinesOf = ({ dueAt, reminders, escalations }: Step, { nameOf }: People): readonly Fact[] => [
+  ...reminders.map((at) => texts.reminder(formatWhen(at))),
+  ...escalations.map(({ at, to }) => texts.escalation(nameOf(to), formatWhen(at))),
+  dueAt !== undefined && approvalTexts.due(formatWhen(dueAt)),
+];

@@ -1,5 +1,6 @@
 import type { HistoryEntry } from '../../../../src/app/contract';
 import type { People } from '../people/people';
+import { approvalHistoryTexts as texts } from '../texts/approval-history';
 import { csvOf } from '../ui/csv';
 
 export const peopleIn = ({ text }: Pick<HistoryEntry, 'text'>): readonly string[] =>
@@ -16,5 +17,5 @@ export function toCsv(entries: readonly HistoryEntry[], people: Pick<People, 'na
     entry.remark ?? '',
     entry.correlation ?? '',
   ]);
-  return csvOf([['Time', 'What happened', 'Comment', 'Log id'], ...rows]);
+  return csvOf([texts.columns, ...rows]);
 }

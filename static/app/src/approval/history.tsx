@@ -1,4 +1,5 @@
-import Button from '@atlaskit/button/new';
+import { approvalHistoryTexts as texts } from '../texts/approval-history';
+import { PlainButton } from '../ui/plain-button';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import type { HistoryEntry } from '../../../../src/app/contract';
 import { ask } from '../api';
@@ -9,7 +10,7 @@ import { Instant } from '../ui/time';
 import styles from './approval.module.css';
 import { peopleIn, textOf, toCsv } from './history-text';
 
-/** What happened in an approval, newest last. Loaded when it opens, and again after every change. */
+/** What happened in an approval, newest last. Only the file has the ids for the log. */
 export function History({ approvalId }: { approvalId: string }) {
   const history = useInfiniteQuery({
     queryKey: ['approvals/history', approvalId],
@@ -18,7 +19,7 @@ export function History({ approvalId }: { approvalId: string }) {
     getNextPageParam: (page) => (page.ok ? page.value.next : undefined),
   });
   return (
-    <Loaded query={history} what="the history">
+    <Loaded query={history} what={texts.loading}>
       {({ pages }) => (
         <>
           <Entries
@@ -27,9 +28,9 @@ export function History({ approvalId }: { approvalId: string }) {
           />
           {pages.map((page) => (page.ok ? null : <Refusal key={page.error} reason={page.error} />))}
           {history.hasNextPage ? (
-            <Button spacing="compact" isLoading={history.isFetchingNextPage} onClick={() => history.fetchNextPage()}>
-              Show what came next
-            </Button>
+            <PlainButton isCompact isBusy={history.isFetchingNextPage} onClick={() => history.fetchNextPage()}>
+              {texts.more}
+            </PlainButton>
           ) : null}
         </>
       )}
@@ -43,7 +44,7 @@ function Entries({ entries, isComplete }: { entries: readonly HistoryEntry[]; is
   return (
     <>
       <ol className={styles.history}>
-        {entries.map(({ sequence, at, remark, correlation, ...entry }) => (
+        {entries.map(({ sequence, at, remark, ...entry }) => (
           <li key={sequence}>
             <span className="subtle">
               <Instant at={at} />
@@ -51,15 +52,14 @@ function Entries({ entries, isComplete }: { entries: readonly HistoryEntry[]; is
             <div>
               <p>{textOf(entry, people)}</p>
               {remark === undefined ? null : <blockquote>{remark}</blockquote>}
-              {correlation === undefined ? null : <p className={styles.correlation}>Log id {correlation}</p>}
             </div>
           </li>
         ))}
       </ol>
       {isComplete && entries.length > 0 ? (
-        <Button appearance="subtle" spacing="compact" onClick={save}>
-          Save as CSV
-        </Button>
+        <PlainButton isCompact onClick={save}>
+          {texts.save}
+        </PlainButton>
       ) : null}
     </>
   );

@@ -1,37 +1,32 @@
 import type { ApproverView, DecisionView, StepView } from '../../../../src/app/contract';
-import type { Mark } from '../people/person';
+import { approvalTexts, stepTexts as texts } from '../texts/approval';
+import type { Badge, Tone } from '../ui/tone';
+import { formatWhen } from '../ui/when';
 
-type State = { isOver: boolean; label: string; undecided: string };
-
-/** `undecided` follows the name of an approver who has not decided. */
-export const STATES: Record<StepView['state'], State> = {
-  waiting: { isOver: false, label: 'Comes later', undecided: 'is asked later' },
-  resolving: { isOver: false, label: 'Looking up who is asked', undecided: 'is asked in a moment' },
-  open: { isOver: false, label: 'Open', undecided: 'has not answered yet' },
-  returned: { isOver: false, label: 'Changes requested', undecided: 'is asked again after the changes' },
-  approved: { isOver: true, label: 'Approved', undecided: 'did not need to answer' },
-  rejected: { isOver: true, label: 'Rejected', undecided: 'did not need to answer' },
-  expired: { isOver: true, label: 'Expired', undecided: 'did not answer in time' },
-  skipped: { isOver: true, label: 'Not needed any more', undecided: 'was not asked' },
-  'left-out': { isOver: true, label: 'Left out: its condition does not hold', undecided: 'was not asked' },
-};
+const isOver = (state: StepView['state']): boolean => !['waiting', 'resolving', 'open', 'returned'].includes(state);
 
 export function progressOf({ state, approved, needed, vote }: StepView): string {
-  if (state !== 'open') return STATES[state].label;
-  return `${approved} of ${needed} ${vote === undefined ? 'approved' : 'voted'}`;
+  if (state !== 'open') return texts.states[state];
+  return (vote === undefined ? texts.approved : texts.voted)(approved, needed);
 }
 
-const MARKS: Record<DecisionView['kind'], Mark> = {
-  approve: 'approved',
-  reject: 'rejected',
-  'request-changes': 'returned',
-  abstain: 'skipped',
-  vote: 'approved',
+export const dueText = (dueAt: number): string =>
+  (dueAt < Date.now() ? approvalTexts.wasDue : approvalTexts.due)(formatWhen(dueAt));
+
+const DECISION_TONES: Record<DecisionView['kind'], Tone> = {
+  approve: 'good',
+  reject: 'bad',
+  'request-changes': 'warning',
+  abstain: 'quiet',
+  vote: 'good',
 };
 
-export function markOf({ decision, left }: ApproverView, state: StepView['state']): Mark {
-  if (decision !== undefined) return MARKS[decision.kind];
-  return left === undefined && !STATES[state].isOver ? 'waiting' : 'skipped';
+export const ownBadge = (kind: DecisionView['kind']): Badge => ({ tone: DECISION_TONES[kind], label: approvalTexts.youDecided[kind] });
+
+export function approverBadge({ decision, left }: ApproverView, state: StepView['state']): Badge {
+  if (decision !== undefined) return { tone: DECISION_TONES[decision.kind], label: texts.decided[decision.kind] };
+  if (left !== undefined || isOver(state)) return { tone: 'quiet', label: texts.undecided.never };
+  return state === 'open' ? { tone: 'waiting', label: texts.undecided.now } : { tone: 'quiet', label: texts.undecided.later };
 }
 
 /** Steps have no id and keep their order, so their number identifies them. */
@@ -62,8 +57,13 @@ export function fold<T>(rows: readonly T[], first = 0) {
   return { before: rows.slice(0, first), shown: rows.slice(first, end), after: rows.slice(end) };
 }
 
-/** Folds a long list of groups around the running one. */
-export function foldAroundRunning<T extends Pick<StepView, 'state'>>(groups: readonly Numbered<T>[][]) {
-  const running = groups.findIndex((group) => group.some(({ item }) => !STATES[item.state].isOver));
-  return fold(groups, Math.max(0, running));
+type Groups = readonly Numbered<StepView>[][];
+
+/** Splits groups around the running one. Those from `keptFrom` on are shown even if they are over. */
+export function aroundRunning(groups: Groups, keptFrom = groups.length): Record<'before' | 'shown' | 'after', Groups> {
+  const found = groups.findIndex((group) => group.some(({ item }) => !isOver(item.state)));
+  const running = found === -1 ? groups.length : found;
+  const first = Math.min(running, keptFrom);
+  const after = groups.slice(running + 1).filter((group) => group.some(({ item }) => item.state !== 'left-out'));
+  return { before: groups.slice(0, first), shown: groups.slice(first, running + 1), after };
 }

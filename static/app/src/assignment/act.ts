@@ -9,15 +9,17 @@ export type Acting = UseMutationResult<Answer<AssignmentView>, Error, Request>;
 
 const send = withRequestId((request: Request, requestId) => ask('assignments/act', { ...request, requestId }));
 
-/** The panel shows the answer at once. A refusal usually means that the page is out of date. */
-export const useActing = (): Acting =>
+/** A refusal usually means that the page is out of date. */
+export const useActing = (onChange: (view: AssignmentView) => void): Acting =>
   useMutation({
     mutationFn: send,
-    onSuccess: async (answer) => {
-      const { queryKey } = query('assignments/view');
-      // A read that began earlier would bring back the old buttons.
-      await queries.cancelQueries({ queryKey });
-      if (answer.ok) queries.setQueryData(queryKey, answer);
-      else void outdate(['assignments/view', 'assignments/offers']);
-    },
+    onSuccess: (answer) => (answer.ok ? onChange(answer.value) : showAssignment(undefined)),
   });
+
+/** Shows the new state at once, or reads it if there is none. */
+export function showAssignment(view: AssignmentView | undefined): void {
+  if (view === undefined) return void outdate(['assignments/view', 'inbox/get']);
+  const { queryKey } = query('assignments/view');
+  // A read that began earlier would bring back the old buttons.
+  void queries.cancelQueries({ queryKey }).then(() => queries.setQueryData(queryKey, { ok: true, value: view }));
+}

@@ -1,32 +1,33 @@
-import Button from '@atlaskit/button/new';
-import { type ReactElement, useState } from 'react';
+import { assignmentTexts as texts } from '../texts/assignment';
+import { PlainButton } from '../ui/plain-button';
+import type { ReactElement } from 'react';
 import type { AssignmentView } from '../../../../src/assignments/api/panel-contract';
 import { Outcome } from '../ui/feedback';
 import { Menu, type MenuItem } from '../ui/menu';
-import { useActing } from './act';
-import { ActionDialog, type ActionDialogProps } from './action-dialog';
-import { ACTION_LABELS, type ActionType } from './view';
+import { showAssignment, useActing } from './act';
+import type { DialogInput } from '../dialog/dialogs';
+import { openDialog } from '../dialog/open-dialog';
+import type { ActionType } from './view';
 
 const MAX_BUTTONS = 2;
 /** The answers to an offer and to a suggestion. */
-const AWAITED = [ACTION_LABELS.accept, ACTION_LABELS.assign];
+const AWAITED = [texts.actions.accept, texts.actions.assign];
 
 /** The likeliest actions are buttons; the others are in the menu. */
 export function AssignmentActions({ view }: { view: AssignmentView }): ReactElement {
-  const acting = useActing();
-  // The dialog acts on what the viewer saw when they opened it.
-  const [dialog, setDialog] = useState<Pick<ActionDialogProps, 'type' | 'view'>>();
+  const acting = useActing(showAssignment);
   const { round, suggested } = view;
 
   const direct = (type: ActionType): MenuItem => ({
-    label: ACTION_LABELS[type],
+    label: texts.actions[type],
     choose: () => acting.mutate({ action: { type }, round }),
   });
-  const asking = (type: ActionDialogProps['type'], label = ACTION_LABELS[type]): MenuItem => ({
+  const asking = (type: DialogInput<'assignment'>['type'], label = texts.actions[type]): MenuItem => ({
     label: `${label}…`,
     choose: () => {
       acting.reset();
-      setDialog({ type, view });
+      const needsReason = view.actions.some((action) => action.type === type && action.needsReason);
+      openDialog('assignment', { type, round, needsReason, isHeld: view.holder !== undefined }, showAssignment);
     },
   });
 
@@ -41,7 +42,7 @@ export function AssignmentActions({ view }: { view: AssignmentView }): ReactElem
         return [needsReason ? asking(type) : direct(type)];
       case 'assign':
         if (suggested === undefined || needsReason) return [asking(type)];
-        return [direct(type), asking(type, 'Choose someone else')];
+        return [direct(type), asking(type, texts.chooseOther)];
     }
   }
 
@@ -51,20 +52,19 @@ export function AssignmentActions({ view }: { view: AssignmentView }): ReactElem
       {controls.length === 0 ? null : (
         <div className="actions">
           {controls.slice(0, MAX_BUTTONS).map(({ label, choose }) => (
-            <Button
+            <PlainButton
               key={label}
               appearance={AWAITED.includes(label) ? 'primary' : 'default'}
-              isLoading={acting.isPending}
+              isBusy={acting.isPending}
               onClick={choose}
             >
               {label}
-            </Button>
+            </PlainButton>
           ))}
-          <Menu name="the assignment" items={controls.slice(MAX_BUTTONS)} />
+          <Menu name={texts.menu} items={controls.slice(MAX_BUTTONS)} />
         </div>
       )}
-      <Outcome change={acting} what="Couldn’t change the assignment" />
-      {dialog === undefined ? null : <ActionDialog {...dialog} close={() => setDialog(undefined)} />}
+      <Outcome change={acting} what={texts.failed} />
     </>
   );
 }

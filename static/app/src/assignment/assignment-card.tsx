@@ -1,37 +1,26 @@
 import CheckIcon from '@atlaskit/icon/core/check-circle';
-import type { ReactElement, ReactNode } from 'react';
-import type { AssignmentView, Explanation } from '../../../../src/assignments/api/panel-contract';
+import type { ReactElement } from 'react';
+import type { AssignmentView, Explanation, Names } from '../../../../src/app/contract';
 import { Face } from '../people/face';
 import { type People, usePeople } from '../people/people';
 import { PersonLine } from '../people/person-line';
-import { Answered } from '../ui/feedback';
+import { assignmentTexts as texts } from '../texts/assignment';
 import { Fold } from '../ui/fold';
+import { Words } from './words';
 import { AssignmentActions } from './actions';
 import styles from './assignment.module.css';
-import { peopleNamedIn } from './view';
-import { useAssignment } from './watch';
-import { Words } from './words';
+import { isOfferedToViewer, peopleNamedIn } from './view';
 
-/** Who has the open work item, and why. Takes no room while it loads, because most spaces have no routing. */
-export function Assignment(): ReactNode {
-  const assignment = useAssignment();
-  if (assignment.isPending) return null;
-  return (
-    <Answered query={assignment} what="the assignment">
-      {(view) => view && <Card view={view} />}
-    </Answered>
-  );
-}
-
-function Card({ view }: { view: AssignmentView }): ReactElement {
-  const { headline, details, problem, explanation, actions } = view;
-  const people = usePeople(peopleNamedIn(view));
+/** Who has the open work item, and why. */
+export function AssignmentCard({ view, names }: { view: AssignmentView; names: Names }): ReactElement {
+  const { headline, details, problem, explanation } = view;
+  const people = usePeople(peopleNamedIn(view), names);
   const person = view.offeredTo ?? view.suggested ?? view.holder;
   return (
     <article
       className={`card ${styles.card}`}
-      aria-label="Assignment"
-      data-mine={actions.some(({ type }) => type === 'accept')}
+      aria-label={texts.title}
+      data-mine={isOfferedToViewer(view)}
     >
       <header>
         {person === undefined ? null : <Face name={people.nameOf(person)} picture={people.pictureOf(person)} />}
@@ -65,16 +54,16 @@ function Why({
   people: People;
 }): ReactElement {
   return (
-    <Fold title={chosen === undefined ? 'Why is it waiting?' : `Why ${people.nameOf(chosen)}?`}>
+    <Fold title={chosen === undefined ? texts.whyWaiting : texts.why(people.nameOf(chosen))}>
       <p>
         <Words phrase={summary} people={people} />
       </p>
-      <ul className={styles.candidates} aria-label="Candidates">
+      <ul className={styles.candidates} aria-label={texts.candidates}>
         {candidates.map(({ person, note }) => (
           <li key={person}>
             <PersonLine id={person} people={people} />
             <span data-chosen={person === chosen}>
-              {person === chosen ? <CheckIcon label="Chosen" size="small" /> : null}
+              {person === chosen ? <CheckIcon label={texts.chosen} size="small" /> : null}
               {note}
             </span>
           </li>

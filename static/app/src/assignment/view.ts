@@ -2,13 +2,8 @@ import type { AssignmentAction, AssignmentView } from '../../../../src/assignmen
 
 export type ActionType = AssignmentAction['type'];
 
-export const ACTION_LABELS: Record<ActionType, string> = {
-  accept: 'Accept',
-  reassign: 'Reassign',
-  assign: 'Assign',
-  'take-over': 'Take over',
-  'route-again': 'Route again',
-};
+export const isOfferedToViewer = (view: AssignmentView | null): boolean =>
+  view?.actions.some(({ type }) => type === 'accept') === true;
 
 export function peopleNamedIn({
   holder,

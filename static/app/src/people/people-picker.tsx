@@ -1,5 +1,6 @@
 import { AsyncCreatableSelect, AsyncSelect } from '@atlaskit/select';
 import { useState } from 'react';
+import { peopleTexts as texts } from '../texts/people';
 import { Field, type FieldProps } from '../ui/field';
 import { searchPeople } from './people';
 import { looksLikeAddress, type Person, toExternal } from './person';
@@ -27,7 +28,7 @@ export function PeopleField({ chosen, allowsAddresses = false, onChange, ...fiel
     return found.map(toOption);
   }
 
-  const placeholder = allowsAddresses ? 'Type a name or an e-mail address' : 'Type a name';
+  const placeholder = allowsAddresses ? texts.typeNameOrAddress : texts.typeName;
   const shared = {
     'aria-label': field.label,
     isMulti: true,
@@ -40,8 +41,8 @@ export function PeopleField({ chosen, allowsAddresses = false, onChange, ...fiel
     menuPosition: 'fixed',
     placeholder,
     noOptionsMessage: ({ inputValue }: { inputValue: string }) => {
-      if (hasFailed) return 'Jira could not be asked for people. Try again in a moment.';
-      return inputValue === '' ? placeholder : 'Nobody by that name';
+      if (hasFailed) return texts.searchFailed;
+      return inputValue === '' ? placeholder : texts.noMatch;
     },
   } as const;
   return (
@@ -52,7 +53,7 @@ export function PeopleField({ chosen, allowsAddresses = false, onChange, ...fiel
             {...shared}
             inputId={id}
             isValidNewOption={looksLikeAddress}
-            formatCreateLabel={(text) => `E-mail to ${text.trim()}`}
+            formatCreateLabel={(text) => texts.emailTo(text.trim())}
           />
         ) : (
           <AsyncSelect<Option, true> {...shared} inputId={id} />
@@ -75,7 +76,7 @@ type PersonFieldProps = Omit<Props, 'chosen' | 'onChange'> & {
 /** One person; a new choice replaces the old one. */
 export const PersonField = ({ chosen, onChange, ...field }: PersonFieldProps) => (
   <PeopleField
-    hint={field.allowsAddresses ? 'Someone without an account can be asked by e-mail.' : undefined}
+    hint={field.allowsAddresses ? texts.addressHint : undefined}
     {...field}
     chosen={chosen === undefined ? [] : [chosen]}
     onChange={(people) => onChange(people.at(-1))}

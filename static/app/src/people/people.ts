@@ -1,5 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { ask, load, loadContext, readConfluence, readJira } from '../api';
+import type { Names } from '../../../../src/app/contract';
+import { peopleTexts } from '../texts/people';
 import { addressOf, isExternal, type Person, parsePeople } from './person';
 
 export type People = { nameOf: (id: string) => string; pictureOf: (id: string) => string | undefined };
@@ -9,9 +11,9 @@ const RETRY_MS = 30_000;
 /** The code that stands for a closed account. No product knows it. */
 const isFormer = (id: string): boolean => id.startsWith('former:');
 
-/** People as the product shows them to the viewer. The page never shows an account id. */
-export function usePeople(ids: readonly (string | undefined)[]): People {
-  const accounts = accountsAmong(ids);
+/** People as the product shows them to the viewer. Those in `names` need no call. */
+export function usePeople(ids: readonly (string | undefined)[], names: Names = {}): People {
+  const accounts = accountsAmong(ids).filter((id) => !names[id]);
   const { data, isPlaceholderData } = useQuery({
     queryKey: ['people', accounts],
     queryFn: () => readPeople(accounts),
@@ -21,7 +23,8 @@ export function usePeople(ids: readonly (string | undefined)[]): People {
     refetchInterval: ({ state }) => (state.status === 'error' ? RETRY_MS : false),
     placeholderData: keepPreviousData,
   });
-  return toPeople(data ?? [], data === undefined || isPlaceholderData ? '…' : undefined);
+  const named = Object.entries(names).map(([accountId, name]) => ({ accountId, name }));
+  return toPeople([...named, ...(data ?? [])], data === undefined || isPlaceholderData ? '…' : undefined);
 }
 
 /** For a file, which can't fill in names later. */
@@ -33,9 +36,9 @@ export async function loadPeople(ids: readonly (string | undefined)[]): Promise<
 const accountsAmong = (ids: readonly (string | undefined)[]): string[] =>
   [...new Set(ids)].filter((id): id is string => id !== undefined && !isExternal(id) && !isFormer(id)).sort();
 
-function toPeople(people: readonly Person[], unknown = 'Unknown person'): People {
+function toPeople(people: readonly Person[], unknown = peopleTexts.unknown): People {
   const known = new Map(people.map((person) => [person.accountId, person]));
-  const accountName = (id: string): string => (isFormer(id) ? 'Former user' : (known.get(id)?.name ?? unknown));
+  const accountName = (id: string): string => (isFormer(id) ? peopleTexts.former : (known.get(id)?.name ?? unknown));
   return {
     nameOf: (id) => (isExternal(id) ? addressOf(id) : accountName(id)),
     pictureOf: (id) => known.get(id)?.picture,

@@ -1,4 +1,4 @@
-import Avatar from '@atlaskit/avatar';
+import { Face } from './face';
 import type { ReactElement } from 'react';
 import styles from './face.module.css';
 import type { People } from './people';
@@ -8,7 +8,7 @@ type Props = { id: string; people: People; notes?: readonly string[] };
 /** A small picture and a name, for lists. */
 export const PersonLine = ({ id, people, notes = [] }: Props): ReactElement => (
   <div className={styles.line}>
-    <Avatar size="small" src={people.pictureOf(id)} borderColor="transparent" />
+    <Face name={people.nameOf(id)} picture={people.pictureOf(id)} isSmall />
     <span>
       {people.nameOf(id)}
       <span className="secondary">{notes.map((note) => ` · ${note}`).join('')}</span>

@@ -1,9 +1,6 @@
 /** A person without an account has `mailto:` and an email address as `accountId`. */
 export type Person = { accountId: string; name: string; picture?: string };
 
-/** The state of a person's decision, as the corner of their avatar shows it. */
-export type Mark = 'approved' | 'rejected' | 'returned' | 'waiting' | 'skipped';
-
 const EXTERNAL = 'mailto:';
 
 export const isExternal = (id: string): boolean => id.startsWith(EXTERNAL);

@@ -1,4 +1,4 @@
-import Button from '@atlaskit/button/new';
+import { PlainButton } from './plain-button';
 import { type InfiniteData, type QueryKey, type UseInfiniteQueryResult, useInfiniteQuery } from '@tanstack/react-query';
 import { Fragment, type ReactNode } from 'react';
 import type { Answer } from '../../../../src/app/contract';
@@ -91,9 +91,9 @@ export function PagedList<T extends { cursor?: string }>({
     <>
       <div className={styles.header}>
         {header}
-        <Button isLoading={list.isRefetching} onClick={() => list.refetch()}>
+        <PlainButton isBusy={list.isRefetching} onClick={() => list.refetch()}>
           Refresh
-        </Button>
+        </PlainButton>
       </div>
       <Loaded query={list} what={what}>
         {({ pages }) => {
@@ -104,9 +104,9 @@ export function PagedList<T extends { cursor?: string }>({
               {pages.map((page) => (page.ok ? null : <Refusal key={page.error} reason={page.error} />))}
               {list.hasNextPage ? (
                 <div className="centered">
-                  <Button isLoading={list.isFetchingNextPage} onClick={() => list.fetchNextPage()}>
+                  <PlainButton isBusy={list.isFetchingNextPage} onClick={() => list.fetchNextPage()}>
                     Load more
-                  </Button>
+                  </PlainButton>
                 </div>
               ) : null}
             </>

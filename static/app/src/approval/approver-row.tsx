@@ -1,0 +1,52 @@
+import type { ReactElement, ReactNode } from 'react';
+import type { ApproverView, DecisionView, NoticeView, StepView } from '../../../../src/app/contract';
+import type { People } from '../people/people';
+import { PersonLine } from '../people/person-line';
+import { stepTexts as texts } from '../texts/approval';
+import { type Fact, Facts } from '../ui/facts';
+import { Status } from '../ui/status';
+import { formatDay } from '../ui/time';
+import { formatWhen } from '../ui/when';
+import styles from './approval.module.css';
+import { approverBadge } from './steps';
+
+type Props = { approver: ApproverView; state: StepView['state']; people: People; isViewer: boolean };
+
+export function ApproverRow({ approver, state, people, isViewer }: Props): ReactElement {
+  const { id, decision, notice, delegates, left, added, called } = approver;
+  const badge = approverBadge(approver, state);
+  const isAwaited = badge.tone === 'waiting';
+  return (
+    <li className={styles.approver}>
+      <PersonLine id={id} people={people} notes={isViewer ? [texts.you] : []} />
+      <Status {...badge} />
+      <Facts
+        items={[
+          ...(decision === undefined ? [] : factsOf(decision, people)),
+          left,
+          called === undefined ? added && texts.added[added] : texts.addedBy(people.nameOf(called.by), called.reason),
+          ...delegates.map((each) => isAwaited && texts.delegate(people.nameOf(each.id), formatDay(each.until - 1))),
+        ]}
+      />
+      {decision?.comment ? <blockquote>{decision.comment}</blockquote> : null}
+      {notice && isAwaited ? <Notice notice={notice} /> : null}
+    </li>
+  );
+}
+
+const factsOf = ({ by, via, at, options, about }: DecisionView, { nameOf }: People): readonly Fact[] => [
+  options && texts.votedFor(options.join(', ')),
+  by && texts.byDelegate(nameOf(by)),
+  texts.via[via](formatWhen(at)),
+  about,
+];
+
+/** Only a request that didn't arrive the usual way is worth a line. */
+function Notice({ notice: { status, surface, reason } }: { notice: NoticeView }): ReactNode {
+  const isUnusual = status === 'fallen-back' || status === 'dead' || (status === 'suppressed' && surface !== 'slack-channel');
+  return isUnusual ? (
+    <p className={status === 'dead' ? 'error' : 'subtle'}>
+      {texts.notices[status]} {reason}
+    </p>
+  ) : null;
+}

@@ -1,0 +1,32 @@
+import type { ReactElement, ReactNode } from 'react';
+import type { ApprovalView, ChangeView } from '../../../../src/app/contract';
+import { approvalTexts as texts } from '../texts/approval';
+import styles from './approval.module.css';
+
+/** Shows what changed since people were asked, or else what had changed when they were asked again. */
+export function Changes({ approval: { changes, outdated, state, askedAgain } }: { approval: ApprovalView }): ReactNode {
+  const hasChanged = changes.length > 0;
+  const shown = hasChanged ? changes : askedAgain?.changes;
+  if (shown === undefined) return null;
+  const isOutdated = hasChanged && outdated;
+  return (
+    <details className={isOutdated ? `${styles.changes} ${styles.outdated}` : styles.changes} open={isOutdated && state === 'pending'}>
+      <summary>{(hasChanged ? texts.changed : texts.askedAgain)(shown.map(({ part }) => part).join(', '))}</summary>
+      {isOutdated ? <p className="subtle">{texts.outdatedHint}</p> : null}
+      <dl>{shown.map(toDiff)}</dl>
+    </details>
+  );
+}
+
+const toDiff = ({ part, before, after }: ChangeView): ReactElement => (
+  <div key={part}>
+    <dt>{part}</dt>
+    <dd>
+      <span className="visually-hidden">{texts.before} </span>
+      <del>{before || texts.emptyValue}</del>
+      <span aria-hidden="true"> → </span>
+      <span className="visually-hidden">{texts.after} </span>
+      <ins>{after || texts.emptyValue}</ins>
+    </dd>
+  </div>
+);

@@ -1,0 +1,98 @@
+import { useRef } from 'react';
+import type { ApprovalView, InboxTask } from '../../../../src/app/contract';
+import type { Confirmable } from '../dialog/dialogs';
+import { openDialog } from '../dialog/open-dialog';
+import type { People } from '../people/people';
+import { approvalTexts as texts } from '../texts/approval';
+import type { MenuItem } from '../ui/menu';
+import { type Change, type Changing, useChanging } from './change';
+import { canApproveAtOnce, type Kind, notesOn, type Turn, turnIn } from './turns';
+
+export type Control = MenuItem & { name: keyof typeof texts.buttons };
+
+type Controls = {
+  /** Of the controls that act without a dialog. */
+  changing: Changing;
+  /** The usual answers come first. */
+  forTurn: (turn: Turn) => readonly Control[];
+  /** Everything else that the viewer may do. */
+  forApproval: (approval: ApprovalView) => readonly Control[];
+};
+
+const control = (name: Control['name'], choose: () => void): Control => ({ name, label: texts.buttons[name], choose });
+
+/** The actions on an approval, for panel and inbox. `onChange` gets nothing if a dialog closes without a change. */
+export function useControls(people: People, onChange: (change: Change | undefined) => void): Controls {
+  const changing = useChanging(onChange);
+  // A comment survives closing its dialog.
+  const draft = useRef('');
+  const finish = (change: Change | undefined): void => {
+    changing.reset();
+    onChange(change);
+  };
+
+  function forDecision(turn: Turn, task: Extract<InboxTask, { type: 'decide' }>): readonly Control[] {
+    const { approvalId, step } = turn;
+    const approve = (): void => changing.mutate({ call: 'approvals/decide', approvalId, step, decision: 'approve' });
+    const ask = (kind: Kind) => (): void =>
+      openDialog('decide', { ...turn, task, kind, notes: notesOn(task, people.nameOf), draft: draft.current }, (result) => {
+        draft.current = result?.draft ?? '';
+        finish(result?.change);
+      });
+    const isQuick = canApproveAtOnce(task);
+    return [
+      ...task.kinds.map((kind) => control(kind, kind === 'approve' && isQuick ? approve : ask(kind))),
+      ...(isQuick ? [control('comment', ask('approve'))] : []),
+    ];
+  }
+
+  const resubmit = (approvalId: string, step: number): Control =>
+    control('resubmit', () => changing.mutate({ call: 'approvals/act', approvalId, action: { type: 'resubmit', step } }));
+
+  function forTurn(turn: Turn): readonly Control[] {
+    const { task } = turn;
+    switch (task.type) {
+      case 'decide':
+        return forDecision(turn, task);
+      case 'resubmit':
+        return [resubmit(turn.approvalId, turn.step)];
+      case 'close-vote':
+        return [control('close-vote', () => openDialog('close-vote', { ...turn, tied: task.tied }, finish))];
+    }
+  }
+
+  function forApproval(approval: ApprovalView): readonly Control[] {
+    const { id: approvalId, definitionName, steps, may } = approval;
+    const { closeVote } = may;
+    const nameOf = (step: number): string => steps[step]?.name ?? '';
+    const confirmed = (action: Confirmable): Control =>
+      control(action.type, () => openDialog('confirm', { approvalId, definitionName, action }, finish));
+    const direct = (type: 'archive' | 'unarchive'): Control =>
+      control(type, () => changing.mutate({ call: 'approvals/act', approvalId, action: { type } }));
+    const withPerson = (type: 'reassign' | 'add-approver'): Control =>
+      control(type, () => openDialog('approver', { type, approval }, finish));
+    const reminder = (step: number): Control => ({
+      ...confirmed({ type: 'remind', step }),
+      label: may.remind.length > 1 ? texts.remindIn(nameOf(step)) : texts.buttons.remind,
+    });
+    const awaited = turnIn(approval)?.task.type;
+    return [
+      may.resubmit && resubmit(approvalId, may.resubmit.step),
+      closeVote &&
+        control('close-vote', () => openDialog('close-vote', { ...closeVote, approvalId, stepName: nameOf(closeVote.step) }, finish)),
+      ...may.remind.map(reminder),
+      may.reassign.length > 0 && withPerson('reassign'),
+      may.addTo.length > 0 && withPerson('add-approver'),
+      control('history', () => openDialog('history', { approvalId, definitionName })),
+      ...(['archive', 'unarchive'] as const).filter((type) => may[type]).map(direct),
+      ...(['restart', 'cancel', 'delete'] as const).filter((type) => may[type]).map((type) => confirmed({ type })),
+    ].flatMap((each) => (each && each.name !== awaited ? [each] : []));
+  }
+
+  return { changing, forTurn, forApproval };
+}
+
+const BUTTONS: readonly Control['name'][] = ['approve', 'vote', 'reject', 'resubmit', 'close-vote'];
+
+/** The other controls of a turn are in the menu. */
+export const isButton = ({ name }: Control): boolean => BUTTONS.includes(name);

@@ -1,0 +1,51 @@
+import { Fragment, type ReactElement, type ReactNode } from 'react';
+import type { StepView } from '../../../../src/app/contract';
+import type { People } from '../people/people';
+import { stepTexts as texts } from '../texts/approval';
+import styles from './approval.module.css';
+import type { Numbered } from './steps';
+
+type GroupsProps<T> = { groups: readonly Numbered<T>[][]; label?: string; children: (step: T) => ReactNode };
+
+/** Steps from top to bottom; those that run at the same time are side by side when there is room. */
+export const StepGroups = <T,>({ groups, label, children }: GroupsProps<T>): ReactElement => (
+  <ol className={styles.steps} aria-label={label}>
+    {groups.map((group) => (
+      <li key={group[0]?.number}>
+        {group.length > 1 ? <p className="label">{texts.together}</p> : null}
+        <div className={styles.group}>
+          {group.map(({ number, item }) => (
+            <Fragment key={number}>{children(item)}</Fragment>
+          ))}
+        </div>
+      </li>
+    ))}
+  </ol>
+);
+
+const MAX_ROWS = 8;
+
+/** People in a step: as many as fit on a screen, the others folded. */
+export function FoldedList<T>({ items, children }: { items: readonly T[]; children: (item: T) => ReactNode }): ReactNode {
+  if (items.length === 0) return null;
+  // Folding a single row would save nothing.
+  const shown = items.length > MAX_ROWS + 1 ? MAX_ROWS : items.length;
+  return (
+    <>
+      <ul className={styles.approvers}>{items.slice(0, shown).map(children)}</ul>
+      {shown < items.length ? (
+        <details>
+          <summary>{texts.more(items.length - shown)}</summary>
+          <ul className={styles.approvers}>{items.slice(shown).map(children)}</ul>
+        </details>
+      ) : null}
+    </>
+  );
+}
+
+/** People whom the step would ask if a rule did not exclude them. */
+export function Excluded({ excluded, people }: { excluded: StepView['excluded']; people: People }): ReactNode {
+  if (excluded.length === 0) return null;
+  const names = excluded.map(({ id, because }) => `${people.nameOf(id)} (${because})`);
+  return <p className={`subtle ${styles.note}`}>{texts.excluded(names.join(', '))}</p>;
+}

@@ -1,0 +1,96 @@
+import { type ReactElement, useState } from 'react';
+import type { ApproverView, StepView } from '../../../../src/app/contract';
+import type { People } from '../people/people';
+import { approvalTexts, stepTexts as texts } from '../texts/approval';
+import { Facts } from '../ui/facts';
+import { Fold } from '../ui/fold';
+import { Message } from '../ui/status';
+import { formatWhen } from '../ui/when';
+import styles from './approval.module.css';
+import { ApproverRow } from './approver-row';
+import { Excluded, FoldedList, StepGroups } from './step-lists';
+import { aroundRunning, dueText, progressOf, toGroups } from './steps';
+
+type Props = { people: People; viewer?: string };
+
+/** The running steps, with the others folded. A step that closes while the viewer looks stays in view. */
+export function Timeline({ steps, ...props }: Props & { steps: readonly StepView[] }): ReactElement {
+  const groups = toGroups(steps, ({ together }) => together);
+  const [firstSeen] = useState(() => aroundRunning(groups).before.length);
+  const { before, shown, after } = aroundRunning(groups, firstSeen);
+  const next = after[0]?.map(({ item }) => item.name).join(', ');
+  const toList = (some: typeof shown): ReactElement => (
+    <StepGroups groups={some}>{(step) => <Step step={step} {...props} />}</StepGroups>
+  );
+  return (
+    <>
+      {before.length === 0 ? null : (
+        <Fold title={shown.length === 0 ? texts.decisions : texts.earlier(before.flat().length)}>{toList(before)}</Fold>
+      )}
+      {shown.length === 0 ? null : toList(shown)}
+      {next === undefined ? null : <Fold title={texts.next(next)}>{toList(after)}</Fold>}
+    </>
+  );
+}
+
+function Step({ step, people, viewer }: Props & { step: StepView }): ReactElement {
+  const { name, state, asks, quorum, vote, openedAt, dueAt, deadlock, closedBy, approvers } = step;
+  const removed = approvers.filter(({ left }) => left !== undefined);
+  const asked = approvers.filter(({ left }) => left === undefined);
+  const toRow = (approver: ApproverView): ReactElement => (
+    <ApproverRow key={approver.id} approver={approver} state={state} people={people} isViewer={approver.id === viewer} />
+  );
+  return (
+    <div aria-current={state === 'open' ? 'step' : undefined}>
+      <div className={styles.stepTitle}>
+        <strong>{name}</strong>
+        <span className="secondary">{progressOf(step)}</span>
+      </div>
+      <Facts
+        items={[
+          openedAt !== undefined && approvalTexts.waitingSince(formatWhen(openedAt)),
+          dueAt !== undefined && dueText(dueAt),
+          // Where everyone must approve, the list and the count say it all.
+          (asked.length === 0 || asked.length !== step.needed) && texts.asks(asks, quorum),
+          closedBy,
+        ]}
+      />
+      {deadlock === undefined ? null : (
+        <Message tone="warning" title={texts.stuck}>
+          <p>{deadlock}</p>
+        </Message>
+      )}
+      {vote === undefined ? null : <VoteBars vote={vote} people={people} />}
+      <FoldedList items={asked}>{toRow}</FoldedList>
+      {removed.length === 0 ? null : (
+        <details>
+          <summary>{texts.removed(removed.length)}</summary>
+          <ul className={styles.approvers}>{removed.map(toRow)}</ul>
+        </details>
+      )}
+      <Excluded excluded={step.excluded} people={people} />
+    </div>
+  );
+}
+
+type VoteProps = { vote: NonNullable<StepView['vote']>; people: People };
+
+/** One bar for each option, as long as its share of everyone who may vote. */
+const VoteBars = ({ vote: { options, voters, moderator, choice, tie }, people }: VoteProps): ReactElement => (
+  <>
+    <ul className={styles.votes}>
+      {options.map(({ name, votes, won }) => (
+        <li key={name} data-won={won}>
+          {name}
+          <span className="subtle">{(won ? texts.wins : texts.votes)(votes)}</span>
+          <span className={styles.bar}>
+            <span style={{ width: `${(100 * votes) / Math.max(1, voters)}%` }} />
+          </span>
+        </li>
+      ))}
+    </ul>
+    <p className="subtle">
+      {texts.choice[choice]} {moderator && texts.moderator(people.nameOf(moderator))} {tie}
+    </p>
+  </>
+);

@@ -1,0 +1,53 @@
+import type { ApprovalView, DecisionView, InboxEntry, InboxTask, StepView } from '../../../../src/app/contract';
+import { approvalTexts as texts } from '../texts/approval';
+
+export type Kind = DecisionView['kind'];
+
+/** What an approval needs from the viewer, as it was on the page. The panel needs no `subject`. */
+export type Turn = Pick<InboxEntry, 'approvalId' | 'definitionName' | 'step' | 'stepName' | 'task'> &
+  Partial<Pick<InboxEntry, 'subject'>>;
+
+export const titleOf = ({ kind, key, title }: InboxEntry['subject']): string =>
+  kind === 'work-item' ? `${key} ${title}`.trim() : title;
+
+/** Parallel steps can need several things at once; this is the most urgent. */
+export function turnIn(approval: ApprovalView): Turn | undefined {
+  const { id: approvalId, definitionName, steps, may } = approval;
+  const { decide, resubmit, closeVote } = may;
+  const at = (step: number, task: InboxTask): Turn => ({ approvalId, definitionName, step, stepName: steps[step]?.name ?? '', task });
+  if (decide) return at(decide.step, { ...decide, type: 'decide', vote: steps[decide.step]?.vote });
+  if (resubmit) return at(resubmit.step, { type: 'resubmit', by: returnedBy(steps[resubmit.step]) });
+  const isAwaited = closeVote && !closeVote.inPlace && hasAllVotes(steps[closeVote.step]);
+  return isAwaited ? at(closeVote.step, { type: 'close-vote', tied: closeVote.tied }) : undefined;
+}
+
+/** Who sent a step back to the requester: the delegate, if one decided. */
+function returnedBy(step: StepView | undefined): string | undefined {
+  const approver = step?.approvers.find(({ decision }) => decision?.kind === 'request-changes');
+  return approver?.decision?.by ?? approver?.id;
+}
+
+function hasAllVotes(step: StepView | undefined): boolean {
+  const asked = step?.approvers.filter(({ left }) => left === undefined) ?? [];
+  return asked.length > 0 && asked.every(({ decision }) => decision !== undefined);
+}
+
+/** What the viewer should know before they act. */
+export function notesOn(task: InboxTask, nameOf: (id: string) => string): readonly string[] {
+  switch (task.type) {
+    case 'decide':
+      if (task.inPlaceOf === undefined) return [];
+      return [texts.delegate(nameOf(task.inPlaceOf)), ...(task.isOwnRequest ? [texts.ownRequest] : [])];
+    case 'resubmit':
+      return [texts.changesRequested(task.by && nameOf(task.by))];
+    case 'close-vote':
+      return [texts.allVoted];
+  }
+}
+
+export const canApproveAtOnce = (task: InboxTask): boolean =>
+  task.type === 'decide' && task.kinds.includes('approve') && !task.explain.includes('approve');
+
+/** The viewer's last decision, as an approver or as a delegate. */
+export const decisionBy = ({ steps }: ApprovalView, viewer: string | undefined): DecisionView | undefined =>
+  steps.flatMap(({ approvers }) => approvers).findLast(({ id, decision }) => decision && (decision.by ?? id) === viewer)?.decision;

@@ -1,0 +1,28 @@
+import type { ComponentProps, ReactNode } from 'react';
+import type { ApprovalView } from '../../../../src/app/contract';
+import { approvalTexts as texts } from '../texts/approval';
+import { PlainButton } from '../ui/plain-button';
+import { useNow } from '../ui/time';
+import { formatWhen } from '../ui/when';
+import type { Changing } from './change';
+
+type Props = ComponentProps<typeof PlainButton> & { approval: ApprovalView; changing: Changing };
+
+/** There for as long as the viewer can undo their decision. */
+export function UndoButton({ approval: { id, may }, changing, ...button }: Props): ReactNode {
+  const now = useNow();
+  if (may.withdraw === undefined) return null;
+  const { step, until } = may.withdraw;
+  if (until !== undefined && until <= now) return null;
+  return (
+    <PlainButton
+      {...button}
+      isCompact
+      title={until === undefined ? undefined : texts.undoUntil(formatWhen(until))}
+      isBusy={changing.isPending}
+      onClick={() => changing.mutate({ call: 'approvals/withdraw', approvalId: id, step })}
+    >
+      {texts.buttons.undo}
+    </PlainButton>
+  );
+}

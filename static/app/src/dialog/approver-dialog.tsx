@@ -1,0 +1,82 @@
+import { useChanging } from '../approval/change';
+import { approvalTexts } from '../texts/approval';
+import { Outcome } from '../ui/feedback';
+import { dialogTexts as texts } from '../texts/dialog';
+import { DialogForm } from './dialog-form';
+import type { DialogProps } from './dialogs';
+import { type ReactElement, useState } from 'react';
+import type { ApprovalAction } from '../../../../src/app/contract';
+import { usePeople } from '../people/people';
+import { PersonField } from '../people/people-picker';
+import type { Person } from '../people/person';
+import { SelectField } from '../ui/field';
+import { TextAreaField } from '../ui/text-area-field';
+
+const MAX_REASON_CHARS = 500;
+
+/** The step of the new approver, and whom they replace. */
+type Seat = { step: number; from?: string };
+
+const toAction = ({ step, from }: Seat, who: string, reason: string): ApprovalAction =>
+  from === undefined ? { type: 'add-approver', step, who, reason } : { type: 'reassign', step, from, to: who, reason };
+
+/** Adds or replaces an approver. */
+export function ApproverDialog({ type, approval, close }: DialogProps<'approver'>): ReactElement {
+  const { id: approvalId, definitionName, steps, may } = approval;
+  const seats: readonly Seat[] = type === 'reassign' ? may.reassign : may.addTo.map((step) => ({ step }));
+  const { nameOf } = usePeople(seats.map(({ from }) => from));
+  const [index, setIndex] = useState(seats.length === 1 ? 0 : -1);
+  const [person, setPerson] = useState<Person>();
+  const [reason, setReason] = useState('');
+  const [wasSubmitted, setSubmitted] = useState(false);
+  const changing = useChanging(close);
+  const seat = seats[index];
+  const unlessGiven = (value: unknown, error: string): string | undefined => (wasSubmitted && !value ? error : undefined);
+
+  function labelOf({ step, from }: Seat): string {
+    const name = steps[step]?.name ?? '';
+    return from === undefined ? name : texts.approver.inStep(nameOf(from), name);
+  }
+
+  function send(): void {
+    setSubmitted(true);
+    if (seat === undefined || person === undefined || reason.trim() === '') return;
+    changing.mutate({ call: 'approvals/act', approvalId, action: toAction(seat, person.accountId, reason) });
+  }
+
+  return (
+    <DialogForm
+      title={texts.approver.titles[type](definitionName)}
+      confirm={approvalTexts.buttons[type]}
+      isSending={changing.isPending}
+      send={send}
+      close={close}
+    >
+      <PersonField
+        label={texts.approver.person}
+        allowsAddresses={may.askByAddress}
+        chosen={person}
+        error={unlessGiven(person, texts.choosePerson)}
+        onChange={setPerson}
+      />
+      <SelectField
+        label={texts.approver.place[type]}
+        error={unlessGiven(seat, texts.approver.choosePlace)}
+        options={seats.map((each, value) => ({ value, label: labelOf(each) }))}
+        value={index}
+        onChange={setIndex}
+      />
+      <TextAreaField
+        label={texts.reason}
+        hint={texts.approver.reasonHint}
+        error={unlessGiven(reason.trim(), texts.enterReason)}
+        minimumRows={2}
+        maxLength={MAX_REASON_CHARS}
+        isRequired
+        value={reason}
+        onChange={setReason}
+      />
+      <Outcome change={{ ...changing, mutate: send }} what={approvalTexts.failed} />
+    </DialogForm>
+  );
+}

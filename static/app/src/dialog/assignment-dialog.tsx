@@ -1,0 +1,87 @@
+import { type ReactElement, useState } from 'react';
+import { useAnswer } from '../api';
+import { PersonField } from '../people/people-picker';
+import type { Person } from '../people/person';
+import { Outcome } from '../ui/feedback';
+import { SelectField } from '../ui/field';
+import { DialogForm } from './dialog-form';
+import { TextAreaField } from '../ui/text-area-field';
+import { useActing } from '../assignment/act';
+import { assignmentTexts } from '../texts/assignment';
+import { dialogTexts as texts } from '../texts/dialog';
+import type { DialogProps } from './dialogs';
+
+/** Any other target is the id of a pool. */
+const NEXT = ':next';
+const PERSON = ':person';
+
+/** Asks who should get the work item, and why. */
+export function AssignmentDialog(props: DialogProps<'assignment'>): ReactElement {
+  const { type, round, needsReason, isHeld = false, workItem, close } = props;
+  const acting = useActing(close);
+  const [target, setTarget] = useState(type === 'assign' ? PERSON : NEXT);
+  const [person, setPerson] = useState<Person>();
+  const [reason, setReason] = useState('');
+  const [wasSubmitted, setSubmitted] = useState(false);
+  const missing = {
+    to: target === PERSON && person === undefined ? texts.choosePerson : undefined,
+    reason: needsReason && reason.trim() === '' ? texts.enterReason : undefined,
+  };
+  const errors: Partial<typeof missing> = wasSubmitted ? missing : {};
+
+  function send(): void {
+    setSubmitted(true);
+    if (missing.to !== undefined || missing.reason !== undefined) return;
+    const action = { type, ...receiverOf(target, person), reason: reason.trim() || undefined };
+    acting.mutate({ action, round, workItemId: workItem?.id });
+  }
+
+  return (
+    <DialogForm
+      title={texts.assignment.titles[type](workItem?.key)}
+      confirm={assignmentTexts.actions[type]}
+      isSending={acting.isPending}
+      send={send}
+      close={close}
+    >
+      {type === 'reassign' ? (
+        <TargetField isHeld={isHeld} value={target} onChange={setTarget} />
+      ) : null}
+      {target === PERSON ? <PersonField label={texts.assignment.person} error={errors.to} chosen={person} onChange={setPerson} /> : null}
+      <TextAreaField
+        label={needsReason ? texts.reason : texts.optionalReason}
+        minimumRows={2}
+        error={errors.reason}
+        value={reason}
+        onChange={setReason}
+      />
+      <Outcome change={{ ...acting, mutate: send }} what={assignmentTexts.failed} />
+    </DialogForm>
+  );
+}
+
+function receiverOf(target: string, person: Person | undefined): { to?: string; pool?: string } {
+  if (target === NEXT) return {};
+  return target === PERSON ? { to: person?.accountId } : { pool: target };
+}
+
+type TargetProps = { isHeld: boolean; value: string; onChange: (target: string) => void };
+
+function TargetField({ isHeld, ...field }: TargetProps): ReactElement {
+  const { data, isPending } = useAnswer('assignments/pools');
+  const pools = data?.ok ? data.value : [];
+  return (
+    <SelectField
+      {...field}
+      label={texts.assignment.target}
+      hint={isHeld ? texts.assignment.holderStays : undefined}
+      error={isPending || data?.ok ? undefined : texts.assignment.poolsFailed}
+      isLoading={isPending}
+      options={[
+        { value: NEXT, label: texts.assignment.next },
+        { value: PERSON, label: texts.assignment.specific },
+        ...pools.map(({ id, name }) => ({ value: id, label: texts.assignment.pool(name) })),
+      ]}
+    />
+  );
+}

@@ -1,0 +1,29 @@
+import { useChanging } from '../approval/change';
+import { approvalTexts } from '../texts/approval';
+import { Outcome } from '../ui/feedback';
+import { dialogTexts as texts } from '../texts/dialog';
+import { DialogForm } from './dialog-form';
+import type { DialogProps } from './dialogs';
+import { type ReactElement, useState } from 'react';
+import { OptionsField } from './options-field';
+
+/** The moderator chooses among tied options. */
+export function CloseVoteDialog({ approvalId, step, stepName, tied, close }: DialogProps<'close-vote'>): ReactElement {
+  const [chosen, setChosen] = useState<readonly number[]>([]);
+  const changing = useChanging(close);
+  const action = { type: 'close-vote', step, option: chosen[0] } as const;
+  return (
+    <DialogForm
+      title={texts.closeVote.title(stepName)}
+      confirm={approvalTexts.buttons['close-vote']}
+      isReady={tied.length === 0 || chosen.length > 0}
+      isSending={changing.isPending}
+      send={() => changing.mutate({ call: 'approvals/act', approvalId, action })}
+      close={close}
+    >
+      <p>{texts.closeVote.effect}</p>
+      <Outcome change={changing} what={approvalTexts.failed} />
+      {tied.length === 0 ? null : <OptionsField label={texts.closeVote.tie} options={tied} chosen={chosen} onChange={setChosen} />}
+    </DialogForm>
+  );
+}

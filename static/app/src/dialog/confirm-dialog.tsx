@@ -1,0 +1,28 @@
+import { useChanging } from '../approval/change';
+import { approvalTexts } from '../texts/approval';
+import { Outcome } from '../ui/feedback';
+import { dialogTexts as texts } from '../texts/dialog';
+import { DialogForm } from './dialog-form';
+import type { DialogProps } from './dialogs';
+import type { ReactElement } from 'react';
+
+const APPEARANCES = { remind: 'primary', restart: 'primary', cancel: 'warning', delete: 'danger' } as const;
+
+export function ConfirmDialog({ approvalId, definitionName, action, close }: DialogProps<'confirm'>): ReactElement {
+  const changing = useChanging(close);
+  const { title, effect } = texts.confirm[action.type];
+  return (
+    <DialogForm
+      title={title(definitionName)}
+      confirm={approvalTexts.buttons[action.type]}
+      cancel={action.type === 'cancel' ? texts.keep : undefined}
+      appearance={APPEARANCES[action.type]}
+      isSending={changing.isPending}
+      send={() => changing.mutate({ call: 'approvals/act', approvalId, action })}
+      close={close}
+    >
+      <p>{effect}</p>
+      <Outcome change={changing} what={approvalTexts.failed} />
+    </DialogForm>
+  );
+}

@@ -1,0 +1,72 @@
+import { type ReactElement, useState } from 'react';
+import { useChanging } from '../approval/change';
+import { titleOf } from '../approval/turns';
+import { approvalTexts } from '../texts/approval';
+import { dialogTexts } from '../texts/dialog';
+import { Facts } from '../ui/facts';
+import { Outcome } from '../ui/feedback';
+import { refusalAt } from '../ui/refusals';
+import { TextAreaField } from '../ui/text-area-field';
+import { DialogForm } from './dialog-form';
+import type { DialogProps } from './dialogs';
+import { OptionsField } from './options-field';
+
+const texts = dialogTexts.decide;
+const MAX_COMMENT_CHARS = 2_000;
+
+export function DecisionDialog({ kind, task, notes, draft, close, ...turn }: DialogProps<'decide'>): ReactElement {
+  const { approvalId, definitionName, step, stepName, subject } = turn;
+  const [comment, setComment] = useState(draft);
+  const [options, setOptions] = useState<readonly number[]>([]);
+  const [wasSubmitted, setSubmitted] = useState(false);
+  const changing = useChanging((change) => close({ change }));
+  const vote = kind === 'vote' ? task.vote : undefined;
+  const isRequired = task.explain.includes(kind);
+  const missing = {
+    comment: isRequired && comment.trim() === '' ? texts.enterComment : undefined,
+    options: vote && options.length === 0 ? texts.chooseOption : undefined,
+  };
+  const errorAt = (input: keyof typeof missing): string | undefined =>
+    (wasSubmitted ? missing[input] : undefined) ?? refusalAt(changing.data, input);
+
+  function send(): void {
+    setSubmitted(true);
+    if (missing.comment || missing.options) return;
+    changing.mutate({ call: 'approvals/decide', approvalId, step, decision: kind, comment, options: vote && options });
+  }
+
+  return (
+    <DialogForm
+      title={texts.titles[kind](subject === undefined ? definitionName : titleOf(subject))}
+      confirm={approvalTexts.buttons[kind]}
+      appearance={kind === 'reject' ? 'danger' : 'primary'}
+      isSending={changing.isPending}
+      send={send}
+      close={() => close({ draft: comment })}
+    >
+      <Facts items={[subject && definitionName, texts.step(stepName), ...notes]} />
+      <p className="field">{texts.effects[kind]}</p>
+      <Outcome change={{ ...changing, mutate: send }} what={approvalTexts.failed} inputs={['comment', 'options']} />
+      {vote && (
+        <OptionsField
+          label={texts.choose[vote.choice]}
+          options={vote.options.map(({ name, rejects }, option) => ({ option, name: rejects ? texts.rejecting(name) : name }))}
+          isMultiple={vote.choice === 'multiple'}
+          chosen={options}
+          error={errorAt('options')}
+          onChange={setOptions}
+        />
+      )}
+      <TextAreaField
+        label={isRequired ? texts.comment : texts.optionalComment}
+        hint={texts.commentHint(MAX_COMMENT_CHARS - comment.length)}
+        error={errorAt('comment')}
+        minimumRows={6}
+        maxLength={MAX_COMMENT_CHARS}
+        isRequired={isRequired}
+        value={comment}
+        onChange={setComment}
+      />
+    </DialogForm>
+  );
+}

@@ -1,0 +1,22 @@
+import { view } from '@forge/bridge';
+import { type ComponentType, createElement } from 'react';
+import type { DialogInput, DialogName, DialogProps, OnClose } from './dialogs';
+
+const DIALOGS: { [N in DialogName]: () => Promise<ComponentType<DialogProps<N>>> } = {
+  start: async () => (await import('./start-dialog')).StartDialog,
+  decide: async () => (await import('./decision-dialog')).DecisionDialog,
+  'close-vote': async () => (await import('./close-vote-dialog')).CloseVoteDialog,
+  confirm: async () => (await import('./confirm-dialog')).ConfirmDialog,
+  approver: async () => (await import('./approver-dialog')).ApproverDialog,
+  history: async () => (await import('./history-dialog')).HistoryDialog,
+  assignment: async () => (await import('./assignment-dialog')).AssignmentDialog,
+  bulk: async () => (await import('./bulk-dialog')).BulkDialog,
+};
+
+/** The page inside the modal. `context` is what `openDialog` gave the product. */
+export async function loadDialog<N extends DialogName>(context: unknown): Promise<ComponentType> {
+  const { name, input } = context as { name: N; input: DialogInput<N> };
+  const Dialog = await DIALOGS[name]();
+  const close: OnClose<N> = (result) => void view.close({ result });
+  return () => createElement<DialogProps<N>>(Dialog, { ...input, close });
+}

@@ -1,0 +1,37 @@
+import type { ApprovalAction, ApprovalView, AssignmentView, InboxTask, SubjectView, TiedOption } from '../../../../src/app/contract';
+import type { Change } from '../approval/change';
+import type { Kind, Turn } from '../approval/turns';
+import type { Fact } from '../ui/facts';
+
+export type Confirmable = Extract<ApprovalAction, { type: 'remind' | 'restart' | 'cancel' | 'delete' }>;
+
+type Named = Pick<Turn, 'approvalId' | 'definitionName'>;
+
+/** What each dialog gets and returns, as JSON. It acts on what the viewer saw when they opened it. */
+type Dialogs = {
+  start: (input: {
+    definitions: SubjectView['definitions'];
+    running: readonly Pick<ApprovalView, 'id' | 'definitionId' | 'startedAt'>[];
+  }) => { approvalId: string; change?: Change };
+  decide: (
+    input: Omit<Turn, 'task'> & { task: Extract<InboxTask, { type: 'decide' }>; kind: Kind; notes: readonly string[]; draft: string },
+  ) => { change?: Change; draft?: string };
+  'close-vote': (input: Pick<Turn, 'approvalId' | 'step' | 'stepName'> & { tied: readonly TiedOption[] }) => Change;
+  confirm: (input: Named & { action: Confirmable }) => Change;
+  approver: (input: { type: 'reassign' | 'add-approver'; approval: ApprovalView }) => Change;
+  history: (input: Named) => undefined;
+  assignment: (input: {
+    type: 'reassign' | 'assign' | 'take-over';
+    round?: number;
+    needsReason?: boolean;
+    isHeld?: boolean;
+    /** Needed outside its panel. */
+    workItem?: { id: string; key: string };
+  }) => AssignmentView;
+  bulk: (input: { items: readonly { key: string; title: string; facts: readonly Fact[] }[] }) => 'confirmed';
+};
+
+export type DialogName = keyof Dialogs;
+export type DialogInput<N extends DialogName> = Parameters<Dialogs[N]>[0];
+export type OnClose<N extends DialogName> = (result?: ReturnType<Dialogs[N]>) => void;
+export type DialogProps<N extends DialogName> = DialogInput<N> & { close: OnClose<N> };

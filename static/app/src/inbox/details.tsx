@@ -1,0 +1,49 @@
+import type { ReactElement } from 'react';
+import { useAnswer, type Value } from '../api';
+import { peopleIn } from '../approval/approvals';
+import { showChange } from '../approval/change';
+import { Changes } from '../approval/changes';
+import { useControls } from '../approval/controls';
+import { Timeline } from '../approval/timeline';
+import { UndoButton } from '../approval/undo-button';
+import { usePeople } from '../people/people';
+import { approvalTexts } from '../texts/approval';
+import { inboxTexts as texts } from '../texts/inbox';
+import { Answered, Outcome } from '../ui/feedback';
+import { Menu } from '../ui/menu';
+import { PlainButton } from '../ui/plain-button';
+import styles from './inbox.module.css';
+
+const MAX_BUTTONS = 2;
+
+/** What is to be approved and how far it is, so that the subject need not be opened. */
+export const Details = ({ approvalId, hasUndo }: { approvalId: string; hasUndo?: boolean }): ReactElement => (
+  <div className={styles.details}>
+    <Answered query={useAnswer('approvals/get', { approvalId })} what={texts.details}>
+      {(value) => <Content {...value} hasUndo={hasUndo} />}
+    </Answered>
+  </div>
+);
+
+function Content({ approval, text, hasUndo }: Value<'approvals/get'> & { hasUndo?: boolean }): ReactElement {
+  const people = usePeople(peopleIn([approval]));
+  const { changing, forApproval } = useControls(people, showChange);
+  const controls = forApproval(approval);
+  return (
+    <>
+      <p className={styles.text}>{text}</p>
+      <Changes approval={approval} />
+      <Timeline steps={approval.steps} people={people} />
+      <div className="actions">
+        {controls.slice(0, MAX_BUTTONS).map(({ label, choose }) => (
+          <PlainButton key={label} isCompact isBusy={changing.isPending} onClick={choose}>
+            {label}
+          </PlainButton>
+        ))}
+        {hasUndo ? <UndoButton approval={approval} changing={changing} aria-keyshortcuts="u" /> : null}
+        <Menu name={approval.definitionName} items={controls.slice(MAX_BUTTONS)} />
+      </div>
+      <Outcome change={changing} what={approvalTexts.failed} />
+    </>
+  );
+}

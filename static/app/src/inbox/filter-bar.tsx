@@ -1,0 +1,44 @@
+import type { ReactElement } from 'react';
+import { inboxTexts as texts } from '../texts/inbox';
+import { Empty } from '../ui/feedback';
+import { PlainButton } from '../ui/plain-button';
+import styles from './inbox.module.css';
+import { type Filter, NO_FILTER } from './item';
+
+export type Filtering = { filter: Filter; setFilter: (filter: Filter) => void };
+
+const KINDS = ['all', 'own', 'delegated', 'work'] as const;
+
+export const FilterBar = ({ filter, setFilter, hasKinds }: Filtering & { hasKinds: boolean }): ReactElement => (
+  <div className={styles.filters}>
+    {hasKinds ? (
+      <fieldset aria-label={texts.show}>
+        {KINDS.map((kind) => (
+          <label key={kind}>
+            <input type="radio" name="kind" checked={filter.kind === kind} onChange={() => setFilter({ ...filter, kind })} />
+            {texts.kinds[kind]}
+          </label>
+        ))}
+      </fieldset>
+    ) : null}
+    <input
+      className="input"
+      type="search"
+      aria-label={texts.search}
+      placeholder={texts.search}
+      value={filter.text}
+      onChange={({ target }) => setFilter({ ...filter, text: target.value })}
+    />
+  </div>
+);
+
+type NoRowsProps = Pick<Filtering, 'setFilter'> & { list: keyof typeof texts.empty; isFiltered: boolean };
+
+export const NoRows = ({ list, isFiltered, setFilter }: NoRowsProps): ReactElement =>
+  isFiltered ? (
+    <Empty title={texts.noMatch} action={<PlainButton onClick={() => setFilter(NO_FILTER)}>{texts.clearFilter}</PlainButton>}>
+      {texts.noMatchHint}
+    </Empty>
+  ) : (
+    <Empty title={texts.empty[list].title}>{texts.empty[list].hint}</Empty>
+  );

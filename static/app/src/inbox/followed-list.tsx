@@ -1,0 +1,68 @@
+import type { ReactElement } from 'react';
+import type { AcceptedWork, Answer } from '../../../../src/app/contract';
+import { ask, type Value } from '../api';
+import { usePeople } from '../people/people';
+import { inboxTexts as texts } from '../texts/inbox';
+import { Loaded, Refusal } from '../ui/feedback';
+import { PlainButton } from '../ui/plain-button';
+import { Status } from '../ui/status';
+import { usePages } from '../ui/table';
+import { Details } from './details';
+import { type Filtering, NoRows } from './filter-bar';
+import { type Followed, peopleIn, toAccepted, toDone, toRequested } from './followed';
+import styles from './inbox.module.css';
+import { matches } from './item';
+import { Row } from './row';
+
+type List = 'requested' | 'done';
+type Page = Value<'approvals/done'> & { work?: readonly AcceptedWork[] };
+
+async function loadPage(list: List, cursor: string | undefined): Promise<Answer<Page>> {
+  const hasWork = list === 'done' && cursor === undefined;
+  const [approvals, work] = await Promise.all([ask(`approvals/${list}`, { cursor }), hasWork ? ask('assignments/accepted') : undefined]);
+  if (!approvals.ok || work === undefined) return approvals;
+  return work.ok ? { ok: true, value: { ...approvals.value, work: work.value } } : work;
+}
+
+/** The viewer's open requests, or what they are done with. Newest first. */
+export function FollowedList({ list, filter, setFilter }: Filtering & { list: List }): ReactElement {
+  const query = usePages([`approvals/${list}`], (cursor) => loadPage(list, cursor));
+  const pages = query.data?.pages.flatMap((page) => (page.ok ? [page.value] : [])) ?? [];
+  const approvals = [...new Map(pages.flatMap(({ rows }) => rows).map((row) => [row.approvalId, row])).values()];
+  const { nameOf } = usePeople(approvals.flatMap(peopleIn));
+  const items = [
+    ...approvals.map((each) => (list === 'done' ? toDone : toRequested)(each, nameOf)),
+    ...pages.flatMap(({ work = [] }) => work.map(toAccepted)),
+  ].sort((one, other) => other.at - one.at);
+  const matching = items.filter((item) => matches(item, filter));
+  const refusal = query.data?.pages.find((page) => !page.ok);
+  const isEmpty = matching.length === 0 && !query.hasNextPage && refusal === undefined;
+  return (
+    <Loaded query={query} what={texts.loading}>
+      {() => (
+        <>
+          {isEmpty ? <NoRows list={list} isFiltered={items.length > 0} setFilter={setFilter} /> : <ul className={styles.rows} data-plain>{matching.map(toRow)}</ul>}
+          {refusal && <Refusal reason={refusal.error} />}
+          {query.hasNextPage ? (
+            <footer className={styles.footer}>
+              <p>{texts.hasOlder}</p>
+              <PlainButton isBusy={query.isFetchingNextPage} onClick={() => query.fetchNextPage()}>
+                {texts.loadMore}
+              </PlainButton>
+            </footer>
+          ) : null}
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+const toRow = (item: Followed): ReactElement => (
+  <Row
+    key={item.key}
+    item={item}
+    when={item.when}
+    actions={item.badge && <Status {...item.badge} />}
+    details={item.approvalId && <Details approvalId={item.approvalId} hasUndo />}
+  />
+);

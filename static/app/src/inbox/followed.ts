@@ -1,0 +1,70 @@
+import type { AcceptedWork, ListedApproval } from '../../../../src/app/contract';
+import { badgeOf } from '../approval/approvals';
+import { dueText } from '../approval/steps';
+import { approvalTexts } from '../texts/approval';
+import { inboxTexts as texts } from '../texts/inbox';
+import type { Badge } from '../ui/tone';
+import { formatWhen } from '../ui/when';
+import type { Item } from './item';
+
+/** A row that asks nothing of the viewer. `approvalId` is set if it has details that they may see. */
+export type Followed = Item & { at: number; when: string; badge?: Badge; approvalId?: string };
+
+type NameOf = (id: string) => string;
+
+const MAX_NAMES = 3;
+
+export const peopleIn = ({ requester, decision, progress }: ListedApproval): readonly (string | undefined)[] => [
+  requester,
+  decision?.inPlaceOf,
+  ...(progress?.waitingFor.slice(0, MAX_NAMES) ?? []),
+];
+
+const basisOf = ({ approvalId, subject, decision, progress }: ListedApproval): Omit<Followed, 'at' | 'when' | 'facts'> => ({
+  key: approvalId,
+  kind: decision?.inPlaceOf === undefined ? 'own' : 'delegated',
+  subject,
+  badge: progress && badgeOf(progress),
+  approvalId: progress && approvalId,
+});
+
+export function toRequested(listed: ListedApproval, nameOf: NameOf): Followed {
+  const { waitingFor = [], since = listed.startedAt, dueAt } = listed.progress ?? {};
+  const named = waitingFor.slice(0, MAX_NAMES).map(nameOf);
+  return {
+    ...basisOf(listed),
+    facts: [
+      listed.definitionName,
+      named.length > 0 && texts.waitingFor(named, waitingFor.length - named.length),
+      dueAt !== undefined && dueText(dueAt),
+    ],
+    at: listed.startedAt,
+    when: texts.since(formatWhen(since)),
+  };
+}
+
+export function toDone(listed: ListedApproval, nameOf: NameOf): Followed {
+  const { definitionName, requester, decision, progress, startedAt } = listed;
+  const at = decision?.at ?? progress?.since ?? startedAt;
+  return {
+    ...basisOf(listed),
+    facts: [
+      definitionName,
+      approvalTexts.requestedBy(nameOf(requester)),
+      decision && approvalTexts.youDecided[decision.kind],
+      decision?.inPlaceOf && texts.forPerson(nameOf(decision.inPlaceOf)),
+    ],
+    at,
+    when: formatWhen(at),
+  };
+}
+
+export const toAccepted = (work: AcceptedWork): Followed => ({
+  key: work.workItemId,
+  kind: 'work',
+  subject: { ...work, kind: 'work-item' },
+  facts: [texts.pool(work.pool)],
+  at: work.at,
+  when: formatWhen(work.at),
+  badge: { tone: 'good', label: texts.outcomes.accept },
+});

@@ -1,0 +1,60 @@
+import { useMutation } from '@tanstack/react-query';
+import { type ReactElement, useState } from 'react';
+import { outdate } from '../api';
+import { useNavigation } from '../frame/navigation';
+import { PageHeading } from '../frame/page-heading';
+import { inboxTexts as texts } from '../texts/inbox';
+import { Answered } from '../ui/feedback';
+import { PlainButton } from '../ui/plain-button';
+import { Tabs } from '../ui/tab-list';
+import { useBulk } from './bulk';
+import { FilterBar } from './filter-bar';
+import { FollowedList } from './followed-list';
+import { NO_FILTER } from './item';
+import { useShortcuts } from './shortcuts';
+import { ToDo } from './to-do';
+import { useTasks } from './use-tasks';
+
+export function InboxPage(): ReactElement {
+  const { below: [part], goTo } = useNavigation();
+  const tab = part === 'requested' || part === 'done' ? part : 'to-do';
+  const [chosen, setFilter] = useState(NO_FILTER);
+  const filter = tab === 'requested' ? { ...NO_FILTER, text: chosen.text } : chosen;
+  const tasks = useTasks();
+  const bulk = useBulk(tasks.record);
+  // Rows keep their places until the viewer refreshes.
+  const [refreshes, setRefreshes] = useState(0);
+  const refresh = useMutation({
+    mutationFn: () => outdate(['inbox/get', 'approvals/requested', 'approvals/done']),
+    onSuccess: () => setRefreshes((count) => count + 1),
+  });
+  useShortcuts();
+
+  const waiting = tasks.latest.filter((item) => tasks.outcomeOf({ item, isListed: true }) === undefined);
+  const tabs = [
+    { id: 'to-do', label: texts.toDo(waiting.length) },
+    { id: 'requested', label: texts.requested },
+    { id: 'done', label: texts.done },
+  ];
+  const filtering = { filter, setFilter };
+  return (
+    <>
+      <PageHeading title={texts.title}>
+        <PlainButton appearance="subtle" isBusy={refresh.isPending} onClick={() => refresh.mutate()}>
+          {texts.refresh}
+        </PlainButton>
+        <PlainButton onClick={() => goTo('settings/away')}>{texts.away}</PlainButton>
+      </PageHeading>
+      <Tabs label={texts.title} tabs={tabs} open={tab} onOpen={(id) => goTo(`approvals/${id}`)}>
+        <FilterBar {...filtering} hasKinds={tab !== 'requested'} />
+        {tab === 'to-do' ? (
+          <Answered query={tasks.query} what={texts.loading}>
+            {({ more }) => <ToDo key={`${refreshes} ${filter.kind} ${filter.text}`} {...filtering} tasks={tasks} bulk={bulk} moreOffers={more} />}
+          </Answered>
+        ) : (
+          <FollowedList key={tab} {...filtering} list={tab} />
+        )}
+      </Tabs>
+    </>
+  );
+}

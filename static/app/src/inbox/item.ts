@@ -1,0 +1,25 @@
+import type { InboxEntry } from '../../../../src/app/contract';
+
+/** What every row of the inbox shows. */
+export type Item = {
+  key: string;
+  kind: 'own' | 'delegated' | 'work';
+  subject: InboxEntry['subject'];
+  facts: readonly (string | false | undefined)[];
+};
+
+export type Filter = { kind: Item['kind'] | 'all'; text: string };
+
+export const NO_FILTER: Filter = { kind: 'all', text: '' };
+
+const plain = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
+
+/** Every word must be in the row, whatever its case and accents. */
+export function matches({ kind, subject, facts }: Item, filter: Filter): boolean {
+  if (filter.kind !== 'all' && filter.kind !== kind) return false;
+  const shown = plain([subject.key, subject.title, ...facts.filter(Boolean)].join(' '));
+  return plain(filter.text).split(/\s+/).every((word) => shown.includes(word));
+}
+
+/** A short name for the labels of a row's controls. */
+export const nameOf = ({ subject: { kind, key, title } }: Item): string => (kind === 'work-item' && key) || title;

@@ -1,0 +1,51 @@
+import ChevronIcon from '@atlaskit/icon/core/chevron-right';
+import { type ReactElement, type ReactNode, useState } from 'react';
+import { openTab } from '../api';
+import { titleOf } from '../approval/turns';
+import { inboxTexts as texts } from '../texts/inbox';
+import { Facts } from '../ui/facts';
+import styles from './inbox.module.css';
+import type { Item } from './item';
+
+type Props = {
+  item: Item;
+  checkbox?: ReactNode;
+  when?: string;
+  /** The buttons, or the outcome in their place. */
+  actions: ReactNode;
+  /** The menu, or Undo: a column of its own, where no decision ever is. */
+  end?: ReactNode;
+  /** Loaded when the row unfolds. Without them, the title opens the subject. */
+  details?: ReactNode;
+  children?: ReactNode;
+};
+
+export function Row({ item: { subject, facts }, checkbox, when, actions, end, details, children }: Props): ReactElement {
+  const [isOpen, setOpen] = useState(false);
+  const canUnfold = details !== undefined;
+  const open = (): void => void openTab(subject.url);
+  return (
+    <li className={styles.row} aria-label={titleOf(subject)} data-row>
+      <span>{checkbox}</span>
+      <div className={styles.about}>
+        <button type="button" data-title aria-expanded={canUnfold ? isOpen : undefined} onClick={canUnfold ? () => setOpen(!isOpen) : open}>
+          <span>{canUnfold ? <ChevronIcon label="" size="small" /> : null}</span>
+          <span>
+            <span className="secondary">{subject.kind === 'page' ? texts.page : subject.key}</span> {subject.title}
+          </span>
+        </button>
+        <Facts items={facts} />
+      </div>
+      <span className={styles.when}>{when}</span>
+      <div className={styles.actions} aria-live="polite">{actions}</div>
+      <div className={styles.end}>{end}</div>
+      <div className={styles.below}>
+        {children}
+        {isOpen ? details : null}
+        <button type="button" className="link" hidden={!isOpen} aria-keyshortcuts="o" onClick={open}>
+          {texts.open[subject.kind]}
+        </button>
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,51 @@
+import { type ReactElement, useEffect } from 'react';
+import { isDialogOpen } from '../dialog/open-dialog';
+import { inboxTexts as texts } from '../texts/inbox';
+import styles from './inbox.module.css';
+
+const ROW = '[data-row]';
+const TITLE = '[data-title]';
+const MOVES: Record<string, number | undefined> = { j: 1, k: -1, ArrowDown: 1, ArrowUp: -1 };
+
+/** Keys move between rows, or press the control of the focused row that names them in `aria-keyshortcuts`. */
+export function useShortcuts(): void {
+  useEffect(() => {
+    document.addEventListener('keydown', handleKey);
+    return () => document.removeEventListener('keydown', handleKey);
+  }, []);
+}
+
+function handleKey(event: KeyboardEvent): void {
+  const { key, target, ctrlKey, metaKey, altKey } = event;
+  if (ctrlKey || metaKey || altKey || isDialogOpen() || !(target instanceof Element)) return;
+  if (target.closest('[type="search"], [role="menu"]')) return;
+  const row = target.closest(ROW);
+  const step = MOVES[key];
+  if (step === undefined) press(event, row, key === ' ' && target.matches(TITLE) ? 'x' : key);
+  else if (row !== null || !key.startsWith('Arrow')) move(event, row, step);
+}
+
+function move(event: KeyboardEvent, from: Element | null, step: number): void {
+  event.preventDefault();
+  const rows = [...document.querySelectorAll(ROW)];
+  rows[from === null ? 0 : rows.indexOf(from) + step]?.querySelector<HTMLElement>(TITLE)?.focus();
+}
+
+function press(event: KeyboardEvent, row: Element | null, key: string): void {
+  // With Shift, a key acts on the selection.
+  const [scope, name] = event.shiftKey ? [document, `Shift+${key.toUpperCase()}`] : [row, key];
+  const control = scope?.querySelector<HTMLElement>(`[aria-keyshortcuts="${CSS.escape(name)}"]`);
+  if (!control) return;
+  event.preventDefault();
+  if (!event.repeat) control.click();
+}
+
+export const ShortcutList = (): ReactElement => (
+  <ul className={styles.keys} aria-label={texts.shortcuts}>
+    {Object.entries(texts.keys).map(([key, effect]) => (
+      <li key={key}>
+        <kbd>{key}</kbd> {effect}
+      </li>
+    ))}
+  </ul>
+);

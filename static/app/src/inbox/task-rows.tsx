@@ -1,0 +1,106 @@
+import type { ReactElement } from 'react';
+import { openTab, outdate } from '../api';
+import { type Control, isButton, useControls } from '../approval/controls';
+import { dueText } from '../approval/steps';
+import { UndoButton } from '../approval/undo-button';
+import { showAssignment, useActing } from '../assignment/act';
+import { openDialog } from '../dialog/open-dialog';
+import type { People } from '../people/people';
+import { approvalTexts } from '../texts/approval';
+import { assignmentTexts } from '../texts/assignment';
+import { inboxTexts as texts } from '../texts/inbox';
+import { Outcome, Refusal } from '../ui/feedback';
+import { Menu, type MenuItem } from '../ui/menu';
+import { PlainButton } from '../ui/plain-button';
+import { Status } from '../ui/status';
+import { formatWhen } from '../ui/when';
+import type { Bulk } from './bulk';
+import { Details } from './details';
+import { nameOf } from './item';
+import { Row } from './row';
+import { SelectBox } from './selection';
+import { type ApprovalTask, isHidden, isSelectable, type Result, resultOf, type Task, type WorkTask } from './tasks';
+
+type Props<T> = { task: T; outcome: Result | undefined; record: (result: Result) => void };
+
+const SHORTCUTS: Partial<Record<Control['name'], 'a' | 'r'>> = { approve: 'a', vote: 'a', reject: 'r' };
+
+export function ApprovalRow(props: Props<ApprovalTask> & { people: People; bulk: Bulk }): ReactElement {
+  const { task, outcome, record, people, bulk } = props;
+  const { entry } = task;
+  const { changing, forTurn } = useControls(people, (change) => {
+    if (change !== undefined) record(resultOf(change));
+    bulk.forget(task);
+    void outdate([change === undefined ? 'inbox/get' : 'approvals/get']);
+  });
+  const controls = forTurn(entry);
+  const failure = bulk.failures[task.key];
+  const { badge, approval } = outcome ?? {};
+  const isBusy = changing.isPending || bulk.isSending(task);
+  const waiting = {
+    checkbox: isSelectable(task) && <SelectBox label={texts.select(nameOf(task))} tasks={[task]} bulk={bulk} shortcut="x" />,
+    when: entry.dueAt === undefined ? texts.since(formatWhen(entry.since)) : dueText(entry.dueAt),
+    actions: controls.filter(isButton).map((each) => <RowButton key={each.name} {...each} task={task} shortcut={SHORTCUTS[each.name]} isBusy={isBusy} />),
+    end: <RowMenu task={task} items={controls.filter((each) => !isButton(each))} />,
+  };
+  const done = badge && {
+    actions: <Status {...badge} />,
+    end: approval && <UndoButton approval={approval} changing={changing} aria-keyshortcuts="u" />,
+  };
+  return (
+    <Row item={task} {...(done ?? waiting)} details={isHidden(entry) ? undefined : <Details approvalId={entry.approvalId} />}>
+      {entry.task.type === 'resubmit' && entry.task.remark ? <blockquote>{entry.task.remark}</blockquote> : null}
+      {failure !== undefined && changing.isIdle ? <Refusal reason={failure} /> : null}
+      <Outcome change={changing} what={approvalTexts.failed} />
+    </Row>
+  );
+}
+
+export function WorkRow({ task, outcome, record }: Props<WorkTask>): ReactElement {
+  const { workItemId, key, round } = task.offer;
+  const acting = useActing(() => record({ badge: { tone: 'good', label: texts.outcomes.accept } }));
+  const accept = (): void => acting.mutate({ action: { type: 'accept' }, workItemId, round });
+  const reassign = (): void =>
+    openDialog('assignment', { type: 'reassign', round, workItem: { id: workItemId, key } }, (view) =>
+      view === undefined ? showAssignment(view) : record({ badge: { tone: 'quiet', label: texts.outcomes.reassign } }),
+    );
+  const shared = { task, isBusy: acting.isPending };
+  return (
+    <Row
+      item={task}
+      when={outcome ? undefined : dueText(task.dueAt)}
+      actions={
+        outcome?.badge ? (
+          <Status {...outcome.badge} />
+        ) : (
+          <>
+            <RowButton {...shared} label={assignmentTexts.actions.accept} shortcut="a" choose={accept} />
+            <RowButton {...shared} label={assignmentTexts.actions.reassign} shortcut="r" choose={reassign} />
+          </>
+        )
+      }
+      end={<RowMenu task={task} items={[]} />}
+    >
+      <Outcome change={acting} what={assignmentTexts.failed} />
+    </Row>
+  );
+}
+
+type ButtonProps = MenuItem & { task: Task; shortcut?: 'a' | 'r'; isBusy: boolean };
+
+const RowButton = ({ task, label, choose, shortcut, isBusy }: ButtonProps): ReactElement => (
+  <PlainButton
+    isCompact
+    appearance={shortcut === 'r' ? 'subtle' : 'default'}
+    aria-label={texts.actionOn(label, nameOf(task))}
+    aria-keyshortcuts={shortcut}
+    isBusy={isBusy}
+    onClick={choose}
+  >
+    {label}
+  </PlainButton>
+);
+
+const RowMenu = ({ task, items }: { task: Task; items: readonly MenuItem[] }): ReactElement => (
+  <Menu name={nameOf(task)} items={[...items, { label: texts.open[task.subject.kind], choose: () => void openTab(task.subject.url) }]} />
+);

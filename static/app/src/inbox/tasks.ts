@@ -1,0 +1,92 @@
+import type { ApprovalView, InboxEntry, InboxView, OfferView } from '../../../../src/app/contract';
+import { ownBadge } from '../approval/steps';
+import { canApproveAtOnce, type Kind, notesOn } from '../approval/turns';
+import { approvalTexts } from '../texts/approval';
+import { inboxTexts as texts } from '../texts/inbox';
+import type { Badge } from '../ui/tone';
+import type { Item } from './item';
+
+export type ApprovalTask = Item & { dueAt?: number; entry: InboxEntry };
+export type WorkTask = Item & { dueAt: number; offer: OfferView };
+export type Task = ApprovalTask | WorkTask;
+
+/** By due date; without one, what has waited longest comes first. */
+export function tasksIn({ approvals, offers }: InboxView, nameOf: (id: string) => string): readonly Task[] {
+  const oldestFirst = approvals.toSorted((one, other) => one.since - other.since);
+  const rankOf = ({ dueAt }: Task): number => dueAt ?? Number.MAX_SAFE_INTEGER;
+  return [...offers.map(toWorkTask), ...oldestFirst.map((entry) => toApprovalTask(entry, nameOf))].sort(
+    (one, other) => rankOf(one) - rankOf(other),
+  );
+}
+
+function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): ApprovalTask {
+  const { approvalId, definitionName, subject, requester, step, stepName, dueAt, task } = entry;
+  const inPlaceOf = task.type === 'decide' ? task.inPlaceOf : undefined;
+  return {
+    key: [approvalId, step, task.type, inPlaceOf].join(' '),
+    kind: inPlaceOf === undefined ? 'own' : 'delegated',
+    subject,
+    facts: [
+      definitionName,
+      stepName,
+      task.type !== 'resubmit' && approvalTexts.requestedBy(nameOf(requester)),
+      ...notesOn(task, nameOf),
+      isHidden(entry) && texts.noAccess(nameOf(requester)),
+    ],
+    dueAt,
+    entry,
+  };
+}
+
+const toWorkTask = (offer: OfferView): WorkTask => ({
+  key: `${offer.workItemId} ${offer.round}`,
+  kind: 'work',
+  subject: { ...offer, kind: 'work-item' },
+  facts: [texts.pool(offer.pool), texts.offered],
+  dueAt: offer.until,
+  offer,
+});
+
+export const peopleIn = ({ approvals }: InboxView): readonly (string | undefined)[] =>
+  approvals.flatMap(({ requester, task }) => [
+    requester,
+    task.type === 'decide' ? task.inPlaceOf : undefined,
+    task.type === 'resubmit' ? task.by : undefined,
+  ]);
+
+/** The viewer may not open what the approval is about, so no decision is offered. */
+export const isHidden = ({ task }: InboxEntry): boolean => task.type === 'decide' && task.kinds.length === 0;
+
+export const isSelectable = (task: Task): task is ApprovalTask => 'entry' in task && canApproveAtOnce(task.entry.task);
+
+export type Group = keyof typeof texts.groups;
+
+export function groupOf({ dueAt }: Pick<Task, 'dueAt'>, now: number): Group {
+  if (dueAt === undefined) return 'undated';
+  if (dueAt < now) return 'overdue';
+  return dueAt <= new Date(now).setHours(24, 0, 0, 0) ? 'today' : 'later';
+}
+
+/** Each entry costs reads, so a long list reloads less often. */
+export const reloadAfterMs = (entries: number): number => Math.max(15_000, entries * 500);
+
+/** What the viewer did with a task, and the approval after that. `badge` is missing after an undo. */
+export type Result = { badge?: Badge; approval?: ApprovalView };
+export type TimedResult = Result & { at: number };
+
+/** The index behind the inbox lags, so it may miss what was undone this recently. */
+const LAG_MS = 60_000;
+const SETTLED = { badge: { tone: 'quiet', label: texts.settled } } as const;
+
+/** What became of a task; undefined while it waits. `askedAt` is when the latest list was requested. */
+export function outcomeOf(isListed: boolean, result: TimedResult | undefined, askedAt: number): Result | undefined {
+  if (result?.badge !== undefined) return isListed && askedAt > result.at ? undefined : result;
+  return isListed || (result !== undefined && askedAt < result.at + LAG_MS) ? undefined : SETTLED;
+}
+
+export function resultOf({ type, approval }: { type: keyof typeof approvalTexts.done; approval: ApprovalView }): Result {
+  if (type === 'resubmit' || type === 'close-vote') return { badge: { tone: 'good', label: texts.outcomes[type] } };
+  return isDecision(type) ? { approval, badge: ownBadge(type) } : {};
+}
+
+const isDecision = (type: string): type is Kind => type in approvalTexts.youDecided;

@@ -1,0 +1,77 @@
+import { type ReactElement, useRef, useState } from 'react';
+import { inboxTexts as texts } from '../texts/inbox';
+import { type Row, useInPlace } from '../ui/in-place';
+import { PlainButton } from '../ui/plain-button';
+import type { Bulk } from './bulk';
+import { type Filtering, NoRows } from './filter-bar';
+import styles from './inbox.module.css';
+import { matches } from './item';
+import { SelectBox, SelectionBar } from './selection';
+import { ShortcutList } from './shortcuts';
+import { ApprovalRow, WorkRow } from './task-rows';
+import { type ApprovalTask, type Group, groupOf, isSelectable, type Result, type Task } from './tasks';
+import type { Tasks } from './use-tasks';
+
+const PAGE_SIZE = 25;
+
+type Props = Filtering & { tasks: Tasks; bulk: Bulk; moreOffers: number };
+
+/** No row moves while this is on the page: decided ones stay, and new ones come last. */
+export function ToDo({ tasks, bulk, moreOffers, filter, setFilter }: Props): ReactElement {
+  const { rows } = useInPlace(tasks.latest, ({ key }) => key);
+  const [groups] = useState(() => new Map(tasks.latest.map((task) => [task.key, groupOf(task, Date.now())])));
+  const [from, setFrom] = useState(0);
+  const top = useRef<HTMLDivElement>(null);
+  const matching = rows.filter(({ item }) => matches(item, filter));
+  if (matching.length === 0) return <NoRows list="to-do" isFiltered={rows.length > 0} setFilter={setFilter} />;
+
+  const page = matching.slice(from, from + PAGE_SIZE);
+  const groupIn = ({ item }: Row<Task>): Group => groups.get(item.key) ?? 'new';
+  const selectableIn = (some: readonly Row<Task>[]): readonly ApprovalTask[] =>
+    some.flatMap((row) => (isSelectable(row.item) && tasks.outcomeOf(row) === undefined ? [row.item] : []));
+
+  function turnTo(first: number): void {
+    setFrom(first);
+    bulk.clear();
+    top.current?.focus({ preventScroll: true });
+    top.current?.scrollIntoView();
+  }
+
+  function toRow(row: Row<Task>): ReactElement {
+    const { item } = row;
+    const shared = { outcome: tasks.outcomeOf(row), record: (result: Result) => tasks.record(item, result) };
+    if ('offer' in item) return <WorkRow key={item.key} {...shared} task={item} />;
+    return <ApprovalRow key={item.key} {...shared} task={item} people={tasks.people} bulk={bulk} />;
+  }
+
+  function toSection(group: Group): ReactElement {
+    const members = page.filter((row) => groupIn(row) === group);
+    return (
+      <section key={group}>
+        <header className={styles.group}>
+          <SelectBox label={texts.selectAll(texts.groups[group])} tasks={selectableIn(members)} bulk={bulk} />
+          <h2>{texts.groups[group]}</h2>
+        </header>
+        <ul className={styles.rows}>{members.map(toRow)}</ul>
+      </section>
+    );
+  }
+
+  return (
+    <div ref={top} className={styles.list} tabIndex={-1}>
+      {[...new Set(page.map(groupIn))].map(toSection)}
+      <footer className={styles.footer}>
+        {moreOffers === 0 ? null : <p>{texts.moreOffers(moreOffers)}</p>}
+        <ShortcutList />
+        {page.length === matching.length ? null : (
+          <nav aria-label={texts.pages}>
+            <span role="status">{texts.range(from + 1, from + page.length, matching.length)}</span>
+            <PlainButton disabled={from === 0} onClick={() => turnTo(from - PAGE_SIZE)}>{texts.previous}</PlainButton>
+            <PlainButton disabled={from + PAGE_SIZE >= matching.length} onClick={() => turnTo(from + PAGE_SIZE)}>{texts.next}</PlainButton>
+          </nav>
+        )}
+      </footer>
+      <SelectionBar tasks={selectableIn(page)} bulk={bulk} />
+    </div>
+  );
+}

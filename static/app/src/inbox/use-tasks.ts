@@ -1,0 +1,36 @@
+import { type UseQueryResult, useQuery } from '@tanstack/react-query';
+import { useState } from 'react';
+import type { Answer, InboxView } from '../../../../src/app/contract';
+import { ask } from '../api';
+import { type People, usePeople } from '../people/people';
+import type { Row } from '../ui/in-place';
+import { outcomeOf, peopleIn, type Result, reloadAfterMs, type Task, type TimedResult, tasksIn } from './tasks';
+
+export type Tasks = {
+  query: UseQueryResult<Answer<InboxView>>;
+  latest: readonly Task[];
+  people: People;
+  outcomeOf: (row: Row<Task>) => Result | undefined;
+  record: (task: Task, result: Result) => void;
+};
+
+const NOTHING: InboxView = { approvals: [], offers: [], more: 0, names: {} };
+
+/** What waits for the viewer, and what they have done with it on this page. */
+export function useTasks(): Tasks {
+  const query = useQuery({
+    queryKey: ['inbox/get'],
+    queryFn: async () => ({ askedAt: performance.now(), ...(await ask('inbox/get')) }),
+    refetchInterval: ({ state: { data } }) => reloadAfterMs(data?.ok ? data.value.approvals.length + data.value.offers.length : 0),
+  });
+  const view = query.data?.ok ? query.data.value : NOTHING;
+  const people = usePeople(peopleIn(view), view.names);
+  const [results, setResults] = useState<Readonly<Record<string, TimedResult>>>({});
+  return {
+    query,
+    latest: tasksIn(view, people.nameOf),
+    people,
+    outcomeOf: ({ item, isListed }) => outcomeOf(isListed, results[item.key], query.data?.askedAt ?? 0),
+    record: ({ key }, result) => setResults((known) => ({ ...known, [key]: { ...result, at: performance.now() } })),
+  };
+}

@@ -1,0 +1,81 @@
+import type { DelegationView } from '../../../../src/app/contract';
+import type { Input } from '../api';
+import type { People } from '../people/people';
+import { addressOf, isExternal, type Person } from '../people/person';
+import { delegationTexts as texts } from '../texts/my-settings';
+import { startOf, toDay } from '../ui/days';
+
+export type Definition = { id: string; name: string };
+
+/** A delegation in its form: days are `YYYY-MM-DD` in the viewer's time zone, and the last one is included. */
+export type Draft = {
+  id?: string;
+  firstDay: string;
+  lastDay: string;
+  /** The exact start of a saved delegation; kept unless its first day changes. */
+  from?: number;
+  to: readonly Person[];
+  definitions: 'all' | readonly Definition[];
+};
+
+export type Preset = 'today' | 'week' | 'two-weeks';
+
+/** Days from now; a week ends on Sunday. */
+const PRESET_DAYS: Record<Preset, (now: Date) => number> = {
+  today: () => 0,
+  week: (now) => (7 - now.getDay()) % 7,
+  'two-weeks': () => 14,
+};
+
+export const lastDayOf = (preset: Preset, now: Date): string =>
+  toDay(new Date(now.getFullYear(), now.getMonth(), now.getDate() + PRESET_DAYS[preset](now)));
+
+export const emptyDraft = (now: Date): Draft => ({
+  firstDay: toDay(now),
+  lastDay: lastDayOf('week', now),
+  to: [],
+  definitions: 'all',
+});
+
+export const nameIn = (definitions: readonly Definition[], id: string): string =>
+  definitions.find((definition) => definition.id === id)?.name ?? texts.goneDefinition;
+
+export const toDraft = (
+  { id, from, until, isOpenEnded, to, definitions }: DelegationView,
+  people: Pick<People, 'nameOf'>,
+  known: readonly Definition[],
+): Draft => ({
+  id,
+  firstDay: toDay(new Date(from)),
+  lastDay: isOpenEnded ? '' : toDay(new Date(until - 1)),
+  from,
+  to: to.map((accountId) => ({ accountId, name: people.nameOf(accountId) })),
+  definitions:
+    definitions === 'all'
+      ? 'all'
+      : definitions.map((each) => ({ id: each, name: nameIn(known, each) })),
+});
+
+/** Messages for inputs that have to be filled in first. */
+export const missingIn = ({ firstDay, lastDay, to, definitions }: Draft) => ({
+  from: startOf(firstDay) === undefined ? texts.missing.from : undefined,
+  until: startOf(lastDay) === undefined ? texts.missing.until : undefined,
+  to: to.length === 0 && definitions !== 'all' ? texts.missing.to : undefined,
+  definitions: definitions.length === 0 ? texts.missing.definitions : undefined,
+});
+
+/** A delegation that starts today starts now. Undefined when a day is missing. */
+export function toInput(draft: Draft, now: Date): Input<'delegations/save'> | undefined {
+  const { id, firstDay, lastDay, from, to, definitions } = draft;
+  const start = startOf(firstDay);
+  const until = startOf(lastDay, 1);
+  if (start === undefined || until === undefined) return undefined;
+  const kept = from !== undefined && toDay(new Date(from)) === firstDay ? from : undefined;
+  return {
+    id,
+    from: kept ?? (firstDay === toDay(now) ? now.getTime() : start),
+    until,
+    definitions: definitions === 'all' ? 'all' : definitions.map((each) => each.id),
+    to: to.map(({ accountId }) => (isExternal(accountId) ? addressOf(accountId) : accountId)),
+  };
+}

@@ -1,0 +1,89 @@
+import { useQuery } from '@tanstack/react-query';
+import { type ReactElement, useState } from 'react';
+import type { DelegationView } from '../../../../src/app/contract';
+import { query, useAnswer, useChange } from '../api';
+import { useNavigation } from '../frame/navigation';
+import { type People, usePeople } from '../people/people';
+import { delegationTexts as texts } from '../texts/my-settings';
+import { Facts } from '../ui/facts';
+import { Answered, Outcome } from '../ui/feedback';
+import { useInPlace } from '../ui/in-place';
+import { PlainButton } from '../ui/plain-button';
+import { Status } from '../ui/status';
+import { formatDay } from '../ui/time';
+import { type Definition, emptyDraft, nameIn, toDraft } from './delegation';
+import { DelegationForm } from './delegation-form';
+import styles from './my-settings.module.css';
+
+/** When the viewer is away, and who decides for them. */
+export const Delegations = (): ReactElement => (
+  <Answered query={useAnswer('delegations/list')} what={texts.loading}>
+    {(delegations) => <Overview delegations={delegations} />}
+  </Answered>
+);
+
+function Overview({ delegations }: { delegations: readonly DelegationView[] }): ReactElement {
+  const names = useQuery({ ...query('definitions/names'), staleTime: 60_000 });
+  const definitions = names.data?.ok ? names.data.value : [];
+  const [part] = useNavigation().below;
+  const [draft, edit] = useState(part === 'away' ? emptyDraft(new Date()) : undefined);
+  const { rows } = useInPlace(delegations, ({ id }) => id);
+  const people = usePeople(rows.flatMap(({ item }) => item.to));
+  return (
+    <>
+      <p className="secondary">{texts.intro}</p>
+      <ul className={styles.list} aria-label={texts.list}>
+        {rows.map(({ item, isListed }) => (
+          <Delegation key={item.id} delegation={item} hasEnded={!isListed} people={people} definitions={definitions} edit={() => edit(toDraft(item, people, definitions))} />
+        ))}
+      </ul>
+      {draft === undefined ? (
+        <div className="actions">
+          <PlainButton onClick={() => edit(emptyDraft(new Date()))}>{texts.add}</PlainButton>
+        </div>
+      ) : (
+        <DelegationForm key={draft.id} initial={draft} definitions={definitions} close={() => edit(undefined)} />
+      )}
+    </>
+  );
+}
+
+type DelegationProps = {
+  delegation: DelegationView;
+  /** Removed, or over. */
+  hasEnded: boolean;
+  people: People;
+  definitions: readonly Definition[];
+  edit: () => void;
+};
+
+const TONES = { active: 'good', coming: 'waiting', ended: 'quiet' } as const;
+
+function Delegation({ delegation, hasEnded, people, definitions: known, edit }: DelegationProps): ReactElement {
+  const remove = useChange('delegations/remove', { done: texts.removed, updates: 'delegations/list' });
+  const { id, from, until, isOpenEnded, to, definitions } = delegation;
+  const state = hasEnded ? 'ended' : delegation.state;
+  const title = to.length === 0 ? texts.noDelegate : texts.delegates(to.map(people.nameOf).join(', '));
+  const absence = to.length === 0 ? texts.keepsApprovals : texts.allApprovals;
+  return (
+    <li aria-label={title}>
+      <div className="card-title">
+        <h3>{title}</h3>
+        <Status tone={TONES[state]} label={texts.states[state]} />
+      </div>
+      <Facts
+        items={[
+          isOpenEnded ? texts.openEnded(formatDay(from)) : texts.period(formatDay(from), formatDay(until - 1)),
+          definitions === 'all' ? absence : definitions.map((each) => nameIn(known, each)).join(', '),
+        ]}
+      />
+      {hasEnded ? null : (
+        <div className="actions">
+          <PlainButton isCompact onClick={edit}>{texts.edit}</PlainButton>
+          <PlainButton isCompact appearance="subtle" isBusy={remove.isPending} onClick={() => remove.mutate({ id })}>{texts.remove}</PlainButton>
+        </div>
+      )}
+      <Outcome change={remove} what={texts.removeFailed} />
+    </li>
+  );
+}

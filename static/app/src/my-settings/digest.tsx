@@ -1,0 +1,112 @@
+import { PlainButton } from '../ui/plain-button';
+import { digestTexts as texts } from '../texts/my-settings';
+import { type FormEvent, type ReactElement, useId, useState } from 'react';
+import type { DigestView } from '../../../../src/app/contract';
+import { useAnswer, useChange, whenAccepted } from '../api';
+import { Answered, Outcome, Refusal } from '../ui/feedback';
+import { TimeZoneField } from '../ui/field';
+import { refusalAt } from '../ui/refusals';
+import { TextField } from '../ui/text-field';
+import { formatWhen } from '../ui/when';
+import { dateFormat } from '../ui/locale';
+import { toDraft, toggleDay, WEEK } from './digest-draft';
+import styles from './my-settings.module.css';
+
+export const Digest = (): ReactElement => (
+  <Answered query={useAnswer('digest/get')} what={texts.loading}>
+    {(view) => <Overview view={view} />}
+  </Answered>
+);
+
+function Overview({ view }: { view: DigestView }): ReactElement {
+  const [isEditing, setEditing] = useState(false);
+  const turnOff = useChange('digest/turn-off', { done: texts.turnedOff, updates: 'digest/get' });
+  const { plan, paused, nextAt, note, last } = view;
+  return (
+    <>
+      <p className="secondary">{texts.intro}</p>
+      {paused && <Refusal reason={paused} />}
+      {nextAt === undefined ? null : <p>{texts.next(formatWhen(nextAt))} {note}</p>}
+      {last && <p className={last.ok ? 'subtle' : 'error'}>{texts.last(formatWhen(last.at), last.text)}</p>}
+      {isEditing ? (
+        <DigestForm view={view} close={() => setEditing(false)} />
+      ) : (
+        <div className="actions">
+          <PlainButton onClick={() => setEditing(true)}>{plan === undefined ? texts.setUp : texts.edit}</PlainButton>
+          {plan && <PlainButton appearance="subtle" isBusy={turnOff.isPending} onClick={() => turnOff.mutate()}>{texts.turnOff}</PlainButton>}
+        </div>
+      )}
+      <Outcome change={turnOff} what={texts.failed} />
+    </>
+  );
+}
+
+function DigestForm({ view, close }: { view: DigestView; close: () => void }): ReactElement {
+  const [draft, setDraft] = useState(() => toDraft(view, Intl.DateTimeFormat().resolvedOptions().timeZone));
+  const save = useChange('digest/save', { done: texts.saved, updates: 'digest/get' });
+  const { plan, quietHours } = view;
+
+  function send(event: FormEvent): void {
+    event.preventDefault();
+    save.mutate(draft, whenAccepted(close));
+  }
+
+  return (
+    <form onSubmit={send} noValidate aria-label={texts.form}>
+      <TextField
+        label={texts.time} autoFocus
+        type="time"
+        width="small"
+        error={refusalAt(save.data, 'at')}
+        value={draft.at}
+        onChange={(at) => setDraft({ ...draft, at })}
+      />
+      <Days days={draft.days} error={refusalAt(save.data, 'days')} onChange={(days) => setDraft({ ...draft, days })} />
+      <TimeZoneField
+        hint={
+          quietHours &&
+texts.quietHours(quietHours.from, quietHours.to)
+        }
+        error={refusalAt(save.data, 'timeZone')}
+        value={draft.timeZone}
+        onChange={(timeZone) => setDraft({ ...draft, timeZone })}
+      />
+      <Outcome change={save} what={texts.failed} inputs={['at', 'days', 'timeZone']} />
+      <div className="actions">
+        <PlainButton type="submit" appearance="primary" isBusy={save.isPending}>
+{plan === undefined ? texts.turnOn : texts.save}</PlainButton>
+<PlainButton appearance="subtle" onClick={close}>{texts.cancel}</PlainButton>
+      </div>
+    </form>
+  );
+}
+
+const formatWeekday = dateFormat({ weekday: 'short' });
+/** 2024 began on a Monday. */
+const nameOfDay = (day: number): string => formatWeekday(new Date(2024, 0, day));
+
+type DaysProps = { days: readonly number[]; error: string | undefined; onChange: (days: readonly number[]) => void };
+
+function Days({ days, error, onChange }: DaysProps): ReactElement {
+  const noteId = useId();
+  return (
+    <fieldset className="field" aria-describedby={noteId}>
+      <legend className="label">{texts.days}</legend>
+      <div className={styles.choices}>
+        {WEEK.map((day) => (
+          <button
+            key={day}
+            type="button"
+            aria-pressed={days.includes(day)}
+            onClick={() => onChange(toggleDay(days, day))}
+          >
+            {nameOfDay(day)}
+          </button>
+        ))}
+      </div>
+      <p id={noteId} className="error" role={error === undefined ? undefined : 'alert'}>
+        {error}
+      </p>
+    </fieldset>
+  );
+}

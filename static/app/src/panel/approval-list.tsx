@@ -1,0 +1,71 @@
+import { type ReactElement, useEffect, useMemo, useState } from 'react';
+import type { ApprovalView, PanelView, SubjectView } from '../../../../src/app/contract';
+import { ApprovalCard } from '../approval/approval-card';
+import { arrange, peopleIn } from '../approval/approvals';
+import { showChange } from '../approval/change';
+import { openDialog } from '../dialog/open-dialog';
+import { usePeople } from '../people/people';
+import { panelTexts as texts } from '../texts/panel';
+import { Fold } from '../ui/fold';
+import { useInPlace } from '../ui/in-place';
+import { PlainButton } from '../ui/plain-button';
+import styles from './panel.module.css';
+
+type Props = Pick<PanelView, 'names' | 'viewer'> & { view: SubjectView };
+
+export function ApprovalList({ view, names, viewer }: Props): ReactElement {
+  const { approvals, definitions, kind, slackConnected } = view;
+  const people = usePeople(peopleIn(approvals), names);
+  const { current, archived } = useMemo(() => arrange(approvals), [approvals]);
+  // A decided approval keeps its place, and a new one comes last.
+  const { rows } = useInPlace(current, ({ id }) => id);
+  const shown = rows.filter(({ isListed }) => isListed).map(({ item }) => item);
+  const focusCard = useFocusOnceShown();
+  const canStart = definitions.length > 0;
+
+  function start(): void {
+    const running = approvals
+      .filter(({ state }) => state === 'pending')
+      .map(({ id, definitionId, startedAt }) => ({ id, definitionId, startedAt }));
+    openDialog('start', { definitions, running }, (result) => {
+      showChange(result?.change);
+      focusCard(result?.approvalId);
+    });
+  }
+
+  const toCard = (approval: ApprovalView): ReactElement => (
+    <ApprovalCard key={approval.id} approval={approval} people={people} viewer={viewer} />
+  );
+  return (
+    <section className={styles.cards} aria-label={texts.approvals}>
+      {shown.map(toCard)}
+      <div className={styles.start}>
+        {approvals.length > 0 ? null : (
+          <div>
+            <strong>{canStart ? texts.empty : texts.noDefinition[kind]}</strong>
+            <p className="subtle">{canStart ? texts.emptyHint : texts.noDefinitionHint}</p>
+          </div>
+        )}
+        {canStart ? <PlainButton onClick={start}>{texts.start}</PlainButton> : null}
+      </div>
+      {slackConnected || !canStart ? null : <p className="subtle">{texts.noSlack}</p>}
+      {archived.length === 0 ? null : (
+        <Fold title={texts.archived} note={texts.count(archived.length)} isLazy>
+          <div className={styles.cards}>{archived.map(toCard)}</div>
+        </Fold>
+      )}
+    </section>
+  );
+}
+
+/** Focuses the element with an id as soon as it is on the page. */
+function useFocusOnceShown(): (id: string | undefined) => void {
+  const [id, setId] = useState<string>();
+  useEffect(() => {
+    const element = id === undefined ? null : document.getElementById(id);
+    if (element === null) return;
+    element.focus();
+    setId(undefined);
+  });
+  return setId;
+}

@@ -1,0 +1,6 @@
+export const approvalHistoryTexts = {
+  loading: 'the history',
+  more: 'Show more',
+  save: 'Save as CSV',
+  columns: ['Time', 'What happened', 'Comment', 'Log id'],
+};

@@ -1,0 +1,107 @@
+import { plural } from './plural';
+
+export const dialogTexts = {
+  cancel: 'Cancel',
+  close: 'Close',
+  history: (name: string) => `History of “${name}”`,
+
+  start: {
+    title: 'Start approval',
+    start: 'Start',
+    startAnyway: 'Start anyway',
+    show: 'Show it',
+    running: 'This approval is already running',
+    runningSince: (name: string, when: string) => `“${name}” started ${when}. Another one asks everyone again.`,
+    another: 'Start another one',
+    loading: 'what would happen',
+    failed: 'Couldn’t start the approval',
+  },
+
+  decide: {
+    titles: {
+      vote: (name: string) => `Vote on “${name}”`,
+      approve: (name: string) => `Approve “${name}”?`,
+      reject: (name: string) => `Reject “${name}”?`,
+      'request-changes': (name: string) => `Request changes to “${name}”?`,
+      abstain: (name: string) => `Abstain from “${name}”?`,
+    },
+    effects: {
+      vote: 'Your vote counts at once.',
+      approve: 'Your approval counts at once.',
+      reject: 'One rejection can end the whole approval.',
+      'request-changes': 'The requester makes the changes, then this step is asked again.',
+      abstain: 'Your vote won’t count either way.',
+    },
+    step: (name: string) => `Step: ${name}`,
+    comment: 'Comment',
+    optionalComment: 'Comment (optional)',
+    commentHint: (left: number) => plural(left, '# character left. Ctrl+Enter sends.', '# characters left. Ctrl+Enter sends.'),
+    enterComment: 'Enter a comment.',
+    choose: { single: 'Choose one', multiple: 'Choose one or more' },
+    chooseOption: 'Choose an option.',
+    rejecting: (option: string) => `${option} (rejects the approval if it wins)`,
+  },
+
+  closeVote: {
+    title: (step: string) => `Close the vote in “${step}”?`,
+    effect: 'Voting ends, and the result counts.',
+    tie: 'It’s a tie. Which option wins?',
+  },
+
+  confirm: {
+    remind: {
+      title: (name: string) => `Send a reminder of “${name}”?`,
+      effect: 'Reminds everyone who hasn’t decided.',
+    },
+    restart: {
+      title: (name: string) => `Restart “${name}”?`,
+      effect: 'A new approval asks everyone about the content as it is now. If this one is still open, it’s cancelled.',
+    },
+    cancel: {
+      title: (name: string) => `Cancel “${name}”?`,
+      effect: 'The approvers can no longer decide. You can restart the approval later.',
+    },
+    delete: {
+      title: (name: string) => `Delete “${name}”?`,
+      effect: 'This can’t be undone. Admins can still see its history.',
+    },
+  },
+  keep: 'Keep approval',
+
+  approver: {
+    titles: {
+      reassign: (name: string) => `Reassign “${name}”`,
+      'add-approver': (name: string) => `Add an approver to “${name}”`,
+    },
+    place: { reassign: 'Instead of', 'add-approver': 'Step' },
+    inStep: (name: string, step: string) => `${name} in “${step}”`,
+    choosePlace: 'Choose one.',
+    person: 'New approver',
+    reasonHint: 'The history keeps the reason.',
+  },
+  choosePerson: 'Choose a person.',
+  reason: 'Reason',
+  optionalReason: 'Reason (optional)',
+  enterReason: 'Enter a reason.',
+
+  assignment: {
+    titles: {
+      reassign: (key = 'this work item') => `Reassign ${key}`,
+      assign: (key = 'this work item') => `Assign ${key}`,
+      'take-over': (key = 'this work item') => `Take over ${key}`,
+    },
+    person: 'Person',
+    target: 'Offer it to',
+    holderStays: 'The assignee stays until someone accepts.',
+    poolsFailed: 'Couldn’t load the other pools.',
+    next: 'Next person in the pool',
+    specific: 'A specific person',
+    pool: (name: string) => `Pool: ${name}`,
+  },
+
+  bulk: {
+    title: (count: number) => plural(count, 'Approve # request?', 'Approve # requests?'),
+    effect: 'Each counts as your approval, without a comment.',
+    confirm: (count: number) => `Approve ${count}`,
+  },
+};

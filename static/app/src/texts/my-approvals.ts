@@ -1,0 +1,1 @@
+export const pageTitles = { approvals: 'My work', load: 'Team load', pools: 'My pools', settings: 'My settings' };

@@ -1,0 +1,10 @@
+export const peopleTexts = {
+  unknown: 'Unknown person',
+  former: 'Former user',
+  typeName: 'Type a name',
+  typeNameOrAddress: 'Type a name or an email address',
+  searchFailed: 'Couldn’t search Jira for people. Try again in a moment.',
+  noMatch: 'No one by that name',
+  emailTo: (address: string) => `Email to ${address}`,
+  addressHint: 'Someone without an account can be asked by email.',
+};
