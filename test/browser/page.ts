@@ -1,4 +1,4 @@
-import { type Browser, chromium, type FrameLocator, type Page } from 'playwright-core';
+import { type Browser, chromium, type FrameLocator, type Locator, type Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, inject } from 'vitest';
 import { createSandbox, type Sandbox } from '../../sandbox/sandbox';
 import { accountId } from '../../sandbox/world/world';
@@ -55,21 +55,36 @@ export function addressOf(module: string, { url }: Sandbox, by: string, more: Re
   return `${url}/apps/${module}/?${new URLSearchParams({ accountId: accountId(by), ...more })}`;
 }
 
+/** The content of the product's modal. */
+export const dialogOn = (page: Page): FrameLocator => page.frameLocator('iframe[title="Dialog"]');
+
 /** Starts an approval in the panel of a work item or the byline of a page. */
 export async function startApproval(panel: Page | FrameLocator, definition: string): Promise<void> {
-  await panel.getByRole('button', { name: 'Start approval' }).click();
-  const dialog = panel.getByRole('dialog');
-  await dialog.getByRole('combobox').click();
-  await panel.getByText(definition, { exact: true }).last().click();
+  const start = panel.getByRole('button', { name: 'Start approval' });
+  await start.click();
+  const dialog = dialogOn(start.page());
+  await choose(dialog, 'Approval definition', definition);
   await dialog.getByRole('button', { name: 'Start', exact: true }).click();
 }
 
 /** Types into a select and chooses the option with that text. */
-export async function choose(page: Page, field: string, option: string): Promise<void> {
+export async function choose(page: Page | FrameLocator, field: string, option: string): Promise<void> {
   await page.getByRole('combobox', { name: field }).fill(option);
   await page.getByRole('option', { name: option }).first().click();
 }
 
 /** Presses a button by keyboard. The page ignores a click right after another one in the same place. */
-export const press = (page: Page, name: string): Promise<void> =>
+export const press = (page: Page | FrameLocator, name: string): Promise<void> =>
   page.getByRole('button', { name, exact: true }).last().press('Enter');
+
+export const focusOn = (element: Locator): Promise<void> => element.locator(':scope:focus').waitFor();
+
+/** Presses keys one after the other, wherever the focus is. */
+export async function pressKeys(page: Page, ...keys: readonly string[]): Promise<void> {
+  for (const key of keys) await page.keyboard.press(key);
+}
+
+type Box = Awaited<ReturnType<Locator['boundingBox']>>;
+
+export const isLeftOf = (one: Box, other: Box): boolean =>
+  one !== null && other !== null && one.x + one.width <= other.x;

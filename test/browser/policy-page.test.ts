@@ -11,6 +11,7 @@ it('plays the policy story: changes requested, page edited, submitted again and 
   await page.getByRole('tab', { name: 'A policy page' }).click();
   await page.getByRole('button', { name: 'Approvals' }).click();
   await startApproval(byline, 'Policy page');
+  await page.getByRole('button', { name: /^Waiting for \d approver/ }).waitFor();
 
   await slackOf('Ben Castle').getByLabel('More actions').click();
   await slackOf('Ben Castle')
@@ -25,7 +26,7 @@ it('plays the policy story: changes requested, page edited, submitted again and 
   await page.getByRole('button', { name: 'Edit', exact: true }).click();
   await page.getByLabel('Text').fill('Customers may return goods within sixty days.');
   await page.getByRole('button', { name: 'Publish' }).click();
-  await page.getByRole('button', { name: 'Approvals' }).click();
+  await page.getByRole('button', { name: 'Changes requested' }).click();
   await byline.getByText('Sixty days, please').waitFor();
   await byline.getByRole('button', { name: 'Submit again' }).click();
 

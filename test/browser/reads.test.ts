@@ -12,11 +12,11 @@ it('repeats failed reads by itself, then shows one message whose button loads ev
     failures -= 1;
     await route.abort();
   });
-  const refresh = page.getByRole('button', { name: 'Refresh' });
+  const away = page.getByRole('button', { name: 'Set as away' });
   const tryAgain = page.getByRole('button', { name: 'Try again' });
 
-  await page.goto(addressOf('my-approvals', sandbox, 'ben'));
-  await refresh.waitFor();
+  await page.goto(`${addressOf('my-approvals', sandbox, 'ben')}#/settings`);
+  await away.waitFor();
   expect(await tryAgain.count()).toBe(0);
 
   failures = Number.POSITIVE_INFINITY;
@@ -27,7 +27,7 @@ it('repeats failed reads by itself, then shows one message whose button loads ev
   failures = 0;
   await tryAgain.click();
 
-  await refresh.waitFor();
-  await page.getByRole('button', { name: 'Send me a digest' }).waitFor();
-  expect(await page.getByText('Couldn’t load').count()).toBe(0);
+  await away.waitFor();
+  await page.getByRole('button', { name: 'Set up digest' }).waitFor();
+  await expect.poll(() => page.getByText('Couldn’t load').count(), { timeout: 10_000 }).toBe(0);
 });

@@ -4,7 +4,7 @@ import { accountId } from '../../sandbox/world/world';
 import type { TableView } from '../../src/app/contract';
 import { type Checkout, openCheckout } from '../support/checkout';
 import { accepted } from '../support/story';
-import { addressOf, choose, pageForEach, press } from './page';
+import { addressOf, choose, dialogOn, pageForEach, press } from './page';
 
 let checkout: Checkout;
 const opened = pageForEach({
@@ -111,10 +111,11 @@ describe('an assignment', () => {
     await page.getByText('You’re the assignee').waitFor();
 
     await press(page, 'Reassign…');
-    await choose(page, 'Offer it to', 'A specific person');
-    await choose(page, 'Person', 'Tom');
-    await page.getByLabel('Reason').fill('Tom wrote this part');
-    await press(page, 'Reassign');
+    const dialog = dialogOn(page);
+    await choose(dialog, 'Offer it to', 'A specific person');
+    await choose(dialog, 'Person', 'Tom');
+    await dialog.getByLabel('Reason').fill('Tom wrote this part');
+    await press(dialog, 'Reassign');
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     await checkout.sandbox.travel(10_000);
     await page.getByText('Waiting for Tom Okafor to accept').waitFor();

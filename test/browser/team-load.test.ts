@@ -1,7 +1,7 @@
 import { text } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
 import { account, berlin, OFFICE_HOURS, openHelpDesk } from '../support/help-desk';
-import { choose, pageForEach, press } from './page';
+import { choose, dialogOn, pageForEach, press } from './page';
 
 let desk: Awaited<ReturnType<typeof openHelpDesk>>;
 
@@ -42,8 +42,8 @@ it('lets a lead read and download the figures, assign waiting work, and turn sum
   expect((await text(await file.createReadStream())).replaceAll('"', '')).toContain('2026-12-14,3,720,2400');
 
   await press(page, 'Assign SHOP-7');
-  await choose(page, 'Person', 'Ana');
-  await press(page, 'Assign');
+  await choose(dialogOn(page), 'Person', 'Ana');
+  await press(dialogOn(page), 'Assign');
   await page.getByText('None of the work items that you can open is waiting.').waitFor();
   await page.locator('section:focus').waitFor();
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { pageForEach, startApproval } from './page';
+import { choose, dialogOn, pageForEach, startApproval } from './page';
 
 const opened = pageForEach();
 
@@ -38,51 +38,15 @@ it('plays the release story from the panel through Slack to the comment in Jira,
   await page.getByText('Start the approval of a page').waitFor();
 });
 
-it('shows an approval that is already pending before it starts another one', async () => {
-  await startApproval(panel(), 'Release approval');
-  await panel().getByText('1 approval is pending').waitFor();
-  const dialog = panel().getByRole('dialog');
-  await dialog.waitFor({ state: 'detached' });
-
-  await panel().getByRole('button', { name: 'Start approval' }).click();
-  await dialog.getByRole('combobox').click();
-  await panel().getByText('Release approval', { exact: true }).last().click();
-  await dialog.getByRole('button', { name: 'Show it' }).waitFor();
-  await dialog.getByRole('button', { name: 'Start another one' }).click();
-  await dialog.getByRole('button', { name: 'Start', exact: true }).click();
-
-  await panel().getByText('2 approvals are pending').waitFor();
-});
-
-it('starts and cancels an approval with the keyboard alone', async () => {
-  const { page } = opened;
-  await panel().getByRole('button', { name: 'Start approval' }).focus();
-  await page.keyboard.press('Enter');
-  await panel().getByRole('dialog').waitFor();
-  await expect.poll(() => panel().getByRole('combobox').and(panel().locator(':focus')).count()).toBe(1);
-  await page.keyboard.type('Release');
-  await page.keyboard.press('Enter');
-  await panel().getByText('Release managers', { exact: true }).waitFor();
-  await page.keyboard.press('Enter');
-  await panel().getByText('0 of 2 approved').waitFor();
-  await panel().getByRole('dialog').waitFor({ state: 'detached' });
-  await panel().getByRole('button', { name: 'More actions' }).press('Enter');
-  await panel().getByRole('button', { name: 'Cancel approval' }).press('Enter');
-  await panel().getByRole('dialog').getByRole('button', { name: 'Cancel approval' }).press('Enter');
-
-  await slackOf('Cleo Dale').getByText('Cancelled: SHOP-1').first().waitFor();
-});
-
 it('shows why an approver gets an email, and fits the start dialog on a laptop', async () => {
   const { page, sandbox } = opened;
   await page.setViewportSize({ width: 1440, height: 900 });
   await page.getByRole('link', { name: 'SHOP-2' }).click();
 
   await panel().getByRole('button', { name: 'Start approval' }).click();
-  const dialog = panel().getByRole('dialog');
-  await dialog.getByRole('combobox').click();
-  await panel().getByText('Purchase', { exact: true }).last().click();
-  await dialog.locator('strong', { hasText: 'Dev Ellis' }).waitFor();
+  const dialog = dialogOn(page);
+  await choose(dialog, 'Approval definition', 'Purchase');
+  await dialog.getByText('Dev Ellis').waitFor();
   const start = dialog.getByRole('button', { name: 'Start', exact: true });
   const box = await start.boundingBox();
   expect((box?.y ?? 900) + (box?.height ?? 0)).toBeLessThan(900);
@@ -99,10 +63,11 @@ it('lets a person delegate until the end of the day', async () => {
   await page.getByRole('tab', { name: 'My approvals' }).click();
   const mine = page.frameLocator('iframe[title="My approvals"]');
 
+  await mine.getByRole('button', { name: 'Set as away' }).click();
   await mine.getByLabel('Delegate for approvals').fill('Ada');
   await mine.getByRole('option', { name: 'Ada Brook' }).click();
   await mine.getByRole('button', { name: 'End of today' }).click();
-  await mine.getByRole('button', { name: 'Set away' }).click();
+  await mine.getByRole('button', { name: 'Save' }).click();
 
   await mine.getByText('Active', { exact: true }).waitFor();
 });

@@ -2,19 +2,15 @@ import { describe, expect, it } from 'vitest';
 import type { Answer, ApprovalView, DryRunView, SubjectView } from '../../src/app/contract';
 import {
   arrange,
-  awaitsClosing,
-  badgesOf,
-  canChange,
+  badgeOf,
   peopleIn,
   peopleInDryRun,
-  returnedBy,
-  summarize,
+  refreshAfterMs,
   withApproval,
-  withJustStarted,
   withoutApproval,
 } from '../../static/app/src/approval/approvals';
-import { offersFor } from '../../static/app/src/approval/offers';
-import { startOffer } from '../../static/app/src/panel/start-offer';
+import { decisionBy, turnIn } from '../../static/app/src/approval/turns';
+import { startOffer } from '../../static/app/src/dialog/start-offer';
 import { approval, NOW, nothing, step } from './views';
 
 const ben = { id: 'ben', delegates: [], decision: { kind: 'vote', at: NOW, via: 'slack' } } as const;
@@ -26,13 +22,6 @@ const list = (...approvals: ApprovalView[]): Answer<SubjectView> => ({
 });
 
 describe('the cached list of approvals', () => {
-  it('keeps an approval that started less than a minute ago and is not in the index yet', () => {
-    const recent = approval('recent', { startedAt: NOW - 59_999 });
-    const known = list(recent, approval('gone', { startedAt: NOW - 60_000 }), approval('old'));
-
-    expect(withJustStarted(known, list(approval('old')), NOW)).toEqual(list(recent, approval('old')));
-  });
-
   it('replaces a changed approval and puts a new one first', () => {
     const decided = approval('a', { state: 'approved' });
 
@@ -40,36 +29,38 @@ describe('the cached list of approvals', () => {
     expect(withApproval(list(approval('b')), decided)).toEqual(list(decided, approval('b')));
   });
 
-  it('drops a deleted approval, even one that has just started', () => {
+  it('drops a deleted approval', () => {
     const known = withoutApproval(list(approval('a'), approval('b')), 'a');
 
-    expect(withJustStarted(known, list(approval('b')), NOW)).toEqual(list(approval('b')));
+    expect(known).toEqual(list(approval('b')));
   });
 
   it('returns a refusal unchanged', () => {
     const refusal = { ok: false, error: 'Jira does not show you this work item.' } as const;
 
-    expect(withJustStarted(list(approval('a')), refusal, NOW)).toEqual(refusal);
     expect(withApproval(refusal, approval('a'))).toEqual(refusal);
     expect(withoutApproval(refusal, 'a')).toEqual(refusal);
   });
 
   it.each([
-    ['can change while an approval is pending', {}, true],
-    ['can change while a decision can be undone', { state: 'approved', final: { at: NOW + 1, following: '' } }, true],
-    ['cannot change once the outcome is final', { state: 'approved', final: { at: NOW, following: '' } }, false],
-  ] as const)('%s', (_title, more, expected) => {
-    expect(canChange(list(approval('a', more)), NOW)).toBe(expected);
+    ['refreshes while an approval is pending', {}, 0, 3_000],
+    ['slows down in a forgotten tab', {}, 3_600_000, 15_000],
+    ['refreshes while a decision can be undone', { state: 'approved', final: { at: NOW, following: '' } }, 0, 3_000],
+    ['rests once the outcome is final', { state: 'approved' }, 0, false],
+  ] as const)('%s', (_title, more, unchangedMs, expected) => {
+    expect(refreshAfterMs([approval('a', more)], unchangedMs)).toBe(expected);
   });
 });
 
 describe('an approval in the panel', () => {
-  it('comes before older ones, and apart from archived ones', () => {
+  it('comes first if it waits for the viewer, then if it is open, then if it is newer', () => {
+    const mine = approval('mine', { startedAt: NOW - 3, may: { ...nothing, resubmit: { step: 0 } } });
     const old = approval('old', { startedAt: NOW - 2 });
+    const closed = approval('closed', { state: 'approved' });
     const archived = approval('archived', { archived: true });
 
-    expect(arrange([old, archived, approval('new')])).toEqual({
-      current: [approval('new'), old],
+    expect(arrange([closed, old, archived, approval('new'), mine])).toEqual({
+      current: [mine, approval('new'), old, closed],
       archived: [archived],
     });
   });
@@ -92,33 +83,22 @@ describe('an approval in the panel', () => {
     );
   });
 
-  it('shows its state, then what limits it', () => {
-    const limited = approval('a', { state: 'approved', outdated: true, lapsed: true, archived: true });
-    const returned = approval('a', { steps: [step('Legal', { state: 'returned' })] });
-    const labelsOf = (shown: ApprovalView) => badgesOf(shown).map(({ label }) => label);
-
-    expect(labelsOf(limited)).toEqual(['Approved', 'Outdated', 'No longer valid', 'Archived']);
-    expect(labelsOf(returned)).toEqual(['Changes requested']);
+  it.each([
+    [{ state: 'approved', lapsed: true }, 'No longer valid'],
+    [{ state: 'approved', outdated: true }, 'Outdated'],
+    [{ state: 'cancelled', outdated: true }, 'Cancelled'],
+    [{ isReturned: true }, 'Changes requested'],
+  ] as const)('shows %o as “%s”', (more, label) => {
+    expect(badgeOf({ ...approval('a'), isReturned: false, ...more }).label).toBe(label);
   });
 
-  it('names the approver who requested changes', () => {
-    const decision = { kind: 'request-changes', at: NOW, via: 'slack' } as const;
+  it('credits a decision to the delegate who made it', () => {
+    const decision = { kind: 'request-changes', at: NOW, via: 'slack', by: 'dev' } as const;
+    const steps = [step('Legal', { approvers: [cleo, { ...ben, decision }] })];
+    const returned = approval('a', { steps, may: { ...nothing, resubmit: { step: 0 } } });
 
-    expect(returnedBy(step('Legal', { approvers: [cleo, { ...ben, decision }] }))).toBe('ben');
-  });
-
-  it('offers only what the viewer may do, and names the steps when there are several reminders', () => {
-    const may = { ...nothing, remind: [0, 1], cancel: true, delete: true };
-    const offers = offersFor(approval('a', { may, steps: [step('Legal'), step('Finance')] }));
-
-    expect(offers.map(({ label }) => label)).toEqual([
-      'Send a reminder in “Legal”',
-      'Send a reminder in “Finance”',
-      'Cancel approval',
-      'Delete',
-    ]);
-    expect(offers[1]?.action).toEqual({ type: 'remind', step: 1 });
-    expect(offersFor(approval('a'))).toEqual([]);
+    expect(turnIn(returned)?.task).toEqual({ type: 'resubmit', by: 'dev' });
+    expect(['dev', 'ben'].map((viewer) => decisionBy(returned, viewer))).toEqual([decision, undefined]);
   });
 });
 
@@ -139,23 +119,10 @@ describe('a vote with a moderator', () => {
     approval('a', { may, steps: [step('Board', { approvers })] });
 
   it('waits for its moderator once everyone who is still asked has voted', () => {
-    expect(awaitsClosing(voteOf(ben, { ...cleo, left: 'Reassigned' }))).toBe(true);
-    expect(awaitsClosing(voteOf(ben, cleo))).toBe(false);
-    expect(awaitsClosing({ ...voteOf(ben), may: nothing })).toBe(false);
+    expect(turnIn(voteOf(ben, { ...cleo, left: 'Reassigned' }))?.task.type).toBe('close-vote');
+    expect(turnIn(voteOf(ben, cleo))).toBeUndefined();
+    expect(turnIn({ ...voteOf(ben), may: nothing })).toBeUndefined();
   });
-
-  it('counts as waiting for the viewer', () => {
-    expect(summarize([voteOf(ben)])).toBe('1 approval waits for you');
-    expect(summarize([voteOf(ben, cleo)])).toBe('1 approval is pending');
-  });
-});
-
-it('summarizes first what waits for the viewer, then what is pending', () => {
-  const mine = approval('a', { may: { ...nothing, decide: { step: 0, kinds: ['approve'], explain: [] } } });
-
-  expect(summarize([mine, approval('b')])).toBe('1 approval waits for you');
-  expect(summarize([approval('a'), approval('b')])).toBe('2 approvals are pending');
-  expect(summarize([approval('a', { state: 'expired' })])).toBe('Nothing is pending');
 });
 
 describe('the button of the start dialog', () => {

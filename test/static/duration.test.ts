@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { dayEndingAt, formatDuration } from '../../static/app/src/ui/duration';
+import { formatDuration } from '../../static/app/src/ui/duration';
 
 it.each([
   [1, '1 second'],
@@ -10,9 +10,4 @@ it.each([
   [-5, '0 seconds'],
 ])('formats %i ms as %s', (ms, text) => {
   expect(formatDuration(ms)).toBe(text);
-});
-
-it('names the day that ends at midnight, not the next one', () => {
-  expect(dayEndingAt(new Date(2026, 11, 18).getTime())?.getDate()).toBe(17);
-  expect(dayEndingAt(new Date(2026, 11, 18, 9).getTime())).toBeUndefined();
 });

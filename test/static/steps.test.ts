@@ -1,5 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { fold, foldAroundRunning, markOf, numbered, progressOf, toGroups } from '../../static/app/src/approval/steps';
+import {
+  approverBadge,
+  aroundRunning,
+  fold,
+  numbered,
+  progressOf,
+  toGroups,
+} from '../../static/app/src/approval/steps';
 import { step } from './views';
 
 it('groups steps that run at the same time, and keeps their numbers', () => {
@@ -16,13 +23,19 @@ it('groups steps that run at the same time, and keeps their numbers', () => {
 
 describe('a list of steps', () => {
   it.each([
-    ['shows all steps of a short list', 7, 4, { before: 0, shown: [1, 2, 3, 4, 5, 6, 7], after: 0 }],
-    ['starts at the running step of a long list', 50, 25, { before: 24, shown: [25, 26, 27], after: 23 }],
-    ['starts at the first step when all are over', 9, 10, { before: 0, shown: [1, 2, 3], after: 6 }],
-  ])('%s', (_title, length, running, expected) => {
-    const steps = Array.from({ length }, (_, index) => step('', { state: index + 1 < running ? 'approved' : 'open' }));
+    ['shows only the running step', 3, undefined, { before: 2, shown: [3], after: 2 }],
+    ['keeps a step that closed while it was shown', 3, 1, { before: 1, shown: [2, 3], after: 2 }],
+    ['goes back to a step that an undo opened again', 1, 1, { before: 0, shown: [1], after: 4 }],
+    ['folds all steps when they are over', 6, undefined, { before: 5, shown: [], after: 0 }],
+  ])('%s', (_title, running, keptFrom, expected) => {
+    const steps = Array.from({ length: 5 }, (_, index) =>
+      step('', { state: index + 1 < running ? 'approved' : 'open' }),
+    );
 
-    const { before, shown, after } = foldAroundRunning(numbered(steps).map((each) => [each]));
+    const { before, shown, after } = aroundRunning(
+      numbered(steps).map((each) => [each]),
+      keptFrom,
+    );
 
     const numbers = shown.flat().map(({ number }) => number);
     expect({ before: before.length, shown: numbers, after: after.length }).toEqual(expected);
@@ -40,7 +53,7 @@ it('counts voters when the step is a vote', () => {
   expect(progressOf(step('a', { approved: 1, needed: 3 }))).toBe('1 of 3 approved');
 });
 
-it('marks a removed approver as skipped while the step runs', () => {
-  expect(markOf({ id: 'ben', delegates: [] }, 'open')).toBe('waiting');
-  expect(markOf({ id: 'ben', delegates: [], left: 'Reassigned' }, 'open')).toBe('skipped');
+it('does not wait for a removed approver', () => {
+  expect(approverBadge({ id: 'ben', delegates: [] }, 'open').label).toBe('Waiting');
+  expect(approverBadge({ id: 'ben', delegates: [], left: 'Reassigned' }, 'open').label).toBe('No decision');
 });

@@ -27,7 +27,14 @@ const world = z.object({
   spaces: z.array(z.object({ id: z.string(), name: text })).default([]),
   /** The pages of Baton, from its manifest. */
   surfaces: z
-    .array(z.object({ type: z.string(), key: z.string(), sections: z.array(section).default([]), contentPropertyKey: z.string().optional() }))
+    .array(
+      z.object({
+        type: z.string(),
+        key: z.string(),
+        sections: z.array(section).default([]),
+        contentPropertyKey: z.string().optional(),
+      }),
+    )
     .default([]),
   workspaces: z.array(
     z.object({

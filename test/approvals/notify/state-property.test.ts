@@ -144,6 +144,7 @@ describe('a short status', () => {
 
   it('is the title of a page’s byline', () => {
     expect(toSubjectProperty('page', [approved])).toMatchObject({ title: 'Approved', tooltip: 'Purchase' });
+    expect(toSubjectProperty('page', [pending])).toMatchObject({ title: 'Waiting for 1 approver' });
     expect(toSubjectProperty('page', [])).toMatchObject({ title: 'Approvals' });
     expect(toSubjectProperty('work-item', [approved])).not.toHaveProperty('title');
   });

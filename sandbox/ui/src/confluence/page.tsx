@@ -86,7 +86,13 @@ function Byline({ page, surfaces, viewerId }: Omit<Props, 'nameOf'>) {
   const { title = 'Approvals', tooltip } = Object(page.properties[surface.contentPropertyKey ?? '']);
   return (
     <>
-      <button type="button" aria-expanded={isOpen} aria-controls={popupId} title={tooltip} onClick={() => setOpen(!isOpen)}>
+      <button
+        type="button"
+        aria-expanded={isOpen}
+        aria-controls={popupId}
+        title={tooltip}
+        onClick={() => setOpen(!isOpen)}
+      >
         <img src="./icon.svg" alt="" /> {title}
       </button>
       <div id={popupId} className="popup" hidden={!isOpen}>

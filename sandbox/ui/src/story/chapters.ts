@@ -63,7 +63,7 @@ function policy(sandbox: SandboxView): Step[] {
     },
     {
       title: 'Submit it again',
-      hint: 'In “Approvals” under the title, press “Submit again”. Ben gets a new message.',
+      hint: 'Open “Changes requested” under the title, and press “Submit again”. Ben gets a new message.',
       done: isAskedAgain,
     },
     {
@@ -117,7 +117,7 @@ function away(sandbox: SandboxView): Step[] {
     started(sandbox, approval),
     {
       title: 'Hand over as Ben',
-      hint: 'Choose Ben at “You are”. On “My approvals”, let Ada decide for you until the end of today.',
+      hint: 'Choose Ben at “You are”. On “My approvals”, select “Set as away” and let Ada decide for you until the end of today.',
       done: delegated.length > 0,
     },
     {

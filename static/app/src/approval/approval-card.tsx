@@ -30,7 +30,13 @@ export function ApprovalCard({ approval, people, viewer }: Props): ReactElement 
   const badge = badgeOf({ ...approval, isReturned: steps.some(({ state }) => state === 'returned') });
   const notes = turn === undefined ? [] : notesOn(turn.task, people.nameOf);
   return (
-    <article id={id} className={`card ${styles.card}`} aria-label={definitionName} data-mine={turn !== undefined} tabIndex={-1}>
+    <article
+      id={id}
+      className={`card ${styles.card}`}
+      aria-label={definitionName}
+      data-mine={turn !== undefined}
+      tabIndex={-1}
+    >
       <header>
         <h2>{definitionName}</h2>
         {badge.tone === 'waiting' ? null : <Status {...badge} />}
@@ -53,7 +59,9 @@ export function ApprovalCard({ approval, people, viewer }: Props): ReactElement 
         <UndoButton approval={approval} changing={changing} data-undo />
       </div>
       {notes.map((note) => (
-        <p key={note} className={styles.note}>{note}</p>
+        <p key={note} className={styles.note}>
+          {note}
+        </p>
       ))}
       <Outcome change={changing} what={texts.failed} />
       <Changes approval={approval} />

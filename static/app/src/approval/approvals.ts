@@ -5,13 +5,20 @@ import { turnIn } from './turns';
 
 type Progress = Pick<ApprovalView, 'state' | 'outdated' | 'lapsed'> & { isReturned: boolean };
 
-const TONES = { pending: 'waiting', approved: 'good', rejected: 'bad', expired: 'warning', cancelled: 'quiet' } as const;
+const TONES = {
+  pending: 'waiting',
+  approved: 'good',
+  rejected: 'bad',
+  expired: 'warning',
+  cancelled: 'quiet',
+} as const;
 
 /** What limits an approval, or else its state. */
 export function badgeOf({ state, outdated, lapsed, isReturned }: Progress): Badge {
   if (lapsed) return { tone: 'warning', label: texts.states.lapsed };
   if (state === 'pending' && isReturned) return { tone: 'warning', label: texts.states.returned };
-  if (outdated && (state === 'pending' || state === 'approved')) return { tone: 'warning', label: texts.states.outdated };
+  if (outdated && (state === 'pending' || state === 'approved'))
+    return { tone: 'warning', label: texts.states.outdated };
   return { tone: TONES[state], label: texts.states[state] };
 }
 

@@ -43,7 +43,8 @@ const factsOf = ({ by, via, at, options, about }: DecisionView, { nameOf }: Peop
 
 /** Only a request that didn't arrive the usual way is worth a line. */
 function Notice({ notice: { status, surface, reason } }: { notice: NoticeView }): ReactNode {
-  const isUnusual = status === 'fallen-back' || status === 'dead' || (status === 'suppressed' && surface !== 'slack-channel');
+  const isUnusual =
+    status === 'fallen-back' || status === 'dead' || (status === 'suppressed' && surface !== 'slack-channel');
   return isUnusual ? (
     <p className={status === 'dead' ? 'error' : 'subtle'}>
       {texts.notices[status]} {reason}

@@ -34,7 +34,13 @@ function typeOf(command: Command): Change['type'] {
   }
 }
 
-const VIEWS: readonly Call[] = ['approvals/list', 'approvals/get', 'approvals/requested', 'approvals/done', 'inbox/get'];
+const VIEWS: readonly Call[] = [
+  'approvals/list',
+  'approvals/get',
+  'approvals/requested',
+  'approvals/done',
+  'inbox/get',
+];
 
 /** A refusal usually means that the page is out of date. */
 export const useChanging = (onChange: (change: Change) => void): Changing =>

@@ -10,7 +10,10 @@ export function Changes({ approval: { changes, outdated, state, askedAgain } }: 
   if (shown === undefined) return null;
   const isOutdated = hasChanged && outdated;
   return (
-    <details className={isOutdated ? `${styles.changes} ${styles.outdated}` : styles.changes} open={isOutdated && state === 'pending'}>
+    <details
+      className={isOutdated ? `${styles.changes} ${styles.outdated}` : styles.changes}
+      open={isOutdated && state === 'pending'}
+    >
       <summary>{(hasChanged ? texts.changed : texts.askedAgain)(shown.map(({ part }) => part).join(', '))}</summary>
       {isOutdated ? <p className="subtle">{texts.outdatedHint}</p> : null}
       <dl>{shown.map(toDiff)}</dl>

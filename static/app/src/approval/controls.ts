@@ -35,10 +35,14 @@ export function useControls(people: People, onChange: (change: Change | undefine
     const { approvalId, step } = turn;
     const approve = (): void => changing.mutate({ call: 'approvals/decide', approvalId, step, decision: 'approve' });
     const ask = (kind: Kind) => (): void =>
-      openDialog('decide', { ...turn, task, kind, notes: notesOn(task, people.nameOf), draft: draft.current }, (result) => {
-        draft.current = result?.draft ?? '';
-        finish(result?.change);
-      });
+      openDialog(
+        'decide',
+        { ...turn, task, kind, notes: notesOn(task, people.nameOf), draft: draft.current },
+        (result) => {
+          draft.current = result?.draft ?? '';
+          finish(result?.change);
+        },
+      );
     const isQuick = canApproveAtOnce(task);
     return [
       ...task.kinds.map((kind) => control(kind, kind === 'approve' && isQuick ? approve : ask(kind))),
@@ -47,7 +51,9 @@ export function useControls(people: People, onChange: (change: Change | undefine
   }
 
   const resubmit = (approvalId: string, step: number): Control =>
-    control('resubmit', () => changing.mutate({ call: 'approvals/act', approvalId, action: { type: 'resubmit', step } }));
+    control('resubmit', () =>
+      changing.mutate({ call: 'approvals/act', approvalId, action: { type: 'resubmit', step } }),
+    );
 
   function forTurn(turn: Turn): readonly Control[] {
     const { task } = turn;
@@ -79,7 +85,9 @@ export function useControls(people: People, onChange: (change: Change | undefine
     return [
       may.resubmit && resubmit(approvalId, may.resubmit.step),
       closeVote &&
-        control('close-vote', () => openDialog('close-vote', { ...closeVote, approvalId, stepName: nameOf(closeVote.step) }, finish)),
+        control('close-vote', () =>
+          openDialog('close-vote', { ...closeVote, approvalId, stepName: nameOf(closeVote.step) }, finish),
+        ),
       ...may.remind.map(reminder),
       may.reassign.length > 0 && withPerson('reassign'),
       may.addTo.length > 0 && withPerson('add-approver'),

@@ -36,7 +36,11 @@ export function DryRun({ run }: { run: DryRunView }): ReactElement {
         {(step) => (
           <section aria-label={texts.step(step.name)}>
             <strong>{step.name}</strong>
-            {step.included ? <Plan step={step} people={people} /> : <p className="subtle">{stepTexts.states['left-out']}</p>}
+            {step.included ? (
+              <Plan step={step} people={people} />
+            ) : (
+              <p className="subtle">{stepTexts.states['left-out']}</p>
+            )}
           </section>
         )}
       </StepGroups>
@@ -55,7 +59,9 @@ const Plan = ({ step, people }: { step: Step; people: People }): ReactElement =>
           <PersonLine id={id} people={people} />
           <span className={reachedBy === 'nobody' ? 'error' : 'subtle'}>{texts.reachedBy[reachedBy]}</span>
           {cannotOpen ? <p className="error">{texts.cannotOpen}</p> : null}
-          {delegates.length === 0 ? null : <p className="subtle">{texts.delegates(delegates.map(people.nameOf).join(', '))}</p>}
+          {delegates.length === 0 ? null : (
+            <p className="subtle">{texts.delegates(delegates.map(people.nameOf).join(', '))}</p>
+          )}
         </li>
       )}
     </FoldedList>

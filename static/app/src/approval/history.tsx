@@ -1,10 +1,10 @@
-import { approvalHistoryTexts as texts } from '../texts/approval-history';
-import { PlainButton } from '../ui/plain-button';
 import { useInfiniteQuery } from '@tanstack/react-query';
 import type { HistoryEntry } from '../../../../src/app/contract';
 import { ask } from '../api';
 import { usePeople } from '../people/people';
+import { approvalHistoryTexts as texts } from '../texts/approval-history';
 import { Loaded, Refusal } from '../ui/feedback';
+import { PlainButton } from '../ui/plain-button';
 import { saveFile } from '../ui/save-file';
 import { Instant } from '../ui/time';
 import styles from './approval.module.css';

@@ -26,7 +26,13 @@ export const StepGroups = <T,>({ groups, label, children }: GroupsProps<T>): Rea
 const MAX_ROWS = 8;
 
 /** People in a step: as many as fit on a screen, the others folded. */
-export function FoldedList<T>({ items, children }: { items: readonly T[]; children: (item: T) => ReactNode }): ReactNode {
+export function FoldedList<T>({
+  items,
+  children,
+}: {
+  items: readonly T[];
+  children: (item: T) => ReactNode;
+}): ReactNode {
   if (items.length === 0) return null;
   // Folding a single row would save nothing.
   const shown = items.length > MAX_ROWS + 1 ? MAX_ROWS : items.length;

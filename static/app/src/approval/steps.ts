@@ -21,12 +21,17 @@ const DECISION_TONES: Record<DecisionView['kind'], Tone> = {
   vote: 'good',
 };
 
-export const ownBadge = (kind: DecisionView['kind']): Badge => ({ tone: DECISION_TONES[kind], label: approvalTexts.youDecided[kind] });
+export const ownBadge = (kind: DecisionView['kind']): Badge => ({
+  tone: DECISION_TONES[kind],
+  label: approvalTexts.youDecided[kind],
+});
 
 export function approverBadge({ decision, left }: ApproverView, state: StepView['state']): Badge {
   if (decision !== undefined) return { tone: DECISION_TONES[decision.kind], label: texts.decided[decision.kind] };
   if (left !== undefined || isOver(state)) return { tone: 'quiet', label: texts.undecided.never };
-  return state === 'open' ? { tone: 'waiting', label: texts.undecided.now } : { tone: 'quiet', label: texts.undecided.later };
+  return state === 'open'
+    ? { tone: 'waiting', label: texts.undecided.now }
+    : { tone: 'quiet', label: texts.undecided.later };
 }
 
 /** Steps have no id and keep their order, so their number identifies them. */

@@ -38,7 +38,13 @@ function Step({ step, people, viewer }: Props & { step: StepView }): ReactElemen
   const removed = approvers.filter(({ left }) => left !== undefined);
   const asked = approvers.filter(({ left }) => left === undefined);
   const toRow = (approver: ApproverView): ReactElement => (
-    <ApproverRow key={approver.id} approver={approver} state={state} people={people} isViewer={approver.id === viewer} />
+    <ApproverRow
+      key={approver.id}
+      approver={approver}
+      state={state}
+      people={people}
+      isViewer={approver.id === viewer}
+    />
   );
   return (
     <div aria-current={state === 'open' ? 'step' : undefined}>

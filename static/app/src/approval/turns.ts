@@ -14,7 +14,13 @@ export const titleOf = ({ kind, key, title }: InboxEntry['subject']): string =>
 export function turnIn(approval: ApprovalView): Turn | undefined {
   const { id: approvalId, definitionName, steps, may } = approval;
   const { decide, resubmit, closeVote } = may;
-  const at = (step: number, task: InboxTask): Turn => ({ approvalId, definitionName, step, stepName: steps[step]?.name ?? '', task });
+  const at = (step: number, task: InboxTask): Turn => ({
+    approvalId,
+    definitionName,
+    step,
+    stepName: steps[step]?.name ?? '',
+    task,
+  });
   if (decide) return at(decide.step, { ...decide, type: 'decide', vote: steps[decide.step]?.vote });
   if (resubmit) return at(resubmit.step, { type: 'resubmit', by: returnedBy(steps[resubmit.step]) });
   const isAwaited = closeVote && !closeVote.inPlace && hasAllVotes(steps[closeVote.step]);
@@ -50,4 +56,5 @@ export const canApproveAtOnce = (task: InboxTask): boolean =>
 
 /** The viewer's last decision, as an approver or as a delegate. */
 export const decisionBy = ({ steps }: ApprovalView, viewer: string | undefined): DecisionView | undefined =>
-  steps.flatMap(({ approvers }) => approvers).findLast(({ id, decision }) => decision && (decision.by ?? id) === viewer)?.decision;
+  steps.flatMap(({ approvers }) => approvers).findLast(({ id, decision }) => decision && (decision.by ?? id) === viewer)
+    ?.decision;

@@ -1,13 +1,12 @@
-import { assignmentTexts as texts } from '../texts/assignment';
-import { PlainButton } from '../ui/plain-button';
 import type { ReactElement } from 'react';
 import type { AssignmentView } from '../../../../src/assignments/api/panel-contract';
+import { openDialog } from '../dialog/open-dialog';
+import { assignmentTexts as texts } from '../texts/assignment';
 import { Outcome } from '../ui/feedback';
 import { Menu, type MenuItem } from '../ui/menu';
+import { PlainButton } from '../ui/plain-button';
 import { showAssignment, useActing } from './act';
-import type { DialogInput } from '../dialog/dialogs';
-import { openDialog } from '../dialog/open-dialog';
-import type { ActionType } from './view';
+import { type ActionForm, type ActionType, dialogInput } from './view';
 
 const MAX_BUTTONS = 2;
 /** The answers to an offer and to a suggestion. */
@@ -22,12 +21,11 @@ export function AssignmentActions({ view }: { view: AssignmentView }): ReactElem
     label: texts.actions[type],
     choose: () => acting.mutate({ action: { type }, round }),
   });
-  const asking = (type: DialogInput<'assignment'>['type'], label = texts.actions[type]): MenuItem => ({
+  const asking = (type: ActionForm['type'], label = texts.actions[type]): MenuItem => ({
     label: `${label}…`,
     choose: () => {
       acting.reset();
-      const needsReason = view.actions.some((action) => action.type === type && action.needsReason);
-      openDialog('assignment', { type, round, needsReason, isHeld: view.holder !== undefined }, showAssignment);
+      openDialog('assignment', dialogInput(type, view), showAssignment);
     },
   });
 

@@ -6,10 +6,10 @@ import { type People, usePeople } from '../people/people';
 import { PersonLine } from '../people/person-line';
 import { assignmentTexts as texts } from '../texts/assignment';
 import { Fold } from '../ui/fold';
-import { Words } from './words';
 import { AssignmentActions } from './actions';
 import styles from './assignment.module.css';
 import { isOfferedToViewer, peopleNamedIn } from './view';
+import { Words } from './words';
 
 /** Who has the open work item, and why. */
 export function AssignmentCard({ view, names }: { view: AssignmentView; names: Names }): ReactElement {
@@ -17,11 +17,7 @@ export function AssignmentCard({ view, names }: { view: AssignmentView; names: N
   const people = usePeople(peopleNamedIn(view), names);
   const person = view.offeredTo ?? view.suggested ?? view.holder;
   return (
-    <article
-      className={`card ${styles.card}`}
-      aria-label={texts.title}
-      data-mine={isOfferedToViewer(view)}
-    >
+    <article className={`card ${styles.card}`} aria-label={texts.title} data-mine={isOfferedToViewer(view)}>
       <header>
         {person === undefined ? null : <Face name={people.nameOf(person)} picture={people.pictureOf(person)} />}
         <div role="status">

@@ -5,6 +5,20 @@ export type ActionType = AssignmentAction['type'];
 export const isOfferedToViewer = (view: AssignmentView | null): boolean =>
   view?.actions.some(({ type }) => type === 'accept') === true;
 
+export type ActionForm = {
+  type: 'reassign' | 'assign' | 'take-over';
+  round?: number;
+  needsReason?: boolean;
+  isHeld?: boolean;
+};
+
+export const dialogInput = (type: ActionForm['type'], { round, actions, holder }: AssignmentView): ActionForm => ({
+  type,
+  round,
+  needsReason: actions.some((action) => action.type === type && action.needsReason),
+  isHeld: holder !== undefined,
+});
+
 export function peopleNamedIn({
   holder,
   offeredTo,

@@ -1,16 +1,16 @@
-import { useChanging } from '../approval/change';
-import { approvalTexts } from '../texts/approval';
-import { Outcome } from '../ui/feedback';
-import { dialogTexts as texts } from '../texts/dialog';
-import { DialogForm } from './dialog-form';
-import type { DialogProps } from './dialogs';
 import { type ReactElement, useState } from 'react';
 import type { ApprovalAction } from '../../../../src/app/contract';
+import { useChanging } from '../approval/change';
 import { usePeople } from '../people/people';
 import { PersonField } from '../people/people-picker';
 import type { Person } from '../people/person';
+import { approvalTexts } from '../texts/approval';
+import { dialogTexts as texts } from '../texts/dialog';
+import { Outcome } from '../ui/feedback';
 import { SelectField } from '../ui/field';
 import { TextAreaField } from '../ui/text-area-field';
+import { DialogForm } from './dialog-form';
+import type { DialogProps } from './dialogs';
 
 const MAX_REASON_CHARS = 500;
 
@@ -31,7 +31,8 @@ export function ApproverDialog({ type, approval, close }: DialogProps<'approver'
   const [wasSubmitted, setSubmitted] = useState(false);
   const changing = useChanging(close);
   const seat = seats[index];
-  const unlessGiven = (value: unknown, error: string): string | undefined => (wasSubmitted && !value ? error : undefined);
+  const unlessGiven = (value: unknown, error: string): string | undefined =>
+    wasSubmitted && !value ? error : undefined;
 
   function labelOf({ step, from }: Seat): string {
     const name = steps[step]?.name ?? '';

@@ -1,14 +1,14 @@
 import { type ReactElement, useState } from 'react';
 import { useAnswer } from '../api';
+import { useActing } from '../assignment/act';
 import { PersonField } from '../people/people-picker';
 import type { Person } from '../people/person';
-import { Outcome } from '../ui/feedback';
-import { SelectField } from '../ui/field';
-import { DialogForm } from './dialog-form';
-import { TextAreaField } from '../ui/text-area-field';
-import { useActing } from '../assignment/act';
 import { assignmentTexts } from '../texts/assignment';
 import { dialogTexts as texts } from '../texts/dialog';
+import { Outcome } from '../ui/feedback';
+import { SelectField } from '../ui/field';
+import { TextAreaField } from '../ui/text-area-field';
+import { DialogForm } from './dialog-form';
 import type { DialogProps } from './dialogs';
 
 /** Any other target is the id of a pool. */
@@ -44,10 +44,10 @@ export function AssignmentDialog(props: DialogProps<'assignment'>): ReactElement
       send={send}
       close={close}
     >
-      {type === 'reassign' ? (
-        <TargetField isHeld={isHeld} value={target} onChange={setTarget} />
+      {type === 'reassign' ? <TargetField isHeld={isHeld} value={target} onChange={setTarget} /> : null}
+      {target === PERSON ? (
+        <PersonField label={texts.assignment.person} error={errors.to} chosen={person} onChange={setPerson} />
       ) : null}
-      {target === PERSON ? <PersonField label={texts.assignment.person} error={errors.to} chosen={person} onChange={setPerson} /> : null}
       <TextAreaField
         label={needsReason ? texts.reason : texts.optionalReason}
         minimumRows={2}

@@ -1,13 +1,18 @@
-import { dialogTexts as texts } from '../texts/dialog';
-import { DialogForm } from './dialog-form';
-import type { DialogProps } from './dialogs';
 import type { ReactElement } from 'react';
+import { dialogTexts as texts } from '../texts/dialog';
 import { Facts } from '../ui/facts';
 import styles from './dialog.module.css';
+import { DialogForm } from './dialog-form';
+import type { DialogProps } from './dialogs';
 
 /** Only asks. The inbox sends the approvals and shows each outcome in its row. */
 export const BulkDialog = ({ items, close }: DialogProps<'bulk'>): ReactElement => (
-  <DialogForm title={texts.bulk.title(items.length)} confirm={texts.bulk.confirm(items.length)} send={() => close('confirmed')} close={close}>
+  <DialogForm
+    title={texts.bulk.title(items.length)}
+    confirm={texts.bulk.confirm(items.length)}
+    send={() => close('confirmed')}
+    close={close}
+  >
     <p>{texts.bulk.effect}</p>
     <ul className={styles.summary}>
       {items.map(({ key, title, facts }) => (

@@ -1,10 +1,10 @@
+import { type ReactElement, useState } from 'react';
 import { useChanging } from '../approval/change';
 import { approvalTexts } from '../texts/approval';
-import { Outcome } from '../ui/feedback';
 import { dialogTexts as texts } from '../texts/dialog';
+import { Outcome } from '../ui/feedback';
 import { DialogForm } from './dialog-form';
 import type { DialogProps } from './dialogs';
-import { type ReactElement, useState } from 'react';
 import { OptionsField } from './options-field';
 
 /** The moderator chooses among tied options. */
@@ -23,7 +23,9 @@ export function CloseVoteDialog({ approvalId, step, stepName, tied, close }: Dia
     >
       <p>{texts.closeVote.effect}</p>
       <Outcome change={changing} what={approvalTexts.failed} />
-      {tied.length === 0 ? null : <OptionsField label={texts.closeVote.tie} options={tied} chosen={chosen} onChange={setChosen} />}
+      {tied.length === 0 ? null : (
+        <OptionsField label={texts.closeVote.tie} options={tied} chosen={chosen} onChange={setChosen} />
+      )}
     </DialogForm>
   );
 }

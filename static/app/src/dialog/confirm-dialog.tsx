@@ -1,10 +1,10 @@
+import type { ReactElement } from 'react';
 import { useChanging } from '../approval/change';
 import { approvalTexts } from '../texts/approval';
-import { Outcome } from '../ui/feedback';
 import { dialogTexts as texts } from '../texts/dialog';
+import { Outcome } from '../ui/feedback';
 import { DialogForm } from './dialog-form';
 import type { DialogProps } from './dialogs';
-import type { ReactElement } from 'react';
 
 const APPEARANCES = { remind: 'primary', restart: 'primary', cancel: 'warning', delete: 'danger' } as const;
 

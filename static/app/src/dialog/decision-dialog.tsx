@@ -50,7 +50,10 @@ export function DecisionDialog({ kind, task, notes, draft, close, ...turn }: Dia
       {vote && (
         <OptionsField
           label={texts.choose[vote.choice]}
-          options={vote.options.map(({ name, rejects }, option) => ({ option, name: rejects ? texts.rejecting(name) : name }))}
+          options={vote.options.map(({ name, rejects }, option) => ({
+            option,
+            name: rejects ? texts.rejecting(name) : name,
+          }))}
           isMultiple={vote.choice === 'multiple'}
           chosen={options}
           error={errorAt('options')}

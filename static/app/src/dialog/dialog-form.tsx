@@ -20,10 +20,20 @@ const FIRST_FOCUS = ['input:not([type="hidden"]), textarea', 'footer [data-appea
 
 /** Fills the product's modal. The focus starts in the first input, or else on a button that is safe to press. */
 export function DialogForm(props: Props): ReactElement {
-  const { title, confirm, cancel = dialogTexts.cancel, appearance = 'primary', isReady = true, isSending, send } = props;
+  const {
+    title,
+    confirm,
+    cancel = dialogTexts.cancel,
+    appearance = 'primary',
+    isReady = true,
+    isSending,
+    send,
+  } = props;
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => {
-    FIRST_FOCUS.map((selector) => form.current?.querySelector<HTMLElement>(selector)).find(Boolean)?.focus();
+    FIRST_FOCUS.map((selector) => form.current?.querySelector<HTMLElement>(selector))
+      .find(Boolean)
+      ?.focus();
   }, []);
 
   function submit(event: FormEvent): void {

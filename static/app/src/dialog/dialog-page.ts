@@ -18,5 +18,6 @@ export async function loadDialog<N extends DialogName>(context: unknown): Promis
   const { name, input } = context as { name: N; input: DialogInput<N> };
   const Dialog = await DIALOGS[name]();
   const close: OnClose<N> = (result) => void view.close({ result });
-  return () => createElement<DialogProps<N>>(Dialog, { ...input, close });
+  const props: DialogProps<N> = { ...input, close };
+  return () => createElement(Dialog as ComponentType<object>, props);
 }

@@ -1,6 +1,14 @@
-import type { ApprovalAction, ApprovalView, AssignmentView, InboxTask, SubjectView, TiedOption } from '../../../../src/app/contract';
+import type {
+  ApprovalAction,
+  ApprovalView,
+  AssignmentView,
+  InboxTask,
+  SubjectView,
+  TiedOption,
+} from '../../../../src/app/contract';
 import type { Change } from '../approval/change';
 import type { Kind, Turn } from '../approval/turns';
+import type { ActionForm } from '../assignment/view';
 import type { Fact } from '../ui/facts';
 
 export type Confirmable = Extract<ApprovalAction, { type: 'remind' | 'restart' | 'cancel' | 'delete' }>;
@@ -14,20 +22,19 @@ type Dialogs = {
     running: readonly Pick<ApprovalView, 'id' | 'definitionId' | 'startedAt'>[];
   }) => { approvalId: string; change?: Change };
   decide: (
-    input: Omit<Turn, 'task'> & { task: Extract<InboxTask, { type: 'decide' }>; kind: Kind; notes: readonly string[]; draft: string },
+    input: Omit<Turn, 'task'> & {
+      task: Extract<InboxTask, { type: 'decide' }>;
+      kind: Kind;
+      notes: readonly string[];
+      draft: string;
+    },
   ) => { change?: Change; draft?: string };
   'close-vote': (input: Pick<Turn, 'approvalId' | 'step' | 'stepName'> & { tied: readonly TiedOption[] }) => Change;
   confirm: (input: Named & { action: Confirmable }) => Change;
   approver: (input: { type: 'reassign' | 'add-approver'; approval: ApprovalView }) => Change;
   history: (input: Named) => undefined;
-  assignment: (input: {
-    type: 'reassign' | 'assign' | 'take-over';
-    round?: number;
-    needsReason?: boolean;
-    isHeld?: boolean;
-    /** Needed outside its panel. */
-    workItem?: { id: string; key: string };
-  }) => AssignmentView;
+  /** `workItem` is needed outside its panel. */
+  assignment: (input: ActionForm & { workItem?: { id: string; key: string } }) => AssignmentView;
   bulk: (input: { items: readonly { key: string; title: string; facts: readonly Fact[] }[] }) => 'confirmed';
 };
 

@@ -1,8 +1,8 @@
+import type { ReactElement } from 'react';
+import { History } from '../approval/history';
 import { dialogTexts as texts } from '../texts/dialog';
 import { DialogForm } from './dialog-form';
 import type { DialogProps } from './dialogs';
-import type { ReactElement } from 'react';
-import { History } from '../approval/history';
 
 export const HistoryDialog = ({ approvalId, definitionName, close }: DialogProps<'history'>): ReactElement => (
   <DialogForm title={texts.history(definitionName)} cancel={texts.close} close={close}>

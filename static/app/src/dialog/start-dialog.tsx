@@ -1,16 +1,16 @@
-import { dialogTexts as texts } from '../texts/dialog';
-import { DialogForm } from './dialog-form';
-import type { DialogProps } from './dialogs';
 import { useQuery } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import { query } from '../api';
 import { useChanging } from '../approval/change';
 import { DryRun } from '../approval/dry-run';
+import { dialogTexts as texts } from '../texts/dialog';
 import { DefinitionField } from '../ui/definition-field';
 import { Answered, Outcome } from '../ui/feedback';
 import { PlainButton } from '../ui/plain-button';
 import { Message } from '../ui/status';
 import { formatWhen } from '../ui/when';
+import { DialogForm } from './dialog-form';
+import type { DialogProps } from './dialogs';
 import { startOffer } from './start-offer';
 
 export function StartDialog({ definitions, running, close }: DialogProps<'start'>): ReactElement {
@@ -33,7 +33,9 @@ export function StartDialog({ definitions, running, close }: DialogProps<'start'
       title={texts.start.title}
       {...startOffer({ isRunning: isBlocked, isPending: preview.isPending, run })}
       isSending={start.isPending}
-      send={() => (isBlocked ? close({ approvalId: same.id }) : start.mutate({ call: 'approvals/start', definitionId }))}
+      send={() =>
+        isBlocked ? close({ approvalId: same.id }) : start.mutate({ call: 'approvals/start', definitionId })
+      }
       close={close}
     >
       <DefinitionField definitions={definitions} chosen={chosen} onChange={setChosen} />

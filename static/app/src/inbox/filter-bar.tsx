@@ -15,7 +15,12 @@ export const FilterBar = ({ filter, setFilter, hasKinds }: Filtering & { hasKind
       <fieldset aria-label={texts.show}>
         {KINDS.map((kind) => (
           <label key={kind}>
-            <input type="radio" name="kind" checked={filter.kind === kind} onChange={() => setFilter({ ...filter, kind })} />
+            <input
+              type="radio"
+              name="kind"
+              checked={filter.kind === kind}
+              onChange={() => setFilter({ ...filter, kind })}
+            />
             {texts.kinds[kind]}
           </label>
         ))}
@@ -36,7 +41,10 @@ type NoRowsProps = Pick<Filtering, 'setFilter'> & { list: keyof typeof texts.emp
 
 export const NoRows = ({ list, isFiltered, setFilter }: NoRowsProps): ReactElement =>
   isFiltered ? (
-    <Empty title={texts.noMatch} action={<PlainButton onClick={() => setFilter(NO_FILTER)}>{texts.clearFilter}</PlainButton>}>
+    <Empty
+      title={texts.noMatch}
+      action={<PlainButton onClick={() => setFilter(NO_FILTER)}>{texts.clearFilter}</PlainButton>}
+    >
       {texts.noMatchHint}
     </Empty>
   ) : (

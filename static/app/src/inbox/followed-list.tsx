@@ -19,7 +19,10 @@ type Page = Value<'approvals/done'> & { work?: readonly AcceptedWork[] };
 
 async function loadPage(list: List, cursor: string | undefined): Promise<Answer<Page>> {
   const hasWork = list === 'done' && cursor === undefined;
-  const [approvals, work] = await Promise.all([ask(`approvals/${list}`, { cursor }), hasWork ? ask('assignments/accepted') : undefined]);
+  const [approvals, work] = await Promise.all([
+    ask(`approvals/${list}`, { cursor }),
+    hasWork ? ask('assignments/accepted') : undefined,
+  ]);
   if (!approvals.ok || work === undefined) return approvals;
   return work.ok ? { ok: true, value: { ...approvals.value, work: work.value } } : work;
 }
@@ -41,7 +44,13 @@ export function FollowedList({ list, filter, setFilter }: Filtering & { list: Li
     <Loaded query={query} what={texts.loading}>
       {() => (
         <>
-          {isEmpty ? <NoRows list={list} isFiltered={items.length > 0} setFilter={setFilter} /> : <ul className={styles.rows} data-plain>{matching.map(toRow)}</ul>}
+          {isEmpty ? (
+            <NoRows list={list} isFiltered={items.length > 0} setFilter={setFilter} />
+          ) : (
+            <ul className={styles.rows} data-plain>
+              {matching.map(toRow)}
+            </ul>
+          )}
           {refusal && <Refusal reason={refusal.error} />}
           {query.hasNextPage ? (
             <footer className={styles.footer}>

@@ -20,7 +20,12 @@ export const peopleIn = ({ requester, decision, progress }: ListedApproval): rea
   ...(progress?.waitingFor.slice(0, MAX_NAMES) ?? []),
 ];
 
-const basisOf = ({ approvalId, subject, decision, progress }: ListedApproval): Omit<Followed, 'at' | 'when' | 'facts'> => ({
+const basisOf = ({
+  approvalId,
+  subject,
+  decision,
+  progress,
+}: ListedApproval): Omit<Followed, 'at' | 'when' | 'facts'> => ({
   key: approvalId,
   kind: decision?.inPlaceOf === undefined ? 'own' : 'delegated',
   subject,

@@ -16,7 +16,10 @@ import { ToDo } from './to-do';
 import { useTasks } from './use-tasks';
 
 export function InboxPage(): ReactElement {
-  const { below: [part], goTo } = useNavigation();
+  const {
+    below: [part],
+    goTo,
+  } = useNavigation();
   const tab = part === 'requested' || part === 'done' ? part : 'to-do';
   const [chosen, setFilter] = useState(NO_FILTER);
   const filter = tab === 'requested' ? { ...NO_FILTER, text: chosen.text } : chosen;
@@ -49,7 +52,15 @@ export function InboxPage(): ReactElement {
         <FilterBar {...filtering} hasKinds={tab !== 'requested'} />
         {tab === 'to-do' ? (
           <Answered query={tasks.query} what={texts.loading}>
-            {({ more }) => <ToDo key={`${refreshes} ${filter.kind} ${filter.text}`} {...filtering} tasks={tasks} bulk={bulk} moreOffers={more} />}
+            {({ more }) => (
+              <ToDo
+                key={`${refreshes} ${filter.kind} ${filter.text}`}
+                {...filtering}
+                tasks={tasks}
+                bulk={bulk}
+                moreOffers={more}
+              />
+            )}
           </Answered>
         ) : (
           <FollowedList key={tab} {...filtering} list={tab} />

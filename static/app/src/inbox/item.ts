@@ -18,7 +18,9 @@ const plain = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu,
 export function matches({ kind, subject, facts }: Item, filter: Filter): boolean {
   if (filter.kind !== 'all' && filter.kind !== kind) return false;
   const shown = plain([subject.key, subject.title, ...facts.filter(Boolean)].join(' '));
-  return plain(filter.text).split(/\s+/).every((word) => shown.includes(word));
+  return plain(filter.text)
+    .split(/\s+/)
+    .every((word) => shown.includes(word));
 }
 
 /** A short name for the labels of a row's controls. */

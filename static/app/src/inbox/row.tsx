@@ -20,7 +20,15 @@ type Props = {
   children?: ReactNode;
 };
 
-export function Row({ item: { subject, facts }, checkbox, when, actions, end, details, children }: Props): ReactElement {
+export function Row({
+  item: { subject, facts },
+  checkbox,
+  when,
+  actions,
+  end,
+  details,
+  children,
+}: Props): ReactElement {
   const [isOpen, setOpen] = useState(false);
   const canUnfold = details !== undefined;
   const open = (): void => void openTab(subject.url);
@@ -28,7 +36,12 @@ export function Row({ item: { subject, facts }, checkbox, when, actions, end, de
     <li className={styles.row} aria-label={titleOf(subject)} data-row>
       <span>{checkbox}</span>
       <div className={styles.about}>
-        <button type="button" data-title aria-expanded={canUnfold ? isOpen : undefined} onClick={canUnfold ? () => setOpen(!isOpen) : open}>
+        <button
+          type="button"
+          data-title
+          aria-expanded={canUnfold ? isOpen : undefined}
+          onClick={canUnfold ? () => setOpen(!isOpen) : open}
+        >
           <span>{canUnfold ? <ChevronIcon label="" size="small" /> : null}</span>
           <span>
             <span className="secondary">{subject.kind === 'page' ? texts.page : subject.key}</span> {subject.title}
@@ -37,7 +50,9 @@ export function Row({ item: { subject, facts }, checkbox, when, actions, end, de
         <Facts items={facts} />
       </div>
       <span className={styles.when}>{when}</span>
-      <div className={styles.actions} aria-live="polite">{actions}</div>
+      <div className={styles.actions} aria-live="polite">
+        {actions}
+      </div>
       <div className={styles.end}>{end}</div>
       <div className={styles.below}>
         {children}

@@ -38,9 +38,15 @@ export function ApprovalRow(props: Props<ApprovalTask> & { people: People; bulk:
   const { badge, approval } = outcome ?? {};
   const isBusy = changing.isPending || bulk.isSending(task);
   const waiting = {
-    checkbox: isSelectable(task) && <SelectBox label={texts.select(nameOf(task))} tasks={[task]} bulk={bulk} shortcut="x" />,
+    checkbox: isSelectable(task) && (
+      <SelectBox label={texts.select(nameOf(task))} tasks={[task]} bulk={bulk} shortcut="x" />
+    ),
     when: entry.dueAt === undefined ? texts.since(formatWhen(entry.since)) : dueText(entry.dueAt),
-    actions: controls.filter(isButton).map((each) => <RowButton key={each.name} {...each} task={task} shortcut={SHORTCUTS[each.name]} isBusy={isBusy} />),
+    actions: controls
+      .filter(isButton)
+      .map((each) => (
+        <RowButton key={each.name} {...each} task={task} shortcut={SHORTCUTS[each.name]} isBusy={isBusy} />
+      )),
     end: <RowMenu task={task} items={controls.filter((each) => !isButton(each))} />,
   };
   const done = badge && {
@@ -48,7 +54,11 @@ export function ApprovalRow(props: Props<ApprovalTask> & { people: People; bulk:
     end: approval && <UndoButton approval={approval} changing={changing} aria-keyshortcuts="u" />,
   };
   return (
-    <Row item={task} {...(done ?? waiting)} details={isHidden(entry) ? undefined : <Details approvalId={entry.approvalId} />}>
+    <Row
+      item={task}
+      {...(done ?? waiting)}
+      details={isHidden(entry) ? undefined : <Details approvalId={entry.approvalId} />}
+    >
       {entry.task.type === 'resubmit' && entry.task.remark ? <blockquote>{entry.task.remark}</blockquote> : null}
       {failure !== undefined && changing.isIdle ? <Refusal reason={failure} /> : null}
       <Outcome change={changing} what={approvalTexts.failed} />
@@ -102,5 +112,8 @@ const RowButton = ({ task, label, choose, shortcut, isBusy }: ButtonProps): Reac
 );
 
 const RowMenu = ({ task, items }: { task: Task; items: readonly MenuItem[] }): ReactElement => (
-  <Menu name={nameOf(task)} items={[...items, { label: texts.open[task.subject.kind], choose: () => void openTab(task.subject.url) }]} />
+  <Menu
+    name={nameOf(task)}
+    items={[...items, { label: texts.open[task.subject.kind], choose: () => void openTab(task.subject.url) }]}
+  />
 );

@@ -84,7 +84,13 @@ export function outcomeOf(isListed: boolean, result: TimedResult | undefined, as
   return isListed || (result !== undefined && askedAt < result.at + LAG_MS) ? undefined : SETTLED;
 }
 
-export function resultOf({ type, approval }: { type: keyof typeof approvalTexts.done; approval: ApprovalView }): Result {
+export function resultOf({
+  type,
+  approval,
+}: {
+  type: keyof typeof approvalTexts.done;
+  approval: ApprovalView;
+}): Result {
   if (type === 'resubmit' || type === 'close-vote') return { badge: { tone: 'good', label: texts.outcomes[type] } };
   return isDecision(type) ? { approval, badge: ownBadge(type) } : {};
 }

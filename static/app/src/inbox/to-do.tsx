@@ -66,8 +66,12 @@ export function ToDo({ tasks, bulk, moreOffers, filter, setFilter }: Props): Rea
         {page.length === matching.length ? null : (
           <nav aria-label={texts.pages}>
             <span role="status">{texts.range(from + 1, from + page.length, matching.length)}</span>
-            <PlainButton disabled={from === 0} onClick={() => turnTo(from - PAGE_SIZE)}>{texts.previous}</PlainButton>
-            <PlainButton disabled={from + PAGE_SIZE >= matching.length} onClick={() => turnTo(from + PAGE_SIZE)}>{texts.next}</PlainButton>
+            <PlainButton disabled={from === 0} onClick={() => turnTo(from - PAGE_SIZE)}>
+              {texts.previous}
+            </PlainButton>
+            <PlainButton disabled={from + PAGE_SIZE >= matching.length} onClick={() => turnTo(from + PAGE_SIZE)}>
+              {texts.next}
+            </PlainButton>
           </nav>
         )}
       </footer>

@@ -21,7 +21,8 @@ export function useTasks(): Tasks {
   const query = useQuery({
     queryKey: ['inbox/get'],
     queryFn: async () => ({ askedAt: performance.now(), ...(await ask('inbox/get')) }),
-    refetchInterval: ({ state: { data } }) => reloadAfterMs(data?.ok ? data.value.approvals.length + data.value.offers.length : 0),
+    refetchInterval: ({ state: { data } }) =>
+      reloadAfterMs(data?.ok ? data.value.approvals.length + data.value.offers.length : 0),
   });
   const view = query.data?.ok ? query.data.value : NOTHING;
   const people = usePeople(peopleIn(view), view.names);

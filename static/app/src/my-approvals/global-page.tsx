@@ -8,7 +8,7 @@ const PAGES: readonly [Page, ...Page[]] = [
   {
     route: 'approvals',
     title: titles.approvals,
- hasOwnHeading: true,
+    hasOwnHeading: true,
     load: async () => (await import('../inbox/inbox-page')).InboxPage,
   },
   {
@@ -18,7 +18,11 @@ const PAGES: readonly [Page, ...Page[]] = [
     load: async () => (await import('../team-load/team-load')).TeamLoad,
   },
   { route: 'pools', title: titles.pools, load: async () => (await import('../routing/my-pools')).MyPools },
-{ route: 'settings', title: titles.settings, load: async () => (await import('../my-settings/my-settings-page')).MySettingsPage },
+  {
+    route: 'settings',
+    title: titles.settings,
+    load: async () => (await import('../my-settings/my-settings-page')).MySettingsPage,
+  },
 ];
 
 export async function loadGlobalPage(): Promise<ComponentType> {

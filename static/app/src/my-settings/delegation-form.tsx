@@ -1,4 +1,3 @@
-import { PlainButton } from '../ui/plain-button';
 import { DatePicker } from '@atlaskit/datetime-picker';
 import { Radio } from '@atlaskit/radio';
 import Select from '@atlaskit/select';
@@ -9,6 +8,7 @@ import { delegationTexts as texts } from '../texts/my-settings';
 import { Outcome } from '../ui/feedback';
 import { Field, type FieldProps } from '../ui/field';
 import { locale } from '../ui/locale';
+import { PlainButton } from '../ui/plain-button';
 import { refusalAt } from '../ui/refusals';
 import { type Definition, type Draft, lastDayOf, missingIn, toInput } from './delegation';
 import styles from './my-settings.module.css';
@@ -61,8 +61,11 @@ export function DelegationForm({ initial, definitions, close }: FormProps): Reac
       <Outcome change={save} what={texts.saveFailed} inputs={INPUTS} />
       <div className="actions">
         <PlainButton type="submit" appearance="primary" isBusy={save.isPending}>
-{texts.save}</PlainButton>
-<PlainButton appearance="subtle" onClick={close}>{texts.cancel}</PlainButton>
+          {texts.save}
+        </PlainButton>
+        <PlainButton appearance="subtle" onClick={close}>
+          {texts.cancel}
+        </PlainButton>
       </div>
     </form>
   );
@@ -83,7 +86,9 @@ const DayField = ({ day, onChange, children, ...field }: DayProps): ReactElement
           isInvalid={field.error !== undefined}
           onChange={onChange}
           shouldShowCalendarButton
-          openCalendarLabel={texts.calendar} placeholder={texts.chooseDay} locale={locale()}
+          openCalendarLabel={texts.calendar}
+          placeholder={texts.chooseDay}
+          locale={locale()}
           inputLabel={field.label}
         />
       </>

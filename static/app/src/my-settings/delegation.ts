@@ -50,10 +50,7 @@ export const toDraft = (
   lastDay: isOpenEnded ? '' : toDay(new Date(until - 1)),
   from,
   to: to.map((accountId) => ({ accountId, name: people.nameOf(accountId) })),
-  definitions:
-    definitions === 'all'
-      ? 'all'
-      : definitions.map((each) => ({ id: each, name: nameIn(known, each) })),
+  definitions: definitions === 'all' ? 'all' : definitions.map((each) => ({ id: each, name: nameIn(known, each) })),
 });
 
 /** Messages for inputs that have to be filled in first. */

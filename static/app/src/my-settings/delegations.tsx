@@ -34,7 +34,14 @@ function Overview({ delegations }: { delegations: readonly DelegationView[] }): 
       <p className="secondary">{texts.intro}</p>
       <ul className={styles.list} aria-label={texts.list}>
         {rows.map(({ item, isListed }) => (
-          <Delegation key={item.id} delegation={item} hasEnded={!isListed} people={people} definitions={definitions} edit={() => edit(toDraft(item, people, definitions))} />
+          <Delegation
+            key={item.id}
+            delegation={item}
+            hasEnded={!isListed}
+            people={people}
+            definitions={definitions}
+            edit={() => edit(toDraft(item, people, definitions))}
+          />
         ))}
       </ul>
       {draft === undefined ? (
@@ -79,8 +86,12 @@ function Delegation({ delegation, hasEnded, people, definitions: known, edit }: 
       />
       {hasEnded ? null : (
         <div className="actions">
-          <PlainButton isCompact onClick={edit}>{texts.edit}</PlainButton>
-          <PlainButton isCompact appearance="subtle" isBusy={remove.isPending} onClick={() => remove.mutate({ id })}>{texts.remove}</PlainButton>
+          <PlainButton isCompact onClick={edit}>
+            {texts.edit}
+          </PlainButton>
+          <PlainButton isCompact appearance="subtle" isBusy={remove.isPending} onClick={() => remove.mutate({ id })}>
+            {texts.remove}
+          </PlainButton>
         </div>
       )}
       <Outcome change={remove} what={texts.removeFailed} />

@@ -1,14 +1,14 @@
-import { PlainButton } from '../ui/plain-button';
-import { digestTexts as texts } from '../texts/my-settings';
 import { type FormEvent, type ReactElement, useId, useState } from 'react';
 import type { DigestView } from '../../../../src/app/contract';
 import { useAnswer, useChange, whenAccepted } from '../api';
+import { digestTexts as texts } from '../texts/my-settings';
 import { Answered, Outcome, Refusal } from '../ui/feedback';
 import { TimeZoneField } from '../ui/field';
+import { dateFormat } from '../ui/locale';
+import { PlainButton } from '../ui/plain-button';
 import { refusalAt } from '../ui/refusals';
 import { TextField } from '../ui/text-field';
 import { formatWhen } from '../ui/when';
-import { dateFormat } from '../ui/locale';
 import { toDraft, toggleDay, WEEK } from './digest-draft';
 import styles from './my-settings.module.css';
 
@@ -26,14 +26,22 @@ function Overview({ view }: { view: DigestView }): ReactElement {
     <>
       <p className="secondary">{texts.intro}</p>
       {paused && <Refusal reason={paused} />}
-      {nextAt === undefined ? null : <p>{texts.next(formatWhen(nextAt))} {note}</p>}
+      {nextAt === undefined ? null : (
+        <p>
+          {texts.next(formatWhen(nextAt))} {note}
+        </p>
+      )}
       {last && <p className={last.ok ? 'subtle' : 'error'}>{texts.last(formatWhen(last.at), last.text)}</p>}
       {isEditing ? (
         <DigestForm view={view} close={() => setEditing(false)} />
       ) : (
         <div className="actions">
           <PlainButton onClick={() => setEditing(true)}>{plan === undefined ? texts.setUp : texts.edit}</PlainButton>
-          {plan && <PlainButton appearance="subtle" isBusy={turnOff.isPending} onClick={() => turnOff.mutate()}>{texts.turnOff}</PlainButton>}
+          {plan && (
+            <PlainButton appearance="subtle" isBusy={turnOff.isPending} onClick={() => turnOff.mutate()}>
+              {texts.turnOff}
+            </PlainButton>
+          )}
         </div>
       )}
       <Outcome change={turnOff} what={texts.failed} />
@@ -54,7 +62,8 @@ function DigestForm({ view, close }: { view: DigestView; close: () => void }): R
   return (
     <form onSubmit={send} noValidate aria-label={texts.form}>
       <TextField
-        label={texts.time} autoFocus
+        label={texts.time}
+        autoFocus
         type="time"
         width="small"
         error={refusalAt(save.data, 'at')}
@@ -63,10 +72,7 @@ function DigestForm({ view, close }: { view: DigestView; close: () => void }): R
       />
       <Days days={draft.days} error={refusalAt(save.data, 'days')} onChange={(days) => setDraft({ ...draft, days })} />
       <TimeZoneField
-        hint={
-          quietHours &&
-texts.quietHours(quietHours.from, quietHours.to)
-        }
+        hint={quietHours && texts.quietHours(quietHours.from, quietHours.to)}
         error={refusalAt(save.data, 'timeZone')}
         value={draft.timeZone}
         onChange={(timeZone) => setDraft({ ...draft, timeZone })}
@@ -74,8 +80,11 @@ texts.quietHours(quietHours.from, quietHours.to)
       <Outcome change={save} what={texts.failed} inputs={['at', 'days', 'timeZone']} />
       <div className="actions">
         <PlainButton type="submit" appearance="primary" isBusy={save.isPending}>
-{plan === undefined ? texts.turnOn : texts.save}</PlainButton>
-<PlainButton appearance="subtle" onClick={close}>{texts.cancel}</PlainButton>
+          {plan === undefined ? texts.turnOn : texts.save}
+        </PlainButton>
+        <PlainButton appearance="subtle" onClick={close}>
+          {texts.cancel}
+        </PlainButton>
       </div>
     </form>
   );

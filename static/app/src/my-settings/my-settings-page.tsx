@@ -1,4 +1,5 @@
 import type { ReactElement } from 'react';
+import { DeliveryChoice } from '../settings/mechanism/delivery-choice';
 import { mySettingsTexts as texts } from '../texts/my-settings';
 import { Delegations } from './delegations';
 import { Digest } from './digest';
@@ -21,6 +22,7 @@ export function MySettingsPage(): ReactElement {
           <Content />
         </section>
       ))}
+      <DeliveryChoice />
     </div>
   );
 }

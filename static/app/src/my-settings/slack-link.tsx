@@ -1,15 +1,15 @@
-import { PlainButton } from '../ui/plain-button';
 import { type FormEvent, type ReactElement, useState } from 'react';
 import type { CodeOwnerView, LinkView } from '../../../../src/app/contract';
 import { useAnswer, useChange } from '../api';
 import { useNavigation } from '../frame/navigation';
 import { Face } from '../people/face';
+import { linkTexts as texts } from '../texts/my-settings';
+import { Facts } from '../ui/facts';
 import { Answered, Outcome, Refusal } from '../ui/feedback';
+import { PlainButton } from '../ui/plain-button';
 import { refusalAt } from '../ui/refusals';
 import { TextField } from '../ui/text-field';
 import { formatWhen } from '../ui/when';
-import { Facts } from '../ui/facts';
-import { linkTexts as texts } from '../texts/my-settings';
 
 /** The code in the link that `/baton link` gives. It only fills the field: the viewer still confirms whose it is. */
 export function useLinkedCode(): string | undefined {
@@ -21,11 +21,7 @@ export const SlackLink = (): ReactElement => (
   <Answered query={useAnswer('link/get')} what={texts.loading}>
     {({ link, slackConnected }) => {
       if (link !== undefined) return <Linked link={link} />;
-      return slackConnected ? (
-        <CodeForm />
-      ) : (
-        <p className="subtle">{texts.noSlack}</p>
-      );
+      return slackConnected ? <CodeForm /> : <p className="subtle">{texts.noSlack}</p>;
     }}
   </Answered>
 );
@@ -41,9 +37,10 @@ function CodeForm(): ReactElement {
   }
   return (
     <form onSubmit={send}>
-<p className="secondary">{texts.intro}</p>
+      <p className="secondary">{texts.intro}</p>
       <TextField
-        label={texts.code} width="medium"
+        label={texts.code}
+        width="medium"
         hint={texts.codeHint}
         error={refusalAt(check.data, 'code')}
         autoComplete="off"
@@ -55,7 +52,7 @@ function CodeForm(): ReactElement {
       <Outcome change={check} what={texts.checkFailed} inputs={['code']} />
       <div className="actions">
         <PlainButton appearance="primary" type="submit" isBusy={check.isPending} disabled={code.trim() === ''}>
-        {texts.continue}
+          {texts.continue}
         </PlainButton>
       </div>
     </form>
@@ -65,13 +62,20 @@ function CodeForm(): ReactElement {
 type OwnerProps = { owner: CodeOwnerView; code: string; back: () => void };
 
 /** Shows whose code it is, because the owner of a code from someone else could decide in the viewer's name. */
-function ConfirmOwner({ owner: { name, handle, workspace, picture, calledHere }, code, back }: OwnerProps): ReactElement {
+function ConfirmOwner({
+  owner: { name, handle, workspace, picture, calledHere },
+  code,
+  back,
+}: OwnerProps): ReactElement {
   const link = useChange('link/enter', { done: texts.linked, updates: 'link/get' });
   return (
-<>
-<p><Face name={name} picture={picture} /> <strong>{texts.question(handle === undefined ? name : `${name} (@${handle})`, workspace)}</strong></p>
-{calledHere === undefined ? null : <Refusal reason={texts.otherName(calledHere)} />}
-<p className="field">{texts.ownCodeOnly}</p>
+    <>
+      <p>
+        <Face name={name} picture={picture} />{' '}
+        <strong>{texts.question(handle === undefined ? name : `${name} (@${handle})`, workspace)}</strong>
+      </p>
+      {calledHere === undefined ? null : <Refusal reason={texts.otherName(calledHere)} />}
+      <p className="field">{texts.ownCodeOnly}</p>
       <Outcome change={link} what={texts.linkFailed} />
       <div className="actions">
         <PlainButton appearance="primary" isBusy={link.isPending} onClick={() => link.mutate({ code })}>
@@ -91,9 +95,9 @@ function Linked({ link: { user, workspace, trust, since } }: { link: NonNullable
     updates: 'link/get',
   });
   return (
-<div>
-<p>{texts.linkedIn(workspace)}</p>
-<Facts items={[trust === 'verified' ? texts.byYou : texts.byAdmin, formatWhen(since), texts.memberId(user)]} />
+    <div>
+      <p>{texts.linkedIn(workspace)}</p>
+      <Facts items={[trust === 'verified' ? texts.byYou : texts.byAdmin, formatWhen(since), texts.memberId(user)]} />
       <Outcome change={remove} what={texts.removeFailed} />
       <div className="actions">
         <PlainButton isBusy={remove.isPending} onClick={() => remove.mutate()}>

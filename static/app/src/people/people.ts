@@ -1,6 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { ask, load, loadContext, readConfluence, readJira } from '../api';
 import type { Names } from '../../../../src/app/contract';
+import { ask, load, loadContext, readConfluence, readJira } from '../api';
 import { peopleTexts } from '../texts/people';
 import { addressOf, isExternal, type Person, parsePeople } from './person';
 

@@ -1,5 +1,5 @@
-import { Face } from './face';
 import type { ReactElement } from 'react';
+import { Face } from './face';
 import styles from './face.module.css';
 import type { People } from './people';
 

@@ -2,9 +2,9 @@ import Button from '@atlaskit/button/new';
 import { type ReactElement, useState } from 'react';
 import type { LoadView, WaitingItem } from '../../../../src/assignments/metrics/contract';
 import { openTab, outdate } from '../api';
-import { ActionDialog } from '../assignment/action-dialog';
-import { peopleNamedIn } from '../assignment/view';
+import { dialogInput, peopleNamedIn } from '../assignment/view';
 import { Words } from '../assignment/words';
+import { openDialog } from '../dialog/open-dialog';
 import { type People, usePeople } from '../people/people';
 import { teamLoadTexts } from '../texts/team-load';
 import { formatDuration } from '../ui/duration';
@@ -18,10 +18,10 @@ const ROUTER_MS = 6_000;
 export function Waiting({ waiting, isWaitingCut }: LoadView): ReactElement {
   const people = usePeople(waiting.flatMap(({ view }) => peopleNamedIn(view)));
   const [isAll, setAll] = useState(false);
-  const [assigning, setAssigning] = useState<WaitingItem>();
+  const assign = ({ id, key, view }: WaitingItem): void =>
+    openDialog('assignment', { ...dialogInput('assign', view), workItem: { id, key } }, refresh);
 
-  function close(): void {
-    setAssigning(undefined);
+  function refresh(): void {
     setTimeout(() => outdate(['load/now']), ROUTER_MS);
     void outdate(['load/now']);
   }
@@ -32,7 +32,7 @@ export function Waiting({ waiting, isWaitingCut }: LoadView): ReactElement {
       {waiting.length === 0 && !isWaitingCut ? <p className="secondary">{texts.empty}</p> : null}
       <ul>
         {waiting.slice(0, isAll ? undefined : SHOWN_FIRST).map((item) => (
-          <Row key={item.id} item={item} people={people} assign={() => setAssigning(item)} />
+          <Row key={item.id} item={item} people={people} assign={() => assign(item)} />
         ))}
       </ul>
       {waiting.length > SHOWN_FIRST ? (
@@ -43,7 +43,6 @@ export function Waiting({ waiting, isWaitingCut }: LoadView): ReactElement {
         </p>
       ) : null}
       {isWaitingCut ? <p className="subtle">{texts.cut}</p> : null}
-      {assigning && <ActionDialog type="assign" view={assigning.view} workItemId={assigning.id} close={close} />}
     </section>
   );
 }

@@ -35,7 +35,8 @@ export const dialogTexts = {
     step: (name: string) => `Step: ${name}`,
     comment: 'Comment',
     optionalComment: 'Comment (optional)',
-    commentHint: (left: number) => plural(left, '# character left. Ctrl+Enter sends.', '# characters left. Ctrl+Enter sends.'),
+    commentHint: (left: number) =>
+      plural(left, '# character left. Ctrl+Enter sends.', '# characters left. Ctrl+Enter sends.'),
     enterComment: 'Enter a comment.',
     choose: { single: 'Choose one', multiple: 'Choose one or more' },
     chooseOption: 'Choose an option.',

@@ -30,9 +30,19 @@ export const inboxTexts = {
   next: 'Next',
   hasOlder: 'Older items aren’t loaded yet.',
   loadMore: 'Load more',
-  moreOffers: (count: number) => plural(count, '# more offer appears as you accept these.', '# more offers appear as you accept these.'),
+  moreOffers: (count: number) =>
+    plural(count, '# more offer appears as you accept these.', '# more offers appear as you accept these.'),
   shortcuts: 'Keyboard shortcuts',
-  keys: { j: 'next', k: 'previous', a: 'approve or accept', r: 'reject or reassign', u: 'undo', x: 'select', 'Shift+A': 'approve selected', o: 'open' },
+  keys: {
+    j: 'next',
+    k: 'previous',
+    a: 'approve or accept',
+    r: 'reject or reassign',
+    u: 'undo',
+    x: 'select',
+    'Shift+A': 'approve selected',
+    o: 'open',
+  },
 
   page: 'Page',
   actionOn: (action: string, name: string) => `${action} ${name}`,

@@ -56,7 +56,8 @@ export const digestTexts = {
   edit: 'Edit digest',
   time: 'Time',
   days: 'Days',
-  quietHours: (from: string, to: string) => `Your quiet hours, ${from} to ${to}, use this time zone too. A digest waits until they end.`,
+  quietHours: (from: string, to: string) =>
+    `Your quiet hours, ${from} to ${to}, use this time zone too. A digest waits until they end.`,
   turnOn: 'Turn on',
   turnOff: 'Turn off',
   save: 'Save',
@@ -76,7 +77,8 @@ export const linkTexts = {
   continue: 'Continue',
   checkFailed: 'Couldn’t check the code',
   question: (name: string, workspace: string) => `Link ${name} in ${workspace}?`,
-  otherName: (name: string) => `Your name here is ${name}. If someone else gave you this code, don’t link it: they could decide as you.`,
+  otherName: (name: string) =>
+    `Your name here is ${name}. If someone else gave you this code, don’t link it: they could decide as you.`,
   link: 'Link account',
   notMe: 'That’s not me',
   linked: 'Your Slack account is linked',

@@ -11,9 +11,3 @@ export function formatDuration(ms: number): string {
 }
 
 export const count = (number: number, unit: string): string => `${number} ${unit}${number === 1 ? '' : 's'}`;
-
-/** The local day that ends at this moment; undefined when it is not midnight. */
-export function dayEndingAt(at: number): Date | undefined {
-  const end = new Date(at);
-  return end.getHours() === 0 && end.getMinutes() === 0 ? new Date(at - 1) : undefined;
-}

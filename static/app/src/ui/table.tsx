@@ -1,9 +1,9 @@
-import { PlainButton } from './plain-button';
 import { type InfiniteData, type QueryKey, type UseInfiniteQueryResult, useInfiniteQuery } from '@tanstack/react-query';
 import { Fragment, type ReactNode } from 'react';
 import type { Answer } from '../../../../src/app/contract';
 import { Loaded, Refusal } from './feedback';
 import styles from './layout.module.css';
+import { PlainButton } from './plain-button';
 
 export type Column<T> = {
   title: string;

@@ -1,5 +1,4 @@
 import { useSyncExternalStore } from 'react';
-import { dayEndingAt } from './duration';
 import { dateFormat } from './locale';
 
 const TIME = { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' } as const;
@@ -15,12 +14,6 @@ export const formatInstant = (at: number): string =>
 
 export function Instant({ at }: Props) {
   return <Time at={at} text={formatInstant(at)} />;
-}
-
-/** The end of a period, to be read after “until”: midnight would name the next day. */
-export function End({ at }: Props) {
-  const day = dayEndingAt(at);
-  return day === undefined ? <Instant at={at} /> : <Time at={at} text={`the end of ${formatDay(day)}`} />;
 }
 
 const Time = ({ at, text }: Props & { text: string }) => (

@@ -1,66 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { InboxEntry } from '../../src/app/contract';
-import { emptyDraft, lastDayOf, missingIn, toDraft, toInput } from '../../static/app/src/my-approvals/delegation';
-import { toDraft as toDigestDraft, toggleDay } from '../../static/app/src/my-approvals/digest-draft';
-import {
-  byDueDate,
-  isHiddenTask,
-  keyOf,
-  type Result,
-  reloadAfterMs,
-  stateOf,
-} from '../../static/app/src/my-approvals/waiting';
+import { emptyDraft, lastDayOf, missingIn, toDraft, toInput } from '../../static/app/src/my-settings/delegation';
+import { toDraft as toDigestDraft, toggleDay } from '../../static/app/src/my-settings/digest-draft';
 import { startOf } from '../../static/app/src/ui/days';
-import { approval, NOW } from './views';
-
-describe('the inbox', () => {
-  it.each([
-    [0, 15_000],
-    [30, 15_000],
-    [500, 250_000],
-  ])('reloads a list of %i entries after %i ms', (entries, ms) => expect(reloadAfterMs(entries)).toBe(ms));
-
-  const decide = { type: 'decide', kinds: ['approve', 'reject'], explain: [] } as const;
-  const entry = (approvalId: string, more: Partial<InboxEntry> = {}): InboxEntry => ({
-    approvalId,
-    definitionName: 'Release',
-    subject: { kind: 'page', key: '', title: 'Policy', url: 'https://example.com' } as const,
-    requester: 'ada',
-    step: 0,
-    stepName: 'Review',
-    since: NOW,
-    task: decide,
-    ...more,
-  });
-  const LAG_MS = 60_000;
-  const result = (outcome?: string): Result => ({ at: NOW, outcome, approval: approval('a') });
-
-  it.each<[string, boolean, Result | undefined, number, string]>([
-    ['waits while it is listed', true, undefined, NOW, 'waiting'],
-    ['is settled once the list does not have it', false, undefined, NOW, 'settled'],
-    ['is done while the index still lists it', true, result('You approved'), NOW + LAG_MS - 1, 'done'],
-    ['waits if the viewer is asked again later', true, result('You approved'), NOW + LAG_MS, 'waiting'],
-    ['stays done when the list does not have it', false, result('You approved'), NOW + LAG_MS, 'done'],
-    ['waits after an undo, before the index lists it again', false, result(), NOW, 'waiting'],
-    ['is settled by someone else after an undo', false, result(), NOW + LAG_MS, 'settled'],
-  ])('%s', (_name, isListed, done, loadedAt, state) => {
-    expect(stateOf(isListed, done, loadedAt)).toBe(state);
-  });
-
-  it('has another entry for the same step when the viewer is also asked as a delegate', () => {
-    expect(keyOf(entry('a', { task: { ...decide, inPlaceOf: 'ben' } }))).not.toBe(keyOf(entry('a')));
-  });
-
-  it('sorts by due date, entries without one last', () => {
-    const entries = [entry('never'), entry('later', { dueAt: 2 }), entry('soon', { dueAt: 1 }), entry('never-too')];
-
-    expect(byDueDate(entries).map(({ approvalId }) => approvalId)).toEqual(['soon', 'later', 'never', 'never-too']);
-  });
-
-  it('offers no decision on what the viewer may not open', () => {
-    expect([decide, { ...decide, kinds: [] }].map(isHiddenTask)).toEqual([false, true]);
-  });
-});
 
 describe('a delegation', () => {
   // A Wednesday, in the time zone of the test run.

@@ -1,0 +1,149 @@
+import type { Locator, Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import type { Checkout } from '../support/checkout';
+import { accepted, PEOPLE, SHOP_2, step } from '../support/story';
+import { addressOf, dialogOn, focusOn, isLeftOf, pageForEach, press, pressKeys } from './page';
+import { openBusyCompany } from './screens';
+
+let company: Checkout;
+const opened = pageForEach({
+  path: '/mail',
+  async open() {
+    company = await openBusyCompany();
+    return company.sandbox;
+  },
+});
+
+const rows = (): Locator => opened.page.locator('[data-row]');
+const row = (name: string): Locator => opened.page.getByRole('listitem', { name });
+const button = (name: string): Locator => opened.page.getByRole('button', { name, exact: true });
+const waitingForBen = async (): Promise<number> => (await company.inbox('ben')).length;
+
+async function openInbox(by: string, tab = ''): Promise<Page> {
+  await opened.page.goto(`${addressOf('my-approvals', opened.sandbox, by)}#/approvals/${tab}`);
+  await rows().first().waitFor();
+  return opened.page;
+}
+
+it.each([1280, 400])('moves nothing on a double-click at %i px, and puts Undo where no decision was', async (width) => {
+  await opened.page.setViewportSize({ width, height: 1200 });
+  await openInbox('ben');
+  const places = async (): Promise<unknown> => Promise.all((await rows().all()).map((each) => each.boundingBox()));
+  const [before, reject] = [await places(), await button('Reject SHOP-1').boundingBox()];
+
+  await button('Approve SHOP-1').dblclick({ delay: 150 });
+
+  expect(isLeftOf(reject, await button('Undo').boundingBox())).toBe(true);
+  expect(await places()).toEqual(before);
+  expect(await waitingForBen()).toBe(3);
+  await button('Refresh').click();
+  await row('SHOP-1').waitFor({ state: 'detached' });
+});
+
+it('searches, reads, approves, undoes, and rejects by keyboard alone', async () => {
+  const page = await openInbox('ben');
+  await pressKeys(page, 'a', 'j', 'j', 'ArrowDown', 'k');
+  await focusOn(rows().nth(1).locator('[data-title]'));
+  await page.getByRole('searchbox').pressSequentially('thursday');
+
+  await pressKeys(page, 'Tab', 'j', 'Enter');
+  await row('SHOP-1').getByText('Cleo Dale').waitFor();
+  await pressKeys(page, 'a');
+  await row('SHOP-1').getByText('You approved').waitFor();
+  await pressKeys(page, 'u');
+  await button('Reject SHOP-1').waitFor();
+  await pressKeys(page, 'r');
+  // The first letters of a comment can arrive before the dialog does.
+  await row('SHOP-1').dispatchEvent('keydown', { key: 'a' });
+  await focusOn(dialogOn(page).getByRole('textbox'));
+  await page.keyboard.type('Not on a Thursday');
+  await pressKeys(page, 'Control+Enter');
+
+  await row('SHOP-1').getByText('You rejected').waitFor();
+  await focusOn(row('SHOP-1').locator('[data-title]'));
+  expect(await waitingForBen()).toBe(3);
+});
+
+it('approves a selection only after its summary, and says which one did not count', async () => {
+  const page = await openInbox('ben');
+  const confirm = dialogOn(page).getByRole('button', { name: 'Approve 3' });
+  for (const key of ['SHOP-1', 'SHOP-2', 'SHOP-3']) await row(key).locator('[data-title]').press('Space');
+
+  await button('Approve 3…').click();
+  await dialogOn(page).getByText('SHOP-3 Card payments fail in Safari').waitFor();
+  await press(dialogOn(page), 'Cancel');
+  await focusOn(button('Approve 3…'));
+  expect(await waitingForBen()).toBe(4);
+  await pressKeys(page, 'Shift+A');
+  await focusOn(confirm);
+  accepted(await company.cancel('ada', SHOP_2));
+  await pressKeys(page, 'Enter');
+
+  await page.getByText('You approved 2 of 3').waitFor();
+  await row('SHOP-2').getByRole('alert').waitFor();
+  expect(await company.inbox('ben')).toMatchObject([{ definitionName: 'Policy page' }]);
+});
+
+it('pages a long list, and selects only what is on the page', async () => {
+  await company.define('Quick', [step(['ben'])]);
+  for (let count = 0; count < 23; count += 1) await company.start('Quick');
+  const page = await openInbox('ben');
+
+  for (const box of await page.getByRole('checkbox', { name: 'Select all' }).all()) await box.check();
+  await page.getByText('25 selected').waitFor();
+  await press(page, 'Next');
+
+  await page.getByText('26–27 of 27').waitFor();
+  expect(await rows().count()).toBe(2);
+  expect(await page.getByRole('region', { name: 'Selected approvals' }).count()).toBe(0);
+});
+
+it('tells a delegate whom they decide for, and lists the decision under Done', async () => {
+  const from = company.sandbox.clock.now();
+  accepted(
+    await company.call('cleo', 'delegations/save', {
+      from,
+      until: from + 86_400_000,
+      definitions: 'all',
+      to: [PEOPLE.dev.accountId],
+    }),
+  );
+  await company.settle(1);
+  const page = await openInbox('dev');
+
+  await page.getByRole('radio', { name: 'Delegated to me' }).check();
+  await row('SHOP-1').getByText('You decide for Cleo Dale').waitFor();
+  await press(page, 'Approve SHOP-1');
+  await button('Undo').waitFor();
+  await company.settle(1);
+  await page.getByRole('tab', { name: 'To do' }).press('End');
+
+  await row('SHOP-1').getByText('For Cleo Dale', { exact: true }).waitFor();
+});
+
+it('shows a requester who is missing, and sends a reminder', async () => {
+  const page = await openInbox('ada', 'requested');
+
+  await row('SHOP-3').getByText('Waiting for Ben Castle', { exact: true }).waitFor();
+  await row('SHOP-3').locator('[data-title]').click();
+  await press(page, 'Send a reminder');
+  await press(dialogOn(page), 'Send a reminder');
+
+  await page.getByText('You sent a reminder').waitFor();
+});
+
+it('passes offered work to the next person, who accepts it and finds it under Done', async () => {
+  const page = await openInbox('sam');
+  await pressKeys(page, 'j', 'r');
+  await press(dialogOn(page), 'Reassign');
+  await page.getByText('You reassigned').waitFor();
+  await company.settle(1);
+
+  await openInbox('priya');
+  await pressKeys(page, 'j', 'a');
+  await page.getByText('You accepted').waitFor();
+  await company.settle(1);
+  await page.getByRole('tab', { name: 'Done' }).click();
+
+  await page.getByRole('tabpanel', { name: 'Done' }).getByText('You accepted').waitFor();
+});

@@ -1,0 +1,150 @@
+import type { Locator, Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import type { Checkout } from '../support/checkout';
+import { PEOPLE, step } from '../support/story';
+import { addressOf, choose, dialogOn, focusOn, isLeftOf, pageForEach, press, pressKeys } from './page';
+import { openBusyCompany, openScreen, SCREENS, stopPolling } from './screens';
+
+let company: Checkout;
+const opened = pageForEach({
+  path: '/mail',
+  async open() {
+    company = await openBusyCompany();
+    return company.sandbox;
+  },
+});
+
+async function openPanel(by: string, issueKey = 'SHOP-1'): Promise<Page> {
+  await opened.page.goto(addressOf('approval-context', opened.sandbox, by, { issueKey }));
+  await opened.page.getByRole('article').first().waitFor();
+  return opened.page;
+}
+
+const button = (name: string): Locator => opened.page.getByRole('button', { name, exact: true });
+const headings = (): Promise<string[]> => opened.page.locator('h2').allTextContents();
+
+async function chooseAction(name: string): Promise<void> {
+  await press(opened.page, 'More actions for Release approval');
+  await opened.page.getByRole('menuitem', { name }).press('Enter');
+}
+
+it.each(SCREENS.filter(({ name }) => name === 'approval-context'))(
+  'shows both engines, with names, after one call and 110 KB of script',
+  async (screen) => {
+    const { page, sandbox } = opened;
+    await stopPolling(page);
+
+    const { calls, scriptBytes } = await openScreen(page, sandbox, screen);
+
+    expect(calls).toEqual(['panel/get']);
+    expect(scriptBytes).toBeLessThanOrEqual(110_000);
+    expect(await headings()).toEqual(['Release approval', 'Waiting for Sam Reyes to accept']);
+    await page.getByText('Requested by Ada Brook').waitFor();
+  },
+);
+
+it('puts first what waits for the viewer, and keeps it there once decided', async () => {
+  await company.define('Legal', [step(['cleo'])]);
+  await company.start('Legal');
+  await openPanel('sam', 'SHOP-3');
+  expect(await headings()).toEqual(['Work offered to you', 'Release approval']);
+  await opened.page.setViewportSize({ width: 300, height: 800 });
+  await openPanel('ben');
+  const reject = await button('Reject').boundingBox();
+
+  await button('Approve').dblclick({ delay: 150 });
+
+  expect(isLeftOf(reject, await button('Undo').boundingBox())).toBe(true);
+  expect(await headings()).toEqual(['Release approval', 'Legal', 'Dev Ellis is the assignee']);
+  await button('Undo').click();
+  await button('Approve').waitFor();
+});
+
+it('does not decide the next step with a second press', async () => {
+  await company.cancel('ada');
+  await company.define('Twice', [step(['ben']), step(['ben'], { name: 'Again' })]);
+  await company.start('Twice');
+  const page = await openPanel('ben');
+
+  await press(page, 'Approve');
+  await page.locator('[aria-current="step"]').getByText('Again').waitFor();
+
+  await focusOn(page.getByRole('article', { name: 'Twice' }));
+});
+
+it('rejects by keyboard alone, and keeps the comment of a closed dialog', async () => {
+  const page = await openPanel('ben');
+  const comment = dialogOn(page).getByRole('textbox');
+
+  await pressKeys(page, 'Tab', 'Tab', 'Tab', 'Enter');
+  await focusOn(comment);
+  await page.keyboard.type('No rollback plan');
+  await pressKeys(page, 'Escape');
+  await focusOn(button('Reject'));
+  await pressKeys(page, 'Enter');
+  await focusOn(comment);
+  await pressKeys(page, 'Control+Enter');
+
+  await focusOn(page.getByRole('article', { name: 'Release approval' }));
+  await page.getByRole('blockquote').getByText('No rollback plan').waitFor();
+  expect((await company.approval()).state).toBe('rejected');
+});
+
+it('warns before it starts a running approval again, and focuses the new one', async () => {
+  const page = await openPanel('ada');
+  const dialog = dialogOn(page);
+
+  await press(page, 'Start approval');
+  await focusOn(dialog.getByRole('combobox'));
+  await page.keyboard.type('Release');
+  await pressKeys(page, 'Enter');
+  await dialog.getByRole('button', { name: 'Show it' }).waitFor();
+  await pressKeys(page, 'Tab', 'Enter');
+  await dialog.getByText('Release managers', { exact: true }).waitFor();
+  await press(dialog, 'Start');
+
+  await focusOn(page.getByRole('article', { name: 'Release approval' }).nth(1));
+});
+
+it('reassigns, cancels, and shows both in the history', async () => {
+  const page = await openPanel('ada');
+  const dialog = dialogOn(page);
+
+  await chooseAction('Reassign');
+  await press(dialog, 'Reassign');
+  await dialog.getByText('Enter a reason.').waitFor();
+  await choose(dialog, 'New approver', 'Dev');
+  await choose(dialog, 'Instead of', 'Cleo');
+  await dialog.getByLabel('Reason').fill('Cleo is traveling');
+  await press(dialog, 'Reassign');
+  await page.getByText('Dev Ellis', { exact: true }).waitFor();
+  await chooseAction('Cancel approval');
+  await focusOn(dialog.getByRole('button', { name: 'Keep approval' }));
+  await pressKeys(page, 'Tab', 'Enter');
+  await page.getByText('Cancelled', { exact: true }).waitFor();
+  await chooseAction('History');
+
+  await dialog.getByText('Cleo is traveling').waitFor();
+});
+
+it('takes a vote, and lets the moderator break the tie', async () => {
+  const vote = {
+    options: [{ name: 'Red' }, { name: 'Blue' }],
+    choice: 'single',
+    moderator: PEOPLE.ben.accountId,
+    tie: 'moderator',
+  };
+  await company.define('Color', [step(['ben', 'cleo'], { vote })]);
+  await company.start('Color');
+  await company.decide('cleo', 'vote', { options: [0] });
+  const page = await openPanel('ben');
+  const dialog = dialogOn(page);
+
+  for (const action of ['Vote', 'Close vote']) {
+    await press(page, action);
+    await dialog.getByRole('radio', { name: 'Blue' }).check();
+    await press(dialog, action);
+  }
+
+  await page.getByRole('listitem').getByText('BlueWins with 1 vote').waitFor();
+});

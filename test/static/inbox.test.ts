@@ -1,0 +1,93 @@
+import { expect, it } from 'vitest';
+import type { InboxEntry } from '../../src/app/contract';
+import { type Filter, matches } from '../../static/app/src/inbox/item';
+import {
+  groupOf,
+  isSelectable,
+  outcomeOf,
+  reloadAfterMs,
+  type Task,
+  type TimedResult,
+  tasksIn,
+} from '../../static/app/src/inbox/tasks';
+import { NOW } from './views';
+
+const decide = { type: 'decide', kinds: ['approve', 'reject'], explain: [] } as const;
+const entry = (title: string, more: Partial<InboxEntry> = {}): InboxEntry => ({
+  approvalId: title,
+  definitionName: 'Release',
+  subject: { kind: 'page', key: '', title, url: '' },
+  requester: 'Zoë',
+  step: 0,
+  stepName: 'Review',
+  since: NOW,
+  task: decide,
+  ...more,
+});
+const offer = { workItemId: '1', key: 'SHOP-1', title: 'offer', url: '', pool: 'Checkout', round: 1, until: 2 };
+const tasksOf = (...approvals: InboxEntry[]): readonly Task[] =>
+  tasksIn({ approvals, offers: [offer], more: 0, names: {} }, (id) => id);
+const titlesOf = (tasks: readonly Task[]): string[] => tasks.map(({ subject }) => subject.title);
+
+it('sorts approvals and offers by due date, and the rest by age', () => {
+  const tasks = tasksOf(
+    entry('new'),
+    entry('later', { dueAt: 3 }),
+    entry('soon', { dueAt: 1 }),
+    entry('old', { since: 0 }),
+  );
+
+  expect(titlesOf(tasks)).toEqual(['soon', 'offer', 'later', 'old', 'new']);
+});
+
+it('groups by the viewer’s day', () => {
+  const at = (hour: number): number => new Date(2026, 9, 12, hour).getTime();
+
+  expect([at(9), at(24), at(25), undefined].map((dueAt) => groupOf({ dueAt }, at(10)))).toEqual([
+    'overdue',
+    'today',
+    'later',
+    'undated',
+  ]);
+});
+
+it.each<[Filter, string[]]>([
+  [{ kind: 'own', text: '' }, ['mine']],
+  [{ kind: 'delegated', text: '' }, ['theirs']],
+  [{ kind: 'work', text: 'shop-1' }, ['offer']],
+  [{ kind: 'all', text: ' ZOE  ben ' }, ['theirs']],
+  [{ kind: 'all', text: 'false' }, []],
+])('filters by %o', (filter, titles) => {
+  const tasks = tasksOf(entry('mine'), entry('theirs', { task: { ...decide, inPlaceOf: 'Ben' } }));
+
+  expect(titlesOf(tasks.filter((task) => matches(task, filter)))).toEqual(titles);
+});
+
+it('selects only what can be approved without a comment', () => {
+  const tasks = tasksOf(
+    entry('plain'),
+    entry('hidden', { task: { ...decide, kinds: [] } }),
+    entry('comment', { task: { ...decide, explain: ['approve'] } }),
+  );
+
+  expect(titlesOf(tasks.filter(isSelectable))).toEqual(['plain']);
+});
+
+const approved = { at: NOW, badge: { tone: 'good', label: 'You approved' } } as const;
+const undone = { at: NOW };
+
+it.each<[string, boolean, TimedResult | undefined, number, string | undefined]>([
+  ['waits while it is listed', true, undefined, NOW, undefined],
+  ['is settled once the list does not have it', false, undefined, NOW, 'No longer needs you'],
+  ['is done although an older list has it', true, approved, NOW - 1, 'You approved'],
+  ['waits if the viewer is asked again', true, approved, NOW + 1, undefined],
+  ['stays done when the list does not have it', false, approved, NOW + 1, 'You approved'],
+  ['waits after an undo, before the index lists it again', false, undone, NOW + 1, undefined],
+  ['is settled by someone else after an undo', false, undone, NOW + 60_000, 'No longer needs you'],
+])('a task %s', (_name, isListed, result, askedAt, label) => {
+  expect(outcomeOf(isListed, result, askedAt)?.badge?.label).toBe(label);
+});
+
+it('reloads a long list less often', () => {
+  expect([30, 500].map(reloadAfterMs)).toEqual([15_000, 250_000]);
+});
