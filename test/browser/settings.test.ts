@@ -1,7 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { PEOPLE, storyOf, TEAM } from '../support/story';
-import { addressOf, pageForEach, startApproval } from './page';
+import { addressOf, pageForEach } from './page';
 
 const RETAIL = { team: 'T0RETAIL1', user: 'U0ADA0002' };
 
@@ -28,36 +28,6 @@ async function chooseChannel(within: Locator, field: string, name: string): Prom
   await opened.page.getByRole('option', { name: `#${name}`, exact: true }).click();
   await opened.page.getByRole('button', { name: 'Use this channel' }).click();
 }
-
-it('creates a definition from the gallery, tries it in a dry run and starts it', async () => {
-  const page = await openTab('Approvals');
-  const { sandbox } = opened;
-  await page.getByRole('button', { name: 'New definition' }).click();
-  await page.getByRole('button', { name: 'Start with “Acceptance by the reporter”' }).click();
-  await page.getByLabel('Name', { exact: true }).fill('Acceptance');
-  await page.getByLabel('Who is asked').press('ArrowDown');
-  await page.getByRole('option', { name: 'People', exact: true }).click();
-  await page.getByRole('button', { name: 'Save' }).click();
-  await page.getByText('Mend these places').waitFor();
-  await page.getByRole('combobox', { name: 'People' }).fill('Cleo');
-  await page.getByRole('option', { name: 'Cleo Dale' }).click();
-  await page.getByRole('combobox', { name: 'Projects' }).fill('shop');
-  await page.getByRole('option', { name: /SHOP/ }).click();
-
-  await tab('Dry run').click();
-  await page.getByLabel('Work item or page').fill('SHOP-1');
-  await page.getByRole('button', { name: 'Run' }).click();
-  await page.getByText('Nothing is sent', { exact: true }).waitFor();
-  await page.getByLabel('What would happen').locator('strong', { hasText: 'Cleo Dale' }).waitFor();
-  await page.getByRole('button', { name: 'Save' }).click();
-  await page.getByRole('heading', { name: 'Acceptance', exact: true }).waitFor();
-  expect(sandbox.slack.messages(TEAM)).toEqual([]);
-
-  await page.goto(addressOf('approval-panel', sandbox, 'ada', { issueKey: 'SHOP-1' }));
-  await startApproval(page, 'Acceptance');
-  await page.getByText('0 of 1 approved').waitFor();
-  await expect.poll(() => sandbox.slack.messages(TEAM).length).toBe(1);
-});
 
 it('creates the Slack app and connects a second workspace, even if the page is reloaded meanwhile', async () => {
   const page = await openTab('Slack and email');
@@ -112,40 +82,6 @@ it('asks for a default channel before people can be asked in one, and tests it i
   await form.waitFor();
   expect(await form.getByLabel('Show Approve and Reject').isChecked()).toBe(false);
   expect(await form.getByRole('radio', { name: 'Both' }).isChecked()).toBe(true);
-});
-
-it('joins the channel of a definition when it is saved', async () => {
-  const page = await openTab('Approvals');
-  await page.getByRole('button', { name: 'Edit Release approval' }).click();
-  const place = page.getByRole('region', { name: 'Where to ask' });
-
-  await place.getByLabel('People are asked in a place that this definition chooses').check({ force: true });
-  await place.getByRole('radio', { name: 'Channel' }).check({ force: true });
-  await page.getByRole('button', { name: 'Check' }).click();
-  await page.getByRole('button', { name: 'Where to ask, channel' }).waitFor();
-  await chooseChannel(place, 'Channel', 'shop-floor');
-  await place.getByText('Baton joins #shop-floor by itself when you save.').waitFor();
-  await page.getByRole('button', { name: 'Save' }).click();
-  await page.getByRole('button', { name: 'Edit Release approval' }).click();
-
-  await place.getByText('Baton is in #shop-floor.').waitFor();
-});
-
-it('leads from a definition to the Slack tab when Slack is not connected', async () => {
-  const page = await openTab('Slack and email');
-  await page.getByRole('button', { name: 'More actions for Lighthouse' }).press('Enter');
-  await page.getByRole('menuitem', { name: 'Remove' }).press('Enter');
-  await page.getByRole('dialog').getByRole('button', { name: 'Remove' }).click();
-  await page.getByRole('article', { name: 'Lighthouse', exact: true }).waitFor({ state: 'detached' });
-
-  await tab('Approvals').click();
-  await page.getByRole('button', { name: 'Edit Release approval' }).click();
-  await page.getByLabel('People are asked in a place that this definition chooses').check({ force: true });
-  await page.getByText('Slack is not connected, so everybody gets an e-mail.').waitFor();
-  await page.getByRole('button', { name: 'Connect Slack' }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Leave' }).click();
-
-  await page.getByRole('heading', { name: 'Slack app' }).waitFor();
 });
 
 it('previews an imported file of linked accounts, applies it, and lists people whom Slack does not reach', async () => {

@@ -40,12 +40,12 @@ it('changes a template with a live preview, resets it, and imports it again with
   expect(await page.locator(':focus').textContent()).toBe('Offer');
 
   await page.getByRole('tab', { name: 'Approvals' }).click();
-  await press(page, 'New definition');
+  await press(page, 'Create definition');
   await page
     .getByLabel('File (JSON)')
     .setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer: Buffer.from(json) });
   await page.getByText('Assignments: Offer').waitFor();
   await press(page, 'Import templates');
-  await page.getByRole('tab', { name: 'Dry run' }).waitFor();
+  await page.getByRole('heading', { name: 'New definition' }).waitFor();
   expect(await savedBody()).toBe('Please *take* {{name}} today.');
 });

@@ -137,7 +137,7 @@ it('summarizes a step in one line', () => {
     60,
   );
 
-  expect(summary).toBe('ADA, BEN, CLEO and 1 more · any one person · asked directly');
+  expect(summary).toBe('ADA, BEN, CLEO and 1 more · anyone can approve · asked directly');
 });
 
 it.each([

@@ -67,12 +67,12 @@ describe('a path', () => {
 
   it.each([
     ['steps[1].quorum.pass', 'Step 2, quorum, number'],
-    ['steps[0].asks.people[2]', 'Step 1, who is asked, person 3'],
+    ['steps[0].asks.people[2]', 'Step 1, approvers, person 3'],
     ['terms.undoMinutes', 'Undo'],
-    ['steps[0].deadline.escalate[0].to', 'Step 1, deadline, escalation 1, ask also'],
-    ['terms.onApproved[1].to', 'After approval 2, status'],
-    ['terms.delivery.channel', 'Where to ask, channel'],
-    ['terms.delivery.mode', 'Where to ask, way'],
+    ['steps[0].deadline.escalate[0].to', 'Step 1, deadline, escalation 1, escalate to'],
+    ['terms.onApproved[1].to', 'When approved 2, status'],
+    ['terms.delivery.channel', 'Delivery, channel'],
+    ['terms.delivery.mode', 'Delivery, mode'],
     ['name', 'Name'],
   ])('%s is labeled “%s”', (path, label) => {
     expect(labelOf(path)).toBe(label);

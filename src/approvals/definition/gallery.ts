@@ -81,8 +81,7 @@ const simple: GalleryEntry = {
 const change: GalleryEntry = {
   key: 'change',
   title: 'Change',
-  about:
-    'A planned change to something that others rely on. One reviewer looks at it, then those responsible agree; who asks for it does not decide. An edit of the work item asks again.',
+  about: 'For planned changes. A reviewer, then the owners. Requesters can’t approve their own change.',
   blanks: [people(0, 'Who reviews changes? One of them is enough.'), people(1, 'Who must agree to a change?')],
   draft: {
     name: 'Change',
@@ -102,8 +101,7 @@ const change: GalleryEntry = {
 const urgentChange: GalleryEntry = {
   key: 'urgent-change',
   title: 'Urgent change',
-  about:
-    'Something is broken and the mend cannot wait. Anybody on duty may decide within the hour; after half an hour one more person is asked, who decides alone.',
+  about: 'For emergency fixes. Anyone on call can approve. Escalates after 30 minutes.',
   blanks: [
     group(0, 'Which group is on duty?'),
     {
@@ -129,8 +127,7 @@ const urgentChange: GalleryEntry = {
 const release: GalleryEntry = {
   key: 'release',
   title: 'Release sign-off',
-  about:
-    'A release goes out when development, quality and product have all said yes. They are asked at the same time; the person who releases has the last word, so someone else requests it.',
+  about: 'For releases. Development, quality, and product at the same time, then the person who releases.',
   blanks: [
     people(0, 'Who signs for development?'),
     people(1, 'Who signs for quality?'),
@@ -154,8 +151,7 @@ const release: GalleryEntry = {
 const access: GalleryEntry = {
   key: 'access',
   title: 'Access request',
-  about:
-    'Someone needs access to a system. An owner of the system agrees, then security; without an answer within three days it is rejected. Access ends after half a year unless it is approved again.',
+  about: 'For access to a system. Its owner, then security. Valid for half a year.',
   blanks: [people(0, 'Who owns the system?'), group(1, 'Which group decides for security?')],
   draft: {
     name: 'Access request',
@@ -177,8 +173,7 @@ const access: GalleryEntry = {
 const purchase: GalleryEntry = {
   key: 'purchase',
   title: 'Purchase',
-  about:
-    'Money is to be spent. The owner of the budget decides first, then finance. Where small amounts need no second look, give the second step a condition on the field that holds the amount.',
+  about: 'For spending requests. The budget owner, then finance.',
   blanks: [people(0, 'Who owns the budget?'), people(1, 'Who decides for finance?')],
   draft: {
     name: 'Purchase',
@@ -195,8 +190,7 @@ const purchase: GalleryEntry = {
 const contract: GalleryEntry = {
   key: 'contract',
   title: 'Contract with another company',
-  about:
-    'A contract needs your own yes before theirs. Legal agrees, then the other company, whose people get an e-mail with a link and need no account.',
+  about: 'For contracts. Legal, then the other company, by email and without an account.',
   blanks: [
     people(0, 'Who checks contracts?'),
     { field: 'steps[1].asks.emails', needs: 'emails', question: 'Which addresses decide for the other company?' },
@@ -217,12 +211,11 @@ const contract: GalleryEntry = {
 
 const acceptance: GalleryEntry = {
   key: 'acceptance',
-  title: 'Acceptance by the reporter',
-  about:
-    'Work is finished when its reporter says so, unless they did it themselves. The work item names them, so there are no people to choose.',
+  title: 'Reporter sign-off',
+  about: 'The reporter accepts the finished work, unless they did it themselves.',
   blanks: [{ field: 'scope.projects', needs: 'projects', question: 'In which projects?' }],
   draft: {
-    name: 'Acceptance by the reporter',
+    name: 'Reporter sign-off',
     description: 'The reporter of the work item accepts the result.',
     scope: { type: 'chosen', projects: [], spaces: [] },
     steps: [
@@ -242,8 +235,7 @@ const acceptance: GalleryEntry = {
 const policyPage: GalleryEntry = {
   key: 'policy-page',
   title: 'Policy page',
-  about:
-    'A page that people are held to. An administrator of the space who did not write it agrees, then everybody responsible. It holds for a year, and is asked for again a month before it ends.',
+  about: 'For policies. A space admin, then the policy owners. Renews every year.',
   blanks: [
     { field: 'scope.spaces', needs: 'spaces', question: 'In which spaces are your policies?' },
     people(1, 'Who is responsible for policies? All of them must agree.'),
@@ -270,8 +262,7 @@ const policyPage: GalleryEntry = {
 const documentReview: GalleryEntry = {
   key: 'document-review',
   title: 'Document review',
-  about:
-    'Several readers look at a document at the same time as an expert. Every reader answers, who has no opinion abstains; the editor then publishes it, unless they requested the review.',
+  about: 'Everyone reviews or abstains, then the editor publishes.',
   blanks: [
     people(0, 'Who reads it?'),
     people(1, 'Who is the expert? One of them is enough.'),
@@ -297,8 +288,7 @@ const documentReview: GalleryEntry = {
 const choice: GalleryEntry = {
   key: 'choice',
   title: 'Choice of a date',
-  about:
-    'A group picks one of several dates, or of anything else: change the options. Each person may choose several; the choice is made when everybody has voted or abstained.',
+  about: 'A group votes on dates or other options. Each person can choose several.',
   blanks: [people(0, 'Who votes?')],
   draft: {
     name: 'Choice of a date',

@@ -1,8 +1,9 @@
 import type { Calendar } from '../../../../src/time/calendar';
+import { formTexts } from '../texts/form';
 
-export const DAYS = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'].map(
-  (name, index) => ({ day: index + 1, name }),
-);
+const texts = formTexts.calendar;
+
+export const DAYS = texts.days.map((name, index) => ({ day: index + 1, name }));
 const WEEKDAYS = DAYS.slice(0, 5);
 
 export const newCalendar = (timeZone: string): Calendar => ({
@@ -62,7 +63,7 @@ export function toDuration(minutes: number, dayMinutes: number, preferred?: Unit
 
 export function formatMinutes(minutes: number, dayMinutes: number): string {
   const { amount, unit } = toDuration(minutes, dayMinutes);
-  return `${amount} ${amount === 1 ? unit.slice(0, -1) : unit}`;
+  return formTexts.duration[unit](amount);
 }
 
 /** `Mon to Fri, 09:00 to 17:00, Berlin time`; hours that differ between days are left out. */
@@ -70,11 +71,11 @@ export function describeHours({ timeZone, hours }: Calendar): string {
   const days = DAYS.filter(({ day }) => hours.some((period) => period.day === day));
   const names = days.map(({ name }) => name.slice(0, 3));
   const isRange = days.length > 2 && days.every(({ day }, index) => day - index === days[0]?.day);
-  const periods = new Set(hours.map(({ from, to }) => `${from} to ${to}`));
+  const periods = new Set(hours.map(({ from, to }) => texts.range(from, to)));
   return [
-    ...(isRange ? [`${names[0]} to ${names.at(-1)}`] : names),
+    ...(isRange ? [texts.range(names[0], names.at(-1))] : names),
     ...(periods.size === 1 ? periods : []),
-    timeZone === 'UTC' ? timeZone : `${timeZone.split('/').at(-1)?.replaceAll('_', ' ')} time`,
+    timeZone === 'UTC' ? timeZone : texts.zone(timeZone.split('/').at(-1)?.replaceAll('_', ' ')),
   ].join(', ');
 }
 

@@ -1,38 +1,43 @@
 import Button from '@atlaskit/button/new';
 import { DatePicker } from '@atlaskit/datetime-picker';
 import Textfield from '@atlaskit/textfield';
+import type { ReactElement } from 'react';
 import type { Calendar } from '../../../../src/time/calendar';
+import { formTexts } from '../texts/form';
 import { Field, TimeZoneField } from '../ui/field';
+import { dateFormat, locale } from '../ui/locale';
 import { DAYS, withMondayHours, withPeriod } from './calendar-hours';
 import { bind, PartProblem, Tool } from './fields';
 import styles from './form.module.css';
 import { items, member, type Part } from './part';
 
+const texts = formTexts.calendar;
+
 /** The working hours and holidays that deadlines respect. */
-export const CalendarFields = ({ part }: { part: Part<Calendar> }) => (
+export const CalendarFields = ({ part }: { part: Part<Calendar> }): ReactElement => (
   <>
     <TimeZoneField {...bind(member(part, 'timeZone'))} />
     <fieldset className="field" id={`${part.path}.hours`} tabIndex={-1}>
-      <legend className="label">Hours of each day</legend>
+      <legend className="label">{texts.hours}</legend>
       {DAYS.map(({ day, name }) => (
         <DayHours key={day} part={part} day={day} name={name} />
       ))}
       <PartProblem part={member(part, 'hours')} />
       <Button spacing="compact" onClick={() => part.onChange(withMondayHours(part.value))}>
-        Monday’s hours on all weekdays
+        {texts.copyMonday}
       </Button>
     </fieldset>
     <HolidaysField part={member(part, 'holidays')} />
   </>
 );
 
-function DayHours({ part, day, name }: { part: Part<Calendar>; day: number; name: string }) {
+function DayHours({ part, day, name }: { part: Part<Calendar>; day: number; name: string }): ReactElement {
   const hours = member(part, 'hours');
   const periods = items(hours).filter(({ value }) => value.day === day);
   return (
     <fieldset className={styles.day} aria-label={name}>
       <span>{name}</span>
-      {periods.length === 0 ? <span className="subtle">No work</span> : null}
+      {periods.length === 0 ? <span className="subtle">{texts.dayOff}</span> : null}
       {periods.map((period, index) => (
         <Period
           key={period.path}
@@ -41,25 +46,29 @@ function DayHours({ part, day, name }: { part: Part<Calendar>; day: number; name
           remove={() => hours.onChange(hours.value.filter((each) => each !== period.value))}
         />
       ))}
-      <Tool label="Add hours" name={`Add hours on ${name}`} press={() => part.onChange(withPeriod(part.value, day))} />
+      <Tool
+        label={texts.addHours}
+        name={texts.addHoursOn(name)}
+        press={() => part.onChange(withPeriod(part.value, day))}
+      />
     </fieldset>
   );
 }
 
 type PeriodProps = { part: Part<Calendar['hours'][number]>; name: string; remove: () => void };
 
-const Period = ({ part, name, remove }: PeriodProps) => (
+const Period = ({ part, name, remove }: PeriodProps): ReactElement => (
   <span className={styles.period}>
-    <TimeField part={member(part, 'from')} label={`${name}: from`} />
+    <TimeField part={member(part, 'from')} label={texts.from(name)} />
     <span aria-hidden="true">–</span>
-    <TimeField part={member(part, 'to')} label={`${name}: to`} />
-    <Tool label="×" name={`Remove hours on ${name}`} press={remove} />
+    <TimeField part={member(part, 'to')} label={texts.to(name)} />
+    <Tool label="×" name={texts.removeHoursOn(name)} press={remove} />
     <PartProblem part={part} deep />
   </span>
 );
 
 /** A text input, because a time input does not accept 24:00. */
-const TimeField = ({ part, label }: { part: Part<string>; label: string }) => (
+const TimeField = ({ part, label }: { part: Part<string>; label: string }): ReactElement => (
   <Textfield
     id={part.path}
     aria-label={label}
@@ -73,28 +82,38 @@ const TimeField = ({ part, label }: { part: Part<string>; label: string }) => (
   />
 );
 
-export function HolidaysField({ part }: { part: Part<readonly string[]> }) {
+const formatUtcDay = dateFormat({ dateStyle: 'medium', timeZone: 'UTC' });
+/** An imported file can hold any text here. */
+const formatDate = (date: string): string =>
+  new Date(date).toJSON()?.startsWith(`${date}T`) ? formatUtcDay(new Date(date)) : date;
+
+export function HolidaysField({ part }: { part: Part<readonly string[]> }): ReactElement {
   const { id: path, error, value, onChange } = bind(part, { deep: true });
   return (
-    <Field id={path} label="Holidays" error={error}>
+    <Field id={path} label={texts.holidays} error={error}>
       {({ id }) => (
         <>
           <DatePicker
             id={id}
-            label="Add a holiday"
+            label={texts.addHoliday}
             value=""
-            placeholder="Choose a date"
+            locale={locale()}
+            placeholder={texts.chooseDate}
             isInvalid={error !== undefined}
             shouldShowCalendarButton
-            inputLabel="Add a holiday"
-            openCalendarLabel="open the calendar"
+            inputLabel={texts.addHoliday}
+            openCalendarLabel={texts.open}
             onChange={(date) => (date === '' ? undefined : onChange([...new Set([...value, date])].sort()))}
           />
-          <ul className={styles.chips} aria-label="Holidays">
+          <ul className={styles.chips} aria-label={texts.holidays}>
             {value.map((date) => (
               <li key={date}>
-                {date}
-                <Tool label="×" name={`Remove ${date}`} press={() => onChange(value.filter((each) => each !== date))} />
+                {formatDate(date)}
+                <Tool
+                  label="×"
+                  name={formTexts.fields.removeItem(formatDate(date))}
+                  press={() => onChange(value.filter((each) => each !== date))}
+                />
               </li>
             ))}
           </ul>

@@ -1,10 +1,13 @@
 import { AsyncSelect } from '@atlaskit/select';
-import { useRef, useState } from 'react';
+import { type ReactElement, useRef, useState } from 'react';
 import type { SlackChannelView } from '../../../../src/app/contract';
 import { ask, load, useChange, whenAccepted } from '../api';
+import { formTexts } from '../texts/form';
 import { Outcome } from '../ui/feedback';
 import { Field, type FieldProps } from '../ui/field';
 import { FormDialog } from '../ui/form-dialog';
+
+const texts = formTexts.channel;
 
 /** The calls for pools also work outside the admin pages. */
 type Api = 'slack' | 'pools';
@@ -31,7 +34,7 @@ export function ChannelPicker({
   hint,
   error,
   ...field
-}: ChannelPickerProps) {
+}: ChannelPickerProps): ReactElement {
   const [failure, setFailure] = useState<string>();
   const [isCut, setCut] = useState(false);
   const timer = useRef<number>(undefined);
@@ -50,9 +53,8 @@ export function ChannelPicker({
       timer.current = window.setTimeout(() => search(query).then(resolve, reject), PAUSE_MS);
     });
 
-  const cutHint = 'There are more channels than can be shown: type more of the name, or paste the link of the channel.';
   return (
-    <Field {...field} hint={isCut ? cutHint : hint} error={error ?? failure}>
+    <Field {...field} hint={isCut ? texts.cut : hint} error={error ?? failure}>
       {({ id, 'aria-describedby': noteId }) => (
         <AsyncSelect<Option>
           inputId={id}
@@ -61,8 +63,8 @@ export function ChannelPicker({
           isClearable
           isLoading={isBusy}
           isInvalid={error !== undefined}
-          placeholder="Type a name, or paste the link of the channel"
-          noOptionsMessage={({ inputValue }) => (inputValue === '' ? 'Type a name' : 'No channel found')}
+          placeholder={texts.placeholder}
+          noOptionsMessage={({ inputValue }) => (inputValue === '' ? texts.typeName : texts.noMatch)}
           loadOptions={searchLater}
           value={chosen === undefined ? null : toOption(chosen)}
           onChange={(option) => onChange(option?.channel)}
@@ -74,16 +76,16 @@ export function ChannelPicker({
 }
 
 /** Asks before the members of a channel can read titles there. */
-export function ConfirmChannel({ api = 'slack', teamId, channel, choose, close }: ConfirmProps) {
+export function ConfirmChannel({ api = 'slack', teamId, channel, choose, close }: ConfirmProps): ReactElement {
   const change = useChange(`${api}/confirm-channel`, {
-    done: `#${channel.name} is confirmed`,
+    done: texts.confirmed(channel.name),
     outdates: ['slack/get', 'slack/channels-in-use'],
   });
   const { id, name } = channel;
   return (
     <FormDialog
-      title={`Use #${name}?`}
-      confirm="Use this channel"
+      title={texts.question(name)}
+      confirm={texts.confirm}
       appearance={channel.isShared ? 'warning' : undefined}
       isSending={change.isPending}
       send={() =>
@@ -97,12 +99,9 @@ export function ConfirmChannel({ api = 'slack', teamId, channel, choose, close }
       }
       close={close}
     >
-      {channel.isShared ? <p>People from other companies are in this channel.</p> : null}
-      <p>
-        Everyone in #{name} will be able to read the titles of work items and pages there, even without access to Jira
-        or Confluence.
-      </p>
-      <Outcome change={change} what="The channel was not confirmed" />
+      {channel.isShared ? <p>{texts.shared}</p> : null}
+      <p>{texts.warning(name)} </p>
+      <Outcome change={change} what={texts.notConfirmed} />
     </FormDialog>
   );
 }
@@ -117,6 +116,6 @@ type ConfirmProps = {
 
 const toOption = (channel: Channel, kind?: SlackChannelView['kind']): Option => ({
   value: channel.id,
-  label: `${kind === 'private' ? `${channel.name} (private)` : `#${channel.name}`}${channel.isShared ? ' (with other companies)' : ''}`,
+  label: texts.option(channel.name, { isPrivate: kind === 'private', isShared: channel.isShared }),
   channel,
 });

@@ -1,13 +1,12 @@
 import Button from '@atlaskit/button/new';
-import { createContext, useContext } from 'react';
+import { createContext, type ReactElement, useContext } from 'react';
 import type { Condition } from '../../../../src/subjects/core/condition';
+import { formTexts } from '../texts/form';
 import { type Option, SelectField, toOption } from '../ui/field';
 import {
-  type Comparison,
   comparisonOf,
   FACTS,
   factOfField,
-  type GroupKind,
   type GroupNode,
   type Node,
   nameOfFact,
@@ -21,7 +20,10 @@ import {
 } from './condition';
 import { bind, ItemTools, KeysField, NumberField, OptionField, PartProblem, TextsField, useFields } from './fields';
 import styles from './form.module.css';
+import { optionsOf } from './lists';
 import type { Part, Place } from './part';
+
+const texts = formTexts.condition;
 
 export type Vocabulary = {
   /** Offered above the fields; a new question starts with the first that its group doesn't use. */
@@ -33,7 +35,7 @@ export type Vocabulary = {
 export const VocabularyContext = createContext<Vocabulary>({ facts: FACTS, values: {} });
 
 /** A condition as nested groups of questions. */
-export const ConditionField = ({ part, label }: { part: Part<Condition>; label: string }) => (
+export const ConditionField = ({ part, label }: { part: Part<Condition>; label: string }): ReactElement => (
   <fieldset id={part.path} tabIndex={-1} aria-label={label}>
     <Group
       node={toGroup(part.value, part.path)}
@@ -48,16 +50,11 @@ export const ConditionField = ({ part, label }: { part: Part<Condition>; label: 
 /** The app refuses deeper conditions, and a negated group counts as two levels. */
 const MAX_DEPTH = 3;
 
-const KINDS: readonly { value: GroupKind; label: string }[] = [
-  { value: 'all', label: 'All of these hold' },
-  { value: 'any', label: 'At least one of these holds' },
-  { value: 'none', label: 'None of these holds' },
-  { value: 'not-all', label: 'Not all of these hold' },
-];
+const KINDS = optionsOf(texts.kinds);
 
 type GroupProps = { node: GroupNode; place: Place; depth: number; onChange: (node: GroupNode) => void };
 
-function Group({ node, place, depth, onChange }: GroupProps) {
+function Group({ node, place, depth, onChange }: GroupProps): ReactElement {
   const { of, path } = node;
   const facts = useContext(VocabularyContext).facts.map(({ value }) => value);
   const used = of.map((item) => item.type === 'question' && item.question.fact);
@@ -69,7 +66,7 @@ function Group({ node, place, depth, onChange }: GroupProps) {
       {isSingle ? null : (
         <OptionField
           part={{ ...place, path: `${path}.op`, value: node.kind, onChange: (kind) => onChange({ ...node, kind }) }}
-          label={depth === 1 ? 'When' : 'And in this group'}
+          label={depth === 1 ? texts.when : texts.inGroup}
           options={KINDS}
         />
       )}
@@ -83,7 +80,7 @@ function Group({ node, place, depth, onChange }: GroupProps) {
               <Group node={item} place={place} depth={depth + 1} onChange={(next) => setItems(of.with(index, next))} />
             )}
             <ItemTools
-              name={`${item.type === 'group' ? 'group' : 'condition'} ${index + 1}`}
+              name={texts[item.type](index + 1)}
               remove={of.length === 1 && depth === 1 ? undefined : () => setItems(of.toSpliced(index, 1))}
             />
           </li>
@@ -92,11 +89,11 @@ function Group({ node, place, depth, onChange }: GroupProps) {
       <PartProblem part={{ ...place, path: `${path}.of` }} />
       <div className="actions">
         <Button spacing="compact" onClick={() => setItems([...of, newQuestion(nextFact)])}>
-          Add condition
+          {texts.add}
         </Button>
         {depth < MAX_DEPTH ? (
           <Button spacing="compact" onClick={() => setItems([...of, newGroup(nextFact)])}>
-            Add group
+            {texts.addGroup}
           </Button>
         ) : null}
       </div>
@@ -104,18 +101,11 @@ function Group({ node, place, depth, onChange }: GroupProps) {
   );
 }
 
-const COMPARISONS: readonly { value: Comparison; label: string }[] = [
-  { value: 'is', label: 'is one of' },
-  { value: 'is-not', label: 'is none of' },
-  { value: 'exists', label: 'has a value' },
-  { value: 'is-missing', label: 'has no value' },
-  { value: 'at-least', label: 'is at least' },
-  { value: 'below', label: 'is below' },
-];
+const COMPARISONS = optionsOf(texts.comparisons);
 
 type QuestionProps = { node: QuestionNode; place: Place; onChange: (node: QuestionNode) => void };
 
-function Question({ node, place, onChange }: QuestionProps) {
+function Question({ node, place, onChange }: QuestionProps): ReactElement {
   const { question, path } = node;
   const toPart = <T,>(name: string, value: T, setValue: (value: T) => void): Part<T> => ({
     ...place,
@@ -128,7 +118,7 @@ function Question({ node, place, onChange }: QuestionProps) {
       <FactField part={toPart('fact', question.fact, (fact) => onChange(withFact(node, fact)))} />
       <OptionField
         part={toPart('op', comparisonOf(node) ?? 'is-not', (comparison) => onChange(withComparison(node, comparison)))}
-        label="Comparison"
+        label={texts.comparison}
         options={COMPARISONS}
       />
       {question.op === 'is' ? (
@@ -140,7 +130,7 @@ function Question({ node, place, onChange }: QuestionProps) {
       {question.op === 'at-least' || question.op === 'below' ? (
         <NumberField
           part={toPart('value', question.value, (value) => onChange({ ...node, question: { ...question, value } }))}
-          label="Number"
+          label={texts.number}
           min={Number.MIN_SAFE_INTEGER}
         />
       ) : null}
@@ -148,21 +138,21 @@ function Question({ node, place, onChange }: QuestionProps) {
   );
 }
 
-function FactField({ part }: { part: Part<string> }) {
+function FactField({ part }: { part: Part<string> }): ReactElement {
   const { list: fields, isLoading, failure } = useFields();
   const { facts } = useContext(VocabularyContext);
   const { error, ...field } = bind(part);
   return (
     <SelectField
       {...field}
-      label="Field"
+      label={texts.field}
       error={error ?? failure}
       isInvalid={error !== undefined}
       isLoading={isLoading}
       options={[
-        { label: 'Common', options: facts },
+        { label: texts.common, options: facts },
         {
-          label: 'All fields of the work item',
+          label: texts.allFields,
           options: fields.map(({ id, name }) => ({ value: factOfField(id), label: name })),
         },
       ]}
@@ -172,16 +162,16 @@ function FactField({ part }: { part: Part<string> }) {
 }
 
 /** Finds projects and spaces by name; other values are typed as the product shows them. */
-function ValuesField({ part, fact }: { part: Part<readonly string[]>; fact: string }) {
+function ValuesField({ part, fact }: { part: Part<readonly string[]>; fact: string }): ReactElement {
   const known = useContext(VocabularyContext).values[fact];
-  if (fact === 'project') return <KeysField part={part} label="Projects" search="choices/projects" />;
-  if (fact === 'space') return <KeysField part={part} label="Spaces" search="choices/spaces" />;
+  if (fact === 'project') return <KeysField part={part} label={texts.projects} search="choices/projects" />;
+  if (fact === 'space') return <KeysField part={part} label={texts.spaces} search="choices/spaces" />;
   return (
     <TextsField
       part={part}
-      label="Values"
+      label={texts.values}
       options={known?.map(toOption)}
-      placeholder={known && 'Choose or type'}
+      placeholder={known && texts.chooseOrType}
       isList={false}
     />
   );

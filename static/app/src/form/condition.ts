@@ -1,9 +1,13 @@
 import type { Choice } from '../../../../src/app/contract';
 import type { Condition } from '../../../../src/subjects/core/condition';
+import { formTexts } from '../texts/form';
+import { optionsOf } from './lists';
+
+const texts = formTexts.condition;
 
 export type Question = Exclude<Condition, { of: unknown }>;
 /** `none` and `not-all` are the negations of `any` and `all`. */
-export type GroupKind = 'all' | 'any' | 'none' | 'not-all';
+type GroupKind = 'all' | 'any' | 'none' | 'not-all';
 export type GroupNode = { type: 'group'; kind: GroupKind; path: string; of: readonly Node[] };
 export type QuestionNode = { type: 'question'; negated: boolean; path: string; question: Question };
 /** A condition in the editor: a tree in which every `not` is a property of the node that it negates. */
@@ -108,14 +112,7 @@ export function withFact(node: QuestionNode, fact: string): QuestionNode {
 }
 
 /** Everything else about a work item is a field. */
-export const FACTS = [
-  { value: 'project', label: 'Project' },
-  { value: 'type', label: 'Type' },
-  { value: 'status', label: 'Status' },
-  { value: 'label', label: 'Label' },
-  { value: 'priority', label: 'Priority' },
-  { value: 'space', label: 'Space' },
-];
+export const FACTS = optionsOf(texts.facts);
 
 const FIELD = 'field:';
 export const factOfField = (id: string) => `${FIELD}${id}`;

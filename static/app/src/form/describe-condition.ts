@@ -1,8 +1,10 @@
 import type { Choice } from '../../../../src/app/contract';
 import type { Condition } from '../../../../src/subjects/core/condition';
+import { formTexts } from '../texts/form';
 import { type Node, nameOfFact, type QuestionNode, toGroup } from './condition';
 
-const OR = new Intl.ListFormat('en', { type: 'disjunction' });
+const texts = formTexts.sentence;
+
 const MAX_VALUES = 4;
 
 /** A condition as part of a sentence: `Type is Bug and (Priority is High or Label is vip)`. */
@@ -10,31 +12,31 @@ export const describeCondition = (condition: Condition, fields: readonly Choice[
   describe(toGroup(condition, ''), fields, false);
 
 function describe(node: Node, fields: readonly Choice[], isNested: boolean): string {
-  if (node.type === 'question') return `${nameOfFact(node.question.fact, fields)} ${predicateOf(node)}`;
+  if (node.type === 'question') return describeQuestion(node, nameOfFact(node.question.fact, fields));
   const { kind, of } = node;
   const hasSeveral = of.length > 1;
   const text = of
     .map((each) => describe(each, fields, hasSeveral || isNested))
-    .join(kind === 'all' || kind === 'not-all' ? ' and ' : ' or ');
-  if (kind === 'none' || kind === 'not-all') return `not (${text})`;
+    .join(kind === 'all' || kind === 'not-all' ? texts.and : texts.or);
+  if (kind === 'none' || kind === 'not-all') return texts.not(text);
   return isNested && hasSeveral ? `(${text})` : text;
 }
 
-function predicateOf({ negated, question }: QuestionNode): string {
-  const is = negated ? 'is not' : 'is';
+function describeQuestion({ negated, question }: QuestionNode, fact: string): string {
   switch (question.op) {
     case 'is':
-      return `${is} ${listValues(question.values) || '…'}`;
+      return texts.is(fact, negated, listValues(question.values) || '…');
     case 'exists':
-      return negated ? 'has no value' : 'has a value';
+      return texts.exists(fact, negated);
     case 'at-least':
-      return `${is} at least ${question.value}`;
     case 'below':
-      return `${is} below ${question.value}`;
+      return texts[question.op](fact, negated, question.value);
   }
 }
 
 const listValues = (values: readonly string[]): string =>
-  OR.format(
-    values.length > MAX_VALUES + 1 ? [...values.slice(0, MAX_VALUES), `${values.length - MAX_VALUES} others`] : values,
+  texts.either(
+    values.length > MAX_VALUES + 1
+      ? [...values.slice(0, MAX_VALUES), texts.others(values.length - MAX_VALUES)]
+      : values,
   );

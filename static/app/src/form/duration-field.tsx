@@ -1,17 +1,17 @@
 import Select from '@atlaskit/select';
 import Textfield from '@atlaskit/textfield';
-import { useState } from 'react';
+import { type ReactElement, useState } from 'react';
+import { formTexts } from '../texts/form';
 import { Field, type Option } from '../ui/field';
 import { type Duration, toDuration, toMinutes, type Unit } from './calendar-hours';
 import { bind } from './fields';
 import styles from './form.module.css';
+import { optionsOf } from './lists';
 import type { Part } from './part';
 
-const UNITS: readonly Option<Unit>[] = [
-  { value: 'minutes', label: 'minutes' },
-  { value: 'hours', label: 'hours' },
-  { value: 'days', label: 'days' },
-];
+const texts = formTexts.duration;
+
+const UNITS = optionsOf(texts.units);
 
 type DurationProps = {
   part: Part<number>;
@@ -22,7 +22,7 @@ type DurationProps = {
 };
 
 /** The form contains minutes; the administrator chooses the unit. */
-export function DurationField({ part, label, hint, dayMinutes = Number.NaN }: DurationProps) {
+export function DurationField({ part, label, hint, dayMinutes = Number.NaN }: DurationProps): ReactElement {
   const [preferred, setPreferred] = useState<Unit>();
   const { amount, unit } = toDuration(part.value, dayMinutes, preferred);
   const [typed, setTyped] = useState(String(amount));
@@ -49,7 +49,7 @@ export function DurationField({ part, label, hint, dayMinutes = Number.NaN }: Du
             }}
           />
           <Select<Option<Unit>>
-            aria-label={`Unit of: ${label}`}
+            aria-label={texts.unitOf(label)}
             isSearchable={false}
             options={UNITS.filter(({ value }) => value !== 'days' || dayMinutes > 0)}
             value={UNITS.find(({ value }) => value === unit)}

@@ -2,16 +2,19 @@ import Button from '@atlaskit/button/new';
 import Checkbox from '@atlaskit/checkbox';
 import { AsyncSelect, CreatableSelect } from '@atlaskit/select';
 import { useQuery } from '@tanstack/react-query';
-import { type ReactNode, useState } from 'react';
+import { type ReactElement, type ReactNode, useState } from 'react';
 import type { Answer, Choice } from '../../../../src/app/contract';
 import { ask, load, query } from '../api';
 import { PeopleField as PeoplePicker } from '../people/people-picker';
 import type { Person } from '../people/person';
+import { formTexts } from '../texts/form';
 import { Field, type FieldProps, type Option, SelectField } from '../ui/field';
 import { TextField } from '../ui/text-field';
 import styles from './form.module.css';
 import { moved, withTexts } from './lists';
 import { enclosingPaths, items, member, type Part, type Place, problemAt } from './part';
+
+const texts = formTexts.fields;
 
 /** Connects a part of the form to a field of the page. `deep` shows the faults inside a list as well. */
 export const bind = <T,>(part: Part<T>, { deep = false } = {}) => ({
@@ -22,7 +25,7 @@ export const bind = <T,>(part: Part<T>, { deep = false } = {}) => ({
 });
 
 /** The fault of a whole part that has several fields. */
-export function PartProblem({ part, deep = false }: { part: Place; deep?: boolean }) {
+export function PartProblem({ part, deep = false }: { part: Place; deep?: boolean }): ReactNode {
   const problem = problemAt(part.faults, part.path, { deep });
   return problem === undefined ? null : (
     <p className="error" role="alert">
@@ -41,14 +44,14 @@ export function focusPath(path: string): boolean {
     folded.open = true;
   }
   found.focus();
-  found.scrollIntoView({ block: 'center' });
+  found.scrollIntoView({ block: 'nearest' });
   return true;
 }
 
 type Labels = Pick<FieldProps, 'label' | 'hint'>;
 type OptionProps<T> = Labels & { part: Part<T>; options: readonly Option<T>[] };
 
-export const OptionField = <T extends string>({ part, ...field }: OptionProps<T>) => (
+export const OptionField = <T extends string>({ part, ...field }: OptionProps<T>): ReactElement => (
   <SelectField<T> {...field} {...bind(part)} isSearchable={false} />
 );
 
@@ -59,8 +62,8 @@ type TypeProps<T extends { type: string }> = Omit<OptionProps<T['type']>, 'part'
 };
 
 /** Chooses the type of a part, which decides its other fields. */
-export const TypeField = <T extends { type: string }>({ part, create, ...field }: TypeProps<T>) => (
-  <>
+export const TypeField = <T extends { type: string }>({ part, create, ...field }: TypeProps<T>): ReactElement => (
+  <div>
     <OptionField<T['type']>
       {...field}
       part={{
@@ -69,19 +72,20 @@ export const TypeField = <T extends { type: string }>({ part, create, ...field }
       }}
     />
     <PartProblem part={part} />
-  </>
+  </div>
 );
 
 type NumberProps = Labels & { part: Part<number>; min?: number; max?: number; unit?: string };
 
 /** An empty input counts as 0, but stays empty while typing. */
-export function NumberField({ part, min = 0, unit, ...field }: NumberProps) {
+export function NumberField({ part, min = 0, unit, ...field }: NumberProps): ReactElement {
   const [typed, setTyped] = useState(String(part.value));
   return (
     <TextField
       {...field}
       {...bind(part)}
       type="number"
+      width={240}
       min={min}
       value={Number(typed) === part.value ? typed : String(part.value)}
       elemAfterInput={unit === undefined ? undefined : <span className={styles.unit}>{unit}</span>}
@@ -93,7 +97,7 @@ export function NumberField({ part, min = 0, unit, ...field }: NumberProps) {
   );
 }
 
-export const CheckField = ({ part, label }: { part: Part<boolean>; label: string }) => (
+export const CheckField = ({ part, label }: { part: Part<boolean>; label: string }): ReactElement => (
   <>
     <Checkbox
       id={part.path}
@@ -113,7 +117,12 @@ type OptionalProps<T> = {
 };
 
 /** A part that the form contains only on request. */
-export const OptionalPart = <T extends object | number>({ part, label, create, children }: OptionalProps<T>) => (
+export const OptionalPart = <T extends object | number>({
+  part,
+  label,
+  create,
+  children,
+}: OptionalProps<T>): ReactElement => (
   <div className={styles.optional}>
     <Checkbox
       label={label}
@@ -130,26 +139,24 @@ type ToolsProps = {
   move?: (by: -1 | 1) => void;
   isFirst?: boolean;
   isLast?: boolean;
-  copy?: () => void;
   remove?: () => void;
 };
 
-export const ItemTools = ({ name, move, isFirst, isLast, copy, remove }: ToolsProps) => (
+export const ItemTools = ({ name, move, isFirst, isLast, remove }: ToolsProps): ReactElement => (
   <div className={styles.tools}>
     {move && (
       <>
-        <Tool label="↑" name={`Move ${name} up`} isDisabled={isFirst} press={() => move(-1)} />
-        <Tool label="↓" name={`Move ${name} down`} isDisabled={isLast} press={() => move(1)} />
+        <Tool label="↑" name={texts.moveUp(name)} isDisabled={isFirst} press={() => move(-1)} />
+        <Tool label="↓" name={texts.moveDown(name)} isDisabled={isLast} press={() => move(1)} />
       </>
     )}
-    {copy && <Tool label="Duplicate" name={`Duplicate ${name}`} press={copy} />}
-    {remove && <Tool label="Remove" name={`Remove ${name}`} press={remove} />}
+    {remove && <Tool label={texts.remove} name={texts.removeItem(name)} press={remove} />}
   </div>
 );
 
 type ToolProps = { label: string; name: string; isDisabled?: boolean; press: () => void };
 
-export const Tool = ({ label, name, isDisabled, press }: ToolProps) => (
+export const Tool = ({ label, name, isDisabled, press }: ToolProps): ReactElement => (
   <Button appearance="subtle" spacing="compact" isDisabled={isDisabled} aria-label={name} onClick={press}>
     {label}
   </Button>
@@ -165,8 +172,23 @@ type ListProps<T> = {
   children: (part: Part<T>, index: number) => ReactNode;
 };
 
-export function ListField<T>({ part, label, item: name, create, isOrdered = false, children }: ListProps<T>) {
+export function ListField<T>({
+  part,
+  label,
+  item: name,
+  create,
+  isOrdered = false,
+  children,
+}: ListProps<T>): ReactElement {
   const { value, onChange } = part;
+
+  /** The focus goes to the item at `index`, or to the Add button if there is none. */
+  function change(next: readonly T[], index: number): void {
+    onChange(next);
+    const target = `:scope > ol > :nth-child(${index + 1}) input, :scope > button`;
+    setTimeout(() => document.getElementById(part.path)?.querySelector<HTMLElement>(target)?.focus());
+  }
+
   return (
     <fieldset className={`field ${styles.list}`} id={part.path} tabIndex={-1}>
       <legend className="label">{label}</legend>
@@ -178,21 +200,21 @@ export function ListField<T>({ part, label, item: name, create, isOrdered = fals
               name={`${name} ${index + 1}`}
               isFirst={index === 0}
               isLast={index === value.length - 1}
-              move={isOrdered ? (by) => onChange(moved(value, index, by)) : undefined}
-              remove={() => onChange(value.toSpliced(index, 1))}
+              move={isOrdered && value.length > 1 ? (by) => change(moved(value, index, by), index + by) : undefined}
+              remove={() => change(value.toSpliced(index, 1), index)}
             />
           </li>
         ))}
       </ol>
       <PartProblem part={part} />
-      <Button spacing="compact" onClick={() => onChange([...value, create()])}>
-        Add {name}
+      <Button spacing="compact" onClick={() => change([...value, create()], value.length)}>
+        {texts.addItem(name)}
       </Button>
     </fieldset>
   );
 }
 
-export function PeopleField({ part, ...field }: Labels & { part: Part<readonly string[]> }) {
+export function PeopleField({ part, ...field }: Labels & { part: Part<readonly string[]> }): ReactElement {
   // The names of people who were just chosen are not loaded yet.
   const [recent, setRecent] = useState<readonly Person[]>([]);
   const { value, people, onChange } = part;
@@ -213,7 +235,7 @@ export function PeopleField({ part, ...field }: Labels & { part: Part<readonly s
 }
 
 /** One person; a new choice replaces the old one. */
-export const PersonField = ({ part, ...field }: Labels & { part: Part<string> }) => (
+export const PersonField = ({ part, ...field }: Labels & { part: Part<string> }): ReactElement => (
   <PeopleField
     {...field}
     part={{
@@ -232,10 +254,14 @@ type TextsProps = Labels & {
   isList?: boolean;
 };
 
-const TYPING_HINT = 'Type, then press Enter';
-
 /** Free texts, or some of the options. Leaving the field adds what was typed. */
-export function TextsField({ part, placeholder = TYPING_HINT, options = [], isList = true, ...field }: TextsProps) {
+export function TextsField({
+  part,
+  placeholder = texts.typingHint,
+  options = [],
+  isList = true,
+  ...field
+}: TextsProps): ReactElement {
   const [typed, setTyped] = useState('');
   const { error } = bind(part, { deep: true });
 
@@ -264,8 +290,8 @@ export function TextsField({ part, placeholder = TYPING_HINT, options = [], isLi
           }}
           onCreateOption={add}
           onBlur={() => add(typed)}
-          formatCreateLabel={(text) => `Add “${text}”`}
-          noOptionsMessage={() => TYPING_HINT}
+          formatCreateLabel={texts.addText}
+          noOptionsMessage={() => texts.typingHint}
           menuPosition="fixed"
         />
       )}
@@ -276,16 +302,14 @@ export function TextsField({ part, placeholder = TYPING_HINT, options = [], isLi
 type Search = 'choices/groups' | 'choices/projects' | 'choices/spaces';
 type SearchProps = Labels & { part: Part<readonly Choice[]>; search: Search };
 
-const SEARCH_FAILED = 'What there is to choose from could not be looked up. Try again in a moment.';
-
-export function SearchField({ part, search, ...field }: SearchProps) {
+export function SearchField({ part, search, ...field }: SearchProps): ReactElement {
   const [failure, setFailure] = useState<string>();
   const { error } = bind(part, { deep: true });
 
   /** Rethrows errors, because the select caches every result. */
   async function find(text: string): Promise<Option[]> {
     const answer = await load([search, text], () => ask(search, { query: text })).catch((cause: unknown) => {
-      setFailure(SEARCH_FAILED);
+      setFailure(texts.searchFailed);
       throw cause;
     });
     setFailure(answer.ok ? undefined : answer.error);
@@ -306,8 +330,8 @@ export function SearchField({ part, search, ...field }: SearchProps) {
           cacheOptions
           defaultOptions
           isInvalid={error !== undefined}
-          placeholder="Type a name"
-          noOptionsMessage={({ inputValue }) => (inputValue === '' ? 'Type a name' : 'Nothing by that name')}
+          placeholder={texts.typeName}
+          noOptionsMessage={({ inputValue }) => (inputValue === '' ? texts.typeName : texts.noMatch)}
           loadOptions={find}
           value={part.value.map((choice) => ({ value: choice.id, label: choice.name }))}
           onChange={(chosen) => part.onChange(chosen.map(({ value, label }) => ({ id: value, name: label })))}
@@ -319,7 +343,10 @@ export function SearchField({ part, search, ...field }: SearchProps) {
 }
 
 /** Projects or spaces; the form contains only their keys. */
-export const KeysField = ({ part, ...field }: Omit<SearchProps, 'part'> & { part: Part<readonly string[]> }) => (
+export const KeysField = ({
+  part,
+  ...field
+}: Omit<SearchProps, 'part'> & { part: Part<readonly string[]> }): ReactElement => (
   <SearchField
     {...field}
     part={{
@@ -340,7 +367,7 @@ type ChoicesQuery<C> = {
   refetch: () => void;
 };
 
-const failureOf = (hasFailed: boolean) => (hasFailed ? SEARCH_FAILED : undefined);
+const failureOf = (hasFailed: boolean) => (hasFailed ? texts.searchFailed : undefined);
 
 const toChoices = <C extends Choice>({ data, isError, isFetching, refetch }: ChoicesQuery<C>): Choices<C> => ({
   list: data?.ok ? data.value : [],
@@ -365,7 +392,12 @@ type ChoiceProps = Labels & {
 };
 
 /** One item of a list from Jira, stored with its name. */
-export function ChoiceField({ part, choices: { list, isLoading, failure, retry }, emptyHint, ...field }: ChoiceProps) {
+export function ChoiceField({
+  part,
+  choices: { list, isLoading, failure, retry },
+  emptyHint,
+  ...field
+}: ChoiceProps): ReactElement {
   const { error } = bind(part, { deep: true });
   return (
     <SelectField
@@ -374,7 +406,7 @@ export function ChoiceField({ part, choices: { list, isLoading, failure, retry }
       error={error ?? failure}
       isLoading={isLoading}
       isInvalid={error !== undefined}
-      placeholder="Choose"
+      placeholder={texts.choose}
       noOptionsMessage={() => emptyHint}
       onMenuOpen={failure === undefined ? undefined : retry}
       options={list.map(({ id, name }) => ({ value: id, label: name }))}

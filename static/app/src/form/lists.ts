@@ -10,3 +10,9 @@ export function withTexts(words: readonly string[], entered: string, { isList }:
   const added = (isList ? entered.split(/[,;\n]+/) : [entered]).map((word) => word.trim());
   return [...new Set([...words, ...added.filter((word) => word !== '')])];
 }
+
+/** The options of a select, from their labels by value. */
+export const optionsOf = <T extends string>(
+  labels: Readonly<Record<T, string>>,
+): readonly { value: T; label: string }[] =>
+  (Object.keys(labels) as T[]).map((value) => ({ value, label: labels[value] }));

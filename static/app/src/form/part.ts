@@ -1,5 +1,8 @@
 import type { Fault } from '../../../../src/app/contract';
 import type { People } from '../people/people';
+import { formTexts } from '../texts/form';
+
+const texts = formTexts.fields;
 
 export type Faults = readonly Fault[];
 
@@ -67,7 +70,7 @@ export function problemAt(faults: Faults, path: string, { deep = false } = {}): 
   if (found.length === 0) return undefined;
   const messages = found.map(({ field, problem }) => {
     const index = /^\[(\d+)\]/.exec(field.slice(path.length))?.[1];
-    return index === undefined ? capitalize(problem) : `Number ${Number(index) + 1} ${problem}`;
+    return index === undefined ? capitalize(problem) : texts.itemProblem(Number(index) + 1, problem);
   });
   return messages.join('; ');
 }

@@ -12,6 +12,7 @@ const PAGES: readonly [Page, ...Page[]] = [
   {
     route: 'approvals',
     title: titles.approvals,
+    hasOwnHeading: true,
     load: async () => (await import('./definitions/definitions')).Definitions,
   },
   {

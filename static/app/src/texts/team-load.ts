@@ -39,7 +39,7 @@ export const teamLoadTexts = {
     cut: 'More work items are waiting. These are the most urgent ones that you can open.',
     showAll: (count: number) => `Show all ${formatNumber(count)}`,
     showFewer: 'Show fewer',
-    age: (duration: string) => `Waiting for ${duration}`,
+    age: (duration: string) => `${duration} so far`,
     assign: 'Assign…',
     assignItem: (key: string) => `Assign ${key}`,
   },

@@ -8,13 +8,14 @@ type Props = {
   note?: string;
   /** The content loads data, so it is left out until the fold opens. */
   isLazy?: boolean;
+  startsOpen?: boolean;
   children: ReactNode;
 };
 
-export function Fold({ title, note, isLazy = false, children }: Props): ReactElement {
-  const [isOpen, setOpen] = useState(false);
+export function Fold({ title, note, isLazy = false, startsOpen = false, children }: Props): ReactElement {
+  const [isOpen, setOpen] = useState(startsOpen);
   return (
-    <details className={styles.fold} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+    <details open={isOpen} className={styles.fold} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>
         <ChevronIcon label="" size="small" />
         <strong>{title}</strong> <span className="secondary">{note}</span>

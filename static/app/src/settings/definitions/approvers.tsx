@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { type ReactElement, useState } from 'react';
 import type { Choice } from '../../../../../src/app/contract';
 import {
   ChoiceField,
@@ -11,82 +11,84 @@ import {
   useFields,
   useRoles,
 } from '../../form/fields';
+import { optionsOf } from '../../form/lists';
 import { member, type Part } from '../../form/part';
+import { definitionTexts } from '../../texts/definitions';
 import { type Approvers, newApprovers } from './form';
 
-const TYPES: readonly { value: Approvers['type']; label: string; hint: string }[] = [
-  { value: 'user', label: 'People', hint: 'Chosen by name.' },
-  { value: 'group', label: 'Groups', hint: 'Whoever is in one of them while the step runs.' },
-  { value: 'field', label: 'A field of the work item', hint: 'The people or groups in it, read again while it runs.' },
-  { value: 'role', label: 'A role in the project', hint: 'Whoever has it in the project of the work item.' },
-  { value: 'space-permission', label: 'A permission in the space', hint: 'Whoever has it in the space of the page.' },
-  { value: 'external', label: 'E-mail addresses', hint: 'People without an account: they get a link by e-mail.' },
-];
+const texts = definitionTexts.approvers;
 
-const PERMISSIONS = [
-  { value: 'administer-space', label: 'Administer the space' },
-  { value: 'create-page', label: 'Create pages' },
-  { value: 'delete-page', label: 'Delete pages' },
-] as const;
+const TYPES = optionsOf(texts.types);
+
+const PERMISSIONS = optionsOf(texts.permissions);
 
 type Props = { part: Part<Approvers>; project: string };
 
 /** Who decides in a step. */
-export const ApproverFields = ({ part, project }: Props) => (
+export const ApproverFields = ({ part, project }: Props): ReactElement => (
   <>
-    <TypeField
-      part={part}
-      label="Who is asked"
-      hint={TYPES.find(({ value }) => value === part.value.type)?.hint}
-      options={TYPES}
-      create={newApprovers}
-    />
+    <TypeField part={part} label={texts.type} options={TYPES} create={newApprovers} />
     <Details part={part} project={project} />
   </>
 );
 
-function Details({ part, project }: Props) {
+function Details({ part, project }: Props): ReactElement {
   const { value } = part;
   switch (value.type) {
     case 'user':
-      return <PeopleField part={member({ ...part, value }, 'people')} label="People" />;
+      return <PeopleField part={member({ ...part, value }, 'people')} label={texts.people} />;
     case 'group':
-      return <SearchField part={member({ ...part, value }, 'groups')} label="Groups" search="choices/groups" />;
+      return (
+        <SearchField
+          part={member({ ...part, value }, 'groups')}
+          label={texts.groups}
+          hint={texts.groupsHint}
+          search="choices/groups"
+        />
+      );
     case 'field':
       return <WorkItemField part={member({ ...part, value }, 'field')} />;
     case 'role':
       return <RoleField part={member({ ...part, value }, 'role')} initialProject={project} />;
     case 'space-permission':
-      return <OptionField part={member({ ...part, value }, 'permission')} label="Permission" options={PERMISSIONS} />;
+      return (
+        <OptionField
+          part={member({ ...part, value }, 'permission')}
+          label={texts.permission}
+          hint={texts.permissionHint}
+          options={PERMISSIONS}
+        />
+      );
     case 'external':
       return (
         <TextsField
           part={member({ ...part, value }, 'emails')}
-          label="E-mail addresses"
-          placeholder="name@example.com"
-          hint="Several can be pasted at once, with commas between."
+          label={texts.emails}
+          placeholder={texts.emailExample}
+          hint={texts.emailsHint}
         />
       );
   }
 }
 
-function WorkItemField({ part }: { part: Part<Choice> }) {
+function WorkItemField({ part }: { part: Part<Choice> }): ReactElement {
   const fields = useFields();
   return (
     <ChoiceField
       part={part}
-      label="Field"
+      label={texts.field}
+      hint={texts.fieldHint}
       choices={{ ...fields, list: fields.list.filter(({ people }) => people) }}
-      emptyHint="No field of this site holds people. Create a user picker field in Jira first."
+      emptyHint={texts.noFields}
     />
   );
 }
 
 /** Roles have the same names in every project, so any project can list them. */
-function RoleField({ part, initialProject }: { part: Part<Choice>; initialProject: string }) {
+function RoleField({ part, initialProject }: { part: Part<Choice>; initialProject: string }): ReactElement {
   const [project, setProject] = useState(initialProject);
   return (
-    <>
+    <div>
       <KeysField
         part={{
           ...part,
@@ -94,16 +96,17 @@ function RoleField({ part, initialProject }: { part: Part<Choice>; initialProjec
           value: project === '' ? [] : [project],
           onChange: (keys) => setProject(keys.at(-1) ?? ''),
         }}
-        label="Show the roles of project"
-        hint="Only to find the role; it is not saved."
+        label={texts.project}
+        hint={texts.projectHint}
         search="choices/projects"
       />
       <ChoiceField
         part={part}
-        label="Role"
+        label={texts.role}
+        hint={texts.roleHint}
         choices={useRoles(project)}
-        emptyHint={project === '' ? 'Choose a project above first' : 'Jira shows you no roles of this project'}
+        emptyHint={project === '' ? texts.noProject : texts.noRoles}
       />
-    </>
+    </div>
   );
 }

@@ -1,19 +1,23 @@
 import Button from '@atlaskit/button/new';
 import { useQuery } from '@tanstack/react-query';
+import type { ReactElement } from 'react';
 import type { ConnectionView, SlackView } from '../../../../../src/app/contract';
 import { query, useAnswer } from '../../api';
 import { bind, PartProblem } from '../../form/fields';
 import { member, type Part, problemAt } from '../../form/part';
 import { useNavigation } from '../../frame/navigation';
+import { definitionTexts } from '../../texts/definitions';
 import { Answered } from '../../ui/feedback';
 import { SelectField } from '../../ui/field';
 import { DeliveryModeField } from '../slack/behavior';
 import { ChannelField } from '../slack/channel-field';
 import { type Delivery, withChannel, withMode, withWorkspace } from './form';
 
+const texts = definitionTexts.delivery;
+
 /** Where people are asked in Slack. */
-export const DeliveryFields = ({ part }: { part: Part<Delivery> }) => (
-  <Answered query={useAnswer('slack/get')} what="the Slack workspaces">
+export const DeliveryFields = ({ part }: { part: Part<Delivery> }): ReactElement => (
+  <Answered query={useAnswer('slack/get')} what={texts.what}>
     {({ connections }) => (
       <div id={part.path} tabIndex={-1}>
         <Fields part={part} connections={connections} />
@@ -22,7 +26,7 @@ export const DeliveryFields = ({ part }: { part: Part<Delivery> }) => (
   </Answered>
 );
 
-function Fields({ part, connections }: { part: Part<Delivery>; connections: SlackView['connections'] }) {
+function Fields({ part, connections }: { part: Part<Delivery>; connections: SlackView['connections'] }): ReactElement {
   const { value, onChange } = part;
   const defaultWorkspace = connections.find(({ isDefault }) => isDefault) ?? connections[0];
   if (defaultWorkspace === undefined) return <NotConnected part={part} />;
@@ -36,14 +40,14 @@ function Fields({ part, connections }: { part: Part<Delivery>; connections: Slac
       {connections.length > 1 || isUnknown ? (
         <SelectField
           {...bind(member(part, 'workspace'))}
-          label="Workspace"
-          hint="People who are not in it are asked where they are."
+          label={texts.workspace}
+          hint={texts.workspaceHint}
           isSearchable={false}
           options={[
-            { value: undefined, label: `The default workspace (now ${defaultWorkspace.name})` },
+            { value: undefined, label: texts.defaultWorkspace(defaultWorkspace.name) },
             ...connections.map(({ teamId, name }) => ({ value: teamId, label: name })),
           ]}
-          unlisted={`Not connected here (${value.workspace})`}
+          unlisted={value.workspace && texts.unknownWorkspace(value.workspace)}
           onChange={(workspace) => onChange(withWorkspace(value, workspace))}
         />
       ) : null}
@@ -55,14 +59,14 @@ function Fields({ part, connections }: { part: Part<Delivery>; connections: Slac
   );
 }
 
-function NotConnected({ part }: { part: Part<Delivery> }) {
+function NotConnected({ part }: { part: Part<Delivery> }): ReactElement {
   const { goTo } = useNavigation();
   return (
     <>
-      <p>Slack is not connected, so everybody gets an e-mail.</p>
+      <p>{texts.notConnected}</p>
       <PartProblem part={part} deep />
       <div className="actions">
-        <Button onClick={() => goTo('slack')}>Connect Slack</Button>
+        <Button onClick={() => goTo('slack')}>{texts.connect}</Button>
       </div>
     </>
   );
@@ -70,19 +74,17 @@ function NotConnected({ part }: { part: Part<Delivery> }) {
 
 type ChannelProps = { part: Part<Delivery>; connection: ConnectionView };
 
-function Channel({ part, connection: { teamId, name, defaultChannel } }: ChannelProps) {
+function Channel({ part, connection: { teamId, name, defaultChannel } }: ChannelProps): ReactElement {
   const { value, path, faults, onChange } = part;
   const { channel } = value;
   const defaultHint =
-    defaultChannel === undefined
-      ? `${name} has no default channel, so choose one here.`
-      : `Without one people are asked in #${defaultChannel.name}, the default channel of ${name}.`;
+    defaultChannel === undefined ? texts.noDefaultChannel(name) : texts.defaultChannel(defaultChannel.name, name);
   return (
     <>
       <ChannelField
         id={`${path}.channel`}
         teamId={teamId}
-        label="Channel"
+        label={texts.channel}
         hint={channel === undefined ? defaultHint : ''}
         error={problemAt(faults, `${path}.channel`, { deep: true })}
         chosen={channel}
@@ -94,18 +96,15 @@ function Channel({ part, connection: { teamId, name, defaultChannel } }: Channel
 }
 
 /** Whether Baton can write to the channel; saving the definition lets it join. */
-function ChannelStatus({ teamId, channel }: { teamId: string; channel: string }) {
+function ChannelStatus({ teamId, channel }: { teamId: string; channel: string }): ReactElement {
   const { status, data } = useQuery(query('slack/check-channel', { teamId, channel }));
   const hasFailed = status === 'error' || data?.ok === false;
   return (
     <p className={hasFailed ? 'error' : 'subtle'} role="status">
-      {status === 'pending' ? 'Asking Slack…' : null}
-      {status === 'error' ? 'Slack could not be asked about this channel now. It is checked when you save.' : null}
+      {status === 'pending' ? texts.checking : null}
+      {status === 'error' ? texts.notChecked : null}
       {data?.ok === false ? data.error : null}
-      {data?.ok ? describeChannel(data.value) : null}
+      {data?.ok ? (data.value.joins ? texts.joins : texts.isMember)(data.value.name) : null}
     </p>
   );
 }
-
-const describeChannel = ({ name, joins }: { name: string; joins: boolean }) =>
-  joins ? `Baton joins #${name} by itself when you save.` : `Baton is in #${name}.`;

@@ -23,7 +23,7 @@ export function withStepCopied(draft: Draft, index: number): Draft {
   return step === undefined ? draft : insertStep(draft, index + 1, { ...step, name: copyName(step.name, draft) });
 }
 
-export const withStepMoved = (draft: Draft, index: number, by: -1 | 1): Draft =>
+export const withStepMoved = (draft: Draft, index: number, by: number): Draft =>
   withSteps(draft, moved(draft.form.steps, index, by), moved(draft.keys, index, by));
 
 export const withStepRemoved = (draft: Draft, index: number): Draft =>

@@ -1,70 +1,71 @@
+import type { ReactElement } from 'react';
 import { bind, CheckField, ChoiceField, ListField, TypeField, useFields } from '../../form/fields';
+import styles from '../../form/form.module.css';
+import { optionsOf } from '../../form/lists';
 import { member, type Part } from '../../form/part';
+import { definitionTexts } from '../../texts/definitions';
 import { TextAreaField } from '../../ui/text-area-field';
 import { TextField } from '../../ui/text-field';
 import { type Effect, newEffect } from './form';
 
-const TYPES: readonly { value: Effect['type']; label: string }[] = [
-  { value: 'transition', label: 'Move the work item to a status' },
-  { value: 'set-field', label: 'Set a field of the work item' },
-  { value: 'add-label', label: 'Add a label' },
-  { value: 'comment', label: 'Add a comment' },
-];
+const texts = definitionTexts.effects;
+
+const TYPES = optionsOf(texts.types);
 
 /** What Baton does after a decision. */
-export const EffectsField = ({ part, label }: { part: Part<readonly Effect[]>; label: string }) => (
-  <ListField part={part} label={label} item="effect" isOrdered create={() => newEffect('add-label')}>
+export const EffectsField = ({ part, label }: { part: Part<readonly Effect[]>; label: string }): ReactElement => (
+  <ListField part={part} label={label} item={texts.item} isOrdered create={() => newEffect('add-label')}>
     {(effect) => (
-      <>
-        <TypeField part={effect} label="Do" options={TYPES} create={newEffect} />
+      <div className={styles.columns}>
+        <TypeField part={effect} label={texts.type} options={TYPES} create={newEffect} />
         <Details part={effect} />
-      </>
+      </div>
     )}
   </ListField>
 );
 
-function Details({ part }: { part: Part<Effect> }) {
+function Details({ part }: { part: Part<Effect> }): ReactElement {
   const { value } = part;
   switch (value.type) {
     case 'transition':
-      return <TextField {...bind(member({ ...part, value }, 'to'))} label="Status" hint="As Jira shows its name." />;
+      return <TextField {...bind(member({ ...part, value }, 'to'))} label={texts.status} hint={texts.statusHint} />;
     case 'set-field':
       return (
         <>
           <FieldToSet part={member({ ...part, value }, 'field')} />
-          <TextField {...bind(member({ ...part, value }, 'value'))} label="Value" />
+          <TextField {...bind(member({ ...part, value }, 'value'))} label={texts.value} />
         </>
       );
     case 'add-label':
-      return <TextField {...bind(member({ ...part, value }, 'label'))} label="Label" hint="Without spaces." />;
+      return <TextField {...bind(member({ ...part, value }, 'label'))} label={texts.label} hint={texts.labelHint} />;
     case 'comment':
       return (
-        <>
+        <div>
           <TextAreaField
             {...bind(member({ ...part, value }, 'text'))}
-            label="Comment"
+            label={texts.comment}
             minimumRows={2}
             maxLength={2000}
           />
           <CheckField
             part={{ ...member({ ...part, value }, 'public'), value: value.public ?? false }}
-            label="Customers can read it (Jira Service Management)"
+            label={texts.isPublic}
           />
-        </>
+        </div>
       );
   }
 }
 
 /** The form contains only the id of the field. */
-function FieldToSet({ part }: { part: Part<string> }) {
+function FieldToSet({ part }: { part: Part<string> }): ReactElement {
   const fields = useFields();
   const value = fields.list.find(({ id }) => id === part.value) ?? { id: part.value, name: part.value };
   return (
     <ChoiceField
       part={{ ...part, value, onChange: ({ id }) => part.onChange(id) }}
-      label="Field"
+      label={texts.field}
       choices={fields}
-      emptyHint="Jira shows you no fields"
+      emptyHint={texts.noFields}
     />
   );
 }

@@ -1,4 +1,7 @@
 import type { DefinitionForm } from '../../../../../src/app/contract';
+import { definitionTexts } from '../../texts/definitions';
+
+const texts = definitionTexts.defaults;
 
 export type Form = DefinitionForm;
 export type Step = Form['steps'][number];
@@ -26,7 +29,7 @@ export const newForm = (): Form => ({
   name: '',
   description: '',
   scope: { type: 'global' },
-  steps: [{ ...newStep(), name: 'Approval' }],
+  steps: [{ ...newStep(), name: texts.step }],
   terms: {
     changes: { onChange: 'tell', parts: [], ignoreMinorEdits: false, ignoreWhitespace: true },
     undoMinutes: 5,
@@ -78,8 +81,8 @@ export function withQuorumType(quorum: Quorum, type: Quorum['type']): Quorum {
 
 export const newVote = (): Vote => ({
   options: [
-    { name: 'Yes', rejects: false },
-    { name: 'No', rejects: true },
+    { name: texts.yes, rejects: false },
+    { name: texts.no, rejects: true },
   ],
   choice: 'single',
   tie: 'deadlock',

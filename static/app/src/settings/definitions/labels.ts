@@ -1,4 +1,7 @@
 import { capitalize } from '../../form/part';
+import { definitionTexts } from '../../texts/definitions';
+
+const texts = definitionTexts.paths;
 
 /** The labels along a path: `Step 2, quorum, pass`. */
 export function labelOf(path: string): string {
@@ -10,51 +13,6 @@ export function labelOf(path: string): string {
   return capitalize(labels.filter((label) => label !== '').join(', '));
 }
 
-const SINGULAR: Record<string, string | undefined> = {
-  steps: 'step',
-  people: 'person',
-  groups: 'group',
-  emails: 'address',
-  rules: 'rule',
-  options: 'option',
-  values: 'value',
-  of: 'condition',
-  hours: 'hours',
-  holidays: 'holiday',
-  parts: 'part',
-  projects: 'project',
-  spaces: 'space',
-  escalate: 'escalation',
-  remindBeforeMinutes: 'reminder',
-};
+const SINGULAR: Record<string, string | undefined> = texts.items;
 
-const LABELS: Record<string, string | undefined> = {
-  terms: '',
-  of: '',
-  together: 'at the same time',
-  asks: 'who is asked',
-  pass: 'number',
-  fail: 'rejections that fail it',
-  startWhen: 'automatic start',
-  when: 'condition',
-  exclude: 'who may not decide',
-  allow: 'answers',
-  op: 'kind',
-  dueInMinutes: 'due after',
-  remindBeforeMinutes: 'reminders',
-  escalate: 'escalation',
-  afterMinutes: 'after',
-  'escalate.to': 'ask also',
-  'onApproved.to': 'status',
-  'onRejected.to': 'status',
-  onExpiry: 'when it expires',
-  calendar: 'working time',
-  timeZone: 'time zone',
-  delivery: 'where to ask',
-  mode: 'way',
-  changes: 'changes of the content',
-  undoMinutes: 'undo',
-  renewDaysBefore: 'renewal',
-  onApproved: 'after approval',
-  onRejected: 'after rejection',
-};
+const LABELS: Record<string, string | undefined> = texts.members;

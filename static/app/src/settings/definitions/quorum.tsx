@@ -1,57 +1,59 @@
+import type { ReactElement, ReactNode } from 'react';
 import { ListField, NumberField, OptionalPart, PeopleField, TypeField } from '../../form/fields';
+import { optionsOf } from '../../form/lists';
 import { member, type Part } from '../../form/part';
+import { definitionTexts } from '../../texts/definitions';
 import { newRule, type Quorum, type Rule, withQuorumType } from './form';
-import { QUORUMS, RULES } from './summary';
 
+const texts = definitionTexts.quorum;
+
+const RULES = optionsOf(texts.rules);
+const QUORUMS = optionsOf({ ...texts.rules, 'any-of': texts.anyOf });
 /** A vote counts voters, not decisions of certain people. */
 const VOTE_QUORUMS = QUORUMS.filter(({ value }) => value !== 'named' && value !== 'any-of');
 
 /** How many approvals a step needs. */
-export function QuorumFields({ part, isVote }: { part: Part<Quorum>; isVote: boolean }) {
+export function QuorumFields({ part, isVote }: { part: Part<Quorum>; isVote: boolean }): ReactElement {
   const { value } = part;
   return (
     <>
-      <TypeField
-        part={part}
-        label={isVote ? 'The vote closes when this many have voted' : 'How many must approve'}
-        options={isVote ? VOTE_QUORUMS : QUORUMS}
-        create={(type) => withQuorumType(value, type)}
-      />
+      <div>
+        {' '}
+        <TypeField
+          part={part}
+          label={isVote ? texts.mustVote : texts.mustApprove}
+          options={isVote ? VOTE_QUORUMS : QUORUMS}
+          create={(type) => withQuorumType(value, type)}
+        />
+        {value.type === 'number' || value.type === 'percent' ? <RuleDetails part={{ ...part, value }} /> : null}
+      </div>
+      {value.type === 'named' ? <RuleDetails part={{ ...part, value }} /> : null}
       {value.type === 'any-of' ? (
         <ListField
           part={member({ ...part, value }, 'rules')}
-          label="One of these is enough"
-          item="rule"
+          label={texts.alternatives}
+          item={texts.item}
           create={() => newRule('any')}
         >
           {(rule) => (
             <>
-              <TypeField part={rule} label="Rule" options={RULES} create={newRule} />
+              <TypeField part={rule} label={texts.rule} options={RULES} create={newRule} />
               <RuleDetails part={rule} />
             </>
           )}
         </ListField>
-      ) : (
-        <RuleDetails part={{ ...part, value }} />
-      )}
-      {isVote ? null : (
-        <OptionalPart part={member(part, 'fail')} label="So many rejections fail the step" create={() => 1}>
-          {(fail) => (
-            <NumberField
-              part={fail}
-              label="Rejections"
-              hint="Without this, it fails as soon as it can no longer be approved."
-              min={1}
-              max={100}
-            />
-          )}
-        </OptionalPart>
-      )}
+      ) : null}
     </>
   );
 }
 
-function RuleDetails({ part }: { part: Part<Rule> }) {
+export const RejectionsField = ({ part }: { part: Part<Quorum> }): ReactElement => (
+  <OptionalPart part={member(part, 'fail')} label={texts.fails} create={() => 1}>
+    {(fail) => <NumberField part={fail} label={texts.rejections} hint={texts.rejectionsHint} min={1} max={100} />}
+  </OptionalPart>
+);
+
+function RuleDetails({ part }: { part: Part<Rule> }): ReactNode {
   const { value } = part;
   switch (value.type) {
     case 'all':
@@ -59,25 +61,19 @@ function RuleDetails({ part }: { part: Part<Rule> }) {
     case 'all-responded':
       return null;
     case 'number':
-      return <NumberField part={member({ ...part, value }, 'pass')} label="How many" min={1} max={100} />;
+      return <NumberField part={member({ ...part, value }, 'pass')} label={texts.number} min={1} max={100} />;
     case 'percent':
       return (
         <NumberField
           part={member({ ...part, value }, 'percent')}
-          label="Percentage"
-          hint="Rounded up to whole people; whoever abstains is not counted."
+          label={texts.percent}
+          hint={texts.percentHint}
           min={1}
           max={100}
           unit="%"
         />
       );
     case 'named':
-      return (
-        <PeopleField
-          part={member({ ...part, value }, 'people')}
-          label="Each of these people"
-          hint="They must be among those whom the step asks."
-        />
-      );
+      return <PeopleField part={member({ ...part, value }, 'people')} label={texts.named} hint={texts.namedHint} />;
   }
 }

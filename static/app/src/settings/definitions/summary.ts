@@ -1,62 +1,121 @@
-import { formatMinutes } from '../../form/calendar-hours';
+import type { Choice } from '../../../../../src/app/contract';
+import { describeHours, formatMinutes } from '../../form/calendar-hours';
+import { describeCondition } from '../../form/describe-condition';
+import { capitalize } from '../../form/part';
 import type { People } from '../../people/people';
-import type { Approvers, Delivery, Quorum, Rule, Step } from './form';
+import { definitionTexts } from '../../texts/definitions';
+import type { Approvers, Delivery, Effect, Form, Quorum, Step, Terms } from './form';
 
-type Option<T> = { value: T; label: string };
+// The lines that say what is inside a fold.
 
-export const RULES: readonly Option<Rule['type']>[] = [
-  { value: 'all', label: 'Everybody' },
-  { value: 'any', label: 'Any one person' },
-  { value: 'number', label: 'A number of people' },
-  { value: 'percent', label: 'A percentage of the people' },
-  { value: 'all-responded', label: 'Everybody has answered, and someone approved' },
-  { value: 'named', label: 'Certain people among them' },
-];
+type Remark = string | false | undefined;
 
-export const QUORUMS: readonly Option<Quorum['type']>[] = [
-  ...RULES,
-  { value: 'any-of', label: 'One of several rules' },
-];
+const texts = definitionTexts.summary;
+const MAX_NAMES = 3;
 
-/** Describes a step in one line, for its heading while it is folded. */
-export function summarizeStep(step: Step, { nameOf }: Pick<People, 'nameOf'>, dayMinutes: number): string {
-  const { asks, quorum, vote, when, deadline, delivery } = step;
-  const kind = QUORUMS.find(({ value }) => value === quorum.type)?.label ?? quorum.type;
-  return [
-    summarizeApprovers(asks, nameOf),
-    vote === undefined ? kind.toLowerCase() : `vote among ${vote.options.length} options`,
-    when && 'under a condition',
-    deadline && `due after ${formatMinutes(deadline.dueInMinutes, dayMinutes)}`,
-    delivery && summarizeDelivery(delivery),
-  ]
-    .filter((part) => part !== undefined)
-    .join(' · ');
+const line = (...remarks: readonly Remark[]): string => remarks.filter(Boolean).join(' · ');
+
+function shortList(names: readonly string[], separator = ', '): string {
+  const first = names.slice(0, MAX_NAMES).join(separator);
+  return names.length > MAX_NAMES ? texts.andMore(first, names.length - MAX_NAMES) : first;
 }
 
-function summarizeApprovers(asks: Approvers, nameOf: People['nameOf']): string {
+export const summarizeFlow = (steps: readonly Pick<Step, 'name' | 'together'>[]): string =>
+  shortList(
+    steps.map(({ name, together }, index) => (index === 0 ? name : (together ? texts.meanwhile : texts.next)(name))),
+    '',
+  );
+
+export const summarizeStep = (step: Step, { nameOf }: Pick<People, 'nameOf'>, dayMinutes: number): string =>
+  line(
+    approversText(step.asks, nameOf) || texts.noApprovers,
+    !step.vote && quorumText(step.quorum),
+    ...extrasOf(step, dayMinutes),
+  );
+
+export function summarizeOptions(step: Step, dayMinutes: number): string {
+  const { deadline, exclude, comment, quorum } = step;
+  return capitalize(
+    line(
+      !deadline && texts.noDeadline,
+      ...extrasOf(step, dayMinutes),
+      quorum.fail !== undefined && texts.failsAfter(quorum.fail),
+      exclude.length > 0 && texts.excluded(exclude.map((each) => definitionTexts.step.exclusions[each])),
+      texts.comments[comment],
+    ),
+  );
+}
+
+const extrasOf = ({ vote, when, deadline, delivery }: Step, dayMinutes: number): readonly Remark[] => [
+  vote && texts.vote(vote.options.length),
+  when && texts.conditional,
+  deadline && texts.due(formatMinutes(deadline.dueInMinutes, dayMinutes)),
+  delivery && summarizeDelivery(delivery),
+];
+
+function quorumText(quorum: Quorum): string {
+  if (quorum.type === 'number') return texts.atLeast(quorum.pass);
+  return quorum.type === 'percent' ? texts.percent(quorum.percent) : texts.quorums[quorum.type];
+}
+
+function approversText(asks: Approvers, nameOf: People['nameOf']): string {
   switch (asks.type) {
     case 'user':
-      return listNames(asks.people.map(nameOf)) || 'nobody yet';
+      return shortList(asks.people.map(nameOf));
     case 'group':
-      return listNames(asks.groups.map(({ name }) => `group ${name}`)) || 'no group yet';
+      return shortList(asks.groups.map(({ name }) => texts.group(name)));
     case 'field':
-      return asks.field.name === '' ? 'no field yet' : `field ${asks.field.name}`;
+      return asks.field.name && texts.field(asks.field.name);
     case 'role':
-      return asks.role.name === '' ? 'no role yet' : `role ${asks.role.name}`;
+      return asks.role.name && texts.role(asks.role.name);
     case 'space-permission':
-      return 'a permission in the space';
+      return texts.permission(definitionTexts.approvers.permissions[asks.permission]);
     case 'external':
-      return listNames(asks.emails) || 'no address yet';
+      return shortList(asks.emails);
   }
 }
 
-const MAX_NAMES = 3;
+export const summarizeDelivery = ({ mode, channel }: Delivery): string =>
+  mode === 'direct' ? texts.direct : texts[mode](channel === undefined ? texts.defaultChannel : `#${channel.name}`);
 
-const listNames = (names: readonly string[]): string =>
-  names.slice(0, MAX_NAMES).join(', ') + (names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '');
+export const summarizeStart = ({ scope, startWhen }: Form, fields: readonly Choice[]): string =>
+  line(
+    scope.type === 'global'
+      ? definitionTexts.sections.scopes.global
+      : shortList([...scope.projects, ...scope.spaces]) || texts.nowhere,
+    startWhen === undefined ? texts.byHand : texts.startsWhen(describeCondition(startWhen, fields)),
+  );
 
-export function summarizeDelivery({ mode, channel }: Delivery): string {
-  if (mode === 'direct') return 'asked directly';
-  const where = channel === undefined ? 'in the default channel' : `in #${channel.name}`;
-  return mode === 'both' ? `asked directly and ${where}` : `asked ${where}`;
+export function summarizeOutcome(
+  { onApproved, onRejected, undoMinutes, validity }: Terms,
+  fields: readonly Choice[],
+): string {
+  const [approved, rejected] = [onApproved, onRejected].map((effects) =>
+    shortList(effects.map((each) => effectText(each, fields))),
+  );
+  const actions = line(approved && texts.ifApproved(approved), rejected && texts.ifRejected(rejected));
+  return capitalize(
+    line(actions || texts.noActions, texts.undo(undoMinutes), validity && texts.validFor(validity.days)),
+  );
 }
+
+function effectText(effect: Effect, fields: readonly Choice[]): string {
+  switch (effect.type) {
+    case 'transition':
+      return texts.transition(effect.to);
+    case 'set-field':
+      return texts.setField(fields.find(({ id }) => id === effect.field)?.name ?? effect.field);
+    case 'add-label':
+      return texts.addLabel(effect.label);
+    case 'comment':
+      return texts.addComment;
+  }
+}
+
+export const summarizeMessages = ({ delivery, calendar }: Terms): string =>
+  capitalize(
+    line(
+      delivery ? summarizeDelivery(delivery) : texts.defaultDelivery,
+      calendar ? describeHours(calendar) : texts.everyHour,
+    ),
+  );

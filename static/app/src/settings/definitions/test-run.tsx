@@ -1,22 +1,22 @@
 import Button from '@atlaskit/button/new';
-import Lozenge from '@atlaskit/lozenge';
 import Textfield from '@atlaskit/textfield';
-import { type FormEvent, useState } from 'react';
+import { type FormEvent, type ReactElement, useState } from 'react';
 import type { DryRunView } from '../../../../../src/app/contract';
 import { openTab, useChange } from '../../api';
 import { DryRun } from '../../approval/dry-run';
-import type { Faults } from '../../form/part';
+import { isSame } from '../../form/part';
+import { definitionTexts } from '../../texts/definitions';
 import { Outcome } from '../../ui/feedback';
 import { Field } from '../../ui/field';
 import layout from '../../ui/layout.module.css';
 import styles from './definitions.module.css';
-import type { Form } from './form';
+import type { EditorState } from './editor-state';
 import { parseSubject } from './subject';
 
-type Props = { form: Form; setFaults: (faults: Faults) => void };
+const texts = definitionTexts.test;
 
 /** Shows what the draft would do with a work item or page. */
-export function DryRunPanel({ form, setFaults }: Props) {
+export function TestRun({ editor: { form, isBroken, setFaults } }: { editor: EditorState }): ReactElement {
   const [entered, setEntered] = useState('');
   const [isInvalid, setInvalid] = useState(false);
   const run = useChange('definitions/dry-run', { isRead: true });
@@ -34,62 +34,57 @@ export function DryRunPanel({ form, setFaults }: Props) {
   }
 
   return (
-    <section aria-label="Dry run">
-      <p className="subtle">
-        What this definition would do now on a real work item or page, as it is in the form, saved or not. Nothing is
-        sent and nothing is stored.
-      </p>
+    <section className={`card ${styles.test}`} aria-label={texts.title}>
+      <h2>{texts.title}</h2>
+      <p className="subtle">{texts.intro}</p>
       <form onSubmit={send} noValidate>
-        <Field
-          label="Work item or page"
-          hint="A key such as SHOP-1, the id of a page, or the address of either."
-          error={isInvalid ? 'Enter a key such as SHOP-1, the number of a page, or the address of either.' : undefined}
-        >
+        <Field label={texts.subject} hint={texts.subjectHint} error={isInvalid ? texts.invalid : undefined}>
           {(ids) => (
             <div className={layout.inline}>
               <Textfield
                 {...ids}
+                autoFocus
+                isCompact
                 value={entered}
                 isInvalid={isInvalid}
                 onChange={(event) => setEntered(event.currentTarget.value)}
               />
-              <Button type="submit" appearance="primary" isLoading={run.isPending}>
-                Run
+              <Button type="submit" isDisabled={isBroken} isLoading={run.isPending}>
+                {texts.run}
               </Button>
             </div>
           )}
         </Field>
       </form>
       {/* The editor lists faults. */}
-      {data?.ok === false && data.faults !== undefined ? null : (
-        <Outcome change={run} what="The dry run did not work" />
-      )}
+      {data?.ok === false && data.faults !== undefined ? null : <Outcome change={run} what={texts.failed} />}
+      {data?.ok && !isSame(run.variables?.definition, form) ? (
+        <p className={`warning ${styles.result}`} role="status">
+          {texts.outdated}
+        </p>
+      ) : null}
       {data?.ok ? <Result run={data.value} /> : null}
     </section>
   );
 }
 
-function Result({ run }: { run: DryRunView }) {
+function Result({ run }: { run: DryRunView }): ReactElement {
   const { subject, automatic } = run;
   return (
-    <div className={`card ${styles.result}`} role="status">
-      <div className="card-title">
-        <h3>
-          {subject.key} {subject.title}
-        </h3>
-        <Button spacing="compact" onClick={() => openTab(subject.url)}>
-          Open
-        </Button>
-      </div>
-      <p>
-        <Lozenge appearance="inprogress">Nothing is sent</Lozenge> {describeStart(automatic)}
-      </p>
+    <div className={styles.result} role="status">
+      <h3>
+        <button type="button" className="link" onClick={() => openTab(subject.url)}>
+          {subject.key}
+        </button>{' '}
+        {subject.title}
+      </h3>
+      <p className="subtle">{describeStart(automatic)}</p>
       <DryRun run={run} />
     </div>
   );
 }
 
 function describeStart({ defined, applies }: DryRunView['automatic']): string {
-  if (!defined) return 'Someone has to start it.';
-  return applies ? 'It would start by itself here.' : 'It would not start by itself here: its condition does not hold.';
+  if (!defined) return texts.byHand;
+  return applies ? texts.starts : texts.doesNotStart;
 }

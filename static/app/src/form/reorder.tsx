@@ -1,0 +1,72 @@
+import DragIcon from '@atlaskit/icon/core/drag-handle-vertical';
+import { type DOMAttributes, type DragEvent, type KeyboardEvent, type ReactElement, useState } from 'react';
+import { formTexts } from '../texts/form';
+import styles from './form.module.css';
+
+type HandleProps = { index: number; moveBy: (by: number) => void; startDrag: () => void };
+
+type Reorder = {
+  /** For each `li`. `data-target` marks where a dragged item would land. */
+  item(
+    index: number,
+  ): Pick<DOMAttributes<HTMLElement>, 'onDragOver' | 'onDrop' | 'onDragEnd'> & { 'data-target': boolean };
+  handle(index: number): HandleProps;
+};
+
+/** Items of a list move by dragging, and by the arrow keys on their handle. None moves past `last`. */
+export function useReorder(last: number, move: (from: number, to: number) => void): Reorder {
+  const [drag, setDrag] = useState<{ from: number; to: number }>();
+  function moveWithin(from: number, to: number): void {
+    if (to !== from && to >= 0 && to <= last) move(from, to);
+  }
+  return {
+    item: (index) => ({
+      'data-target': drag?.to === index,
+      onDragOver(event) {
+        if (drag === undefined) return;
+        event.preventDefault();
+        const to = Math.min(index, last);
+        if (to !== drag.to) setDrag({ ...drag, to });
+      },
+      onDrop: () => drag && moveWithin(drag.from, Math.min(index, last)),
+      onDragEnd: () => setDrag(undefined),
+    }),
+    handle: (index) => ({
+      index,
+      moveBy: (by) => moveWithin(index, index + by),
+      startDrag: () => setDrag({ from: index, to: index }),
+    }),
+  };
+}
+
+const STEPS: Record<string, number | undefined> = { ArrowUp: -1, ArrowDown: 1 };
+
+export function DragHandle({ label, index, moveBy, startDrag }: HandleProps & { label: string }): ReactElement {
+  function step(event: KeyboardEvent): void {
+    const by = STEPS[event.key];
+    if (by === undefined) return;
+    event.preventDefault();
+    moveBy(by);
+  }
+
+  function drag({ dataTransfer, currentTarget }: DragEvent): void {
+    // Without data, Safari starts no drag.
+    dataTransfer.setData('application/x-list-item', String(index));
+    dataTransfer.setDragImage(currentTarget.closest('li') ?? currentTarget, 0, 0);
+    startDrag();
+  }
+
+  return (
+    <button
+      type="button"
+      className={styles.handle}
+      aria-label={label}
+      title={formTexts.fields.dragHint}
+      draggable
+      onDragStart={drag}
+      onKeyDown={step}
+    >
+      <DragIcon label="" size="small" />
+    </button>
+  );
+}

@@ -1,0 +1,58 @@
+import { useState } from 'react';
+import { type Faults, isSame, remainingFaults } from '../../form/part';
+import { type Draft, openDraft, withForm } from './draft';
+import type { Form } from './form';
+import { readJson } from './read-json';
+
+type State = {
+  draft: Draft;
+  faults: Faults;
+  /** The text in the JSON view, with its faults when it cannot be read. */
+  text?: { json: string; broken?: Faults };
+};
+
+export type EditorState = {
+  draft: Draft;
+  form: Form;
+  faults: Faults;
+  json: string;
+  /** The JSON text can't be read. */
+  isBroken: boolean;
+  isUnsaved: boolean;
+  setFaults(faults: Faults): void;
+  setDraft(draft: Draft): void;
+  setForm(form: Form): void;
+  setJson(json: string): void;
+  discardText(): void;
+};
+
+/** One draft that the form and the JSON view share. */
+export function useEditor(initial: Form): EditorState {
+  const [state, setState] = useState<State>({ draft: openDraft(initial), faults: [] });
+  const { draft, faults, text } = state;
+
+  const setDraft = (next: Draft, json?: string) =>
+    setState({
+      draft: next,
+      faults: remainingFaults(faults, draft.form, next.form),
+      text: json === undefined ? undefined : { json },
+    });
+
+  return {
+    draft,
+    form: draft.form,
+    faults: text?.broken ?? faults,
+    isBroken: text?.broken !== undefined,
+    isUnsaved: text?.broken !== undefined || !isSame(initial, draft.form),
+    json: text?.json ?? JSON.stringify(draft.form, null, 2),
+    setFaults: (found: Faults) => setState((present) => ({ ...present, faults: found })),
+    setDraft: (next: Draft) => setDraft(next),
+    setForm: (form: Form) => setDraft(withForm(draft, form)),
+    setJson(json: string) {
+      const result = readJson(json);
+      if (result.ok) setDraft(withForm(draft, result.value), json);
+      else setState({ ...state, text: { json, broken: result.faults } });
+    },
+    discardText: () => setState({ draft, faults }),
+  };
+}

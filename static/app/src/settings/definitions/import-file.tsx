@@ -1,0 +1,93 @@
+import Button from '@atlaskit/button/new';
+import { type ChangeEvent, type ReactElement, useState } from 'react';
+import { useChange } from '../../api';
+import type { Faults } from '../../form/part';
+import { definitionTexts } from '../../texts/definitions';
+import { Outcome } from '../../ui/feedback';
+import { Field } from '../../ui/field';
+import { readFile } from '../../ui/file-text';
+import { ImportDialog } from '../templates/import-dialog';
+import styles from './definitions.module.css';
+import type { Form } from './form';
+import { labelOf } from './labels';
+import { hasTemplates, readJson } from './read-json';
+
+const texts = definitionTexts.file;
+
+type Props = { begin: (form: Form) => void };
+
+const MAX_BYTES = 500_000;
+
+/** Opens a file as a draft. Its faults are shown first, and nothing is saved. */
+export function ImportFile({ begin }: Props): ReactElement {
+  const check = useChange('definitions/check', { isRead: true });
+  const [problem, setProblem] = useState<{ form?: Form; faults: Faults }>();
+  const [withTemplates, setWithTemplates] = useState<string>();
+
+  async function open({ currentTarget: input }: ChangeEvent<HTMLInputElement>) {
+    const file = input.files?.[0];
+    if (file === undefined) return;
+    const json = await readFile(file, MAX_BYTES);
+    // Lets the same file be chosen again after it is corrected.
+    input.value = '';
+    if (json === undefined) return setProblem({ faults: [{ field: '', problem: texts.tooLarge }] });
+
+    if (hasTemplates(json)) setWithTemplates(json);
+    else openDefinition(json);
+  }
+
+  function openDefinition(json: string): void {
+    setWithTemplates(undefined);
+    const result = readJson(json);
+    if (!result.ok && result.faults.some(({ field }) => field === '')) return void setProblem(result);
+    const form = result.ok ? result.value : undefined;
+    check.mutate(
+      { definition: json },
+      {
+        onSuccess: (answer) => {
+          const faults = (answer.ok ? answer.value.faults : answer.faults) ?? [];
+          if (form !== undefined && answer.ok && faults.length === 0) begin(form);
+          else setProblem({ form, faults });
+        },
+      },
+    );
+  }
+
+  return (
+    <section>
+      <h2>{texts.title}</h2>
+      <Field label={texts.label} hint={texts.hint}>
+        {(ids) => <input {...ids} className="input" type="file" accept=".json,application/json" onChange={open} />}
+      </Field>
+      <Outcome change={check} what={texts.notChecked} />
+      {withTemplates && (
+        <ImportDialog json={withTemplates} cancel={texts.skipTemplates} close={() => openDefinition(withTemplates)} />
+      )}
+      {problem === undefined ? null : <FileProblem {...problem} begin={begin} />}
+    </section>
+  );
+}
+
+const FileProblem = ({ form, faults, begin }: Props & { form?: Form; faults: Faults }): ReactElement => (
+  <div role="alert">
+    <ul className={styles.places}>
+      {faults.map(({ field, problem }) => (
+        <li key={`${field} ${problem}`} className="error">
+          {field === '' ? null : (
+            <>
+              <code>{field}</code> ({labelOf(field)}){' '}
+            </>
+          )}
+          {problem}
+        </li>
+      ))}
+    </ul>
+    {form === undefined ? (
+      <p className="subtle">{texts.fixFile}</p>
+    ) : (
+      <div className="actions">
+        <Button onClick={() => begin(form)}>{texts.fixInEditor}</Button>
+      </div>
+    )}
+  </div>
+);

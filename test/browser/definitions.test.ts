@@ -1,0 +1,207 @@
+import type { Locator, Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import type { DefinitionForm } from '../../src/app/contract';
+import { everything } from '../static/definition-forms';
+import { accepted, PEOPLE, step, storyOf, TEAM } from '../support/story';
+import { addressOf, choose, pageForEach, press } from './page';
+
+/** What Jira's sidebar and top bar leave of 1280 × 800. */
+const FRAME = { width: 1048, height: 752 };
+
+const opened = pageForEach({ path: '/mail' });
+
+const button = (name: string): Locator => opened.page.getByRole('button', { name, exact: true });
+const focused = (control: Locator): Locator => control.and(opened.page.locator(':focus'));
+const unfold = (title: string): Promise<void> =>
+  opened.page.locator('summary', { hasText: title }).first().press('Enter');
+
+async function openList(): Promise<Page> {
+  const { page, sandbox } = opened;
+  await page.setViewportSize(FRAME);
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/approvals`);
+  await button('Edit Purchase').waitFor();
+  return page;
+}
+
+async function pick(menu: string, item: string): Promise<void> {
+  await press(opened.page, `More actions for ${menu}`);
+  await opened.page.getByRole('menuitem', { name: item }).press('Enter');
+}
+
+async function tabTo(control: Locator, key = 'Tab'): Promise<void> {
+  await control.waitFor();
+  for (let stops = 0; (await focused(control).count()) === 0; stops += 1) {
+    expect(stops).toBeLessThan(30);
+    await opened.page.keyboard.press(key);
+  }
+}
+
+/** Waits until the list is back, with the focus on the definition. */
+async function saved(name: string): Promise<DefinitionForm> {
+  await focused(button(`Edit ${name}`)).waitFor();
+  const { admin } = storyOf(opened.sandbox);
+  const id = accepted(await admin('definitions/list')).find((each) => each.name === name)?.id;
+  return accepted(await admin('definitions/get', { id })).form;
+}
+
+it('creates and reorders two steps by keyboard alone, on one screen', async () => {
+  const page = await openList();
+  const { keyboard } = page;
+  async function activate(name: string, key?: string): Promise<void> {
+    await tabTo(button(name), key);
+    await keyboard.press('Enter');
+  }
+  async function addApprover(name: string): Promise<void> {
+    await tabTo(page.getByRole('combobox', { name: 'People' }).last());
+    await keyboard.insertText(name);
+    await page.getByRole('option', { name }).waitFor();
+    await keyboard.press('Enter');
+  }
+
+  await activate('Create definition');
+  await activate('Start from scratch');
+  await focused(page.getByLabel('Name', { exact: true })).waitFor();
+  await keyboard.insertText('Launch');
+  await addApprover('Ben');
+  await activate('Add step');
+  await focused(page.getByLabel('Step name')).waitFor();
+  await keyboard.insertText('Legal');
+  await addApprover('Cleo');
+  await tabTo(button('Move step 1'), 'Shift+Tab');
+  await keyboard.press('ArrowDown');
+  await focused(button('Move step 2')).waitFor();
+  expect((await page.getByRole('main').boundingBox())?.height).toBeLessThanOrEqual(FRAME.height);
+  await activate('Save', 'Shift+Tab');
+
+  expect((await saved('Launch')).steps).toMatchObject([
+    { name: 'Legal', asks: { people: [PEOPLE.cleo.accountId] } },
+    { name: 'Approval', asks: { people: [PEOPLE.ben.accountId] } },
+  ]);
+});
+
+it('moves a step by dragging, and undoes a removal', async () => {
+  await storyOf(opened.sandbox).define(
+    'Launch',
+    ['Design', 'Legal', 'Finance'].map((name) => ({ ...step(['ben']), name })),
+  );
+  const page = await openList();
+  await press(page, 'Edit Launch');
+  await button('Move step 3').dragTo(page.getByRole('listitem', { name: 'Step 1' }));
+  await pick('Step 2', 'Remove');
+  await press(page, 'Undo');
+  await focused(page.getByLabel('Step name')).waitFor();
+  await press(page, 'Save');
+
+  expect((await saved('Launch')).steps.map(({ name }) => name)).toEqual(['Finance', 'Design', 'Legal']);
+});
+
+it('unfolds what a template lacks, and tests the draft beside the form', async () => {
+  const page = await openList();
+  await press(page, 'Create definition');
+  await press(page, 'Use template Reporter sign-off');
+  await page.getByRole('combobox', { name: 'Approvers' }).press('ArrowDown');
+  await page.getByRole('option', { name: 'People', exact: true }).click();
+  await press(page, 'Save');
+  await page.getByText('Fix 2 problems to save').waitFor();
+  await choose(page, 'People', 'Cleo');
+  await choose(page, 'Projects', 'SHOP');
+
+  await press(page, 'Test');
+  await focused(page.getByLabel('Work item or page')).fill('SHOP-1');
+  await page.keyboard.press('Enter');
+  const test = page.getByRole('region', { name: 'Test run' });
+  await test.getByText('Cleo Dale').last().waitFor();
+  await page.getByLabel('Name', { exact: true }).fill('Acceptance');
+  await test.getByText('You changed the definition since this test.').waitFor();
+  await press(page, 'Save');
+
+  expect((await saved('Acceptance')).scope).toMatchObject({ projects: ['SHOP'] });
+  expect(opened.sandbox.slack.messages(TEAM)).toEqual([]);
+});
+
+it('keeps every option between JSON and the form, and stays on text that can’t be read', async () => {
+  const page = await openList();
+  const json = page.getByLabel('Definition as JSON');
+  await press(page, 'Edit Purchase');
+  await pick('Purchase', 'Edit as JSON');
+  await json.fill(JSON.stringify(everything));
+  await json.fill('{');
+  await press(page, 'Save');
+  await focused(json).waitFor();
+  await press(page, 'Restore the last valid text');
+  await press(page, 'Back to the form');
+  await page.getByLabel('Name', { exact: true }).fill('Renamed');
+  await pick('Purchase', 'Edit as JSON');
+
+  expect(JSON.parse(await json.inputValue())).toEqual({ ...everything, name: 'Renamed' });
+});
+
+it('archives a definition in place, undoes that, and duplicates it', async () => {
+  const page = await openList();
+  await pick('Purchase', 'Archive');
+  await button('Undo for Purchase').waitFor();
+  await focused(button('More actions for Purchase')).waitFor();
+  await press(page, 'Undo for Purchase');
+  await button('Edit Purchase').waitFor();
+  await pick('Purchase', 'Duplicate');
+  await press(page, 'Save');
+
+  await saved('Copy of Purchase');
+  expect(await button('Edit Purchase').count()).toBe(1);
+});
+
+it('saves an action and a holiday, with the focus on what was added', async () => {
+  const page = await openList();
+  await press(page, 'Edit Purchase');
+  await unfold('After the decision');
+  await press(page, 'Add action');
+  await focused(page.getByRole('combobox', { name: 'Action' })).waitFor();
+  await page.getByLabel('Label', { exact: true }).last().fill('declined');
+  await unfold('Messages and hours');
+  await page.getByLabel('Count only working hours').press('Space');
+  await page.getByLabel('Add a holiday').first().fill('12/24/2030');
+  await page.keyboard.press('Enter');
+  await button('Remove Dec 24, 2030').waitFor();
+  await page.getByRole('grid').waitFor({ state: 'detached' });
+  await press(page, 'Save');
+
+  expect((await saved('Purchase')).terms).toMatchObject({
+    onRejected: [{ label: 'declined' }],
+    calendar: { holidays: ['2030-12-24'] },
+  });
+});
+
+async function overrideDelivery(): Promise<Page> {
+  const page = await openList();
+  await press(page, 'Edit Release approval');
+  await unfold('Messages and hours');
+  await page.getByLabel('Override the default delivery').press('Space');
+  return page;
+}
+
+it('joins the channel of a definition when it is saved', async () => {
+  const page = await overrideDelivery();
+  await page.getByRole('radio', { name: /^Channel/ }).press('Space');
+  await pick('Release approval', 'Check for problems');
+  await button('Delivery, channel').waitFor();
+  await choose(page, 'Channel', 'shop-floor');
+  await press(page, 'Use this channel');
+  await page.getByText('Baton joins #shop-floor when you save.').waitFor();
+  await button('Save').click();
+  await press(page, 'Edit Release approval');
+  await unfold('Asked in #shop-floor');
+
+  await page.getByText('Baton is in #shop-floor.').waitFor();
+});
+
+it('leads to the Slack page when Slack is not connected', async () => {
+  accepted(await storyOf(opened.sandbox).admin('slack/delete', { teamId: TEAM }));
+  const page = await overrideDelivery();
+  await press(page, 'Connect Slack');
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /Leave|Discard/ })
+    .click();
+
+  await page.getByRole('heading', { name: 'Slack and email' }).waitFor();
+});
