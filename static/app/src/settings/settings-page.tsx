@@ -41,7 +41,7 @@ const PAGES: readonly [Page, ...Page[]] = [
     title: titles.automation,
     load: async () => (await import('./automation/automation')).Automation,
   },
-  { route: 'changes', title: titles.changes, load: async () => (await import('./changes/changes')).Changes },
+  { route: 'changes', title: titles.changes, load: async () => (await import('./changes/audit-log')).AuditLog },
   {
     route: 'get-started',
     title: titles.getStarted,

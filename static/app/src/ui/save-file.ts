@@ -1,10 +1,18 @@
-import { contentOf } from './file-text';
+import { contentOf, separatorIn } from './file-text';
+
+/** Chromium on Linux can report `en-US@posix`, which Intl refuses. */
+const language = (): string => navigator.language.replace(/@.*/, '');
+
+export const csvSeparator = (): ',' | ';' => separatorIn(language());
 
 /** Lets the browser download a file. */
 export function saveFile({ fileName, text, type }: { fileName: string; text: string; type: string }): void {
-  // Chromium on Linux can report `en-US@posix`, which Intl refuses.
-  const language = navigator.language.replace(/@.*/, '');
-  const url = URL.createObjectURL(new Blob([contentOf({ text, type }, language)], { type }));
+  saveBlob(fileName, new Blob([contentOf({ text, type }, language())], { type }));
+}
+
+/** Changes no byte. */
+export function saveBlob(fileName: string, blob: Blob): void {
+  const url = URL.createObjectURL(blob);
   const link = document.createElement('a');
   link.href = url;
   link.download = fileName;

@@ -32,7 +32,7 @@ const keyIn = <Key extends string>(labels: Record<Key, string>, value: string | 
   (Object.keys(labels) as Key[]).find((key) => key === value);
 
 /** A year that is still being typed lies before 1970. */
-function instantOf(day: string | undefined, time: string): number | undefined {
+export function instantOf(day: string | undefined, time: string): number | undefined {
   const at = /^\d{4}-\d\d-\d\d$/.test(day ?? '') ? Date.parse(`${day}T${time}`) : -1;
   return at >= 0 ? at : undefined;
 }

@@ -1,0 +1,55 @@
+import type { Answer, ExportRequest, ExportView } from '../../../../../../src/app/contract';
+import { ask, load } from '../../../api';
+import { exportTexts as texts } from '../../../texts/changes';
+import { saveBlob } from '../../../ui/save-file';
+
+export type Progress = { entries: number; share?: number };
+export type Saved = ExportView & { file: File };
+
+const TYPES = { csv: 'text/csv', json: 'application/json', html: 'text/html' };
+
+export async function sha256Of(file: Blob): Promise<string> {
+  const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', await file.arrayBuffer()));
+  return [...digest].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+}
+
+/** Fetches a file part by part, and saves it if it has the hash that the audit log names. */
+export async function download(
+  request: ExportRequest,
+  signal: AbortSignal,
+  report: (progress: Progress) => void,
+): Promise<Answer<Saved>> {
+  const parts: string[] = [];
+  let answer = await ask('audit/export', request);
+  while (answer.ok && !signal.aborted) {
+    const part = answer.value;
+    parts.push(part.text);
+    if ('done' in part) return save(parts, part.done);
+    report(part);
+    answer = await load(['audit/export-more', part.ticket], () => ask('audit/export-more', { ticket: part.ticket }));
+  }
+  return answer.ok ? { ok: false, error: texts.cancelled } : answer;
+}
+
+async function save(parts: string[], done: ExportView): Promise<Answer<Saved>> {
+  const { at, sha256, cutAt, format } = done;
+  const name = `audit-${new Date(at).toISOString().slice(0, 10)}-${sha256.slice(0, 8)}${cutAt ? '-partial' : ''}.${format}`;
+  const file = new File(parts, name, { type: TYPES[format] });
+  if ((await sha256Of(file)) !== sha256) return { ok: false, error: texts.damaged };
+  saveBlob(name, file);
+  return { ok: true, value: { ...done, file } };
+}
+
+/** Printing the app's own frame would cut the page off, so the file gets a frame of its own. */
+export async function print(file: File): Promise<void> {
+  const frame = Object.assign(document.createElement('iframe'), {
+    className: 'visually-hidden',
+    tabIndex: -1,
+    srcdoc: await file.text(),
+  });
+  frame.addEventListener('load', () => {
+    frame.contentWindow?.addEventListener('afterprint', () => setTimeout(() => frame.remove()));
+    frame.contentWindow?.print();
+  });
+  document.body.append(frame);
+}

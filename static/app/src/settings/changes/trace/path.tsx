@@ -1,0 +1,122 @@
+import { type ReactElement, useState } from 'react';
+import type { AuditLine, NotificationRow } from '../../../../../../src/app/contract';
+import { peopleIn, textOf } from '../../../approval/history-text';
+import { useNavigation } from '../../../frame/navigation';
+import { type People, usePeople } from '../../../people/people';
+import { traceTexts as texts } from '../../../texts/changes';
+import { dateFormat } from '../../../ui/locale';
+import { routeTo as historyRoute } from '../../history/address';
+import { Detail } from '../../history/detail';
+import { readerOf, resultOf, typeOf, wayOf } from '../../history/words';
+import { routeTo } from './address';
+import type { Chain, Step } from './steps';
+import styles from './trace.module.css';
+
+/** `marked` is the correlation id that was searched for. */
+type Props = { title: string; chains: readonly Chain[]; namesSubjects?: boolean; marked?: string };
+
+const formatDate = dateFormat({ weekday: 'short', day: 'numeric', month: 'short', year: 'numeric' });
+const formatTime = dateFormat({ timeStyle: 'medium' });
+
+export function Path({ title, chains, namesSubjects = false, marked }: Props): ReactElement {
+  const { goTo } = useNavigation();
+  const people = usePeople(chains.flatMap(({ steps }) => steps.flatMap(peopleOf)));
+  const linkTo = (q: string | undefined, label: string): ReactElement =>
+    q === undefined ? (
+      <span>{label}</span>
+    ) : (
+      <button type="button" className="link" onClick={() => goTo(routeTo('trace', { q }))}>
+        {label}
+      </button>
+    );
+  return (
+    <section aria-label={title}>
+      <h3>{title}</h3>
+      {chains.map(({ id, at, correlation, subject, steps }) => (
+        <article key={id} className={styles.chain} aria-current={marked !== undefined && correlation === marked}>
+          <header>
+            <strong>{formatDate(at)}</strong>
+            {namesSubjects && subject && linkTo(subject.query, subject.name)}
+            {correlation && <small className="subtle">{texts.correlation(correlation)}</small>}
+          </header>
+          <ol>
+            {steps.map((step) => (
+              <li key={step.id} data-kind={'line' in step ? step.line.kind : 'message'}>
+                <time dateTime={new Date(step.at).toISOString()}>{formatTime(step.at)}</time>
+                {'line' in step ? (
+                  <Line line={step.line} people={people} />
+                ) : (
+                  <Message row={step.message} people={people} />
+                )}
+              </li>
+            ))}
+          </ol>
+        </article>
+      ))}
+    </section>
+  );
+}
+
+function peopleOf(step: Step): readonly (string | undefined)[] {
+  if ('message' in step) return [step.message.recipient];
+  const { actor, from, to, text, grounds = [] } = step.line;
+  return [actor, from, to, ...peopleIn({ text: [text, ...grounds].flat() })];
+}
+
+function Line({ line, people }: { line: AuditLine; people: People }): ReactElement {
+  const { kind, remark, grounds = [] } = line;
+  return (
+    <>
+      <span className={styles.kind}>{texts.kinds[kind]}</span>
+      <div>
+        <p>{textOf(line, people)}</p>
+        {remark && <blockquote>{remark}</blockquote>}
+        <p className="subtle">{factsOf(line, people).filter(Boolean).join(' · ')}</p>
+        {grounds.length > 0 && (
+          <details>
+            <summary>{texts.candidates(grounds.length)}</summary>
+            {grounds.map((text) => (
+              <p key={JSON.stringify(text)} className="subtle">
+                {textOf({ text }, people)}
+              </p>
+            ))}
+          </details>
+        )}
+      </div>
+    </>
+  );
+}
+
+/** The rule is named where it decided something. */
+function factsOf(line: AuditLine, { nameOf }: People): readonly (string | false | undefined)[] {
+  const { kind, actor, source, from, to, before, rule, grounds, content } = line;
+  return [
+    kind === 'setting' && actor && texts.by(nameOf(actor)),
+    source && texts.source(source),
+    before && from !== to && texts.handOver(from && nameOf(from), to && nameOf(to)),
+    (grounds ?? content) && rule && texts.rule(rule.name, rule.version),
+    content && contentText(content),
+  ];
+}
+
+const contentText = ({ version, fingerprint }: NonNullable<AuditLine['content']>): string =>
+  version === undefined ? texts.fingerprint(fingerprint.slice(0, 12)) : texts.pageVersion(version);
+
+function Message({ row, people }: { row: NotificationRow; people: People }): ReactElement {
+  const { goTo } = useNavigation();
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <span className={styles.kind}>{wayOf(row) || texts.message}</span>
+      <div>
+        <button type="button" className="link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {(row.recipient ?? row.channel) ? texts.sentTo(typeOf(row), readerOf(row, people.nameOf)) : typeOf(row)}
+        </button>
+        <p className={row.status === 'dead' ? 'error' : 'subtle'}>
+          {[resultOf(row), row.reason].filter(Boolean).join(' · ')}
+        </p>
+        {isOpen && <Detail rowKey={row.key} showSubject={(subject) => goTo(historyRoute({ subject }))} />}
+      </div>
+    </>
+  );
+}

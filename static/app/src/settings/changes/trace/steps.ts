@@ -1,0 +1,33 @@
+import type { AuditLine, AuditSubject, NotificationRow, TracePage } from '../../../../../../src/app/contract';
+
+type Origin = { id: string; at: number; correlation?: string; subject?: AuditSubject };
+export type Step = Origin & ({ line: AuditLine } | { message: NotificationRow });
+
+/** Steps that follow each other, and have one cause and one subject. */
+export type Chain = Origin & { steps: Step[] };
+
+/** Oldest first. Steps wait until all lists have been read back to their time, so that the path has no holes. */
+export function chainsOf(pages: readonly TracePage[]): readonly Chain[] {
+  const all = pages.flatMap(({ lines, messages }) => [
+    ...lines.map((line) => ({ ...line, line })),
+    ...messages.map(toStep),
+  ]);
+  const steps = [...new Map(all.map((step) => [step.id, step])).values()]
+    .filter(({ at }) => at >= (pages.at(-1)?.completeFrom ?? 0))
+    .sort(
+      (one, other) =>
+        one.at - other.at || Number('message' in one) - Number('message' in other) || one.id.localeCompare(other.id),
+    );
+  const chains: Chain[] = [];
+  for (const step of steps) {
+    const last = chains.findLast(({ subject }) => subject?.name === step.subject?.name);
+    if (last?.correlation !== undefined && last.correlation === step.correlation) last.steps.push(step);
+    else chains.push({ ...step, steps: [step] });
+  }
+  return chains;
+}
+
+function toStep(message: NotificationRow): Step {
+  const { key: id, createdAt: at, correlation, subject: name, subjectFilter: query } = message;
+  return { id, at, correlation, subject: name ? { name, query } : undefined, message };
+}
