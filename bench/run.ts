@@ -14,6 +14,7 @@ import { raceRules } from './rules';
 import { countScreens } from './screens';
 import { countTeamLoad } from './team-load';
 import { countThousand } from './thousand';
+import { countTraces } from './trace';
 import { raceWarm } from './warm';
 import { countWebApi } from './web-api';
 
@@ -30,6 +31,7 @@ const named: Record<string, readonly (() => readonly Section[] | Promise<readonl
   routing: [raceRules, countAssignment, countBurst],
   screens: [countScreens],
   notifications: [countNotifications, countPages],
+  trace: [countTraces],
 };
 const counted = [countClicks, countHundred, countThousand, countMorning, countIdle, raceDecide];
 

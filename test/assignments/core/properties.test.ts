@@ -1,8 +1,10 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { holdingsOf } from '../../../src/assignments/api/holdings';
 import type { Assignment, AssignmentEvent } from '../../../src/assignments/assignment-schema';
 import { carriersOf, dueAt, isStarted, isUnwritten, offerOf } from '../../../src/assignments/core/assignment';
 import { PROGRESSES, STRATEGIES } from '../../../src/assignments/core/codes';
+import { contextsOf } from '../../../src/assignments/core/context';
 import { decide } from '../../../src/assignments/core/decide';
 import { confirmWrite, observe } from '../../../src/assignments/core/observe';
 import { review } from '../../../src/assignments/core/review';
@@ -217,5 +219,22 @@ it('reads back every state and event as it was stored', () => {
         assignmentCodec.parse(JSON.parse(JSON.stringify({ ...assignmentCodec.write(stored), version: 1 }))),
       ).toEqual(stored);
     },
+  );
+});
+
+it('lets the audit log tell who had a work item after each change', () => {
+  fc.assert(
+    fc.property(story, (each) => {
+      const moments = play(each).filter(({ next }) => next.item.id === '0');
+      const log = moments.flatMap((moment) => {
+        const contexts = contextsOf(moment.before, moment);
+        return moment.events.map((event, n) => ({ at: moment.at, event, context: contexts[n] ?? {} }));
+      });
+      const holdings = holdingsOf(moments.at(-1)?.next ?? assignment(), log);
+      for (const [at, { closed, holder }] of new Map(moments.map((moment) => [moment.at, moment.next]))) {
+        expect(holdings.findLast(({ from }) => from <= at)?.person).toBe(closed ? undefined : holder?.id);
+      }
+    }),
+    { numRuns: 200 },
   );
 });

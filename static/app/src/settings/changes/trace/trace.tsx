@@ -68,10 +68,7 @@ function ByName({ text }: { text: string }): ReactElement {
   const people = useQuery({ queryKey: ['people/anyone', text], queryFn: () => findAnyone(text) });
   const { goTo } = useNavigation();
   return (
-    <Loaded
-      query={people}
-      what={texts.people}
-    >
+    <Loaded query={people} what={texts.people}>
       {([first, ...others]) => {
         if (first === undefined) return <Empty title={texts.noMatch(text)}>{texts.noMatchHint}</Empty>;
         if (others.length === 0) return <Result query={{ person: first.accountId }} />;

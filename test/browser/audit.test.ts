@@ -1,0 +1,63 @@
+import { createHash } from 'node:crypto';
+import { buffer } from 'node:stream/consumers';
+import { expect, it } from 'vitest';
+import { addOlderEntries, openHandedOver } from '../support/audited-work';
+import { storyOf } from '../support/story';
+import { addressOf, pageForEach, press } from './page';
+
+const opened = pageForEach({ open: async () => (await openHandedOver({ port: 0 })).sandbox });
+
+async function openAuditLog(tab = ''): Promise<void> {
+  const { page, sandbox } = opened;
+  await (await page.context().newCDPSession(page)).send('Emulation.setTimezoneOverride', { timezoneId: 'UTC' });
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/changes${tab}`);
+}
+
+async function search(text: string): Promise<void> {
+  await opened.page.getByRole('searchbox').fill(text);
+  await opened.page.keyboard.press('Enter');
+}
+
+it('tells who had a work item between 10:00 and 11:00 on Tuesday, and why, after four entries', async () => {
+  await openAuditLog();
+  const holders = opened.page.getByRole('region', { name: 'Who had it, and why' });
+
+  await search('SHOP-3');
+  await holders.getByLabel('Day', { exact: true }).fill('2026-10-13');
+  await holders.getByLabel('From', { exact: true }).fill('10:00');
+  await holders.getByLabel('To', { exact: true }).fill('11:00');
+
+  await holders.getByText('Ben Castle accepted').waitFor();
+  expect(await holders.getByRole('listitem').allTextContents()).toEqual([
+    expect.stringMatching(/^Ben Castle.*9:30.*10:20.*rule “Everything” \(version 1\).*their turn/),
+    expect.stringMatching(/^Cleo Dale.*10:20.*11:30.*Ben Castle asked to reassign.*expert/),
+  ]);
+});
+
+it('leads from a name to the work item, and to the text of its message', async () => {
+  const { page } = opened;
+  await openAuditLog();
+
+  await search('Cleo');
+  await press(page, 'SHOP-3 Cart is empty');
+  const created = page.getByRole('article').filter({ hasText: 'The work item was created' });
+  await created.getByRole('button', { name: '→ Ben Castle' }).press('Enter');
+
+  await created.getByRole('blockquote').getByText('Cart is empty').waitFor();
+});
+
+it('saves a long export with the hash that it records, and tells that file from a changed one', async () => {
+  const { page, sandbox } = opened;
+  await addOlderEntries(storyOf(sandbox), 400);
+  await openAuditLog('/export');
+
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Export')]);
+
+  const bytes = await buffer(await download.createReadStream());
+  await page.getByRole('cell', { name: createHash('sha256').update(bytes).digest('hex') }).waitFor();
+  const picker = page.locator('input[type=file]');
+  await picker.setInputFiles({ name: 'kept.csv', mimeType: 'text/csv', buffer: bytes });
+  await page.getByText('kept.csv is unchanged').waitFor();
+  await picker.setInputFiles({ name: 'cut.csv', mimeType: 'text/csv', buffer: bytes.subarray(0, -1) });
+  await page.getByText('cut.csv matches no export').waitFor();
+});

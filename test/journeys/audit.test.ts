@@ -1,0 +1,196 @@
+import { createHash } from 'node:crypto';
+import { parse } from 'csv-parse/sync';
+import { describe, expect, it } from 'vitest';
+import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
+import type { ExportPart, ExportRequest, ExportView, TracePage } from '../../src/app/contract';
+import { addOlderEntries, HAND_OVER_REASON, openHandedOver } from '../support/audited-work';
+import { accepted, openStory, PEOPLE, RETURN_POLICY, type Story, step } from '../support/story';
+import { openWorkStory } from '../support/work-story';
+
+const { ada, ben, cleo, dev } = PEOPLE;
+
+const trace = async (story: Story, query: object): Promise<TracePage> =>
+  accepted(await story.admin('audit/trace', query));
+const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
+const ticketOf = (part: ExportPart): object => ({ ticket: 'ticket' in part ? part.ticket : '' });
+
+async function exported(story: Story, request: ExportRequest): Promise<ExportView & { text: string }> {
+  let part = accepted(await story.admin('audit/export', request));
+  let { text } = part;
+  while ('ticket' in part) {
+    part = accepted(await story.admin('audit/export-more', ticketOf(part)));
+    text += part.text;
+  }
+  return { ...part.done, text };
+}
+
+const entriesOf = async (story: Story, scope: Partial<ExportRequest>): Promise<Record<string, unknown>[]> =>
+  JSON.parse((await exported(story, { format: 'json', ...scope })).text).entries;
+
+describe('a trace', () => {
+  it('has one correlation id from the event to the message, and one from the click to the write', async () => {
+    const story = await openWorkStory();
+    await story.report();
+    await story.answer('ben', 'accept');
+
+    const { lines, messages } = await trace(story, { text: 'shop-3' });
+
+    const [created, clicked] = new Set(lines.map(({ correlation }) => correlation));
+    expect(lines).toMatchObject([
+      { type: 'assignment.requested', correlation: created },
+      { type: 'assignment.resolved', correlation: created },
+      { type: 'assignment.accepted', correlation: clicked, source: 'Slack' },
+      { type: 'assignment.written', correlation: clicked, kind: 'write' },
+    ]);
+    expect(messages).toMatchObject([{ recipient: ben.accountId, correlation: created }]);
+    expect(await trace(story, { text: clicked })).toMatchObject({ lines, messages });
+  });
+
+  it('connects the start of an approval with its request, and names the page version of each decision', async () => {
+    const story = await openStory();
+    await story.define('Policy', [step(['ben', 'cleo'])]);
+    await story.start('Policy', { place: RETURN_POLICY });
+    const started = await trace(story, { text: RETURN_POLICY.id });
+    expect(started.messages).not.toEqual([]);
+    expect(new Set([...started.lines, ...started.messages].map(({ correlation }) => correlation)).size).toBe(1);
+
+    const { version = 0 } = story.sandbox.confluence.page(RETURN_POLICY.id) ?? {};
+    accepted(await story.decide('ben', 'approve', { place: RETURN_POLICY }));
+    accepted(await story.withdraw('ben', RETURN_POLICY));
+    await story.editPage(RETURN_POLICY.id, ada.accountId, { text: 'Sixty days.' });
+
+    expect((await entriesOf(story, {})).filter(({ event }) => event === 'decision.made')).toMatchObject([
+      { actor: 'Ben Castle', source: 'Confluence', rule: 'Policy', ruleVersion: 1, contentVersion: version },
+    ]);
+  });
+
+  it('shows an event that the relay has yet to pass on', async () => {
+    const story = await openWorkStory();
+    await story.report();
+    const accept = { action: { type: 'accept' }, requestId: 'acceptance' };
+    accepted(await story.onItem('assignments/act', 'ben', accept, story.sandbox.jira.workItem('SHOP-3')?.id));
+
+    expect((await trace(story, { text: 'SHOP-3' })).lines.at(-1)).toMatchObject({
+      type: 'assignment.accepted',
+      actor: ben.accountId,
+    });
+  });
+
+  it('finds what a person did and what happened to them, page by page', async () => {
+    const story = await openHandedOver();
+    await addOlderEntries(story, 60);
+    for (const { accountId: person } of [ada, dev]) {
+      expect((await trace(story, { person })).lines.map(({ type }) => type)).toContain('assignment.overridden');
+    }
+
+    const first = await trace(story, { person: ben.accountId });
+    const second = await trace(story, { person: ben.accountId, cursor: first.cursor });
+
+    const older = [...first.lines, ...second.lines].filter(({ correlation }) => correlation.startsWith('older'));
+    expect(new Set(older.map(({ id }) => id)).size).toBe(60);
+    expect(Math.max(...second.lines.map(({ at }) => at))).toBeLessThan(first.completeFrom ?? 0);
+    expect([second.messages, second.cursor]).toEqual([[], undefined]);
+  });
+});
+
+describe('an export', () => {
+  it('lists each hand-over with actor, source, people, states, and rule version', async () => {
+    const story = await openHandedOver();
+
+    const handOvers = (await entriesOf(story, { subject: 'SHOP-3' })).filter(({ to }) => to !== undefined);
+
+    expect(handOvers).toMatchObject(
+      [
+        { actor: 'Ben Castle', source: 'Slack', to: 'Ben Castle', before: 'routed' },
+        { actor: 'Cleo Dale', source: 'Slack', from: 'Ben Castle', toId: cleo.accountId, before: 'reassigned' },
+        { actor: 'Ada Brook', source: 'Jira', from: 'Cleo Dale', toId: dev.accountId, before: 'claimed' },
+      ].map((each) => ({ ...each, after: 'claimed', pool: 'Support', ruleVersion: 1 })),
+    );
+  });
+
+  it('keeps to its pool and its period', async () => {
+    const story = await openHandedOver();
+    await addOlderEntries(story, 2);
+    const pool = accepted(await story.admin('pools/list')).pools[0]?.id;
+    const period = { from: Date.parse('2026-10-13T11:00Z'), to: Date.parse('2026-10-13T11:45Z') };
+
+    const [saved, ...work] = await entriesOf(story, { pool });
+
+    expect(saved).toMatchObject({ kind: 'setting' });
+    expect(work).toEqual(await entriesOf(story, { subject: 'SHOP-3' }));
+    for (const scope of [period, { ...period, subject: 'SHOP-3' }]) {
+      expect(await entriesOf(story, scope)).toMatchObject([{ event: 'assignment.overridden' }]);
+    }
+  });
+
+  it('keeps people’s words from becoming formulas or markup', async () => {
+    const story = await openHandedOver();
+
+    const { text } = await exported(story, { format: 'csv', separator: ';' });
+
+    expect(parse(text, { bom: true, delimiter: ';' }).flat()).toContain(`'${HAND_OVER_REASON}`);
+    expect((await exported(story, { format: 'html' })).text).toContain('&lt;b&gt;expert');
+  });
+
+  it('records the hash of the whole file once, also if a call is repeated', async () => {
+    const story = await openStory();
+    await addOlderEntries(story, 350);
+    const first = accepted(
+      await story.admin('audit/export', { format: 'json', to: story.sandbox.clock.now() - 3_600_000 }),
+    );
+    await story.admin('audit/export-more', ticketOf(first));
+
+    const text = first.text + accepted(await story.admin('audit/export-more', ticketOf(first))).text;
+
+    expect(JSON.parse(text)).toMatchObject({ complete: true, entries: { length: 350 } });
+    expect(accepted(await story.admin('audit/exports')).rows).toMatchObject([
+      { by: ada.accountId, entries: 350, sha256: sha256(text) },
+    ]);
+    story.sandbox.clock.advance(3_600_000);
+    expect(await story.admin('audit/export-more', ticketOf(first))).toMatchObject({ ok: false });
+  });
+
+  it('says where a full file stops, and loses nothing if it is continued there', async () => {
+    const story = await openStory();
+    await addOlderEntries(story, 3_010);
+    const request = { format: 'html', to: story.sandbox.clock.now() - 3_600_000 } as const;
+
+    const file = await exported(story, request);
+
+    expect(file.text).toContain('This file is incomplete.');
+    expect([file.entries, file.sha256]).toEqual([3_000, sha256(file.text)]);
+    expect((await exported(story, { ...request, from: file.cutAt })).entries).toBe(11);
+  });
+
+  it('refuses a scope that it can’t find, instead of exporting everything', async () => {
+    const story = await openStory();
+    for (const [field, value] of Object.entries({ subject: '', pool: 'pool-gone', from: Date.UTC(2100, 0) })) {
+      expect(await story.admin('audit/export', { format: 'csv', [field]: value })).toMatchObject({ ok: false, field });
+    }
+  });
+});
+
+it('shows no key, title, or comment of what the admin can’t open', async () => {
+  const story = await openHandedOver();
+  await story.define('Policy', [step(['ben'])]);
+  await story.start('Policy', { place: RETURN_POLICY });
+  accepted(await story.decide('ben', 'approve', { place: RETURN_POLICY, comment: 'Sixty days is fine' }));
+  await exported(story, { format: 'csv', subject: 'SHOP-3' });
+  const correlation = (await trace(story, { text: 'SHOP-3' })).lines[0]?.correlation;
+  const withoutAda = { users: [ben.accountId, APP_ACCOUNT.accountId] };
+  story.sandbox.jira.restrict('SHOP-3', withoutAda, ben.accountId);
+  story.sandbox.confluence.restrict(RETURN_POLICY.id, withoutAda, ben.accountId);
+
+  const answers = [
+    await trace(story, { person: ben.accountId }),
+    await trace(story, { text: correlation }),
+    await entriesOf(story, {}),
+    await story.admin('audit/exports'),
+  ];
+
+  for (const answer of answers.map((each) => JSON.stringify(each))) {
+    expect(answer).toContain('A work item you can’t open');
+    expect(answer).not.toMatch(/SHOP-3|Cart is empty|expert|Return policy|Sixty/);
+  }
+  expect(await story.admin('audit/trace', { text: 'SHOP-3' })).toMatchObject({ ok: false });
+});

@@ -1,0 +1,17 @@
+import type { Sandbox } from '../../sandbox/sandbox';
+
+export type StoreRow = { readonly entityName: string; readonly key: string; readonly value: unknown };
+
+const BATCH = 25;
+/** The store's limit of writes per minute. */
+const WRITES_A_MINUTE = 2_500;
+
+/** Writes rows past the app. Moves the clock to stay within the store's limits. */
+export async function fillStore(sandbox: Sandbox, rows: readonly StoreRow[]): Promise<void> {
+  for (let at = 0; at < rows.length; at += BATCH) {
+    if (at % WRITES_A_MINUTE === 0) sandbox.clock.advance(60_000);
+    const chunk = rows.slice(at, at + BATCH);
+    const { status } = await sandbox.kvs.handle(sandbox.world.site.installationId, '/api/v1/batch/set', chunk);
+    if (status !== 200) throw new Error(`the store refused ${chunk.length} rows: ${status}`);
+  }
+}
