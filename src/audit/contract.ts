@@ -30,7 +30,8 @@ export type AuditLine = {
   before?: string;
   after?: string;
   pool?: string;
-  rule?: { name: string; version: number };
+  /** A routing rule or a definition. */
+  rule?: { name?: string; version: number };
   /** What a decision was about. Only pages have a version. */
   content?: { fingerprint: string; version?: number };
 };
@@ -91,7 +92,10 @@ export type ExportView = {
 };
 
 /** The file is the texts of all parts in UTF-8. `share` is how much of the period is done. */
-export type ExportPart = { text: string } & ({ ticket: string; entries: number; share: number } | { done: ExportView });
+export type ExportPart = { text: string } & (
+  | { ticket: string; entries: number; share: number; pauseMs: number }
+  | { done: ExportView }
+);
 
 export type AuditApi = {
   'audit/trace': (input: TraceQuery & { cursor?: string }) => Answer<TracePage>;

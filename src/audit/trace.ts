@@ -16,7 +16,8 @@ type Deps = {
   messages(filter: NotificationFilter & { cursor?: string }): Promise<Answer<NotificationPage>>;
 };
 
-const MAX_SUBJECT_ENTRIES = 500;
+/** Half of them can list 200 candidates each, and an answer may have 5 MB. */
+const MAX_SUBJECT_ENTRIES = 400;
 const PAGE = 50;
 const CORRELATION = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 

@@ -40,8 +40,8 @@ it('leads from a name to the work item, and to the text of its message', async (
 
   await search('Cleo');
   await press(page, 'SHOP-3 Cart is empty');
-  const created = page.getByRole('article').filter({ hasText: 'The work item was created' });
-  await created.getByRole('button', { name: '→ Ben Castle' }).press('Enter');
+  const created = page.getByRole('article').filter({ hasText: 'Baton received the new work item' });
+  await created.getByRole('button', { name: 'To Ben Castle' }).press('Enter');
 
   await created.getByRole('blockquote').getByText('Cart is empty').waitFor();
 });

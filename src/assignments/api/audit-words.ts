@@ -1,12 +1,22 @@
 import type { AuditText } from '../../audit/contract';
 import type { AssignmentEvent } from '../assignment-schema';
-import { WHY } from '../notify/words';
+import type { Why } from '../core/codes';
 
 type Of<Name extends string> = Extract<AssignmentEvent, { type: `assignment.${Name}` }>;
 
 const named = (person: string | undefined, otherwise = 'Someone'): AuditText[number] =>
   person === undefined ? otherwise : { person };
 
+const CHOSEN: Record<Why, string> = {
+  'round-robin': 'it was their turn',
+  'least-loaded': 'they had the lightest load',
+  'on-call': 'they were on call',
+  parent: 'they worked on the parent item',
+  component: 'they knew the component',
+  reporter: 'they had helped the reporter',
+  before: 'they had worked on it before',
+  named: 'they were chosen by name',
+};
 const REJECTED: Record<Of<'rejected'>['because'], string> = {
   declined: 'declined',
   'timed-out': 'didn’t accept by the deadline',
@@ -85,7 +95,7 @@ export function sentenceOf(event: AssignmentEvent): AuditText {
 function requested({ cause, by, to }: Of<'requested'>): AuditText {
   const target = to === undefined ? [] : [' to ', named(to)];
   const texts: Record<typeof cause, AuditText> = {
-    created: ['The work item was created'],
+    created: ['Baton received the new work item'],
     reopened: [named(by), ' reopened the work item'],
     moved: [named(by), ' moved the work item to another space'],
     asked: [named(by, 'Baton'), ' asked to route the work item', ...target],
@@ -104,7 +114,7 @@ function resolved({ outcome, to, why, poolName }: Of<'resolved'>): AuditText {
     suggested: 'Baton suggested ',
     shadow: 'In shadow mode, Baton would have chosen ',
   };
-  return [verbs[outcome], named(to), `, because ${WHY[why].they}`];
+  return [verbs[outcome], named(to), `, because ${CHOSEN[why]}`];
 }
 
 function reassigned({ from, to, how, by }: Of<'reassigned'>): AuditText {

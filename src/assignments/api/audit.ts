@@ -1,8 +1,9 @@
 import type { Description, EngineAudit, PoolAudit } from '../../audit/engine';
-import { type AuditEntry, toEntry } from '../../ledger/audit';
+import type { AuditEntry } from '../../ledger/audit';
 import { toAccountId } from '../../shared/brand';
 import { type AssignmentEvent, assignmentEvent, eventContext } from '../assignment-schema';
 import type { Assignments } from '../assignments';
+import { toAuditEntry } from '../audit-entry';
 import { ASSIGNMENT_PREFIX, assignmentId } from '../core/assignment';
 import type { Pools } from '../definition/pools';
 import { scheduleId } from '../schedule/store';
@@ -40,7 +41,7 @@ export const createAssignmentAudit = ({ assignments, pools }: Parts): EngineAudi
     return [
       {
         ...stored,
-        owed: stored.owed.map((each) => toEntry(stored.id, each, ('by' in each.event && each.event.by) || 'system')),
+        owed: stored.owed.map((each) => toAuditEntry(stored, each)),
         holdingsFrom: (entries) =>
           holdingsOf(
             stored.state,
@@ -76,7 +77,7 @@ function describe({ event, context }: LoggedEvent, poolNames: ReadonlyMap<string
     before: states?.[0],
     after: states?.[1],
     pool: pool && (poolNames.get(pool) ?? pool),
-    rule: table === undefined ? undefined : { name: 'Routing rules', version: table },
+    rule: table === undefined ? undefined : { version: table },
     ...(event.type === 'assignment.resolved' && choiceIn(event)),
   };
 }
@@ -85,7 +86,7 @@ function choiceIn(resolved: Resolved): Partial<Description> {
   const { candidates } = toExplanation(resolved, { id: toAccountId(''), isInCharge: true });
   return {
     pool: resolved.poolName,
-    rule: { name: `Rule ${resolved.rule + 1} “${resolved.ruleName}”`, version: resolved.table },
+    rule: { name: resolved.ruleName, version: resolved.table },
     grounds: candidates.map(({ person, note }) => [{ person }, `: ${note}`]),
   };
 }

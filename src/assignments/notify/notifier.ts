@@ -2,8 +2,8 @@ import type { Planned } from '../../delivery/core/model';
 import { causedBy } from '../../delivery/core/trace';
 import type { Notifier, Snapshot, Tell } from '../../delivery/engine';
 import { writeProperty } from '../../delivery/surfaces';
-import { type AuditEntry, createAudit, toEntry } from '../../ledger/audit';
-import { createRecords, type Owed } from '../../ledger/record';
+import { createAudit } from '../../ledger/audit';
+import { createRecords } from '../../ledger/record';
 import { createRelay } from '../../ledger/relay';
 import type { Directory } from '../../people/directory';
 import type { Ports } from '../../ports';
@@ -11,7 +11,7 @@ import { describeError, UnreadableError } from '../../shared/errors';
 import { lazilyFor } from '../../shared/lazily';
 import type { Subjects } from '../../subjects/subjects';
 import type { Publish } from '../../webhooks/publish';
-import type { AssignmentEvent } from '../assignment-schema';
+import { toAuditEntry } from '../audit-entry';
 import type { Pools } from '../definition/pools';
 import { assignmentCodec, type StoredAssignment } from '../store';
 import type { BundleNotifier } from './bundle-notifier';
@@ -69,7 +69,7 @@ export function createAssignmentNotifier(deps: Deps): Notifier {
       }
     }
 
-    const relay = createRelay({ records, handOn, explain, log });
+    const relay = createRelay({ records, handOn, explain: toAuditEntry, log });
     const byId = new Map(batch.map((stored) => [stored.id, stored]));
     return (id) => relay.run(id, byId.get(id));
   }
@@ -91,12 +91,4 @@ function readable(value: unknown): readonly StoredAssignment[] {
     if (error instanceof UnreadableError) return [];
     throw error;
   }
-}
-
-function explain({ id }: StoredAssignment, owed: Owed<AssignmentEvent>): AuditEntry {
-  const by = 'by' in owed.event ? owed.event.by : undefined;
-  return {
-    ...toEntry(id, owed, by ?? 'system'),
-    list: owed.event.type === 'assignment.repaired' ? 'repair' : 'assignment',
-  };
 }

@@ -25,6 +25,8 @@ type Deps = BatchDeps &
 const MAX_ENTRIES = { csv: 30_000, json: 30_000, html: 3_000 };
 /** A pool's entries are picked from all of the period. */
 const MAX_READ = 150_000;
+/** A quarter of the 40 MB a minute that the store lets a site read, so that people's clicks still get through. */
+const CHARS_PER_MS = 10_000_000 / 60_000;
 
 const instant = z.optional(z.number().check(z.minimum(0), z.maximum(NEVER)));
 const id = z.string().check(z.regex(/^[\w-]{1,80}$/));
@@ -89,14 +91,15 @@ async function writePart(deps: Deps, before: Job, head = ''): Promise<ExportPart
   if (before.hash !== undefined) hash.load(Buffer.from(before.hash, 'base64'));
   hash.update(Buffer.from(text));
 
-  const firstAt = before.firstAt ?? read[0]?.at ?? 0;
-  const reached = read.at(-1)?.at ?? firstAt;
+  const firstAt = before.firstAt ?? read[0]?.at;
+  const reached = read.at(-1)?.at ?? firstAt ?? 0;
   const job = { ...before, cursor, firstAt, read: before.read + read.length, entries: before.entries + lines.length };
   // A subject is read record by record, so no time would say where its file stops.
   const isFull = scope.subject === undefined && (job.entries >= MAX_ENTRIES[format] || job.read >= MAX_READ);
   if (cursor !== undefined && !isFull) {
     const ticket = await saveJob(deps, { ...job, hash: Buffer.from(hash.save()).toString('base64') });
-    return { text, ticket, entries: job.entries, share: (reached - firstAt) / Math.max(1, scope.to - firstAt) };
+    const share = firstAt === undefined ? 0 : (reached - firstAt) / Math.max(1, scope.to - firstAt);
+    return { text, ticket, entries: job.entries, share, pauseMs: JSON.stringify(read).length / CHARS_PER_MS };
   }
 
   const cutAt = cursor === undefined ? undefined : reached;

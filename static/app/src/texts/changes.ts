@@ -31,11 +31,12 @@ export const traceTexts = {
   correlation: (id: string) => `Correlation ID ${id}`,
   kinds: { event: 'Event', write: 'Jira', repair: 'Repair', setting: 'Setting', export: 'Export' },
   message: 'Message',
-  sentTo: (what: string, reader: string) => `${what} → ${reader}`,
+  sentTo: (what: string, reader: string) => `To ${reader}: ${what}`,
   source: (source: string) => `Source: ${source}`,
   by: (name: string) => `By ${name}`,
   handOver: (from = 'no one', to = 'no one') => `Assignee: ${from} → ${to}`,
-  rule: (name: string, version: number) => `${name}, version ${version}`,
+  rule: (name: string, version: number) => `Rule “${name}”, version ${version}`,
+  definition: (name: string, version: number) => `Definition “${name}”, version ${version}`,
   pageVersion: (version: number) => `Page version ${version}`,
   fingerprint: (start: string) => `Content fingerprint ${start}…`,
   candidates: (count: number) => plural(count, '# candidate', '# candidates'),
@@ -54,7 +55,7 @@ export const holdersTexts = {
   since: (from: string) => `Since ${from}`,
   backwards: 'Choose a later time.',
   future: 'This time is still ahead.',
-  begins: (at: string) => `Baton’s record begins on ${at}. For earlier times, see the work item’s history in Jira.`,
+  begins: (at: string) => `This timeline begins on ${at}. For earlier times, see the work item’s history in Jira.`,
   zone: (zone: string) => `Time zone: ${zone}`,
 };
 

@@ -3,7 +3,7 @@ import { ask, load } from '../../../api';
 import { exportTexts as texts } from '../../../texts/changes';
 import { saveBlob } from '../../../ui/save-file';
 
-export type Progress = { entries: number; share?: number };
+export type Progress = { entries: number; share: number };
 export type Saved = ExportView & { file: File };
 
 const TYPES = { csv: 'text/csv', json: 'application/json', html: 'text/html' };
@@ -26,6 +26,8 @@ export async function download(
     parts.push(part.text);
     if ('done' in part) return save(parts, part.done);
     report(part);
+    await new Promise((resolve) => setTimeout(resolve, part.pauseMs));
+    if (signal.aborted) break;
     answer = await load(['audit/export-more', part.ticket], () => ask('audit/export-more', { ticket: part.ticket }));
   }
   return answer.ok ? { ok: false, error: texts.cancelled } : answer;

@@ -41,11 +41,16 @@ export function Export({ subject = '' }: { subject?: string }): ReactElement {
   });
   const [progress, setProgress] = useState<Progress>();
   const running = useRef<AbortController>();
-  useEffect(() => () => running.current?.abort(), []);
+  const startButton = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (subject !== '') startButton.current?.focus();
+    return () => running.current?.abort();
+  }, [subject]);
   const change = useMutation({
     mutationFn(request: ExportRequest) {
       running.current = new AbortController();
       setProgress(undefined);
+      startButton.current?.focus();
       return download(request, running.current.signal, setProgress);
     },
     onSuccess: () => void outdate(['audit/exports']),
@@ -62,6 +67,12 @@ export function Export({ subject = '' }: { subject?: string }): ReactElement {
     error: refusalAt(change.data, name),
     onChange: (value: Draft[Name]) => setDraft({ ...draft, [name]: value }),
   });
+
+  function cancel(): void {
+    running.current?.abort();
+    setProgress(undefined);
+    startButton.current?.focus();
+  }
 
   function submit(event: FormEvent): void {
     event.preventDefault();
@@ -82,12 +93,12 @@ export function Export({ subject = '' }: { subject?: string }): ReactElement {
           />
         </div>
         <div className="actions">
-          <Button type="submit" appearance="primary" isLoading={change.isPending}>
+          <Button ref={startButton} type="submit" appearance="primary" isLoading={change.isPending}>
             {texts.start}
           </Button>
           {change.isPending && progress && (
             <>
-              <Button onClick={() => running.current?.abort()}>{texts.cancel}</Button>
+              <Button onClick={cancel}>{texts.cancel}</Button>
               <label className={styles.progress}>
                 <progress value={progress.share} /> {texts.progress(progress.entries)}
               </label>

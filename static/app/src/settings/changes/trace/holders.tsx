@@ -76,7 +76,7 @@ export function Holders({ holdings, now }: Props): ReactElement {
                   <strong>{nameOf(each)}</strong>
                   <p className="subtle">{timesOf(each)}</p>
                 </div>
-                <p>{each.reasons.map((text) => textOf({ text }, people).replace(/[^”]$/, '$&.')).join(' ')}</p>
+                <p className={styles.reasons}>{each.reasons.map((text) => textOf({ text }, people)).join('\n')}</p>
               </li>
             ))}
         </ol>

@@ -41,7 +41,7 @@ export function Path({ title, chains, namesSubjects = false, marked }: Props): R
           </header>
           <ol>
             {steps.map((step) => (
-              <li key={step.id} data-kind={'line' in step ? step.line.kind : 'message'}>
+              <li key={step.id} data-kind={kindOf(step)}>
                 <time dateTime={new Date(step.at).toISOString()}>{formatTime(step.at)}</time>
                 {'line' in step ? (
                   <Line line={step.line} people={people} />
@@ -55,6 +55,11 @@ export function Path({ title, chains, namesSubjects = false, marked }: Props): R
       ))}
     </section>
   );
+}
+
+function kindOf(step: Step): string {
+  if ('line' in step) return step.line.kind;
+  return ['comment', 'property', 'change'].includes(step.message.surface) ? 'write' : 'message';
 }
 
 function peopleOf(step: Step): readonly (string | undefined)[] {
@@ -94,7 +99,8 @@ function factsOf(line: AuditLine, { nameOf }: People): readonly (string | false 
     kind === 'setting' && actor && texts.by(nameOf(actor)),
     source && texts.source(source),
     before && from !== to && texts.handOver(from && nameOf(from), to && nameOf(to)),
-    (grounds ?? content) && rule && texts.rule(rule.name, rule.version),
+    grounds && rule?.name && texts.rule(rule.name, rule.version),
+    content && rule?.name && texts.definition(rule.name, rule.version),
     content && contentText(content),
   ];
 }

@@ -29,5 +29,6 @@ export function chainsOf(pages: readonly TracePage[]): readonly Chain[] {
 
 function toStep(message: NotificationRow): Step {
   const { key: id, createdAt: at, correlation, subject: name, subjectFilter: query } = message;
-  return { id, at, correlation, subject: name ? { name, query } : undefined, message };
+  // A message about several work items has an id of its own, which no event shares.
+  return { id, at, correlation: query && correlation, subject: name ? { name, query } : undefined, message };
 }

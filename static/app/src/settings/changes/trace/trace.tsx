@@ -1,6 +1,6 @@
 import Button from '@atlaskit/button/new';
 import { useQuery } from '@tanstack/react-query';
-import { type FormEvent, type ReactElement, useState } from 'react';
+import { type FormEvent, type ReactElement, useEffect, useState } from 'react';
 import type { TracePage, TraceQuery } from '../../../../../../src/app/contract';
 import { ask, outdate, readJira } from '../../../api';
 import { useNavigation } from '../../../frame/navigation';
@@ -18,11 +18,16 @@ import styles from './trace.module.css';
 
 /** A link, a work item's key, a page's id, or a correlation id. Anything else is a name. */
 const REFERENCE = /^(https?:\S+|[a-z]\w*-\d+|\d+|[0-9a-f-]{36})$/i;
+const SEARCH_ID = 'trace-search';
 
 export function Trace({ text = '', person }: { text?: string; person?: string }): ReactElement {
   const { goTo } = useNavigation();
   const [draft, setDraft] = useState({ typed: text, basis: text });
   if (draft.basis !== text) setDraft({ typed: text, basis: text });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a link that opens another trace disappears with its own.
+  useEffect(() => {
+    if (document.activeElement === document.body) document.getElementById(SEARCH_ID)?.focus();
+  }, [text, person]);
 
   function search(event: FormEvent): void {
     event.preventDefault();
@@ -41,6 +46,7 @@ export function Trace({ text = '', person }: { text?: string; person?: string })
     <>
       <form className={styles.search} onSubmit={search}>
         <TextField
+          id={SEARCH_ID}
           label={texts.label}
           type="search"
           placeholder={texts.placeholder}
