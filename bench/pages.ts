@@ -1,7 +1,7 @@
 import { createSandbox } from '../sandbox/sandbox';
+import { fillStore } from '../test/support/fill-store';
 import { accepted, PEOPLE, type Story, storyOf } from '../test/support/story';
 import { holds, type Section } from './budget';
-import { fillStore } from './fill';
 import { measured, type Usage } from './usage';
 
 const FEW = 100;

@@ -1,9 +1,9 @@
 import { asRecord } from '../src/shared/parse';
 import { addDays } from '../src/time/dates';
+import { fillStore, type Row } from '../test/support/fill-store';
 import { account, openHelpDesk } from '../test/support/help-desk';
 import { accepted, type Story } from '../test/support/story';
 import { counted, holds, type Section } from './budget';
-import { fillStore, type Row } from './fill';
 import { measured, type Usage } from './usage';
 
 const FEW = 100;

@@ -10,6 +10,8 @@ export type AuditSubject = { name: string; query?: string };
 export type AuditLine = {
   id: string;
   at: number;
+  /** Set if Baton learned of it late. */
+  happenedAt?: number;
   type: string;
   /** `write`: Baton wrote to Jira, or wasn't allowed to. */
   kind: 'event' | 'write' | 'repair' | 'setting' | 'export';

@@ -76,6 +76,19 @@ describe('a trace', () => {
     });
   });
 
+  it('dates a change whose event was lost by Jira’s time, and marks the repair', async () => {
+    const story = await openHandedOver();
+    story.sandbox.faults.add([{ at: 'event:avi:jira:updated:issue', kind: 'delay', delayMs: 1e10 }]);
+    const changedAt = story.sandbox.clock.now();
+    await story.assignItem('SHOP-3', ada.accountId, ben.accountId);
+    await story.hours(3);
+
+    const { holdings, lines } = await trace(story, { text: 'SHOP-3' });
+
+    expect(holdings?.at(-1)).toMatchObject({ person: ben.accountId, from: changedAt });
+    expect(lines.slice(-2)).toMatchObject([{ kind: 'event', happenedAt: changedAt }, { kind: 'repair' }]);
+  });
+
   it('finds what a person did and what happened to them, page by page', async () => {
     const story = await openHandedOver();
     await addOlderEntries(story, 60);

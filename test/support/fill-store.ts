@@ -1,13 +1,13 @@
 import type { Sandbox } from '../../sandbox/sandbox';
 
-export type StoreRow = { readonly entityName: string; readonly key: string; readonly value: unknown };
+export type Row = { readonly entityName: string; readonly key: string; readonly value: unknown };
 
 const BATCH = 25;
 /** The store's limit of writes per minute. */
 const WRITES_A_MINUTE = 2_500;
 
-/** Writes rows past the app. Moves the clock to stay within the store's limits. */
-export async function fillStore(sandbox: Sandbox, rows: readonly StoreRow[]): Promise<void> {
+/** Writes rows straight into the sandbox's store. */
+export async function fillStore(sandbox: Sandbox, rows: readonly Row[]): Promise<void> {
   for (let at = 0; at < rows.length; at += BATCH) {
     if (at % WRITES_A_MINUTE === 0) sandbox.clock.advance(60_000);
     const chunk = rows.slice(at, at + BATCH);

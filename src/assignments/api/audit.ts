@@ -16,6 +16,7 @@ type Parts = { assignments: Pick<Assignments, 'load'>; pools: Pick<Pools, 'liste
 const KINDS: Partial<Record<AssignmentEvent['type'], Description['kind']>> = {
   'assignment.written': 'write',
   'assignment.forbidden': 'write',
+  'assignment.repaired': 'repair',
 };
 const SEEN_IN_JIRA: ReadonlySet<string> = new Set([
   'assignment.overridden',
@@ -70,6 +71,7 @@ function describe({ event, context }: LoggedEvent, poolNames: ReadonlyMap<string
   return {
     kind: KINDS[event.type] ?? 'event',
     text: sentenceOf(event),
+    happenedAt: 'changedAt' in event ? event.changedAt : undefined,
     remark: 'reason' in event ? event.reason : undefined,
     source: SEEN_IN_JIRA.has(event.type) ? 'jira' : via,
     from: holders?.[0] ?? undefined,

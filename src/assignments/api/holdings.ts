@@ -17,9 +17,11 @@ export function holdingsOf(assignment: Assignment, log: readonly LoggedEvent[]):
     all.push({ person, from: since, reasons: [foundInJira(person)] });
   }
 
-  for (const [index, { at, event, context }] of log.entries()) {
+  for (const [index, logged] of log.entries()) {
+    const { event, context } = logged;
     const [from, to] = context.holders?.map((id) => id ?? undefined) ?? [];
     catchUp(from, context.since);
+    const at = startOf(logged, all.at(-1));
     if (to !== undefined) all.push({ person: to, from: at, reasons: reasonsFor(to, log.slice(0, index + 1)) });
     else if (from !== undefined || isTurningPoint(event, all.at(-1))) {
       all.push({ from: at, isClosed: event.type === 'assignment.closed', reasons: [withReason(event)] });
@@ -31,6 +33,10 @@ export function holdingsOf(assignment: Assignment, log: readonly LoggedEvent[]):
     .map((each, index) => ({ ...each, until: all[index + 1]?.from }))
     .filter(({ from, until }) => from !== until);
 }
+
+/** A change that Baton learned of late counts from when it was made in Jira. */
+const startOf = ({ at, event }: LoggedEvent, last: Holding | undefined): Instant =>
+  Math.max(('changedAt' in event ? event.changedAt : undefined) ?? at, last?.from ?? 0);
 
 /** Work without a holder is created, closed, or reopened. */
 function isTurningPoint(event: AssignmentEvent, last: Holding | undefined): boolean {

@@ -69,7 +69,7 @@ function printable({ scope, startedAt, timeZone }: Job): Writer {
     },
     row: (row) =>
       html`<tr><td>${format(new Date(row.time))}</td>
-<td>${scope.subject === undefined ? html`<small>${row.subject ?? ''}</small>` : ''}${row.text ?? ''}${facts(row, 'comment', 'before', 'after')}</td>
+<td>${scope.subject === undefined ? html`<small>${row.subject ?? ''}</small>` : ''}${row.kind === 'repair' ? html`<b>Repair:</b> ` : ''}${row.text ?? ''}${facts(row, 'comment', 'happenedAt', 'before', 'after')}</td>
 <td>${row.actor ?? ''}${facts(row, 'source', 'from', 'to')}</td>
 <td>${facts(row, 'pool', 'rule', 'ruleVersion', 'contentVersion', 'contentFingerprint', 'correlationId')}</td></tr>
 `.markup,

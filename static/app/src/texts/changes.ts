@@ -33,6 +33,7 @@ export const traceTexts = {
   message: 'Message',
   sentTo: (what: string, reader: string) => `To ${reader}: ${what}`,
   source: (source: string) => `Source: ${source}`,
+  happenedAt: (at: string) => `Happened on ${at}; Baton learned of it later`,
   by: (name: string) => `By ${name}`,
   handOver: (from = 'no one', to = 'no one') => `Assignee: ${from} → ${to}`,
   rule: (name: string, version: number) => `Rule “${name}”, version ${version}`,

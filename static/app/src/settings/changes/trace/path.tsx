@@ -5,6 +5,7 @@ import { useNavigation } from '../../../frame/navigation';
 import { type People, usePeople } from '../../../people/people';
 import { traceTexts as texts } from '../../../texts/changes';
 import { dateFormat } from '../../../ui/locale';
+import { formatInstant } from '../../../ui/time';
 import { routeTo as historyRoute } from '../../history/address';
 import { Detail } from '../../history/detail';
 import { readerOf, resultOf, typeOf, wayOf } from '../../history/words';
@@ -97,6 +98,7 @@ function factsOf(line: AuditLine, { nameOf }: People): readonly (string | false 
   const { kind, actor, source, from, to, before, rule, grounds, content } = line;
   return [
     kind === 'setting' && actor && texts.by(nameOf(actor)),
+    line.happenedAt !== undefined && texts.happenedAt(formatInstant(line.happenedAt)),
     source && texts.source(source),
     before && from !== to && texts.handOver(from && nameOf(from), to && nameOf(to)),
     grounds && rule?.name && texts.rule(rule.name, rule.version),
