@@ -1,4 +1,5 @@
 import type { Click, SentClick } from './clicking';
+import type { MechanismLog } from './mechanism-log';
 import type { LinkUse } from './outsiders';
 import { type Asked, approvalsIn } from './panel';
 import type { Plan } from './plan';
@@ -23,6 +24,7 @@ export type Day = {
   readonly links: LinkUse[];
   readonly world: WorldLog;
   readonly routing: RoutingLog;
+  readonly mechanisms: MechanismLog;
   readonly api: ApiAccess;
   readonly calls: ScriptCall[];
   readonly slackDeeds: SlackDeed[];

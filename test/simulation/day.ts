@@ -2,15 +2,18 @@ import * as access from './actions/access';
 import type { Action } from './actions/action';
 import * as channels from './actions/channels';
 import * as delegations from './actions/delegations';
+import * as mechanism from './actions/mechanism';
 import * as outsiders from './actions/outsiders';
 import * as panel from './actions/panel';
 import * as products from './actions/products';
+import * as replay from './actions/replay';
 import * as scripts from './actions/scripts';
 import * as slack from './actions/slack';
 import * as slackApp from './actions/slack-app';
 import * as world from './actions/world';
 import { PEOPLE } from './cast';
 import type { Day } from './day-log';
+import { createMechanismLog } from './mechanism-log';
 import { startPlan } from './panel';
 import { asksCrowd, usesChannels } from './plans';
 import * as answers from './routing/actions/answers';
@@ -23,8 +26,8 @@ import { connectOther } from './slack-connect';
 import type { Stage } from './stage';
 import { createWorldLog, noteReaders } from './world-log';
 
-const ACTIONS = [access, panel, delegations, outsiders, products, scripts, slack, slackApp, world].flatMap((each) =>
-  Object.values(each),
+const ACTIONS = [access, panel, delegations, outsiders, products, replay, scripts, slack, slackApp, world].flatMap(
+  (each) => Object.values(each),
 );
 const IN_CHANNELS = [...ACTIONS, ...Object.values(channels)];
 /** Routing takes several tasks for each step, and forms for most answers. */
@@ -42,6 +45,8 @@ const GOES_ON = 0.8;
 /** The share of days with two workspaces, and of days on which Slack limits the rate early. */
 const IN_TWO_WORKSPACES = 0.25;
 const TIGHT = 0.15;
+/** The share of days on which people choose between Slack and email. */
+const WITH_EMAIL = 0.25;
 
 export async function playDay(
   stage: Stage,
@@ -61,15 +66,18 @@ export async function playDay(
     consents: [],
     world: createWorldLog(PEOPLE),
     routing: createRoutingLog(),
+    mechanisms: createMechanismLog(),
     mayRestart,
   };
   noteReaders(day.world, stage);
   if (stage.random.chance(IN_TWO_WORKSPACES)) await connectOther(day);
   if (routes) await prepareRouting(day);
   if (stage.random.chance(TIGHT)) stage.sandbox.slack.configure({ rateShare: 0.1 });
+  const choices = stage.random.chance(WITH_EMAIL) ? Object.values(mechanism) : [];
+  for (const choice of choices) await choice.run(day);
   stage.scheduler.hold();
   for (const plan of stage.plans.filter(asksCrowd)) day.asked.push(await startPlan(day, plan));
-  const ofApprovals = usesChannels(stage.plans) ? IN_CHANNELS : ACTIONS;
+  const ofApprovals = [...(usesChannels(stage.plans) ? IN_CHANNELS : ACTIONS), ...choices];
   if (routes) await live(day, [...ofApprovals, ...OF_ROUTING], stage.random.int(40, 70));
   else await live(day, ofApprovals, stage.random.int(20, 50));
   await stage.calm();

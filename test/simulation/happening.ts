@@ -1,4 +1,4 @@
-import { ADMIN, accountOf, GROUPS, PEOPLE, type Place } from './cast';
+import { ADMIN, accountOf, GROUPS, PAGES, PEOPLE, type Place } from './cast';
 import type { Day } from './day-log';
 import { disturbanceAt } from './weather';
 import { noteReaders } from './world-log';
@@ -30,7 +30,8 @@ export function limit({ stage, world }: Day, { kind, id, key }: Place, readers: 
   if (kind === 'page') confluence.restrict(id, readers, ADMIN);
   else jira.restrict(key, readers, ADMIN);
   world.limited.get(id)?.set(stage.now(), readers !== undefined);
-  noteReaders(world, stage);
+  // The restrictions of a page also apply to those below it.
+  noteReaders(world, stage, kind === 'page' ? PAGES.map((page) => page.id) : [id]);
 }
 
 export function setActive({ stage, world }: Day, handle: string, isActive: boolean): void {

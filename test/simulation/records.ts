@@ -85,6 +85,12 @@ const row = z.object({
       .object({ team: z.string(), channel: z.object({ id: z.string() }).optional(), posted: posted.optional() })
       .optional(),
     lost: z.array(posted).default([]),
+    isCopy: z.boolean().default(false),
+    hidden: z.boolean().default(false),
+    unanswered: z.boolean().default(false),
+    mailRefused: z.string().optional(),
+    sent: z.object({ at: z.number() }).optional(),
+    replayed: z.object({ at: z.number() }).optional(),
     claim: z.unknown().optional(),
   }),
 });

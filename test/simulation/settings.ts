@@ -20,6 +20,13 @@ export async function accepted(stage: Stage, functionKey: string, payload: unkno
   return told.value;
 }
 
+/** Saves a setting at one instant, so that the promises know from when it holds. Its consequences meet the faults. */
+export async function isSaved({ stage }: { stage: Stage }, words: string, save: () => Promise<Told>): Promise<boolean> {
+  const told = await stage.scheduler.aside(save);
+  stage.story.tell(told.ok ? words : `${words}, which is refused: ${told.error}`);
+  return told.ok;
+}
+
 const saved = z.object({ id: z.string() });
 const made = z.object({ url: z.string(), secret: z.string() });
 

@@ -36,7 +36,7 @@ export type Version = { readonly from: number; readonly text: string };
 const isOfApp = ({ ephemeralTo, botId }: SlackMessage) => ephemeralTo === undefined && botId !== undefined;
 const isInChannel = ({ channel }: Pick<SlackMessage, 'channel'>) => CHANNELS.some(({ id }) => id === channel);
 
-const ABOUT_WORK = /^(Work offered|Assigne[de] |Reassigned|Taken over|(Still|Not) assigned|[^:.]*\bon.call)/i;
+export const ABOUT_WORK = /^(Work offered|Assigne[de] |Reassigned|Taken over|(Still|Not) assigned|[^:.]*\bon.call)/i;
 const isAboutWork = ({ history, text }: SlackMessage): boolean => ABOUT_WORK.test(history[0]?.text ?? text);
 
 /** The direct messages about approvals. */
@@ -84,14 +84,14 @@ function ownersOf(sandbox: Sandbox, team: string, channels: ReadonlySet<string>)
       .find(({ teamId }) => teamId === team)
       ?.members.map(userOf),
   );
-  const owners = new Map(
-    membersOf(team)
-      .filter((handle) => here.has(slackOf(handle, team)))
-      .flatMap((handle) => {
-        const { conversations } = sandbox.slack.open({ team, user: slackOf(handle, team) });
-        return conversations.filter(({ kind }) => kind === 'dm').map(({ id }) => [id, handle] as const);
-      }),
-  );
+  const found = new Set(before?.values());
+  const added = membersOf(team)
+    .filter((handle) => here.has(slackOf(handle, team)) && !found.has(handle))
+    .flatMap((handle) => {
+      const { conversations } = sandbox.slack.open({ team, user: slackOf(handle, team) });
+      return conversations.filter(({ kind }) => kind === 'dm').map(({ id }) => [id, handle] as const);
+    });
+  const owners = new Map([...(before ?? []), ...added]);
   teams.set(team, owners);
   return owners;
 }

@@ -2,7 +2,7 @@ import { CHANNELS, OTHER_TEAM, PAGES, PEOPLE } from './cast';
 import type { SentClick } from './clicking';
 import type { Day } from './day-log';
 import type { LinkUse } from './outsiders';
-import { type Case, type Evidence, isGone } from './promises/evidence';
+import { type Case, type Evidence, isGone, isMailed, postsOf } from './promises/evidence';
 import { refusedClicks } from './promises/refusals';
 import { isAutomatic } from './promises/starts';
 import { isPropertyOwed, type KeptEntry, type KeptRow } from './records';
@@ -70,6 +70,15 @@ const OF_APPROVALS: readonly Kind[] = [
   ],
   ['changed group', 20, ({ day }) => day.world.members.filter((each) => statesOf(each).length > 1).length],
   ['archived channel', 2, ({ day }) => day.world.shut.filter(({ isArchived }) => isArchived).length],
+  [
+    'email that a person chose',
+    1,
+    rows((row) => isMailed(row) && row.status === 'sent' && !row.isCopy && !row.recipient?.includes('@')),
+  ],
+  ['email beside a message', 1, rows((row) => row.isCopy && isMailed(row))],
+  ['message instead of a refused email', 1, rows((row) => row.mailRefused !== undefined && postsOf(row) > 0)],
+  ['message that a replay delivered', 1, rows((row) => row.replayed !== undefined && postsOf(row) > 0)],
+  ['email that a replay delivered', 1, rows((row) => row.replayed !== undefined && isMailed(row))],
 ];
 
 const OF_ROUTING: readonly Kind[] = [
@@ -116,6 +125,7 @@ const OF_ROUTING: readonly Kind[] = [
     3,
     ({ work, day }) => work.messages.filter(({ channel }) => day.world.inChannel.has(channel)).length,
   ],
+  ['email about work', 1, ({ work }) => work.rows.filter(isMailed).length],
   ['acceptance in Slack', 5, ({ day }) => day.routing.clicks.filter(isAccepted).length],
   ['click on a stale button', 4, ({ work }) => work.day.routing.clicks.filter((sent) => isStale(sent, work)).length],
 ];
@@ -123,11 +133,17 @@ const OF_ROUTING: readonly Kind[] = [
 const KINDS = [...OF_APPROVALS, ...OF_ROUTING];
 
 /** Counted a month after the day. */
-export const DELETED = 'notification deleted by retention';
-const ALL: readonly Minimum[] = [...KINDS, [DELETED, 200]];
+const OF_RETENTION = [
+  ['deleted notification of an approval', 200, 'apr-'],
+  ['deleted notification of an assignment', 1, 'asg-'],
+] as const;
+const ALL: readonly Minimum[] = [...KINDS, ...OF_RETENTION];
 
 /** How often each kind happened, by name. */
 export type Tally = ReadonlyMap<string, number>;
+
+export const deletionsIn = (keys: readonly string[]): Tally =>
+  new Map(OF_RETENTION.map(([name, , prefix]) => [name, keys.filter((key) => key.startsWith(prefix)).length]));
 
 export const tallyOf = (evidence: Evidence): Tally => new Map(KINDS.map(([name, , count]) => [name, count(evidence)]));
 
@@ -140,6 +156,11 @@ export const missingIn = (tallies: readonly Tally[], days: number, kinds = ALL):
 
 export const lacksRouting = (tallies: readonly Tally[], days: number): boolean =>
   missingIn(tallies, days, OF_ROUTING).length > 0;
+
+/** Counts notifications. */
+function rows(fits: (row: KeptRow) => boolean): Kind[2] {
+  return ({ records }) => records.rows.filter(fits).length;
+}
 
 /** Counts the audit entries of assignments that have these values. */
 function logged(values: Partial<WorkEvent>): Kind[2] {

@@ -1,5 +1,4 @@
-import { z } from 'zod';
-import { ADMIN, handleOf } from './cast';
+import { handleOf } from './cast';
 import { makeClick, send } from './clicking';
 import { playDay } from './day';
 import type { Day } from './day-log';
@@ -10,10 +9,12 @@ import { clickPromises } from './promises/clicks';
 import { connectionPromises } from './promises/connections';
 import { type Evidence, gather, nameOf } from './promises/evidence';
 import { invocationPromises } from './promises/invocations';
+import { mechanismPromises } from './promises/mechanism';
 import { isCutOff, messagePromises, unconfirmedMessages } from './promises/messages';
 import { noticePromises } from './promises/notices';
 import { productPromises } from './promises/products';
 import { refusalPromises } from './promises/refusals';
+import { failedIn, replayAll } from './promises/replay';
 import { passRetention } from './promises/retention';
 import { startPromises } from './promises/starts';
 import { subjectPromises } from './promises/subjects';
@@ -27,7 +28,7 @@ import { workMessagePromises } from './routing/promises/messages';
 import { workRecordsIn } from './routing/records';
 import type { SeenMessage } from './slack-message';
 import { openStage, type Stage, type StageOptions } from './stage';
-import { DELETED, type Tally, tallyOf } from './tally';
+import { deletionsIn, type Tally, tallyOf } from './tally';
 
 export type Verdict = {
   readonly seed: number;
@@ -71,6 +72,8 @@ async function playAndHold(stage: Stage, { database, routes }: DayOptions): Prom
   const before = gather(day);
   // Hours later, most offers have timed out.
   const early = workPromises(before.work, { isFinal: false });
+  stage.sandbox.clock.advance(INDEX_LAG_MS);
+  const missed = await replayAll(day);
   await clickUnknown(day, before);
   await comeToRest(day);
   await passSixHours(day);
@@ -87,13 +90,15 @@ async function playAndHold(stage: Stage, { database, routes }: DayOptions): Prom
   );
   const broken = [
     ...stuck,
+    ...missed,
     ...ofWork,
     ...auditPromises(evidence),
     ...startPromises(evidence),
     ...productPromises(evidence),
     ...refusalPromises(evidence),
     ...(await connectionPromises(evidence)),
-    ...noticePromises(evidence, await deadRows(day)),
+    ...noticePromises(evidence, new Set((await failedIn(day, 'notifications/search')).flat())),
+    ...mechanismPromises(evidence),
     ...messagePromises(evidence),
     ...accessPromises(evidence),
     ...channelPromises(evidence),
@@ -105,7 +110,7 @@ async function playAndHold(stage: Stage, { database, routes }: DayOptions): Prom
   ];
   const tally = tallyOf(evidence);
   const month = await passRetention(day);
-  return { broken: [...broken, ...month.broken], tally: new Map([...tally, [DELETED, month.deleted]]) };
+  return { broken: [...broken, ...month.broken], tally: new Map([...tally, ...deletionsIn(month.deleted)]) };
 }
 
 const workPromises = (work: WorkEvidence, when: { isFinal: boolean }): string[] => [
@@ -193,23 +198,4 @@ function clickerOf({ handle, token, channel, team }: SeenMessage, { records, day
     })
     .map(({ recipient = '' }) => handleOf(recipient))
     .find((each) => there.includes(each));
-}
-
-const page = z.object({
-  ok: z.literal(true),
-  value: z.object({ rows: z.array(z.object({ key: z.string() })), cursor: z.string().optional() }),
-});
-
-/** The failed notifications on the administrator's page. */
-async function deadRows({ stage }: Day): Promise<ReadonlySet<string>> {
-  const keys: string[] = [];
-  let cursor: string | undefined;
-  do {
-    const payload = { status: 'dead', ...(cursor === undefined ? {} : { cursor }) };
-    const call = { module: 'settings', functionKey: 'notifications/list', accountId: ADMIN, payload };
-    const { value } = page.parse(await stage.sandbox.invoke(call));
-    keys.push(...value.rows.map(({ key }) => key));
-    cursor = value.cursor;
-  } while (cursor !== undefined);
-  return new Set(keys);
 }

@@ -73,12 +73,17 @@ export const isOpenToApp = ({ readers, gone }: WorldLog, { id }: Pick<Place, 'id
     ?.between(from, to)
     .every((people) => people.includes(APP)) === true;
 
-/** Records who may see each subject now, as its product says. */
-export function noteReaders({ readers, gone }: WorldLog, { sandbox, now }: Pick<Stage, 'sandbox' | 'now'>): void {
+/** Records who may see these subjects now, as its product says. */
+export function noteReaders(
+  { readers, gone }: WorldLog,
+  { sandbox, now }: Pick<Stage, 'sandbox' | 'now'>,
+  ids: Iterable<string> = readers.keys(),
+): void {
   const { jira, confluence } = sandbox;
-  for (const [id, timeline] of readers) {
+  for (const id of ids) {
+    const timeline = readers.get(id);
     const seen = (confluence.page(id) ?? jira.workItem(id))?.readers;
-    if (gone.has(id) || seen === undefined) continue;
+    if (gone.has(id) || seen === undefined || timeline === undefined) continue;
     const people = seen.map(handleOf);
     if (people.join() !== timeline.at(now()).join()) timeline.set(now(), people);
   }

@@ -1,8 +1,8 @@
-import { APP, accountOf, handleOf, membersOf, PEOPLE, PLACES, type Place, slackOf, TEAM } from '../cast';
+import { APP, accountOf, emailOf, handleOf, membersOf, PEOPLE, PLACES, type Place, slackOf, TEAM } from '../cast';
 import { HIDDEN, type SeenMessage, type Version } from '../slack-message';
 import type { WorldLog } from '../world-log';
 import { isOver } from './decisions';
-import { type Case, type Evidence, nameOf, rowAt } from './evidence';
+import { type Case, type Evidence, isMailed, nameOf, rowAt } from './evidence';
 
 /** A message names a subject only to people who may see it, and hides it only from others. */
 export function accessPromises(evidence: Evidence): string[] {
@@ -21,8 +21,23 @@ export function accessPromises(evidence: Evidence): string[] {
       ? leaks
       : [...leaks, ...versions.flatMap((version) => hidingPromise(seen, version, each, day.world))];
   });
-  return [...direct, ...channelPromises(evidence), ...cases.flatMap((each) => blindDecisions(each, evidence))];
+  return [
+    ...direct,
+    ...mailPromises(evidence),
+    ...channelPromises(evidence),
+    ...cases.flatMap((each) => blindDecisions(each, evidence)),
+  ];
 }
+
+/** The mail service delivers whatever it is given. */
+const mailPromises = ({ day: { stage, world } }: Evidence): string[] =>
+  stage.sandbox.mail.all().flatMap(({ to, at, subject, text }) => {
+    const handle = PEOPLE.find((each) => emailOf(each) === to.address);
+    if (handle === undefined) return [];
+    return PLACES.filter(
+      (place) => isNamedIn(`${subject} ${text}`, place) && !mayHaveSeen(world, { place, handle, at }),
+    ).map(({ title }) => `access: ${handle}, who may not see it, is emailed the name of ${title}`);
+  });
 
 /** A decision in Slack does not count if its person could not see the subject, then or at any later check. */
 function blindDecisions(each: Case, { day: { world }, cases }: Evidence): string[] {
@@ -66,7 +81,7 @@ export async function homePromises({ day, cases, messages, channels }: Evidence)
     const told = seenBy.flatMap((seen) => seen.versions());
     const own = cases.filter(({ kept }) => kept.approval.requester === accountOf(handle)).map(({ plan }) => plan.place);
     const mailed = cases
-      .filter(({ rows }) => rows.some((row) => row.recipient === accountOf(handle) && row.status === 'fallen-back'))
+      .filter(({ rows }) => rows.some((row) => row.recipient === accountOf(handle) && isMailed(row)))
       .map(({ plan }) => plan.place);
     const secret = cases.flatMap(({ plan: { place }, kept: { approval } }) => {
       const isTold = own.includes(place) || mailed.includes(place) || told.some(({ text }) => isNamedIn(text, place));

@@ -10,6 +10,7 @@ export type Case = {
   readonly plan: Plan;
   readonly kept: KeptApproval;
   readonly entries: readonly KeptEntry[];
+  /** Without the emails beside messages in Slack. */
   readonly rows: readonly KeptRow[];
   readonly history: History;
 };
@@ -31,7 +32,7 @@ export function gather(day: Day): Evidence {
     const plan = plans.find(({ name }) => name === definition.name);
     if (plan === undefined) throw new Error(`an approval of ${definition.name}, which is not planned`);
     const entries = records.audit.filter(({ record }) => record === id).sort((a, b) => a.sequence - b.sequence);
-    const rows = records.rows.filter(({ approvalId }) => approvalId === id);
+    const rows = records.rows.filter(({ approvalId, isCopy }) => approvalId === id && !isCopy);
     return { plan, kept, entries, rows, history: historyOf(plan, entries) };
   });
   const messages = messagesIn(sandbox).map((seen) => (seen.isHidden ? named(seen, { cases, records }) : seen));
@@ -61,6 +62,11 @@ export const isReplaced = ({ lost }: KeptRow, at: At) => lost.some((each) => isS
 
 /** How many messages the row knows of. */
 export const postsOf = ({ slack, lost }: KeptRow) => lost.length + (slack?.posted === undefined ? 0 : 1);
+
+/** The row says that its reader got an email: instead of a message in Slack, or as they chose. */
+export const isMailed = ({ recipient, status, slack }: KeptRow): boolean =>
+  recipient !== undefined &&
+  (status === 'fallen-back' || (['sent', 'updated'].includes(status) && slack?.posted === undefined));
 
 const isSame = (one: At | undefined, { channel, ts }: At) => one?.channel === channel && one.ts === ts;
 

@@ -1,7 +1,7 @@
 import { handleOf, OUTSIDERS } from '../cast';
 import { isDue, type KeptApprover, type KeptEntry, type KeptRow, type KeptStep } from '../records';
 import { OWNER_ACCOUNT } from '../world-log';
-import { askingOf, askingsOf, type Case, type Evidence, nameOf, postsOf } from './evidence';
+import { askingOf, askingsOf, type Case, type Evidence, isMailed, nameOf, postsOf } from './evidence';
 import { isAsking } from './messages';
 
 const AT_REST = ['sent', 'updated', 'fallen-back', 'suppressed', 'dead'];
@@ -154,9 +154,11 @@ function noticeFor(
 }
 
 /** As many messages and emails as the rows say. An unconfirmed one may have arrived. */
-function recipientPromises({ cases, messages, day }: Evidence): string[] {
+function recipientPromises({ cases, records, messages, day }: Evidence): string[] {
   const mails = day.stage.sandbox.mail.all();
-  const rows = cases.flatMap((each) => each.rows.map((row) => ({ ...row, plan: each.plan.name })));
+  const rows = cases.flatMap(({ kept, plan }) =>
+    records.rows.filter(({ approvalId }) => approvalId === kept.key).map((row) => ({ ...row, plan: plan.name })),
+  );
   const people = new Set(
     rows.flatMap(({ recipient, plan }) => (recipient === undefined ? [] : [`${plan} ${recipient}`])),
   );
@@ -164,12 +166,8 @@ function recipientPromises({ cases, messages, day }: Evidence): string[] {
     const [plan = '', recipient = ''] = each.split(' ');
     const handle = handleOf(recipient);
     const own = rows.filter((row) => row.plan === plan && row.recipient === recipient);
-    const isOutsider = OUTSIDERS.includes(handle);
     const posted = own.reduce((sum, row) => sum + postsOf(row), 0);
-    const mailed = own.filter(
-      (row) =>
-        (row.status === 'fallen-back' && !isUnsure(row)) || (isOutsider && ['sent', 'updated'].includes(row.status)),
-    ).length;
+    const mailed = own.filter((row) => isMailed(row) && !isUnsure(row)).length;
     const unsure = own.filter(isUnsure).length;
     const seen = messages.filter((message) => message.plan === plan && message.handle === handle).length;
     const sent = mails.filter(
@@ -189,8 +187,9 @@ function recipientPromises({ cases, messages, day }: Evidence): string[] {
   });
 }
 
-export const isUnsure = ({ status, progress }: KeptRow) =>
-  status === 'dead' || /answer-not-seen|while-sending/.test(JSON.stringify(progress));
+export const isUnsure = ({ status, progress, unanswered }: KeptRow): boolean =>
+  (unanswered && (status === 'dead' || status === 'suppressed')) ||
+  /answer-not-seen|while-sending/.test(JSON.stringify(progress));
 
 function sawAll({ world, begunAt, stage }: Evidence['day'], plan: string, handle: string): boolean {
   const id = stage.plans.find(({ name }) => name === plan)?.place.id ?? '';
@@ -207,14 +206,14 @@ export const countPromise = (count: number, { sure, unsure, what }: { sure: numb
 
 const TELLS = ['approval-request', 'channel-request', 'channel-outcome', 'reminder', 'notice'];
 
-/** A row is posted at most once, and a row that was sent knows its message. */
+/** A row is posted at most once, and a row that was sent to a channel knows its message. */
 function postPromises({ cases, records, messages, channels }: Evidence): string[] {
   const standing = [...messages, ...channels.requests];
   return records.rows.flatMap((row) => {
-    const { key, kind, status, slack, recipient = '' } = row;
+    const { key, kind, status, slack, recipient } = row;
     const copies = standing.filter(({ token }) => token === key).length;
     const isTold = TELLS.includes(kind) && ['sent', 'updated'].includes(status);
-    const isPlaceless = isTold && slack?.posted === undefined && !OUTSIDERS.includes(handleOf(recipient));
+    const isPlaceless = isTold && slack?.posted === undefined && recipient === undefined;
     return [
       ...(copies > Math.max(1, postsOf(row))
         ? [`notices: ${rowText(row, cases)} stands in Slack ${copies} times`]

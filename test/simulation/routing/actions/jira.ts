@@ -16,7 +16,11 @@ async function inJira(day: Day, words: string, act: () => unknown): Promise<Pick
   const isLost = stage.random.chance(LOST_EVENTS);
   if (isLost) stage.sandbox.faults.add([{ at: 'event:*', kind: 'lost' }]);
   await happens(day, isLost ? `${words} ! the event is lost` : words, act);
-  noteReaders(day.world, stage);
+  noteReaders(
+    day.world,
+    stage,
+    day.routing.tickets.map(({ id }) => id),
+  );
   return { at: stage.now(), isLost };
 }
 

@@ -3,16 +3,9 @@ import { PEOPLE } from '../../cast';
 import type { Day } from '../../day-log';
 import { present } from '../../happening';
 import { call } from '../../panel';
-import { accepted, askSettings, type Told } from '../../settings';
+import { accepted, askSettings, isSaved, type Told } from '../../settings';
 import { workRecordsIn } from '../records';
 import { savedPool, toPoolForm } from '../settings';
-
-/** Saves a setting at one instant, so that the promises know from when it holds. Its consequences meet the faults. */
-async function isSaved({ stage }: Day, words: string, save: () => Promise<Told>): Promise<boolean> {
-  const told = await stage.scheduler.aside(save);
-  stage.story.tell(told.ok ? words : `${words}, which is refused: ${told.error}`);
-  return told.ok;
-}
 
 /** Mostly a person who was given or offered work. */
 function oneOf({ stage }: Day, people: readonly string[]): string {

@@ -1,9 +1,9 @@
-import { accountOf, handleOf, PEOPLE } from '../../cast';
-import { isReplaced, postsOf, rowAt } from '../../promises/evidence';
+import { accountOf, emailOf, handleOf, PEOPLE } from '../../cast';
+import { isMailed, isReplaced, postsOf, rowAt } from '../../promises/evidence';
 import { isCutOff } from '../../promises/messages';
 import { countPromise, isUnsure } from '../../promises/notices';
 import type { KeptRow } from '../../records';
-import type { SeenMessage } from '../../slack-message';
+import { ABOUT_WORK, type SeenMessage } from '../../slack-message';
 import {
   brokenOf,
   inEachCase,
@@ -27,7 +27,7 @@ export const workMessagePromises = (work: WorkEvidence): string[] => [
   ...work.messages.flatMap((seen) =>
     buttonPromises(seen, work).map((text) => `asks: "${seen.headline}: ${seen.plan}" to ${seen.handle} ${text}`),
   ),
-  ...PEOPLE.flatMap((handle) => countPromises(handle, work)),
+  ...PEOPLE.flatMap((handle) => [...countPromises(handle, work), ...mailPromises(handle, work)]),
   ...work.rows.flatMap((row) => {
     const copies = work.messages.filter((seen) => seen.versions()[0]?.text.includes(`"${row.key}"`)).length;
     return copies > Math.max(1, postsOf(row)) ? [`asks: ${row.key} is in Slack ${copies} times`] : [];
@@ -57,7 +57,9 @@ function askPromises({ kept }: WorkCase, event: WorkEvent, work: WorkEvidence): 
     outcome === 'suggested' ? work.day.routing.pools.find(({ name }) => name === poolName)?.lead : event.to;
   const rows = work.rows.filter(
     (row) =>
-      row.kind === 'approval-request' && asksOf(row, work).some((ask) => ask.kept === kept && ask.round === sequence),
+      row.kind === 'approval-request' &&
+      !row.isCopy &&
+      asksOf(row, work).some((ask) => ask.kept === kept && ask.round === sequence),
   );
   const isTold = rows.some(({ status, progress }) => status !== 'suppressed' || progress.reason === 'told-in-channel');
   const isNews = isAwaited(kept, sequence) || (outcome === 'assigned' && isHeld(kept, sequence));
@@ -109,4 +111,22 @@ function countPromises(handle: string, { rows, messages }: WorkEvidence): string
     unsure: own.filter(isUnsure).length,
     what: `messages about work to ${handle}`,
   });
+}
+
+/** The same for emails. Jira sends nothing if the reader lost access after the app asked. */
+function mailPromises(handle: string, { rows, cases, day }: WorkEvidence): string[] {
+  const own = rows.filter(({ recipient }) => recipient === accountOf(handle));
+  const mails = day.stage.sandbox.mail
+    .all()
+    .filter(({ to, subject }) => to.address === emailOf(handle) && ABOUT_WORK.test(subject));
+  const sure = own.filter((row) => {
+    const at = row.sent?.at ?? 0;
+    return (
+      isMailed(row) &&
+      !isUnsure(row) &&
+      !cases.some((each) => sightsOf(day, each, handle, at - LAG_MS, at).includes(false))
+    );
+  }).length;
+  const most = own.filter((row) => isMailed(row) || isUnsure(row)).length;
+  return countPromise(mails.length, { sure, unsure: most - sure, what: `mails about work to ${handle}` });
 }

@@ -1,0 +1,20 @@
+import { createTimeline, type Timeline } from './world-log';
+
+export const MECHANISMS = ['slack', 'email', 'both'] as const;
+export type Mechanism = (typeof MECHANISMS)[number];
+
+type Choices = {
+  readonly usual: Mechanism;
+  readonly allowed: readonly Mechanism[];
+  /** By handle. */
+  readonly own: Readonly<Record<string, Mechanism | undefined>>;
+};
+
+/** How the site and its people chose to be reached. */
+export type MechanismLog = Timeline<Choices>;
+
+export const createMechanismLog = (): MechanismLog =>
+  createTimeline<Choices>({ usual: 'slack', allowed: MECHANISMS, own: {} });
+
+export const mechanismOf = (handle: string, { usual, allowed, own }: Choices): Mechanism =>
+  allowed.find((each) => each === own[handle]) ?? usual;

@@ -1,0 +1,33 @@
+import { handleOf, OUTSIDERS } from '../cast';
+import { type Mechanism, mechanismOf } from '../mechanism-log';
+import type { KeptRow } from '../records';
+import { brokenOf, LAG_MS } from '../routing/evidence';
+import { type Evidence, isMailed, postsOf } from './evidence';
+
+/** People are reached in Slack, by email or both, as they and the site had chosen while the notification was owed. */
+export const mechanismPromises = (evidence: Evidence): string[] =>
+  evidence.records.rows.flatMap((row) => {
+    const handle = row.recipient && handleOf(row.recipient);
+    if (handle === undefined || OUTSIDERS.includes(handle) || row.isCopy) return [];
+    return routePromises(row, handle, evidence).map((text) => `mechanism: ${row.key} to ${handle} ${text}`);
+  });
+
+function routePromises(row: KeptRow, handle: string, { day, records }: Evidence): string[] {
+  const choices = day.mechanisms.between(row.createdAt - LAG_MS, row.sent?.at ?? day.stage.now());
+  const chose = (mechanism: Mechanism): boolean => choices.some((each) => mechanismOf(handle, each) === mechanism);
+  const copy = records.rows.find((each) => each.isCopy && matterOf(each) === matterOf(row));
+  const isSent = row.status === 'sent' || row.status === 'updated';
+  const isPosted = postsOf(row) > 0;
+  const mayUseSlack = row.mailRefused !== undefined && choices.some(({ usual }) => usual !== 'email');
+  const owesCopy = isSent && isPosted && !row.hidden && !row.unanswered && !mayUseSlack;
+  return brokenOf({
+    'is an email, unasked': isSent && isMailed(row) && !chose('email') && !chose('both'),
+    'is in Slack, unasked': isPosted && !chose('slack') && !chose('both') && !mayUseSlack,
+    'has a copy, unasked': copy !== undefined && !chose('both'),
+    'has no copy by email': owesCopy && copy === undefined && !chose('slack') && !chose('email'),
+    'was emailed twice': copy !== undefined && isMailed(copy) && isMailed(row) && row.lost.length === 0,
+  });
+}
+
+const matterOf = ({ approvalId, kind, step, round, topic, recipient }: KeptRow): string =>
+  [approvalId, kind, step, round, topic, recipient].join();

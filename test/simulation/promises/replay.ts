@@ -1,0 +1,32 @@
+import { z } from 'zod';
+import type { Day } from '../day-log';
+import { recordsIn } from '../records';
+import { accepted } from '../settings';
+import { postsOf } from './evidence';
+import { isUnsure } from './notices';
+
+const page = z.object({ rows: z.array(z.object({ key: z.string() })), cursor: z.string().optional() });
+
+/** The keys of the failed notifications, page by page, as this call shows them to an administrator. */
+export async function failedIn({ stage }: Day, functionKey: string): Promise<readonly (readonly string[])[]> {
+  const pages: string[][] = [];
+  let cursor: string | undefined;
+  do {
+    const shown = page.parse(await accepted(stage, functionKey, { status: 'dead', cursor }));
+    if (shown.rows.length > 0) pages.push(shown.rows.map(({ key }) => key));
+    cursor = shown.cursor;
+  } while (cursor !== undefined);
+  return pages;
+}
+
+/**
+ * Replays all that has failed, once the faults are over. Each open request that its reader has certainly missed is owed
+ * again. The counts of messages and emails show if anything arrives twice.
+ */
+export async function replayAll(day: Day): Promise<readonly string[]> {
+  for (const keys of await failedIn(day, 'notifications/preview-replay'))
+    await accepted(day.stage, 'notifications/replay', { keys });
+  return recordsIn(day.stage.sandbox)
+    .rows.filter((row) => row.status === 'dead' && row.asks && postsOf(row) === 0 && !isUnsure(row))
+    .map(({ key }) => `replay: ${key} was missed, and is not sent again`);
+}
