@@ -5,7 +5,7 @@ import { type Asked, approvalsIn } from './panel';
 import type { Plan } from './plan';
 import type { RoutingLog } from './routing/log';
 import type { ScriptCall } from './scripts';
-import type { ApiAccess } from './settings';
+import type { ApiAccess, Subscription } from './settings';
 import type { Consent, SlackDeed } from './slack-log';
 import type { Stage } from './stage';
 import type { WorldLog } from './world-log';
@@ -25,6 +25,7 @@ export type Day = {
   readonly world: WorldLog;
   readonly routing: RoutingLog;
   readonly mechanisms: MechanismLog;
+  readonly webhook: Subscription | undefined;
   readonly api: ApiAccess;
   readonly calls: ScriptCall[];
   readonly slackDeeds: SlackDeed[];

@@ -21,7 +21,7 @@ import * as tickets from './routing/actions/jira';
 import * as teams from './routing/actions/teams';
 import { createRoutingLog } from './routing/log';
 import { prepareRouting } from './routing/settings';
-import { prepareSite } from './settings';
+import { prepareSite, subscribe } from './settings';
 import { connectOther } from './slack-connect';
 import type { Stage } from './stage';
 import { createWorldLog, noteReaders } from './world-log';
@@ -45,8 +45,9 @@ const GOES_ON = 0.8;
 /** The share of days with two workspaces, and of days on which Slack limits the rate early. */
 const IN_TWO_WORKSPACES = 0.25;
 const TIGHT = 0.15;
-/** The share of days on which people choose between Slack and email. */
+/** The share of days on which people choose between Slack and email, and of days with a webhook. */
 const WITH_EMAIL = 0.25;
+const WITH_WEBHOOK = 0.25;
 
 export async function playDay(
   stage: Stage,
@@ -56,6 +57,7 @@ export async function playDay(
     stage,
     begunAt: stage.now(),
     ...(await prepareSite(stage)),
+    webhook: stage.random.chance(WITH_WEBHOOK) ? await subscribe(stage) : undefined,
     asked: [],
     clicks: [],
     kept: [],
@@ -81,6 +83,7 @@ export async function playDay(
   if (routes) await live(day, [...ofApprovals, ...OF_ROUTING], stage.random.int(40, 70));
   else await live(day, ofApprovals, stage.random.int(20, 50));
   await stage.calm();
+  stage.sandbox.receiver.answer(204);
   return day;
 }
 

@@ -8,6 +8,8 @@ export type Errand = {
   readonly faults: string[];
   mayDie: boolean;
   mayTimeOut: boolean;
+  /** Calls are released one by one, so it also waits for those of others, which it would not do in Forge. */
+  heldMs: number;
   /** Texts that only this person sees in Slack. */
   readonly replies: string[];
 };
@@ -17,6 +19,7 @@ export const newErrand = (name: string): Errand => ({
   faults: [],
   mayDie: false,
   mayTimeOut: false,
+  heldMs: 0,
   replies: [],
 });
 

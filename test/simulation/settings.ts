@@ -32,6 +32,22 @@ const made = z.object({ url: z.string(), secret: z.string() });
 
 export type ApiAccess = z.infer<typeof made>;
 
+const offered = z.object({ groups: z.array(z.object({ events: z.record(z.string(), z.string()) })) });
+
+export type Subscription = { readonly secret: string; readonly events: readonly string[] };
+
+/** Adds a webhook for all events. */
+export async function subscribe(stage: Stage): Promise<Subscription> {
+  const { groups } = offered.parse(await accepted(stage, 'webhooks/list'));
+  const draft = { id: 'hook-1', name: 'Deploys', url: 'https://deploys.example' };
+  const events = groups.flatMap((group) => Object.keys(group.events));
+  stage.sandbox.egress.allow(draft.id, draft.url);
+  return {
+    events,
+    ...made.pick({ secret: true }).parse(await accepted(stage, 'webhooks/create', { ...draft, events })),
+  };
+}
+
 /** Saves the definitions, connects the Slack app and creates an API token. */
 export async function prepareSite(
   stage: Stage,

@@ -79,6 +79,9 @@ const OF_APPROVALS: readonly Kind[] = [
   ['message instead of a refused email', 1, rows((row) => row.mailRefused !== undefined && postsOf(row) > 0)],
   ['message that a replay delivered', 1, rows((row) => row.replayed !== undefined && postsOf(row) > 0)],
   ['email that a replay delivered', 1, rows((row) => row.replayed !== undefined && isMailed(row))],
+  ['event of an approval at the receiver', 1, received(/"approval\./, 204)],
+  ['event during an outage of the receiver', 1, received(/./, 503)],
+  ['event that a replay delivered', 1, rows((row) => row.kind === 'webhook' && row.replayed !== undefined)],
 ];
 
 const OF_ROUTING: readonly Kind[] = [
@@ -125,6 +128,14 @@ const OF_ROUTING: readonly Kind[] = [
     3,
     ({ work, day }) => work.messages.filter(({ channel }) => day.world.inChannel.has(channel)).length,
   ],
+  ['repair after a lost event', 1, logged({ type: 'repaired', cause: 'missed-event' })],
+  ['repair of a property', 1, logged({ type: 'repaired', cause: 'property-changed' })],
+  [
+    'reconciliation on demand',
+    1,
+    ({ day }) => day.stage.runs.filter(({ errand }) => /reconciliation/.test(errand.name)).length,
+  ],
+  ['event of an assignment at the receiver', 1, received(/"assignment\./, 204)],
   ['email about work', 1, ({ work }) => work.rows.filter(isMailed).length],
   ['acceptance in Slack', 5, ({ day }) => day.routing.clicks.filter(isAccepted).length],
   ['click on a stale button', 4, ({ work }) => work.day.routing.clicks.filter((sent) => isStale(sent, work)).length],
@@ -156,6 +167,12 @@ export const missingIn = (tallies: readonly Tally[], days: number, kinds = ALL):
 
 export const lacksRouting = (tallies: readonly Tally[], days: number): boolean =>
   missingIn(tallies, days, OF_ROUTING).length > 0;
+
+/** Counts the webhook's requests that got this answer. */
+function received(about: RegExp, answer: number): Kind[2] {
+  return ({ day }) =>
+    day.stage.sandbox.receiver.all().filter(({ body, status }) => status === answer && about.test(body)).length;
+}
 
 /** Counts notifications. */
 function rows(fits: (row: KeptRow) => boolean): Kind[2] {

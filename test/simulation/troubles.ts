@@ -43,7 +43,9 @@ export function createTroubles({ random, story, scheduler, sandbox }: Deps) {
     async aroundCall({ label, errand }: Waiter, work: () => Promise<void>): Promise<void> {
       const { clock } = sandbox();
       const fault = over ? undefined : strikeAt(label, weather, clock.now(), random);
-      clock.advance(latency(weather, random));
+      const ms = latency(weather, random);
+      clock.advance(ms);
+      for (const other of scheduler.underWay()) if (other !== errand) other.heldMs += ms;
       const struck = await under(fault, work);
       const what = `${errand?.name ?? 'a person'}: ${label}`;
       if (struck && fault !== undefined) note(fault, what, errand);

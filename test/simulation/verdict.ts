@@ -18,6 +18,7 @@ import { failedIn, replayAll } from './promises/replay';
 import { passRetention } from './promises/retention';
 import { startPromises } from './promises/starts';
 import { subjectPromises } from './promises/subjects';
+import { webhookPromises } from './promises/webhooks';
 import { isDue, type Records, recordsIn } from './records';
 import { repeatably } from './repeatable';
 import { tellWork, type WorkEvidence } from './routing/evidence';
@@ -104,6 +105,7 @@ async function playAndHold(stage: Stage, { database, routes }: DayOptions): Prom
     ...channelPromises(evidence),
     ...unhealed.map(({ plan, step, handle }) => `messages: ${plan} ${step} to ${handle}: a click did not heal it`),
     ...subjectPromises(evidence),
+    ...webhookPromises(evidence),
     ...clickPromises(evidence),
     ...(await homePromises(evidence)),
     ...invocationPromises(evidence),

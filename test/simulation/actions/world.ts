@@ -68,3 +68,15 @@ export const restart: Action = {
     await day.stage.restart();
   },
 };
+
+/** The receiver of the webhook fails or recovers. What it answers with 400 is only sent again by a replay. */
+export const receiverChanges: Action = {
+  weight: 5,
+  isFree: true,
+  isPossible: ({ webhook }) => webhook !== undefined,
+  async run({ stage }) {
+    const answer = stage.random.pick([204, 204, 400, 429, 503, 'down'] as const);
+    stage.sandbox.receiver.answer(answer);
+    stage.story.tell(`the receiver answers ${answer}`);
+  },
+};

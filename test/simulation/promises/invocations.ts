@@ -29,6 +29,8 @@ export function invocationPromises({ day }: Evidence): string[] {
 const OUTLIVED = 'not delivered within 24 hours';
 const MOST_ATTEMPTS = 20;
 
+/** Half of the shortest time limit. */
+const HELD_TOO_LONG_MS = 12_500;
 const QUEUE_WORK: ReadonlySet<string> = new Set(['run-command', 'run-relay', 'run-delivery']);
 
 function isExpected({ errand, invocation }: Run): boolean {
@@ -37,7 +39,7 @@ function isExpected({ errand, invocation }: Run): boolean {
       return errand.mayDie;
     case 'timed-out':
       // Held call by call, a task can exceed its time limit. The platform then delivers it again.
-      return errand.mayTimeOut || QUEUE_WORK.has(invocation.function);
+      return errand.mayTimeOut || errand.heldMs > HELD_TOO_LONG_MS || QUEUE_WORK.has(invocation.function);
     case 'threw':
       return errand.faults.length > 0;
     case 'running':

@@ -5,7 +5,7 @@ import { type SeenMessage, workMessagesIn } from '../slack-message';
 import type { Ticket } from './log';
 import { type KeptAssignment, type WorkRecords, workEvent, workRecordsIn } from './records';
 
-export type WorkEvent = ReturnType<typeof workEvent.parse> & Pick<KeptEntry, 'at' | 'sequence'>;
+export type WorkEvent = ReturnType<typeof workEvent.parse> & Pick<KeptEntry, 'at' | 'sequence' | 'list'>;
 
 /** A ticket with its record, its audit log, and what Jira shows now. */
 export type WorkCase = Ticket & {
@@ -29,7 +29,7 @@ export function gatherWork(day: Day, { audit, rows }: Records): WorkEvidence {
     const kept = records.assignments.find(({ item }) => item.id === ticket.id);
     const events = audit
       .filter(({ record }) => record === kept?.key)
-      .map(({ at, sequence, event }) => ({ sequence, at, ...workEvent.parse(event) }))
+      .map(({ at, sequence, list, event }) => ({ sequence, at, list, ...workEvent.parse(event) }))
       .sort((one, other) => one.sequence - other.sequence);
     return { ...ticket, kept, events, shown: sandbox.jira.workItem(ticket.id) };
   });
@@ -51,7 +51,7 @@ export const inEachCase = ({ cases }: WorkEvidence, topic: string, check: (each:
 export const isChoice = ({ outcome = '' }: WorkEvent): boolean =>
   ['offered', 'assigned', 'suggested'].includes(outcome);
 
-const KEEPS_OFFER = ['started', 'blocked', 'stopped', 'written', 'forbidden'];
+const KEEPS_OFFER = ['started', 'blocked', 'stopped', 'written', 'forbidden', 'repaired'];
 
 /** The offer or suggestion that is open after these events. */
 export function openOfferAfter(events: readonly WorkEvent[]): WorkEvent | undefined {

@@ -17,6 +17,7 @@ export type Edit = {
     | 'move'
     | 'rename'
     | 'restrict'
+    | 'tamper'
     | 'delete';
   readonly at: number;
   /** Set if the edit chose an assignee, or removed them. */
@@ -58,6 +59,9 @@ export const createRoutingLog = (): RoutingLog => ({
   clicks: [],
   kept: [],
 });
+
+/** Where the app shows the state of an assignment in Jira. */
+export const PROPERTY = 'baton-assignment';
 
 export type LiveTicket = Ticket & WorkItemView;
 

@@ -4,7 +4,7 @@ import { ADMIN, APP, accountOf, handleOf, PEOPLE } from '../../cast';
 import type { Day } from '../../day-log';
 import { happens, present } from '../../happening';
 import { createTimeline, noteReaders } from '../../world-log';
-import { type Edit, type LiveTicket, liveTickets, type Ticket } from '../log';
+import { type Edit, type LiveTicket, liveTickets, PROPERTY, type Ticket } from '../log';
 import { PRIORITIES, SPACES } from '../plan';
 
 const MOST_TICKETS = 4;
@@ -174,6 +174,20 @@ export const restrict = editing('restrict', 4, isOpen, ({ day, random, jira, tic
 export const openToAll = editing('restrict', 2, isLimited, ({ day, jira, ticket }) => {
   day.world.limited.get(ticket.id)?.set(day.stage.now(), false);
   return { detail: 'no longer', act: () => jira.restrict(ticket.id, undefined, ADMIN) };
+});
+
+const hasProperty = (ticket: LiveTicket): boolean => isOpen(ticket) && PROPERTY in ticket.properties;
+
+/** Anyone who can edit a work item can change or delete its properties, and Forge sends no event for it. */
+export const tamper = editing('tamper', 3, hasProperty, ({ random, jira, ticket, by }) => {
+  const request = new Request(`https://lighthouse.atlassian.net/rest/api/3/issue/${ticket.id}/properties/${PROPERTY}`, {
+    headers: { 'content-type': 'application/json' },
+    ...random.pick([{ method: 'DELETE' }, { method: 'PUT', body: '{"state":"closed"}' }]),
+  });
+  return {
+    detail: request.method,
+    act: async () => (await jira.fetch(request, { type: 'user', accountId: by })).status,
+  };
 });
 
 export const remove = editing('delete', 1, isOpen, ({ jira, ticket, by }) => ({

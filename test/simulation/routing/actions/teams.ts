@@ -68,3 +68,12 @@ function switching(isOn: boolean, weight: number): Action {
 
 export const switchOff = switching(false, 0.8);
 export const switchOn = switching(true, 5);
+
+export const reconcile: Action = {
+  weight: 2,
+  isPossible: ({ routing }) => routing.tickets.length > 0,
+  run: ({ stage }) =>
+    stage.begin('the administrator starts a reconciliation', async () =>
+      (await askSettings(stage, 'reconciliation/start')).ok ? 'started' : 'failed',
+    ),
+};

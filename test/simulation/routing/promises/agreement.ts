@@ -4,15 +4,21 @@ import { APP, handleOf, PEOPLE } from '../../cast';
 import type { Day } from '../../day-log';
 import { hasLostEvents } from '../../promises/evidence';
 import { brokenOf, inEachCase, openOfferAfter, sightsOf, type WorkCase, type WorkEvidence } from '../evidence';
-import { switchesOf, type Ticket } from '../log';
+import { PROPERTY, switchesOf, type Ticket } from '../log';
 import type { KeptAssignment } from '../records';
 
 /** Nothing is left to do, and the audit log and each person's open work agree with the records. */
 export const recordPromises = (work: WorkEvidence): string[] => [
   ...work.unfinished.map((key) => `records: ${key} is still owed or due`),
-  ...inEachCase(work, 'records', ({ kept, events }) =>
+  ...inEachCase(work, 'records', ({ kept, events, edits }) =>
     brokenOf({
       'its log has gaps': events.length !== (kept?.sequence ?? 0),
+      'its log mixes repairs with other events': events.some(
+        ({ type, list }) => (type === 'repaired') !== (list === 'repair'),
+      ),
+      'its property was repaired more often than changed':
+        events.filter(({ cause }) => cause === 'property-changed').length >
+        edits.filter(({ type }) => type === 'tamper').length,
       'its log tells of another offer': openOfferAfter(events)?.sequence !== kept?.search?.phase.round,
     }),
   ),
@@ -29,10 +35,10 @@ const isActive = ({ closed, postponed, withdrawn }: KeptAssignment): boolean =>
 const isOpenWorkOf = (handle: string, kept: KeptAssignment): boolean =>
   isActive(kept) && (kept.holder?.id === handle || kept.search?.phase.to === handle);
 
-/** Forge lost an event or a task, or sent none because the app could not see the work item. */
+/** Forge lost an event or a task, or sent none: for a property, or because the app could not see the work item. */
 export const needsDailyCheck = (day: Day, ticket: Ticket): boolean =>
   hasLostEvents({ day }) ||
-  ticket.edits.some(({ isLost }) => isLost) ||
+  ticket.edits.some(({ isLost, type }) => isLost || type === 'tamper') ||
   sightsOf(day, ticket, APP, 0, day.stage.now()).includes(false);
 
 /** The records agree with Jira, with the pools and with the switches. */
@@ -104,9 +110,7 @@ function propertyPromises(kept: KeptAssignment, shown: WorkItemView): string[] {
     rule: routing?.ruleName,
     offeredTo,
   };
-  const [is, should] = [property.optional().parse(shown.properties['baton-assignment']), due].map((each) =>
-    JSON.stringify(each),
-  );
+  const [is, should] = [property.optional().parse(shown.properties[PROPERTY]), due].map((each) => JSON.stringify(each));
   return is === should ? [] : [`its property is ${is} instead of ${should}`];
 }
 

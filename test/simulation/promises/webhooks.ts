@@ -1,0 +1,63 @@
+import { Webhook } from 'standardwebhooks';
+import { z } from 'zod';
+import { PLACES } from '../cast';
+import type { KeptEntry } from '../records';
+import { brokenOf } from '../routing/evidence';
+import type { Evidence } from './evidence';
+
+const envelope = z.object({
+  type: z.string(),
+  data: z.object({ id: z.string(), sequence: z.number(), outcome: z.string().optional() }),
+});
+
+/** The receiver gets each event of the audit log and no other: at least once, signed, under one id, without titles. */
+export function webhookPromises({ day, records: { audit, approvals } }: Evidence): string[] {
+  if (day.webhook === undefined) return [];
+  const { secret, events } = day.webhook;
+  const signer = new Webhook(secret);
+  const titles = [...PLACES.map(({ title }) => title), ...day.routing.tickets.flatMap((each) => each.titles)];
+  const posts = day.stage.sandbox.receiver.all().map((post) => {
+    const { type, data } = envelope.parse(JSON.parse(post.body));
+    const entry = audit.find(({ record, sequence }) => record === data.id && sequence === data.sequence);
+    return { ...post, type, data, entry, id: post.headers['webhook-id'] ?? '' };
+  });
+  const wrong = posts.flatMap(({ id, type, data, entry, headers, body }) => {
+    const signature = signer.sign(id, new Date(Number(headers['webhook-timestamp']) * 1_000), body);
+    const outcome = approvals.find(({ key }) => key === data.id)?.approval.status;
+    return brokenOf({
+      'is not in the log': entry === undefined || typeOf(entry) !== type,
+      'is not signed': headers['webhook-signature'] !== signature,
+      'has two ids, or that of another': posts.some((other) => (other.id === id) !== (other.entry === entry)),
+      'tells a title': titles.some((title) => body.includes(title)),
+      'tells a wrong outcome': type === 'approval.settled' && data.outcome !== undefined && data.outcome !== outcome,
+    }).map((text) => `webhooks: ${type} ${data.id} ${data.sequence} ${text}`);
+  });
+  const arrived = new Set(posts.flatMap(({ status, entry }) => (status < 300 ? (entry ?? []) : [])));
+  const lost = audit.filter(
+    (entry) => events.includes(typeOf(entry)) && !arrived.has(entry) && !isVoid(entry, audit, arrived),
+  );
+  return [
+    ...wrong,
+    ...lost.map((entry) => `webhooks: ${typeOf(entry)} ${entry.record} ${entry.sequence} never arrived`),
+  ];
+}
+
+const typeOf = ({ event: { type, meaning } }: KeptEntry): string =>
+  type === 'content.changed' && meaning === 'mark' ? 'approval.outdated' : type;
+
+/** A decision that failed its check may be left out, but only with its removal. So may what followed from it. */
+function isVoid(entry: KeptEntry, audit: readonly KeptEntry[], arrived: ReadonlySet<KeptEntry>): boolean {
+  const log = audit.filter(({ record }) => record === entry.record).sort((a, b) => a.sequence - b.sequence);
+  const removals = log.filter(({ event }) => event.type === 'decision.withdrawn' && event.because !== undefined);
+  return removals.some((removal) => {
+    const made = log.findLast(
+      ({ sequence, event }) =>
+        sequence < removal.sequence &&
+        event.type === 'decision.made' &&
+        ['by', 'step', 'inPlaceOf'].every((name) => event[name] === removal.event[name]),
+    );
+    if (made === undefined || arrived.has(made)) return false;
+    const isBetween = made.sequence < entry.sequence && entry.sequence < removal.sequence;
+    return entry === made || entry === removal || (isBetween && /step.opened|approval.settled/.test(entry.event.type));
+  });
+}
