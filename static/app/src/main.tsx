@@ -4,13 +4,14 @@ import { QueryClientProvider, useQuery } from '@tanstack/react-query';
 import type { ComponentType } from 'react';
 import { createRoot } from 'react-dom/client';
 import { followTheme, loadContext, type PageContext, queries, reload } from './api';
+import { sharedTexts as texts } from './texts/shared';
 import { Loading, Problem } from './ui/feedback';
 import { ignoreStrayPresses, keepFocus } from './ui/page-guards';
 import { Message } from './ui/status';
 
 const UnknownPage = () => (
-  <Message tone="warning" title="This page is newer than the app">
-    <p>Reload the browser tab. If this stays, ask a Jira administrator to update Baton.</p>
+  <Message tone="warning" title={texts.unknownPage.title}>
+    <p>{texts.unknownPage.remedy}</p>
   </Message>
 );
 
@@ -63,7 +64,7 @@ function App() {
   const page = useQuery({ queryKey: ['page'], queryFn: loadPage, staleTime: Number.POSITIVE_INFINITY });
   if (page.data !== undefined) return <page.data.Page />;
   // Browsers keep the failure of a script until the page is loaded again.
-  return page.isError ? <Problem what="Couldn’t load the page" retry={reload} /> : <Loading what="the page" />;
+  return page.isError ? <Problem what={texts.notLoaded(texts.page)} retry={reload} /> : <Loading what={texts.page} />;
 }
 
 const root = document.getElementById('root');

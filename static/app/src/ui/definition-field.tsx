@@ -1,4 +1,5 @@
 import type { DefinitionSummary } from '../../../../src/app/contract';
+import { sharedTexts as texts } from '../texts/shared';
 import { type FieldProps, SelectField } from './field';
 
 type Props = Omit<FieldProps, 'label'> & {
@@ -9,10 +10,10 @@ type Props = Omit<FieldProps, 'label'> & {
 
 export const DefinitionField = ({ definitions, chosen, hint, error, onChange }: Props) => (
   <SelectField
-    label="Approval definition"
+    label={texts.definition.label}
     hint={chosen?.description ?? hint}
     error={error}
-    placeholder="Choose what has to be approved"
+    placeholder={texts.definition.placeholder}
     options={definitions.map(({ id, name }) => ({ value: id, label: name }))}
     value={chosen?.id}
     unlisted={chosen?.name}

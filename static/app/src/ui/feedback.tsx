@@ -3,13 +3,14 @@ import { type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react';
 import type { Answer } from '../../../../src/app/contract';
 import { queries } from '../api';
 import { AppError } from '../retries';
+import { sharedTexts as texts } from '../texts/shared';
 import { PlainButton } from './plain-button';
 import { isUnplaced } from './refusals';
 import { Message } from './status';
 
 /** Gray rows, which appear only if loading takes a while. */
 export const Loading = ({ what }: { what: string }) => (
-  <div className="loading" role="img" aria-label={`Loading ${what}`}>
+  <div className="loading" role="img" aria-label={texts.loading(what)}>
     <span />
     <span />
     <span />
@@ -27,10 +28,10 @@ type ProblemProps = {
 /** A failure that may go away on the next try. */
 export const Problem = ({ what, error, isRetrying = false, retry }: ProblemProps) => (
   <Message tone="bad" title={what}>
-    <p>{error instanceof AppError ? error.message : 'Check your connection, then try again.'}</p>
+    <p>{error instanceof AppError ? error.message : texts.checkConnection}</p>
     <div className="actions">
       <PlainButton isBusy={isRetrying} onClick={retry}>
-        Try again
+        {texts.tryAgain}
       </PlainButton>
     </div>
   </Message>
@@ -71,11 +72,11 @@ export function Loaded<T>({ query, what, children }: LoadedProps<T>) {
     return (
       <>
         {children(data)}
-        {error === null ? null : <FailedRead query={query} what={`Couldn’t refresh ${what}`} />}
+        {error === null ? null : <FailedRead query={query} what={texts.notRefreshed(what)} />}
       </>
     );
   }
-  return errorUpdateCount === 0 ? <Loading what={what} /> : <FailedRead query={query} what={`Couldn’t load ${what}`} />;
+  return errorUpdateCount === 0 ? <Loading what={what} /> : <FailedRead query={query} what={texts.notLoaded(what)} />;
 }
 
 /** The places whose data could not be loaded. */

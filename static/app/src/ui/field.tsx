@@ -1,5 +1,6 @@
 import Select, { type SelectProps } from '@atlaskit/select';
 import { type ReactNode, useId } from 'react';
+import { sharedTexts as texts } from '../texts/shared';
 
 type Ids = { id: string; 'aria-describedby': string };
 export type FieldProps = {
@@ -97,7 +98,7 @@ export const TimeZoneField = (
 ) => (
   <SelectField
     {...field}
-    label="Time zone"
+    label={texts.timeZone}
     options={Intl.supportedValuesOf('timeZone').map(toZoneOption)}
     unlisted={toZoneOption(field.value ?? '').label}
   />

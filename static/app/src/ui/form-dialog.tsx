@@ -1,6 +1,7 @@
 import Button from '@atlaskit/button/new';
 import Modal, { ModalBody, ModalFooter, ModalHeader, ModalTitle } from '@atlaskit/modal-dialog';
 import { type FormEvent, type KeyboardEvent, type ReactNode, useCallback, useId, useRef } from 'react';
+import { sharedTexts as texts } from '../texts/shared';
 
 type Props = {
   title: ReactNode;
@@ -23,7 +24,7 @@ const FIRST_INPUT = 'input:not([type="hidden"]), textarea';
  * it starts on the submit button, or on the cancel button when submitting is dangerous.
  */
 export function FormDialog(props: Props) {
-  const { title, confirm, cancel = 'Go back', appearance = 'primary', width = 'small' } = props;
+  const { title, confirm, cancel = texts.goBack, appearance = 'primary', width = 'small' } = props;
   const { isReady = true, isSending = false, send, close } = props;
   const formId = useId();
   const firstFocus = useRef<HTMLElement | null>(null);

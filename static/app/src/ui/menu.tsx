@@ -1,5 +1,6 @@
 import MoreIcon from '@atlaskit/icon/core/show-more-horizontal';
 import { type KeyboardEvent, type MouseEvent, type ReactNode, useRef, useState } from 'react';
+import { sharedTexts as texts } from '../texts/shared';
 import { itemForKey } from './arrow-keys';
 import styles from './menu.module.css';
 
@@ -42,7 +43,7 @@ export function Menu({ name, items }: Props): ReactNode {
       <button
         ref={trigger}
         type="button"
-        aria-label={`More actions for ${name}`}
+        aria-label={texts.moreActions(name)}
         aria-haspopup="menu"
         aria-expanded={isOpen}
         onMouseDown={leaveFocus}

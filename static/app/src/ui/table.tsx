@@ -1,6 +1,7 @@
 import { type InfiniteData, type QueryKey, type UseInfiniteQueryResult, useInfiniteQuery } from '@tanstack/react-query';
 import { Fragment, type ReactNode } from 'react';
 import type { Answer } from '../../../../src/app/contract';
+import { sharedTexts as texts } from '../texts/shared';
 import { Loaded, Refusal } from './feedback';
 import styles from './layout.module.css';
 import { PlainButton } from './plain-button';
@@ -92,7 +93,7 @@ export function PagedList<T extends { cursor?: string }>({
       <div className={styles.header}>
         {header}
         <PlainButton isBusy={list.isRefetching} onClick={() => list.refetch()}>
-          Refresh
+          {texts.refresh}
         </PlainButton>
       </div>
       <Loaded query={list} what={what}>
@@ -105,7 +106,7 @@ export function PagedList<T extends { cursor?: string }>({
               {list.hasNextPage ? (
                 <div className="centered">
                   <PlainButton isBusy={list.isFetchingNextPage} onClick={() => list.fetchNextPage()}>
-                    Load more
+                    {texts.loadMore}
                   </PlainButton>
                 </div>
               ) : null}

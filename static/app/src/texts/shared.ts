@@ -1,0 +1,25 @@
+import { plural } from './plural';
+
+/** `what` names what is being loaded, as in "the page". */
+export const sharedTexts = {
+  loading: (what: string) => `Loading ${what}`,
+  notLoaded: (what: string) => `Couldn’t load ${what}`,
+  notRefreshed: (what: string) => `Couldn’t refresh ${what}`,
+  checkConnection: 'Check your connection, then try again.',
+  tryAgain: 'Try again',
+  refresh: 'Refresh',
+  loadMore: 'Load more',
+  goBack: 'Go back',
+  moreActions: (name: string) => `More actions for ${name}`,
+  timeZone: 'Time zone',
+  definition: { label: 'Approval definition', placeholder: 'Choose what has to be approved' },
+  page: 'the page',
+  unknownPage: {
+    title: 'This page is newer than the app',
+    remedy: 'Reload the browser tab. If this stays, ask a Jira admin to update Baton.',
+  },
+  days: (count: number) => plural(count, '# day', '# days'),
+  hours: (count: number) => plural(count, '# hour', '# hours'),
+  minutes: (count: number) => plural(count, '# minute', '# minutes'),
+  seconds: (count: number) => plural(count, '# second', '# seconds'),
+};
