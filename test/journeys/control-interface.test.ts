@@ -64,7 +64,7 @@ describe('an approval over HTTP', () => {
       url: expect.stringMatching(/^http:\/\/127\.0\.0\.1:\d+\/public\/\w+$/),
     });
     const click = state.invocations.find((each: { function: string }) => each.function === 'slack-interactivity');
-    expect(click).toMatchObject({ outcome: 'returned', kvs: { reads: 4, writes: 1 }, queuePushes: 1, restPoints: 0 });
+    expect(click).toMatchObject({ outcome: 'returned', kvs: { reads: 3, writes: 1 }, queuePushes: 1, restPoints: 0 });
     expect(state.costUsd).toBeGreaterThan(0);
     expect(await get('/mail')).toEqual([]);
   });

@@ -46,12 +46,12 @@ describe('when only verified people may act', () => {
     expect((await story.press('cleo', 'approve')).told).toContain('only confirmed people');
   });
 
-  it('names in Slack the page of Jira where the code is entered', async () => {
+  it('links from Slack to the page in Jira, with the code', async () => {
     const story = await openStory();
 
     const { site } = story.sandbox.world;
     const [, app] = /app\/([0-9a-f-]{36})/.exec(readFileSync('manifest.yml', 'utf8')) ?? [];
-    const address = new RegExp(`<${site.url}/jira/apps/${app}/[0-9a-f]{32}\\|My approvals>`);
+    const address = new RegExp(`<${site.url}/jira/apps/${app}/[0-9a-f]{32}/\\w+/link/\\w{8}\\|`);
     expect(await story.command('ben', 'link')).toMatch(address);
   });
 });

@@ -106,7 +106,7 @@ it('restarts an approval and keeps the outcome of the old one', async () => {
   expect(story.messages('ben').map(choicesOf)).toEqual([[], ['approve', 'reject']]);
   expect(await takeBack('take-back-1')).toMatchObject({
     ok: false,
-    error: expect.stringContaining('started again since'),
+    error: expect.stringContaining('was restarted'),
   });
   expect((await story.panel()).approvals.map(({ state }) => state)).toEqual(['pending', 'rejected']);
   await story.cancel('ada');

@@ -48,7 +48,9 @@ function subscribedToAll(): string {
 it.skipIf(files.includes(undefined))('handles every official event sample, whatever part is missing', async () => {
   const { sandbox, start } = await openStory({ manifest: subscribedToAll() });
   await start('Release approval');
-  const stored = () => sandbox.kvs.dump(sandbox.world.site.installationId);
+  // The hourly job writes its own rows meanwhile.
+  const stored = () =>
+    sandbox.kvs.dump(sandbox.world.site.installationId).filter(({ entity }) => entity === 'approval');
   const before = stored();
 
   for (const each of samples) {
