@@ -48,6 +48,8 @@ it('plays “A bug finds its owner” at night, from the report to a change by h
     .getByText(/Ben Castle is now the assignee/)
     .first()
     .waitFor();
+  await page.getByRole('button', { name: 'Open Team load' }).click();
+  await page.frameLocator('iframe[title="My approvals"]').getByRole('heading', { name: 'Team load' }).waitFor();
   await page.getByText('That is the whole story.').waitFor();
   expect(await slackOf('Lena Vogt').count()).toBe(0);
   await page.getByRole('button', { name: 'Show everyone' }).click();

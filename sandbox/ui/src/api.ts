@@ -164,6 +164,7 @@ export function useAction<I, O>(act: (input: I) => Promise<O>) {
   return useMutation({ mutationFn: act, onSettled: () => queries.invalidateQueries() });
 }
 
+export const SLACK_IS_DOWN = { at: 'slack:*', kind: 'server-error', times: 1_000 };
 export const addFaults = (faults: readonly object[]) => call('/sandbox/faults', anything, faults);
 export const clearFaults = () => call('/sandbox/faults', anything, undefined, 'DELETE');
 export const resetWorld = () => call('/sandbox/reset', anything, {});

@@ -10,7 +10,7 @@ import { setGlobalTheme } from '@atlaskit/tokens/set-global-theme';
 import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { useState } from 'react';
 import { createRoot } from 'react-dom/client';
-import { followChanges, usePages, useScreens, useWorkItems, useWorld } from './api';
+import { followChanges, usePages, useSandboxState, useScreens, useWorkItems, useWorld } from './api';
 import { Backstage } from './backstage/backstage';
 import { Flags } from './flags';
 import { JiraWindow } from './jira/jira-window';
@@ -24,6 +24,13 @@ function App() {
   const pages = usePages().data ?? [];
   // After a reset, the frames still show the old world until they get a new key.
   const [generation, setGeneration] = useState(1);
+  const faults = useSandboxState().data?.faults ?? [];
+  const [visits, setVisits] = useState<readonly { href: string; as: string }[]>([]);
+  const visited = visits.map(({ href }) => href);
+  function visit(href: string, as: string): void {
+    location.hash = href;
+    setVisits((before) => [...before, { href, as }]);
+  }
   const members = (world.data?.workspaces ?? []).flatMap(({ teamId, members: all }) =>
     all.filter(({ bot, deactivated }) => !(bot || deactivated)).map(({ userId }) => ({ team: teamId, user: userId })),
   );
@@ -38,14 +45,15 @@ function App() {
       <TopBar
         onReset={() => {
           location.hash = first;
+          setVisits([]);
           setGeneration(generation + 1);
         }}
       />
       <main>
-        <Story key={generation} sandbox={{ ...world.data, items: items.data, pages, screens }}>
+        <Story key={generation} sandbox={{ ...world.data, items: items.data, pages, screens, faults, visit, visited }}>
           {(chapter) => (
             <div className="stage">
-              <JiraWindow world={world.data} items={items.data} />
+              <JiraWindow key={visits.length} firstViewer={visits.at(-1)?.as} world={world.data} items={items.data} />
               <SlackWindow world={world.data} screens={screens} involves={chapter?.involves} />
             </div>
           )}

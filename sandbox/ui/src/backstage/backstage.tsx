@@ -4,6 +4,7 @@ import {
   clearFaults,
   type Mail,
   type SandboxState,
+  SLACK_IS_DOWN,
   useAction,
   useMail,
   useProductMail,
@@ -60,7 +61,7 @@ type MailboxProps = { mails: readonly Mail[]; people: World['people'] };
 
 /** All mail of the sandbox, including mail to people outside the company. */
 function Mailbox({ mails, people }: MailboxProps) {
-  if (mails.length === 0) return <p className="quiet">No mail yet. Whoever cannot be reached in Slack gets one.</p>;
+  if (mails.length === 0) return <p className="quiet">No mail yet. People who can’t be reached in Slack get one.</p>;
   return (
     <ul className="mails">
       {mails.toReversed().map(({ id, at, from, to, subject, text, html }) => {
@@ -131,7 +132,7 @@ const FAULTS = [
   },
   {
     label: 'Slack’s answer gets lost',
-    effect: 'The next message arrives, but Baton never learns. It is not sent twice: an e-mail goes out instead.',
+    effect: 'The next message arrives, but Baton never learns. It is not sent twice: an email goes out instead.',
     fault: { at: 'slack:chat.postMessage', kind: 'timeout', effect: 'after' },
   },
   {
@@ -141,8 +142,8 @@ const FAULTS = [
   },
   {
     label: 'Slack is down',
-    effect: 'Every call fails from now on. Messages become e-mails; clear the fault to bring Slack back.',
-    fault: { at: 'slack:*', kind: 'server-error', times: 1_000 },
+    effect: 'Every call fails from now on. Messages become emails; clear the fault to bring Slack back.',
+    fault: SLACK_IS_DOWN,
   },
 ];
 

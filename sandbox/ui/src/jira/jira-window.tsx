@@ -6,12 +6,15 @@ import { globalRouteOf, pageIdOf, settingsRouteOf, usePlace } from '../places';
 import { Frame, FrameWithSidebar } from './frame';
 import { WorkItemView } from './work-item';
 
-type Props = { world: World; items: readonly WorkItem[] };
+/** `firstViewer` is a first name. Without it, the window opens as the admin. */
+type Props = { firstViewer?: string; world: World; items: readonly WorkItem[] };
 
 /** Jira and Confluence as the chosen person sees them. */
-export function JiraWindow({ world, items }: Props) {
-  const admin = world.people.find((person) => person.admin) ?? world.people[0];
-  const [viewerId, setViewer] = useState(admin?.accountId ?? '');
+export function JiraWindow({ firstViewer, world, items }: Props) {
+  const first =
+    world.people.find(({ name, admin }) => (firstViewer ? name.startsWith(`${firstViewer} `) : admin)) ??
+    world.people[0];
+  const [viewerId, setViewer] = useState(first?.accountId ?? '');
   const place = usePlace();
   const pageId = pageIdOf(place);
   const [chosen, setChosen] = useState<{ tab: string; place: string }>();

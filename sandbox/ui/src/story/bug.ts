@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { CHECKOUT_TEAM, URGENT } from '../../../world/checkout';
+import { hrefOf, MY_APPROVALS } from '../places';
 import type { Screen } from '../slack/schema';
-import { type Chapter, messagesTo, type SandboxView, type Step } from './progress';
+import { type Chapter, messagesTo, type SandboxView, type Step, visiting } from './progress';
 
 const property = z.object({ state: z.string(), offeredTo: z.string().optional() });
 
@@ -24,15 +25,28 @@ export function bugChapter(sandbox: SandboxView): Chapter | undefined {
 
   return {
     id: 'bug',
+    role: 'Team lead',
     title: 'A bug finds its owner',
     involves: ({ user }) => ['Sam', 'Priya'].includes(firstOf(user.name)) || textsTo(user.name).length > 0,
-    steps: stepsOf({
-      isReported: bug !== undefined,
-      asked: nameOf(offeredTo),
-      assignee: nameOf(bug?.assignee),
-      isPassedOn: state === 'reassigned',
-      isHandedOver: CHECKOUT_TEAM.some(({ name }) => textsTo(name).some((text) => text.startsWith('Reassigned'))),
-    }),
+    steps: [
+      ...stepsOf({
+        isReported: bug !== undefined,
+        asked: nameOf(offeredTo),
+        assignee: nameOf(bug?.assignee),
+        isPassedOn: state === 'reassigned',
+        isHandedOver: CHECKOUT_TEAM.some(({ name }) => textsTo(name).some((text) => text.startsWith('Reassigned'))),
+      }),
+      {
+        title: 'See the team’s load',
+        hint: 'Lena leads the pool. She sees who has how much, and how fast work is accepted.',
+        ...visiting(sandbox, {
+          label: 'Open Team load an hour later',
+          href: hrefOf(`${MY_APPROVALS}/load`),
+          as: 'Lena',
+          afterMs: 3_600_000,
+        }),
+      },
+    ],
   };
 }
 

@@ -1,4 +1,5 @@
 import { bugChapter, isOutsideTeam } from './bug';
+import { outageChapter } from './outage';
 import {
   type ApprovalRef,
   type Chapter,
@@ -16,14 +17,22 @@ import { setupChapter } from './setup';
 export function chaptersOf(sandbox: SandboxView): readonly Chapter[] {
   // The other stories need the definitions and pools that a fresh installation lacks.
   if (sandbox.isReinstalled) return [setupChapter(sandbox)];
-  const approvals = [
-    { id: 'release', title: 'A release', steps: release(sandbox) },
+  const approver = {
+    id: 'release',
+    role: 'Approver',
+    title: 'A release',
+    steps: release(sandbox),
+    involves: isOutsideTeam,
+  };
+  const more = [
     { id: 'policy', title: 'A policy page', steps: policy(sandbox) },
     { id: 'vote', title: 'A vote', steps: vote(sandbox) },
     { id: 'supplier', title: 'A supplier', steps: supplier(sandbox) },
     { id: 'away', title: 'Someone is away', steps: away(sandbox) },
   ].map((each) => ({ ...each, involves: isOutsideTeam }));
-  return [...approvals, bugChapter(sandbox), setupChapter(sandbox)].filter((each) => each !== undefined);
+  return [approver, bugChapter(sandbox), outageChapter(sandbox), setupChapter(sandbox), ...more].filter(
+    (each) => each !== undefined,
+  );
 }
 
 function release(sandbox: SandboxView): Step[] {
@@ -104,7 +113,7 @@ function supplier(sandbox: SandboxView): Step[] {
     },
     {
       title: 'Read the outcome in Jira',
-      hint: 'The comment on SHOP-2 names the supplier by the e-mail address.',
+      hint: 'The comment on SHOP-2 names the supplier by their email address.',
       done: isReported(sandbox, approval),
     },
   ];

@@ -1,18 +1,44 @@
-import type { ReactNode } from 'react';
-import type { ConfluencePage, WorkItem, World } from '../api';
+import { type ConfluencePage, type SandboxState, travel, type WorkItem, type World } from '../api';
 import { openDecisions } from '../slack/elements';
 import type { Screen, SlackMessage } from '../slack/schema';
 
-export type Step = { title: string; hint: string; action?: ReactNode; done: boolean };
+export type Step = {
+  title: string;
+  hint: string;
+  action?: { label: string; act: () => Promise<unknown> };
+  done: boolean;
+};
 /** `involves` chooses the Slack windows that are shown beside it. */
-export type Chapter = { id: string; title: string; steps: readonly Step[]; involves: (screen: Screen) => boolean };
+export type Chapter = {
+  id: string;
+  role?: string;
+  title: string;
+  steps: readonly Step[];
+  involves: (screen: Screen) => boolean;
+};
 
 /** The stories derive their progress from what people see. */
 export type SandboxView = Pick<World, 'people' | 'workspaces' | 'isReinstalled'> & {
   items: readonly WorkItem[];
   pages: readonly ConfluencePage[];
   screens: readonly Screen[];
+  faults: SandboxState['faults'];
+  /** Opens a place as the person with this first name. */
+  visit: (href: string, as: string) => void;
+  visited: readonly string[];
 };
+
+/** A step that only shows a page, and is done once the visitor has opened it. */
+export function visiting(
+  { visit, visited }: SandboxView,
+  { label, href, as, afterMs }: { label: string; href: string; as: string; afterMs?: number },
+): Pick<Step, 'action' | 'done'> {
+  async function act(): Promise<void> {
+    if (afterMs !== undefined) await travel(afterMs);
+    visit(href, as);
+  }
+  return { action: { label, act }, done: visited.includes(href) };
+}
 
 /** Identifies an approval by the name of its definition, and by the key or title of its subject. */
 export type ApprovalRef = { definition: string; subject: string };

@@ -1,7 +1,5 @@
-import type { ReactElement } from 'react';
 import { z } from 'zod';
-import { call, resetWorld, useAction } from '../api';
-import { Failure } from '../parts';
+import { call, resetWorld } from '../api';
 import { hrefOfSettings } from '../places';
 import { type Chapter, hasDecided, messagesTo, type SandboxView } from './progress';
 
@@ -11,13 +9,14 @@ export function setupChapter(sandbox: SandboxView): Chapter {
   const tests = items.map(({ key }) => ({ definition: 'Baton test', subject: key }));
   return {
     id: 'setup',
+    role: 'Admin',
     title: 'Set up Baton',
     involves: ({ user }) => user.name.startsWith('Ada '),
     steps: [
       {
         title: 'Install Baton',
         hint: 'You’re Ada, the admin. This starts over with nothing set up, so what you did in other stories is lost.',
-        action: <Install />,
+        action: { label: 'Start with a fresh installation', act: () => install(sandbox) },
         done: isReinstalled,
       },
       {
@@ -39,18 +38,8 @@ export function setupChapter(sandbox: SandboxView): Chapter {
   };
 }
 
-function Install(): ReactElement {
-  const install = useAction<void, void>(async () => {
-    await resetWorld();
-    await call('/sandbox/reinstall', z.unknown(), {});
-    location.hash = hrefOfSettings('get-started');
-  });
-  return (
-    <>
-      <button type="button" disabled={install.isPending} onClick={() => install.mutate()}>
-        {install.isPending ? 'Installing…' : 'Start with a fresh installation'}
-      </button>
-      <Failure errors={[install.error]} />
-    </>
-  );
+async function install({ visit }: SandboxView): Promise<void> {
+  await resetWorld();
+  await call('/sandbox/reinstall', z.unknown(), {});
+  visit(hrefOfSettings('get-started'), 'Ada');
 }

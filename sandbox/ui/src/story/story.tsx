@@ -2,6 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { Tabs } from '../parts';
 import { chaptersOf } from './chapters';
 import type { Chapter, SandboxView, Step } from './progress';
+import { StepButton } from './step-button';
 
 /** `children` draws the stage for the open story. */
 type Props = { sandbox: SandboxView; children: (chapter: Chapter | undefined) => ReactNode };
@@ -13,7 +14,7 @@ export function Story({ sandbox, children }: Props): ReactNode {
   const [open, choose] = useState(next?.id ?? chapters[0]?.id ?? '');
   const tabs = chapters.map((chapter) => ({
     id: chapter.id,
-    label: isFinished(chapter) ? `✓ ${chapter.title}` : chapter.title,
+    label: `${isFinished(chapter) ? '✓ ' : ''}${chapter.role ? `${chapter.role}: ` : ''}${chapter.title}`,
     content: () => (
       <>
         <Steps steps={chapter.steps} />
@@ -59,8 +60,8 @@ function Steps({ steps }: { steps: readonly Step[] }) {
           <span className="story-mark">{done ? '✓' : index + 1}</span>
           <span>
             <strong>{title}</strong>
-            <span>{done ? 'Done' : hint}</span>
-            {done ? null : action}
+            <span>{done && action === undefined ? 'Done' : hint}</span>
+            {index === next && action ? <StepButton {...action} /> : null}
           </span>
         </li>
       ))}

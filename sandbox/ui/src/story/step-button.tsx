@@ -1,0 +1,16 @@
+import type { ReactElement } from 'react';
+import { useAction } from '../api';
+import { Failure } from '../parts';
+
+/** Does a step that no person of the company could do. */
+export function StepButton({ label, act }: { label: string; act: () => Promise<unknown> }): ReactElement {
+  const action = useAction<void, unknown>(act);
+  return (
+    <>
+      <button type="button" disabled={action.isPending} onClick={() => action.mutate()}>
+        {action.isPending ? 'One moment…' : label}
+      </button>
+      <Failure errors={[action.error]} />
+    </>
+  );
+}
