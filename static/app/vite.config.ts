@@ -1,10 +1,28 @@
+import { createRequire } from 'node:module';
 import react from '@vitejs/plugin-react';
-import { defineConfig } from 'vite';
+import { defineConfig, type Plugin } from 'vite';
+
+/** As `data-theme` in main.tsx names them. */
+const THEMES = ['light', 'dark', 'spacing', 'typography', 'shape', 'motion'];
+
+/** Puts Atlaskit's themes into app.css. Its `setGlobalTheme` would cost the panel 40 KB of script. */
+const designTokens = (): Plugin => ({
+  name: 'design-tokens',
+  enforce: 'pre',
+  transform: {
+    filter: { id: /\/src\/app\.css$/ },
+    async handler(css) {
+      const { themeImportMap } = createRequire(import.meta.url)('@atlaskit/tokens/artifacts/theme-import-map');
+      const themes = await Promise.all(THEMES.map(async (name) => (await themeImportMap[name]()).default));
+      return [...themes, css].join('\n');
+    },
+  },
+});
 
 // Forge serves the bundle below a path of its own, so every address in it is relative.
 export default defineConfig({
   base: './',
-  plugins: [react()],
+  plugins: [react(), designTokens()],
   build: { target: 'es2022', chunkSizeWarningLimit: 900 },
   // Atlaskit's icons are CommonJS; without this, their default import is `{ default }`.
   legacy: { inconsistentCjsInterop: true },

@@ -1,5 +1,4 @@
 import './app.css';
-import { setGlobalTheme } from '@atlaskit/tokens/set-global-theme';
 import { QueryClientProvider, useQuery } from '@tanstack/react-query';
 import type { ComponentType } from 'react';
 import { createRoot } from 'react-dom/client';
@@ -38,27 +37,23 @@ async function loadPage(): Promise<{ Page: ComponentType }> {
     const { type, module, colorMode, dialog } = context;
     // A host that cannot switch themes leaves the page in the theme of the context.
     await Promise.allSettled([followTheme()]);
-    await setTheme(colorMode);
+    setTheme(colorMode);
     if (dialog !== undefined) return { Page: await (await import('./dialog/dialog-page')).loadDialog(dialog) };
     return { Page: (await (PAGES[module] ?? PAGES[type])?.(context)) ?? UnknownPage };
   } catch (error) {
     // The message about it needs a theme too.
-    await setTheme();
+    setTheme();
     throw error;
   }
 }
 
-/** Only the themes named here are loaded. */
-const setTheme = (colorMode?: string) =>
-  setGlobalTheme({
-    colorMode: colorMode === 'dark' || colorMode === 'light' ? colorMode : 'auto',
-    light: 'light',
-    dark: 'dark',
-    spacing: 'spacing',
-    typography: 'typography',
-    shape: 'shape',
-    motion: 'motion',
+function setTheme(colorMode?: string): void {
+  const isDark = colorMode === 'dark' || (colorMode !== 'light' && matchMedia('(prefers-color-scheme: dark)').matches);
+  Object.assign(document.documentElement.dataset, {
+    colorMode: isDark ? 'dark' : 'light',
+    theme: 'light:light dark:dark spacing:spacing typography:typography shape:shape motion:motion',
   });
+}
 
 function App() {
   const page = useQuery({ queryKey: ['page'], queryFn: loadPage, staleTime: Number.POSITIVE_INFINITY });
