@@ -8,6 +8,7 @@ import type { AccountId } from '../shared/brand';
 import { parseOrThrow } from '../shared/parse';
 import { err, ok } from '../shared/result';
 import type { EventGroup, WebhookDraft, WebhooksApi, WebhookView } from './contract';
+import { afterAttempt } from './core/outcome';
 import { checkDraft, draftInput, named } from './draft';
 import { outboxOf } from './outbox';
 import { loadReceiver, noteReceiver } from './receivers';
@@ -59,6 +60,7 @@ export function createWebhookCalls(ports: Ports, groups: readonly EventGroup[]):
       before ? ok({ ...before, ...members }) : err(GONE),
     );
     if (!changed.ok) return refused(changed.error);
+    await noteReceiver(store, id, { ...(await loadReceiver(store, id)), pausedUntil: 0 });
     await alarm.now([]);
     return answered(null);
   }
@@ -110,8 +112,8 @@ export function createWebhookCalls(ports: Ports, groups: readonly EventGroup[]):
         const { post } = await import('./post');
         const body = { type: 'webhook.tested', timestamp: new Date(clock.now()).toISOString(), data: { id } };
         const failure = await post(ports, { url, secrets: await secretsOf(ports, id), id: ids.next('test'), body });
+        await noteReceiver(store, id, afterAttempt(await loadReceiver(store, id), failure, clock.now()));
         if (failure !== undefined) return refused(inWords(failure.reason));
-        await noteReceiver(store, id, { sentAt: clock.now(), pausedUntil: 0 });
         await alarm.now([]);
         return answered(null);
       }),

@@ -24,7 +24,6 @@ export type Sender = { run(ids?: readonly string[]): Promise<void> };
 const POSTS_PER_RUN = 50;
 /** No event is begun after this, so that the last one ends within the lease. */
 const BEGIN_MS = 12_000;
-const MAX_FAILED_RETRIES = 3;
 const AT_ONCE = 4;
 
 /**
@@ -80,22 +79,18 @@ export function createSender(ports: Ports, access: Pick<SubjectAccess, 'accessOf
     const beginsUntil = clock.now() + BEGIN_MS;
     const secrets = await secretsOf(ports, webhook.id);
     const exact = await rows.loadAll(listed.map(({ key }) => key));
-    const left = exact.filter(({ progress, retryAt }) => progress.status === 'pending' && retryAt <= clock.now());
-    const again: Notification[] = [];
+    const due = exact.filter(({ progress, retryAt }) => progress.status === 'pending' && retryAt <= clock.now());
     let receiver = await loadReceiver(store, webhook.id);
+    const mustStop = (): boolean => clock.now() > beginsUntil || clock.now() < receiver.pausedUntil;
 
-    for (const row of [...left]) {
-      if (clock.now() > beginsUntil || clock.now() < receiver.pausedUntil || again.length >= MAX_FAILED_RETRIES) break;
+    for (const row of due) {
+      if (mustStop()) break;
       const { next, failure } = await attempt(webhook, secrets, row);
       await rows.replace(next);
-      left.shift();
-      receiver = afterAttempt(receiver, row, failure, clock.now());
-      if (next.progress.status === 'pending') again.push(next);
+      receiver = afterAttempt(receiver, failure, clock.now());
     }
     await noteReceiver(store, webhook.id, receiver);
-    const isFailing = again.length >= MAX_FAILED_RETRIES;
-    const dueAts = (isFailing ? again : [...again, ...left, { retryAt: nextAt }]).map(({ retryAt }) => retryAt);
-    return Math.max(receiver.pausedUntil, Math.min(...dueAts));
+    return mustStop() ? receiver.pausedUntil : nextAt;
   }
 
   async function attempt(

@@ -33,19 +33,11 @@ export function missed(row: Notification, { reason, isFinal }: Failure, at: Inst
   return isFinal ? givenUp(tried, reason) : { ...tried, waitsFor: reason, retryAt: retryAt(owedSince(row), at, {}) };
 }
 
-/**
- * A failed first attempt pauses all events, so an outage costs few calls however many are waiting. A failed retry does
- * not, because the receiver may only choke on that event.
- */
-export function afterAttempt(
-  receiver: Receiver,
-  { attempts }: Pick<Notification, 'attempts'>,
-  failure: Failure | undefined,
-  at: Instant,
-): Receiver {
+/** A failure pauses all events of the webhook, so an outage costs few calls however many are waiting. */
+export function afterAttempt(receiver: Receiver, failure: Failure | undefined, at: Instant): Receiver {
   if (failure === undefined) return { sentAt: at, pausedUntil: 0 };
   const { reason, isFinal, waitMs = 0 } = failure;
   const since = receiver.failure?.since ?? at;
-  const backoff = attempts === 0 && !isFinal ? retryAt(since, at, { longestMs: LONGEST_PAUSE_MS }) : 0;
+  const backoff = isFinal ? 0 : retryAt(since, at, { longestMs: LONGEST_PAUSE_MS });
   return { sentAt: receiver.sentAt, failure: { since, reason }, pausedUntil: Math.max(backoff, at + waitMs) };
 }
