@@ -50,10 +50,11 @@ it('shows that a host is no longer allowed, and leads to the failed event', asyn
   await story.start('Go');
   await story.settle(1);
 
-  await open();
-  await press(page, 'Allow host');
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/health`);
+  await page.getByText('Open webhooks').first().click();
+  await press(page, 'Allow and test');
   await press(page, 'Allow');
-  await page.getByText('Host not allowed').waitFor({ state: 'detached' });
+  await page.getByText('Deploys received the test event').waitFor();
   await chooseInMenu('Show in History');
   await page.getByRole('row', { name: /Deploys.*Failed/ }).waitFor();
 });

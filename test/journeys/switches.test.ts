@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { SwitchTarget } from '../../src/app/contract';
-import { accepted, PEOPLE } from '../support/story';
+import { accepted, openStory, PEOPLE } from '../support/story';
 import { openWorkStory, type WorkStory } from '../support/work-story';
 
 const [ADA, BEN, CLEO] = [PEOPLE.ada.accountId, PEOPLE.ben.accountId, PEOPLE.cleo.accountId];
@@ -104,6 +104,15 @@ it('lets the members of a pool that is off hand over their work', async () => {
   await story.answer('ben', 'reassign', { reason: 'Busy' });
 
   expect(story.read('cleo')).toEqual([offered('SHOP-3')]);
+});
+
+it('publishes the first rules in shadow mode on request', async () => {
+  const { admin } = await openStory();
+  const { id } = accepted(await admin('pools/save', { pool: { name: 'Support', lead: ADA, people: [{ id: BEN }] } }));
+  const table = { rules: [{ name: 'Everything', pool: id, strategy: 'round-robin' }] };
+  await admin('routing/save', { space: 'SHOP', version: 0, table, isShadow: true });
+
+  expect(accepted(await admin('switches/list'))[0]?.position).toBe('shadow');
 });
 
 it('keeps shadow mode through new rules, a stop, and a restart', async () => {

@@ -36,15 +36,15 @@ export const switchesTexts = {
   on: 'New work items are offered or assigned as their rules say. Those that came in meanwhile stay as they are.',
 
   title: {
-    off: (name: string) => `Turn off ${name}?`,
-    shadow: (name: string) => `Put ${name} in shadow mode?`,
-    on: (name: string) => `Turn on ${name}?`,
+    off: (name: string) => `Turn off routing for ${name}?`,
+    shadow: (name: string) => `Start shadow mode for ${name}?`,
+    on: (name: string) => `Turn on routing for ${name}?`,
   },
   confirm: { off: 'Turn off', shadow: 'Start shadow mode', on: 'Turn on' },
   done: {
-    off: (name: string) => `${name} is off`,
-    shadow: (name: string) => `${name} is in shadow mode`,
-    on: (name: string) => `${name} is on`,
+    off: (name: string) => `Routing for ${name} is off`,
+    shadow: (name: string) => `Routing for ${name} is in shadow mode`,
+    on: (name: string) => `Routing for ${name} is on`,
   },
   failed: 'Couldn’t change the switch',
   inRouting: {
@@ -67,8 +67,8 @@ export const switchesTexts = {
   tested: (count: number, spaces: readonly string[]) =>
     plural(
       count,
-      `For the latest work item in ${spaces.join(', ')}`,
-      `For the latest # work items in ${spaces.join(', ')}`,
+      `If the latest work item in ${spaces.join(', ')} came in again`,
+      `If the latest # work items in ${spaces.join(', ')} came in again`,
     ),
   untested: 'There are no work items that you can see to try it with.',
   before: 'Now',
@@ -89,12 +89,14 @@ export const switchesTexts = {
     title: 'Slack channels',
     empty: 'No definition or pool uses a channel.',
     usedBy: (workspace: string, names: readonly string[]) =>
-      names.length === 0 ? `In ${workspace}, not in use` : `In ${workspace}, for ${names.join(', ')}`,
-    asDefault: 'approvals without a channel of their own',
+      names.length === 0 ? `${workspace} · Not in use` : [workspace, ...names].join(' · '),
+    asDefault: 'Approvals that use the default channel',
     off: 'People get direct messages instead. Messages that are already in the channel stay there.',
     on: (name: string) =>
       `Everyone in ${name} can read the titles of work items and pages there, even without access to Jira or Confluence. Restricted ones never go to a channel.`,
     shared: 'People from other companies are in this channel.',
+    question: (name: string, isOn: boolean) => (isOn ? `Post in ${name}?` : `Stop posting in ${name}?`),
+    done: (name: string, isOn: boolean) => (isOn ? `Baton can post in ${name}` : `Baton no longer asks in ${name}`),
     affects: 'This changes new messages for:',
   },
 };

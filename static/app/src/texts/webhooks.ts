@@ -3,6 +3,7 @@ import { plural } from './plural';
 
 export const webhooksTexts = {
   tabs: { label: 'API and webhooks', api: 'Web API', webhooks: 'Webhooks' },
+  health: { title: (name: string) => `The webhook ${name} is failing`, open: 'Open webhooks' },
   what: 'webhooks',
   intro: 'Baton posts signed events to your systems, and keeps trying for three days if one is down.',
   add: 'Add webhook',
@@ -42,7 +43,7 @@ export const webhooksTexts = {
   waiting: ({ count, isCut }: { count: number; isCut: boolean }) =>
     isCut ? `At least ${formatNumber(count)} events waiting` : plural(count, '# event waiting', '# events waiting'),
 
-  allow: 'Allow host',
+  allow: 'Allow and test',
   test: 'Send test event',
   tested: (name: string) => `${name} received the test event`,
   testFailed: 'Couldn’t send the test event',

@@ -6,8 +6,10 @@ import type {
   NotificationView,
   RetentionView,
   SlackView,
+  WebhookView,
 } from '../../../../../src/app/contract';
 import { healthTexts } from '../../texts/health';
+import { webhooksTexts } from '../../texts/webhooks';
 import { dateFormat } from '../../ui/locale';
 
 const texts = healthTexts.findings;
@@ -33,6 +35,7 @@ export type Findings = {
   slack?: Pick<SlackView, 'connections' | 'warnings'>;
   channels?: readonly ChannelUseView[];
   mail?: MailView;
+  webhooks?: readonly WebhookView[];
   retention?: RetentionView;
   api?: Pick<ApiView, 'token'>;
   /** Undelivered notifications, newest first; only the first page of them. */
@@ -47,12 +50,13 @@ const RECENT_MS = 7 * DAY_MS;
 
 /** The items with the widest effect come first, single approvals last. */
 export const toItems = (
-  { stuck = [], slack, channels = [], mail, api, retention, dead = [] }: Findings,
+  { stuck = [], slack, channels = [], webhooks = [], mail, api, retention, dead = [] }: Findings,
   now: number,
 ): AttentionItem[] => [
   ...(slack === undefined ? [] : slackItems(slack)),
   ...channels.filter(({ isConfirmed }) => !isConfirmed).map(channelItem),
   ...(mail === undefined ? [] : mailItems(mail, now)),
+  ...webhooks.flatMap(webhookItems),
   ...undeliveredItems(dead, now),
   ...tokenItems(api?.token, now),
   ...(retention === undefined ? [] : retentionItems(retention)),
@@ -79,6 +83,7 @@ const channelItem = ({ teamId, id, name, workspace }: ChannelUseView): Attention
   context: workspace,
   text: texts.unconfirmed,
   remedy: texts.confirmChannel,
+  link: { route: 'health/switches', label: texts.openSwitches },
 });
 
 function mailItems(mail: MailView, now: number): AttentionItem[] {
@@ -100,6 +105,20 @@ function undeliveredItems(dead: readonly NotificationView[], now: number): Atten
   const people = new Set(recent.map(({ recipient }) => recipient)).size;
   const link = { route: 'history/status=dead', label: texts.openFailed };
   return [{ id: 'undelivered', title: texts.undelivered(recent.length), text: texts.missedBy(people), link }];
+}
+
+function webhookItems({ id, name, isPaused, failure }: WebhookView): AttentionItem[] {
+  if (failure === undefined || isPaused) return [];
+  const { title, open } = webhooksTexts.health;
+  return [
+    {
+      id,
+      title: title(name),
+      since: failure.since,
+      text: failure.reason,
+      link: { route: 'automation/webhooks', label: open },
+    },
+  ];
 }
 
 function retentionItems({ days, startsAt, hasBacklog }: RetentionView): AttentionItem[] {

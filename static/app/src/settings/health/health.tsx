@@ -25,11 +25,12 @@ export function Health(): ReactElement {
   const dead = useAnswer('notifications/list', { status: 'dead' });
   const [slack, mail, api] = [useAnswer('slack/get'), useAnswer('mail/get'), useAnswer('api/get')];
   const [inUse, contacts] = [useAnswer('slack/channels-in-use'), useAnswer('slack/contacts')];
+  const webhooks = useAnswer('webhooks/list');
   const retention = useAnswer('retention/get');
   const [services, figures] = [useAnswer('health/services'), useAnswer('health/figures')];
   const down = (answerOf(services) ?? []).filter(({ outage }) => outage !== undefined);
   const channels = answerOf(inUse) ?? [];
-  const single = [dead, slack, mail, api, inUse, contacts, retention, services, figures];
+  const single = [dead, slack, mail, api, webhooks, inUse, contacts, retention, services, figures];
   const queries = [stuck, ...single];
   const pages = stuck.data?.pages ?? [];
   const now = useNow();
@@ -41,6 +42,7 @@ export function Health(): ReactElement {
       stuck: pages.flatMap((page) => (page.ok ? page.value.rows : [])),
       slack: answerOf(slack),
       channels,
+      webhooks: answerOf(webhooks)?.webhooks,
       mail: answerOf(mail),
       api: answerOf(api),
       retention: answerOf(retention),

@@ -47,12 +47,12 @@ function ChannelDialog({
   const isRisky = isOn && channel.isShared;
   const uses = usesOf(channel);
   const change = useChange(isOn ? 'slack/confirm-channel' : 'slack/stop-channel', {
-    done: texts.done[wanted](name),
+    done: texts.channel.done(name, isOn),
     outdates: ['slack/get', 'slack/channels-in-use'],
   });
   return (
     <FormDialog
-      title={texts.title[wanted](name)}
+      title={texts.channel.question(name, isOn)}
       confirm={texts.confirm[wanted]}
       appearance={isRisky ? 'warning' : 'primary'}
       isSending={change.isPending}

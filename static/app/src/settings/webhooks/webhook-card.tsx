@@ -4,7 +4,7 @@ import SectionMessage from '@atlaskit/section-message';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { type ReactElement, useEffect, useRef, useState } from 'react';
 import type { EventGroup, WebhookView } from '../../../../../src/app/contract';
-import { useChange } from '../../api';
+import { outdate, useChange, whenAccepted } from '../../api';
 import { useNavigation } from '../../frame/navigation';
 import { usePeople } from '../../people/people';
 import { webhooksTexts as texts } from '../../texts/webhooks';
@@ -49,14 +49,15 @@ export function WebhookCard({ webhook, groups, secret, showSecret, deleted }: Pr
   const button = useRef<HTMLButtonElement>(null);
   const hosts = useQuery(GROUPS);
   const allow = useMutation({ mutationFn: allowHost });
-  const test = useChange('webhooks/test', { done: texts.tested(name), outdates: ['webhooks/list'] });
+  const test = useChange('webhooks/test', { done: texts.tested(name) });
   const pause = useChange('webhooks/pause', { outdates: ['webhooks/list'] });
 
+  const sendTest = (): void => test.mutate({ id }, { onSuccess: () => outdate(['webhooks/list']) });
   const state = hosts.data && !isAllowed(hosts.data, url) ? 'blocked' : stateOf(webhook);
   const action =
     state === 'blocked'
-      ? { label: texts.allow, run: () => allow.mutate(webhook) }
-      : { label: texts.test, run: () => test.mutate({ id }) };
+      ? { label: texts.allow, run: () => allow.mutate(webhook, whenAccepted(sendTest)) }
+      : { label: texts.test, run: sendTest };
   const close = (): void => {
     test.reset();
     setDialog(undefined);

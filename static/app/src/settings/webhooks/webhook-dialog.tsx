@@ -1,6 +1,6 @@
 import Checkbox from '@atlaskit/checkbox';
 import { useMutation } from '@tanstack/react-query';
-import { type ReactElement, useState } from 'react';
+import { type ReactElement, useRef, useState } from 'react';
 import type { Answer, EventGroup, WebhookDraft } from '../../../../../src/app/contract';
 import { ask, outdate } from '../../api';
 import { webhooksTexts } from '../../texts/webhooks';
@@ -26,6 +26,7 @@ export function WebhookDialog({ webhook, groups, created, close }: Props): React
   const [draft, setDraft] = useState<WebhookDraft>(
     () => webhook ?? { id: `hook-${crypto.randomUUID()}`, name: '', url: '', events: [] },
   );
+  const top = useRef<HTMLDivElement>(null);
   const save = useMutation({
     async mutationFn(input: WebhookDraft): Promise<Answer<Saved>> {
       const checked = await ask('webhooks/check', input);
@@ -38,6 +39,8 @@ export function WebhookDialog({ webhook, groups, created, close }: Props): React
       close();
       if (answer.value) created?.(draft.id, answer.value.secret);
     },
+    // All errors stand above the long list of events.
+    onSettled: () => top.current?.scrollIntoView({ block: 'nearest' }),
     gcTime: 0,
   });
   const errorAt = (field: keyof WebhookDraft): string | undefined =>
@@ -53,6 +56,7 @@ export function WebhookDialog({ webhook, groups, created, close }: Props): React
       send={() => save.mutate(draft)}
       close={close}
     >
+      <div ref={top} />
       <Outcome change={save} what={texts.failed} inputs={['name', 'url', 'events']} />
       <TextField
         label={texts.name}
