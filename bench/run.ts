@@ -17,6 +17,7 @@ import { countThousand } from './thousand';
 import { countTraces } from './trace';
 import { raceWarm } from './warm';
 import { countWebApi } from './web-api';
+import { countWebhooks } from './webhooks';
 
 // The app's own log lines.
 console.info = () => {};
@@ -27,6 +28,7 @@ console.error = () => {};
 const [, , only] = process.argv;
 const named: Record<string, readonly (() => readonly Section[] | Promise<readonly Section[]>)[]> = {
   load: [countTeamLoad],
+  webhooks: [countWebhooks],
   api: [countWebApi],
   routing: [raceRules, countAssignment, countBurst],
   screens: [countScreens],
