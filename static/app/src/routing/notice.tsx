@@ -1,6 +1,7 @@
 import ErrorIcon from '@atlaskit/icon/core/status-error';
 import WarningIcon from '@atlaskit/icon/core/status-warning';
 import type { ReactElement, ReactNode } from 'react';
+import { routingTexts as texts } from '../texts/routing';
 import styles from './routing.module.css';
 
 type Props = { text: string; isFault?: boolean; children?: ReactNode };
@@ -8,7 +9,7 @@ type Props = { text: string; isFault?: boolean; children?: ReactNode };
 /** A problem, shown where it is. The children are the buttons that fix it. */
 export const Notice = ({ text, isFault = false, children }: Props): ReactElement => (
   <div className={styles.notice} data-fault={isFault} role="status">
-    {isFault ? <ErrorIcon label="Error" /> : <WarningIcon label="Warning" />}
+    {isFault ? <ErrorIcon label={texts.error} /> : <WarningIcon label={texts.warning} />}
     <p>{text}</p>
     {children}
   </div>

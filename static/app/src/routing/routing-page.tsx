@@ -6,6 +6,7 @@ import { ask, load, useAnswer } from '../api';
 import { LeaveDialog } from '../frame/leave-dialog';
 import { useNavigation } from '../frame/navigation';
 import { PageHeading } from '../frame/page-heading';
+import { routingTexts as texts } from '../texts/routing';
 import { Answered, Empty } from '../ui/feedback';
 import type { Option } from '../ui/field';
 import styles from './routing.module.css';
@@ -17,10 +18,10 @@ export function RoutingPage(): ReactElement {
   const projects = useAnswer('choices/projects', { query: '' });
   return (
     <>
-      {spaces.data?.ok && projects.data?.ok ? null : <PageHeading title="Routing" />}
-      <Answered query={spaces} what="the spaces">
+      {spaces.data?.ok && projects.data?.ok ? null : <PageHeading title={texts.title} />}
+      <Answered query={spaces} what={texts.whatSpaces}>
         {(routed) => (
-          <Answered query={projects} what="the spaces">
+          <Answered query={projects} what={texts.whatSpaces}>
             {(listed) => <ChosenSpace routed={routed} listed={listed} />}
           </Answered>
         )}
@@ -35,8 +36,7 @@ function ChosenSpace({ routed, listed }: Props): ReactElement {
   const [chosen, choose] = useState(() => toOptions({ routed, listed })[0]);
   const [wanted, setWanted] = useState<Option>();
   const { isUnsaved } = useNavigation();
-  if (chosen === undefined)
-    return <Empty title="No spaces yet">Create a space in Jira, then set up its routing here.</Empty>;
+  if (chosen === undefined) return <Empty title={texts.noSpaces}>{texts.noSpacesHint}</Empty>;
 
   async function search(text: string): Promise<Option[]> {
     const answer = await load(['spaces/search', text], () => ask('choices/projects', { query: text }));
@@ -47,11 +47,11 @@ function ChosenSpace({ routed, listed }: Props): ReactElement {
   const chooser = (
     <div className={styles.chooser}>
       <AsyncSelect<Option>
-        aria-label="Space"
+        aria-label={texts.space}
         spacing="compact"
         defaultOptions={toOptions({ routed, listed })}
         loadOptions={search}
-        noOptionsMessage={() => 'No space by that name'}
+        noOptionsMessage={() => texts.noSuchSpace}
         value={chosen}
         onChange={(option) => {
           if (option !== null && option.value !== chosen.value) (isUnsaved ? setWanted : choose)(option);

@@ -2,6 +2,7 @@ import type { ComponentType } from 'react';
 import { AdminsOnly } from '../frame/admins-only';
 import { Frame, type Page } from '../frame/frame';
 import { localRoutes } from '../frame/navigation';
+import { routingTexts as texts } from '../texts/routing';
 import { SpaceRouting } from './space-routing';
 
 /** Routing in the settings of one space, for its admins. */
@@ -9,7 +10,7 @@ export function spacePageOf(space: string): ComponentType {
   const routes = localRoutes();
   const page: Page = {
     route: 'routing',
-    title: 'Routing',
+    title: texts.title,
     hasOwnHeading: true,
     load: async () => () => <SpaceRouting space={space} />,
   };

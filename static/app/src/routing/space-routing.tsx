@@ -3,6 +3,7 @@ import { type ReactElement, type ReactNode, useState } from 'react';
 import type { TableView } from '../../../../src/assignments/api/contract';
 import { query, useAnswer } from '../api';
 import { PageHeading } from '../frame/page-heading';
+import { routingTexts as texts } from '../texts/routing';
 import { Answered } from '../ui/feedback';
 import { Tabs } from '../ui/tab-list';
 import { BackTest } from './back-test/back-test';
@@ -14,10 +15,10 @@ import { Rules } from './rules/rules';
 import { useTableEditor } from './rules/table-editor';
 
 const TABS = [
-  { id: 'rules', label: 'Rules' },
-  { id: 'pools', label: 'Pools' },
-  { id: 'on-call', label: 'On call' },
-  { id: 'test', label: 'Test' },
+  { id: 'rules', label: texts.rules },
+  { id: 'pools', label: texts.pools },
+  { id: 'on-call', label: texts.onCall },
+  { id: 'test', label: texts.test },
 ];
 
 type Props = { space: string; chooser?: ReactNode };
@@ -28,10 +29,10 @@ export function SpaceRouting({ space, chooser }: Props): ReactElement {
   const pools = useAnswer('pools/list', { space });
   return (
     <>
-      {table.data?.ok && pools.data?.ok ? null : <PageHeading title={`Routing in ${space}`}>{chooser}</PageHeading>}
-      <Answered query={table} what="the rules">
+      {table.data?.ok && pools.data?.ok ? null : <PageHeading title={texts.titleIn(space)}>{chooser}</PageHeading>}
+      <Answered query={table} what={texts.whatRules}>
         {(view) => (
-          <Answered query={pools} what="the pools">
+          <Answered query={pools} what={texts.whatPools}>
             {(list) => <SpaceTabs view={view} list={list} chooser={chooser} />}
           </Answered>
         )}
@@ -52,12 +53,12 @@ function SpaceTabs({ view, list, chooser }: TabsProps): ReactElement {
   const showRules = (): void => setTab('rules');
   return (
     <>
-      <PageHeading title={`Routing in ${space}`}>
+      <PageHeading title={texts.titleIn(space)}>
         {chooser}
         <PublishButtons editor={editor} showRules={showRules} />
       </PageHeading>
       <PublishOutcome editor={editor} />
-      <Tabs label="Routing" tabs={TABS} open={tab} onOpen={setTab}>
+      <Tabs label={texts.title} tabs={TABS} open={tab} onOpen={setTab}>
         {tab === 'rules' ? <Rules view={view} editor={editor} list={list} /> : null}
         {tab === 'pools' ? (
           <PoolChooser {...choice}>{(id) => <Pool id={id} space={space} mayArchive={list.mayCreate} />}</PoolChooser>

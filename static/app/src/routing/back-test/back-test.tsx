@@ -5,7 +5,7 @@ import type { BackTestView, TableInput } from '../../../../../src/assignments/ap
 import { openTab, query } from '../../api';
 import { type People, usePeople } from '../../people/people';
 import { PersonLine } from '../../people/person-line';
-import { count } from '../../ui/duration';
+import { backTestTexts as texts } from '../../texts/back-test';
 import { Answered, Empty } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
 import styles from './back-test.module.css';
@@ -24,34 +24,33 @@ export function BackTest({ space, table, isDraft, showRules }: Props): ReactElem
   if (!hasRules || (test.data?.ok === false && test.data.faults !== undefined)) {
     return (
       <Empty
-        title={hasRules ? 'Fix the errors in your rules first' : 'No rules to test yet'}
-        action={<Button onClick={showRules}>Edit rules</Button>}
+        title={hasRules ? texts.faulty : texts.noRules}
+        action={<Button onClick={showRules}>{texts.editRules}</Button>}
       >
-        The test shows who would get the latest work items in {space}.
+        {texts.about(space)}
       </Empty>
     );
   }
   return (
-    <Answered query={test} what="the test">
-      {(result) => <TestResult result={result} rules={isDraft ? 'your draft' : 'the published rules'} />}
+    <Answered query={test} what={texts.what}>
+      {(result) => <TestResult result={result} rules={isDraft ? 'draft' : 'published'} />}
     </Answered>
   );
 }
 
-function TestResult({ result, rules }: { result: BackTestView; rules: string }): ReactElement {
+function TestResult({ result, rules }: { result: BackTestView; rules: 'draft' | 'published' }): ReactElement {
   const { tested, changes, people: loads, matches } = result;
   const people = usePeople([...loads.map(({ id }) => id), ...changes.flatMap(({ before, after }) => [before, after])]);
-  if (tested === 0)
-    return <Empty title="No work items to test with">Create a few in this space, then come back.</Empty>;
+  if (tested === 0) return <Empty title={texts.noItems}>{texts.noItemsHint}</Empty>;
   const longest = Math.max(1, ...loads.flatMap(({ before, after }) => [before, after]));
   const widthOf = (number: number): { width: string } => ({ width: `${(100 * number) / longest}%` });
   return (
     <>
       <h2 className={styles.headline}>{headlineOf(result)}</h2>
-      <p className="secondary">This only tests {rules}, with today’s people. Nothing changes in Jira.</p>
+      <p className="secondary">{texts.harmless[rules]}</p>
       <div className={styles.columns}>
-        <section aria-label="Work items per person">
-          <h3>Work items per person</h3>
+        <section aria-label={texts.perPerson}>
+          <h3>{texts.perPerson}</h3>
           <ul className={styles.loads}>
             {loads.map(({ id, before, after }) => (
               <li key={id}>
@@ -67,12 +66,12 @@ function TestResult({ result, rules }: { result: BackTestView; rules: string }):
             ))}
           </ul>
           <p className={styles.legend}>
-            <span className={styles.before} /> In Jira now <span className={styles.after} /> With {rules}
+            <span className={styles.before} /> {texts.before} <span className={styles.after} /> {texts.after[rules]}
           </p>
-          <Fold title="Work items per rule">
+          <Fold title={texts.perRule}>
             <ol>
               {matches
-                .map((number, index) => `Rule ${index + 1}: ${count(number, 'work item')}`)
+                .map((number, index) => texts.matches(index + 1, number))
                 .map((text) => (
                   <li key={text}>{text}</li>
                 ))}
@@ -86,21 +85,22 @@ function TestResult({ result, rules }: { result: BackTestView; rules: string }):
 }
 
 function headlineOf({ tested, changes }: BackTestView): string {
-  const ofAll = `of the last ${count(tested, 'work item')}`;
   const waiting = changes.filter(({ obstacle }) => obstacle !== undefined).length;
-  if (changes.length === 0) return 'Nothing would change';
-  if (waiting === changes.length) return `Nobody could take ${waiting} ${ofAll}`;
-  return `${changes.length - waiting} ${ofAll} would go to someone else${waiting === 0 ? '' : `, and nobody could take ${waiting}`}`;
+  if (changes.length === 0) return texts.unchanged;
+  if (waiting === changes.length) return texts.allWait(waiting, tested);
+  return waiting === 0
+    ? texts.allMove(changes.length, tested)
+    : texts.someMove(changes.length - waiting, waiting, tested);
 }
 
 const SHOWN_AT_FIRST = 6;
 
 function ChangedItems({ changes, people }: Pick<BackTestView, 'changes'> & { people: People }): ReactElement {
   const [shown, setShown] = useState(SHOWN_AT_FIRST);
-  const nameOf = (id: string | undefined): string => (id === undefined ? 'Unassigned' : people.nameOf(id));
+  const nameOf = (id: string | undefined): string => (id === undefined ? texts.unassigned : people.nameOf(id));
   return (
-    <section aria-label="What changes">
-      <h3>What changes</h3>
+    <section aria-label={texts.changes}>
+      <h3>{texts.changes}</h3>
       <ul className={styles.changes}>
         {changes.slice(0, shown).map(({ key, title, url, before, after, rule, obstacle }) => (
           <li key={key}>
@@ -113,13 +113,13 @@ function ChangedItems({ changes, people }: Pick<BackTestView, 'changes'> & { peo
             <span className="secondary">
               {nameOf(before)} → {obstacle === undefined ? nameOf(after) : <span className="warning">{obstacle}</span>}
             </span>
-            <span className="secondary">{rule === undefined ? 'No rule' : `Rule ${rule + 1}`}</span>
+            <span className="secondary">{rule === undefined ? texts.noRule : texts.rule(rule + 1)}</span>
           </li>
         ))}
       </ul>
       {changes.length > shown ? (
         <Button appearance="subtle" onClick={() => setShown(changes.length)}>
-          Show all {changes.length}
+          {texts.showAll(changes.length)}
         </Button>
       ) : null}
     </section>

@@ -5,6 +5,7 @@ import type { SwapView } from '../../../../../src/app/contract';
 import type { Input } from '../../api';
 import { Tool } from '../../form/fields';
 import { PersonLine } from '../../people/person-line';
+import { shiftChangesTexts as texts } from '../../texts/on-call';
 import { Outcome } from '../../ui/feedback';
 import styles from './on-call.module.css';
 import { type ScheduleProps, useScheduleChange } from './schedule';
@@ -14,6 +15,7 @@ export function SwapRequest({ swap, view, people, times }: ScheduleProps & { swa
   const { id, by, to, inReturn } = swap;
   const change = useScheduleChange('schedule/answer-swap');
   const isOwn = by === view.viewer;
+  const words = isOwn ? texts.sent : texts.received;
   const button = (label: string, answer: Input<'schedule/answer-swap'>['answer']): ReactElement => (
     <Button
       appearance={answer === 'accepted' ? 'primary' : 'default'}
@@ -24,37 +26,36 @@ export function SwapRequest({ swap, view, people, times }: ScheduleProps & { swa
     </Button>
   );
   return (
-    <SectionMessage title="Swap requested">
+    <SectionMessage title={texts.requested}>
       <p>
-        {isOwn ? `You asked ${people.nameOf(to)}` : `${people.nameOf(by)} asks you`} to cover {times.span(swap)} (
-        {times.name}).
-        {inReturn && ` In return, ${isOwn ? 'you' : 'they'} cover ${times.span(inReturn)}.`}
+        {words.request(people.nameOf(isOwn ? to : by), times.span(swap), times.name)}{' '}
+        {inReturn && words.inReturn(times.span(inReturn))}
       </p>
       <div className="actions">
-        {!isOwn && button('Accept', 'accepted')}
-        {isOwn ? button('Cancel request', 'cancelled') : button('Decline', 'declined')}
+        {!isOwn && button(texts.accept, 'accepted')}
+        {isOwn ? button(texts.cancel, 'cancelled') : button(texts.decline, 'declined')}
       </div>
-      <Outcome change={change} what="Couldn’t record your decision" />
+      <Outcome change={change} what={texts.answerFailed} />
     </SectionMessage>
   );
 }
 
 export function Overrides({ view, people, times }: ScheduleProps): ReactNode {
-  const remove = useScheduleChange('schedule/remove-override', 'Schedule restored');
+  const remove = useScheduleChange('schedule/remove-override', texts.removed);
   if (view.overrides.length === 0) return null;
   return (
     <section>
-      <h3>Overrides and swaps</h3>
+      <h3>{texts.title}</h3>
       <ul>
         {view.overrides.map(({ id, person, replaces, isVoid, ...span }) => {
           const [label, notes] =
-            replaces === undefined ? ['Remove', []] : ['Undo swap', [`for ${people.nameOf(replaces)}`]];
+            replaces === undefined ? [texts.remove, []] : [texts.undo, [texts.inPlaceOf(people.nameOf(replaces))]];
           return (
             <li key={`${id} ${person}`} className={styles.row}>
               <PersonLine
                 id={person}
                 people={people}
-                notes={[...notes, times.span(span), ...(isVoid ? ['no longer applies'] : [])]}
+                notes={[...notes, times.span(span), ...(isVoid ? [texts.isVoid] : [])]}
               />
               {view.mayEdit && (
                 <Tool
@@ -68,7 +69,7 @@ export function Overrides({ view, people, times }: ScheduleProps): ReactNode {
           );
         })}
       </ul>
-      <Outcome change={remove} what="Couldn’t remove it" />
+      <Outcome change={remove} what={texts.removeFailed} />
     </section>
   );
 }

@@ -1,5 +1,6 @@
 import { type ReactElement, useState } from 'react';
 import { useChange, whenAccepted } from '../../api';
+import { calendarImportTexts as texts } from '../../texts/on-call';
 import { Loading, Outcome, Refusal } from '../../ui/feedback';
 import { Field, SelectField, TimeZoneField } from '../../ui/field';
 import { readFile } from '../../ui/file-text';
@@ -8,7 +9,7 @@ import { type DialogProps, memberOptions, useScheduleChange } from './schedule';
 import { ownTimeZone, timesIn } from './times';
 
 const MAX_KB = 400;
-const LEAVE_OUT = { value: '', label: 'Leave these shifts out' };
+const LEAVE_OUT = { value: '', label: texts.leaveOut };
 
 export function ImportDialog(props: DialogProps): ReactElement {
   const { view, close } = props;
@@ -17,7 +18,7 @@ export function ImportDialog(props: DialogProps): ReactElement {
   const [isTooLarge, setTooLarge] = useState(false);
   const [chosen, setChosen] = useState<ReadonlyMap<string, string>>(new Map());
   const preview = useChange('schedule/preview-import', { isRead: true });
-  const save = useScheduleChange('schedule/import', 'Calendar imported');
+  const save = useScheduleChange('schedule/import', texts.done);
   const found = preview.data?.ok ? preview.data.value.names : [];
   const names = found.map((each) => ({ ...each, person: chosen.get(each.name) ?? each.person }));
   const times = timesIn(timeZone);
@@ -43,19 +44,16 @@ export function ImportDialog(props: DialogProps): ReactElement {
   const isReady = names.length > 0 && names.every(({ person }) => person !== undefined);
   return (
     <FormDialog
-      title="Import a calendar"
-      confirm="Import"
+      title={texts.title}
+      confirm={texts.confirm}
       width="medium"
       isReady={isReady}
       isSending={save.isPending}
       send={send}
       close={close}
     >
-      <p>
-        Baton copies the shifts of the next 12 months. They replace any earlier import, and a rotation becomes their
-        backup.
-      </p>
-      <Field label="File (.ics)">
+      <p>{texts.hint}</p>
+      <Field label={texts.file}>
         {(ids) => (
           <input
             {...ids}
@@ -66,42 +64,40 @@ export function ImportDialog(props: DialogProps): ReactElement {
           />
         )}
       </Field>
-      {rotation.layers.length === 0 && (
-        <TimeZoneField hint="For whole days, and for times without a zone." value={timeZone} onChange={changeZone} />
-      )}
-      {isTooLarge && <Refusal reason={`File is larger than ${MAX_KB} KB. Export a shorter period.`} />}
-      {preview.isPending && <Loading what="the calendar" />}
+      {rotation.layers.length === 0 && <TimeZoneField hint={texts.zoneHint} value={timeZone} onChange={changeZone} />}
+      {isTooLarge && <Refusal reason={texts.tooLarge(MAX_KB)} />}
+      {preview.isPending && <Loading what={texts.what} />}
       {names.map(({ name, shifts, first, person }) => (
         <SelectField
           key={name}
-          label={`Who is “${name}”?`}
-          hint={`${shifts === 1 ? '1 shift' : `${shifts} shifts, the first`} from ${times.span(first)}`}
-          placeholder="Choose a member"
+          label={texts.whoIs(name)}
+          hint={texts.shifts(shifts, times.span(first))}
+          placeholder={texts.chooseMember}
           options={[...memberOptions(props), LEAVE_OUT]}
           value={person}
           onChange={(id) => setChosen(new Map(chosen).set(name, id))}
         />
       ))}
-      <Outcome change={preview} what="Couldn’t read the calendar" />
-      <Outcome change={save} what="Couldn’t import the calendar" />
+      <Outcome change={preview} what={texts.readFailed} />
+      <Outcome change={save} what={texts.failed} />
     </FormDialog>
   );
 }
 
 export function RemoveImportDialog({ view, close }: DialogProps): ReactElement {
-  const remove = useScheduleChange('schedule/remove-import', 'Imported shifts removed');
+  const remove = useScheduleChange('schedule/remove-import', texts.removed);
   const send = (): void => remove.mutate({ poolId: view.poolId }, whenAccepted(close));
   return (
     <FormDialog
-      title="Remove imported shifts?"
-      confirm="Remove"
+      title={texts.removeTitle}
+      confirm={texts.remove}
       appearance="danger"
       isSending={remove.isPending}
       send={send}
       close={close}
     >
-      <p>Only the rotation and overrides will be left.</p>
-      <Outcome change={remove} what="Couldn’t remove the shifts" />
+      <p>{texts.removeHint}</p>
+      <Outcome change={remove} what={texts.removeFailed} />
     </FormDialog>
   );
 }

@@ -7,6 +7,7 @@ import form from '../../form/form.module.css';
 import { moved } from '../../form/lists';
 import { items, member, type Part } from '../../form/part';
 import { PersonLine } from '../../people/person-line';
+import { layerTexts as texts } from '../../texts/on-call';
 import { type Option, SelectField } from '../../ui/field';
 import { Fold } from '../../ui/fold';
 import { TextField } from '../../ui/text-field';
@@ -15,8 +16,8 @@ import styles from './on-call.module.css';
 export type Layer = ScheduleView['rotation']['layers'][number];
 
 const UNITS = [
-  { value: 'week', label: 'Weeks' },
-  { value: 'day', label: 'Days on call' },
+  { value: 'week', label: texts.inWeeks },
+  { value: 'day', label: texts.inDays },
 ] as const;
 
 /** `others` are the members who can be added. */
@@ -26,29 +27,29 @@ export function LayerFields({ part, others }: { part: Part<Layer>; others: reado
     <>
       <LineUp part={member(part, 'people')} others={others} />
       <div className={form.columns}>
-        <NumberField label="Each turn lasts" part={member(part, 'every')} min={1} />
-        <OptionField label="Counted in" part={member(part, 'unit')} options={UNITS} />
+        <NumberField label={texts.every} part={member(part, 'every')} min={1} />
+        <OptionField label={texts.unit} part={member(part, 'unit')} options={UNITS} />
       </div>
       <div className={form.columns}>
         <TextField
-          label="First day"
+          label={texts.start}
           type="date"
-          hint={part.value.unit === 'week' ? 'Turns change on this day of the week.' : undefined}
+          hint={part.value.unit === 'week' ? texts.startHint : undefined}
           {...bind(member(part, 'start'))}
         />
-        <TextField label="Hand-over time" type="time" {...bind(member(part, 'handOver'))} />
+        <TextField label={texts.handOver} type="time" {...bind(member(part, 'handOver'))} />
       </div>
-      <Fold title="Days and hours" note={summaryOf(part.value)}>
+      <Fold title={texts.daysAndHours} note={summaryOf(part.value)}>
         <DaysField part={member(part, 'days')} />
         <div className="field">
-          <CheckField label="Skip holidays" part={member(part, 'skipsHolidays')} />
+          <CheckField label={texts.skipsHolidays} part={member(part, 'skipsHolidays')} />
           <Checkbox
-            label="Around the clock"
+            label={texts.allDay}
             isChecked={end.value === undefined}
             onChange={({ currentTarget }) => end.onChange(currentTarget.checked ? undefined : '17:00')}
           />
         </div>
-        {end.value !== undefined && <TextField label="Each day ends at" type="time" width="small" {...end} />}
+        {end.value !== undefined && <TextField label={texts.end} type="time" width="small" {...end} />}
       </Fold>
     </>
   );
@@ -56,11 +57,11 @@ export function LayerFields({ part, others }: { part: Part<Layer>; others: reado
 
 function summaryOf({ days, handOver, end, skipsHolidays }: Layer): string {
   const names = DAYS.filter(({ day }) => days.includes(day)).map(({ name }) => name.slice(0, 3));
-  const hours = end === undefined ? 'around the clock' : `${handOver} to ${end}`;
+  const hours = end === undefined ? texts.allDayNote : texts.hoursNote(handOver, end);
   return [
-    ...(days.length === DAYS.length ? ['Every day'] : names),
+    ...(days.length === DAYS.length ? [texts.everyDayNote] : names),
     hours,
-    ...(skipsHolidays ? ['except holidays'] : []),
+    ...(skipsHolidays ? [texts.holidaysNote] : []),
   ].join(', ');
 }
 
@@ -72,7 +73,11 @@ function LineUp({ part, others }: { part: Part<readonly string[]>; others: reado
         {items(part).map((person, index) => (
           <li key={person.value}>
             <div className={styles.row}>
-              <PersonLine id={person.value} people={people} notes={['this turn', 'next'].slice(index, index + 1)} />
+              <PersonLine
+                id={person.value}
+                people={people}
+                notes={[texts.thisTurn, texts.nextTurn].slice(index, index + 1)}
+              />
               <ItemTools
                 name={people.nameOf(person.value)}
                 isFirst={index === 0}
@@ -87,9 +92,9 @@ function LineUp({ part, others }: { part: Part<readonly string[]>; others: reado
       </ol>
       <SelectField<string>
         {...bind(part)}
-        label="Add a person"
-        placeholder="Choose a member"
-        noOptionsMessage={() => 'No other members'}
+        label={texts.addPerson}
+        placeholder={texts.chooseMember}
+        noOptionsMessage={() => texts.noOthers}
         options={others}
         value={undefined}
         onChange={(id) => onChange([...value, id])}
@@ -100,7 +105,7 @@ function LineUp({ part, others }: { part: Part<readonly string[]>; others: reado
 
 const DaysField = ({ part }: { part: Part<readonly number[]> }): ReactElement => (
   <fieldset className="field" id={part.path} tabIndex={-1}>
-    <legend className="label">Days</legend>
+    <legend className="label">{texts.days}</legend>
     <div className={form.checks}>
       {DAYS.map(({ day, name }) => (
         <Checkbox

@@ -5,6 +5,7 @@ import { type ReactElement, type ReactNode, useState } from 'react';
 import type { ScheduleView, Span } from '../../../../../src/app/contract';
 import { query } from '../../api';
 import { usePeople } from '../../people/people';
+import { onCallTexts as texts } from '../../texts/on-call';
 import { Answered, Empty } from '../../ui/feedback';
 import layout from '../../ui/layout.module.css';
 import { Menu } from '../../ui/menu';
@@ -27,7 +28,7 @@ type Props = ScheduleProps & { open: (dialog: Dialog, span?: Span) => void };
 export function OnCall({ poolId }: { poolId: string }): ReactElement {
   const schedule = useQuery({ ...query('schedule/get', { poolId }), refetchInterval: RELOAD_MS });
   return (
-    <Answered query={schedule} what="the schedule">
+    <Answered query={schedule} what={texts.what}>
       {(view) => <Schedule key={poolId} view={view} />}
     </Answered>
   );
@@ -69,32 +70,34 @@ function NoRotation({ view, open }: Props): ReactElement {
   const buttons = (
     <div className="actions">
       <Button appearance="primary" onClick={() => open(RotationDialog)}>
-        Add rotation
+        {texts.addRotation}
       </Button>
-      <Button onClick={() => open(ImportDialog)}>Import calendar</Button>
+      <Button onClick={() => open(ImportDialog)}>{texts.importCalendar}</Button>
     </div>
   );
   return (
-    <Empty title="No rotation yet" action={view.mayEdit && buttons}>
-      {view.mayEdit
-        ? 'With a rotation, rules can offer urgent work to the person on call.'
-        : 'The pool’s lead can add one.'}
+    <Empty title={texts.none} action={view.mayEdit && buttons}>
+      {view.mayEdit ? texts.noneHint : texts.askLead}
     </Empty>
   );
 }
 
 function Now({ view, people, times }: Props): ReactElement {
   const { person, until, next, backups } = view.now;
-  const name = person === undefined ? 'Nobody' : people.nameOf(person);
+  const headline = person === undefined ? texts.vacant : texts.isOnCall(people.nameOf(person));
   return (
     <div className={layout.inline}>
       {person !== undefined && <Avatar src={people.pictureOf(person)} />}
       <div>
-        <h2>{person === view.viewer ? 'You’re' : `${name} is`} on call</h2>
+        <h2>{person === view.viewer ? texts.youAreOnCall : headline}</h2>
         <p className="secondary">
-          {until !== undefined && `Until ${times.moment(until)}. `}
-          {next !== undefined && `Then ${people.nameOf(next)}. `}
-          {backups.length > 0 && `Backup: ${backups.map(people.nameOf).join(', ')}.`}
+          {[
+            until && texts.until(times.moment(until)),
+            next && texts.next(people.nameOf(next)),
+            backups.length > 0 && texts.backups(backups.map(people.nameOf)),
+          ]
+            .filter(Boolean)
+            .join(' ')}
         </p>
       </div>
     </div>
@@ -104,16 +107,16 @@ function Now({ view, people, times }: Props): ReactElement {
 function Tools({ view, open }: Props): ReactElement {
   const own = view.shifts.find((shift) => isShiftOf(shift, view.viewer));
   const more = [
-    { label: 'Add override', choose: () => open(OverrideDialog) },
-    { label: 'Import calendar', choose: () => open(ImportDialog) },
-    view.hasImport && { label: 'Remove imported shifts', choose: () => open(RemoveImportDialog) },
-    { label: 'Slack user group', choose: () => open(UserGroupDialog) },
+    { label: texts.addOverride, choose: () => open(OverrideDialog) },
+    { label: texts.importCalendar, choose: () => open(ImportDialog) },
+    view.hasImport && { label: texts.removeImport, choose: () => open(RemoveImportDialog) },
+    { label: texts.userGroup, choose: () => open(UserGroupDialog) },
   ];
   return (
     <div className={layout.inline}>
-      {view.mayEdit && <Button onClick={() => open(RotationDialog)}>Edit rotation</Button>}
-      {view.members.includes(view.viewer) && <Button onClick={() => open(SwapDialog, own)}>Swap shifts</Button>}
-      {view.mayEdit && <Menu name="the schedule" items={more} />}
+      {view.mayEdit && <Button onClick={() => open(RotationDialog)}>{texts.editRotation}</Button>}
+      {view.members.includes(view.viewer) && <Button onClick={() => open(SwapDialog, own)}>{texts.swap}</Button>}
+      {view.mayEdit && <Menu name={texts.what} items={more} />}
     </div>
   );
 }
@@ -121,11 +124,10 @@ function Tools({ view, open }: Props): ReactElement {
 function Uncovered({ view, times }: Props): ReactNode {
   const [first, ...others] = view.uncovered;
   if (first === undefined) return null;
-  const more = others.length === 1 ? 'once more' : `${others.length} more times`;
+  const span = times.span(remainderOf(first, view));
   return (
     <p className="warning">
-      Nobody is on call from {times.span(remainderOf(first, view))}
-      {others.length > 0 && `, and ${more} in these weeks`}. Work for the person on call waits during that time.
+      {others.length === 0 ? texts.gap(span) : texts.gaps(span, others.length)} {texts.gapHint}
     </p>
   );
 }

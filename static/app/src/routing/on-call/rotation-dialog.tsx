@@ -4,6 +4,7 @@ import type { RotationInput, ScheduleView } from '../../../../../src/app/contrac
 import { HolidaysField } from '../../form/calendar';
 import { bind, focusPath, Tool } from '../../form/fields';
 import { type Faults, items, member, type Part, remainingFaults } from '../../form/part';
+import { rotationTexts as texts } from '../../texts/on-call';
 import { Outcome } from '../../ui/feedback';
 import { TimeZoneField } from '../../ui/field';
 import { FormDialog } from '../../ui/form-dialog';
@@ -13,8 +14,6 @@ import { type DialogProps, memberOptions, useScheduleChange } from './schedule';
 import { ownTimeZone } from './times';
 
 type Rotation = ScheduleView['rotation'];
-
-const LAYER_NAMES = ['On call', 'Backup', 'Second backup'];
 
 export function RotationDialog(props: DialogProps): ReactElement {
   const { people, close } = props;
@@ -26,7 +25,7 @@ export function RotationDialog(props: DialogProps): ReactElement {
     layers: opened.layers.length > 0 ? opened.layers : [newLayer(props)],
   }));
   const [faults, setFaults] = useState<Faults>([]);
-  const save = useScheduleChange('schedule/save', 'Rotation saved');
+  const save = useScheduleChange('schedule/save', texts.saved);
 
   function onChange(next: Rotation): void {
     setFaults(remainingFaults(faults, draft, next));
@@ -49,8 +48,8 @@ export function RotationDialog(props: DialogProps): ReactElement {
   const layers = member(part, 'layers');
   return (
     <FormDialog
-      title="Edit rotation"
-      confirm="Save"
+      title={texts.title}
+      confirm={texts.save}
       width="medium"
       isSending={save.isPending}
       send={send}
@@ -58,28 +57,28 @@ export function RotationDialog(props: DialogProps): ReactElement {
     >
       <TimeZoneField {...bind(member(part, 'timeZone'))} />
       {items(layers).map((layer, index) => (
-        <section key={layer.value.id} className={styles.layer} aria-label={LAYER_NAMES[index]}>
+        <section key={layer.value.id} className={styles.layer} aria-label={texts.layers[index]}>
           <div className="card-title">
-            <h2>{LAYER_NAMES[index]}</h2>
+            <h2>{texts.layers[index]}</h2>
             <Tool
-              label="Remove layer"
-              name={`Remove layer ${index + 1}`}
+              label={texts.removeLayer}
+              name={texts.removeLayerNumber(index + 1)}
               press={() => layers.onChange(draft.layers.toSpliced(index, 1))}
             />
           </div>
-          {index > 0 && <p className="subtle">Asked when the layer above is off duty, is away, or doesn’t accept.</p>}
+          {index > 0 && <p className="subtle">{texts.backupHint}</p>}
           <LayerFields part={layer} others={memberOptions(props, layer.value.people)} />
         </section>
       ))}
-      {draft.layers.length < LAYER_NAMES.length && (
+      {draft.layers.length < texts.layers.length && (
         <div className="actions">
           <Button onClick={() => layers.onChange([...draft.layers, newLayer(props, draft.layers[0])])}>
-            {draft.layers.length === 0 ? 'Add layer' : 'Add backup layer'}
+            {draft.layers.length === 0 ? texts.addLayer : texts.addBackup}
           </Button>
         </div>
       )}
       {draft.layers.some(({ skipsHolidays }) => skipsHolidays) && <HolidaysField part={member(part, 'holidays')} />}
-      <Outcome change={save} what="Couldn’t save the rotation" inputs={['timeZone', 'layers', 'holidays']} />
+      <Outcome change={save} what={texts.failed} inputs={['timeZone', 'layers', 'holidays']} />
     </FormDialog>
   );
 }

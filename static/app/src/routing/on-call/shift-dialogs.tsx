@@ -2,6 +2,7 @@ import { type ReactElement, useState } from 'react';
 import type { Answer, LocalSpan, Span } from '../../../../../src/app/contract';
 import { whenAccepted } from '../../api';
 import form from '../../form/form.module.css';
+import { shiftDialogTexts as texts } from '../../texts/on-call';
 import { Outcome } from '../../ui/feedback';
 import { type Option, SelectField } from '../../ui/field';
 import { FormDialog } from '../../ui/form-dialog';
@@ -19,29 +20,29 @@ const draftOf = ({ span, view, times }: Props): Draft => ({ ...times.local(remai
 export function OverrideDialog(props: Props): ReactElement {
   const { view, times, close } = props;
   const [draft, setDraft] = useState(() => draftOf(props));
-  const add = useScheduleChange('schedule/override', 'Override added');
+  const add = useScheduleChange('schedule/override', texts.overrideAdded);
   const send = (): void =>
     add.mutate({ ...draft, poolId: view.poolId, requestId: crypto.randomUUID() }, whenAccepted(close));
   return (
     <FormDialog
-      title="Put someone on call"
-      confirm="Add override"
+      title={texts.overrideTitle}
+      confirm={texts.addOverride}
       width="medium"
       isReady={draft.person !== ''}
       isSending={add.isPending}
       send={send}
       close={close}
     >
-      <p>They take the place of the scheduled person for this time, and Baton tells both.</p>
+      <p>{texts.overrideHint}</p>
       <ShiftFields
-        label="Person"
+        label={texts.person}
         options={memberOptions(props)}
         zone={times.name}
         answer={add.data}
         draft={draft}
         onChange={setDraft}
       />
-      <Outcome change={add} what="Couldn’t add the override" inputs={INPUTS} />
+      <Outcome change={add} what={texts.overrideFailed} inputs={INPUTS} />
     </FormDialog>
   );
 }
@@ -50,7 +51,7 @@ export function SwapDialog(props: Props): ReactElement {
   const { view, times, close } = props;
   const [draft, setDraft] = useState(() => draftOf(props));
   const [offer, setOffer] = useState<{ shift: number; span: LocalSpan }>();
-  const ask = useScheduleChange('schedule/request-swap', 'Swap requested');
+  const ask = useScheduleChange('schedule/request-swap', texts.swapRequested);
   const theirs = view.shifts.filter(({ person }) => person === draft.person);
   const taken = theirs.some(({ from }) => from === offer?.shift) ? offer : undefined;
 
@@ -66,17 +67,17 @@ export function SwapDialog(props: Props): ReactElement {
     );
   return (
     <FormDialog
-      title="Swap shifts"
-      confirm="Send request"
+      title={texts.swapTitle}
+      confirm={texts.requestSwap}
       width="medium"
       isReady={draft.person !== ''}
       isSending={ask.isPending}
       send={send}
       close={close}
     >
-      <p>You stay on call until they accept, in Slack or on this page.</p>
+      <p>{texts.swapHint}</p>
       <ShiftFields
-        label="Who should cover for you?"
+        label={texts.cover}
         options={memberOptions(props, [view.viewer])}
         zone={times.name}
         answer={ask.data}
@@ -85,9 +86,9 @@ export function SwapDialog(props: Props): ReactElement {
       />
       {theirs.length > 0 && (
         <SelectField
-          label="In return, you cover"
+          label={texts.inReturn}
           options={[
-            { value: 0, label: 'Nothing' },
+            { value: 0, label: texts.nothing },
             ...theirs.map((shift) => ({ value: shift.from, label: times.span(remainderOf(shift, view)) })),
           ]}
           value={taken?.shift ?? 0}
@@ -97,13 +98,13 @@ export function SwapDialog(props: Props): ReactElement {
       {taken && (
         <SpanFields
           path="inReturn."
-          hint="All of that shift, or part of it"
+          hint={texts.inReturnHint}
           answer={ask.data}
           span={taken.span}
           onChange={(span) => setOffer({ ...taken, span })}
         />
       )}
-      <Outcome change={ask} what="Couldn’t send the request" inputs={[...INPUTS, 'inReturn']} />
+      <Outcome change={ask} what={texts.swapFailed} inputs={[...INPUTS, 'inReturn']} />
     </FormDialog>
   );
 }
@@ -121,7 +122,7 @@ const ShiftFields = ({ label, options, zone, answer, draft, onChange }: FieldsPr
   <>
     <SelectField
       label={label}
-      placeholder="Choose a member"
+      placeholder={texts.chooseMember}
       options={options}
       error={refusalAt(answer, 'person')}
       value={draft.person}
@@ -151,8 +152,8 @@ function SpanFields({ path = '', hint, answer, span, onChange }: SpanProps): Rea
   );
   return (
     <div className={form.columns}>
-      {field('from', 'From', hint)}
-      {field('until', 'Until')}
+      {field('from', texts.from, hint)}
+      {field('until', texts.until)}
     </div>
   );
 }

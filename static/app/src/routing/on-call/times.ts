@@ -1,4 +1,6 @@
 import type { LocalSpan, Span } from '../../../../../src/app/contract';
+import { onCallTexts as texts } from '../../texts/on-call';
+import { locale } from '../../ui/locale';
 
 /** Times as the clocks of a schedule's time zone show them. */
 export type Times = {
@@ -19,7 +21,7 @@ const DATE = { month: 'short', day: 'numeric' } as const;
 const TIME = { hour: 'numeric', minute: '2-digit' } as const;
 
 export function timesIn(timeZone: string): Times {
-  const format = (options: Intl.DateTimeFormatOptions, language?: string): ((at: number) => string) =>
+  const format = (options: Intl.DateTimeFormatOptions, language = locale()): ((at: number) => string) =>
     new Intl.DateTimeFormat(language, { ...options, timeZone }).format;
   const moment = format({ weekday: 'short', ...DATE, ...TIME });
   // Swedish writes dates and times as ISO 8601 does.
@@ -29,8 +31,8 @@ export function timesIn(timeZone: string): Times {
     weekday: format({ weekday: 'short' }),
     time: format(TIME),
     moment,
-    span: ({ from, until }) => `${moment(from)} to ${moment(until)}`,
+    span: ({ from, until }) => texts.span(moment(from), moment(until)),
     local: ({ from, until }) => ({ from: iso(from).replace(' ', 'T'), until: iso(until).replace(' ', 'T') }),
-    name: timeZone.includes('/') ? `${timeZone.replace(/.*\//, '').replaceAll('_', ' ')} time` : timeZone,
+    name: timeZone.includes('/') ? texts.zone(timeZone.replace(/.*\//, '').replaceAll('_', ' ')) : timeZone,
   };
 }

@@ -2,6 +2,7 @@ import Avatar from '@atlaskit/avatar';
 import WarningIcon from '@atlaskit/icon/core/status-warning';
 import type { CSSProperties, ReactElement } from 'react';
 import type { ShiftView, Span } from '../../../../../src/app/contract';
+import { weeksTexts as texts } from '../../texts/on-call';
 import styles from './on-call.module.css';
 import { isShiftOf, remainderOf, type ScheduleProps } from './schedule';
 
@@ -15,7 +16,7 @@ export function Weeks(props: Props): ReactElement {
     <div>
       <div className={styles.weeks}>
         <div className={styles.weekdays} aria-hidden="true">
-          <span>Week of</span>
+          <span>{texts.weekColumn}</span>
           {weeks[0]?.map(({ from }) => (
             <span key={from}>{times.weekday(from)}</span>
           ))}
@@ -26,9 +27,7 @@ export function Weeks(props: Props): ReactElement {
       </div>
       <div className={styles.legend}>
         <p>{totalsOf(props)}</p>
-        <p>
-          Days begin at {times.time(view.days[0]?.from ?? 0)}, {times.name}
-        </p>
+        <p>{texts.dayStart(times.time(view.days[0]?.from ?? 0), times.name)}</p>
       </div>
     </div>
   );
@@ -47,7 +46,7 @@ function Week({ days, ...props }: Props & { days: readonly Span[] }): ReactEleme
   return (
     <div className={styles.week}>
       <span className="subtle">{date}</span>
-      <ol aria-label={`Week of ${date}`}>
+      <ol aria-label={texts.week(date)}>
         {view.shifts
           .filter(({ from, until }) => percentAt(from) < percentAt(until))
           .map((shift) => (
@@ -63,7 +62,7 @@ function Week({ days, ...props }: Props & { days: readonly Span[] }): ReactEleme
 function Shift({ shift, isNow, choose, ...props }: Props & { shift: ShiftView; isNow: boolean }): ReactElement {
   const { view, people, times } = props;
   const { person, isGap } = shift;
-  const name = person === undefined ? 'Nobody' : people.nameOf(person);
+  const name = person === undefined ? texts.vacant : people.nameOf(person);
   const note = noteOn(shift, props);
   const label = [name, times.span(shift), ...note].join(', ');
   const isOffered = view.mayEdit || isShiftOf(shift, view.viewer);
@@ -83,19 +82,17 @@ function Shift({ shift, isNow, choose, ...props }: Props & { shift: ShiftView; i
       {isGap && <WarningIcon label="" />}
       <span className={styles.words}>
         <strong>{name}</strong>
-        <span>{[...(isNow ? ['Now'] : []), ...note].join(' · ')}</span>
+        <span>{[...(isNow ? [texts.now] : []), ...note].join(' · ')}</span>
       </span>
-      {isGap && isOffered && <u>Find someone</u>}
+      {isGap && isOffered && <u>{texts.fill}</u>}
     </button>
   );
 }
 
-const WHY = { away: 'is away', left: 'left the pool', hidden: 'is not available' };
-
 function noteOn({ missing, override, isGap }: ShiftView, { people }: ScheduleProps): readonly string[] {
-  if (missing !== undefined) return [`${people.nameOf(missing.person)} ${WHY[missing.why ?? 'hidden']}`];
-  if (override === undefined) return isGap ? ['The imported calendar has ended'] : [];
-  return [override.replaces === undefined ? 'Override' : `For ${people.nameOf(override.replaces)}`];
+  if (missing !== undefined) return [texts.missing[missing.why ?? 'hidden'](people.nameOf(missing.person))];
+  if (override === undefined) return isGap ? [texts.importEnded] : [];
+  return [override.replaces === undefined ? texts.override : texts.inPlaceOf(people.nameOf(override.replaces))];
 }
 
 function totalsOf({ view, people }: ScheduleProps): string {
@@ -108,5 +105,5 @@ function totalsOf({ view, people }: ScheduleProps): string {
   const totals = [...hours]
     .sort(([, one], [, other]) => other - one)
     .map(([id, sum]) => `${people.nameOf(id)} ${Math.round(sum)}`);
-  return totals.length === 0 ? '' : `Hours on call from now: ${totals.join(' · ')}`;
+  return totals.length === 0 ? '' : texts.totals(totals.join(' · '));
 }

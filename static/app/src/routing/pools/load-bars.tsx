@@ -2,6 +2,7 @@ import type { ReactElement } from 'react';
 import type { MemberView } from '../../../../../src/assignments/api/contract';
 import { usePeople } from '../../people/people';
 import { PersonLine } from '../../people/person-line';
+import { loadBarsTexts as texts } from '../../texts/pools';
 import { Menu, type MenuItem } from '../../ui/menu';
 import { formatDay } from '../../ui/time';
 import styles from './load-bars.module.css';
@@ -16,7 +17,7 @@ export function LoadBars({ members, actionsFor }: Props): ReactElement {
   const people = usePeople(members.map(({ id }) => id));
   const longest = Math.max(1, ...members.map(({ capacity }) => capacity));
   return (
-    <ul className={styles.members} aria-label="Open work per person">
+    <ul className={styles.members} aria-label={texts.label}>
       {members.map((each) => {
         const { id, skills, open, capacity } = each;
         const name = people.nameOf(id);
@@ -27,9 +28,7 @@ export function LoadBars({ members, actionsFor }: Props): ReactElement {
             <span className={styles.bar} style={{ width: `${(100 * capacity) / longest}%` }}>
               <span data-tone={toneOf(each)} style={{ width: `${(100 * open) / Math.max(1, open, capacity)}%` }} />
             </span>
-            <span className="secondary">
-              {open} of {capacity} open
-            </span>
+            <span className="secondary">{texts.load(open, capacity)}</span>
             <Menu name={name} items={actionsFor?.(each, name) ?? []} />
           </li>
         );
@@ -38,19 +37,11 @@ export function LoadBars({ members, actionsFor }: Props): ReactElement {
   );
 }
 
-const STATUSES: Record<MemberView['status'], string> = {
-  available: '',
-  'not-available': 'Not available',
-  away: 'Away',
-  'off-shift': 'Off hours',
-  inactive: 'Deactivated',
-};
-
 export const notesOn = ({ isOnCall, status, backAt, sharePercent }: MemberView): readonly string[] =>
   [
-    isOnCall ? 'On call' : '',
-    backAt === undefined ? STATUSES[status] : `Away, back ${formatDay(backAt)}`,
-    sharePercent === 100 ? '' : `${sharePercent}% share`,
+    isOnCall ? texts.onCall : '',
+    backAt === undefined ? texts.statuses[status] : texts.away(formatDay(backAt)),
+    sharePercent === 100 ? '' : texts.share(sharePercent),
   ].filter((note) => note !== '');
 
 function toneOf({ status, open, capacity }: MemberView): 'absent' | 'busy' | 'available' {

@@ -3,6 +3,7 @@ import Select from '@atlaskit/select';
 import { type ReactElement, type ReactNode, useState } from 'react';
 import type { Value } from '../../api';
 import { localHours } from '../../form/calendar-hours';
+import { poolChooserTexts as texts } from '../../texts/pools';
 import { Empty } from '../../ui/feedback';
 import type { Option } from '../../ui/field';
 import styles from '../routing.module.css';
@@ -25,14 +26,9 @@ export function PoolChooser({ list: { pools, mayCreate }, space, poolId, chooseP
   const options = pools.filter(({ maySee }) => maySee).map(({ id, name }) => ({ value: id, label: name }));
   const chosen = options.find(({ value }) => value === poolId) ?? options[0];
   if (chosen === undefined) {
-    if (space === undefined && !mayCreate)
-      return (
-        <Empty title="You’re not in a pool">
-          A pool is a team that shares incoming work. Its lead or a Jira admin can add you.
-        </Empty>
-      );
-    if (pools.length === 0) return <NoPools mayCreate={mayCreate} onCreated={choosePool} />;
-    return <Empty title={`No pools in ${space} yet`}>A pool appears here once a published rule uses it.</Empty>;
+    if (space === undefined && !mayCreate) return <Empty title={texts.notMember}>{texts.notMemberHint}</Empty>;
+    if (space === undefined || pools.length === 0) return <NoPools mayCreate={mayCreate} onCreated={choosePool} />;
+    return <Empty title={texts.unused(space)}>{texts.unusedHint}</Empty>;
   }
   return (
     <>
@@ -42,7 +38,7 @@ export function PoolChooser({ list: { pools, mayCreate }, space, poolId, chooseP
         ) : (
           <div className={styles.chooser}>
             <Select<Option>
-              aria-label="Pool"
+              aria-label={texts.label}
               spacing="compact"
               options={options}
               value={chosen}
@@ -63,8 +59,8 @@ export function PoolChooser({ list: { pools, mayCreate }, space, poolId, chooseP
 type CreateProps = { onCreated: (poolId: string) => void };
 
 export const NoPools = ({ mayCreate, onCreated }: CreateProps & { mayCreate: boolean }): ReactElement => (
-  <Empty title="No pools yet" action={mayCreate ? <CreatePool appearance="primary" onCreated={onCreated} /> : null}>
-    Routing starts with a pool: the people who share incoming work.{mayCreate ? '' : ' Ask a Jira admin to create one.'}
+  <Empty title={texts.none} action={mayCreate ? <CreatePool appearance="primary" onCreated={onCreated} /> : null}>
+    {texts.noneHint} {mayCreate ? null : texts.askAdmin}
   </Empty>
 );
 
@@ -73,11 +69,11 @@ function CreatePool({ appearance, onCreated }: CreateProps & { appearance: 'prim
   return (
     <>
       <Button appearance={appearance} onClick={() => setOpen(true)}>
-        Create pool
+        {texts.create}
       </Button>
       {isOpen ? (
         <PoolDialog
-          title="Create pool"
+          title={texts.create}
           initial={newPool(localHours())}
           onSaved={onCreated}
           close={() => setOpen(false)}

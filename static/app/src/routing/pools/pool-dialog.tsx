@@ -7,6 +7,7 @@ import { focusPath } from '../../form/fields';
 import { isSame, type Part, remainingFaults } from '../../form/part';
 import { useUnsaved } from '../../frame/navigation';
 import { usePeople } from '../../people/people';
+import { poolFormTexts as texts } from '../../texts/pools';
 import { Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
 import { namedIn } from './pool-draft';
@@ -38,7 +39,7 @@ export function PoolDialog({ title, saved, initial, onSaved, close, children }: 
   const [version, setVersion] = useState(saved?.version);
   const [hasHiddenFaults, setHiddenFaults] = useState(false);
   const people = usePeople([initial.lead || undefined, ...namedIn(initial)]);
-  const save = useChange('pools/save', { done: ({ name }) => `${name} is saved` });
+  const save = useChange('pools/save', { done: ({ name }) => texts.saved(name) });
   const found = save.data?.ok === false ? save.data.faults : undefined;
   const faults = remainingFaults(found ?? [], save.variables?.pool, pool);
   useUnsaved(!isSame(initial, pool));
@@ -60,8 +61,8 @@ export function PoolDialog({ title, saved, initial, onSaved, close, children }: 
   return (
     <FormDialog
       title={title}
-      confirm={saved === undefined ? 'Create' : 'Save'}
-      cancel="Cancel"
+      confirm={saved === undefined ? texts.create : texts.save}
+      cancel={texts.cancel}
       width="medium"
       isSending={save.isPending || save.data?.ok}
       send={send}
@@ -69,11 +70,11 @@ export function PoolDialog({ title, saved, initial, onSaved, close, children }: 
     >
       {children({ path: '', value: pool, faults, people, onChange: setPool })}
       {found === undefined || hasHiddenFaults ? (
-        <Outcome change={{ ...save, mutate: send }} what="Couldn’t save the pool" />
+        <Outcome change={{ ...save, mutate: send }} what={texts.failed} />
       ) : null}
       {save.data?.ok === false && version !== saved?.version ? (
         <div className="actions">
-          <Button onClick={reload}>Reload</Button>
+          <Button onClick={reload}>{texts.reload}</Button>
         </div>
       ) : null}
     </FormDialog>

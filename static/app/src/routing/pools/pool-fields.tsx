@@ -7,6 +7,7 @@ import { type Channel, ChannelPicker, ConfirmChannel } from '../../form/channel-
 import { bind, NumberField, OptionalPart, PeopleField, PersonField, SearchField, TextsField } from '../../form/fields';
 import form from '../../form/form.module.css';
 import { items, member, type Part } from '../../form/part';
+import { poolFormTexts as texts } from '../../texts/pools';
 import { Answered } from '../../ui/feedback';
 import { SelectField, toOption } from '../../ui/field';
 import { Fold } from '../../ui/fold';
@@ -20,11 +21,11 @@ export function PoolFields({ part }: Props): ReactElement {
   return (
     <>
       <div className={form.columns}>
-        <TextField {...bind(member(part, 'name'))} label="Name" />
-        <PersonField part={member(part, 'lead')} label="Lead" hint="Decides when nobody accepts." />
+        <TextField {...bind(member(part, 'name'))} label={texts.name} />
+        <PersonField part={member(part, 'lead')} label={texts.lead} hint={texts.leadHint} />
       </div>
       <PeopleField
-        label="People"
+        label={texts.people}
         part={{
           ...member(part, 'people'),
           value: namedIn(part.value),
@@ -34,28 +35,25 @@ export function PoolFields({ part }: Props): ReactElement {
       <div className={form.columns}>
         <SearchField
           part={member(part, 'groups')}
-          label="Jira groups"
-          hint="Their members are in the pool too."
+          label={texts.groups}
+          hint={texts.groupsHint}
           search="choices/groups"
         />
         <NumberField
           part={member(part, 'capacity')}
-          label="Capacity"
-          hint="Per person, counted over all pools."
-          unit="open work items"
+          label={texts.capacity}
+          hint={texts.capacityHint}
+          unit={texts.capacityUnit}
           min={1}
         />
       </div>
-      <Fold title="Hours and holidays" note={hours === undefined ? 'Any time' : describeHours(hours)}>
-        <OptionalPart part={member(part, 'hours')} label="Offer work only during working hours" create={localHours}>
+      <Fold title={texts.hours} note={hours === undefined ? texts.anyTime : describeHours(hours)}>
+        <OptionalPart part={member(part, 'hours')} label={texts.onlyInHours} create={localHours}>
           {(calendar) => <CalendarFields part={calendar} />}
         </OptionalPart>
       </Fold>
-      <Fold
-        title="Slack"
-        note={channel === undefined ? 'Offers arrive as direct messages' : `Offers go to #${channel.name}`}
-      >
-        <Answered query={useAnswer('pools/workspaces')} what="the Slack workspaces">
+      <Fold title={texts.slack} note={channel === undefined ? texts.direct : texts.inChannel(channel.name)}>
+        <Answered query={useAnswer('pools/workspaces')} what={texts.whatWorkspaces}>
           {(workspaces) => <PoolChannel part={member(part, 'channel')} workspaces={workspaces} />}
         </Answered>
       </Fold>
@@ -70,8 +68,7 @@ function PoolChannel({ part, workspaces }: ChannelProps): ReactElement {
   const [unconfirmed, setUnconfirmed] = useState<Channel>();
   const list = useAnswer('pools/list', {}).data;
   const isAdmin = list?.ok === true && list.value.mayCreate;
-  if (teamId === undefined)
-    return <p>Slack isn’t connected, so offers arrive by email. A Jira admin can connect it.</p>;
+  if (teamId === undefined) return <p>{texts.notConnected}</p>;
   const { id, error } = bind(part, { deep: true });
   const choose = (channel: Channel | undefined): void =>
     part.onChange(channel && { id: channel.id, name: channel.name, workspace: teamId });
@@ -79,7 +76,7 @@ function PoolChannel({ part, workspaces }: ChannelProps): ReactElement {
     <>
       {workspaces.every((workspace) => workspace.teamId === teamId) ? null : (
         <SelectField
-          label="Workspace"
+          label={texts.workspace}
           options={workspaces.map(({ teamId: value, name }) => ({ value, label: name }))}
           value={teamId}
           onChange={(next) => {
@@ -93,8 +90,8 @@ function PoolChannel({ part, workspaces }: ChannelProps): ReactElement {
         api="pools"
         id={id}
         teamId={teamId}
-        label="Channel"
-        hint={`Offers go here${isAdmin ? '' : ' once a Jira admin confirms it'}. Leave it empty for direct messages.`}
+        label={texts.channel}
+        hint={isAdmin ? texts.channelHint : texts.unconfirmedHint}
         error={error}
         chosen={part.value}
         onChange={(channel) => (isAdmin && channel !== undefined ? setUnconfirmed : choose)(channel)}
@@ -120,26 +117,22 @@ export function MemberFields({ part, id, skills }: Props & { id: string; skills:
     <>
       <TextsField
         part={member(entry, 'skills')}
-        label="Skills"
-        hint="Rules can require them."
+        label={texts.skills}
+        hint={texts.skillsHint}
         options={skills.map(toOption)}
       />
       <NumberField
         part={member(entry, 'sharePercent')}
-        label="Share of work"
-        hint="Enter 50 for half-time, which also halves the capacity."
+        label={texts.share}
+        hint={texts.shareHint}
         unit="%"
         min={1}
         max={100}
       />
-      <OptionalPart
-        part={member(entry, 'capacity')}
-        label={`Own capacity, instead of the pool’s ${capacity}`}
-        create={() => capacity}
-      >
-        {(own) => <NumberField part={own} label="Capacity" unit="open work items" />}
+      <OptionalPart part={member(entry, 'capacity')} label={texts.ownCapacity(capacity)} create={() => capacity}>
+        {(own) => <NumberField part={own} label={texts.capacity} unit={texts.capacityUnit} />}
       </OptionalPart>
-      <OptionalPart part={member(entry, 'hours')} label="Own hours and holidays" create={() => hours ?? localHours()}>
+      <OptionalPart part={member(entry, 'hours')} label={texts.ownHours} create={() => hours ?? localHours()}>
         {(calendar) => <CalendarFields part={calendar} />}
       </OptionalPart>
     </>

@@ -5,8 +5,8 @@ import type { PoolInput, PoolView } from '../../../../../src/assignments/api/con
 import { query, useAnswer, useChange, whenAccepted } from '../../api';
 import { describeHours } from '../../form/calendar-hours';
 import { usePeople } from '../../people/people';
+import { poolTexts as texts } from '../../texts/pools';
 import { startOf, toDay } from '../../ui/days';
-import { count } from '../../ui/duration';
 import { Answered, Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
 import { Menu } from '../../ui/menu';
@@ -23,7 +23,7 @@ type Props = { id: string; space?: string; mayArchive: boolean };
 
 /** The members of a pool and their open work. Its lead and Jira admins can change it here. */
 export const Pool = ({ id, space, mayArchive }: Props): ReactElement => (
-  <Answered query={useAnswer('pools/get', { id, space })} what="the pool">
+  <Answered query={useAnswer('pools/get', { id, space })} what={texts.what}>
     {(pool) =>
       pool.draft === undefined ? (
         <ReadOnlyPool pool={pool} />
@@ -38,7 +38,7 @@ function ReadOnlyPool({ pool: { lead, members } }: { pool: PoolView }): ReactEle
   const { nameOf } = usePeople([lead]);
   return (
     <>
-      <p className="secondary">{nameOf(lead)} leads this pool and can change it.</p>
+      <p className="secondary">{texts.readOnly(nameOf(lead))}</p>
       <LoadBars members={members} />
     </>
   );
@@ -53,13 +53,13 @@ function EditablePool({ pool, draft, mayArchive }: EditableProps & Pick<Props, '
   const { nameOf } = usePeople([lead]);
   const check = useQuery({ ...query('pools/check', { id, pool: draft }), staleTime: 60_000 }).data;
   const refresh = useChange('pools/refresh', {
-    done: ({ name, size }) => `${name} has ${count(size, 'member')}`,
+    done: ({ name, size }) => texts.refreshed(name, size),
     outdates: [...POOL_READS, 'pools/check'],
   });
-  const setBack = useChange('pools/set-away', { done: 'The absence has ended', outdates: POOL_READS });
+  const setBack = useChange('pools/set-away', { done: texts.awayEnded, outdates: POOL_READS });
   const facts = [
-    `Led by ${nameOf(lead)}`,
-    draft.hours === undefined ? 'Works at any time' : describeHours(draft.hours),
+    texts.ledBy(nameOf(lead)),
+    draft.hours === undefined ? texts.anyTime : describeHours(draft.hours),
     draft.channel && `#${draft.channel.name}`,
   ];
   return (
@@ -68,29 +68,29 @@ function EditablePool({ pool, draft, mayArchive }: EditableProps & Pick<Props, '
         <p className="secondary">{facts.filter(Boolean).join(' · ')}</p>
         {draft.groups.length === 0 ? null : (
           <Button isLoading={refresh.isPending} onClick={() => refresh.mutate({ id })}>
-            Refresh members
+            {texts.refresh}
           </Button>
         )}
-        <Button onClick={() => open({ type: 'pool' })}>Edit pool</Button>
+        <Button onClick={() => open({ type: 'pool' })}>{texts.edit}</Button>
         <Menu
           name={pool.name}
-          items={[mayArchive && { label: 'Archive pool', choose: () => open({ type: 'archive' }) }]}
+          items={[mayArchive && { label: texts.archive, choose: () => open({ type: 'archive' }) }]}
         />
       </div>
       {check?.ok
         ? check.value.warnings.map(({ field, text }) => <Notice key={`${field} ${text}`} text={text} />)
         : null}
-      <Outcome change={refresh} what="Couldn’t refresh the members" />
-      <Outcome change={setBack} what="Couldn’t end the absence" />
+      <Outcome change={refresh} what={texts.refreshFailed} />
+      <Outcome change={setBack} what={texts.endAwayFailed} />
       <LoadBars
         members={members}
         actionsFor={({ id: person, status }, name) => [
-          { label: 'Edit skills and capacity', choose: () => open({ type: 'member', person, name }) },
+          { label: texts.editMember, choose: () => open({ type: 'member', person, name }) },
           status !== 'inactive' && {
-            label: status === 'away' ? 'Change first day back' : 'Set away',
+            label: status === 'away' ? texts.changeAway : texts.setAway,
             choose: () => open({ type: 'away', person, name }),
           },
-          status === 'away' && { label: 'End absence', choose: () => setBack.mutate({ id, person, until: null }) },
+          status === 'away' && { label: texts.endAway, choose: () => setBack.mutate({ id, person, until: null }) },
         ]}
       />
       {dialog === undefined ? null : (
@@ -106,14 +106,14 @@ function OpenDialog({ dialog, pool, draft, close }: EditableProps & DialogProps 
   switch (dialog.type) {
     case 'pool':
       return (
-        <PoolDialog title={`Edit ${pool.name}`} saved={pool} initial={draft} close={close}>
+        <PoolDialog title={texts.editTitle(pool.name)} saved={pool} initial={draft} close={close}>
           {(part) => <PoolFields part={part} />}
         </PoolDialog>
       );
     case 'member':
       return (
         <PoolDialog
-          title={`${dialog.name} in ${pool.name}`}
+          title={texts.memberTitle(dialog.name, pool.name)}
           saved={pool}
           initial={withEntryFor(draft, dialog.person)}
           close={close}
@@ -136,48 +136,48 @@ function AwayDialog({
 }: DialogProps & { person: string; name: string }): ReactElement {
   const tomorrow = new Date().setHours(24, 0, 0, 0);
   const [day, setDay] = useState(toDay(new Date(members.find((each) => each.id === person)?.backAt ?? tomorrow)));
-  const change = useChange('pools/set-away', { done: `${name} is away`, outdates: POOL_READS });
+  const change = useChange('pools/set-away', { done: texts.isAway(name), outdates: POOL_READS });
   const until = startOf(day);
   const send = (): void => {
     if (until !== undefined) change.mutate({ id, person, until }, whenAccepted(close));
   };
   return (
     <FormDialog
-      title={`Set ${name} away`}
-      confirm="Set away"
-      cancel="Cancel"
+      title={texts.awayTitle(name)}
+      confirm={texts.setAway}
+      cancel={texts.cancel}
       isReady={until !== undefined}
       isSending={change.isPending}
       send={send}
       close={close}
     >
-      <p>Baton tells {name}, and offers new work to others. Colleagues only see “Not available”.</p>
+      <p>{texts.awayHint(name)}</p>
       <TextField
         type="date"
-        label="First day back"
+        label={texts.firstDayBack}
         min={toDay(new Date(tomorrow))}
         error={refusalAt(change.data, 'until')}
         value={day}
         onChange={setDay}
       />
-      <Outcome change={{ ...change, mutate: send }} what="Couldn’t save the absence" inputs={['until']} />
+      <Outcome change={{ ...change, mutate: send }} what={texts.awayFailed} inputs={['until']} />
     </FormDialog>
   );
 }
 
 function ArchiveDialog({ pool: { id, name }, close }: DialogProps): ReactElement {
-  const change = useChange('pools/archive', { done: `${name} is archived`, outdates: ['pools/list', 'routing/check'] });
+  const change = useChange('pools/archive', { done: texts.archived(name), outdates: ['pools/list', 'routing/check'] });
   return (
     <FormDialog
-      title={`Archive ${name}?`}
-      confirm="Archive"
+      title={texts.archiveTitle(name)}
+      confirm={texts.confirmArchive}
       appearance="danger"
       isSending={change.isPending}
       send={() => change.mutate({ id }, whenAccepted(close))}
       close={close}
     >
-      <p>Rules can no longer use this pool. You can’t undo this.</p>
-      <Outcome change={change} what="Couldn’t archive the pool" />
+      <p>{texts.archiveHint}</p>
+      <Outcome change={change} what={texts.archiveFailed} />
     </FormDialog>
   );
 }

@@ -4,6 +4,7 @@ import type { Condition } from '../../../../../src/subjects/core/condition';
 import { describeCondition } from '../../form/describe-condition';
 import { moved } from '../../form/lists';
 import { isSame } from '../../form/part';
+import { rulesTexts as texts } from '../../texts/rules';
 
 /** The key follows a rule that changes places. A published rule has its published index as its key. */
 export type RuleRow = { key: number; rule: RuleInput };
@@ -20,7 +21,7 @@ export const tableOf = ({ rows, statusMap }: TableDraft): TableInput => ({
 });
 
 export const catchAllFor = (pool: string): RuleInput => ({
-  name: 'Everything else',
+  name: texts.catchAll,
   pool,
   strategy: 'least-loaded',
   mode: 'automatic',

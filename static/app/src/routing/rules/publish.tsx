@@ -1,8 +1,8 @@
 import Button from '@atlaskit/button/new';
 import SectionMessage from '@atlaskit/section-message';
 import { type ReactNode, useState } from 'react';
+import { publishTexts as texts } from '../../texts/rules';
 import { switchesTexts } from '../../texts/switches';
-import { count } from '../../ui/duration';
 import { Problem, Refusal } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
 import type { TableEditor } from './table-editor';
@@ -12,7 +12,6 @@ type Props = { editor: TableEditor };
 export function PublishButtons({ editor, showRules }: Props & { showRules: () => void }): ReactNode {
   const [isDiscarding, setDiscarding] = useState(false);
   if (editor.changes === 0) return null;
-  const changes = count(editor.changes, 'change');
   const publish = (isShadow?: boolean): void => {
     showRules();
     editor.publish({ isShadow });
@@ -20,22 +19,22 @@ export function PublishButtons({ editor, showRules }: Props & { showRules: () =>
   return (
     <>
       <span className="secondary" role="status">
-        {changes}
+        {texts.changes(editor.changes)}
       </span>
-      <Button onClick={() => setDiscarding(true)}>Discard</Button>
+      <Button onClick={() => setDiscarding(true)}>{texts.discard}</Button>
       {editor.isFirst ? (
         <Button isDisabled={editor.save.isPending} onClick={() => publish(true)}>
           {switchesTexts.inRouting.publish}
         </Button>
       ) : null}
       <Button appearance="primary" isLoading={editor.save.isPending} onClick={() => publish()}>
-        Publish
+        {texts.publish}
       </Button>
       {isDiscarding ? (
         <FormDialog
-          title={`Discard ${changes}?`}
-          confirm="Discard"
-          cancel="Keep editing"
+          title={texts.discardTitle(editor.changes)}
+          confirm={texts.discard}
+          cancel={texts.keep}
           appearance="warning"
           send={() => {
             setDiscarding(false);
@@ -43,7 +42,7 @@ export function PublishButtons({ editor, showRules }: Props & { showRules: () =>
           }}
           close={() => setDiscarding(false)}
         >
-          <p>The published rules stay as they are.</p>
+          <p>{texts.discardHint}</p>
         </FormDialog>
       ) : null}
     </>
@@ -54,28 +53,22 @@ export function PublishButtons({ editor, showRules }: Props & { showRules: () =>
 export function PublishOutcome({ editor: { save, faults, publish, discard } }: Props): ReactNode {
   if (save.error !== null)
     return (
-      <Problem
-        what="Couldn’t publish the rules"
-        error={save.error}
-        retry={() => publish({ isShadow: save.variables?.isShadow })}
-      />
+      <Problem what={texts.failed} error={save.error} retry={() => publish({ isShadow: save.variables?.isShadow })} />
     );
   if (save.data?.ok !== false) return null;
   if (save.data.field === 'version') {
     return (
       <div role="alert">
-        <SectionMessage appearance="warning" title="Someone else published rules while you were editing">
-          <p>Your draft isn’t published yet. If you replace their rules, you can still find them under Versions.</p>
+        <SectionMessage appearance="warning" title={texts.conflict}>
+          <p>{texts.conflictHint}</p>
           <div className="actions">
-            <Button onClick={discard}>Discard my draft</Button>
-            <Button onClick={() => publish({ overwrites: true })}>Replace their rules</Button>
+            <Button onClick={discard}>{texts.discardMine}</Button>
+            <Button onClick={() => publish({ overwrites: true })}>{texts.replaceTheirs}</Button>
           </div>
         </SectionMessage>
       </div>
     );
   }
   if (save.data.faults === undefined) return <Refusal reason={save.data.error} />;
-  return faults.length === 0 ? null : (
-    <Refusal reason={`Not published yet. Fix ${count(faults.length, 'error')} in the rules first.`} />
-  );
+  return faults.length === 0 ? null : <Refusal reason={texts.faulty(faults.length)} />;
 }

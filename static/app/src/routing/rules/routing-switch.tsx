@@ -3,6 +3,7 @@ import SectionMessage from '@atlaskit/section-message';
 import { type ReactElement, useState } from 'react';
 import type { SpaceSummary } from '../../../../../src/assignments/api/contract';
 import { useChange, whenAccepted } from '../../api';
+import { routingSwitchTexts as texts } from '../../texts/rules';
 import { switchesTexts } from '../../texts/switches';
 import { Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
@@ -13,9 +14,7 @@ export function RoutingSwitch({ space: { key, isOn, isShadow, version } }: { spa
   const [isAsking, setAsking] = useState(false);
   const change = useChange('routing/switch', {
     done: (space) =>
-      space.isOn && space.isShadow
-        ? switchesTexts.inRouting.shadow(key)
-        : `Routing in ${key} is ${space.isOn ? 'on' : 'stopped'}`,
+      space.isOn && space.isShadow ? switchesTexts.inRouting.shadow(key) : (space.isOn ? texts.on : texts.stopped)(key),
     outdates: ['routing/get', 'routing/spaces'],
   });
   const close = (): void => setAsking(false);
@@ -23,14 +22,14 @@ export function RoutingSwitch({ space: { key, isOn, isShadow, version } }: { spa
 
   if (version > 0 && !isOn) {
     return (
-      <SectionMessage appearance="warning" title={`Routing in ${key} is stopped`}>
-        <p>New work items aren’t offered to anyone. You can still edit, test, and publish the rules.</p>
+      <SectionMessage appearance="warning" title={texts.stopped(key)}>
+        <p>{texts.stoppedHint}</p>
         <div className="actions">
           <Button isLoading={change.isPending} onClick={() => turn(true)}>
-            Resume routing
+            {texts.resume}
           </Button>
         </div>
-        <Outcome change={change} what="Couldn’t resume routing" />
+        <Outcome change={change} what={texts.resumeFailed} />
       </SectionMessage>
     );
   }
@@ -55,25 +54,23 @@ export function RoutingSwitch({ space: { key, isOn, isShadow, version } }: { spa
   }
   return (
     <div className={styles.bar}>
-      <p className="secondary">
-        {isOn ? 'New' : 'Once you publish, new'} work items follow the first rule that matches.
-      </p>
+      <p className="secondary">{isOn ? texts.onHint : texts.unpublishedHint}</p>
       {isOn ? (
         <Button appearance="subtle" onClick={() => setAsking(true)}>
-          Stop routing
+          {texts.stop}
         </Button>
       ) : null}
       {isAsking ? (
         <FormDialog
-          title={`Stop routing in ${key}?`}
-          confirm="Stop routing"
+          title={texts.stopTitle(key)}
+          confirm={texts.stop}
           appearance="warning"
           isSending={change.isPending}
           send={() => turn(false)}
           close={close}
         >
-          <p>Open offers end, and new work items aren’t offered to anyone. Assignees and rules stay as they are.</p>
-          <Outcome change={change} what="Couldn’t stop routing" />
+          <p>{texts.stopHint}</p>
+          <Outcome change={change} what={texts.stopFailed} />
         </FormDialog>
       ) : null}
     </div>

@@ -1,17 +1,18 @@
 import Button from '@atlaskit/button/new';
 import Lozenge from '@atlaskit/lozenge';
-import type { ReactElement } from 'react';
+import { Children, type ReactElement } from 'react';
 import type { PoolSummary, RuleInput } from '../../../../../src/assignments/api/contract';
 import { nameOfFact } from '../../form/condition';
 import { describeCondition } from '../../form/describe-condition';
 import { focusPath, useFields } from '../../form/fields';
 import { isWithin, type Part } from '../../form/part';
+import { ruleModes, ruleSentence, ruleCardTexts as texts } from '../../texts/rules';
 import { Menu } from '../../ui/menu';
 import { Notice } from '../notice';
+import { describeFault } from './describe-fault';
 import { RuleForm } from './rule-form';
 import styles from './rules.module.css';
 import type { TableEditor } from './table-editor';
-import { describeFault, MODE_WORDS, STRATEGY_WORDS } from './words';
 
 type Props = {
   space: string;
@@ -38,26 +39,26 @@ export function RuleCard({ space, editor, pools, part, rowKey, index, moveTo }: 
   }
 
   const arranging = [
-    index > 0 && { label: 'Move up', choose: () => moveTo(index - 1) },
-    rulesBelow > 1 && { label: 'Move down', choose: () => moveTo(index + 1) },
-    { label: 'Duplicate', choose: () => editor.addRule(rule, index + 1) },
-    { label: 'Delete', choose: () => editor.replace({ ...draft, rows: draft.rows.toSpliced(index, 1) }) },
+    index > 0 && { label: texts.up, choose: () => moveTo(index - 1) },
+    rulesBelow > 1 && { label: texts.down, choose: () => moveTo(index + 1) },
+    { label: texts.duplicate, choose: () => editor.addRule(rule, index + 1) },
+    { label: texts.remove, choose: () => editor.replace({ ...draft, rows: draft.rows.toSpliced(index, 1) }) },
   ];
   return (
     <>
       <Sentence rule={rule} pools={pools} path={path} goTo={goTo} />
       <div className={styles.tools}>
-        {rule.mode === 'automatic' ? null : <Lozenge>{MODE_WORDS[rule.mode].label}</Lozenge>}
+        {rule.mode === 'automatic' ? null : <Lozenge>{ruleModes[rule.mode].label}</Lozenge>}
         <Menu
-          name={`rule ${index + 1}`}
-          items={[{ label: 'Edit', choose: () => goTo(path) }, ...(rulesBelow > 0 ? arranging : [])]}
+          name={texts.menu(index + 1)}
+          items={[{ label: texts.edit, choose: () => goTo(path) }, ...(rulesBelow > 0 ? arranging : [])]}
         />
       </div>
       <div className={styles.body}>
         {editor.faults.filter(isHere).map((fault) => (
           <Notice key={`${fault.field} ${fault.problem}`} text={describeFault(fault)} isFault>
             <Button spacing="compact" onClick={() => goTo(fault.field)}>
-              Fix
+              {texts.fix}
             </Button>
           </Notice>
         ))}
@@ -65,7 +66,7 @@ export function RuleCard({ space, editor, pools, part, rowKey, index, moveTo }: 
           <Notice key={`${field} ${text}`} text={text}>
             {hiddenBy === undefined || rulesBelow === 0 ? null : (
               <Button spacing="compact" onClick={() => moveTo(hiddenBy)}>
-                Move above rule {hiddenBy + 1}
+                {texts.moveAbove(hiddenBy + 1)}
               </Button>
             )}
           </Notice>
@@ -76,15 +77,16 @@ export function RuleCard({ space, editor, pools, part, rowKey, index, moveTo }: 
   );
 }
 
-const AND = new Intl.ListFormat('en');
-
 type SentenceProps = Pick<Props, 'pools'> & { rule: RuleInput; path: string; goTo: (field: string) => void };
 
 function Sentence({ rule, pools, path, goTo }: SentenceProps): ReactElement {
   const { list: fields } = useFields();
   const { when, strategy, needsAcceptance, skillsFrom, fallbackPool } = rule;
-  const skills = [...rule.skills, ...(skillsFrom === undefined ? [] : [`its ${nameOfFact(skillsFrom, fields)}`])];
-  const nameOf = (poolId: string): string => pools.find(({ id }) => id === poolId)?.name ?? 'an archived pool';
+  const skills = [
+    ...rule.skills,
+    ...(skillsFrom === undefined ? [] : [texts.skillsFrom(nameOfFact(skillsFrom, fields))]),
+  ];
+  const nameOf = (poolId: string): string => pools.find(({ id }) => id === poolId)?.name ?? texts.archivedPool;
   // Links, because a button doesn't wrap with the sentence.
   const word = (name: keyof RuleInput, text: string): ReactElement => (
     <a
@@ -99,10 +101,15 @@ function Sentence({ rule, pools, path, goTo }: SentenceProps): ReactElement {
   );
   return (
     <p className={styles.sentence} data-mode={rule.mode}>
-      {when === undefined ? 'For everything else' : <>If {word('when', describeCondition(when, fields))}</>},{' '}
-      {STRATEGY_WORDS[strategy][needsAcceptance ? 'asking' : 'assigning']} in {word('pool', nameOf(rule.pool))}
-      {skills.length === 0 ? null : <>, among those who know {word('skills', AND.format(skills))}</>}.
-      {fallbackPool === undefined ? null : <> Then try {word('fallbackPool', nameOf(fallbackPool))}.</>}
+      {Children.toArray(
+        ruleSentence({
+          action: texts.actions[strategy][needsAcceptance ? 'asking' : 'assigning'],
+          condition: when && word('when', describeCondition(when, fields)),
+          pool: word('pool', nameOf(rule.pool)),
+          skills: skills.length === 0 ? undefined : word('skills', texts.skills(skills)),
+          fallback: fallbackPool === undefined ? undefined : word('fallbackPool', nameOf(fallbackPool)),
+        }),
+      )}
     </p>
   );
 }

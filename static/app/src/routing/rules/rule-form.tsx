@@ -9,6 +9,7 @@ import { DurationField } from '../../form/duration-field';
 import { bind, CheckField, OptionField, TextsField, useFields } from '../../form/fields';
 import form from '../../form/form.module.css';
 import { member, type Part } from '../../form/part';
+import { ruleLabels, ruleModes, ruleFormTexts as texts } from '../../texts/rules';
 import { Answered } from '../../ui/feedback';
 import { type Option, SelectField, toOption } from '../../ui/field';
 import { Fold } from '../../ui/fold';
@@ -17,23 +18,22 @@ import { LoadBars } from '../pools/load-bars';
 import { withCondition } from './draft';
 import styles from './rules.module.css';
 import { useVocabulary } from './vocabulary';
-import { MODE_WORDS, RULE_LABELS } from './words';
 
 const STRATEGY_OPTIONS: readonly Option<RuleInput['strategy']>[] = [
-  { value: 'least-loaded', label: 'The least busy person' },
-  { value: 'round-robin', label: 'Each person in turn' },
-  { value: 'on-call', label: 'The person on call' },
+  { value: 'least-loaded', label: texts.leastLoaded },
+  { value: 'round-robin', label: texts.roundRobin },
+  { value: 'on-call', label: texts.onCall },
 ];
 
 const MODE_OPTIONS = (['automatic', 'suggest', 'shadow', 'off'] as const).map((value) => ({
   value,
-  label: MODE_WORDS[value].label,
+  label: ruleModes[value].label,
 }));
 
 const PREFERENCES: readonly Option<RuleInput['prefer'][number]>[] = [
-  { value: 'parent', label: 'Works on the parent item' },
-  { value: 'component', label: 'Knows the component' },
-  { value: 'reporter', label: 'Has helped the reporter' },
+  { value: 'parent', label: texts.preferParent },
+  { value: 'component', label: texts.preferComponent },
+  { value: 'reporter', label: texts.preferReporter },
 ];
 
 const focusForm = (element: HTMLElement | null): void => element?.focus();
@@ -50,7 +50,7 @@ export function RuleForm({ space, part, pools, close }: Props): ReactElement {
       {rule.when === undefined ? null : (
         <VocabularyContext.Provider value={vocabulary}>
           <ConditionField
-            label={RULE_LABELS.when}
+            label={ruleLabels.when}
             part={{
               ...member(part, 'when'),
               value: rule.when,
@@ -62,28 +62,28 @@ export function RuleForm({ space, part, pools, close }: Props): ReactElement {
       <div className={form.columns}>
         <SelectField
           {...bind(member(part, 'pool'))}
-          label={RULE_LABELS.pool}
+          label={ruleLabels.pool}
           options={pools.map(({ id, name }) => ({ value: id, label: name }))}
         />
-        <OptionField part={member(part, 'strategy')} label={RULE_LABELS.strategy} options={STRATEGY_OPTIONS} />
+        <OptionField part={member(part, 'strategy')} label={ruleLabels.strategy} options={STRATEGY_OPTIONS} />
         <OptionField
           part={member(part, 'mode')}
-          label={RULE_LABELS.mode}
-          hint={MODE_WORDS[rule.mode].hint}
+          label={ruleLabels.mode}
+          hint={ruleModes[rule.mode].hint}
           options={MODE_OPTIONS}
         />
       </div>
       <Acceptance part={part} pools={pools} />
-      <Fold title="More options" note="Name, skills, preferences, comment">
+      <Fold title={texts.more} note={texts.moreNote}>
         <MoreOptions part={part} skills={pool?.skills ?? []} />
       </Fold>
       {pool?.maySee ? (
-        <Fold title={`Open work in ${pool.name}`} isLazy>
+        <Fold title={texts.load(pool.name)} isLazy>
           <PoolLoad id={pool.id} space={space} />
         </Fold>
       ) : null}
       <div className="actions">
-        <Button onClick={close}>Done</Button>
+        <Button onClick={close}>{texts.done}</Button>
       </div>
     </fieldset>
   );
@@ -95,21 +95,21 @@ function Acceptance({ part, pools }: Pick<Props, 'part' | 'pools'>): ReactElemen
   return (
     <>
       <div className="field">
-        <CheckField part={member(part, 'needsAcceptance')} label="The person accepts before Baton assigns them" />
+        <CheckField part={member(part, 'needsAcceptance')} label={texts.needsAcceptance} />
       </div>
       <div className={form.columns}>
         <DurationField
           part={member(part, 'acceptMinutes')}
-          label={needsAcceptance ? RULE_LABELS.acceptMinutes : 'Tell the lead about waiting work after'}
-          hint={strategy === 'on-call' ? 'Every minute counts, also at night.' : 'Only working hours count.'}
+          label={needsAcceptance ? ruleLabels.acceptMinutes : texts.tellLeadAfter}
+          hint={strategy === 'on-call' ? texts.allHours : texts.workingHours}
         />
         {needsAcceptance || fallbackPool !== undefined ? (
           <SelectField
             {...bind(member(part, 'fallbackPool'))}
-            label={RULE_LABELS.fallbackPool}
+            label={ruleLabels.fallbackPool}
             options={[
-              { value: undefined, label: 'The lead decides' },
-              ...others.map(({ id, name }) => ({ value: id, label: `Try ${name}, then the lead` })),
+              { value: undefined, label: texts.leadDecides },
+              ...others.map(({ id, name }) => ({ value: id, label: texts.tryPool(name) })),
             ]}
           />
         ) : null}
@@ -125,27 +125,27 @@ function MoreOptions({ part, skills }: Pick<Props, 'part'> & { skills: readonly 
   return (
     <>
       <div className={form.columns}>
-        <TextField {...bind(member(part, 'name'))} label={RULE_LABELS.name} hint="People read it on the work item." />
+        <TextField {...bind(member(part, 'name'))} label={ruleLabels.name} hint={texts.nameHint} />
         <TextsField
           part={member(part, 'skills')}
-          label={RULE_LABELS.skills}
-          placeholder="None"
+          label={ruleLabels.skills}
+          placeholder={texts.none}
           options={skills.map(toOption)}
         />
         <SelectField
           {...bind(member(part, 'skillsFrom'))}
-          label={RULE_LABELS.skillsFrom}
-          hint="Each of its values is a required skill."
+          label={ruleLabels.skillsFrom}
+          hint={texts.skillsFromHint}
           unlisted={skillsFrom && nameOfFact(skillsFrom, fields)}
           options={[
-            { value: undefined, label: 'None' },
+            { value: undefined, label: texts.none },
             ...fields.map(({ id, name }) => ({ value: factOfField(id), label: name })),
           ]}
         />
       </div>
       <div className={form.columns}>
         <fieldset className="field">
-          <legend className="label">Within capacity, prefer a person who</legend>
+          <legend className="label">{texts.prefer}</legend>
           {PREFERENCES.map(({ value, label }) => (
             <Checkbox
               key={value}
@@ -160,10 +160,10 @@ function MoreOptions({ part, skills }: Pick<Props, 'part'> & { skills: readonly 
           ))}
         </fieldset>
         <fieldset className="field">
-          <legend className="label">Also</legend>
-          <CheckField part={member(part, 'excludesReporter')} label="Never choose the reporter" />
-          <CheckField part={member(part, 'takesBack')} label="Replace an assignee who was chosen in Jira" />
-          <CheckField part={member(part, 'comments')} label="Explain the choice in a comment" />
+          <legend className="label">{texts.also}</legend>
+          <CheckField part={member(part, 'excludesReporter')} label={texts.excludesReporter} />
+          <CheckField part={member(part, 'takesBack')} label={texts.takesBack} />
+          <CheckField part={member(part, 'comments')} label={texts.comments} />
         </fieldset>
       </div>
     </>
@@ -171,7 +171,7 @@ function MoreOptions({ part, skills }: Pick<Props, 'part'> & { skills: readonly 
 }
 
 const PoolLoad = ({ id, space }: { id: string; space: string }): ReactElement => (
-  <Answered query={useAnswer('pools/get', { id, space })} what="the pool">
+  <Answered query={useAnswer('pools/get', { id, space })} what={texts.whatPool}>
     {({ members }) => <LoadBars members={members} />}
   </Answered>
 );

@@ -3,6 +3,7 @@ import type { PoolSummary, RuleInput } from '../../../../../src/assignments/api/
 import type { Part } from '../../form/part';
 import { DragHandle, useReorder } from '../../form/reorder';
 import { usePeople } from '../../people/people';
+import { rulesTexts as texts } from '../../texts/rules';
 import { type RuleRow, withRuleMoved } from './draft';
 import { RuleCard } from './rule-card';
 import styles from './rules.module.css';
@@ -22,7 +23,7 @@ export function RuleList({ space, editor, pools }: Props): ReactElement {
     const next = withRuleMoved(rows, from, to);
     if (next[from] === rows[from]) return;
     editor.replace({ ...draft, rows: next });
-    setAnnouncement(`Rule ${from + 1} is now rule ${to + 1}`);
+    setAnnouncement(texts.moved(from + 1, to + 1));
   }
 
   const partOf = ({ key, rule }: RuleRow, index: number): Part<RuleInput> => ({
@@ -35,13 +36,13 @@ export function RuleList({ space, editor, pools }: Props): ReactElement {
 
   return (
     <>
-      <ol className={styles.rules} aria-label="Rules">
+      <ol className={styles.rules} aria-label={texts.label}>
         {rows.map((row, index) => (
-          <li key={row.key} aria-label={`Rule ${index + 1}`} {...reorder.item(index)}>
+          <li key={row.key} aria-label={texts.rule(index + 1)} {...reorder.item(index)}>
             {index === rows.length - 1 ? (
               <span />
             ) : (
-              <DragHandle label={`Move rule ${index + 1}`} {...reorder.handle(index)} />
+              <DragHandle label={texts.move(index + 1)} {...reorder.handle(index)} />
             )}
             <span className={styles.number}>{index + 1}</span>
             <RuleCard

@@ -3,9 +3,11 @@ import AddIcon from '@atlaskit/icon/core/add';
 import type { ReactElement, ReactNode } from 'react';
 import type { TableView } from '../../../../../src/assignments/api/contract';
 import { newCondition } from '../../form/condition';
+import { rulesTexts as texts } from '../../texts/rules';
 import { Empty } from '../../ui/feedback';
 import { Notice } from '../notice';
 import { NoPools, type PoolList } from '../pools/pool-chooser';
+import { describeFault } from './describe-fault';
 import { catchAllFor, draftOf, withCondition } from './draft';
 import { RoutingSwitch } from './routing-switch';
 import { RuleList } from './rule-list';
@@ -13,7 +15,6 @@ import styles from './rules.module.css';
 import { StatusMap } from './status-map';
 import type { TableEditor } from './table-editor';
 import { Versions } from './versions';
-import { describeFault } from './words';
 
 type Props = { view: TableView; editor: TableEditor; list: PoolList };
 
@@ -41,7 +42,7 @@ export function Rules({ view, editor, list }: Props): ReactElement {
       <CheckFailure check={editor.check} />
       <RuleList space={space} editor={editor} pools={list.pools} />
       <Button appearance="subtle" iconBefore={AddIcon} onClick={add}>
-        Add rule
+        {texts.add}
       </Button>
       <div className={styles.folds}>
         <StatusMap
@@ -74,14 +75,14 @@ function NoRules({
   if (pool === undefined) return <NoPools mayCreate={mayCreate} onCreated={begin} />;
   return (
     <Empty
-      title={`No routing in ${view.space.name} yet`}
+      title={texts.none(view.space.name)}
       action={
         <Button appearance="primary" onClick={() => begin(pool.id)}>
-          Set up routing
+          {texts.setUp}
         </Button>
       }
     >
-      Rules offer each new work item to the right person. Nothing changes until you publish them.
+      {texts.noneHint}
     </Empty>
   );
 }
@@ -89,9 +90,9 @@ function NoRules({
 function CheckFailure({ check: { data, isError, refetch } }: Pick<TableEditor, 'check'>): ReactNode {
   if (data?.ok === false) return <Notice text={data.error} isFault />;
   return isError ? (
-    <Notice text="Couldn’t check the rules.">
+    <Notice text={texts.checkFailed}>
       <Button spacing="compact" onClick={() => refetch()}>
-        Try again
+        {texts.retry}
       </Button>
     </Notice>
   ) : null;

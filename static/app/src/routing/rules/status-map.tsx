@@ -1,6 +1,7 @@
 import type { ReactElement } from 'react';
 import type { TableInput, TableView } from '../../../../../src/assignments/api/contract';
 import form from '../../form/form.module.css';
+import { statusMapTexts as texts } from '../../texts/rules';
 import { type Option, SelectField } from '../../ui/field';
 import { Fold } from '../../ui/fold';
 
@@ -9,10 +10,10 @@ type Progress = Overrides[string];
 type Status = TableView['statuses'][number];
 
 const PROGRESSES: readonly Option<Progress>[] = [
-  { value: 'to-do', label: 'Not started' },
-  { value: 'in-progress', label: 'In progress' },
-  { value: 'blocked', label: 'Blocked' },
-  { value: 'closed', label: 'Closed' },
+  { value: 'to-do', label: texts.toDo },
+  { value: 'in-progress', label: texts.inProgress },
+  { value: 'blocked', label: texts.blocked },
+  { value: 'closed', label: texts.closed },
 ];
 
 const BY_CATEGORY: Record<Status['category'], Progress> = {
@@ -35,8 +36,8 @@ export function StatusMap({ statuses, map, onChange }: Props): ReactElement {
     .map(({ name }) => name)
     .join(', ');
   return (
-    <Fold title="Statuses" note={`Follow Jira’s categories${exceptions && `, except ${exceptions}`}`}>
-      <p className="secondary">Closed work doesn’t count toward capacity. Flagged work counts as blocked.</p>
+    <Fold title={texts.title} note={exceptions === '' ? texts.standard : texts.except(exceptions)}>
+      <p className="secondary">{texts.hint}</p>
       <div className={form.columns}>
         {statuses.map((status) => (
           <SelectField

@@ -5,6 +5,7 @@ import type { RoutingCheck, RuleInput, TableInput, TableView } from '../../../..
 import { queries, query, useChange, type Value } from '../../api';
 import { remainingFaults } from '../../form/part';
 import { useUnsaved } from '../../frame/navigation';
+import { publishTexts as texts } from '../../texts/rules';
 import { countChanges, draftOf, type TableDraft, tableOf, unusedKey } from './draft';
 
 export type TableEditor = RoutingCheck & {
@@ -51,7 +52,7 @@ export function useTableEditor(latest: TableView): TableEditor {
     query('routing/check', { space, table: checking });
   const check = useQuery({ ...checkOf(checked ?? table), enabled: Boolean(checked?.rules.length), staleTime: 60_000 });
   const save = useChange('routing/save', {
-    done: 'The rules are published',
+    done: texts.published,
     outdates: ['routing/spaces', 'routing/versions', 'pools/list'],
   });
   const found = checked !== undefined && check.data?.ok ? check.data.value : { faults: [], warnings: [] };

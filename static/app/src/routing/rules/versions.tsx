@@ -4,6 +4,7 @@ import type { Answer } from '../../../../../src/app/contract';
 import type { TableInput, TableVersionView, TableView } from '../../../../../src/assignments/api/contract';
 import { ask, type Input, useChange, whenAccepted } from '../../api';
 import { usePeople } from '../../people/people';
+import { versionsTexts as texts } from '../../texts/rules';
 import { Outcome } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
 import { PagedList, Table } from '../../ui/table';
@@ -15,12 +16,12 @@ export function Versions(props: Props): ReactElement {
   const { space, latest } = props;
   const { nameOf } = usePeople([latest.savedBy]);
   return (
-    <Fold title="Versions" note={`Version ${latest.version}, published by ${nameOf(latest.savedBy)}`} isLazy>
+    <Fold title={texts.title} note={texts.latest(latest.version, nameOf(latest.savedBy))} isLazy>
       <PagedList
-        header={<p className="secondary">To go back to a version, open it as a draft and publish it.</p>}
+        header={<p className="secondary">{texts.hint}</p>}
         queryKey={['routing/versions', space]}
         load={(cursor) => readVersions(space, cursor)}
-        what="the versions"
+        what={texts.what}
       >
         {(pages) => <VersionTable {...props} rows={pages.flatMap(({ rows }) => rows)} />}
       </PagedList>
@@ -51,24 +52,24 @@ function VersionTable({ space, latest, hasDraft, restore, rows }: Props & Rows):
         rows={rows}
         keyOf={({ version }) => version}
         columns={[
-          { title: 'Version', cell: ({ version }) => version },
-          { title: 'Published', cell: ({ savedAt }) => <Instant at={savedAt} /> },
-          { title: 'By', cell: ({ savedBy }) => nameOf(savedBy) },
+          { title: texts.version, cell: ({ version }) => version },
+          { title: texts.published, cell: ({ savedAt }) => <Instant at={savedAt} /> },
+          { title: texts.by, cell: ({ savedBy }) => nameOf(savedBy) },
           {
-            title: 'Action',
+            title: texts.action,
             isTitleHidden: true,
             cell: ({ version }) =>
               version === latest.version ? (
-                'Current'
+                texts.current
               ) : (
                 <Button spacing="compact" onClick={() => open({ space, version })}>
-                  {hasDraft ? 'Replace my draft' : 'Open as draft'}
+                  {hasDraft ? texts.replaceDraft : texts.open}
                 </Button>
               ),
           },
         ]}
       />
-      <Outcome change={{ ...read, mutate: open }} what="Couldn’t load the version" />
+      <Outcome change={{ ...read, mutate: open }} what={texts.failed} />
     </>
   );
 }

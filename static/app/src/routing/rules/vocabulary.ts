@@ -2,15 +2,16 @@ import { useQuery } from '@tanstack/react-query';
 import { readJira } from '../../api';
 import { factOfField } from '../../form/condition';
 import type { Vocabulary } from '../../form/condition-field';
+import { ruleFormTexts as texts } from '../../texts/rules';
 import type { Option } from '../../ui/field';
 
 const COMPONENTS = factOfField('components');
 
 const RULE_FACTS: readonly Option[] = [
-  { value: 'type', label: 'Type' },
-  { value: 'priority', label: 'Priority' },
-  { value: COMPONENTS, label: 'Components' },
-  { value: 'label', label: 'Label' },
+  { value: 'type', label: texts.type },
+  { value: 'priority', label: texts.priority },
+  { value: COMPONENTS, label: texts.components },
+  { value: 'label', label: texts.label },
 ];
 
 /** What conditions in a space can be about. If Jira doesn't answer, values can still be typed. */

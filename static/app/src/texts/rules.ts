@@ -1,0 +1,165 @@
+import { plural } from './plural';
+
+export const rulesTexts = {
+  label: 'Rules',
+  add: 'Add rule',
+  catchAll: 'Everything else',
+  checkFailed: 'Couldn’t check the rules.',
+  retry: 'Try again',
+  setUp: 'Set up routing',
+  noneHint: 'Rules offer each new work item to the right person. Nothing changes until you publish them.',
+  none: (space: string) => `No routing in ${space} yet`,
+  rule: (number: number) => `Rule ${number}`,
+  moved: (from: number, to: number) => `Rule ${from} is now rule ${to}`,
+  move: (number: number) => `Move rule ${number}`,
+};
+
+export const ruleCardTexts = {
+  edit: 'Edit',
+  up: 'Move up',
+  down: 'Move down',
+  duplicate: 'Duplicate',
+  remove: 'Delete',
+  fix: 'Fix',
+  archivedPool: 'an archived pool',
+  menu: (number: number) => `rule ${number}`,
+  moveAbove: (number: number) => `Move above rule ${number}`,
+  skillsFrom: (field: string) => `its ${field}`,
+  skills: (names: readonly string[]) => new Intl.ListFormat('en').format(names),
+  actions: {
+    'least-loaded': { asking: 'ask the least busy person', assigning: 'assign the least busy person' },
+    'round-robin': { asking: 'take turns', assigning: 'assign in turns' },
+    'on-call': { asking: 'ask the person on call', assigning: 'assign the person on call' },
+  },
+};
+
+type RuleParts<Link> = { action: string; pool: Link; condition?: Link; skills?: Link; fallback?: Link };
+
+/** A rule as a sentence with links: “If Type is Bug, ask the person on call in Checkout.” */
+export const ruleSentence = <Link>({
+  action,
+  pool,
+  condition,
+  skills,
+  fallback,
+}: RuleParts<Link>): (string | Link)[] => [
+  ...(condition === undefined ? ['For everything else'] : ['If ', condition]),
+  `, ${action} in `,
+  pool,
+  ...(skills === undefined ? ['.'] : [', among those who know ', skills, '.']),
+  ...(fallback === undefined ? [] : [' Then try ', fallback, '.']),
+];
+
+export const ruleModes = {
+  automatic: { label: 'Automatic', hint: 'Baton chooses the person.' },
+  suggest: { label: 'Suggests only', hint: 'The lead confirms each choice.' },
+  shadow: { label: 'Shadow', hint: 'Baton only records its choice.' },
+  off: { label: 'Off', hint: 'Work items skip this rule.' },
+};
+
+export const ruleLabels = {
+  name: 'Name',
+  when: 'Condition',
+  pool: 'Pool',
+  strategy: 'Who gets it',
+  mode: 'Mode',
+  skills: 'Required skills',
+  skillsFrom: 'More skills from a field',
+  acceptMinutes: 'Time to accept',
+  fallbackPool: 'If nobody accepts',
+};
+
+export const ruleFormTexts = {
+  type: 'Type',
+  priority: 'Priority',
+  components: 'Components',
+  label: 'Label',
+  leastLoaded: 'The least busy person',
+  roundRobin: 'Each person in turn',
+  onCall: 'The person on call',
+  needsAcceptance: 'The person accepts before Baton assigns them',
+  tellLeadAfter: 'Tell the lead about waiting work after',
+  allHours: 'Every minute counts, also at night.',
+  workingHours: 'Only working hours count.',
+  leadDecides: 'The lead decides',
+  tryPool: (pool: string) => `Try ${pool}, then the lead`,
+  more: 'More options',
+  moreNote: 'Name, skills, preferences, comment',
+  nameHint: 'People read it on the work item.',
+  none: 'None',
+  skillsFromHint: 'Each of its values is a required skill.',
+  prefer: 'Within capacity, prefer a person who',
+  preferParent: 'Works on the parent item',
+  preferComponent: 'Knows the component',
+  preferReporter: 'Has helped the reporter',
+  also: 'Also',
+  excludesReporter: 'Never choose the reporter',
+  takesBack: 'Replace an assignee who was chosen in Jira',
+  comments: 'Explain the choice in a comment',
+  whatPool: 'the pool',
+  done: 'Done',
+  load: (pool: string) => `Open work in ${pool}`,
+};
+
+export const ruleFaultTexts = {
+  rules: 'The rules',
+  statusMap: 'Statuses',
+  space: 'The space',
+  unknown: 'This',
+};
+
+export const publishTexts = {
+  publish: 'Publish',
+  published: 'The rules are published',
+  failed: 'Couldn’t publish the rules',
+  discard: 'Discard',
+  keep: 'Keep editing',
+  discardHint: 'The published rules stay as they are.',
+  conflict: 'Someone else published rules while you were editing',
+  conflictHint: 'Your draft isn’t published yet. If you replace their rules, you can still find them under Versions.',
+  discardMine: 'Discard my draft',
+  replaceTheirs: 'Replace their rules',
+  discardTitle: (count: number) => plural(count, 'Discard # change?', 'Discard # changes?'),
+  changes: (count: number) => plural(count, '# change', '# changes'),
+  faulty: (count: number) => `Not published yet. Fix ${plural(count, '# error', '# errors')} in the rules first.`,
+};
+
+export const routingSwitchTexts = {
+  on: (space: string) => `Routing in ${space} is on`,
+  stopped: (space: string) => `Routing in ${space} is stopped`,
+  stoppedHint: 'New work items aren’t offered to anyone. You can still edit, test, and publish the rules.',
+  resume: 'Resume routing',
+  resumeFailed: 'Couldn’t resume routing',
+  stop: 'Stop routing',
+  stopHint: 'Open offers end, and new work items aren’t offered to anyone. Assignees and rules stay as they are.',
+  stopFailed: 'Couldn’t stop routing',
+  stopTitle: (space: string) => `Stop routing in ${space}?`,
+  onHint: 'New work items follow the first rule that matches.',
+  unpublishedHint: 'Once you publish, new work items follow the first rule that matches.',
+};
+
+export const statusMapTexts = {
+  title: 'Statuses',
+  hint: 'Closed work doesn’t count toward capacity. Flagged work counts as blocked.',
+  toDo: 'Not started',
+  inProgress: 'In progress',
+  blocked: 'Blocked',
+  closed: 'Closed',
+  standard: 'Follow Jira’s categories',
+  except: (statuses: string) => `Follow Jira’s categories, except ${statuses}`,
+};
+
+export const versionsTexts = {
+  title: 'Versions',
+  hint: 'To go back to a version, open it as a draft and publish it.',
+  what: 'the versions',
+  version: 'Version',
+  published: 'Published',
+  by: 'By',
+  action: 'Action',
+  current: 'Current',
+  replaceDraft: 'Replace my draft',
+  open: 'Open as draft',
+  failed: 'Couldn’t load the version',
+  latest: (version: number, name: string) => `Version ${version}, published by ${name}`,
+};
