@@ -46,6 +46,7 @@ export const automationTexts = {
     label: (name: string) => `Revoke ${name}`,
     title: (name: string) => `Revoke “${name}”?`,
     warning: 'Scripts that use this token stop working at once. You can’t undo this.',
+    expired: 'This token has expired. Revoking it removes it from the list.',
     confirm: 'Revoke token',
     done: 'Token revoked',
     failed: 'Couldn’t revoke the token',

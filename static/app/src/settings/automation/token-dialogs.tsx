@@ -38,6 +38,7 @@ export function CreateDialog({ done, close }: { done: (token: NewToken) => void;
       title={texts.create.title}
       confirm={texts.create.confirm}
       cancel={texts.cancel}
+      width="medium"
       isSending={add.isPending}
       send={send}
       close={close}
@@ -54,7 +55,11 @@ export function CreateDialog({ done, close }: { done: (token: NewToken) => void;
         {SCOPES.map((each) => (
           <Checkbox
             key={each}
-            label={texts.scopes[each]}
+            label={
+              <>
+                {texts.scopes[each]} <code className="subtle">{each}</code>
+              </>
+            }
             isChecked={scopes.includes(each)}
             onChange={() => toggle(each)}
           />
@@ -75,9 +80,9 @@ export function CreateDialog({ done, close }: { done: (token: NewToken) => void;
   );
 }
 
-type RevokeProps = { token: TokenView; done: () => void; close: () => void };
+type RevokeProps = { token: TokenView; now: number; done: () => void; close: () => void };
 
-export function RevokeDialog({ token: { id, name }, done, close }: RevokeProps): ReactElement {
+export function RevokeDialog({ token: { id, name, expiresAt }, now, done, close }: RevokeProps): ReactElement {
   const remove = useChange('api/remove-token', { done: texts.revoke.done, updates: 'api/get' });
   const send = (): void =>
     remove.mutate(
@@ -97,7 +102,7 @@ export function RevokeDialog({ token: { id, name }, done, close }: RevokeProps):
       send={send}
       close={close}
     >
-      <p>{texts.revoke.warning}</p>
+      <p>{expiresAt !== undefined && expiresAt <= now ? texts.revoke.expired : texts.revoke.warning}</p>
       <Outcome change={{ ...remove, mutate: send }} what={texts.revoke.failed} />
     </FormDialog>
   );

@@ -39,7 +39,7 @@ export function Tokens({ tokens, now }: ApiView<ApiScope>): ReactElement {
       )}
       {isCreating ? <CreateDialog done={setCreated} close={() => setCreating(false)} /> : null}
       {revoking === undefined ? null : (
-        <RevokeDialog token={revoking} done={revoked} close={() => setRevoking(undefined)} />
+        <RevokeDialog token={revoking} now={now} done={revoked} close={() => setRevoking(undefined)} />
       )}
     </section>
   );
