@@ -22,7 +22,7 @@ export async function countWebApi(): Promise<readonly Section[]> {
         .filter((each) => each.function === 'serve-api')
         .slice(-1),
     );
-    lines.push(atMost(`${what} (${writes} writes, ${points} REST points)`, reads, 4));
+    lines.push(atMost(`${what} (writes: ${writes}, REST points: ${points})`, reads, 4));
     return desk.after(answer);
   }
 

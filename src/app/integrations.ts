@@ -4,6 +4,7 @@ import { createExternalPage } from '../approvals/external/handle';
 import type { LinkKey } from '../approvals/external/link';
 import { readContent } from '../approvals/external/page';
 import { createGate } from '../approvals/gate';
+import type { Confluence } from '../atlassian/confluence';
 import type { Jira } from '../atlassian/jira';
 import type { Profiles } from '../people/profiles';
 import type { Ports } from '../ports';
@@ -17,19 +18,20 @@ type Parts = {
   engine: Engine;
   routing: () => Promise<Routing>;
   jira: Jira;
+  confluence: Confluence;
   profiles: Profiles;
   linkKey: LinkKey;
 };
 
 /** Baton without its own pages: external approvers, the web API, automation actions and the workflow gate. */
-export function createIntegrations(ports: Ports, { engine, routing, jira, profiles, linkKey }: Parts) {
+export function createIntegrations(ports: Ports, { engine, routing, jira, confluence, profiles, linkKey }: Parts) {
   const { clock, correlation, log } = ports;
   const { approvals, definitions, subjects, storedOn } = engine;
 
   const readAsCaller = (subject: SubjectKey) => subjects.load(subject);
-  /** A refusal does not rest on the cache: the account may have been activated since. */
+  /** Not from the cache: the account may have changed since. */
   const isActive = async (id: AccountId): Promise<boolean> =>
-    (await profiles.activeOf([id])).get(id) === true || (await profiles.activeOf([id], 0)).get(id) === true;
+    (await jira.profiles([id])).some(({ accountId, active }) => accountId === id && active);
   const namesOf = async (ids: readonly AccountId[]) =>
     new Map([...(await profiles.load(ids))].map(([id, { name }]) => [id, name]));
 
@@ -47,7 +49,7 @@ export function createIntegrations(ports: Ports, { engine, routing, jira, profil
     }),
     async webApi(request: ApiRequest) {
       const { openWebApi } = await import('./web-api');
-      return openWebApi(ports, { engine, routing: await routing(), jira, operations })(request);
+      return openWebApi(ports, { engine, routing: await routing(), jira, confluence, operations })(request);
     },
     automation: createActions({ operations, read: readAsCaller, isAdmin: jira.isAdmin, correlation }),
     gate: createGate({

@@ -5,6 +5,8 @@ type Reader = Pick<Store, 'getMany'>;
 export type ReadAhead = Reader & {
   /** Adds values that will be needed soon to the next read. */
   expect(refs: readonly StoreRef[]): void;
+  /** Reads values now, for callers that will ask for them one by one. */
+  preload(refs: readonly StoreRef[]): Promise<void>;
 };
 
 /** Saves a round trip to the store. Only for values that may be a moment old: each is kept for one later read. */
@@ -21,6 +23,10 @@ export function createReadAhead(store: Reader): ReadAhead {
   return {
     expect(refs) {
       expected = refs;
+    },
+    async preload(refs) {
+      const values = await store.getMany(refs);
+      for (const { key } of refs) kept.set(key, values.get(key));
     },
     async getMany(refs) {
       if (refs.every(({ key }) => kept.has(key))) return take(refs);

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
 import type { Confluence } from '../atlassian/confluence';
 import type { Jira } from '../atlassian/jira';
-import type { Clock, Store } from '../ports';
+import type { Clock, Store, StoreRef } from '../ports';
 import { type AccountId, toAccountId } from '../shared/brand';
 import type { PeopleField } from '../subjects/core/model';
 
@@ -25,6 +25,16 @@ const HOUR_MS = 3_600_000;
 /** Decides whether a message names its subject. */
 const GROUPS_OF_PERSON_MS = 600_000;
 
+/** Keys of personal spaces have characters that the store refuses. */
+const keyOf = (about: readonly string[]): string =>
+  `people-list:${createHash('sha256').update(JSON.stringify(about)).digest('hex')}`;
+
+/** Where the readers of a space and the groups of a person are kept. */
+export const readerRefs = (space: string, account: AccountId): readonly StoreRef[] => [
+  { key: keyOf(['space', space, 'read-space']) },
+  { key: keyOf(['groups', account]) },
+];
+
 /**
  * Groups and their members, roles and space permissions. Each list is shared by all who need it, and at most an hour old
  * unless they say otherwise.
@@ -35,8 +45,7 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
     read: () => Promise<PeopleField>,
     maxAgeMs = HOUR_MS,
   ): Promise<PeopleField> {
-    // Keys of personal spaces have characters that the store refuses.
-    const key = `people-list:${createHash('sha256').update(JSON.stringify(about)).digest('hex')}`;
+    const key = keyOf(about);
     const known = cached.safeParse((await store.getMany([{ key }])).get(key));
     // A list read at most `maxAgeMs` ago expires after this time.
     const validFrom = clock.now() + CACHE_SECONDS * 1_000 - maxAgeMs;

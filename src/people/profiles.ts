@@ -1,6 +1,6 @@
 import * as z from 'zod/mini';
 import type { Jira } from '../atlassian/jira';
-import type { Clock, Store } from '../ports';
+import type { Clock, Store, StoreRef } from '../ports';
 import { type AccountId, toAccountId } from '../shared/brand';
 import { inChunks, inParallel } from '../shared/parallel';
 
@@ -20,6 +20,7 @@ const BULK = 50;
 const AT_ONCE = 2;
 
 const keyOf = (id: AccountId) => `profile:${id}`;
+export const profileRef = (id: AccountId): StoreRef => ({ key: keyOf(id) });
 
 /** Names and account status from Jira, fetched in bulk and cached for a day. */
 export function createProfiles({ store, clock, jira }: { store: Store; clock: Clock; jira: Pick<Jira, 'profiles'> }) {
@@ -29,7 +30,7 @@ export function createProfiles({ store, clock, jira }: { store: Store; clock: Cl
     maxAgeMs = CACHE_SECONDS * 1_000,
   ): Promise<ReadonlyMap<AccountId, Profile>> {
     const wanted = [...new Set(ids)];
-    const found = await store.getMany(wanted.map((id) => ({ key: keyOf(id) })));
+    const found = await store.getMany(wanted.map(profileRef));
     // A profile read at most `maxAgeMs` ago expires after this time.
     const validFrom = clock.now() + CACHE_SECONDS * 1_000 - maxAgeMs;
     const known = wanted.flatMap((id) => fromCache(found.get(keyOf(id)), validFrom));

@@ -1,7 +1,12 @@
 import { createHash } from 'node:crypto';
-import type { Ports } from '../ports';
+import type { Confluence } from '../atlassian/confluence';
+import type { Jira } from '../atlassian/jira';
+import { createReadAhead } from '../ledger/read-ahead';
+import { createPeopleLists, readerRefs } from '../people/people-lists';
+import { createProfiles, profileRef } from '../people/profiles';
+import type { Ports, StoreRef } from '../ports';
 import { inParallel } from '../shared/parallel';
-import type { SubjectAccess } from '../subjects/access';
+import { createSubjectAccess } from '../subjects/access';
 import type { Subject } from '../subjects/core/model';
 import type { ApiToken } from './tokens';
 
@@ -13,23 +18,37 @@ export type Visibility = {
   lately(token: ApiToken, subjects: readonly Subject[]): Promise<readonly boolean[]>;
 };
 
+type Deps = Pick<Ports, 'store' | 'clock'> & { jira: Jira; confluence: Confluence };
+
 const KEPT_SECONDS = 300;
 const AT_ONCE = 8;
 
-export function createVisibility(
-  { store, clock }: Pick<Ports, 'store' | 'clock'>,
-  access: Pick<SubjectAccess, 'accessOf'>,
-): Visibility {
-  const now: Visibility['now'] = async ({ createdBy }, subject) =>
+export function createVisibility({ store, clock, jira, confluence }: Deps): Visibility {
+  // Access to a page depends on three cached values, which are read in one call.
+  const reader = createReadAhead(store);
+  const cached = { store: { ...store, getMany: reader.getMany }, clock, jira, confluence };
+  const access = createSubjectAccess({
+    jira,
+    confluence,
+    lists: createPeopleLists(cached),
+    accounts: createProfiles(cached),
+  });
+  const sees: Visibility['now'] = async ({ createdBy }, subject) =>
     (await access.accessOf(subject, createdBy)) === 'yes';
+
+  const now: Visibility['now'] = async (token, subject) => {
+    await reader.preload(refsOf(token, subject));
+    return sees(token, subject);
+  };
 
   const lately: Visibility['lately'] = async (token, subjects) => {
     const byKey = new Map(subjects.map((each) => [keyOf(token, each), each]));
-    const kept = await store.getMany([...byKey.keys()].map((key) => ({ key })));
+    reader.expect(subjects.flatMap((each) => refsOf(token, each)));
+    const kept = await reader.getMany([...byKey.keys()].map((key) => ({ key })));
     const known = [...kept].filter(([, until]) => Number(until) > clock.now()).map(([key]) => key);
     const unknown = [...byKey].filter(([key]) => !known.includes(key));
     const seen = (
-      await inParallel(AT_ONCE, unknown, async ([key, each]) => ((await now(token, each)) ? [key] : []))
+      await inParallel(AT_ONCE, unknown, async ([key, each]) => ((await sees(token, each)) ? [key] : []))
     ).flat();
     const until = clock.now() + KEPT_SECONDS * 1_000;
     await store.setMany(
@@ -42,6 +61,9 @@ export function createVisibility(
 
   return { now, lately };
 }
+
+const refsOf = ({ createdBy }: ApiToken, { kind, container }: Subject): readonly StoreRef[] =>
+  kind === 'page' ? [profileRef(createdBy), ...readerRefs(container, createdBy)] : [];
 
 /** A new title or space is never shown on the strength of an earlier answer. */
 function keyOf({ createdBy }: ApiToken, { kind, id, container, title }: Subject): string {

@@ -76,6 +76,20 @@ it('starts, lists and cancels approvals of a page until the creator is deactivat
   expect((await api.get(LIST)).outcome).toBe('404 no-subject');
 });
 
+it('answers 202 while the approvers are being looked up', async () => {
+  const story = await openStory();
+  await story.define('By group', [
+    step([], { asks: { type: 'group', groups: story.sandbox.world.groups.map(({ id, name }) => ({ id, name })) } }),
+  ]);
+  const api = await openApi(story);
+
+  const { outcome, approval } = await api.post('/v1/approvals', { ...START, definition: 'By group' });
+  await story.sandbox.drain();
+
+  expect(outcome).toBe('202');
+  expect((await api.get(`/v1/approvals/${approval.approval}`)).approval.steps).toMatchObject([{ state: 'open' }]);
+});
+
 it('names what is wrong with a request, and leaves its key unused', async () => {
   const api = await openApi(await openStory());
   const fieldOf = async (...request: Parameters<typeof api.post>) => (await api.post(...request)).error?.field;

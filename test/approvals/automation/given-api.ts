@@ -8,7 +8,6 @@ import { createApprovalQueries } from '../../../src/approvals/store';
 import type { AccountId } from '../../../src/shared/brand';
 import type { SubjectKey, SubjectState } from '../../../src/subjects/core/model';
 import { createApiTokens } from '../../../src/web-api/tokens';
-import { createVisibility } from '../../../src/web-api/visibility';
 import { createWebApi } from '../../../src/web-api/web-api';
 import { ADA, CLEO, definition, OLGA, page, RITA, subjectState, userStep } from '../../support/builders';
 import { fakeClock, fakeIds, fakeLog, fakeQueue, licensed, noWait } from '../../support/fake-ports';
@@ -47,7 +46,7 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE], f
   });
   const ports = { store, clock, ids, log, wait: noWait, correlation: 'c-1' };
   // The unnamed token does not depend on what its creator sees.
-  const visibility = createVisibility(ports, { accessOf: async () => 'no' });
+  const visibility = { now: async () => false, lately: async () => [false] };
   const api = createWebApi(ports, { tokens, ...createApprovalsApi({ operations, visibility, read }) });
   const secret = await tokens.replaceUnnamed(OLGA);
 
