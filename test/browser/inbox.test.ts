@@ -84,6 +84,23 @@ it('approves a selection only after its summary, and says which one did not coun
   expect(await company.inbox('ben')).toMatchObject([{ definitionName: 'Policy page' }]);
 });
 
+it('ignores the second press of a double-click that closed a dialog', async () => {
+  await opened.page.clock.install();
+  const page = await openInbox('ben');
+  const { x = 0, y = 0 } = (await button('Approve SHOP-2').boundingBox()) ?? {};
+  await press(page, 'Reject SHOP-1');
+  await focusOn(dialogOn(page).getByRole('textbox'));
+  await page.clock.pauseAt(Date.now() + 60_000);
+  await pressKeys(page, 'Escape');
+
+  await page.mouse.click(x + 10, y + 10);
+
+  await page.clock.resume();
+  await button('Approve SHOP-1').click();
+  await row('SHOP-1').getByText('You approved').waitFor();
+  expect(await waitingForBen()).toBe(3);
+});
+
 it('pages a long list, and selects only what is on the page', async () => {
   await company.define('Quick', [step(['ben'])]);
   for (let count = 0; count < 23; count += 1) await company.start('Quick');

@@ -43,6 +43,18 @@ it.each(SCREENS.filter(({ name }) => name === 'approval-context'))(
   },
 );
 
+it('loads by itself what the first answer lacks', async () => {
+  const result = { ok: true, value: { viewer: PEOPLE.ben.accountId, names: {} } };
+  await opened.page.route('**/__bridge*', (route) =>
+    route.request().postData()?.includes('panel/get') ? route.fulfill({ json: { result } }) : route.continue(),
+  );
+
+  const page = await openPanel('ben', 'SHOP-3');
+
+  await page.getByText('Requested by Ada Brook').waitFor();
+  await page.getByText('Waiting for Sam Reyes to accept').waitFor();
+});
+
 it('puts first what waits for the viewer, and keeps it there once decided', async () => {
   await company.define('Legal', [step(['cleo'])]);
   await company.start('Legal');

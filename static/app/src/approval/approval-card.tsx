@@ -18,10 +18,16 @@ import { Timeline } from './timeline';
 import { decisionBy, notesOn, turnIn } from './turns';
 import { UndoButton } from './undo-button';
 
-type Props = { approval: ApprovalView; people: People; viewer: string };
+type Props = {
+  approval: ApprovalView;
+  people: People;
+  viewer: string;
+  /** The first one that waits for the viewer has the blue button. */
+  isNext: boolean;
+};
 
 /** One approval. The buttons stand above everything that can change its height. */
-export function ApprovalCard({ approval, people, viewer }: Props): ReactElement {
+export function ApprovalCard({ approval, people, viewer, isNext }: Props): ReactElement {
   const { id, definitionName, steps } = approval;
   const { changing, forTurn, forApproval } = useControls(people, showChange);
   const turn = turnIn(approval);
@@ -48,7 +54,7 @@ export function ApprovalCard({ approval, people, viewer }: Props): ReactElement 
           <PlainButton
             // The next step gets new buttons, so that a second press doesn't decide it too.
             key={`${turn?.step} ${name}`}
-            appearance={name === 'reject' ? 'default' : 'primary'}
+            appearance={isNext && name !== 'reject' ? 'primary' : 'default'}
             isBusy={changing.isPending}
             onClick={choose}
           >

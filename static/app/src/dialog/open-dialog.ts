@@ -1,5 +1,6 @@
 import { Modal, showFlag } from '@forge/bridge';
 import { approvalTexts } from '../texts/approval';
+import { ignoreSecondPress } from '../ui/page-guards';
 import type { DialogInput, DialogName, OnClose } from './dialogs';
 
 let isOpen = false;
@@ -18,6 +19,7 @@ export function openDialog<N extends DialogName>(name: N, input: DialogInput<N>,
     closeOnOverlayClick: false,
     onClose(payload) {
       isOpen = false;
+      ignoreSecondPress();
       window.focus();
       if (opener instanceof HTMLElement) opener.focus({ preventScroll: true });
       onClose?.(payload?.result);

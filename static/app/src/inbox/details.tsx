@@ -31,7 +31,7 @@ function Content({ approval, text, hasUndo }: Value<'approvals/get'> & { hasUndo
   const controls = forApproval(approval);
   return (
     <>
-      <p className={styles.text}>{text}</p>
+      <p className={styles.text}>{text || texts.noText}</p>
       <Changes approval={approval} />
       <Timeline steps={approval.steps} people={people} />
       <div className="actions">

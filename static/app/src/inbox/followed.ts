@@ -8,7 +8,7 @@ import { formatWhen } from '../ui/when';
 import type { Item } from './item';
 
 /** A row that asks nothing of the viewer. `approvalId` is set if it has details that they may see. */
-export type Followed = Item & { at: number; when: string; badge?: Badge; approvalId?: string };
+export type Followed = Item & { at: number; when?: string; badge?: Badge; approvalId?: string };
 
 type NameOf = (id: string) => string;
 
@@ -60,7 +60,7 @@ export function toDone(listed: ListedApproval, nameOf: NameOf): Followed {
       decision?.inPlaceOf && texts.forPerson(nameOf(decision.inPlaceOf)),
     ],
     at,
-    when: formatWhen(at),
+    when: decision ? texts.decided(formatWhen(at)) : progress && approvalTexts.closed(formatWhen(at)),
   };
 }
 
@@ -70,6 +70,6 @@ export const toAccepted = (work: AcceptedWork): Followed => ({
   subject: { ...work, kind: 'work-item' },
   facts: [texts.pool(work.pool)],
   at: work.at,
-  when: formatWhen(work.at),
+  when: texts.since(formatWhen(work.at)),
   badge: { tone: 'good', label: texts.outcomes.accept },
 });

@@ -3,6 +3,7 @@ import type { ApprovalView, PanelView, SubjectView } from '../../../../src/app/c
 import { ApprovalCard } from '../approval/approval-card';
 import { arrange, peopleIn } from '../approval/approvals';
 import { showChange } from '../approval/change';
+import { turnIn } from '../approval/turns';
 import { openDialog } from '../dialog/open-dialog';
 import { usePeople } from '../people/people';
 import { panelTexts as texts } from '../texts/panel';
@@ -20,6 +21,7 @@ export function ApprovalList({ view, names, viewer }: Props): ReactElement {
   // A decided approval keeps its place, and a new one comes last.
   const { rows } = useInPlace(current, ({ id }) => id);
   const shown = rows.filter(({ isListed }) => isListed).map(({ item }) => item);
+  const next = shown.find(turnIn);
   const focusCard = useFocusOnceShown();
   const canStart = definitions.length > 0;
 
@@ -34,7 +36,7 @@ export function ApprovalList({ view, names, viewer }: Props): ReactElement {
   }
 
   const toCard = (approval: ApprovalView): ReactElement => (
-    <ApprovalCard key={approval.id} approval={approval} people={people} viewer={viewer} />
+    <ApprovalCard key={approval.id} approval={approval} people={people} viewer={viewer} isNext={approval === next} />
   );
   return (
     <section className={styles.cards} aria-label={texts.approvals}>

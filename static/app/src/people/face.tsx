@@ -9,7 +9,7 @@ const COLORS = ['blue', 'green', 'purple', 'teal', 'magenta', 'orange'];
 export function Face({ name, picture, isSmall }: Props): ReactElement {
   if (picture !== undefined) return <img className={styles.face} data-small={isSmall} src={picture} alt="" />;
   const [first = '', ...others] = name.split(' ').map(([letter = '']) => letter);
-  const color = COLORS[[...name].reduce((sum, letter) => sum + letter.charCodeAt(0), 0) % COLORS.length];
+  const color = COLORS[[...name].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 997, 0) % COLORS.length];
   return (
     <span
       className={styles.face}

@@ -102,7 +102,7 @@ export const dialogTexts = {
 
   bulk: {
     title: (count: number) => plural(count, 'Approve # request?', 'Approve # requests?'),
-    effect: 'Each counts as your approval, without a comment.',
+    effect: 'Each counts as your approval, without a comment. Some may be final at once.',
     confirm: (count: number) => `Approve ${count}`,
   },
 };

@@ -12,7 +12,7 @@ export const inboxTexts = {
   done: 'Done',
 
   show: 'Show',
-  kinds: { all: 'All', own: 'Approvals', delegated: 'Delegated to me', work: 'Assignments' },
+  kinds: { all: 'All', own: 'My approvals', delegated: 'Delegated to me', work: 'Assignments' },
   search: 'Search',
   noMatch: 'Nothing matches',
   noMatchHint: 'Try other words, or show everything.',
@@ -50,6 +50,8 @@ export const inboxTexts = {
   details: 'the details',
   pool: (name: string) => `${name} pool`,
   since: (when: string) => `Since ${when}`,
+  decided: (when: string) => `Decided ${when}`,
+  noText: 'No description.',
   offered: 'Offered to you',
   forPerson: (name: string) => `For ${name}`,
   waitingFor: (names: readonly string[], others: number) =>

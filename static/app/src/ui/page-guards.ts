@@ -1,4 +1,4 @@
-import { isStray, type Press } from './stray-press';
+import { DOUBLE_CLICK_MS, isStray, type Press } from './stray-press';
 
 const CONTROLS = 'button, a, summary, [role="button"], [role="option"]';
 
@@ -21,6 +21,13 @@ export function ignoreStrayPresses(): void {
     },
     { capture: true },
   );
+}
+
+/** For a first press in another frame, which this page never saw. */
+export function ignoreSecondPress(): void {
+  const style = document.querySelector('main')?.style;
+  style?.setProperty('pointer-events', 'none');
+  setTimeout(() => style?.removeProperty('pointer-events'), DOUBLE_CLICK_MS);
 }
 
 /** What can take the focus of a control inside it. */

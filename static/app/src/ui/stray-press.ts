@@ -1,7 +1,7 @@
 export type Press = { at: number; x: number; y: number; control: unknown };
 
 /** People take up to this long between the two presses of a double-click. */
-const DOUBLE_CLICK_MS = 700;
+export const DOUBLE_CLICK_MS = 700;
 const SAME_PLACE_PX = 8;
 
 /**
