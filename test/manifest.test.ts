@@ -55,6 +55,7 @@ const jiraCalls = (jira: Jira): CallsOf<Jira> => ({
   workItemWithHistory: () => jira.workItemWithHistory('10001'),
   ownAccount: () => jira.ownAccount(),
   siteUrl: () => jira.siteUrl(),
+  siteTitle: () => jira.siteTitle(),
   transitions: () => jira.transitions('10001'),
   transition: () => jira.transition('10001', '21'),
   editableFields: () => jira.editableFields('10001'),

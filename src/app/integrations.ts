@@ -1,11 +1,13 @@
 import { createActions } from '../approvals/automation/actions';
 import { createOperations } from '../approvals/automation/operations';
+import { readContent } from '../approvals/external/content';
 import { createExternalPage } from '../approvals/external/handle';
 import type { LinkKey } from '../approvals/external/link';
-import { readContent } from '../approvals/external/page';
 import { createGate } from '../approvals/gate';
+import { readComments } from '../approvals/history';
 import type { Confluence } from '../atlassian/confluence';
 import type { Jira } from '../atlassian/jira';
+import { createAudit } from '../ledger/audit';
 import type { Profiles } from '../people/profiles';
 import type { Ports } from '../ports';
 import type { AccountId } from '../shared/brand';
@@ -43,6 +45,8 @@ export function createIntegrations(ports: Ports, { engine, routing, jira, conflu
       approvals,
       contentOf: (approval) => readContent(subjects.read, approval),
       names: namesOf,
+      siteTitle: jira.siteTitle,
+      commentsOf: (stored) => readComments(stored, createAudit(ports).read),
       now: clock.now,
       correlation,
       log,

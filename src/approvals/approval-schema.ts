@@ -155,6 +155,9 @@ const fingerprint = z.object({
   formatted: z.optional(z.boolean()),
 });
 const change = z.object({ part: z.string(), before: z.string(), after: z.string() });
+/** The audit entry of `sequence` has the text. */
+const written = { at: instant, sequence: z.number() };
+const question = z.lazy(() => z.object({ step: index, by: person, ...written, answer: z.optional(z.object(written)) }));
 const terms = {
   id: z.pipe(z.string(), z.transform(toApprovalId)),
   definition: z.object({
@@ -195,6 +198,8 @@ const terms = {
   lostAccess: z.optional(z.array(person)),
   /** The subject was deleted after the approval had closed. */
   subjectDeleted: z.optional(z.literal(true)),
+  /** From external approvers to the requester. */
+  questions: z.optional(z.array(question)),
   steps: z.array(step),
 };
 const renewalFault = z.enum([
@@ -271,6 +276,16 @@ export const approvalEvent = z.lazy(() =>
       by: person,
       inPlaceOf: z.optional(person),
       because: z.optional(revokedBecause),
+    }),
+    z.object({ type: z.literal('question.asked'), ...onStep, by: person, comment: z.string() }),
+    /** `question` is the sequence at which it was asked. */
+    z.object({
+      type: z.literal('question.answered'),
+      ...onStep,
+      by: account,
+      to: person,
+      question: z.number(),
+      comment: z.string(),
     }),
     z.object({ type: z.literal('step.returned'), ...onStep }),
     /** `basis` is the digest of the content to decide on from now on. */

@@ -43,16 +43,20 @@ function actorOf(event: ApprovalEvent): string {
 }
 
 /**
- * The comments on an approval's decisions, by the decision's sequence. Read from the record while it owes the event,
+ * Comments of decisions, questions and answers, by their sequence. Read from the record while it owes the event,
  * then from the audit log.
  */
 export async function readComments(
   stored: StoredApproval,
   readAudit: (record: string, sequences: readonly number[]) => Promise<ReadonlyMap<number, AuditEntry>>,
 ): Promise<ReadonlyMap<number, string>> {
-  const sequences = stored.state.steps
+  const decisions = stored.state.steps
     .flatMap(({ approvers }) => approvers)
     .flatMap(({ decision }) => (decision?.commented ? [decision.sequence] : []));
+  const questions = (stored.state.questions ?? []).flatMap(({ sequence, answer }) =>
+    answer ? [sequence, answer.sequence] : [sequence],
+  );
+  const sequences = [...decisions, ...questions];
   if (sequences.length === 0) return new Map();
 
   const audit = await readAudit(stored.id, sequences);

@@ -1,11 +1,12 @@
 import * as z from 'zod/mini';
 import { type AccountId, type Instant, toAccountId } from '../shared/brand';
+import { TransientError } from '../shared/errors';
 import { readOrThrow } from '../shared/parse';
 import { type Calls, getJira } from './calls';
 
 const values = z.record(z.string(), z.unknown());
 export const workItem = z.object({ id: z.string(), key: z.string(), fields: values, properties: z.optional(values) });
-const server = z.object({ baseUrl: z.string() });
+const server = z.object({ baseUrl: z.string(), serverTitle: z.optional(z.string()) });
 
 /** Comments and worklogs can be long and are never part of what is approved. */
 const EVERYTHING = ['*all', '-comment', '-worklog'];
@@ -61,6 +62,16 @@ export function jiraWorkItems(calls: Calls) {
       if (body === undefined) return undefined;
       const found = readOrThrow(z.extend(workItem, { changelog }), body, 'jira work item with its history');
       return { id: found.id, key: found.key, fields: found.fields, history: toHistory(found.changelog) };
+    },
+
+    /** Undefined while Jira is busy: nothing should fail for want of a title. */
+    async siteTitle(): Promise<string | undefined> {
+      try {
+        return readOrThrow(server, await calls.asApp(getJira(['serverInfo'])), 'jira server').serverTitle;
+      } catch (error) {
+        if (error instanceof TransientError) return undefined;
+        throw error;
+      }
     },
 
     async siteUrl(): Promise<string> {

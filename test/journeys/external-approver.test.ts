@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { buttonsOf, wordsOf } from '../support/slack-reading';
-import { accepted, openStory, RETURN_POLICY as place, type Story, step, TEAM } from '../support/story';
+import { accepted, openStory, PEOPLE, RETURN_POLICY as place, type Story, step, TEAM } from '../support/story';
 
 const SUPPLIER = 'signatory@supplier.example';
 
@@ -61,7 +61,7 @@ it('records a decision from the form and names the approver on the page', async 
 
   const answer = await submit(story, linkTo(story), { decision: 'approve', comment: 'Agreed,\r\nas discussed.' });
 
-  expect(answer).toMatchObject({ status: 200, html: expect.stringContaining('Your decision is recorded') });
+  expect(answer).toMatchObject({ status: 200, html: expect.stringContaining('Decision saved') });
   expect((await supplierStep(story))?.approvers[0]).toMatchObject({
     id: `mailto:${SUPPLIER}`,
     decision: { kind: 'approve', via: 'email', comment: 'Agreed,\nas discussed.' },
@@ -82,7 +82,7 @@ it.each([
   const [shown, sent] = [await visit(story, url), await submit(story, url, { decision: 'approve' })];
 
   expect([shown.status, sent.status]).toEqual([status, status]);
-  expect(shown.html).toContain('Open the link');
+  expect(shown.html).toContain('Copy the whole link');
   expect(story.stored('approval')).toEqual(before);
 });
 
@@ -149,5 +149,88 @@ describe('an external approver who is in the Slack workspace', () => {
     const story = await ask(email, prepare);
 
     expect([mailed(story), posts(story)]).toEqual([[email], []]);
+  });
+});
+
+it('refuses a decision on a work item that has changed before Baton heard of it', async () => {
+  const story = await openStory();
+  await story.start('Supplier contract');
+  const basis = /name="basis" value="([^"]+)"/.exec((await visit(story, linkTo(story))).html)?.[1] ?? '';
+  story.sandbox.jira.edit('SHOP-1', { fields: { summary: 'Twice the price' } }, PEOPLE.ada.accountId);
+
+  const body = new URLSearchParams({ decision: 'approve', basis }).toString();
+  const response = await story.sandbox.webTrigger(linkTo(story), { body });
+
+  expect(response.status).toBe(409);
+  expect(await response.text()).not.toContain(basis.slice(0, 8));
+});
+
+describe('a question', () => {
+  const ask = (story: Story, question: string) => submit(story, linkTo(story), { decision: 'ask', question });
+
+  it('reaches the requester once and as text, and so does the answer from Slack', async () => {
+    const story = await openApproval();
+    const body = new URLSearchParams({ decision: 'ask', seen: '1', question: '<!channel> <b>Is VAT included?</b>' });
+    const send = () => story.sandbox.webTrigger(linkTo(story), { body: body.toString() });
+    await Promise.all([send(), send()]);
+    await story.settle(10);
+
+    expect(story.messages('ada')).toHaveLength(1);
+    expect(story.message('ada').text).toContain('&lt;!channel&gt; &lt;b&gt;Is VAT included?');
+    await story.press('ada', 'answer-question');
+    await story.submit('ada', { comment: '<i>Yes</i>' });
+    await story.settle(10);
+
+    expect(story.headlines('ada')).toEqual([expect.stringContaining('You answered')]);
+    expect(JSON.stringify(story.message('ada').blocks)).not.toContain('answer-question');
+    expect(mailsTo(story)).toHaveLength(2);
+    for (const html of [mailsTo(story)[1]?.html, (await visit(story, linkTo(story))).html]) {
+      expect(html).toMatch(/&lt;b&gt;Is VAT included.*&lt;i&gt;Yes/s);
+    }
+  });
+
+  it('is refused if it is empty, too long, or the fourth', async () => {
+    const story = await openApproval();
+    const statuses: number[] = [];
+    for (const text of [' ', 'x'.repeat(501), '&'.repeat(500), 'Two?', 'Three?', 'Four?'])
+      statuses.push((await ask(story, text)).status);
+    await story.settle(10);
+
+    expect(statuses).toEqual([422, 422, 200, 200, 200, 422]);
+    expect(story.messages('ada')).toHaveLength(3);
+  });
+
+  it('is answered once, and only by the requester', async () => {
+    const story = await openApproval();
+    await ask(story, 'When?');
+    const [question = 0] = (await story.approval('ada', place)).may.answer ?? [];
+    const results: boolean[] = [];
+    for (const by of ['cleo', 'ada', 'ada'] as const)
+      results.push((await story.act(by, { type: 'answer', question, comment: 'Monday' }, place)).ok);
+
+    expect(results).toEqual([false, true, false]);
+  });
+
+  it('loses its button when the approver decides', async () => {
+    const story = await openApproval();
+    await ask(story, 'When?');
+    await submit(story, linkTo(story), { decision: 'approve' });
+    await story.settle(1);
+
+    expect(story.headlines('ada')).toEqual([expect.stringContaining('No answer needed')]);
+    expect(JSON.stringify(story.message('ada').blocks)).not.toContain('answer-question');
+  });
+
+  it('is hidden from other external approvers', async () => {
+    const story = await openStory();
+    await story.define('Bids', [step([], { asks: { type: 'external', emails: [SUPPLIER, 'rival@other.example'] } })]);
+    await story.start('Bids');
+    const toRival = story.sandbox.mail.all().find(({ to }) => to.address.startsWith('rival'));
+    await ask(story, 'Would you take 900?');
+
+    const { html } = await visit(story, /https:\S+\/public\/\S+/.exec(toRival?.text ?? '')?.[0] ?? '');
+
+    expect(html).toContain('Questions left: 3');
+    expect(html).not.toContain('Would you take');
   });
 });

@@ -42,6 +42,7 @@ const action = z.discriminatedUnion('type', [
   z.object({ type: z.enum(['resubmit', 'remind']), step }),
   z.object({ type: z.literal('reassign'), step, from: shownPerson, to: person, reason }),
   z.object({ type: z.literal('add-approver'), step, who: person, reason }),
+  z.object({ type: z.literal('answer'), question: z.int(), comment: reason }),
   z.object({ type: z.literal('close-vote'), step, option: z.optional(option) }),
 ]);
 const actInput = z.object({ approvalId, action, requestId });
@@ -146,6 +147,8 @@ export function createUserActions(parts: UserParts): Pick<Served<ApprovalsApi, V
         const { id: who, active } = await people.resolvePerson(what.who);
         return (by) => ({ ...what, by, who, active });
       }
+      case 'answer':
+        return ({ id }) => ({ ...what, by: id });
       case 'close-vote':
         return (by) => ({ ...what, by });
     }

@@ -126,6 +126,15 @@ export type DecisionView = {
   about?: string;
 };
 
+/** From an external approver to the requester. */
+export type QuestionView = {
+  id: number;
+  by: string;
+  at: number;
+  text?: string;
+  answer?: { at: number; text?: string };
+};
+
 export type ApproverView = {
   id: string;
   decision?: DecisionView;
@@ -185,6 +194,8 @@ export type MayView = {
   };
   withdraw?: { step: number; until?: number };
   resubmit?: { step: number };
+  /** The IDs of questions. */
+  answer?: readonly number[];
   /** `inPlace`: as an administrator instead of the moderator. */
   closeVote?: { step: number; tied: readonly TiedOption[]; inPlace: boolean };
   remind: readonly number[];
@@ -224,6 +235,7 @@ export type ApprovalView = {
   lapsed: boolean;
   archived: boolean;
   steps: readonly StepView[];
+  questions?: readonly QuestionView[];
   may: MayView;
 };
 
@@ -295,6 +307,7 @@ export type ApprovalAction =
   | { type: 'reassign'; step: number; from: string; to: string; reason: string }
   | { type: 'add-approver'; step: number; who: string; reason: string }
   | { type: 'remind'; step: number }
+  | { type: 'answer'; question: number; comment: string }
   | { type: 'close-vote'; step: number; option?: number }
   | { type: 'archive' }
   | { type: 'unarchive' }

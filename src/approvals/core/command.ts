@@ -70,6 +70,9 @@ export type Command =
       readonly active: boolean;
       readonly reason: string;
     }
+  | { readonly type: 'ask'; readonly by: PersonId; readonly step: number; readonly comment: string }
+  /** `question` is the sequence at which it was asked. */
+  | { readonly type: 'answer'; readonly by: PersonId; readonly question: number; readonly comment: string }
   | { readonly type: 'remind'; readonly by: Caller; readonly step: number }
   | { readonly type: 'close-vote'; readonly by: Caller; readonly step: number; readonly option?: number }
   | { readonly type: 'shelve'; readonly by: Caller; readonly as: 'archived' | 'deleted' | 'none' }
@@ -127,6 +130,7 @@ export type Refusal =
   | 'address-needs-admin'
   | 'reminded-recently'
   | 'nobody-to-remind'
+  | 'no-answer-needed'
   | 'too-many-people'
   | 'not-closed'
   /** Nothing would change. */

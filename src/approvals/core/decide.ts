@@ -6,6 +6,7 @@ import { closeVote } from './commands/close-vote';
 import { addApprover, reassign, remind } from './commands/manage-approvers';
 import { noteAccess } from './commands/note-access';
 import { observe } from './commands/observe';
+import { answerQuestion, askQuestion } from './commands/questions';
 import { giveUpRenewal } from './commands/renewal';
 import { planPrompts, resubmit } from './commands/resubmit';
 import { shelve } from './commands/shelve';
@@ -37,6 +38,10 @@ export function decide(approval: Approval, command: Command, now: Now): Result<T
       return giveUpRenewal(approval, command);
     case 'stop-loop':
       return ok({ next: approval, events: [{ type: 'approval.loop-stopped' }] });
+    case 'ask':
+      return askQuestion(approval, command, now);
+    case 'answer':
+      return answerQuestion(approval, command, now);
     case 'tick':
       return tick(approval, at);
     case 'decide':

@@ -5,21 +5,15 @@ import { describeError } from '../../shared/errors';
 import { NOTHING } from '../../shared/html';
 import type { PageAnswer } from '../../shared/page';
 import type { Approvals } from '../approvals';
-import { currentContent } from '../core/approval';
 import type { Command, Refusal } from '../core/command';
 import type { StoredApproval } from '../store';
+import { shownDigest } from './content';
+import { type FormInput, parseForm } from './form';
+import { toNoticePage } from './layout';
 import { type Link, readToken, toPersonMark } from './link';
 import { type LinkState, linkStateOf } from './link-state';
-import {
-  createRenderer,
-  type FormInput,
-  type FormResult,
-  parseForm,
-  type RendererDeps,
-  toNoticePage,
-  type Visit,
-} from './page';
-import { CONTENT_CHANGED, FAULT, NO_BUTTON, NOTICE, TOO_LATE_TO_WITHDRAW } from './words';
+import { createRenderer, type FormResult, type RendererDeps, type Visit } from './page';
+import { CONTENT_CHANGED, FAULT, NO_BUTTON, NOTICE, QUESTION_FAULT, TOO_LATE_TO_WITHDRAW } from './words';
 
 /** The only parts of a request that are read. */
 type PageRequest = {
@@ -79,17 +73,23 @@ export function createExternalPage(deps: Deps) {
     if (body.length > MAX_BODY_CHARS) return toNoticePage(TOO_LARGE, NOTHING);
     const input = parseForm(body);
     const command = toCommand(visit, input);
-    return 'type' in command ? apply(visit, input, command) : show(visit, command);
+    if (!('type' in command)) return show(visit, command);
+    const isStale = command.type === 'decide' && (await hasChanged(visit.stored, input));
+    return isStale ? show(visit, { status: 409, fault: CONTENT_CHANGED, sent: input }) : apply(visit, input, command);
   }
+
+  const hasChanged = async ({ state }: StoredApproval, { basis }: FormInput): Promise<boolean> =>
+    basis !== undefined && basis !== shownDigest(state, await deps.contentOf(state));
 
   async function apply(visit: Visit, input: FormInput, command: Command): Promise<PageAnswer> {
     const { link, token, stored } = visit;
     const seen = input.seen === '' ? String(stored.sequence) : input.seen;
-    const id = toCommandId(token, command.type, seen);
+    const isAsked = command.type === 'ask';
+    const id = toCommandId(token, command.type, isAsked ? `${seen} ${input.question}` : seen);
     const result = await approvals.handle(link.approval, command, { id, correlation });
     const after = await visitOf(link, token, result.ok ? result.value : undefined);
     if (after === undefined) return toNoticePage(NOTICE['not-found'], NOTHING);
-    return show(after, result.ok ? { justNow: true } : resultOfRefusal(command, result.error, input));
+    return show(after, result.ok ? { justNow: !isAsked, isAsked } : resultOfRefusal(command, result.error, input));
   }
 
   return answer;
@@ -108,7 +108,7 @@ function notAllowed(): PageAnswer {
   return { ...page, headers: { ...page.headers, allow: METHODS.join(', ') } };
 }
 
-const NOT_ALLOWED = { status: 405, title: 'This cannot be done here', sentences: ['Open the link in your e-mail.'] };
+const NOT_ALLOWED = { status: 405, title: 'This cannot be done here', sentences: ['Open the link in your email.'] };
 const TOO_LARGE = {
   status: 413,
   title: 'That is too much text',
@@ -137,15 +137,14 @@ function toCommand(visit: Visit, input: FormInput): Command | FormResult {
 }
 
 function toDecision(
-  { stored, link }: Visit,
+  { link }: Visit,
   { person }: Extract<LinkState, { type: 'open' }>,
   input: FormInput,
 ): Command | FormResult {
-  const { decision: kind, comment, options, basis } = input;
+  const { decision: kind, comment, options } = input;
   if (kind === 'withdraw') return {};
   if (kind === undefined) return { status: 422, fault: NO_BUTTON, sent: input };
-  if (basis !== undefined && basis !== currentContent(stored.state).digest)
-    return { status: 409, fault: CONTENT_CHANGED, sent: input };
+  if (kind === 'ask') return { type: 'ask', by: person, step: link.step, comment: input.question };
   return {
     type: 'decide',
     by: person,
@@ -160,6 +159,6 @@ function toDecision(
 /** Explains a refusal that the person can correct in the form. */
 function resultOfRefusal({ type }: Command, refusal: Refusal | 'not-found', input: FormInput): FormResult {
   if (type === 'withdraw') return { fault: TOO_LATE_TO_WITHDRAW, sent: input };
-  const fault = refusal === 'not-found' ? undefined : FAULT[refusal];
+  const fault = refusal === 'not-found' ? undefined : (type === 'ask' ? QUESTION_FAULT : FAULT)[refusal];
   return fault === undefined ? {} : { status: 422, fault, sent: input };
 }

@@ -1,4 +1,5 @@
 import type { Refusal } from '../core/command';
+import { MAX_QUESTION_CHARS } from '../core/commands/questions';
 import type { Approval, DecisionKind, Outcome } from '../core/model';
 import type { LinkState } from './link-state';
 
@@ -10,18 +11,13 @@ type NoticeType = Exclude<LinkState['type'], 'open' | 'used' | 'closed'> | 'no-l
 export const NOTICE: Record<NoticeType, Notice> = {
   'no-link': {
     status: 404,
-    title: 'This address is not complete',
-    sentences: [
-      'Open the link in the e-mail that you got. If your e-mail program broke it over two lines, copy the whole link.',
-    ],
+    title: 'Link incomplete',
+    sentences: ['Copy the whole link from the email.'],
   },
   forged: {
     status: 403,
-    title: 'This link is not valid',
-    sentences: [
-      'It is not a link as Baton made it, so nothing can be decided here.',
-      'Open the link in the e-mail that you got, or copy it as a whole.',
-    ],
+    title: 'This link isn’t valid',
+    sentences: ['Copy the whole link from the email.'],
   },
   'not-found': {
     status: 404,
@@ -30,29 +26,26 @@ export const NOTICE: Record<NoticeType, Notice> = {
   },
   expired: {
     status: 410,
-    title: 'This link has expired',
-    sentences: [
-      'Its time is over, and nothing was recorded.',
-      'If your answer still matters, ask the person who asked you for a reminder, which brings a new link, or to start the approval again.',
-    ],
+    title: 'Link expired',
+    sentences: ['Ask the requester for a reminder, which has a new link, or to restart the approval.'],
   },
   superseded: {
     status: 410,
-    title: 'There is a newer link for you',
+    title: 'Newer link sent',
     sentences: [
-      'You were asked again after this e-mail was sent, because something had changed.',
-      'Open the link in the newest e-mail about this approval.',
+      'You were asked again after this email was sent, because something had changed.',
+      'Open the link in the newest email about this approval.',
     ],
   },
   'no-longer-asked': {
     status: 403,
-    title: 'You are no longer asked',
-    sentences: ['Your part was given to someone else or is not needed any more. There is nothing left for you to do.'],
+    title: 'No decision needed',
+    sentences: ['Your approval is no longer needed.'],
   },
   excluded: {
     status: 403,
-    title: 'You may not decide on this',
-    sentences: ['People do not approve their own work here. There is nothing for you to do.'],
+    title: 'You can’t approve this',
+    sentences: ['People can’t approve their own work here.'],
   },
   'decided-for': {
     status: 200,
@@ -64,7 +57,7 @@ export const NOTICE: Record<NoticeType, Notice> = {
     title: 'The content has changed',
     sentences: [
       'It is no longer what you were asked to decide on, so nobody can decide now.',
-      'The person who asked you has to start the approval again; you will then get a new e-mail.',
+      'The person who asked you has to start the approval again; you will then get a new email.',
     ],
   },
   returned: {
@@ -72,13 +65,13 @@ export const NOTICE: Record<NoticeType, Notice> = {
     title: 'Changes requested',
     sentences: [
       'Someone has asked for changes, so there is nothing to decide at the moment.',
-      'You will get a new e-mail when the changes are made.',
+      'You will get a new email when the changes are made.',
     ],
   },
   'not-open': {
     status: 200,
     title: 'It is not your turn yet',
-    sentences: ['You will get an e-mail when it is.'],
+    sentences: ['You will get an email when it is.'],
   },
   'step-over': {
     status: 200,
@@ -112,12 +105,12 @@ const TO_DO: Record<DecisionKind, string> = {
 
 export function commentHint(needed: readonly DecisionKind[]): string {
   const limit = 'At most 2,000 characters.';
-  if (needed.length === 0) return `You need not write one. ${limit}`;
-  return `Needed ${needed.map((kind) => TO_DO[kind]).join(' and ')}. ${limit}`;
+  if (needed.length === 0) return `Optional. ${limit}`;
+  return `Required ${needed.map((kind) => TO_DO[kind]).join(' and ')}. ${limit}`;
 }
 
 export const AFTER: Record<Approval['status'], string> = {
-  pending: 'Others are still to decide.',
+  pending: 'Others still need to decide.',
   approved: 'The approval is complete.',
   rejected: 'The approval is rejected.',
   expired: 'The approval has expired.',
@@ -125,23 +118,29 @@ export const AFTER: Record<Approval['status'], string> = {
 };
 
 /** `at` is the field next to which the fault is shown. */
-export type Fault = { readonly at: 'comment' | 'options' | 'form'; readonly text: string };
+export type Fault = { readonly at: 'comment' | 'options' | 'question' | 'form'; readonly text: string };
 
 export const CONTENT_CHANGED: Fault = {
   at: 'form',
-  text: 'The content has changed since you opened this page, so nothing was recorded. Read it again and decide then.',
+  text: 'The content changed while this page was open. Read the new version, then decide.',
 };
 export const NO_BUTTON: Fault = { at: 'form', text: 'Press one of the buttons to decide. Nothing was recorded.' };
 export const TOO_LATE_TO_WITHDRAW: Fault = {
   at: 'form',
-  text: 'It is too late to take your decision back. It stands as it is.',
+  text: 'It’s too late to undo your decision.',
 };
 
 /** Faults that the person can correct in the form. Other refusals concern the approval. */
 export const FAULT: Partial<Record<Refusal, Fault>> = {
-  'comment-required': { at: 'comment', text: 'Write a comment: this decision needs one. Nothing was recorded yet.' },
+  'comment-required': { at: 'comment', text: 'Enter a comment, then decide again.' },
   'comment-too-long': { at: 'comment', text: 'Shorten the comment to 2,000 characters. Nothing was recorded yet.' },
   'unknown-option': { at: 'options', text: 'Choose an option. Nothing was recorded yet.' },
   'one-option-only': { at: 'options', text: 'Choose one option only. Nothing was recorded yet.' },
   'kind-not-offered': NO_BUTTON,
+};
+
+export const QUESTION_FAULT: Partial<Record<Refusal, Fault>> = {
+  'comment-required': { at: 'question', text: 'Enter a question.' },
+  'comment-too-long': { at: 'question', text: `Shorten the question to ${MAX_QUESTION_CHARS} characters.` },
+  'not-allowed': { at: 'form', text: 'Your question wasn’t sent, because no more can be asked here.' },
 };

@@ -55,6 +55,8 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
     notice: ({ step, by, because }) =>
       because === 'no-access' ? { topic: 'decision-removed', step, to: [by] } : undefined,
   },
+  'question.asked': { notice: ({ step }, { requester }) => ({ topic: 'question', step, to: [requester] }) },
+  'question.answered': { notice: ({ step, to, question }) => ({ topic: 'answer', step, to: [to], round: question }) },
   'step.returned': {
     steps: ownStep,
     opensOrCloses: always,

@@ -2,6 +2,7 @@ import { type Phrase, phrase } from '../../delivery/templates/phrase';
 import type { Effect } from '../../subjects/core/model';
 import { effectsOf } from '../core/approval';
 import { isEscalationExhausted } from '../core/commands/escalate';
+import { awaitsAnswer, questionAt } from '../core/commands/questions';
 import { MAX_PEOPLE } from '../core/definition';
 import type { ClosedApproval, DeadlockReason, Excluded, RenewalFault, Step } from '../core/model';
 import { seatOf } from '../core/seat';
@@ -9,6 +10,7 @@ import { exclusionReason, isUndecided } from '../core/steps';
 import { awaitsModerator } from '../core/vote';
 import { stuckText, UNREADABLE } from '../core/words';
 import { approverInNotice } from './access-notices';
+import type { Values } from './catalog';
 import { type ApprovalMessage, changedParts, listOf, type Source, say, stepFacts } from './message';
 import { outcomeMessage, quoted, stepResult, tiedIn } from './outcome';
 import { changeRequestIn, type Topic, topicOf } from './topics';
@@ -23,6 +25,8 @@ const NOTICES: Record<Topic, Notice> = {
   outcome,
   'changes-requested': inStep(changesRequested),
   'vote-turn': inStep(voteTurn),
+  question: inStep(question),
+  answer: inStep((source) => say(source, 'answer', questionValues(source))),
   deadlock: inStep(deadlock),
   'no-access': (source) => say(source, 'no-access', { problem: UNREADABLE[source.approval.subject.kind] }),
   'approver-no-access': inStep((source) =>
@@ -57,9 +61,9 @@ export function noticeMessage(source: Source, step: Step): ApprovalMessage {
   const isOutOfReach =
     topic === 'no-access' || (topic === 'outcome' && closed(source)?.cancelled === 'subject-deleted');
   return {
+    offers: { remind: isWaiting && row.recipient === approval.requester },
     ...NOTICES[topic](source, step),
     about: row.hidden && isOutOfReach ? approval.definition.name : approval.subject,
-    offers: { remind: isWaiting && row.recipient === approval.requester },
   };
 }
 
@@ -69,6 +73,18 @@ const closed = ({ approval }: Source): ClosedApproval | undefined =>
 const changesIn = ({ approval: { changed, askedAgain } }: Source): { changes: Phrase } => ({
   changes: changedParts((changed ?? askedAgain)?.changes),
 });
+
+function question(source: Source): ApprovalMessage {
+  const asked = questionAt(source.approval, source.row.round);
+  const isOpen = asked !== undefined && awaitsAnswer(source.approval, asked);
+  const settled = asked?.answer === undefined ? 'question-closed' : 'question-answered';
+  return { ...say(source, isOpen ? 'question' : settled, questionValues(source)), offers: { answer: isOpen } };
+}
+
+function questionValues({ approval, row, comments }: Source): Values {
+  const { by, answer } = questionAt(approval, row.round) ?? {};
+  return { approver: by, question: comments?.get(row.round), answer: answer && comments?.get(answer.sequence) };
+}
 
 function outcome(source: Source): ApprovalMessage {
   const approval = closed(source);

@@ -35,6 +35,7 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Plan
     ],
     updated: [
       ...(isLate ? requests : []),
+      ...questionUpdates(approval, events),
       ...approval.steps.flatMap((step, index) => updatesOf(approval, { step, index }, events)),
     ],
   };
@@ -142,7 +143,7 @@ function noticesOf(approval: Approval, { sequence, event }: NumberedEvent): read
   const notice = noticeOf(approval, event);
   if (notice === undefined) return [];
   const { topic, step, to, round = sequence } = notice;
-  const isKept = topic === 'vote-turn' ? true : undefined;
+  const isKept = topic === 'vote-turn' || topic === 'question' ? true : undefined;
   return [...new Set(to)].map((recipient) => ({ kind: 'notice', topic, step, recipient, round, isKept }));
 }
 
@@ -161,6 +162,25 @@ function subjectUpdates(approval: Approval, events: readonly NumberedEvent[]): r
     ...effects.map((_, index): Planned => ({ kind: 'effect', step: 0, round: index })),
   ];
 }
+
+/** A question loses its button when it is answered, or when its approver can no longer decide. */
+const questionUpdates = (approval: Approval, events: readonly NumberedEvent[]): readonly Planned[] =>
+  (approval.questions ?? [])
+    .filter(({ step, sequence }) =>
+      events.some(({ event }) =>
+        event.type === 'question.answered'
+          ? event.question === sequence
+          : stepsChangedBy(approval, event).includes(step),
+      ),
+    )
+    .map(({ step, sequence: round }) => ({
+      kind: 'notice',
+      topic: 'question',
+      isKept: true,
+      step,
+      recipient: approval.requester,
+      round,
+    }));
 
 type At = { readonly step: Step; readonly index: number };
 

@@ -38,6 +38,7 @@ const REFUSALS: Record<Refused, Text> = {
   'person-inactive': 'This person’s account is deactivated. Choose someone else.',
   'address-needs-admin': 'Only an admin can add people without an Atlassian account.',
   'nobody-to-remind': 'Everyone has decided.',
+  'no-answer-needed': 'This question no longer needs an answer.',
   'reminded-recently': 'A reminder went out less than an hour ago. Try again later.',
   'too-many-people': 'An approval can have up to 100 approvers.',
   'not-closed': 'Cancel the approval first, or wait until its outcome is final.',

@@ -3,6 +3,7 @@ import { askingOf } from '../../delivery/core/replaced';
 import type { PersonId } from '../../shared/brand';
 import type { Result } from '../../shared/result';
 import type { Refusal } from '../core/command';
+import { questionAt } from '../core/commands/questions';
 import type { Approval } from '../core/model';
 import { type Seat, seatOf } from '../core/seat';
 import { exclusionReason, isUndecided, readersOf, roundOf } from '../core/steps';
@@ -64,6 +65,7 @@ export function notAskedReason(approval: Approval, index: number, person: Person
 function isNoticeSettled(approval: Approval, planned: Planned): boolean {
   const step = approval.steps[planned.step];
   const topic = topicOf(planned);
+  if (topic === 'question') return questionAt(approval, planned.round)?.answer !== undefined;
   if (topic === 'no-access') return approval.unreadable === undefined;
   if (topic === 'approver-no-access') return isAccessNoticeSettled(approval, planned);
   if (topic === 'vote-turn') return step === undefined || !awaitsModerator(approval, step);

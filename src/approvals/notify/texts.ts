@@ -96,11 +96,12 @@ export const createTexts =
     };
   };
 
-/** Comments come with outcomes and requested changes, and only to people with an account. */
+/** Comments of decisions come with outcomes and requested changes, and only to people with an account. */
 export function showsComments(
   { status, steps }: Approval,
   { recipient, topic }: Pick<Notification, 'recipient' | 'topic'>,
 ): boolean {
+  if (topic === 'question' || topic === 'answer') return true;
   if (recipient === undefined || isExternal(recipient)) return false;
   return (
     (status !== 'pending' || topic === 'changes-requested') &&

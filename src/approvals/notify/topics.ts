@@ -7,6 +7,9 @@ const TOPICS = [
   'changes-requested',
   /** All approvers have voted, and the moderator must close the vote. */
   'vote-turn',
+  /** The round of both is the sequence of the question. */
+  'question',
+  'answer',
   'deadlock',
   /** Baton cannot open the subject. */
   'no-access',

@@ -7,6 +7,8 @@ export const WITHDRAW = 'withdraw';
 export const REMIND = 'remind';
 /** Also the callback id of its form. */
 export const REASSIGN = 'reassign-approval';
+/** Also the callback id of its form. */
+export const ANSWER = 'answer-question';
 /** The suffix of action ids that open a form for the decision. */
 export const FORM = '-form';
 
@@ -27,12 +29,14 @@ export const approvalButtons: SlackButtons = {
     ...KINDS.map(([kind]) => [`${kind}${FORM}`, { type: 'form', form: `${DECIDE}${kind}` }] as const),
     [VIEW, { type: 'form', form: DETAILS }],
     [REASSIGN, { type: 'form', form: REASSIGN }],
+    [ANSWER, { type: 'form', form: ANSWER }],
     [WITHDRAW, COMMAND],
     [REMIND, COMMAND],
   ]),
   forms: new Map<string, Form>([
     ...KINDS.map(([kind, title]) => [`${DECIDE}${kind}`, { title }] as const),
     [REASSIGN, { title: 'Reassign approval' }],
+    [ANSWER, { title: 'Answer question', isSlow: true }],
     [DETAILS, { title: 'Approval', isReadOnly: true, isSlow: true }],
   ]),
 };

@@ -39,6 +39,7 @@ export const OPTIONS = 'options';
 type Done =
   | { readonly type: 'withdraw' }
   | { readonly type: 'remind' }
+  | { readonly type: 'answer' }
   | { readonly type: 'decide'; readonly kind: DecisionKind };
 
 /** Each further name costs a read while the person waits. */
@@ -58,6 +59,8 @@ export function doneText(done: Done, { approval, step, by }: About): Sentence {
     case 'remind':
       return (nameOf) =>
         `Reminder sent to ${waitingFor(approval.steps[step], nameOf, by) || 'everyone else who is awaited'} about ${name}.`;
+    case 'answer':
+      return () => `Your answer about ${name} is on its way by email.`;
     case 'withdraw':
       return () =>
         `Your decision on ${name} is undone. ${approval.status === 'pending' ? 'You can decide again.' : OVER[approval.status]}`;
@@ -163,16 +166,26 @@ function alreadyDecidedText(step: Step, by: PersonId): Sentence | undefined {
 }
 
 const closedText = (approval: Approval): Sentence | undefined =>
-  approval.status === 'pending' ? undefined : tooLate(approval, approval.steps, `the approval ${ENDED[approval.status]}`);
+  approval.status === 'pending'
+    ? undefined
+    : tooLate(approval, approval.steps, `the approval ${ENDED[approval.status]}`);
 
-const closedStepText = (step: Step): Sentence | undefined => ('closedAt' in step ? tooLate(step, [step], 'this step closed') : undefined);
+const closedStepText = (step: Step): Sentence | undefined =>
+  'closedAt' in step ? tooLate(step, [step], 'this step closed') : undefined;
 
 /** Names a person only if their own approval or rejection was the last word: not after a vote or the deadline. */
-function tooLate({ status, closedAt }: ClosedApproval | ClosedStep, steps: readonly Step[], otherwise: string): Sentence {
-  const last = steps.flatMap(({ approvers }) => approvers).sort((one, other) => (other.decision?.sequence ?? 0) - (one.decision?.sequence ?? 0))[0];
+function tooLate(
+  { status, closedAt }: ClosedApproval | ClosedStep,
+  steps: readonly Step[],
+  otherwise: string,
+): Sentence {
+  const last = steps
+    .flatMap(({ approvers }) => approvers)
+    .sort((one, other) => (other.decision?.sequence ?? 0) - (one.decision?.sequence ?? 0))[0];
   const isDecisive = last?.decision?.at === closedAt && DECIDED[last.decision.kind] === status;
   const decider = isDecisive ? deciderOf(last) : undefined;
-  return (nameOf) => `Too late: ${decider === undefined ? otherwise : `${nameOf(decider)} ${status} this`} (${when(closedAt)}).`;
+  return (nameOf) =>
+    `Too late: ${decider === undefined ? otherwise : `${nameOf(decider)} ${status} this`} (${when(closedAt)}).`;
 }
 
 const ENDED: Record<Exclude<Approval['status'], 'pending'>, string> = {
@@ -191,7 +204,8 @@ function leftText(step: Step, by: PersonId): Sentence | undefined {
   const left = step.approvers.find(({ id }) => id === by)?.left;
   if (left === undefined) return undefined;
   const { to, at } = left;
-  return (nameOf) => `You’re no longer an approver here (since ${when(at)}).${to === undefined ? '' : ` It was reassigned to ${nameOf(to)}.`}`;
+  return (nameOf) =>
+    `You’re no longer an approver here (since ${when(at)}).${to === undefined ? '' : ` It was reassigned to ${nameOf(to)}.`}`;
 }
 
 function notApproverText(step: Step): Sentence {

@@ -6,7 +6,7 @@ import type { Subject } from '../../subjects/core/model';
 import { isOffered, needsComment } from '../core/commands/cast';
 import { DECISION_LABEL } from '../core/labels';
 import type { DecisionKind, Step } from '../core/model';
-import { FORM, REASSIGN, REMIND, VIEW, WITHDRAW } from './actions';
+import { ANSWER, FORM, REASSIGN, REMIND, VIEW, WITHDRAW } from './actions';
 
 /** In display order; `action_id` is the kind of decision. */
 const MAIN: readonly DecisionKind[] = ['approve', 'vote', 'reject'];
@@ -26,6 +26,7 @@ const needsForm = (step: Step, kind: DecisionKind): boolean => kind === 'vote' |
 export type Offers = {
   readonly decide?: Step;
   readonly reassign?: boolean;
+  readonly answer?: boolean;
   readonly undo?: boolean;
   readonly remind?: boolean;
   readonly checkAccess?: boolean;
@@ -37,7 +38,7 @@ export type Offers = {
 export function messageButtons(
   subject: Subject,
   token: string,
-  { decide: step, reassign, undo, remind, newer }: Offers,
+  { decide: step, reassign, answer, undo, remind, newer }: Offers,
   { actionButtons, actWithoutLogin }: SlackBehavior = DEFAULT_BEHAVIOR,
 ): ActionsBlock['elements'] {
   if (newer !== undefined) return [{ type: 'button', action_id: 'newer', text: label('Go to message'), url: newer }];
@@ -53,6 +54,7 @@ export function messageButtons(
   const rest = [...offered(IN_MENU).map(toButton), ...(reassign ? [reassignButton(token)] : [])];
   return [
     ...offered(MAIN).map(toButton),
+    ...(answer ? [answerButton(token)] : []),
     ...(undo ? [undoButton(subject, token)] : []),
     ...(remind ? [remindButton(subject, token)] : []),
     openButton(subject),
@@ -66,6 +68,14 @@ const viewButton = (subject: Subject, token: string, text: string): Button => ({
   text: label(text),
   value: token,
   accessibility_label: plain(`View the approval of ${shortNameOf(subject)}`, 75).text,
+});
+
+const answerButton = (token: string): Button => ({
+  type: 'button',
+  action_id: ANSWER,
+  text: label('Answer…'),
+  style: 'primary',
+  value: token,
 });
 
 const reassignButton = (token: string): Button => ({

@@ -7,7 +7,7 @@ import { refusedBy } from '../../slack/words';
 import { DECISION_KINDS } from '../approval-schema';
 import type { Approval, DecisionKind } from '../core/model';
 import { readersOf, roundOf } from '../core/steps';
-import { DECIDE, REMIND, WITHDRAW } from './actions';
+import { ANSWER, DECIDE, REMIND, WITHDRAW } from './actions';
 import { COMMENT, OPTIONS, refused } from './answers';
 
 const step = z.number();
@@ -26,6 +26,7 @@ export const slackCommand = z.lazy(() =>
       comment: z.optional(z.string()),
       options: z.optional(z.array(z.number())),
     }),
+    z.object({ type: z.literal('answer'), by: person, step, question: z.number(), comment: z.string() }),
     z.object({ type: z.literal('withdraw'), by: person, step }),
     z.object({
       type: z.literal('remind'),
@@ -44,6 +45,7 @@ export const kindOf = (action: string): DecisionKind | undefined =>
 export function commandFor(approval: Approval, action: UserAction): Result<SlackCommand, Refused> {
   const { action: id, by, message, step: index } = action;
   const kind = kindOf(id);
+  if (id === ANSWER) return answer(action);
   if (id === REMIND) return reminder(action);
   if (message?.kind === 'channel-request') return kind === undefined ? unknown : inChannel(approval, action, kind);
   if (message?.kind !== 'request' && message?.kind !== 'reminder') return unknown;
@@ -55,6 +57,11 @@ export function commandFor(approval: Approval, action: UserAction): Result<Slack
 function reminder({ by, message, step: index }: UserAction): Result<SlackCommand, Refused> {
   const mayRemind = message === undefined || message.kind === 'notice' || message.kind === 'request';
   return mayRemind && !isExternal(by) ? ok({ type: 'remind', by: { id: by, admin: false }, step: index }) : unknown;
+}
+
+function answer({ by, message, step: index, entries }: UserAction): Result<SlackCommand, Refused> {
+  if (message?.topic !== 'question' || message.hidden) return unknown;
+  return ok({ type: 'answer', by, step: index, question: message.round, comment: entries?.get(COMMENT)?.text ?? '' });
 }
 
 const unknown = err(refusedBy('message-unknown'));

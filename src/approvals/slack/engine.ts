@@ -41,7 +41,7 @@ export function createApprovalsInSlack(deps: Deps): SlackEngine {
     // The answer describes the present approval, which may have changed since the click.
     const approval = (await approvals.load(id))?.state;
     const about = approval === undefined ? undefined : { approval, step, by };
-    return err(refused(result.error, about, type === 'decide' ? what.comment : undefined));
+    return err(refused(result.error, about, 'comment' in what ? what.comment : undefined));
   }
 
   /** Tries the command on the record as it was read. */
@@ -75,7 +75,7 @@ export function createApprovalsInSlack(deps: Deps): SlackEngine {
         return ok({
           what: what.value,
           named: namedAfter(stored, what.value),
-          queuedText: (atHome) => (what.value.type === 'remind' ? REMINDING : PROCESSING[atHome ? 'home' : 'message']),
+          queuedText: (atHome) => QUEUED[what.value.type] ?? PROCESSING[atHome ? 'home' : 'message'],
           run: (id, attempts) => carryOut(approval.id, what.value, id, { attempts, current: stored }),
         });
       },
@@ -101,6 +101,8 @@ export function createApprovalsInSlack(deps: Deps): SlackEngine {
     },
   };
 }
+
+const QUEUED: Partial<Record<SlackCommand['type'], string>> = { remind: REMINDING, answer: 'Sending your answer…' };
 
 const personOf = (what: SlackCommand): PersonId => (what.type === 'remind' ? what.by.id : what.by);
 

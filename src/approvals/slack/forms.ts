@@ -18,13 +18,14 @@ import { clip } from '../../slack/ui/limits';
 import { title } from '../../slack/ui/views';
 import { hasLostAccess } from '../core/approval';
 import { needsComment } from '../core/commands/cast';
+import { awaitsAnswer, questionAt } from '../core/commands/questions';
 import type { Vote } from '../core/definition';
 import { DECISION_LABEL } from '../core/labels';
 import { type Approval, type DecisionKind, MAX_COMMENT_CHARS, MAX_REASON_CHARS } from '../core/model';
 import { isOwnRequest, type Seat, seatOf } from '../core/seat';
 import { isEscalatedTo, readersOf } from '../core/steps';
 import { withoutContent } from '../notify/hidden';
-import { REASSIGN } from './actions';
+import { ANSWER, REASSIGN } from './actions';
 import { COMMENT, OPTIONS, refused } from './answers';
 import { kindOf } from './commands';
 import { namedIn, renderDetails } from './details';
@@ -44,6 +45,7 @@ export async function formFor(
   reading: Reading,
 ): Promise<Result<ModalView, Refused>> {
   const { at, known } = reading;
+  if (action === ANSWER) return answerForm(approval, { by, message }, reading);
   const kind = kindOf(action);
   if (kind === undefined && action !== REASSIGN) return detailsFor(approval, { by, message }, reading);
 
@@ -70,6 +72,27 @@ async function detailsFor(
   if (isOld && !(await mayOpen(approval.subject, action.by))) return err(refused('no-access'));
   const [people, comments] = await Promise.all([known(namedIn(approval)), commentsOf(approval.id)]);
   return ok(renderDetails(approval, { people, comments, at }));
+}
+
+async function answerForm(
+  approval: Approval,
+  { by, message }: Pick<UserAction, 'by' | 'message'>,
+  { commentsOf, mayOpen }: Reading,
+): Promise<Result<ModalView, Refused>> {
+  const question = message?.topic === 'question' ? questionAt(approval, message.round) : undefined;
+  if (question === undefined || !awaitsAnswer(approval, question)) return err(refused('no-answer-needed'));
+  if (!(await mayOpen(approval.subject, by))) return err(refused('no-access'));
+  const text = (await commentsOf(approval.id)).get(question.sequence);
+  return ok({
+    type: 'modal',
+    title: title('Answer question'),
+    submit: label('Send answer'),
+    close: label('Cancel'),
+    blocks: [
+      { type: 'section', text: plain(`“${text}”`, 3_000) },
+      { ...commentInput('Your answer', true), hint: label('It goes by email to someone outside your company.') },
+    ],
+  });
 }
 
 /** Tells a delegate for whom they decide, and whether the request is their own. */
@@ -135,7 +158,7 @@ function decisionForm(
       section(nameOfSubject(subject) || definition.name),
       ...context([...facts, ...more, ...(step.clock === undefined ? [] : [mrkdwn(`Due ${when(step.clock.dueAt)}`)])]),
       ...(kind === 'vote' && step.vote !== undefined ? [optionInput(step.vote, isSingle(seat))] : []),
-      commentInput(kind, needsComment(step, kind)),
+      commentInput(COMMENT_LABEL[kind], needsComment(step, kind)),
     ],
   };
 }
@@ -164,12 +187,12 @@ function toOption({ name, rejects }: Vote['options'][number], index: number): Pl
   return { text: plain(clip(name, 75) || `Option ${index + 1}`, 75), value: String(index), ...description };
 }
 
-function commentInput(kind: DecisionKind, required: boolean): InputBlock {
+function commentInput(name: string, required: boolean): InputBlock {
   return {
     type: 'input',
     block_id: COMMENT,
     optional: !required,
-    label: label(COMMENT_LABEL[kind]),
+    label: label(name),
     element: {
       type: 'plain_text_input',
       action_id: COMMENT,

@@ -1,9 +1,9 @@
 import { createApprovals } from '../../../src/approvals/approvals';
 import type { Command } from '../../../src/approvals/core/command';
 import type { Definition, StepDefinition } from '../../../src/approvals/core/definition';
+import type { Content } from '../../../src/approvals/external/content';
 import { createExternalPage } from '../../../src/approvals/external/handle';
 import { createLinks } from '../../../src/approvals/external/link';
-import type { Content } from '../../../src/approvals/external/page';
 import { createRegister } from '../../../src/approvals/register';
 import type { ApprovalId } from '../../../src/shared/brand';
 import { definition, EVE, externalStep, notification, RITA, subjectState, terms } from '../../support/builders';
@@ -46,6 +46,8 @@ export async function givenPage(what: Definition = forBoth(), given: Given = {})
   const page = createExternalPage({
     key: async () => KEY,
     approvals,
+    siteTitle: async () => 'Bridge & Sons',
+    commentsOf: async () => new Map(),
     contentOf: async () => content,
     names: async (ids) => new Map(ids.map((each) => [each, `Name of ${each}`])),
     now: clock.now,

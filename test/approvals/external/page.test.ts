@@ -43,8 +43,8 @@ describe('opening the page', () => {
       '<dd dir="auto">7</dd>',
       'Name of rita',
       'On Monday.',
-      'Decided so far in this step',
-      'Nobody yet.',
+      'Bridge &amp; Sons',
+      'None yet.',
     ]) {
       expect(body).toContain(words);
     }
@@ -115,9 +115,9 @@ describe('submitting a decision', () => {
 
     const { status, body } = await post({ decision: kind, comment: 'As\r\nagreed' });
 
-    expect([status, titleOf(body)]).toEqual([200, 'Your decision is recorded']);
+    expect([status, titleOf(body)]).toEqual([200, 'Decision saved']);
     expect(await decided()).toMatchObject({ kind, via: 'email', commented: true });
-    expect(titleOf((await open()).body)).toBe('You have decided already');
+    expect(titleOf((await open()).body)).toBe('You’ve already decided');
   });
 
   it('shows the recorded decision when the link is used again', async () => {
@@ -169,7 +169,7 @@ describe('submitting a decision', () => {
 
     const { body } = await post({ decision: 'withdraw' });
 
-    expect(body).toContain('It is too late to take your decision back.');
+    expect(body).toContain('too late to undo your decision.');
     expect(await decided()).toMatchObject({ kind: 'approve' });
   });
 
@@ -181,7 +181,7 @@ describe('submitting a decision', () => {
     const exact = await post({ decision: 'approve', comment: `${'a\r\n'.repeat(999)}b` });
 
     expect([missing.status, long.status, exact.status]).toEqual([422, 422, 200]);
-    expect(missing.body).toMatch(/id="comment-fault">Write a comment/);
+    expect(missing.body).toMatch(/id="comment-fault">Enter a comment/);
     expect(long.body).toContain(`longer${'x'.repeat(2_000)}</textarea>`);
     expect(long.body).toContain('aria-invalid="true" aria-describedby="comment-fault comment-hint"');
     expect(await decided()).toMatchObject({ kind: 'approve' });
@@ -211,7 +211,7 @@ describe('submitting a decision', () => {
     const { status, body } = await post({ decision: 'approve', comment: 'kept', ...form });
 
     expect(status).toBe(409);
-    expect(body).toContain('The content has changed since you opened this page');
+    expect(body).toContain('The content changed while this page was open');
     expect(body).toContain('kept</textarea>');
     expect(await decided()).toBeUndefined();
     expect((await post({ decision: 'approve', ...hiddenIn(body) })).status).toBe(200);
@@ -292,18 +292,18 @@ describe('an invalid link', () => {
     [
       'an earlier round',
       410,
-      'There is a newer link for you',
+      'Newer link sent',
       under('ask-again'),
       async ({ command, post }) => {
         await post({ decision: 'approve' });
         await command(changed);
       },
     ],
-    ['a former approver', 403, 'You are no longer asked', forBoth(), ({ command }) => command(reassignment(EVE, BEN))],
+    ['a former approver', 403, 'No decision needed', forBoth(), ({ command }) => command(reassignment(EVE, BEN))],
     [
       'an expired link',
       410,
-      'This link has expired',
+      'Link expired',
       forBoth(),
       async ({ clock, open }) => {
         clock.advance(30 * DAY_MS - 1);
@@ -387,6 +387,8 @@ describe('unexpected input', () => {
       approvals: { load: broken, handle: broken },
       contentOf: broken,
       names: broken,
+      siteTitle: broken,
+      commentsOf: broken,
       now: () => START,
       correlation: 'c-9',
       log,

@@ -31,6 +31,13 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     startedAt: approval.startedAt,
     ...closedView(approval, context.at),
     steps: approval.steps.map((step, index) => toStepView(step, index, stepContext)),
+    questions: approval.questions?.map(({ sequence: id, by, at, answer }) => ({
+      id,
+      by,
+      at,
+      text: context.commentOf(id),
+      answer: answer && { at: answer.at, text: context.commentOf(answer.sequence) },
+    })),
     may: context.may,
   };
 }

@@ -79,6 +79,10 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
       return event.because === undefined
         ? [person(event.by), ` took a decision in ${step} back`, ...inPlaceOf(event.inPlaceOf)]
         : ['The decision of ', person(event.by), ` in ${step} was removed: ${REVOKED[event.because]}`];
+    case 'question.asked':
+      return [person(event.by), ' asked a question'];
+    case 'question.answered':
+      return [person(event.by), ' answered ', person(event.to)];
     case 'step.returned':
       return [`${step} went back to `, person(approval.requester), ' for changes'];
     case 'step.resubmitted':
@@ -175,6 +179,6 @@ function staffedText({ asked, left }: Of<'step.staffed'>, step: string): History
 
 /** The comment with an event. */
 export function remarkIn(event: ApprovalEvent): string | undefined {
-  if (event.type === 'decision.made') return event.comment;
+  if ('comment' in event) return event.comment;
   return event.type === 'approver.reassigned' || event.type === 'approver.added' ? event.reason : undefined;
 }

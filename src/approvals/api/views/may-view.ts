@@ -27,6 +27,9 @@ export function mayOf(approval: Approval, by: Caller, at: Instant): MayView {
     ...withdrawView(approval, by, accepts),
     resubmit: resubmit === undefined ? undefined : { step: resubmit },
     ...closeVoteView(steps, by, accepts),
+    answer: approval.questions
+      ?.map(({ sequence }) => sequence)
+      .filter((question) => accepts({ type: 'answer', by: by.id, question, comment: CHOSEN.reason })),
     remind: stepsFor((step) => ({ type: 'remind', by, step })),
     reassign: steps.flatMap(({ step, index }) =>
       currentApprovers(step)

@@ -121,6 +121,8 @@ const TOPIC: Record<Topic, string> = {
   'asked-again': 'being asked again after a change',
   renewing: 'an approval that ends soon',
   lapsed: 'an approval that no longer holds',
+  question: 'a question',
+  answer: 'the answer to a question',
   'loop-stopped': 'an approval that would start again and again',
 };
 

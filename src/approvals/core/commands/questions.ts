@@ -1,0 +1,64 @@
+import { isExternal, type PersonId } from '../../../shared/brand';
+import { err, ok, type Result } from '../../../shared/result';
+import type { Command, Refusal } from '../command';
+import { type Approval, MAX_COMMENT_CHARS } from '../model';
+import { seatOf } from '../seat';
+import type { Now, Transition } from '../transition';
+
+export type Question = NonNullable<Approval['questions']>[number];
+
+export const MAX_QUESTION_CHARS = 500;
+const MAX_PER_PERSON = 3;
+const MAX_PER_APPROVAL = 20;
+
+export const questionsLeft = ({ questions = [] }: Approval, person: PersonId): number =>
+  Math.min(MAX_PER_PERSON - questions.filter(({ by }) => by === person).length, MAX_PER_APPROVAL - questions.length);
+
+export const questionAt = ({ questions }: Approval, sequence: number | undefined): Question | undefined =>
+  questions?.find((each) => each.sequence === sequence);
+
+/** An answer reaches the person only while they can still decide. */
+export function awaitsAnswer(approval: Approval, { step: only, by, answer }: Question): boolean {
+  const step = approval.steps[only];
+  return answer === undefined && step?.status === 'open' && seatOf(approval, by, { only, at: step.staffedAt }).ok;
+}
+
+/** Only for external approvers, who can't comment on the subject. */
+export function askQuestion(
+  approval: Approval,
+  { by, step, comment }: Extract<Command, { type: 'ask' }>,
+  { at, sequence }: Now,
+): Result<Transition, Refusal> {
+  const seat = seatOf(approval, by, { at, only: step });
+  if (!seat.ok) return seat;
+  if (!isExternal(by) || questionsLeft(approval, by) <= 0) return err('not-allowed');
+  const refusal = textRefusal(comment, MAX_QUESTION_CHARS);
+  if (refusal !== undefined) return err(refusal);
+  const questions = [...(approval.questions ?? []), { step, by, at, sequence }];
+  return ok({ next: { ...approval, questions }, events: [{ type: 'question.asked', step, by, comment }] });
+}
+
+export function answerQuestion(
+  approval: Approval,
+  { by, question: asked, comment }: Extract<Command, { type: 'answer' }>,
+  { at, sequence }: Now,
+): Result<Transition, Refusal> {
+  if (by !== approval.requester) return err('not-allowed');
+  const question = questionAt(approval, asked);
+  if (question === undefined || !awaitsAnswer(approval, question)) return err('no-answer-needed');
+  const refusal = textRefusal(comment, MAX_COMMENT_CHARS);
+  if (refusal !== undefined) return err(refusal);
+  const questions = approval.questions?.map((each) =>
+    each === question ? { ...each, answer: { at, sequence } } : each,
+  );
+  const { step, by: to } = question;
+  return ok({
+    next: { ...approval, questions },
+    events: [{ type: 'question.answered', step, by, to, question: asked, comment }],
+  });
+}
+
+function textRefusal(text: string, maxChars: number): Refusal | undefined {
+  if (text.trim() === '') return 'comment-required';
+  return text.length > maxChars ? 'comment-too-long' : undefined;
+}

@@ -1,0 +1,66 @@
+import { type Html, html, NOTHING } from '../../shared/html';
+import { DECISION_KINDS } from '../approval-schema';
+import { shownDigest } from './content';
+import type { PageContext } from './layout';
+import type { Fault } from './words';
+
+/** The submitted form. Only the token in the link identifies the person, never a field. */
+export type FormInput = {
+  /** Undefined unless it is the value of one of our buttons. */
+  readonly decision: (typeof DECISIONS)[number] | undefined;
+  readonly comment: string;
+  readonly question: string;
+  /** Undefined if a value is not a number. */
+  readonly options: readonly number[] | undefined;
+  /** The sequence of the approval when the form was shown. Part of the command ID, so that the form is applied once. */
+  readonly seen: string;
+  /** The digest of the content shown with the form. */
+  readonly basis: string | undefined;
+};
+
+const DECISIONS = [...DECISION_KINDS, 'withdraw', 'ask'] as const;
+
+export function parseForm(body: string): FormInput {
+  const fields = new URLSearchParams(body);
+  const options = fields.getAll('option');
+  const seen = only(fields, 'seen') ?? '';
+  return {
+    decision: DECISIONS.find((each) => each === only(fields, 'decision')),
+    comment: textIn(fields, 'comment'),
+    question: textIn(fields, 'question'),
+    options: options.every((each) => /^\d{1,3}$/.test(each)) ? options.map(Number) : undefined,
+    seen: /^\d{1,9}$/.test(seen) ? seen : '',
+    basis: only(fields, 'basis'),
+  };
+}
+
+/** A repeated field is ignored. */
+function only(fields: URLSearchParams, name: string): string | undefined {
+  const values = fields.getAll(name);
+  return values.length === 1 ? values[0] : undefined;
+}
+
+/** Browsers send line breaks as CRLF. */
+const textIn = (fields: URLSearchParams, name: string): string =>
+  (only(fields, name) ?? '').replace(/\r\n?/g, '\n').trim();
+
+/** A form that cannot be accepted. */
+export type RejectedForm = { readonly fault: Fault; readonly sent: FormInput };
+
+export const hidden = ({ approval, sequence, content }: PageContext): Html =>
+  html`<input type="hidden" name="seen" value="${sequence}"><input type="hidden" name="basis" value="${shownDigest(approval, content)}">`;
+
+/** The field takes the focus, so that its fault is in view and screen readers announce it. */
+export function faultAt(
+  field: Exclude<Fault['at'], 'form'>,
+  rejected: RejectedForm | undefined,
+): { attributes: Html; message: Html } {
+  const hint = field === 'options' ? '' : `${field}-hint`;
+  if (rejected?.fault.at !== field) {
+    return { attributes: hint === '' ? NOTHING : html` aria-describedby="${hint}"`, message: NOTHING };
+  }
+  return {
+    attributes: html` autofocus tabindex="0" aria-invalid="true" aria-describedby="${`${field}-fault ${hint}`.trim()}"`,
+    message: html`<p class="fault" id="${field}-fault">${rejected.fault.text}</p>`,
+  };
+}

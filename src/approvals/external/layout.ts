@@ -1,0 +1,74 @@
+import { createHash } from 'node:crypto';
+import type { PersonId } from '../../shared/brand';
+import { type Html, html, NOTHING } from '../../shared/html';
+import { createPages, type PageAnswer } from '../../shared/page';
+import type { Approval } from '../core/model';
+import type { Content } from './content';
+import type { Notice } from './words';
+
+export type Company = { readonly name: string; readonly host: string };
+
+export type PageContext = {
+  readonly approval: Approval;
+  readonly sequence: number;
+  readonly company: Company;
+  readonly nameOf: (id: PersonId) => string;
+  /** Undefined if the product did not return it. The approval has an excerpt of each part. */
+  readonly content: Content | undefined;
+  /** Questions and answers, by sequence. */
+  readonly comments: ReadonlyMap<number, string>;
+};
+
+/** System colors follow the reader's dark or high-contrast mode. */
+const STYLE = `
+:root{color-scheme:light dark}
+*{box-sizing:border-box}
+body{margin:0;font:1.0625rem/1.55 system-ui,sans-serif;background:Canvas;color:CanvasText}
+main{max-width:44rem;margin:0 auto;padding:1.25rem}
+header{display:flex;flex-wrap:wrap;align-items:baseline;justify-content:space-between;gap:0 1rem;border-bottom:1px solid GrayText;padding-bottom:.75rem;margin-bottom:1.5rem}
+header strong{font-size:1.25rem}
+h1{font-size:1.5rem;line-height:1.25;margin:0 0 1rem}
+h2{font-size:1.125rem;margin:2rem 0 .5rem}
+h1,h2,p,dd,li,label{overflow-wrap:anywhere}
+dl{display:grid;grid-template-columns:minmax(6rem,max-content) 1fr;gap:.25rem 1rem;margin:0}
+dt{font-weight:600}
+dd{margin:0}
+.content{border:1px solid GrayText;border-radius:.5rem;padding:.25rem 1rem}
+.content p{white-space:pre-wrap;margin:.75rem 0}
+.content .hint+p{margin-top:-.75rem}
+.content+.content,details,details form{margin-top:1rem}
+summary{color:LinkText;cursor:pointer;width:fit-content}
+.fault,.done{border-inline-start:.3rem solid #c9372c;padding:.25rem .75rem;margin:0 0 1rem;font-weight:600}
+.done{border-color:#22a06b}
+.hint{margin:.25rem 0;font-size:.9375rem;opacity:.8}
+label,legend{font-weight:600}
+fieldset{border:1px solid GrayText;border-radius:.5rem;margin:0 0 1rem;padding:.5rem 1rem 1rem}
+.option{display:flex;gap:.6rem;padding:.4rem 0;font-weight:400}
+input{width:1.25rem;height:1.25rem;flex:none;margin:.15rem 0 0}
+textarea{width:100%;font:inherit;padding:.5rem;min-height:4rem}
+.buttons{display:flex;flex-wrap:wrap;gap:.75rem;margin:1rem 0}
+button{font:inherit;font-weight:600;padding:.65rem 1.25rem;min-height:2.75rem;border:2px solid currentColor;border-radius:.4rem;background:Canvas;color:CanvasText;cursor:pointer}
+button[value=approve]{background:CanvasText;border-color:CanvasText;color:Canvas}
+button:focus-visible,textarea:focus-visible,input:focus-visible,summary:focus-visible{outline:3px solid Highlight;outline-offset:2px}
+`;
+
+const styleDigest = createHash('sha256').update(STYLE).digest('base64');
+export const toPage = createPages({ style: STYLE, styleDigest, forms: 'self' });
+
+/** Sites keep the title "Jira" unless an admin changes it. Then the name comes from the address. */
+export function companyOf({ subject }: Approval, siteTitle: string | undefined): Company {
+  const { hostname: host } = new URL(subject.url);
+  const [, site] = /^([^.]+)\.atlassian\.net$/.exec(host) ?? [];
+  const fromHost = site?.replaceAll('-', ' ').replace(/\b[a-z]/g, (letter) => letter.toUpperCase()) ?? host;
+  return { host, name: siteTitle && siteTitle.toLowerCase() !== 'jira' ? siteTitle : fromHost };
+}
+
+export const letterhead = ({ name, host }: Company): Html =>
+  html`<header><strong dir="auto">${name}</strong> <span class="hint">${host}</span></header>`;
+
+export const toNoticePage = ({ status, title, sentences }: Notice, more: Html, from?: Company): PageAnswer =>
+  toPage(
+    status,
+    title,
+    html`${from ? letterhead(from) : NOTHING}<h1>${title}</h1>${sentences.map((each) => html`<p>${each}</p>`)}${more}`,
+  );
