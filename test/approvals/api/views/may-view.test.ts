@@ -111,6 +111,8 @@ function offeredBy(may: MayView, by: Caller, approval: Approval): readonly Comma
 function askerOf(command: Command): Caller | undefined {
   switch (command.type) {
     case 'decide':
+    case 'ask':
+    case 'answer':
     case 'withdraw':
       return isExternal(command.by) ? undefined : asker(command.by);
     case 'cancel':
@@ -160,6 +162,9 @@ function isOffered(may: MayView, command: Command): boolean {
       return may.cancel;
     case 'shelve':
       return { archived: may.archive, none: may.unarchive, deleted: may.delete }[command.as];
+    case 'answer':
+      return may.answer?.includes(command.question) === true;
+    case 'ask':
     case 'revoke':
     case 'hold':
     case 'note-access':
