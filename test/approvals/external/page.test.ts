@@ -37,7 +37,7 @@ describe('opening the page', () => {
     const { status, body } = await open();
 
     expect(status).toBe(200);
-    expect(titleOf(body)).toBe('Approval requested: Change approval');
+    expect(titleOf(body)).toBe('Approval requested: OPS-1 Open the new bridge');
     for (const words of [
       'OPS-1 Open the new bridge',
       '<dd dir="auto">7</dd>',
@@ -152,7 +152,7 @@ describe('submitting a decision', () => {
     expect(buttonsIn(used.body)).toEqual(['withdraw']);
 
     const back = await post({ decision: 'withdraw', ...hiddenIn(used.body) });
-    expect(titleOf(back.body)).toBe('Approval requested: Change approval');
+    expect(titleOf(back.body)).toBe('Approval requested: OPS-1 Open the new bridge');
     expect(await decided()).toBeUndefined();
 
     await post(form);

@@ -13,6 +13,7 @@ import { badgeOf } from './approvals';
 import { showChange } from './change';
 import { Changes } from './changes';
 import { isButton, useControls } from './controls';
+import { Questions } from './questions';
 import { ownBadge } from './steps';
 import { Timeline } from './timeline';
 import { decisionBy, notesOn, turnIn } from './turns';
@@ -71,6 +72,7 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
       ))}
       <Outcome change={changing} what={texts.failed} />
       <Changes approval={approval} />
+      <Questions approval={approval} people={people} />
       <Timeline steps={steps} people={people} viewer={viewer} />
       {approval.closedAt === undefined ? null : (
         <footer className={styles.note}>

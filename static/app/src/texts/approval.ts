@@ -64,7 +64,14 @@ export const approvalTexts = {
     abstain: 'You abstained',
     vote: 'You voted',
   },
+  questions: {
+    asked: (name: string, time: string) => `${name} asked · ${time}`,
+    answered: (name: string, time: string) => `${name} answered · ${time}`,
+    label: 'Your answer goes to them by email',
+    send: 'Send answer',
+  },
   done: {
+    answer: (name: string) => `You answered a question about “${name}”`,
     approve: (name: string) => `You approved “${name}”`,
     reject: (name: string) => `You rejected “${name}”`,
     'request-changes': (name: string) => `You requested changes to “${name}”`,

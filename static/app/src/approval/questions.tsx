@@ -1,0 +1,49 @@
+import { type FormEvent, type ReactElement, type ReactNode, useState } from 'react';
+import type { ApprovalView } from '../../../../src/app/contract';
+import type { People } from '../people/people';
+import { approvalTexts } from '../texts/approval';
+import { Outcome } from '../ui/feedback';
+import { PlainButton } from '../ui/plain-button';
+import { formatWhen } from '../ui/when';
+import { showChange, useChanging } from './change';
+
+const texts = approvalTexts.questions;
+
+/** What external approvers asked. The requester answers in place. */
+export const Questions = ({ approval, people: { nameOf } }: { approval: ApprovalView; people: People }): ReactNode =>
+  approval.questions?.map(({ id, by, at, text, answer }) => (
+    <section key={id} className="field">
+      <p className="subtle">{texts.asked(nameOf(by), formatWhen(at))}</p>
+      <blockquote dir="auto">{text}</blockquote>
+      {answer && (
+        <>
+          <p className="subtle">{texts.answered(nameOf(approval.requester), formatWhen(answer.at))}</p>
+          <blockquote dir="auto">{answer.text}</blockquote>
+        </>
+      )}
+      {approval.may.answer?.includes(id) && <AnswerForm approvalId={approval.id} question={id} />}
+    </section>
+  ));
+
+function AnswerForm({ approvalId, question }: { approvalId: string; question: number }): ReactElement {
+  const changing = useChanging(showChange);
+  const [comment, setComment] = useState('');
+
+  function send(event: FormEvent): void {
+    event.preventDefault();
+    changing.mutate({ call: 'approvals/act', approvalId, action: { type: 'answer', question, comment } });
+  }
+
+  return (
+    <form onSubmit={send}>
+      <label>
+        <span className="label">{texts.label}</span>
+        <textarea className="input" required value={comment} onChange={({ target }) => setComment(target.value)} />
+      </label>
+      <Outcome change={changing} what={approvalTexts.failed} />
+      <PlainButton type="submit" isBusy={changing.isPending}>
+        {texts.send}
+      </PlainButton>
+    </form>
+  );
+}
