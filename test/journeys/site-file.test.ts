@@ -34,7 +34,10 @@ it('gives a new site the same setup, without secrets, and changes nothing the se
   accepted(await story.admin('retention/save', { days: 200 }));
   accepted(await story.admin('routing/switch', { space: 'SHOP', isOn: false }));
   accepted(await story.admin('templates/save', { id: 'approval.request', text: { label: 'Yours', body: 'Decide.' } }));
+  const [pool] = accepted(await story.admin('pools/list')).pools;
+  accepted(await story.admin('pools/switch', { id: pool?.id, position: 'shadow' }));
   const items = await exported();
+  expect(items.slice(-2).map(({ value }) => value.position)).toEqual(['shadow', 'off']);
   const secrets = { botToken: routingWorld.workspaces[0]?.app.token, signingSecret: story.sandbox.signingSecret };
   for (const secret of [...Object.values(secrets), SANDBOX_MAIL_KEY])
     expect(JSON.stringify(items)).not.toContain(secret);
@@ -95,7 +98,7 @@ it('finds groups, roles, fields and channels by name where their IDs differ', as
 const routing = (name: string, pool: string, statusMap = {}): SiteItem => ({
   kind: 'routing',
   name,
-  value: { isOn: true, statusMap, rules: [{ name: 'All', pool, strategy: 'round-robin' }] },
+  value: { statusMap, rules: [{ name: 'All', pool, strategy: 'round-robin' }] },
 });
 
 it.each([

@@ -3,18 +3,23 @@ import { type Answer, answered, refusedFor, type Served } from '../../shared/ans
 import { isSameName } from '../../shared/names';
 import { inParallel } from '../../shared/parallel';
 import { parseOrThrow } from '../../shared/parse';
+import type { References } from '../../site-file/references';
 import { accepted, type Section } from '../../site-file/section';
+import { POSITIONS, type Position } from '../core/codes';
+import { positionOf } from '../core/switches';
 import { readTable } from '../definition/check/drafts';
 import { type PoolDraft, poolDraft } from '../definition/pool-schema';
 import type { Pools } from '../definition/pools';
 import { type TableDraft, tableDraft } from '../definition/table-schema';
 import type { RoutingSettingsApi } from './contract';
 import type { Caller } from './settings-parts';
+import type { SwitchesApi } from './switches-contract';
 
-type Api = Served<RoutingSettingsApi, Caller>;
+type Api = Served<RoutingSettingsApi & SwitchesApi, Caller>;
 
 const POOL = 'pool';
 const AT_ONCE = 4;
+const SWITCHED: Record<Position, string> = { on: 'turned on', shadow: 'in shadow mode', off: 'turned off' };
 
 const contentOf = ({ lead, people, groups, capacity, hours, channel }: PoolDraft): Omit<PoolDraft, 'name'> => ({
   lead,
@@ -25,39 +30,61 @@ const contentOf = ({ lead, people, groups, capacity, hours, channel }: PoolDraft
   channel,
 });
 
+const switched = { position: z._default(z.enum(POSITIONS), 'on') };
+const exportedPool = z.extend(poolDraft, switched);
+
 export const poolSection = (pools: Pools, api: Api): Section => ({
   kind: POOL,
-  items: async () => (await pools.all()).map((pool) => ({ name: pool.name, value: contentOf(pool) })),
+
+  async items() {
+    const positions = new Map((await pools.listed()).map(({ id, position }) => [id, position]));
+    return (await pools.all()).map((pool) => ({
+      name: pool.name,
+      value: { ...contentOf(pool), position: positions.get(pool.id) ?? 'on' },
+    }));
+  },
 
   async plan({ name, value }, { caller, references }) {
-    const draft = parseOrThrow(poolDraft, { ...value, name }, 'pool');
-    const { channel, workspace } =
-      (draft.channel &&
-        (await references.delivery({ mode: 'channel', workspace: draft.channel.workspace, channel: draft.channel }))) ??
-      {};
-    const pool: PoolDraft = {
-      ...draft,
-      lead: await references.peopleAndFields(draft.lead),
-      people: await references.members(draft.people),
-      groups: await references.groups(draft.groups),
-      channel: channel && workspace && { ...channel, workspace },
-    };
-    const id = (await pools.listed()).find((each) => isSameName(each.name, name))?.id;
+    const { position, ...draft } = parseOrThrow(exportedPool, { ...value, name }, 'pool');
+    const pool = await adaptPool(draft, references);
+    const { id, position: before = 'on' } = (await pools.listed()).find((each) => isSameName(each.name, name)) ?? {};
     const checked = await api['pools/check'](caller, { id, pool });
     if (!checked.ok) return checked;
     if (checked.value.faults.length > 0) return refusedFor(checked.value.faults);
 
     const present = id === undefined ? undefined : await pools.find(id);
     return answered({
-      present: present && contentOf(present.pool),
-      wanted: contentOf(pool),
-      notes: checked.value.warnings.map(({ text }) => text),
-      save: () => api['pools/save'](caller, { id, version: present?.revision, pool }),
+      present: present && { ...contentOf(present.pool), position: before },
+      wanted: { ...contentOf(pool), position },
+      notes: [
+        ...(position === before ? [] : [`The pool is ${SWITCHED[position]}.`]),
+        ...checked.value.warnings.map(({ text }) => text),
+      ],
+      async save() {
+        const saved = await api['pools/save'](caller, { id, version: present?.revision, pool });
+        return saved.ok && position !== before ? api['pools/switch'](caller, { id: saved.value.id, position }) : saved;
+      },
     });
   },
 });
 
-const exportedTable = z.extend(tableDraft, { isOn: z.boolean() });
+async function adaptPool(draft: PoolDraft, references: References): Promise<PoolDraft> {
+  const wanted = draft.channel && {
+    mode: 'channel' as const,
+    workspace: draft.channel.workspace,
+    channel: draft.channel,
+  };
+  const { channel, workspace } = (wanted && (await references.delivery(wanted))) ?? {};
+  return {
+    ...draft,
+    lead: await references.peopleAndFields(draft.lead),
+    people: await references.members(draft.people),
+    groups: await references.groups(draft.groups),
+    channel: channel && workspace && { ...channel, workspace },
+  };
+}
+
+const exportedTable = z.extend(tableDraft, switched);
 
 /** An item is named by the key of its space. Its pools and statuses have names instead of IDs. */
 export const tableSection = (pools: Pools, api: Api): Section => ({
@@ -69,12 +96,12 @@ export const tableSection = (pools: Pools, api: Api): Section => ({
       const { space, table, statuses } = accepted(await api['routing/get'](caller, { space: id }));
       const known = { pool: listed, status: statuses };
       const named = translate(table, (kind, key) => known[kind].find((each) => each.id === key)?.name);
-      return { name: space.key, value: { ...named, isOn: space.isOn } };
+      return { name: space.key, value: { ...named, position: positionOf(space) } };
     });
   },
 
   async plan({ name: space, value }, { caller, references, earlier }) {
-    const { isOn, ...named } = await references.peopleAndFields(parseOrThrow(exportedTable, value, 'routing'));
+    const { position, ...named } = await references.peopleAndFields(parseOrThrow(exportedTable, value, 'routing'));
     const view = await api['routing/get'](caller, { space });
     if (!view.ok) {
       references.missing.push({ kind: 'space', name: space });
@@ -93,18 +120,26 @@ export const tableSection = (pools: Pools, api: Api): Section => ({
     );
     if (!table.ok) return refusedFor(table.error);
 
-    const { version, isOn: wasOn } = view.value.space;
+    const { version } = view.value.space;
     const save = async (): Promise<Answer<unknown>> => {
-      const saved = await api['routing/save'](caller, { space, version, table: table.value });
-      return saved.ok && saved.value.space.isOn !== isOn ? api['routing/switch'](caller, { space, isOn }) : saved;
+      // The first save turns routing on, so a space that is to be off begins in shadow mode.
+      const saved = await api['routing/save'](caller, {
+        space,
+        version,
+        table: table.value,
+        isShadow: position !== 'on',
+      });
+      return saved.ok
+        ? api['routing/switch'](caller, { space, isOn: position !== 'off', isShadow: position === 'shadow' })
+        : saved;
     };
-    const present = version === 0 ? undefined : { ...view.value.table, isOn: wasOn };
-    return answered({ present, wanted: { ...table.value, isOn }, notes: notesOn(space, isOn, named), save });
+    const present = version === 0 ? undefined : { ...view.value.table, position: positionOf(view.value.space) };
+    return answered({ present, wanted: { ...table.value, position }, notes: notesOn(space, position, named), save });
   },
 });
 
-const notesOn = (space: string, isOn: boolean, { rules }: TableDraft): readonly string[] => [
-  isOn ? `New work items in ${space} are routed by these rules.` : `Routing is off in ${space}.`,
+const notesOn = (space: string, position: Position, { rules }: TableDraft): readonly string[] => [
+  `Routing in ${space} is ${SWITCHED[position]}.`,
   ...rules
     .filter(({ strategy }) => strategy === 'on-call')
     .map(({ pool }) => `${pool} needs an on-call schedule, which isn’t in the file.`),
