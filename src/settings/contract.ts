@@ -214,8 +214,8 @@ export type SlackApi = {
   'slack/get': () => Answer<SlackView>;
   /** Secrets are never shown again. Empty fields keep their value. */
   'slack/save-app': (input: { clientId: string; clientSecret?: string; signingSecret?: string }) => Answer<SlackView>;
-  /** The former secret stays valid for a day. */
-  'slack/replace-signing-secret': (input: { signingSecret: string }) => Answer<SlackView>;
+  /** The former secret stays valid for a day, unless it was wrong. */
+  'slack/replace-signing-secret': (input: { signingSecret: string; wasWrong?: boolean }) => Answer<SlackView>;
   'slack/save-settings': (input: SlackSettings) => Answer<SlackView>;
   'slack/end-overlap': () => Answer<SlackView>;
   /**

@@ -108,6 +108,7 @@ it('names each mistake with its remedy, resumes after a reload, and works by key
   await story.press('ada', 'approve');
 
   await page.getByText('Baton is ready').waitFor();
+  expect(accepted(await story.admin('slack/get')).signingSecrets).toHaveLength(1);
 });
 
 it('needs only two steps without Slack', async () => {

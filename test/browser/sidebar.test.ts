@@ -49,9 +49,11 @@ it('tells people without permission who can help', async () => {
 it('says on each page that Slack is down, and leads to Health', async () => {
   const { page, sandbox } = opened;
   const story = storyOf(sandbox);
-  sandbox.faults.add([{ at: 'slack:*', kind: 'server-error', times: 1_000 }]);
+  sandbox.faults.add(
+    ['slack:chat.postMessage', 'slack:auth.test'].map((at) => ({ at, kind: 'server-error', times: 1_000 })),
+  );
   await story.start('Release approval');
-  await story.settle(20);
+  await story.settle(10);
   const line = page.getByText('Slack can’t be reached, so requests arrive by email.');
 
   for (const title of ['Approvals', 'Routing', 'Templates', 'People']) {

@@ -39,3 +39,16 @@ it('links an admin to the Slack user who allowed Baton only on request', async (
   expect((await story.admin('setup/link-me', {}, 'ada')).ok).toBe(false);
   expect(accepted(await story.admin('setup/link-me', {}, 'dev'))).toEqual({ state: 'found', name: 'Ben Castle' });
 });
+
+it.each([
+  ['email', true],
+  ['slack', false],
+])('tells whether a test came by email on purpose where the site uses %s', async (usual, isEmailChosen) => {
+  const story = await open();
+  accepted(await story.admin('mechanism/save', { usual, allowed: [] }));
+  accepted(await story.admin('trial/start', { key: 'SHOP-1', requestId: 'request-1' }, 'dev'));
+  await story.settle(1);
+  await story.decide('dev', 'approve');
+
+  expect(accepted(await story.admin('trial/get'))).toEqual({ state: 'decided', via: 'jira', isEmailChosen });
+});

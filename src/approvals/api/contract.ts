@@ -93,7 +93,7 @@ export type DefinitionsApi = {
 export type TrialView =
   | { state: 'none' }
   | { state: 'waiting'; key: string; url: string; notice?: NoticeView }
-  | { state: 'decided'; via: Via };
+  | { state: 'decided'; via: Via; isEmailChosen: boolean };
 
 export type TrialApi = {
   'trial/get': () => Answer<TrialView>;

@@ -54,16 +54,17 @@ export function createTrialCalls(parts: Parts): Served<TrialApi, Administrator> 
   }
 
   async function view(approval: Approval | undefined, viewer: AccountId): Promise<Answer<TrialView>> {
-    const decision = approval?.steps[0]?.approvers.find((each) => each.decision)?.decision;
-    if (decision !== undefined) return answered({ state: 'decided', via: decision.via });
-    if (approval?.status !== 'pending' || approval.requester !== viewer) return answered({ state: 'none' });
-    const { id, steps, subject } = approval;
-    const requestOf = await rows.requestsOf(
-      id,
-      steps.map((step) => ({ readers: readersOf(step) })),
-    );
-    const row = requestOf(0, viewer);
-    return answered({ state: 'waiting', key: subject.key, url: subject.url, notice: row && toNoticeView(row, words) });
+    if (approval === undefined) return answered({ state: 'none' });
+    const { id, steps, subject, requester, status } = approval;
+    const groups = steps.map((step) => ({ readers: readersOf(step) }));
+    const row = (await rows.requestsOf(id, groups))(0, requester);
+    const notice = row && toNoticeView(row, words);
+    const via = steps[0]?.approvers.find((each) => each.decision)?.decision?.via;
+    // An email that only stands in for Slack has fallen back.
+    const isEmailChosen = notice?.surface === 'email' && notice.status === 'sent';
+    if (via !== undefined) return answered({ state: 'decided', via, isEmailChosen });
+    const isWaiting = status === 'pending' && requester === viewer;
+    return answered(isWaiting ? { state: 'waiting', key: subject.key, url: subject.url, notice } : { state: 'none' });
   }
 
   return {

@@ -93,7 +93,10 @@ const INPUTS = {
     clientSecret: secretOrKept('client secret'),
     signingSecret: secretOrKept('signing secret'),
   }),
-  'slack/replace-signing-secret': z.object({ signingSecret: secret('signing secret') }),
+  'slack/replace-signing-secret': z.object({
+    signingSecret: secret('signing secret'),
+    wasWrong: z.optional(z.boolean()),
+  }),
   'slack/end-overlap': nothing,
   'slack/save-settings': z.object({
     actWithoutLogin: z.boolean(),
@@ -230,8 +233,11 @@ export function createSlackSettings(deps: SlackSettingsDeps): SlackSettingsApi {
     'slack/get': view,
     'slack/save-app': ({ clientId, clientSecret, signingSecret }, by) =>
       change(by, (present, at) => credentials.saveApp(present, { clientId, clientSecret, signingSecret }, at)),
-    'slack/replace-signing-secret': ({ signingSecret }, by) =>
-      change(by, (present, at) => ok(credentials.replaceSigningSecret(present, signingSecret, at))),
+    'slack/replace-signing-secret': ({ signingSecret, wasWrong }, by) =>
+      change(by, (present, at) => {
+        const replaced = credentials.replaceSigningSecret(present, signingSecret, at);
+        return ok(wasWrong ? credentials.endOverlap(replaced) : replaced);
+      }),
     'slack/end-overlap': (_input, by) => change(by, (present) => ok(credentials.endOverlap(present))),
     'slack/save-settings': (settings, by) => change(by, (present) => changes.saveSettings(present, settings)),
 

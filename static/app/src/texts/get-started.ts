@@ -2,6 +2,7 @@ import { plural } from './plural';
 
 export const setupTexts = {
   lead: 'Takes about 5 minutes. You can leave and come back.',
+  finished: 'You can change each step at any time.',
   what: 'the setup',
   progress: (done: number, all: number) => `${done} of ${all} done`,
   done: 'Done',
@@ -57,10 +58,10 @@ export const setupTexts = {
     doneElsewhere: 'Your decision arrived',
     repeat: 'Repeat',
     intro:
-      'Baton starts a real approval named “Baton test” and asks only you. The work item gets a comment with the outcome.',
+      'Baton starts a real approval named “Baton test” and asks only you. The work item gets a comment, and shows the outcome in searches.',
     notInSlack: 'You decided outside Slack, so its buttons are still untested.',
     key: 'Work item',
-    keyHint: 'Enter the key of a work item, such as SHOP-1.',
+    keyHint: 'The key of a work item where a test does no harm.',
     send: 'Send test request',
     notSent: 'Couldn’t send the test request',
     sending: (key: string) => `Sending a test request for ${key}…`,

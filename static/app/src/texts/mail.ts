@@ -2,7 +2,7 @@ export const mailTexts = {
   title: 'Email service',
   what: 'the email service',
   optional: 'Needed only for approvers without an Atlassian account. Jira and Confluence tell everyone else.',
-  sends: (service: string, from: string) => `${service} sends from ${from}.`,
+  sends: (service: string, from: string) => `Emails come from ${from}, through ${service}.`,
   add: 'Add email service',
   change: 'Change service',
   test: 'Send test email',

@@ -13,7 +13,7 @@ export const slackTexts = {
     finish: 'Two settings in Slack',
     finishNote: 'For App Home, and for more workspaces',
     events:
-      'Under Event Subscriptions in your Slack app, verify the request URL and turn on Delayed Events. App Home needs this.',
+      'For Baton’s Home tab in Slack, open Event Subscriptions in your Slack app, verify the request URL, and turn on Delayed Events.',
     distribution:
       'For more than one workspace, activate public distribution under Manage Distribution. This lists the app nowhere.',
     manifest: 'App manifest',

@@ -31,7 +31,10 @@ export function GetStarted(): ReactElement {
   const unanswered = reads.find(({ data, isError }) => isError || !data?.ok);
   return (
     <>
-      <PageHeading title={settingsTexts.titles.getStarted} lead={texts.lead}>
+      <PageHeading
+        title={settingsTexts.titles.getStarted}
+        lead={setup && done === steps.length ? texts.finished : texts.lead}
+      >
         <span className="secondary" role="status">
           {setup && texts.progress(done, steps.length)}
         </span>
@@ -58,7 +61,7 @@ function Ready({ setup }: { setup: Setup }): ReactElement {
   return (
     <SectionMessage appearance="success" title={texts.ready.title}>
       <p>{texts.ready.text}</p>
-      {usesSlack(setup) && <p>{slackTexts.app.events}</p>}
+      {usesSlack(setup) && <p className="field">{slackTexts.app.events}</p>}
       <div className="actions">
         <Button onClick={() => goTo('approvals')}>{texts.ready.approvals}</Button>
         <Button onClick={() => goTo('routing')}>{texts.ready.routing}</Button>

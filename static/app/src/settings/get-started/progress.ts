@@ -69,5 +69,5 @@ function trialResult(setup: Setup): string | undefined {
   if (trial.state !== 'decided') return undefined;
   if (trial.via === 'slack') return texts.trial.done;
   const hasButtons = usesSlack(setup) && slack.settings.actionButtons && slack.settings.actWithoutLogin;
-  return hasButtons ? undefined : texts.trial.doneElsewhere;
+  return hasButtons && !trial.isEmailChosen ? undefined : texts.trial.doneElsewhere;
 }

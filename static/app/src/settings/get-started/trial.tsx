@@ -73,7 +73,7 @@ function Waiting({ setup, trial, children }: { setup: Setup; trial: OpenTrial; c
       <>
         <Refusal reason={texts.wrongSecret} />
         <div className={styles.fields}>
-          <SigningSecretForm />
+          <SigningSecretForm wasWrong />
         </div>
       </>
     );

@@ -44,20 +44,21 @@ export function Credentials({ slack }: { slack: SlackView }): ReactElement {
   );
 }
 
-export function SigningSecretForm({ close }: { close?: () => void }): ReactElement {
+/** A secret that was wrong expires at once: it may be a value that others know. */
+export function SigningSecretForm({ close, wasWrong }: { close?: () => void; wasWrong?: boolean }): ReactElement {
   const replace = useSlackChange('slack/replace-signing-secret', texts.saved);
   return (
     <TextForm
       label={texts.replace}
       submit={texts.replace}
       isSending={replace.isPending}
-      send={(textOf) => replace.mutate({ signingSecret: textOf('signingSecret') }, whenAccepted(close))}
+      send={(textOf) => replace.mutate({ signingSecret: textOf('signingSecret'), wasWrong }, whenAccepted(close))}
       cancel={close}
     >
       <SecretField
         name="signingSecret"
         label={texts.newSecret}
-        hint={texts.overlap}
+        hint={wasWrong ? undefined : texts.overlap}
         error={refusalAt(replace.data, 'signingSecret')}
         isRequired
       />
