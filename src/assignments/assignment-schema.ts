@@ -240,6 +240,7 @@ export const assignmentEvent = z.discriminatedUnion('type', [
   z.object({
     type: z.enum(['assignment.started', 'assignment.blocked', 'assignment.stopped', 'assignment.closed']),
     by: maybeAccount,
+    isDeleted: flag,
   }),
   /** Jira took the assignee, or does not let Baton assign. */
   z.object({ type: z.enum(['assignment.written', 'assignment.forbidden']), to: maybeAccount }),

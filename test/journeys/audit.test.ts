@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
 import type { ExportPart, ExportRequest, ExportView, TracePage } from '../../src/app/contract';
 import { addOlderEntries, HAND_OVER_REASON, openHandedOver } from '../support/audited-work';
+import { openHelpDesk } from '../support/help-desk';
 import { accepted, openStory, PEOPLE, RETURN_POLICY, type Story, step } from '../support/story';
 import { openWorkStory } from '../support/work-story';
 
@@ -134,6 +135,19 @@ describe('an export', () => {
     for (const scope of [period, { ...period, subject: 'SHOP-3' }]) {
       expect(await entriesOf(story, scope)).toMatchObject([{ event: 'assignment.overridden' }]);
     }
+  });
+
+  it('puts on-call shifts and deleted work items into words', async () => {
+    const desk = await openHelpDesk();
+    const pool = await desk.pool();
+    await desk.rules([{ pool }]);
+    await desk.onCall(pool, 'ana');
+    await desk.after(desk.sandbox.jira.delete(await desk.report(), ada.accountId));
+
+    const texts = (await entriesOf(desk.story, { pool })).map(({ text }) => text);
+
+    expect(texts).toContain('On call in Support: Ana began a shift');
+    expect(texts).toContain('Ada Brook deleted the work item');
   });
 
   it('keeps people’s words from becoming formulas or markup', async () => {

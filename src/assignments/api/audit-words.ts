@@ -82,7 +82,7 @@ export function sentenceOf(event: AssignmentEvent): AuditText {
     case 'assignment.stopped':
       return [named(event.by), ' moved the work back to do'];
     case 'assignment.closed':
-      return [named(event.by), ' closed the work item'];
+      return [named(event.by), event.isDeleted ? ' deleted the work item' : ' closed the work item'];
     case 'assignment.repaired':
       return [REPAIRED[event.cause]];
     case 'assignment.written':

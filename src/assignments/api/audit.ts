@@ -6,6 +6,7 @@ import type { Assignments } from '../assignments';
 import { toAuditEntry } from '../audit-entry';
 import { ASSIGNMENT_PREFIX, assignmentId } from '../core/assignment';
 import type { Pools } from '../definition/pools';
+import { describeScheduleEntry } from '../schedule/history';
 import { scheduleId } from '../schedule/store';
 import { sentenceOf } from './audit-words';
 import { type Resolved, toExplanation } from './explanation';
@@ -32,7 +33,7 @@ export const createAssignmentAudit = ({ assignments, pools }: Parts): EngineAudi
     return (entry) => {
       const logged = parse(entry);
       const on = { kind: 'work-item', id: entry.record.slice(ASSIGNMENT_PREFIX.length) } as const;
-      return logged && { ...describe(logged, names), on };
+      return logged === undefined ? describeScheduleEntry(entry) : { ...describe(logged, names), on };
     };
   },
 

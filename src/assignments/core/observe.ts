@@ -37,7 +37,7 @@ export function close(t: Transition, how: { by?: AccountId; isDeleted?: true }):
   const { closed } = t.next;
   const ended = set(endSearch(t), { write: undefined, unread: undefined, postponed: undefined });
   if (closed !== undefined) return set(ended, { closed: { ...closed, isDeleted: closed.isDeleted ?? how.isDeleted } });
-  return emit(set(ended, { closed: { at: t.at, ...how } }), { type: 'assignment.closed', by: how.by });
+  return emit(set(ended, { closed: { at: t.at, ...how } }), { type: 'assignment.closed', ...how });
 }
 
 const choiceOf = ({ unread }: Assignment, { assignee }: Item): Choice | undefined =>

@@ -1,4 +1,6 @@
 import * as z from 'zod/mini';
+import type { AuditText } from '../../audit/contract';
+import type { Describe } from '../../audit/engine';
 import type { Notification } from '../../delivery/core/model';
 import { type AuditEntry, toEntry } from '../../ledger/audit';
 import type { Owed } from '../../ledger/record';
@@ -60,6 +62,23 @@ export function toAuditEntry(record: string, owed: Owed<ScheduleEvent>, poolName
 }
 
 const named = z.object({ poolName: z.string() });
+
+/** For the entries that aren't listed with the changes to settings. */
+export const describeScheduleEntry: Describe = (entry) => {
+  const [event, pool] = [scheduleEvent.safeParse(entry.event).data, named.safeParse(entry.event).data?.poolName];
+  const text = event && !isEdit(event) ? sentenceOf(event) : undefined;
+  return text && { kind: 'event', text: [`On call in ${pool}: `, ...text], pool };
+};
+
+function sentenceOf(event: ScheduleEvent): AuditText | undefined {
+  if (event.type === 'shift.started') return [{ person: event.who }, ' began a shift'];
+  if (event.type === 'gaps.found') return [`Baton found a gap from ${formatUtc(event.from)}`];
+  if (event.type === 'absence.reported')
+    return [{ person: event.by }, ' reported an absence of ', { person: event.who }];
+  if (!('swap' in event)) return undefined;
+  const { by, to, status } = event.swap;
+  return [{ person: by }, ' asked ', { person: to }, ` to cover ${during(event.swap)} (${status})`];
+}
 
 export const scheduleChangeWords: ChangeWords = (given) => {
   const [event, pool] = [scheduleEvent.safeParse(given).data, named.safeParse(given).data];
