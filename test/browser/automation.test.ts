@@ -14,16 +14,17 @@ it('keeps what is filled in for an action of Automation', async () => {
   await page.goto(address);
   expect(await page.getByLabel('Work item key').inputValue()).toBe('{{issue.key}}');
 
-  await page.getByLabel('Approval definition').fill('Release approval');
-  await page.getByLabel('Request ID').fill('a');
-  await page.getByLabel('Request ID').fill('');
-  await expect
-    .poll(async () => {
-      await page.goto(address);
-      return page.getByLabel('Approval definition').inputValue();
-    })
-    .toBe('Release approval');
+  const enter = (label: string, value: string) =>
+    Promise.all([
+      page.waitForResponse((response) => response.request().postDataJSON()?.cmd === 'submit'),
+      page.getByLabel(label).fill(value),
+    ]);
+  await enter('Approval definition', 'Release approval');
+  await enter('Request ID', 'a');
+  await enter('Request ID', '');
+  await page.goto(address);
 
+  expect(await page.getByLabel('Approval definition').inputValue()).toBe('Release approval');
   expect(await page.getByLabel('Request ID').inputValue()).toBe('');
 });
 
