@@ -1,12 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  approverBadge,
-  aroundRunning,
-  fold,
-  numbered,
-  progressOf,
-  toGroups,
-} from '../../static/app/src/approval/steps';
+import { approverBadge, aroundRunning, numbered, progressOf, toGroups } from '../../static/app/src/approval/steps';
 import { step } from './views';
 
 it('groups steps that run at the same time, and keeps their numbers', () => {
@@ -39,10 +32,6 @@ describe('a list of steps', () => {
 
     const numbers = shown.flat().map(({ number }) => number);
     expect({ before: before.length, shown: numbers, after: after.length }).toEqual(expected);
-  });
-
-  it('folds a long list after its first steps', () => {
-    expect(fold([1, 2, 3, 4, 5, 6, 7, 8])).toEqual({ before: [], shown: [1, 2, 3], after: [4, 5, 6, 7, 8] });
   });
 });
 

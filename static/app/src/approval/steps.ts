@@ -51,17 +51,6 @@ export function toGroups<T>(steps: readonly T[], isTogether: (step: T, previous:
   return groups;
 }
 
-/** A list of this length fits on a screen or two. */
-const MAX_UNFOLDED = 7;
-const SHOWN_OF_MANY = 3;
-
-/** Folds a long list so that only the rows from `first` on are in view. */
-export function fold<T>(rows: readonly T[], first = 0) {
-  if (rows.length <= MAX_UNFOLDED) return { before: [], shown: rows, after: [] };
-  const end = first + SHOWN_OF_MANY;
-  return { before: rows.slice(0, first), shown: rows.slice(first, end), after: rows.slice(end) };
-}
-
 type Groups = readonly Numbered<StepView>[][];
 
 /** Splits groups around the running one. Those from `keptFrom` on are shown even if they are over. */
