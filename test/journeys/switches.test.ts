@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { SwitchTarget } from '../../src/app/contract';
+import { parseSiteFile } from '../../src/site-file/file-schema';
 import { accepted, openStory, PEOPLE } from '../support/story';
 import { openWorkStory, type WorkStory } from '../support/work-story';
 
@@ -123,6 +124,16 @@ it('keeps shadow mode through new rules, a stop, and a restart', async () => {
   for (const isOn of [false, true]) await shop.admin('routing/switch', { space: 'SHOP', isOn });
 
   expect(accepted(await shop.admin('switches/list'))[0]?.position).toBe('shadow');
+});
+
+it('carries the switches to another site in the site file', async () => {
+  const [shop, other] = [await givenShop(), await openStory()];
+  await turn(shop, shop.space, 'shadow');
+  await turn(shop, shop.backup, 'off');
+  const { json } = accepted(await shop.admin('site/export'));
+  for (const item of accepted(parseSiteFile(json))) await other.admin('site/import', { item });
+
+  expect(accepted(await other.admin('switches/list')).map(({ position }) => position)).toEqual(['shadow', 'off', 'on']);
 });
 
 it('previews only work items that the admin may see', async () => {
