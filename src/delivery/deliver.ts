@@ -61,7 +61,7 @@ export function createDelivery(deps: Deps) {
       await inParallel(AT_ONCE, missing, (each) => {
         const at = clock.now();
         const fresh = newNotification(each, { key: notificationKey(record, each), snapshot, at });
-        return rows.create(each.kind === 'channel-request' ? placed(fresh, wayFor(snapshot, each, site), at) : fresh);
+        return rows.ensure(each.kind === 'channel-request' ? placed(fresh, wayFor(snapshot, each, site), at) : fresh);
       });
     }
     return [...requests, ...others];

@@ -45,7 +45,7 @@ export function withSlackCopies(tell: Tell, { clock, log, store, rows, slackUser
       const slack = existing(mailed) === undefined && clock.now() < until ? await find(email) : undefined;
       if (slack === undefined) return [];
       const row = newNotification(copy, { key: notificationKey(record, copy), snapshot, at: clock.now() });
-      await rows.create({ ...row, slack });
+      await rows.ensure({ ...row, slack });
       return [copy];
     });
     return copies.flat();

@@ -3,6 +3,7 @@ import * as z from 'zod/mini';
 import { pagesOf } from '../ledger/pages';
 import type { EntityQuery, EntityWrite, Store } from '../ports';
 import { type PersonId, toAccountId, toPersonId, toSlackTeamId, toSlackUserId } from '../shared/brand';
+import { ConflictError } from '../shared/errors';
 import { readOrThrow } from '../shared/parse';
 import { SUBJECT_KINDS } from '../subjects/core/model';
 import { NEVER } from '../time/instant';
@@ -185,6 +186,14 @@ export function createNotificationStore(store: Store) {
 
     create: (notification: Notification) =>
       store.createEntity('notification', notification.key, toWrite(notification).value),
+
+    /** Throws unless the row exists afterwards: a conflict alone does not prove that another write succeeded. */
+    async ensure(notification: Notification): Promise<void> {
+      const { entity, key, value } = toWrite(notification);
+      if ((await store.createEntity(entity, key, value)) === 'created') return;
+      if ((await store.getEntity(entity, key)) === undefined)
+        throw new ConflictError(`notification ${key} is not stored`);
+    },
 
     /** Moves a row on from the version that was read; undefined if another invocation wrote it first. */
     async replace(next: Notification): Promise<Notification | undefined> {

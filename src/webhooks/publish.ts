@@ -37,7 +37,7 @@ export function createPublisher(ports: Pick<Ports, 'store' | 'clock' | 'queue' |
         .map((owed) => toRow(webhook, publication, owed, clock.now())),
     );
     if (rows.length === 0) return;
-    await inParallel(AT_ONCE, rows, createNotificationStore(store).create);
+    await inParallel(AT_ONCE, rows, createNotificationStore(store).ensure);
     try {
       await createAlarm(ports, 'webhooks').soon([]);
     } catch (error) {

@@ -63,6 +63,18 @@ describe('events', () => {
     });
   });
 
+  it('loses none if the store answers with a conflict and keeps nothing', async () => {
+    const story = await openStory();
+    await story.define('Go', [step(['ben', 'cleo'])]);
+    await addWebhook(story);
+    await start(story);
+    story.sandbox.faults.add([{ at: 'kvs:entity/set', kind: 'conflict' }]);
+    await story.decide('ben', 'approve');
+    await story.settle();
+
+    expect(types(story)).toEqual([...STARTED, 'decision.made']);
+  });
+
   it('sends only the chosen events of an assignment, and never that someone is away', async () => {
     const story = await openWorkStory();
     await addWebhook(story, { events: ['assignment.rejected', 'assignment.accepted'] });

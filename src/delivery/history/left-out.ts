@@ -9,7 +9,7 @@ import { type NotificationStore, notificationKey } from '../store';
 
 export type LeftOut = { readonly step: number; readonly recipient: PersonId; readonly reason: Reason };
 
-type Deps = { clock: Clock; rows: Pick<NotificationStore, 'create'> };
+type Deps = { clock: Clock; rows: Pick<NotificationStore, 'ensure'> };
 
 const AT_ONCE = 4;
 
@@ -19,6 +19,6 @@ export async function noteLeftOut({ clock, rows }: Deps, snapshot: Snapshot, all
   await inParallel(AT_ONCE, people, ({ step, recipient, reason }) => {
     const planned: Planned = { kind: 'notice', topic: NOT_ASKED, step, recipient, round: 0 };
     const key = notificationKey(snapshot.record, planned);
-    return rows.create(suppressed(newNotification(planned, { key, snapshot, at: clock.now() }), reason));
+    return rows.ensure(suppressed(newNotification(planned, { key, snapshot, at: clock.now() }), reason));
   });
 }
