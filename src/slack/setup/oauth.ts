@@ -223,10 +223,18 @@ export function createOAuth(deps: OAuthDeps) {
       const isInUse = inUse.some(({ team }) => team === installed.team);
       if (isInUse || (await revoke(installed.botToken))) done.push(attempt);
     }
-    if (done.length === 0) return;
-    await connections.change((secrets) =>
-      ok({ ...secrets, parked: secrets.parked.filter(({ attempt }) => !done.includes(attempt)) }),
-    );
+    if (done.length > 0) await forgetParked(done);
+  }
+
+  async function forgetParked(done: readonly string[]): Promise<void> {
+    try {
+      await connections.change((secrets) =>
+        ok({ ...secrets, parked: secrets.parked.filter(({ attempt }) => !done.includes(attempt)) }),
+      );
+    } catch (error) {
+      // The next run forgets them.
+      if (!(error instanceof ConflictError)) throw error;
+    }
   }
 
   return { begin, callback, look: attempts.own, claim, revokeExpired };

@@ -328,6 +328,17 @@ describe('an unconfirmed installation', () => {
     expect([lantern()?.authorized, (await open().all()).parked]).toEqual([false, []]);
   });
 
+  it('is revoked while the connections are being changed, and forgotten by the next run', async () => {
+    const { advance, oauth, open, lantern } = await givenDecision();
+    advance(TEN_MINUTES);
+
+    await open().exclusively(oauth().revokeExpired);
+    expect(lantern()?.authorized).toBe(false);
+
+    await oauth().revokeExpired();
+    expect((await open().all()).parked).toEqual([]);
+  });
+
   it('is revoked when there was no room for it', async () => {
     const given = await givenDecision();
     await connect(given, ...TEN_TEAMS);
