@@ -76,7 +76,7 @@ export async function playDay(
   if (routes) await prepareRouting(day);
   if (stage.random.chance(TIGHT)) stage.sandbox.slack.configure({ rateShare: 0.1 });
   const choices = stage.random.chance(WITH_EMAIL) ? Object.values(mechanism) : [];
-  for (const choice of choices) await choice.run(day);
+  for (const choice of [...choices, ...choices, ...choices]) await choice.run(day);
   stage.scheduler.hold();
   for (const plan of stage.plans.filter(asksCrowd)) day.asked.push(await startPlan(day, plan));
   const ofApprovals = [...(usesChannels(stage.plans) ? IN_CHANNELS : ACTIONS), ...choices];

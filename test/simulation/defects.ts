@@ -86,3 +86,6 @@ export const misread =
     const text = (await answer.text()).replaceAll(before, after);
     return new Response(text, { status: answer.status, headers: answer.headers });
   };
+
+/** Reads a stored value wrongly. */
+export const forgetting = (before: string | RegExp, after: string): Tamper => misread(/\/api\/v1\//, before, after);

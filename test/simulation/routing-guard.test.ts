@@ -1,4 +1,4 @@
-import { misread, pretended, rewritten, showAllWorkItems, type Tamper, twice } from './defects';
+import { forgetting, pretended, rewritten, showAllWorkItems, type Tamper, twice } from './defects';
 import { testDefects } from './guarding';
 
 /** Confirms a call to Jira without sending it. */
@@ -6,9 +6,6 @@ const dropped =
   (where: RegExp, about: RegExp): Tamper =>
   async (call) =>
     where.test(call.where) && about.test(call.body) ? new Response(null, { status: 204 }) : call.send();
-
-/** Reads a stored value wrongly. */
-const forgetting = (before: string | RegExp, after: string): Tamper => misread(/\/api\/v1\//, before, after);
 
 testDefects(
   [
@@ -54,6 +51,13 @@ testDefects(
       sign: /its property is/,
       change: { calls: rewritten('"state":"claimed"', '"state":"routed"') },
     },
+    {
+      name: 'never compares its records with Jira',
+      from: 1,
+      sign: /its property is (undefined|\{"state":"closed"\})/,
+      change: () => ({ runDaily: () => ({ statusCode: 204 }) }),
+    },
+    { name: 'emails an offer twice', from: 1, sign: /mails about work to/, change: { calls: twice(/\/notify$/) } },
     {
       name: 'posts an offer twice',
       from: 1,

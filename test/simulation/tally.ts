@@ -72,16 +72,16 @@ const OF_APPROVALS: readonly Kind[] = [
   ['archived channel', 2, ({ day }) => day.world.shut.filter(({ isArchived }) => isArchived).length],
   [
     'email that a person chose',
-    1,
+    30,
     rows((row) => isMailed(row) && row.status === 'sent' && !row.isCopy && !row.recipient?.includes('@')),
   ],
-  ['email beside a message', 1, rows((row) => row.isCopy && isMailed(row))],
+  ['email beside a message', 60, rows((row) => row.isCopy && isMailed(row))],
   ['message instead of a refused email', 1, rows((row) => row.mailRefused !== undefined && postsOf(row) > 0)],
-  ['message that a replay delivered', 1, rows((row) => row.replayed !== undefined && postsOf(row) > 0)],
-  ['email that a replay delivered', 1, rows((row) => row.replayed !== undefined && isMailed(row))],
-  ['event of an approval at the receiver', 1, received(/"approval\./, 204)],
-  ['event during an outage of the receiver', 1, received(/./, 503)],
-  ['event that a replay delivered', 1, rows((row) => row.kind === 'webhook' && row.replayed !== undefined)],
+  ['message that a replay delivered', 8, rows((row) => row.replayed !== undefined && postsOf(row) > 0)],
+  ['email that a replay delivered', 8, rows((row) => row.replayed !== undefined && isMailed(row))],
+  ['event of an approval at the receiver', 40, received(/"approval\./, 204)],
+  ['event during an outage of the receiver', 3, received(/./, 503)],
+  ['event that a replay delivered', 4, rows((row) => row.kind === 'webhook' && row.replayed !== undefined)],
 ];
 
 const OF_ROUTING: readonly Kind[] = [
@@ -121,7 +121,7 @@ const OF_ROUTING: readonly Kind[] = [
   [
     'message that lists work items',
     1,
-    ({ work }) => work.messages.filter(({ plan }) => /^\d+ work item/.test(plan)).length,
+    ({ work }) => work.messages.filter((seen) => /^[^:]+: \d+ work items/.test(seen.versions()[0]?.text ?? '')).length,
   ],
   [
     'offer in a channel',
@@ -132,11 +132,11 @@ const OF_ROUTING: readonly Kind[] = [
   ['repair of a property', 1, logged({ type: 'repaired', cause: 'property-changed' })],
   [
     'reconciliation on demand',
-    1,
+    4,
     ({ day }) => day.stage.runs.filter(({ errand }) => /reconciliation/.test(errand.name)).length,
   ],
-  ['event of an assignment at the receiver', 1, received(/"assignment\./, 204)],
-  ['email about work', 1, ({ work }) => work.rows.filter(isMailed).length],
+  ['event of an assignment at the receiver', 50, received(/"assignment\./, 204)],
+  ['email about work', 40, ({ work }) => work.rows.filter(isMailed).length],
   ['acceptance in Slack', 5, ({ day }) => day.routing.clicks.filter(isAccepted).length],
   ['click on a stale button', 4, ({ work }) => work.day.routing.clicks.filter((sent) => isStale(sent, work)).length],
 ];
@@ -146,7 +146,7 @@ const KINDS = [...OF_APPROVALS, ...OF_ROUTING];
 /** Counted a month after the day. */
 const OF_RETENTION = [
   ['deleted notification of an approval', 200, 'apr-'],
-  ['deleted notification of an assignment', 1, 'asg-'],
+  ['deleted notification of an assignment', 20, 'asg-'],
 ] as const;
 const ALL: readonly Minimum[] = [...KINDS, ...OF_RETENTION];
 

@@ -1,6 +1,7 @@
 import type { Fault, FaultKind } from '../../sandbox/faults';
 import type { Random } from './random';
 
+type Refusal = readonly [call: RegExp, answer: FaultKind];
 type Outage = { readonly at: string; readonly from: number; readonly until: number; readonly strikes: number };
 
 /** How often calls fail on a day, and the outages of single services. */
@@ -8,16 +9,14 @@ export type Weather = {
   readonly base: number;
   readonly deaths: number;
   readonly slow: boolean;
-  /** The share of new messages that Slack refuses for good, and of emails that Jira or the mail service does. */
-  readonly refusals: number;
+  /** Most of these calls are refused for good. */
+  readonly refusals: readonly Refusal[];
   readonly outages: readonly Outage[];
 };
 
 const SERVICES = ['slack:chat.', 'slack:', 'jira:', 'confluence:', 'egress:', 'kvs:', 'queue:'];
-const REFUSALS: readonly (readonly [call: RegExp, FaultKind])[] = [
-  [/^slack:chat\.postMessage$/, { kind: 'slack-error', error: 'restricted_action' }],
-  [/\/notify$|^egress:/, { kind: 'server-error', status: 403 }],
-];
+const NO_POST: Refusal = [/^slack:chat\.postMessage$/, { kind: 'slack-error', error: 'restricted_action' }];
+const NO_EMAIL: Refusal = [/\/notify$|^egress:/, { kind: 'server-error', status: 403 }];
 const MINUTE = 60_000;
 
 export function createWeather(random: Random, now: number): Weather {
@@ -30,15 +29,15 @@ export function createWeather(random: Random, now: number): Weather {
     base: random.pick([0, 0.01, 0.02, 0.05]),
     deaths: random.pick([0, 0.03, 0.1]),
     slow: random.chance(0.15),
-    refusals: random.chance(0.12) ? 0.7 : 0,
+    refusals: random.chance(0.25) ? random.pick([[NO_EMAIL], [NO_EMAIL, NO_POST]]) : [],
     outages,
   };
 }
 
 /** The fault of this call, if any. */
 export function strikeAt(label: string, weather: Weather, now: number, random: Random): Fault | undefined {
-  const refusal = REFUSALS.find(([call]) => call.test(label))?.[1];
-  if (refusal !== undefined && random.chance(weather.refusals)) return { at: label, ...refusal };
+  const refusal = weather.refusals.find(([call]) => call.test(label))?.[1];
+  if (refusal !== undefined && random.chance(0.7)) return { at: label, ...refusal };
   const out = weather.outages.find(({ at, from, until }) => label.startsWith(at) && from <= now && now < until);
   if (!random.chance(out?.strikes ?? weather.base)) return undefined;
   if (label === 'queue:push' && out === undefined && random.chance(0.5))

@@ -89,7 +89,9 @@ export const decideTooLate: Action = {
 /** Returns after how many minutes the app has to know. */
 function loseRight(day: Day, { plan, step, handle }: SeenMessage): number {
   const { stage, world } = day;
-  const asks = stage.plans.find(({ name }) => name === plan)?.steps.find(({ name }) => name === step)?.asks;
+  const asks = stage.plans
+    .find(({ name }) => name === plan)
+    ?.steps.find(({ name }) => step === '' || name === step)?.asks;
   if (asks?.type !== 'group') {
     setActive(day, handle, false);
     return 11;

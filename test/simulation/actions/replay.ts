@@ -2,14 +2,16 @@ import { recordsIn } from '../records';
 import { askSettings } from '../settings';
 import type { Action } from './action';
 
-/** An administrator sends failed messages again, from a list that is out of date, and perhaps with a double click. */
+/** An administrator sends failed messages again, also some that have arrived, and perhaps with a double click. */
 export const replay: Action = {
   weight: 4,
   isFree: true,
   isPossible: ({ stage }) => stage.runs.some(({ errand }) => errand.faults.some((each) => /postMessage/.test(each))),
   async run({ stage }) {
     const { rows } = recordsIn(stage.sandbox);
-    const failed = rows.filter(({ status, replayed }) => status === 'dead' || replayed !== undefined);
+    const failed = rows.filter(
+      ({ status, replayed }) => ['dead', 'fallen-back'].includes(status) || replayed !== undefined,
+    );
     const keys = failed.slice(0, 20).map(({ key }) => key);
     for (let clicks = keys.length > 0 ? stage.random.int(1, 2) : 0; clicks > 0; clicks -= 1) {
       await stage.begin(`the administrator replays ${keys.length} notifications`, async () => {

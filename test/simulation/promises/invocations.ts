@@ -14,7 +14,8 @@ export function invocationPromises({ day }: Evidence): string[] {
   return [
     ...others.map((each) => `invocations: ${each.function} ${each.outcome} in the calm: ${each.error}`),
     ...unexpected.map(
-      ({ errand, invocation }) => `invocations: ${errand.name} (${invocation?.function}) ${invocation?.outcome}`,
+      ({ errand, invocation }) =>
+        `invocations: ${errand.name} (${invocation?.function}) ${invocation?.outcome} ${invocation?.error ?? ''}`,
     ),
     ...dropped.map(
       ({ module, failure, attempts }) => `invocations: ${module} was given up after ${attempts} retries: ${failure}`,

@@ -1,0 +1,45 @@
+import { forgetting, tampered } from './defects';
+import { testDefects } from './guarding';
+
+testDefects([
+  {
+    name: 'ignores that people chose email',
+    from: 1,
+    sign: /is in Slack, unasked|has no copy by email/,
+    change: { calls: forgetting(/"usual":"\w+"/g, '"usual":"slack"') },
+  },
+  {
+    name: 'replays nothing',
+    from: 1,
+    sign: /was missed, and is not sent again/,
+    change: ({ adminResolver }) =>
+      tampered({ adminResolver }, forgetting('"progress":{', '"unanswered":true,"progress":{')),
+  },
+  {
+    name: 'replays what has arrived',
+    from: 1,
+    sign: /mails on \w+ to/,
+    change: ({ adminResolver }) =>
+      tampered(
+        { adminResolver },
+        forgetting('"progress":{"status":"fallen-back"', '"progress":{"status":"dead","fallback":"none"'),
+      ),
+  },
+  {
+    name: 'drops the events that a receiver fails to take',
+    from: 1,
+    sign: /webhooks: .* never arrived/,
+    change: {
+      async calls(call) {
+        const answer = await call.send();
+        return call.where.includes('deploys.example') ? new Response(null, { status: 204 }) : answer;
+      },
+    },
+  },
+  {
+    name: 'keeps notifications for ever',
+    from: 1,
+    sign: /of a closed record is still there/,
+    change: { calls: forgetting('"days":30', '"days":300') },
+  },
+]);
