@@ -198,10 +198,7 @@ it('leads to the Slack page when Slack is not connected', async () => {
   accepted(await storyOf(opened.sandbox).admin('slack/delete', { teamId: TEAM }));
   const page = await overrideDelivery();
   await press(page, 'Connect Slack');
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: /Leave|Discard/ })
-    .click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Discard changes' }).click();
 
   await page.getByRole('heading', { name: 'Slack and email' }).waitFor();
 });

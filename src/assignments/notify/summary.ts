@@ -53,7 +53,7 @@ const EVERY_MORNING = [1, 2, 3, 4, 5, 6, 7].map((day) => ({ day, from: '09:00', 
  */
 export function createSummaries(deps: Deps): Summaries {
   const { store, clock, queue, tell, directory, pools, queries, metrics, pageUrl } = deps;
-  const figuresOf = lazilyFor(async (period: Period) => (await metrics.figures(period.pool, period)).total);
+  const figuresOf = lazilyFor((period: Period) => metrics.figures(period.pool, period));
   const mornings = lazilyFor((hours: Calendar) => morningsOf(hours, clock.now()));
 
   async function periodOf(pool: Pool | undefined): Promise<Period | undefined> {
@@ -75,7 +75,7 @@ export function createSummaries(deps: Deps): Summaries {
 
   async function contentOf(period: Period): Promise<WorkContent> {
     const { pool, first, last, isWeek } = period;
-    const figures = await figuresOf(period);
+    const { total: figures, countedUntil } = await figuresOf(period);
     const both = {
       pool: pool.name,
       waiting: await waitingText(queries, pool.id),
@@ -94,7 +94,10 @@ export function createSummaries(deps: Deps): Summaries {
     return {
       ...statement,
       about: `${pool.name}, ${isWeek ? `week of ${dayText(first)}` : dayText(last)}`,
-      facts: pool.hours && [['Times are in working hours']],
+      facts: [
+        ...(pool.hours ? [['Times are in working hours']] : []),
+        ...(countedUntil === undefined ? [] : [phrase`Counted until ${{ at: countedUntil }}`]),
+      ],
       link: { url: `${await pageUrl()}/load/${pool.id}`, name: pool.name, label: 'Open Team load' },
     };
   }
@@ -118,7 +121,7 @@ export function createSummaries(deps: Deps): Summaries {
     const period = await load(id);
     if (period === undefined) return;
     const { pool, morning, isWeek } = period;
-    const { offers, toRoute } = await figuresOf(period);
+    const { offers, toRoute } = (await figuresOf(period)).total;
     const hasNews = offers > 0 || (isWeek && toRoute !== undefined);
     if (!hasNews && (await queries.waitingIn(pool.id, 1)).length === 0) return;
     await tell(snapshotOf(id, period), {

@@ -170,7 +170,7 @@ export const definitionTexts = {
       any: 'Anyone',
       number: 'At least…',
       percent: 'A percentage…',
-      'all-responded': 'One, once all decided',
+      'all-responded': 'Anyone, after all decide',
       named: 'Specific people…',
     },
     anyOf: 'Any of these rules…',

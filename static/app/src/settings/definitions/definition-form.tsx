@@ -14,6 +14,7 @@ import { StepList } from './step-list';
 import { summarizeMessages, summarizeOutcome, summarizeStart } from './summary';
 
 const texts = definitionTexts.sections;
+const LIKE_A_TEXT_FIELD = { minHeight: 40, paddingTop: 9 };
 
 export function DefinitionForm({
   editor: { draft, form, faults, setForm, setDraft },
@@ -32,6 +33,7 @@ export function DefinitionForm({
           label={texts.description}
           placeholder={texts.descriptionHint}
           minimumRows={1}
+          style={LIKE_A_TEXT_FIELD}
           maxLength={1000}
         />
       </div>
