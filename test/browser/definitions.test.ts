@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import type { DefinitionForm } from '../../src/app/contract';
 import { everything } from '../static/definition-forms';
 import { accepted, PEOPLE, step, storyOf, TEAM } from '../support/story';
+import { activate, tabTo } from './keys';
 import { addressOf, choose, pageForEach, press } from './page';
 
 /** What Jira's sidebar and top bar leave of 1280 × 800. */
@@ -28,14 +29,6 @@ async function pick(menu: string, item: string): Promise<void> {
   await opened.page.getByRole('menuitem', { name: item }).press('Enter');
 }
 
-async function tabTo(control: Locator, key = 'Tab'): Promise<void> {
-  await control.waitFor();
-  for (let stops = 0; (await focused(control).count()) === 0; stops += 1) {
-    expect(stops).toBeLessThan(30);
-    await opened.page.keyboard.press(key);
-  }
-}
-
 /** Waits until the list is back, with the focus on the definition. */
 async function saved(name: string): Promise<DefinitionForm> {
   await focused(button(`Edit ${name}`)).waitFor();
@@ -47,10 +40,6 @@ async function saved(name: string): Promise<DefinitionForm> {
 it('creates and reorders two steps by keyboard alone, on one screen', async () => {
   const page = await openList();
   const { keyboard } = page;
-  async function activate(name: string, key?: string): Promise<void> {
-    await tabTo(button(name), key);
-    await keyboard.press('Enter');
-  }
   async function addApprover(name: string): Promise<void> {
     await tabTo(page.getByRole('combobox', { name: 'People' }).last());
     await keyboard.insertText(name);
@@ -58,12 +47,12 @@ it('creates and reorders two steps by keyboard alone, on one screen', async () =
     await keyboard.press('Enter');
   }
 
-  await activate('Create definition');
-  await activate('Start from scratch');
+  await activate(page, 'Create definition');
+  await activate(page, 'Start from scratch');
   await focused(page.getByLabel('Name', { exact: true })).waitFor();
   await keyboard.insertText('Launch');
   await addApprover('Ben');
-  await activate('Add step');
+  await activate(page, 'Add step');
   await focused(page.getByLabel('Step name')).waitFor();
   await keyboard.insertText('Legal');
   await addApprover('Cleo');
@@ -71,7 +60,7 @@ it('creates and reorders two steps by keyboard alone, on one screen', async () =
   await keyboard.press('ArrowDown');
   await focused(button('Move step 2')).waitFor();
   expect((await page.getByRole('main').boundingBox())?.height).toBeLessThanOrEqual(FRAME.height);
-  await activate('Save', 'Shift+Tab');
+  await activate(page, 'Save', 'Shift+Tab');
 
   expect((await saved('Launch')).steps).toMatchObject([
     { name: 'Legal', asks: { people: [PEOPLE.cleo.accountId] } },

@@ -7,7 +7,7 @@ export const frameTexts = {
   leave: {
     title: 'Leave without saving?',
     text: 'Your changes will be lost.',
-    confirm: 'Leave without saving',
+    confirm: 'Discard changes',
     cancel: 'Keep editing',
   },
   onlyAdmins: 'Only Jira admins can open this page',

@@ -10,7 +10,7 @@ type Props = {
 };
 
 /** Follows the ARIA practices: one stop for the Tab key, arrow keys between the tabs. */
-export function TabList({ label, tabs, open, onOpen }: Props) {
+function TabList({ label, tabs, open, onOpen }: Props) {
   function move(event: KeyboardEvent) {
     const index = tabs.findIndex(({ id }) => id === open);
     const next = itemForKey(tabs, index, event.key, 'horizontal');
