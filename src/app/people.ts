@@ -39,6 +39,10 @@ export function createPeople(ports: Ports, { jira, connections, clientOf, pacing
   const cache = createPersonCache(ports);
   const profiles = onDemand(async () => (await import('../people/profiles')).createProfiles({ ...ports, jira }));
   const scheduleRelink = createRelinkScheduler(ports);
+  const outages = onDemand(async () => {
+    const { noteFailure } = (await import('../health/outages')).createOutages(ports, 'slack');
+    return { noteFailure };
+  });
   const links = createLinks({
     ...ports,
     scheduleRelink,
@@ -86,6 +90,14 @@ export function createPeople(ports: Ports, { jira, connections, clientOf, pacing
     const usable = all.filter(isUsable).sort((one, other) => Number(other.isDefault) - Number(one.isDefault));
     return usable.map((each) => ({
       ...clientOf(each),
+      // Baton never tries to post to a person whom it can't look up, so this may be the only sign of an outage.
+      personByEmail: (email: string) =>
+        clientOf(each)
+          .personByEmail(email)
+          .catch(async (error: unknown) => {
+            await outages.noteFailure(error);
+            throw error;
+          }),
       team: each.team,
       waitMs: () => pacing.waitMs({ method: 'users.lookupByEmail', team: each.team }),
     }));

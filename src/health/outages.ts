@@ -1,9 +1,9 @@
 import * as z from 'zod/mini';
 import { writeNext } from '../ledger/document';
+import { isRateLimit } from '../ledger/judge';
 import type { Ports, StoreRef } from '../ports';
 import { describeError, PermanentError, TransientError, UnknownOutcomeError } from '../shared/errors';
 import { readOrThrow } from '../shared/parse';
-import { isRateLimit } from '../ledger/judge';
 
 export const SERVICES = ['slack', 'mail'] as const;
 export type Service = (typeof SERVICES)[number];
@@ -27,6 +27,8 @@ export type Outages = {
   learn(values: ReadonlyMap<string, unknown>): void;
   /** Notes whether the call reached the service. Its result or error stays the same. */
   watch<T>(call: () => Promise<T>): Promise<T>;
+  /** For a call whose success says nothing about messages. */
+  noteFailure(error: unknown): Promise<void>;
   current(): Promise<Outage | undefined>;
   /** True once a day at most: then the caller tells the admins. */
   claimAlert(): Promise<boolean>;
@@ -37,7 +39,10 @@ const NOTE_EVERY_MS = 60_000;
 const DAY_MS = 86_400_000;
 
 /** Stores when a service stops working and when it is back. While it works, nothing is written. */
-export function createOutages({ store, clock, log }: Pick<Ports, 'store' | 'clock' | 'log'>, service: Service): Outages {
+export function createOutages(
+  { store, clock, log }: Pick<Ports, 'store' | 'clock' | 'log'>,
+  service: Service,
+): Outages {
   const ref = { entity: 'lease', key: `outage:${service}` } as const;
   let known: { value: unknown } | undefined;
 
@@ -71,8 +76,14 @@ export function createOutages({ store, clock, log }: Pick<Ports, 'store' | 'cloc
     return isNoted ? before : { since: before?.since ?? at, lastAt: at, reason };
   }
 
+  async function noteFailure(error: unknown): Promise<void> {
+    const reason = outageIn(error);
+    if (reason !== undefined) await note((before) => withFailure(before, reason));
+  }
+
   return {
     ref,
+    noteFailure,
     learn(values) {
       known = { value: values.get(ref.key) };
     },
@@ -82,8 +93,7 @@ export function createOutages({ store, clock, log }: Pick<Ports, 'store' | 'cloc
         await note(() => undefined);
         return result;
       } catch (error) {
-        const reason = outageIn(error);
-        if (reason !== undefined) await note((before) => withFailure(before, reason));
+        await noteFailure(error);
         throw error;
       }
     },

@@ -32,6 +32,15 @@ it('shows an outage of Slack from its start to its end, and emails the contacts 
   expect([day.total.fallenBack, week.total.fallenBack]).toEqual([0, 1]);
 });
 
+it('notices an outage that began before the reader was looked up', async () => {
+  story.sandbox.faults.add([{ at: 'slack:*', kind: 'server-error', times: 999 }]);
+  await story.start('Launch');
+  await story.settle(20);
+
+  expect((await services())[0]).toMatchObject({ state: 'down' });
+  expect(story.mailsTo('ben')).toHaveLength(1);
+});
+
 it('tells the contacts in Slack that the mail service refuses its key', async () => {
   await story.admin('mail/save', { provider: 'postmark', apiKey: 'wrong', from: 'baton@example.com' });
   await story.admin('mail/test');
