@@ -40,6 +40,11 @@ const HEALTHY: Findings = {
   dead: [],
 };
 const itemsOf = (findings: Findings) => toItems({ ...HEALTHY, ...findings }, NOW);
+const tokenFor = (days: number): Findings => ({
+  api: {
+    tokens: [{ id: '1', name: 'CI', scopes: [], createdAt: NOW, createdBy: 'ada', expiresAt: NOW + days * DAY_MS }],
+  },
+});
 const warning = { about: 'Lighthouse', text: 'The Slack app was removed.', remedy: 'Authorize again.' };
 
 describe('the attention list', () => {
@@ -92,6 +97,8 @@ describe('the attention list', () => {
       'closed for 30 days',
     ],
     ['the first deletion on a new site', { retention: { days: 30, startsAt: NOW + DAY_MS } }, undefined],
+    ['a token that expires in 14 days', tokenFor(14), 'Create a new token'],
+    ['a token that expires in 15 days', tokenFor(15), undefined],
     ['a stuck step', { stuck: [stuck] }, stuck.problem],
   ])('reports %s', (_what, findings, text) => {
     expect(itemsOf(findings).map((each) => each.text)).toEqual(

@@ -36,6 +36,9 @@ export const healthTexts = {
     token: 'API token',
     oldToken: 'It is older than 90 days.',
     replaceToken: 'Make a new one, and enter it where the old one is used: that one stops working.',
+    tokenExpires: (name: string, day: string): string => `The API token “${name}” expires on ${day}`,
+    tokenExpired: (name: string, day: string): string => `The API token “${name}” expired on ${day}`,
+    renewToken: 'Create a new token for the scripts that use it, then revoke this one.',
     openApi: 'Open API settings',
     mailNeeded: (definitions: readonly string[]): string =>
       `People without an Atlassian account are asked in ${listNames(definitions)}, and nothing reaches them.`,

@@ -37,7 +37,7 @@ export type Findings = {
   mail?: MailView;
   webhooks?: readonly WebhookView[];
   retention?: RetentionView;
-  api?: Pick<ApiView, 'token'>;
+  api?: Partial<Pick<ApiView, 'token' | 'tokens'>>;
   /** Undelivered notifications, newest first; only the first page of them. */
   dead?: readonly NotificationView[];
 };
@@ -46,6 +46,7 @@ const formatDate = dateFormat({ dateStyle: 'medium' });
 
 const DAY_MS = 24 * 3_600_000;
 const MAX_SECRET_AGE_MS = 90 * DAY_MS;
+const EXPIRY_NOTICE_MS = 14 * DAY_MS;
 const RECENT_MS = 7 * DAY_MS;
 
 /** The items with the widest effect come first, single approvals last. */
@@ -59,6 +60,7 @@ export const toItems = (
   ...webhooks.flatMap(webhookItems),
   ...undeliveredItems(dead, now),
   ...tokenItems(api?.token, now),
+  ...(api?.tokens ?? []).flatMap((token) => expiryItems(token, now)),
   ...(retention === undefined ? [] : retentionItems(retention)),
   ...stuck.map(stuckItem),
 ];
@@ -139,6 +141,12 @@ function tokenItems(token: ApiView['token'], now: number): AttentionItem[] {
       link: { route: 'automation', label: texts.openApi },
     },
   ];
+}
+
+function expiryItems({ id, name, expiresAt }: ApiView['tokens'][number], now: number): AttentionItem[] {
+  if (expiresAt === undefined || Math.abs(expiresAt - now) > EXPIRY_NOTICE_MS) return [];
+  const title = (expiresAt > now ? texts.tokenExpires : texts.tokenExpired)(name, formatDate(expiresAt));
+  return [{ id: `token ${id}`, title, text: texts.renewToken, link: { route: 'automation', label: texts.openApi } }];
 }
 
 const stuckItem = ({ approvalId, definitionName, subject, step, problem, since }: AttentionEntry): AttentionItem => ({
