@@ -4,6 +4,7 @@ import SectionMessage from '@atlaskit/section-message';
 import { type FormEvent, type ReactElement, type ReactNode, useState } from 'react';
 import type { MechanismPolicy, Mechanism as Way } from '../../../../../src/app/contract';
 import { useAnswer, useChange, whenAccepted } from '../../api';
+import { useUnsaved } from '../../frame/navigation';
 import { mechanismTexts } from '../../texts/mechanism';
 import { Answered, Outcome } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
@@ -33,6 +34,8 @@ function PolicyForm({ saved }: { saved: MechanismPolicy }): ReactElement {
   const others = WAYS.filter((each) => each !== usual);
   const isUnsaved =
     usual !== saved.usual || others.some((each) => allowed.includes(each) !== saved.allowed.includes(each));
+
+  useUnsaved(isUnsaved);
 
   const toggle = (way: Way): void =>
     setDraft({ usual, allowed: allowed.includes(way) ? allowed.filter((each) => each !== way) : [...allowed, way] });
