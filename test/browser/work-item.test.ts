@@ -34,8 +34,8 @@ it('plays the release story from the panel through Slack to the comment in Jira,
   await panel().getByText('Approved', { exact: false }).first().waitFor();
   await page.getByText('Release approval: approved', { exact: true }).waitFor();
   await page.getByText('That is the whole story.').waitFor();
-  await page.getByRole('button', { name: 'Next: A policy page' }).click();
-  await page.getByText('Start the approval of a page').waitFor();
+  await page.getByRole('button', { name: /^Next: / }).click();
+  await page.getByRole('tab', { name: 'A bug finds its owner', selected: true }).waitFor();
 });
 
 it('shows why an approver gets an email, and fits the start dialog on a laptop', async () => {
