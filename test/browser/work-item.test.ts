@@ -35,7 +35,7 @@ it('plays the release story from the panel through Slack to the comment in Jira,
   await page.getByText('Release approval: approved', { exact: true }).waitFor();
   await page.getByText('That is the whole story.').waitFor();
   await page.getByRole('button', { name: /^Next: / }).click();
-  await page.getByRole('tab', { name: 'A bug finds its owner', selected: true }).waitFor();
+  await page.getByRole('tab', { name: 'Slack is down', selected: true }).waitFor();
 });
 
 it('shows why an approver gets an email, and fits the start dialog on a laptop', async () => {
