@@ -19,7 +19,7 @@ const FAULTS: Record<Exclude<MappingFault, 'unknown-workspace'>, string> = {
   'slack-elsewhere': 'This Slack user belongs to another company.',
   'slack-guest': 'This Slack user is a guest.',
   'slack-email-unconfirmed': 'This Slack user has not confirmed their address.',
-  duplicate: 'The account, or the Slack user, stands in an earlier line already.',
+  duplicate: 'Duplicate of an earlier line.',
   'slack-user-taken': 'Another account is linked to this Slack user. Remove that link first.',
   'account-linked': 'This account is linked to another Slack user. Remove that link first.',
 };

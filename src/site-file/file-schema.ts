@@ -27,7 +27,7 @@ export const item = z.strictObject({
 export type Item = z.output<typeof item>;
 export type ItemName = z.output<typeof itemName>;
 
-const marked = z.object({ baton: z.literal(FILE_MARK.baton), format: z.number(), items: z.array(z.unknown()) });
+const marked = z.object({ baton: z.literal(FILE_MARK.baton), format: z.unknown(), items: z.array(z.unknown()) });
 const complete = z.object({ items: z.array(item) });
 
 /** The error is a text for the admin. */
@@ -38,7 +38,7 @@ export function parseSiteFile(text: string): Result<readonly Item[], string> {
   if (file === undefined)
     return err('Choose a file from Export setup. Single definitions and templates are imported on their own pages.');
   if (file.format !== FILE_MARK.format)
-    return err('This file is from a newer version of Baton. Update Baton on this site first.');
+    return err('The file’s “format” must be the number 1. If it is from a newer version of Baton, update this site.');
   if (file.items.length > MAX_ITEMS) return err(`A file can have at most ${MAX_ITEMS} items. Split it.`);
   const parsed = complete.safeParse(file);
   return parsed.success ? checkItems(parsed.data.items) : err(toSentences(toIssues(parsed.error.issues).slice(0, 3)));

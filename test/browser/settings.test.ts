@@ -1,6 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { PEOPLE, storyOf, TEAM } from '../support/story';
+import { activate, tabTo } from './keys';
 import { addressOf, pageForEach } from './page';
 
 const RETAIL = { team: 'T0RETAIL1', user: 'U0ADA0002' };
@@ -97,14 +98,15 @@ it('previews an imported file of linked accounts, applies it, and lists people w
 
   const excelText = Buffer.from(`\ufeff${lines.join('\r\n')}`, 'utf16le');
   const file = { name: 'links.csv', mimeType: 'text/csv', buffer: excelText };
-  await page.getByText('Import or export links').click();
+  await tabTo(page.locator('summary', { hasText: 'Import or export links' }));
+  await page.keyboard.press('Enter');
   await page.locator('input[type="file"]').setInputFiles(file);
   await page.getByText('To be linked: 1. Linked before: 0. Refused: 2.').waitFor();
   const remove = page.getByRole('button', { name: 'Remove link of Ben Castle' });
   expect(await remove.count()).toBe(0);
-  await page.getByRole('button', { name: 'Link 1 person' }).click();
+  await activate(page, 'Link 1 person');
   await page.getByText('Linked: 1.', { exact: false }).waitFor();
-  await remove.click();
+  await activate(page, 'Remove link of Ben Castle');
   await remove.waitFor({ state: 'detached' });
 
   const rows = page.getByRole('region', { name: 'Slack accounts' }).getByRole('row');

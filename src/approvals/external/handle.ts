@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Log } from '../../ports';
 import type { Instant, PersonId } from '../../shared/brand';
-import { describeError } from '../../shared/errors';
+import { describeError, TransientError } from '../../shared/errors';
 import { NOTHING } from '../../shared/html';
 import type { PageAnswer } from '../../shared/page';
 import type { Approvals } from '../approvals';
@@ -78,8 +78,15 @@ export function createExternalPage(deps: Deps) {
     return isStale ? show(visit, { status: 409, fault: CONTENT_CHANGED, sent: input }) : apply(visit, input, command);
   }
 
-  const hasChanged = async ({ state }: StoredApproval, { basis }: FormInput): Promise<boolean> =>
-    basis !== undefined && basis !== shownDigest(state, await deps.contentOf(state));
+  /** A decision doesn't wait for a busy product: then the record alone says what the content is. */
+  async function hasChanged({ state }: StoredApproval, { basis }: FormInput): Promise<boolean> {
+    if (basis === undefined) return false;
+    const content = await deps.contentOf(state).catch((error: unknown) => {
+      if (error instanceof TransientError) return undefined;
+      throw error;
+    });
+    return basis !== shownDigest(state, content);
+  }
 
   async function apply(visit: Visit, input: FormInput, command: Command): Promise<PageAnswer> {
     const { link, token, stored } = visit;

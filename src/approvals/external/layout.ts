@@ -49,7 +49,7 @@ textarea{width:100%;font:inherit;padding:.5rem;min-height:4rem}
 .buttons{display:flex;flex-wrap:wrap;gap:.75rem;margin:1rem 0}
 button{font:inherit;font-weight:600;padding:.65rem 1.25rem;min-height:2.75rem;border:2px solid currentColor;border-radius:.4rem;background:Canvas;color:CanvasText;cursor:pointer}
 button[value=approve]{background:CanvasText;border-color:CanvasText;color:Canvas}
-button:focus-visible,textarea:focus-visible,input:focus-visible,summary:focus-visible{outline:3px solid Highlight;outline-offset:2px}
+button:focus-visible,textarea:focus-visible,input:focus-visible,summary:focus-visible{outline:3px solid LinkText;outline-offset:2px}
 `;
 
 const styleDigest = createHash('sha256').update(STYLE).digest('base64');

@@ -56,11 +56,11 @@ const subjectName = ({ subject }: Approval): string => `${subject.key} ${subject
 const versionText = (version: number | undefined, digest: string): string =>
   version === undefined ? `${digest.slice(0, 8)} (this code changes with the content)` : String(version);
 
-function facts({ approval }: PageContext, step: Step, version: string): Html {
+function facts({ approval }: PageContext, step: Step, version: string | undefined): Html {
   const { definition, steps } = approval;
   const rows = [
     ['Approval', steps.length > 1 ? `${definition.name}, step ${step.name}` : definition.name],
-    ['Version', version],
+    ...(version === undefined ? [] : [['Version', version] as const]),
   ] as const;
   return html`<dl>${rows.map(([label, value]) => html`<dt>${label}</dt><dd dir="auto">${value}</dd>`)}</dl>`;
 }
@@ -132,6 +132,8 @@ function renderUsed(
 ): PageAnswer {
   const { step, decision, mayWithdraw } = used;
   const { approval, nameOf } = context;
+  // Where changes are ignored, the record doesn't know which state of a work item was shown.
+  const isKnown = decision.version !== undefined || approval.terms.changes.onChange !== 'ignore';
   const title = justNow ? 'Decision saved' : 'You’ve already decided';
   const place = used.inPlaceOf === undefined ? NOTHING : html` for <bdi>${nameOf(used.inPlaceOf)}</bdi>`;
   return toPage(
@@ -141,7 +143,7 @@ function renderUsed(
 <p dir="auto"><strong>${subjectName(approval)}</strong></p>
 ${fault === undefined ? NOTHING : html`<p class="fault" role="alert">${fault.text}</p>`}
 <p dir="auto">You ${decidedText(step.vote, decision)}${place} on ${formatUtc(decision.at)}. ${AFTER[approval.status]}</p>
-${facts(context, step, versionText(decision.version, decision.basis))}
+${facts(context, step, isKnown ? versionText(decision.version, decision.basis) : undefined)}
 ${ownQuestions(context, used.person)}
 ${decisionsOf(context, step)}
 ${mayWithdraw ? withdrawForm(context) : html`<p>You can close this page.</p>`}`,

@@ -30,7 +30,7 @@ export function questionForm(context: PageContext, person: PersonId, rejected: R
 <form method="post">
 ${hidden(context)}
 <label for="question">Question</label>
-<p class="hint" id="question-hint">You get the answer by email, and can decide later. Up to ${MAX_QUESTION_CHARS} characters. Questions left: ${left}.</p>${message}
+<p class="hint" id="question-hint">You get the answer by email. At most ${MAX_QUESTION_CHARS} characters. Questions left: ${left}.</p>${message}
 <textarea id="question" name="question" rows="3"${attributes}>
 ${rejected?.sent.question ?? ''}</textarea>
 <div class="buttons"><button name="decision" value="ask">Send question</button></div>

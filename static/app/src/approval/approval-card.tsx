@@ -1,4 +1,4 @@
-import type { ReactElement } from 'react';
+import { lazy, type ReactElement, Suspense } from 'react';
 import type { ApprovalView } from '../../../../src/app/contract';
 import type { People } from '../people/people';
 import { approvalTexts as texts } from '../texts/approval';
@@ -13,11 +13,12 @@ import { badgeOf } from './approvals';
 import { showChange } from './change';
 import { Changes } from './changes';
 import { isButton, useControls } from './controls';
-import { Questions } from './questions';
 import { ownBadge } from './steps';
 import { Timeline } from './timeline';
 import { decisionBy, notesOn, turnIn } from './turns';
 import { UndoButton } from './undo-button';
+
+const Questions = lazy(async () => ({ default: (await import('./questions')).Questions }));
 
 type Props = {
   approval: ApprovalView;
@@ -72,7 +73,7 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
       ))}
       <Outcome change={changing} what={texts.failed} />
       <Changes approval={approval} />
-      <Questions approval={approval} people={people} />
+      <Suspense>{approval.questions && <Questions approval={approval} people={people} />}</Suspense>
       <Timeline steps={steps} people={people} viewer={viewer} />
       {approval.closedAt === undefined ? null : (
         <footer className={styles.note}>

@@ -35,7 +35,7 @@ function AnswerForm({ approvalId, question }: { approvalId: string; question: nu
   }
 
   return (
-    <form onSubmit={send}>
+    <form className="field" onSubmit={send}>
       <label>
         <span className="label">{texts.label}</span>
         <textarea className="input" required value={comment} onChange={({ target }) => setComment(target.value)} />
