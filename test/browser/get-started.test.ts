@@ -65,7 +65,7 @@ it('takes a visitor from a fresh installation to an approval in Slack in 8 click
   await page.getByRole('button', { name: /^Approve/ }).click();
 
   await baton.getByText('5 of 5 done').waitFor();
-  await page.getByRole('tab', { name: '✓ Set up Baton' }).waitFor();
+  await page.getByRole('tab', { name: /^✓.*Set up Baton/ }).waitFor();
   expect(await frame?.evaluate('clicks')).toBe(8);
   const started = await storyOf(sandbox).start('Simple approval');
   expect(started.steps[0]?.approvers).toMatchObject([{ id: PEOPLE.ben.accountId }]);
