@@ -53,7 +53,9 @@ export function Health(): ReactElement {
   const hasFailed = queries.some(({ isError }) => isError);
   const answers = [...pages, ...single.map(({ data }) => data)];
   const refused = answers.find((answer) => answer?.ok === false);
-  const refetch = () => void cache.refetchQueries({ type: 'active' });
+  // Loading the page itself again would start the frame over, on its first tab.
+  const refetch = () =>
+    void cache.refetchQueries({ type: 'active', predicate: ({ queryKey }) => queryKey[0] !== 'page' });
   return (
     <>
       {hasFailed ? <Problem what={texts.notLoaded} retry={refetch} /> : null}
