@@ -19,7 +19,7 @@ const runAction = (name: Action) => async (payload: unknown, given: unknown) => 
     return await automation[name](payload, context.safeParse(given).data?.principal.accountId);
   } catch (error) {
     log.error('action-failed', describeError(error));
-    const message = `Something went wrong. Run the rule again; if it stays, tell an administrator this id: ${correlation}`;
+    const message = `Something went wrong. Run the rule again. If it keeps happening, give an admin this reference: ${correlation}`;
     return { errors: [{ message }] };
   }
 };

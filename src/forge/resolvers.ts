@@ -92,7 +92,7 @@ function toRefusal(error: unknown, { log, correlation }: Invocation): Refused {
   log.error('resolver-failed', describeError(error));
   return {
     ok: false,
-    error: `Something went wrong. Try again; if it stays, tell an administrator this id: ${correlation}`,
+    error: `Something went wrong. Try again. If it keeps happening, give an admin this reference: ${correlation}`,
     failed: true,
   };
 }

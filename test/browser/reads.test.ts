@@ -31,3 +31,18 @@ it('repeats failed reads by itself, then shows one message whose button loads ev
   await page.getByRole('button', { name: 'Set up digest' }).waitFor();
   await expect.poll(() => page.getByText('Couldn’t load').count(), { timeout: 10_000 }).toBe(0);
 });
+
+it('recovers from a longer failure without a click', async () => {
+  const { page, sandbox } = opened;
+  await page.clock.install();
+  await page.route('**/__bridge*', (route) =>
+    route.request().postData()?.includes('"invoke"') ? route.abort() : route.continue(),
+  );
+  await page.goto(`${addressOf('my-approvals', sandbox, 'ben')}#/pools`);
+  await page.getByText('Couldn’t load your pools').waitFor();
+
+  await page.unrouteAll();
+  await page.clock.fastForward(30_000);
+
+  await expect.poll(() => page.getByText('Couldn’t load').count(), { timeout: 20_000 }).toBe(0);
+});

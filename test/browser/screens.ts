@@ -29,9 +29,9 @@ const PLACES: Record<UiModule['place'], Record<string, string>> = {
   automation: {},
 };
 
-/** Ben has approvals to decide, Lena leads a pool, and Ada is the admin. */
+/** Ben has approvals to decide, and Ada is the admin and leads the pool. */
 function viewerOf({ module: { place, type }, route }: Screen): string {
-  if (type === 'jira:globalPage') return route === 'approvals' ? 'ben' : 'lena';
+  if (type === 'jira:globalPage') return route === 'approvals' ? 'ben' : 'ada';
   return place === 'issue' || place === 'content' ? 'ben' : 'ada';
 }
 
@@ -55,11 +55,13 @@ const QUIET_MS = 400;
 const IS_DRAWN = `document.querySelector('#root > *') !== null && document.querySelector('.loading') === null`;
 
 /** Opens a screen and waits until it has loaded. Returns its scripts, gzipped, and its calls to app and product. */
-export async function openScreen(page: Page, { url }: Sandbox, screen: Screen, theme = 'light'): Promise<Cost> {
+export async function openScreen(page: Page, { url, clock }: Sandbox, screen: Screen, theme = 'light'): Promise<Cost> {
   const { module, route } = screen;
   const query = new URLSearchParams({ accountId: accountId(viewerOf(screen)), theme, ...PLACES[module.place] });
   const requests: Request[] = [];
   const note = (request: Request): number => requests.push(request);
+  // On a clock that stands still, Jira's limits per second would never end.
+  clock.advance(2_000);
   // A new fragment alone would load nothing.
   await page.goto('about:blank');
   page.on('request', note);

@@ -6,7 +6,7 @@ import { PEOPLE, storyOf } from '../support/story';
 
 const PANEL = 'approval-panel';
 const ON_SHOP_1 = { extension: { issue: { id: '10001' } } };
-const GENERAL = 'Something went wrong. Try again; if it stays, tell an administrator this id: ';
+const GENERAL = 'Something went wrong. Try again. If it keeps happening, give an admin this reference: ';
 
 let sandbox: Sandbox;
 let written: ReturnType<typeof recordConsole>;

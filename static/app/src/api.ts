@@ -19,12 +19,18 @@ export async function ask<C extends Call>(call: C, ...input: Parameters<Api[C]>)
 }
 
 const RETRIED = { retry: shouldRetry, retryDelay: pauseMs };
+const RECOVERY_MS = 30_000;
 
 /** Repeats every read that fails. Writes are only repeated by the viewer. */
 export const queries = new QueryClient({
   defaultOptions: {
     // Otherwise, reads and writes without a connection would wait without a word, and writes would be sent later.
-    queries: { ...RETRIED, networkMode: 'always', refetchOnReconnect: true },
+    queries: {
+      ...RETRIED,
+      networkMode: 'always',
+      refetchOnReconnect: true,
+      refetchInterval: ({ state: { error } }) => error !== null && shouldRetry(0, error) && RECOVERY_MS,
+    },
     mutations: { networkMode: 'always' },
   },
 });

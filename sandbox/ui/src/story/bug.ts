@@ -38,11 +38,11 @@ export function bugChapter(sandbox: SandboxView): Chapter | undefined {
       }),
       {
         title: 'See the team’s load',
-        hint: 'Lena leads the pool. She sees who has how much, and how fast work is accepted.',
+        hint: 'Ada leads the pool. She sees who has how much, and how fast work is accepted.',
         ...visiting(sandbox, {
           label: 'Open Team load an hour later',
           href: hrefOf(`${MY_APPROVALS}/load`),
-          as: 'Lena',
+          as: 'Ada',
           afterMs: 3_600_000,
         }),
       },

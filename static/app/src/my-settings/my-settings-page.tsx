@@ -6,23 +6,31 @@ import { Digest } from './digest';
 import styles from './my-settings.module.css';
 import { SlackLink, useLinkedCode } from './slack-link';
 
-const SLACK = { title: texts.slack, Content: SlackLink };
-const OTHERS = [
-  { title: texts.away, Content: Delegations },
-  { title: texts.digest, Content: Digest },
-];
-
 export function MySettingsPage(): ReactElement {
-  const sections = useLinkedCode() === undefined ? [...OTHERS, SLACK] : [SLACK, ...OTHERS];
+  const hasCode = useLinkedCode() !== undefined;
+  const slack = (
+    <Card title={texts.slack}>
+      <SlackLink />
+    </Card>
+  );
   return (
     <div className={styles.page}>
-      {sections.map(({ title, Content }) => (
-        <section key={title} className="card" aria-label={title}>
-          <h2>{title}</h2>
-          <Content />
-        </section>
-      ))}
+      {hasCode ? slack : null}
+      <Card title={texts.away}>
+        <Delegations />
+      </Card>
       <DeliveryChoice />
+      <Card title={texts.digest}>
+        <Digest />
+      </Card>
+      {hasCode ? null : slack}
     </div>
   );
 }
+
+const Card = ({ title, children }: { title: string; children: ReactElement }): ReactElement => (
+  <section className="card" aria-label={title}>
+    <h2>{title}</h2>
+    {children}
+  </section>
+);

@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
 import { dateFormat } from './locale';
 
-const TIME = { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' } as const;
+const TIME = { day: 'numeric', month: 'short', hour: 'numeric', minute: '2-digit' } as const;
 const formatThisYear = dateFormat(TIME);
 const formatOtherYear = dateFormat({ ...TIME, year: 'numeric' });
 const formatInFull = dateFormat({ dateStyle: 'full', timeStyle: 'medium' });

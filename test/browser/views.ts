@@ -1,0 +1,44 @@
+import type { Page } from 'playwright-core';
+import type { Sandbox } from '../../sandbox/sandbox';
+import { openScreen, SCREENS, type Screen } from './screens';
+
+export const THEMES = ['light', 'dark'] as const;
+export const WIDTHS = [1280, 400] as const;
+
+/** These modules show the same as others. */
+const REPEATED = ['approval-context', 'settings', 'get-started'];
+export const DISTINCT_SCREENS: readonly Screen[] = SCREENS.filter(({ name }) => !REPEATED.includes(name));
+
+/** Views that no tab leads to. */
+const BELOW: Record<string, Record<string, (page: Page) => Promise<void>> | undefined> = {
+  'administration/approvals': {
+    editor: (page) => page.getByRole('button', { name: 'Policy page' }).first().press('Enter'),
+  },
+  'approval-panel': { why: (page) => page.getByText('Why Sam').click() },
+  'administration/templates': { editor: (page) => page.locator('li button, td button').first().press('Enter') },
+  'administration/changes': {
+    'trace of a work item': (page) => page.evaluate(`location.hash = '/changes/trace/q=SHOP-3'`),
+  },
+};
+
+/** Opens a screen, then each of its tabs and the views below it. Yields their names as each is drawn. */
+export async function* viewsOf(page: Page, sandbox: Sandbox, screen: Screen, theme: string): AsyncGenerator<string> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openScreen(page, sandbox, screen, theme);
+  yield await loaded(page, screen.name);
+
+  const tabs = page.getByRole('tablist').first().getByRole('tab');
+  const names = await tabs.allTextContents();
+  const others = names.map((name, n) => [name, () => tabs.nth(n).dispatchEvent('click')] as const).slice(1);
+  for (const [name, open] of [...others, ...Object.entries(BELOW[screen.name] ?? {})]) {
+    await open(page);
+    do await page.waitForTimeout(300);
+    while ((await page.locator('.loading').count()) > 0);
+    yield await loaded(page, `${screen.name}/${name}`);
+  }
+}
+
+async function loaded(page: Page, view: string): Promise<string> {
+  if ((await page.getByRole('button', { name: 'Try again' }).count()) > 0) throw new Error(`${view} did not load`);
+  return view;
+}
