@@ -49,9 +49,12 @@ const TIGHT = 0.15;
 const WITH_EMAIL = 0.25;
 const WITH_WEBHOOK = 0.25;
 
+/** Whether the day routes work, and which actions are far more frequent than usual. */
+export type Emphasis = { readonly routes: boolean; readonly often?: readonly Action[] };
+
 export async function playDay(
   stage: Stage,
-  { mayRestart, routes }: { mayRestart: boolean; routes: boolean },
+  { mayRestart, routes, often = [] }: Emphasis & { mayRestart: boolean },
 ): Promise<Day> {
   const day: Day = {
     stage,
@@ -79,7 +82,8 @@ export async function playDay(
   for (const choice of [...choices, ...choices, ...choices]) await choice.run(day);
   stage.scheduler.hold();
   for (const plan of stage.plans.filter(asksCrowd)) day.asked.push(await startPlan(day, plan));
-  const ofApprovals = [...(usesChannels(stage.plans) ? IN_CHANNELS : ACTIONS), ...choices];
+  const frequent = often.map((action) => ({ ...action, weight: 15 }));
+  const ofApprovals = [...(usesChannels(stage.plans) ? IN_CHANNELS : ACTIONS), ...choices, ...frequent];
   if (routes) await live(day, [...ofApprovals, ...OF_ROUTING], stage.random.int(40, 70));
   else await live(day, ofApprovals, stage.random.int(20, 50));
   await stage.calm();

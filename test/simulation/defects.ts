@@ -82,7 +82,7 @@ export const misread =
   (where: RegExp, before: string | RegExp, after: string): Tamper =>
   async (call) => {
     const answer = await call.send();
-    if (!where.test(call.where)) return answer;
+    if (!where.test(call.where) || answer.body === null) return answer;
     const text = (await answer.text()).replaceAll(before, after);
     return new Response(text, { status: answer.status, headers: answer.headers });
   };

@@ -1,4 +1,10 @@
 import { expect, it } from 'vitest';
+import { decideWithoutAccess, restrict } from './actions/access';
+import { decide, start } from './actions/panel';
+import { callApi, runRule } from './actions/scripts';
+import { click } from './actions/slack';
+import { enterToken, revoke } from './actions/slack-app';
+import { days } from './actions/world';
 import { accountOf } from './cast';
 import { playSeed } from './days';
 import { misread, pretended, rewritten, showAllWorkItems, tampered, twice } from './defects';
@@ -40,6 +46,7 @@ testDefects([
   },
   {
     name: 'loses a reminder',
+    often: [start, days],
     from: 9,
     sign: /messages on \w+ to/,
     change: { calls: pretended(/chat\.postMessage$/, /still needed: /) },
@@ -53,6 +60,7 @@ testDefects([
   { name: 'sends an email twice', from: 1, sign: /mails on \w+ to/, change: { calls: twice(/\/notify$/) } },
   {
     name: 'applies the effects of an outcome twice',
+    often: [start, decide, click],
     from: 17,
     sign: /effects of/,
     change: {
@@ -84,18 +92,21 @@ testDefects([
   },
   {
     name: 'names subjects to people who may not see them',
+    often: [start, restrict],
     from: 1,
     sign: /who may not see it, is told the name of/,
     change: { calls: showAllWorkItems },
   },
   {
     name: 'does not check decisions',
+    often: [start, decideWithoutAccess],
     from: 1,
     sign: /counts, without (a right|access)/,
     change: { calls: showAllWorkItems },
   },
   {
     name: 'accepts any token of the web API',
+    often: [callApi],
     from: 6,
     sign: /(wrong|no) token\) was told of an approval/,
     change({ adminResolver, approvalsApi }) {
@@ -116,6 +127,7 @@ testDefects([
   },
   {
     name: 'starts another approval for a repeated request',
+    often: [callApi],
     from: 8,
     sign: /was started \d times|scripts were told of/,
     change({ approvalsApi }) {
@@ -131,6 +143,7 @@ testDefects([
   },
   {
     name: 'lets an automation rule name another requester',
+    often: [runRule],
     from: 4,
     sign: /for another requester\) was told of an approval/,
     change: ({ startApprovalAction }) => ({
@@ -140,6 +153,7 @@ testDefects([
   },
   {
     name: 'takes late news of an earlier Slack installation for new',
+    often: [revoke, enterToken],
     from: 21,
     sign: /works, and is shown as/,
     change: {

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { Action } from './actions/action';
 import { playSeed } from './days';
 import { type Tamper, tampered } from './defects';
 
@@ -14,20 +15,22 @@ export type Defect = {
   readonly from: number;
   /** The broken promise that must tell of it. */
   readonly sign: RegExp;
+  /** The actions that bring a rare defect to light. */
+  readonly often?: readonly Action[];
   /** Changes the app itself, or its calls to the outside. */
   readonly change: ((app: App) => App) | { readonly calls: Tamper };
 };
 
-const DAYS = 40;
+const DAYS = 150;
 
 /** A simulation that passes every app proves nothing. */
 export const testDefects = (defects: readonly Defect[], { routes } = { routes: false }): void =>
-  it.for(defects)('catches an app that $name', async ({ from, sign, change }) => {
+  it.for(defects)('catches an app that $name', async ({ from, sign, often, change }) => {
     const real: App = (await import('../support/handlers')).handlers;
     const app = { ...real, ...(typeof change === 'function' ? change(real) : tampered(real, change.calls)) };
     const broken: string[] = [];
     for (let seed = from; seed < from + DAYS && !sign.test(broken.join('\n')); seed += 1) {
-      broken.push(...(await playSeed(seed, { app, routes })).broken);
+      broken.push(...(await playSeed(seed, { app, routes, often })).broken);
     }
 
     expect(broken.join('\n')).toMatch(sign);

@@ -1,5 +1,6 @@
 import { forgetting, pretended, rewritten, showAllWorkItems, type Tamper, twice } from './defects';
 import { testDefects } from './guarding';
+import { assignByHand, rename, restrict, tamper } from './routing/actions/jira';
 
 /** Confirms a call to Jira without sending it. */
 const dropped =
@@ -35,6 +36,7 @@ testDefects(
     },
     {
       name: 'takes back every choice by hand',
+      often: [assignByHand],
       from: 1,
       sign: /a person chose .* in Jira, and the assignee is/,
       change: { calls: forgetting('"takesBack":false', '"takesBack":true') },
@@ -53,6 +55,7 @@ testDefects(
     },
     {
       name: 'never compares its records with Jira',
+      often: [tamper],
       from: 1,
       sign: /its property is (undefined|\{"state":"closed"\})/,
       change: () => ({ runDaily: () => ({ statusCode: 204 }) }),
@@ -78,6 +81,7 @@ testDefects(
     },
     {
       name: 'shows work items to all people',
+      often: [restrict, rename],
       from: 1,
       sign: /who may not see it, is told the title/,
       change: { calls: showAllWorkItems },

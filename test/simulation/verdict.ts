@@ -1,6 +1,6 @@
 import { handleOf } from './cast';
 import { makeClick, send } from './clicking';
-import { playDay } from './day';
+import { type Emphasis, playDay } from './day';
 import type { Day } from './day-log';
 import { accessPromises, homePromises } from './promises/access';
 import { auditPromises } from './promises/audit';
@@ -38,15 +38,15 @@ export type Verdict = {
   story(options: { whole: boolean }): string;
 };
 
-export type DayOptions = StageOptions & { readonly routes: boolean };
+export type DayOptions = StageOptions & Emphasis;
 
 /** Plays one day, lets the app come to rest, and checks every promise. */
-export const judgeDay = ({ routes, ...options }: DayOptions): Promise<Verdict> =>
+export const judgeDay = ({ routes, often, ...options }: DayOptions): Promise<Verdict> =>
   repeatably(options.seed, async () => {
     const stage = await openStage(options);
     const { story } = stage;
     try {
-      const { broken, tally } = await playAndHold(stage, { ...options, routes }).catch(toCrash);
+      const { broken, tally } = await playAndHold(stage, { ...options, routes, often }).catch(toCrash);
       for (const each of broken) story.tell(`BROKEN ${each}`);
       return { seed: options.seed, broken, tally, story: story.text };
     } finally {
@@ -62,8 +62,8 @@ const toCrash = (error: unknown): Held => ({
 
 type Held = Pick<Verdict, 'broken' | 'tally'>;
 
-async function playAndHold(stage: Stage, { database, routes }: DayOptions): Promise<Held> {
-  const day = await playDay(stage, { mayRestart: database !== undefined, routes });
+async function playAndHold(stage: Stage, { database, routes, often }: DayOptions): Promise<Held> {
+  const day = await playDay(stage, { mayRestart: database !== undefined, routes, often });
   const calmAt = stage.now();
   const rest = await comeToRest(day);
   const minutes = Math.round((stage.now() - calmAt) / 60_000);

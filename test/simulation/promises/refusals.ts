@@ -41,7 +41,8 @@ export function refusedClicks({ day, cases }: Evidence): Attempt[] {
     const told = errand.replies.find((text) => !NO_REFUSAL.test(text));
     if (told === undefined || kind !== 'genuine' || to === undefined || !BUTTONS.includes(action)) return [];
     const isLost = day.slackDeeds.some(({ team, type, at }) => team === on.team && type === 'lost' && at <= to);
-    if (isLost || isStruck(errand)) return [];
+    const isDeactivated = day.world.active.get(on.handle)?.between(sent.sentAt, to).includes(false);
+    if (isLost || isDeactivated || isStruck(errand)) return [];
     return cases.flatMap((each): Attempt[] => {
       const row = each.rows.find(({ key }) => key === on.token);
       if (row === undefined) return [];
