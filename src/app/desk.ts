@@ -155,7 +155,7 @@ export function createDesk(ports: Ports, parts: Parts) {
       engineWords,
       engine: history,
     }),
-    ...createReconciliationCalls({ ...ports, ...parts.routing }),
+    ...createReconciliationCalls({ ...ports, ...parts.routing, jira }),
     ...createHealthCalls(ports, parts.deliveryHealth),
     ...createTokenCalls(ports, openApiTokens(ports), API_SCOPES),
     ...createAccess({

@@ -202,3 +202,15 @@ describe('a check on demand', () => {
     expect((await view(desk)).check?.state).toBe('done');
   });
 });
+
+it('counts the repair of a work item that the admin can’t open, without its key', async () => {
+  const desk = await givenDesk();
+  const id = await desk.held();
+  await write(desk, 'eva', `${id}/properties/baton-assignment`);
+  await compare(desk);
+  expect((await view(desk)).drift).toMatchObject([{ count: 1, keys: [desk.jira.workItem(id)?.key] }]);
+
+  desk.jira.hideProject('SHOP', [PEOPLE.ada.accountId]);
+
+  expect((await view(desk)).drift).toMatchObject([{ count: 1, keys: [] }]);
+});

@@ -1,19 +1,24 @@
+import type { Jira } from '../../atlassian/jira';
 import { type AuditEntry, createAudit } from '../../ledger/audit';
 import type { Ports } from '../../ports';
 import { answered, type Served } from '../../shared/answer';
+import { ASSIGNMENT_PREFIX } from '../core/assignment';
 import { DRIFTS } from '../core/codes';
 import type { Tables } from '../definition/tables';
-import type { ReconciliationApi, ReconciliationView } from './contract';
+import type { DriftView, ReconciliationApi, ReconciliationView } from './contract';
 import { createProgress } from './progress';
 
-type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> & { tables: Pick<Tables, 'spaces'> };
+type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> & {
+  tables: Pick<Tables, 'spaces'>;
+  jira: Pick<Jira, 'workItemsAsUser'>;
+};
 
 const COUNTED_MS = 30 * 86_400_000;
 const MOST_PAGES = 5;
 const NAMED = 3;
 
 export function createReconciliationCalls(deps: Deps): Served<ReconciliationApi, unknown> {
-  const { clock, queue, tables } = deps;
+  const { clock, queue, tables, jira } = deps;
   const [audit, progress] = [createAudit(deps), createProgress(deps)];
 
   async function recentRepairs(): Promise<{ repairs: readonly AuditEntry[]; countedFrom: number }> {
@@ -29,16 +34,27 @@ export function createReconciliationCalls(deps: Deps): Served<ReconciliationApi,
     return { repairs, countedFrom: repairs.at(-1)?.at ?? from };
   }
 
+  /** Counts all repairs, but names only work items that the viewer can open. */
+  async function driftIn(repairs: readonly AuditEntry[], named: number): Promise<readonly DriftView[]> {
+    const found = DRIFTS.flatMap((cause) => {
+      const ids = repairs
+        .filter(({ event }) => event.cause === cause)
+        .map(({ record }) => record.slice(ASSIGNMENT_PREFIX.length));
+      return ids.length === 0 ? [] : [{ cause, count: ids.length, ids: [...new Set(ids)].slice(0, named) }];
+    });
+    const visible = await jira.workItemsAsUser([...new Set(found.flatMap(({ ids }) => ids))], ['summary']);
+    const keys = new Map(visible.map(({ id, key }) => [id, key]));
+    return found.map(({ ids, ...drift }) => ({ ...drift, keys: ids.flatMap((id) => keys.get(id) ?? []) }));
+  }
+
   async function view(): Promise<ReconciliationView> {
     const [spaces, check, { repairs, countedFrom }] = await Promise.all([
       tables.spaces(),
       progress.view(),
       recentRepairs(),
     ]);
-    const drift = DRIFTS.flatMap((cause) => {
-      const keys = repairs.filter(({ event }) => event.cause === cause).map(({ event }) => String(event.key));
-      return keys.length === 0 ? [] : [{ cause, count: keys.length, keys: [...new Set(keys)].slice(0, NAMED) }];
-    });
+    // The page keeps asking while a check runs, and each name costs a REST point.
+    const drift = await driftIn(repairs, check?.state === 'running' ? 0 : NAMED);
     return { hasRouting: spaces.length > 0, check, drift, countedFrom };
   }
 

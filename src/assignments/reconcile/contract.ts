@@ -11,7 +11,7 @@ export type CheckView = {
   unreadable: number;
 };
 
-/** `keys` are the latest work items. */
+/** `keys` are those of the latest work items that the viewer can open. */
 export type DriftView = { cause: Drift; count: number; keys: readonly string[] };
 
 export type ReconciliationView = {
