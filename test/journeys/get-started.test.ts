@@ -1,6 +1,8 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { defaultWorld } from '../../sandbox/world/world';
-import { accepted, openStory, PEOPLE, SHOP_1_NAME, type Story, TEAM } from '../support/story';
+import { openApi } from '../support/api-client';
+import { accepted, openStory, PEOPLE, SHOP_1_NAME, type Story, step, TEAM } from '../support/story';
+import { addWebhook, eventsAt } from '../support/webhooks';
 
 /** Dev is a second admin, whose email address Slack doesn't know. */
 async function open(): Promise<Story> {
@@ -51,4 +53,24 @@ it.each([
   await story.decide('dev', 'approve');
 
   expect(accepted(await story.admin('trial/get'))).toEqual({ state: 'decided', via: 'jira', isEmailChosen });
+});
+
+it('keeps a rejected work item rejected for searches, scripts, and webhooks after an approved test', async () => {
+  const story = await open();
+  await story.define('Go', [step(['ben'])]);
+  await story.start('Go');
+  accepted(await story.decide('ben', 'reject', 'Not yet'));
+  await story.settle();
+  await addWebhook(story);
+  const api = await openApi(story);
+
+  accepted(await story.admin('trial/start', { key: 'SHOP-1', requestId: 'request-1' }));
+  await story.settle(1);
+  await story.press('ada', 'approve');
+  await story.settle();
+
+  expect(accepted(await story.admin('trial/get')).state).toBe('decided');
+  expect.soft(story.property()).toMatchObject({ state: 'rejected', states: ['rejected'] });
+  expect.soft((await api.get('/v1/approvals?workItem=SHOP-1')).approvals).toMatchObject([{ state: 'rejected' }]);
+  expect.soft(eventsAt(story.sandbox)).toEqual([]);
 });

@@ -6,11 +6,12 @@ import type { Administrator } from '../../settings/administrator';
 import { toNoticeView, type Words } from '../../settings/notification-view';
 import { loadProgress, saveProgress } from '../../setup/progress';
 import { type Answer, answered, refused, type Served } from '../../shared/answer';
-import { type AccountId, toApprovalId, toDefinitionId } from '../../shared/brand';
+import { type AccountId, toApprovalId } from '../../shared/brand';
 import { parseOrThrow } from '../../shared/parse';
 import { createInboundCheck } from '../../slack/connections/inbound-check';
 import type { Subjects } from '../../subjects/subjects';
 import type { Approvals } from '../approvals';
+import { TRIAL } from '../core/approval';
 import type { Definition } from '../core/definition';
 import type { Approval } from '../core/model';
 import { readersOf } from '../core/steps';
@@ -34,7 +35,7 @@ const startInput = z.object({
 
 /** It is never saved, so no workflow rule can depend on it. */
 const definitionFor = (admin: AccountId): Definition => ({
-  id: toDefinitionId('trial'),
+  id: TRIAL,
   version: 1,
   owner: admin,
   name: 'Baton test',

@@ -4,7 +4,7 @@ import { isSameName } from '../../shared/names';
 import type { Subject, SubjectKey, SubjectState } from '../../subjects/core/model';
 import { fail, invalid, type Outcome } from '../../web-api/outcome';
 import type { Approvals } from '../approvals';
-import { isDeleted } from '../core/approval';
+import { isDeleted, isTrial } from '../core/approval';
 import type { Command } from '../core/command';
 import type { StartRefusal } from '../core/commands/start';
 import type { Definition } from '../core/definition';
@@ -109,7 +109,7 @@ export function createOperations({ definitions, approvals, storedOn, isActive, c
     const { subject } = input.data;
     const state = await caller.read(toKey(subject));
     if (state === undefined) return noSubject(subject);
-    const all = (await storedOn(state.subject)).filter((each) => !isDeleted(each.state));
+    const all = (await storedOn(state.subject)).filter((each) => !isDeleted(each.state) && !isTrial(each.state));
     return { ok: true, value: all.map((each) => toApprovalAnswer(each.state)).reverse() };
   }
 

@@ -1,4 +1,4 @@
-import type { PersonId } from '../../shared/brand';
+import { type PersonId, toDefinitionId } from '../../shared/brand';
 import type { Effect } from '../../subjects/core/model';
 import type { Approval, Decision } from './model';
 
@@ -39,3 +39,8 @@ export const isDeleted = (approval: Approval): boolean =>
 
 /** Whether the person's latest decision was removed because they could not open the subject. */
 export const hasLostAccess = ({ lostAccess = [] }: Approval, person: PersonId): boolean => lostAccess.includes(person);
+
+export const TRIAL = toDefinitionId('trial');
+
+/** The test of Get started runs on a real work item. Searches, rules, and scripts must not take it for an approval. */
+export const isTrial = ({ definition }: Approval): boolean => definition.id === TRIAL;

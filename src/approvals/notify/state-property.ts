@@ -1,5 +1,6 @@
 import { type AccountId, isExternal } from '../../shared/brand';
 import type { Subject } from '../../subjects/core/model';
+import { isTrial } from '../core/approval';
 import { inForce, newestFirst } from '../core/in-force';
 import type { Approval } from '../core/model';
 import { tally } from '../core/quorum';
@@ -40,9 +41,9 @@ const LABELS: Record<State, string> = {
   lapsed: 'Approval no longer valid',
 };
 
-/** Archived and deleted approvals are left out. */
+/** Tests, archived and deleted approvals are left out. */
 const shownOf = (approvals: readonly Approval[]): readonly Approval[] =>
-  approvals.filter((each) => !('shelved' in each) || each.shelved === undefined).sort(newestFirst);
+  approvals.filter((each) => !isTrial(each) && (!('shelved' in each) || each.shelved === undefined)).sort(newestFirst);
 
 /** The approval that a short status is about: one that is still open, or else the newest. */
 function foremostOf(approvals: readonly Approval[]): Approval | undefined {

@@ -1,6 +1,7 @@
 import type { Owed } from '../../ledger/record';
 import type { EventGroup } from '../../webhooks/contract';
 import type { Publication, PublicEvent } from '../../webhooks/publish';
+import { isTrial } from '../core/approval';
 import type { ApprovalEvent } from '../core/event';
 import type { StoredApproval } from '../store';
 
@@ -25,7 +26,7 @@ export function approvalPublication(stored: StoredApproval, relayed: readonly Ow
     definition: { id: definition.id, name: definition.name, version: definition.version },
   };
   const events = relayed.flatMap((owed) => {
-    const event = isVoid(owed, stored) ? undefined : toPublic(owed.event);
+    const event = isTrial(stored.state) || isVoid(owed, stored) ? undefined : toPublic(owed.event);
     return event === undefined ? [] : [{ ...owed, event: { ...common, ...event } }];
   });
   return { record: stored.id, subject, events };

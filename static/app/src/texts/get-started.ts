@@ -58,7 +58,7 @@ export const setupTexts = {
     doneElsewhere: 'Your decision arrived',
     repeat: 'Repeat',
     intro:
-      'Baton starts a real approval named “Baton test” and asks only you. The work item gets a comment, and shows the outcome in searches.',
+      'Baton starts a real approval named “Baton test” and asks only you. The work item gets a comment. Searches, the API, and webhooks leave the test out.',
     notInSlack: 'You decided outside Slack, so its buttons are still untested.',
     key: 'Work item',
     keyHint: 'The key of a work item where a test does no harm.',
