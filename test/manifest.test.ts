@@ -73,6 +73,7 @@ const jiraCalls = (jira: Jira): CallsOf<Jira> => ({
   findPeople: () => jira.findPeople('ada'),
   membersOf: () => jira.membersOf(GROUP, 10),
   actorsOf: () => jira.actorsOf('SHOP', '10101'),
+  isOtherAdmin: () => jira.isOtherAdmin(someone),
   isAdmin: () => jira.isAdmin(),
   isProjectAdmin: () => jira.isProjectAdmin('SHOP'),
   findGroups: () => jira.findGroups('a'),

@@ -29,6 +29,7 @@ export type People = {
   all(): Account[];
   /** Deactivated people are still listed, but can't do anything. */
   setActive(accountId: string, active: boolean): void;
+  setAdmin(accountId: string, admin: boolean): void;
   /** Undefined for anonymous, unknown, and deactivated callers: their requests aren't authenticated. */
   actorOf(caller: Caller): Actor | undefined;
   clear(): void;
@@ -43,17 +44,20 @@ export function createPeople(documents: Documents, product: string): People {
     return person === undefined ? undefined : toAccount(person);
   }
 
+  function change(accountId: string, members: Partial<Person>): void {
+    const person = persons.get(accountId);
+    if (person === undefined) throw new Error(`there is no person ${accountId}`);
+    persons.put(accountId, { ...person, ...members });
+  }
+
   return {
     seed(people) {
       for (const person of people) persons.put(person.accountId, person);
     },
     find,
     all: () => [...persons.all().map(toAccount), APP_ACCOUNT],
-    setActive(accountId, active) {
-      const person = persons.get(accountId);
-      if (person === undefined) throw new Error(`there is no person ${accountId}`);
-      persons.put(accountId, { ...person, active });
-    },
+    setActive: (accountId, active) => change(accountId, { active }),
+    setAdmin: (accountId, admin) => change(accountId, { admin }),
     actorOf(caller) {
       if (caller.type === 'anonymous') return undefined;
       const account = caller.type === 'app' ? APP_ACCOUNT : find(caller.accountId);

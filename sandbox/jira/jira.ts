@@ -71,6 +71,7 @@ export type JiraTwin = Twin &
     directory(): Directory;
     /** Deactivates or reactivates an account. */
     setActive(accountId: string, active: boolean): void;
+    setAdmin(accountId: string, admin: boolean): void;
     /** Replaces a group's members, as an administrator would. Jira sends no event for it. */
     setMembers(group: string, members: readonly string[]): void;
     /** Refuses the app all email addresses, or gives them again. */
@@ -189,6 +190,7 @@ export function createJiraTwin({
     ...createUserActions(site),
     ...createUserEdits(site, fetch),
     setActive: people.setActive,
+    setAdmin: people.setAdmin,
     setMembers: groups.setMembers,
     refuseEmails: store.refuseEmails,
     setValidators(where, rules) {

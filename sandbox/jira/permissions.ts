@@ -84,11 +84,14 @@ export function permissionHandlers(site: JiraSite) {
     },
     'POST /rest/api/3/permissions/check': (call) => {
       const body = readJson(call, checkBody);
-      if (body.accountId !== undefined && body.accountId !== call.actor.accountId) {
+      const { accountId = call.actor.accountId } = body;
+      const isOwn = accountId === call.actor.accountId;
+      if (!isOwn && !call.actor.admin) {
         // Connect apps are exempt from this, but not Forge apps.
         throw refuse(403, 'Only administrators may check the permissions of other users.');
       }
-      const granted = check(call.actor, body);
+      const asked = isOwn ? call.actor : site.people.actorOf({ type: 'user', accountId });
+      const granted = asked === undefined ? { globalPermissions: [], projectPermissions: [] } : check(asked, body);
       const count = granted.globalPermissions.length + granted.projectPermissions.length;
       return { status: 200, body: granted, points: 1 + 2 * count };
     },

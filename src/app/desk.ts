@@ -157,7 +157,7 @@ export function createDesk(ports: Ports, parts: Parts) {
     }),
     ...createReconciliationCalls({ ...ports, ...parts.routing, jira }),
     ...createHealthCalls(ports, parts.deliveryHealth),
-    ...createTokenCalls(ports, openApiTokens(ports), API_SCOPES),
+    ...createTokenCalls({ ...ports, jira }, openApiTokens(ports), API_SCOPES),
     ...createAccess({
       logChange: (by, lines) => logChange(ports, by, lines),
       mail: createMailAdmin({ ...ports, settings: parts.mailSettings, mail, addressOf }),

@@ -66,6 +66,11 @@ const get = (path: readonly string[], query: Query): ProductRequest => ({
 
 export const getJira = (path: readonly string[], query: Query = {}): ProductRequest =>
   get(['rest', 'api', '3', ...path], query);
+export const postJira = (path: readonly string[], body: unknown): ProductRequest => ({
+  method: 'POST',
+  path: ['rest', 'api', '3', ...path],
+  body,
+});
 export const getConfluence = (path: readonly string[], query: Query = {}): ProductRequest =>
   get(['wiki', 'api', 'v2', ...path], query);
 

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import type { ProductRequest, ProductResponse } from '../ports';
 import { type AccountId, isFormer, toAccountId } from '../shared/brand';
 import { readOrThrow } from '../shared/parse';
-import { type Calls, getJira } from './calls';
+import { type Calls, getJira, postJira } from './calls';
 
 const email = z.object({ accountId: z.string(), email: z.nullish(z.string()) });
 /** Jira documents one object, and returns a list. */
@@ -20,6 +20,7 @@ const user = z.object({
   active: z.optional(z.boolean()),
   accountType: z._default(z.string(), 'atlassian'),
 });
+const grants = z.object({ globalPermissions: z.array(z.string()) });
 const permissions = z.object({ permissions: z.record(z.string(), z.object({ havePermission: z.boolean() })) });
 
 /** The permissions that a response of `mypermissions` grants; none if Jira refused to answer. */
@@ -122,6 +123,15 @@ export function jiraPeople(calls: Calls) {
         mayAssign: granted.includes('ASSIGN_ISSUES'),
       };
     },
+    /** Jira tells this only to an admin, never to Baton itself. */
+    async isOtherAdmin(accountId: AccountId): Promise<boolean> {
+      if (isFormer(accountId)) return false;
+      const body = await calls.asUser(
+        postJira(['permissions', 'check'], { accountId, globalPermissions: ['ADMINISTER'] }),
+      );
+      return readOrThrow(grants, body, 'jira permissions').globalPermissions.includes('ADMINISTER');
+    },
+
     isAdmin: () => has('ADMINISTER'),
     isProjectAdmin: (idOrKey: string) => has('ADMINISTER_PROJECTS', inProject(idOrKey)),
   };

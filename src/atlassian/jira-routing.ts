@@ -1,10 +1,9 @@
 import * as z from 'zod/mini';
-import type { ProductRequest } from '../ports';
 import { type AccountId, isFormer } from '../shared/brand';
 import { TransientError } from '../shared/errors';
 import { inChunks, inParallel } from '../shared/parallel';
 import { readOrThrow } from '../shared/parse';
-import { type Calls, getJira } from './calls';
+import { type Calls, getJira, postJira } from './calls';
 import { grantedIn, inProject } from './jira-people';
 import { changelog, toHistory, type WorkItem, type WorkItemHistory, workItem } from './jira-work-items';
 
@@ -55,7 +54,7 @@ export function jiraRouting(calls: Calls) {
     wanted: { issueIdsOrKeys: readonly string[]; fields: readonly string[]; properties?: readonly string[] },
     send = calls.asApp,
   ): Promise<readonly WorkItem[]> {
-    const body = await send(post(['issue', 'bulkfetch'], wanted));
+    const body = await send(postJira(['issue', 'bulkfetch'], wanted));
     const { issues, issueErrors } = readOrThrow(fetched, body, 'jira work items');
     // Jira lists only retriable failures here. Leaving those work items out would make them look deleted.
     if (issueErrors.length > 0) throw new TransientError('jira bulkfetch incomplete');
@@ -63,7 +62,7 @@ export function jiraRouting(calls: Calls) {
   }
 
   async function searchOnce(search: WorkItemSearch): Promise<FoundWorkItems> {
-    const request = post(['search', 'jql'], {
+    const request = postJira(['search', 'jql'], {
       jql: search.jql,
       fields: search.fields,
       maxResults: Math.min(search.limit, PAGE),
@@ -158,12 +157,6 @@ export function jiraRouting(calls: Calls) {
     },
   };
 }
-
-const post = (path: readonly string[], body: unknown): ProductRequest => ({
-  method: 'POST',
-  path: ['rest', 'api', '3', ...path],
-  body,
-});
 
 /** Old sites can have statuses without a category. They count as not started. */
 const toStatus = ({ id, name, statusCategory: { key } }: z.infer<typeof status>): ProjectStatus => ({

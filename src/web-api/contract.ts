@@ -6,6 +6,8 @@ export type TokenView<Scope = string> = {
   scopes: readonly Scope[];
   createdAt: number;
   createdBy: string;
+  /** Its creator is no longer an admin. */
+  isOrphaned: boolean;
   expiresAt?: number;
 };
 

@@ -118,3 +118,19 @@ it('repeats the first answer, whatever the order of members, and has the store d
   await story.hours(10 * 24);
   expect(story.stored('request')).toEqual([]);
 });
+
+it('marks a token whose creator is no longer an admin, and lists it even if Jira doesn’t tell', async () => {
+  const story = await openStory();
+  const { jira, faults } = story.sandbox;
+  await openApi(story);
+  jira.setAdmin(BEN, true);
+  const marks = async (): Promise<readonly boolean[]> =>
+    accepted(await story.admin('api/get', {}, 'ben')).tokens.map(({ isOrphaned }) => isOrphaned);
+  expect(await marks()).toEqual([false]);
+
+  jira.setAdmin(ADA, false);
+
+  expect(await marks()).toEqual([true]);
+  faults.add([{ at: 'jira:POST /rest/api/3/permissions/check', kind: 'rate-limited' }]);
+  expect(await marks()).toEqual([false]);
+});

@@ -40,9 +40,11 @@ const HEALTHY: Findings = {
   dead: [],
 };
 const itemsOf = (findings: Findings) => toItems({ ...HEALTHY, ...findings }, NOW);
-const tokenFor = (days: number): Findings => ({
+const tokenFor = (days: number, isOrphaned = false): Findings => ({
   api: {
-    tokens: [{ id: '1', name: 'CI', scopes: [], createdAt: NOW, createdBy: 'ada', expiresAt: NOW + days * DAY_MS }],
+    tokens: [
+      { id: '1', name: 'CI', scopes: [], createdAt: NOW, createdBy: 'ada', isOrphaned, expiresAt: NOW + days * DAY_MS },
+    ],
   },
 });
 const warning = { about: 'Lighthouse', text: 'The Slack app was removed.', remedy: 'Authorize again.' };
@@ -51,6 +53,11 @@ describe('the attention list', () => {
   it('is empty when everything works or nothing was loaded', () => {
     expect(itemsOf({})).toEqual([]);
     expect(toItems({}, NOW)).toEqual([]);
+  });
+
+  it('names a token of a former admin while it still works', () => {
+    expect(itemsOf(tokenFor(100, true))).toMatchObject([{ title: expect.stringContaining('no longer an admin') }]);
+    expect(itemsOf(tokenFor(-100, true))).toEqual([]);
   });
 
   it('combines connections, mail, undelivered messages, secrets and stuck approvals', () => {

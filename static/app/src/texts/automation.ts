@@ -12,6 +12,7 @@ export const automationTexts = {
     columns: { name: 'Name', scopes: 'Can', created: 'Created', expires: 'Expires', actions: 'Actions' },
     age: (days: number) => (days === 0 ? 'Less than a day ago' : plural(days, '# day ago', '# days ago')),
     creator: (name: string) => `By ${name}`,
+    orphaned: 'No longer an admin',
     expiresIn: (days: number) => plural(days, 'Within a day', 'In # days'),
     expired: 'Expired',
     never: 'Never',

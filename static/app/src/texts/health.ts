@@ -38,6 +38,7 @@ export const healthTexts = {
     replaceToken: 'Make a new one, and enter it where the old one is used: that one stops working.',
     tokenExpires: (name: string, day: string): string => `The API token “${name}” expires on ${day}`,
     tokenExpired: (name: string, day: string): string => `The API token “${name}” expired on ${day}`,
+    tokenOrphaned: (name: string): string => `The creator of the API token “${name}” is no longer an admin`,
     renewToken: 'Create a new token for the scripts that use it, then revoke this one.',
     openApi: 'Open API settings',
     mailNeeded: (definitions: readonly string[]): string =>

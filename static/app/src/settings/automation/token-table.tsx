@@ -42,10 +42,11 @@ export function TokenTable({ tokens, now, revoke }: Props): ReactElement {
         },
         {
           title: texts.columns.created,
-          cell: ({ createdAt, createdBy }) => (
+          cell: ({ createdAt, createdBy, isOrphaned }) => (
             <div>
               {texts.age(Math.floor((now - createdAt) / DAY_MS))}
               <div className="subtle">{texts.creator(people.nameOf(createdBy))}</div>
+              {isOrphaned ? <Status tone="warning" label={texts.orphaned} /> : null}
             </div>
           ),
         },

@@ -60,7 +60,7 @@ export const toItems = (
   ...webhooks.flatMap(webhookItems),
   ...undeliveredItems(dead, now),
   ...tokenItems(api?.token, now),
-  ...(api?.tokens ?? []).flatMap((token) => expiryItems(token, now)),
+  ...(api?.tokens ?? []).flatMap((token) => orphanItem(token, now) ?? expiryItems(token, now)),
   ...(retention === undefined ? [] : retentionItems(retention)),
   ...stuck.map(stuckItem),
 ];
@@ -141,6 +141,15 @@ function tokenItems(token: ApiView['token'], now: number): AttentionItem[] {
       link: { route: 'automation', label: texts.openApi },
     },
   ];
+}
+
+function orphanItem(
+  { id, name, isOrphaned, expiresAt }: ApiView['tokens'][number],
+  now: number,
+): AttentionItem | undefined {
+  if (!isOrphaned || (expiresAt !== undefined && expiresAt <= now)) return undefined;
+  const link = { route: 'automation', label: texts.openApi };
+  return { id: `token ${id}`, title: texts.tokenOrphaned(name), text: texts.renewToken, link };
 }
 
 function expiryItems({ id, name, expiresAt }: ApiView['tokens'][number], now: number): AttentionItem[] {
