@@ -695,6 +695,9 @@ components:
                 space: { type: string }
               required: [ kind, id, space ]
             state: { description: As in the API., type: string }
+            outdated:
+              description: The content has changed, so the approval doesn’t cover it.
+              type: boolean
             correlation: { description: Finds the event in the trace., type: string }
             by: { description: Who acted., type: string }
             from: { description: Who had the work item or its offer., type: string }

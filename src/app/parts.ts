@@ -146,6 +146,7 @@ export function createParts(ports: Ports, given: Given) {
     return createTasks({
       ports,
       engine,
+      profiles,
       routing,
       onCall,
       notifications,

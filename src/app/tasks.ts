@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { parseRoutingEvent, refsOf } from '../assignments/jira/event';
 import { routingTask } from '../assignments/task-schema';
 import { PER_TASK } from '../ledger/sweep';
+import type { Profiles } from '../people/profiles';
 import type { Ports } from '../ports';
 import type { PersonalData } from '../privacy/personal-data';
 import { toAccountId, toApprovalId } from '../shared/brand';
@@ -64,6 +65,7 @@ const relayTask = z.object({ id: z.union([z.string(), z.array(z.string())]) });
 export function createTasks({
   ports,
   engine,
+  profiles,
   routing,
   onCall,
   notifications,
@@ -75,6 +77,7 @@ export function createTasks({
 }: {
   ports: Ports;
   engine: Engine;
+  profiles: Profiles;
   routing: () => Promise<Routing>;
   onCall: Pick<OnCall, 'changes'>;
   notifications: () => Promise<Notifications>;
@@ -86,7 +89,9 @@ export function createTasks({
 }) {
   const { clock, store, queue, log } = ports;
   const { definitions, upkeep, changes } = engine;
-  const webhooks = onDemand(async () => (await import('../webhooks/sender')).createSender(ports, engine.access));
+  const webhooks = onDemand(async () =>
+    (await import('../webhooks/sender')).createSender(ports, { access: engine.access, profiles }),
+  );
   const retention = onDemand(async () => (await import('./retention')).openRetention(ports, engine));
 
   /** Most changes concern neither engine. One read tells, because Jira can send thousands a minute. */

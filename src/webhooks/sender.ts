@@ -7,9 +7,8 @@ import type { Ports } from '../ports';
 import type { Instant } from '../shared/brand';
 import { ConflictError, describeError, TransientError } from '../shared/errors';
 import { inParallel } from '../shared/parallel';
-import type { SubjectAccess } from '../subjects/access';
 import { NEVER } from '../time/instant';
-import { createBodies } from './body';
+import { createBodies, type Parts } from './body';
 import { afterAttempt, arrived, type Failure, givenUp, isOverdue, missed } from './core/outcome';
 import { outboxOf } from './outbox';
 import { post } from './post';
@@ -19,6 +18,8 @@ import { loadWebhooks, type Webhook } from './store';
 
 /** `ids` may name deleted webhooks whose events still wait. */
 export type Sender = { run(ids?: readonly string[]): Promise<void> };
+
+type Attempt = { readonly next: Notification; readonly failure?: Failure };
 
 /** Forge allows an invocation 100 calls to other hosts; fewer leave the store's capacity to people. */
 const POSTS_PER_RUN = 50;
@@ -30,11 +31,11 @@ const AT_ONCE = 4;
  * Sends what webhooks are owed: side by side, and one event after the other for each. It shares no task with messages to
  * people. An event whose answer is lost is sent again under the same id.
  */
-export function createSender(ports: Ports, access: Pick<SubjectAccess, 'accessOf'>): Sender {
+export function createSender(ports: Ports, parts: Parts): Sender {
   const { store, clock, log } = ports;
   const rows = createNotificationStore(store);
   const hold = createLease(ports);
-  const bodyOf = createBodies(access);
+  const bodyOf = createBodies(parts);
 
   async function run(ids: readonly string[] = []): Promise<void> {
     const webhooks = await loadWebhooks(store);
@@ -93,19 +94,16 @@ export function createSender(ports: Ports, access: Pick<SubjectAccess, 'accessOf
     return mustStop() ? receiver.pausedUntil : nextAt;
   }
 
-  async function attempt(
-    { url, owner }: Webhook,
-    secrets: readonly string[],
-    row: Notification,
-  ): Promise<{ next: Notification; failure?: Failure }> {
+  async function attempt({ url, owner }: Webhook, secrets: readonly string[], row: Notification): Promise<Attempt> {
+    const failed = (failure: Failure): Attempt => ({ failure, next: missed(row, failure, clock.now()) });
     try {
       const body = await bodyOf(row, owner);
+      if (body === undefined) return failed({ reason: 'webhook-owner-gone' });
       const failure = await post(ports, { url, secrets, id: row.key, body });
-      return { failure, next: failure ? missed(row, failure, clock.now()) : arrived(row, body, clock.now()) };
+      return failure ? failed(failure) : { next: arrived(row, body, clock.now()) };
     } catch (error) {
       if (!(error instanceof TransientError)) throw error;
-      const failure = { reason: 'webhook-access-unknown', waitMs: error.retryAfterMs };
-      return { failure, next: missed(row, failure, clock.now()) };
+      return failed({ reason: 'webhook-access-unknown', waitMs: error.retryAfterMs });
     }
   }
 

@@ -98,6 +98,34 @@ describe('events', () => {
     expect(eventsAt(story.sandbox)[0]?.data).toEqual({ id: approval.id, sequence: 1, hidden: true });
   });
 
+  it('holds them while the owner is deactivated, and sends them whole once another admin saves', async () => {
+    const story = await givenWebhook();
+    const { jira } = story.sandbox;
+    await story.start('Go');
+    jira.setActive(ADA, false);
+    jira.setAdmin(BEN, true);
+    await story.settle(1);
+
+    expect(types(story)).toEqual([]);
+    expect(accepted(await story.admin('webhooks/list', {}, 'ben')).webhooks[0]?.failure?.reason).toContain(
+      'deactivated',
+    );
+    accepted(await story.admin('webhooks/update', DRAFT, 'ben'));
+    await story.settle(6);
+    expect(eventsAt(story.sandbox)).toMatchObject(STARTED.map(() => ({ data: { subject: { key: 'SHOP-1' } } })));
+  });
+
+  it('marks an outcome as outdated if the content changed before it was final', async () => {
+    const story = await givenWebhook({ terms: { undoMinutes: 5, changes: { onChange: 'mark' } } });
+    await start(story);
+    await story.decide('ben', 'approve');
+    await story.sandbox.jira.edit('SHOP-1', { fields: { summary: 'Release something else' } }, ADA);
+    await story.settle();
+
+    const settled = eventsAt(story.sandbox).find(({ type }) => type === 'approval.settled');
+    expect(settled?.data).toMatchObject({ outcome: 'approved', outdated: true });
+  });
+
   it('sends nothing about a decision from Slack that fails its check', async () => {
     const story = await givenWebhook({ terms: { undoMinutes: 0 } });
     await start(story);

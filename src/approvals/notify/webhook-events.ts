@@ -20,9 +20,10 @@ export const APPROVAL_EVENTS: EventGroup = {
 };
 
 export function approvalPublication(stored: StoredApproval, relayed: readonly Owed<ApprovalEvent>[]): Publication {
-  const { subject, status, definition } = stored.state;
+  const { subject, status, definition, outdatedAt } = stored.state;
   const common = {
     state: status,
+    outdated: outdatedAt !== undefined,
     definition: { id: definition.id, name: definition.name, version: definition.version },
   };
   const events = relayed.flatMap((owed) => {
