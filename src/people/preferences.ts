@@ -19,6 +19,7 @@ const run = z.object({
   since: z.number(),
   attempts: z.number(),
   retryAt: z.number(),
+  route: z.optional(z.enum(['email', 'email-first'])),
   fallback: z.optional(z.string()),
   claim: z.optional(z.object({ doing: z.enum(['post', 'email']), until: z.number() })),
 });

@@ -171,6 +171,18 @@ describe('a person’s own choice', () => {
     expect(got(story, 'ben')).toEqual([0, 2]);
     expect(story.mailsTo('ben')[0]?.text).toMatch(/Tokyo|GMT\+9/);
   });
+
+  it('of email leaves the digest in Slack if its email is refused', async () => {
+    const story = await openWorkStory({ members: ['ben'] });
+    await choose(story, 'ben', 'email');
+    accepted(await story.own('digest/save', 'ben', { at: '19:03', days: [1], timeZone: 'Asia/Tokyo' }));
+    await story.report();
+    const wrongKey = { provider: 'resend', apiKey: 're_0123456789abcdef', from: 'baton@lighthouse.example' };
+    accepted(await story.admin('mail/save', wrongKey));
+    await story.settle(21);
+
+    expect(got(story, 'ben')).toEqual([1, 1]);
+  });
 });
 
 it('announces the switch to Slack at the first workspace, and logs its undoing', async () => {

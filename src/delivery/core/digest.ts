@@ -1,6 +1,7 @@
 import { type Claim, isHeld, takeClaim } from '../../ledger/claim';
 import type { Verdict } from '../../ledger/judge';
 import type { Instant } from '../../shared/brand';
+import type { Route } from './mechanism';
 import type { Reason } from './model';
 import { NOT_SEEN } from './progress';
 
@@ -20,6 +21,8 @@ export type DigestRun = {
   readonly since: Instant;
   readonly attempts: number;
   readonly retryAt: Instant;
+  /** Set while it goes by email at its reader's choice. A reader of both gets it in Slack. */
+  readonly route?: Exclude<Route, 'both'>;
   /** Why Slack cannot be used. Once set, the digest goes by email. */
   readonly fallback?: Reason;
   readonly claim?: Claim<'post' | 'email'>;
@@ -62,31 +65,31 @@ export function digestDueOf(digest: Digest | undefined): Instant | undefined {
 export function nextDigestStep(
   digest: Digest | undefined,
   at: Instant,
-  { nextAt, quietUntil, prefersEmail }: { nextAt: Instant; quietUntil: Instant | undefined; prefersEmail?: boolean },
+  { nextAt, quietUntil, route }: { nextAt: Instant; quietUntil: Instant | undefined; route?: Route },
 ): DigestStep {
   if (digest?.status !== 'planned' || isHeld(digest.run?.claim, at)) return { type: 'nothing' };
   // The claim expired without an outcome, so the digest may have been sent.
   const free = isClaimed(digest) ? failed(digest, { type: 'unknown' }, at) : digest;
   if (free.status !== 'planned') return { type: 'store', digest: free };
 
-  const due = free.nextAt <= at ? startRun(free, at, nextAt) : free;
+  const due = free.nextAt <= at ? startRun(free, at, nextAt, route) : free;
   const { run } = due;
   if (run === undefined || run.retryAt > at)
     return due === digest ? { type: 'nothing' } : { type: 'store', digest: due };
   if (quietUntil !== undefined && quietUntil > at && !isInProgress(run)) {
     return { type: 'store', digest: { ...due, run: { ...run, retryAt: quietUntil } } };
   }
-  const claim = takeClaim(doingOf(run, prefersEmail), at);
+  const claim = takeClaim(doingOf(run), at);
   return { type: 'act', digest: { ...due, run: { ...run, attempts: run.attempts + 1, claim } } };
 }
 
-const doingOf = ({ fallback }: DigestRun, prefersEmail = false): 'post' | 'email' =>
-  fallback === undefined && !prefersEmail ? 'post' : 'email';
+const doingOf = ({ fallback, route }: DigestRun): 'post' | 'email' =>
+  fallback === undefined && route === undefined ? 'post' : 'email';
 
-const startRun = (digest: PlannedDigest, at: Instant, nextAt: Instant): PlannedDigest => ({
+const startRun = (digest: PlannedDigest, at: Instant, nextAt: Instant, route: Route | undefined): PlannedDigest => ({
   ...digest,
   nextAt,
-  run: { since: digest.nextAt, attempts: 0, retryAt: at },
+  run: { since: digest.nextAt, attempts: 0, retryAt: at, route: route === 'both' ? undefined : route },
 });
 
 /** Whether sending was at least attempted. */
@@ -118,6 +121,7 @@ export function failed(digest: ClaimedDigest, verdict: Exclude<Verdict, { type: 
       if (claim.doing === 'post') return { ...digest, run: byEmail(run, NOT_SEEN, at) };
       return finished(digest, { at, status: 'not-seen', reason: run.fallback });
     case 'give-up':
+      if (run.route === 'email-first') return { ...digest, run: { since: run.since, attempts: 0, retryAt: at } };
       return claim.doing === 'post'
         ? { ...digest, run: byEmail(run, verdict.reason, at) }
         : finished(digest, emailFailed(run, verdict.reason, at));

@@ -14,7 +14,7 @@ import {
   nextDigestStep,
 } from '../core/digest';
 import { nextDayAfter } from '../core/digest-plan';
-import { type MechanismPolicy, mechanismFor } from '../core/mechanism';
+import { type MechanismPolicy, routeFor } from '../core/mechanism';
 import { type DigestContent, isEmpty } from './content';
 
 export type Deps = {
@@ -59,8 +59,8 @@ export function createDigests(deps: Deps) {
     const at = clock.now();
     const { timeZone, digest, mechanism } = present.preferences;
     const nextAt = nextDayAfter(await loadWallClock(), digest.plan, timeZone, at);
-    const prefersEmail = mechanismFor(mechanism, await deps.policy()) === 'email';
-    const turn = nextDigestStep(digest, at, { nextAt, prefersEmail, quietUntil: quietAt(present.preferences, at) });
+    const route = routeFor(mechanism, await deps.policy());
+    const turn = nextDigestStep(digest, at, { nextAt, route, quietUntil: quietAt(present.preferences, at) });
     if (turn.type === 'nothing') return undefined;
 
     const stored = await preferences.replace(account, withDigest(present, turn.digest));
