@@ -135,3 +135,11 @@ it('blocks an item of an unknown kind or with a faulty value', async () => {
     });
   }
 });
+
+it('carries which summaries the lead of a pool gets', async () => {
+  const value = { lead: PEOPLE.ada.accountId, people: [{ id: PEOPLE.ben.accountId }], summaries: 'off' };
+
+  expect((await imported({ kind: 'pool', name: 'Quiet', value })).outcome).toBe('new');
+
+  expect((await named('Quiet'))?.value.summaries).toBe('off');
+});

@@ -21,12 +21,21 @@ const POOL = 'pool';
 const AT_ONCE = 4;
 const SWITCHED: Record<Position, string> = { on: 'turned on', shadow: 'in shadow mode', off: 'turned off' };
 
-const contentOf = ({ lead, people, groups, capacity, hours, channel }: PoolDraft): Omit<PoolDraft, 'name'> => ({
+const contentOf = ({
   lead,
   people,
   groups,
   capacity,
   hours,
+  summaries,
+  channel,
+}: PoolDraft): Omit<PoolDraft, 'name'> => ({
+  lead,
+  people,
+  groups,
+  capacity,
+  hours,
+  summaries,
   channel,
 });
 
