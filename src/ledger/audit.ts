@@ -62,7 +62,7 @@ export function toAuditWrite(entry: AuditEntry): EntityWrite {
 }
 
 /** Members that name the person whom an event is about, if that is not its actor. */
-const PERSON_MEMBERS = ['inPlaceOf', 'to', 'who', 'account'] as const;
+const PERSON_MEMBERS = ['inPlaceOf', 'to', 'who', 'account', 'from'] as const;
 
 const personIn = (event: AuditEntry['event']): string | undefined =>
   PERSON_MEMBERS.map((name) => event[name]).find((value): value is string => typeof value === 'string');

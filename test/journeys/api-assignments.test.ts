@@ -112,6 +112,20 @@ it('withdraws an offer on release, and routes again if that is requested before 
   expect([desk.assignee(id), desk.asked(id)]).toEqual([undefined, 'chloe']);
 });
 
+it('shows a release in the trace of the former holder, and as the reason why an offer ended', async () => {
+  const { desk, request, act } = await given();
+  await request();
+  await desk.press('ana', 'accept');
+  await act('release');
+  await request();
+  await act('release', { reason: 'Wrong team' });
+
+  const { lines } = accepted(await desk.story.admin('audit/trace', { person: ANA }));
+  const { holdings } = accepted(await desk.story.admin('audit/trace', { text: 'SHOP-3' }));
+  expect.soft(lines.map(({ type }) => type)).toContain('assignment.released');
+  expect.soft(JSON.stringify(holdings?.at(-1))).toContain('Wrong team');
+});
+
 it('refuses work items that are missing, closed, or in a space without routing', async () => {
   const { desk, id, request } = await given();
   await desk.after(desk.sandbox.jira.close(id, EVA));

@@ -45,7 +45,10 @@ function isTurningPoint(event: AssignmentEvent, last: Holding | undefined): bool
 }
 
 const isPartOfSearch = ({ type }: AssignmentEvent): boolean =>
-  type === 'assignment.resolved' || type === 'assignment.rejected' || type === 'assignment.withdrawn';
+  type === 'assignment.resolved' ||
+  type === 'assignment.rejected' ||
+  type === 'assignment.withdrawn' ||
+  type === 'assignment.released';
 
 /** The steps of a search say why no one had it. */
 const withStep = (holding: Holding, event: AssignmentEvent): Holding =>

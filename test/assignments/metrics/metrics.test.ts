@@ -26,6 +26,7 @@ const EVENTS = {
   away: { type: 'assignment.rejected', who: ANA, because: 'away' },
   chosen: { type: 'assignment.reassigned', to: ANA, how: 'chosen' },
   overridden: { type: 'assignment.overridden', to: ANA },
+  released: { type: 'assignment.released', by: ANA },
   started: { type: 'assignment.started' },
 } satisfies Record<string, AssignmentEvent>;
 
@@ -37,6 +38,7 @@ it.each<[readonly (keyof typeof EVENTS)[], string]>([
   ],
   [['created', 'assigned', 'asked', 'offered', 'accepted'], 'routed offered accepted'],
   [['created', 'offered', 'away', 'waiting', 'overridden'], 'routed offered overridden'],
+  [['created', 'offered', 'released', 'asked', 'offered', 'accepted'], 'routed offered offered accepted'],
   [['created', 'waiting', 'chosen'], 'routed'],
   [['created', 'asked', 'offered', 'accepted'], 'offered accepted'],
   [['created', 'shadow', 'overridden', 'started'], ''],

@@ -62,7 +62,7 @@ function countsOf(
 function advance(course: Course, { at, event }: Entry): Course {
   if (event.type === 'assignment.resolved') return afterChoice(course, event, at);
   if (event.type === 'assignment.reassigned' || event.type === 'assignment.overridden') return held(course);
-  if (event.type === 'assignment.closed') return { ...course, ahead: [] };
+  if (event.type === 'assignment.closed' || event.type === 'assignment.released') return { ...course, ahead: [] };
   if (event.type === 'assignment.withdrawn' && event.because === 'moved') return { ahead: [] };
   if (event.type !== 'assignment.requested') return course;
   if (event.cause === 'created') return { ahead: MILESTONES };
