@@ -156,7 +156,7 @@ const latestIn = ({ messages }: Conversation) => Math.max(0, ...messages.map(({ 
 
 function labelOf({ kind, name, isPrivate, isArchived }: Conversation): string {
   if (kind === 'dm') return 'Baton';
-  const label = isPrivate ? `🔒 ${name}` : `# ${name}`;
+  const label = isPrivate ? `${name} (private)` : `# ${name}`;
   return isArchived ? `${label} (archived)` : label;
 }
 

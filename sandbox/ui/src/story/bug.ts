@@ -40,10 +40,9 @@ export function bugChapter(sandbox: SandboxView): Chapter | undefined {
         title: 'See the team’s load',
         hint: 'Ada leads the pool. She sees who has how much, and how fast work is accepted.',
         ...visiting(sandbox, {
-          label: 'Open Team load an hour later',
+          label: 'Open Team load',
           href: hrefOf(`${MY_APPROVALS}/load`),
           as: 'Ada',
-          afterMs: 3_600_000,
         }),
       },
     ],

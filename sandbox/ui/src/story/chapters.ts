@@ -17,12 +17,12 @@ import { setupChapter } from './setup';
 export function chaptersOf(sandbox: SandboxView): readonly Chapter[] {
   // The other stories need the definitions and pools that a fresh installation lacks.
   if (sandbox.isReinstalled) return [setupChapter(sandbox)];
-  const approver = {
+  const approver: Chapter = {
     id: 'release',
     role: 'Approver',
     title: 'A release',
     steps: release(sandbox),
-    involves: isOutsideTeam,
+    involves: ({ user }) => /^(Ben|Cleo) /.test(user.name),
   };
   const more = [
     { id: 'policy', title: 'A policy page', steps: policy(sandbox) },

@@ -1,7 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import {
   type ComponentType,
+  lazy,
   type ReactElement,
+  Suspense,
   useCallback,
   useLayoutEffect,
   useState,
@@ -12,9 +14,11 @@ import { frameTexts as texts } from '../texts/frame';
 import { Loading, Problem } from '../ui/feedback';
 import { Tabs } from '../ui/tab-list';
 import styles from './frame.module.css';
-import { LeaveDialog } from './leave-dialog';
 import { NavigationContext, type Routes } from './navigation';
 import { NoticeContext, PageHeading } from './page-heading';
+
+/** Atlaskit's modal is as large as the whole inbox. */
+const LeaveDialog = lazy(async () => ({ default: (await import('./leave-dialog')).LeaveDialog }));
 
 export type Page = {
   /** As in manifest.yml, or one part below such a route. */
@@ -79,7 +83,9 @@ export function Frame({ pages, routes, hasTabs = false, Notice }: Props): ReactE
           content
         )}
         {isLeaving && isUnsaved ? (
-          <LeaveDialog stay={() => routes.open(shown.route)} leave={() => show(wanted)} />
+          <Suspense>
+            <LeaveDialog stay={() => routes.open(shown.route)} leave={() => show(wanted)} />
+          </Suspense>
         ) : null}
       </main>
     </NavigationContext.Provider>

@@ -18,7 +18,9 @@ export function Fold({ title, note, isLazy = false, startsOpen = false, children
     <details open={isOpen} className={styles.fold} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>
         <ChevronIcon label="" size="small" />
-        <strong>{title}</strong> <span className="secondary">{note}</span>
+        <span className={styles.line}>
+          <strong>{title}</strong> <span className="secondary">{note}</span>
+        </span>
       </summary>
       {isOpen || !isLazy ? children : null}
     </details>

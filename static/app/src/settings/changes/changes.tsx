@@ -4,6 +4,7 @@ import { ask } from '../../api';
 import { usePeople } from '../../people/people';
 import { changesTexts as texts } from '../../texts/changes';
 import { Empty } from '../../ui/feedback';
+import styles from '../../ui/layout.module.css';
 import { PagedList, Table } from '../../ui/table';
 import { Instant } from '../../ui/time';
 
@@ -33,7 +34,10 @@ function ChangeTable({ rows }: { rows: readonly SettingChangeView[] }): ReactEle
       keyOf={({ at, what, person, before, after }) => `${at} ${what} ${person} ${before} ${after}`}
       columns={[
         { title: texts.columns.time, cell: ({ at }) => <Instant at={at} /> },
-        { title: texts.columns.who, cell: ({ by }) => (by === undefined ? texts.baton : nameOf(by)) },
+        {
+          title: texts.columns.who,
+          cell: ({ by }) => <span className={styles.unbroken}>{by === undefined ? texts.baton : nameOf(by)}</span>,
+        },
         {
           title: texts.columns.what,
           cell: ({ what, person }) => (person === undefined ? what : `${what} (${nameOf(person)})`),
