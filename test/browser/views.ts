@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core';
 import type { Sandbox } from '../../sandbox/sandbox';
+import { storyOf } from '../support/story';
 import { openScreen, SCREENS, type Screen } from './screens';
 
 export const THEMES = ['light', 'dark'] as const;
@@ -36,6 +37,13 @@ export async function* viewsOf(page: Page, sandbox: Sandbox, screen: Screen, the
     while ((await page.locator('.loading').count()) > 0);
     yield await loaded(page, `${screen.name}/${name}`);
   }
+}
+
+/** Follows the link in the email to an approver without an account. */
+export async function openExternalPage(page: Page, sandbox: Sandbox): Promise<void> {
+  await storyOf(sandbox).start('Supplier contract');
+  const [link = ''] = sandbox.mail.all().flatMap(({ text }) => text.match(/http\S+\/public\/\S+/) ?? []);
+  await page.goto(link);
 }
 
 async function loaded(page: Page, view: string): Promise<string> {
