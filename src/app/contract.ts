@@ -20,6 +20,7 @@ import type { RoutingSettingsApi } from '../assignments/api/contract';
 import type { AssignmentsApi, AssignmentView, OfferView } from '../assignments/api/panel-contract';
 import type { SwitchesApi } from '../assignments/api/switches-contract';
 import type { AssignmentScope } from '../assignments/automation/scopes';
+import type { TeamLoadApi } from '../assignments/metrics/contract';
 import type { ReconciliationApi } from '../assignments/reconcile/contract';
 import type { ScheduleApi } from '../assignments/schedule/api/contract';
 import type { AuditApi } from '../audit/contract';
@@ -75,6 +76,7 @@ export type UserApi = ApprovalsApi &
   FirstViewsApi &
   OwnListsApi &
   RoutingSettingsApi &
+  TeamLoadApi &
   Pick<ChoicesApi, 'choices/fields' | 'choices/groups'> &
   AssignmentsApi &
   DelegationsApi &
@@ -104,4 +106,5 @@ export type AdminApi = DefinitionsApi &
   SwitchesApi &
   SlackApi &
   RoutingSettingsApi &
+  TeamLoadApi &
   ScheduleApi;

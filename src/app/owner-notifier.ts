@@ -1,5 +1,5 @@
-import type { Alert, AlertWay } from '../health/services';
 import type { Jira } from '../atlassian/jira';
+import type { Alert, AlertWay } from '../health/services';
 import type { MailApi } from '../mail/mail-api';
 import type { Directory } from '../people/directory';
 import type { Clock } from '../ports';
@@ -27,15 +27,26 @@ type ContactMethod = () => Promise<void>;
  * workspace. Jira cannot help, because it only sends email about work items.
  */
 export function createOwnerNotifier(parts: Parts) {
-const { byEmail, inSlack } = createAlertWays(parts);
+  const { byEmail, inSlack } = createAlertWays(parts);
   return async function ownerNotifier(owner: AccountId, lost: Connection): Promise<ContactMethod | undefined> {
-const alert = { key: `connection-${lost.team}`, subject: `Baton is no longer connected to ${lost.name}`, text: textOf(lost.name) };
-return (await byEmail(owner, alert)) ?? (await inSlack(owner, alert));
-};
+    const alert = {
+      key: `connection-${lost.team}`,
+      subject: `Baton is no longer connected to ${lost.name}`,
+      text: textOf(lost.name),
+    };
+    return (await byEmail(owner, alert)) ?? (await inSlack(owner, alert));
+  };
 }
 
-export function createAlertWays({ clock, connections, clientOf, find, jira, mail }: Parts): Record<'byEmail' | 'inSlack', AlertWay> {
-return { byEmail: emailContact, inSlack: slackContact };
+export function createAlertWays({
+  clock,
+  connections,
+  clientOf,
+  find,
+  jira,
+  mail,
+}: Parts): Record<'byEmail' | 'inSlack', AlertWay> {
+  return { byEmail: emailContact, inSlack: slackContact };
 
   async function emailContact(owner: AccountId, { key, subject, text }: Alert): Promise<ContactMethod | undefined> {
     const to = (await mail.isConfigured()) ? (await jira.emails([owner]))?.get(owner) : undefined;

@@ -5,6 +5,7 @@ import { createRights } from '../assignments/api/rights';
 import type { Caller, SettingsParts } from '../assignments/api/settings-parts';
 import { createTablesApi } from '../assignments/api/tables';
 import { createTeamLoadApi } from '../assignments/metrics/calls';
+import type { TeamLoadApi } from '../assignments/metrics/contract';
 import type { Jira } from '../atlassian/jira';
 import type { Ports } from '../ports';
 import type { Served } from '../shared/answer';
@@ -25,7 +26,7 @@ type Parts = Pick<SettingsParts, 'connections' | 'slack' | 'deliveryTargets'> & 
 };
 
 /** The calls of the pages for pools and routing rules. */
-export function createRoutingSettings(ports: Ports, given: Parts): Served<RoutingSettingsApi, Caller> {
+export function createRoutingSettings(ports: Ports, given: Parts): Served<RoutingSettingsApi & TeamLoadApi, Caller> {
   const { jira, engine, people, routing, onCall, delegationsChanged } = given;
   const deps = { ...ports, ...given, ...people, ...routing, delegations: engine.delegations };
   const parts: SettingsParts = {

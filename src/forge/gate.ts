@@ -22,7 +22,7 @@ export async function approvalGate(payload: unknown) {
     return await gate(issue.key, configuration, transition?.modifiedFields ?? {});
   } catch (error) {
     log.error('gate-failed', describeError(error));
-    const errorMessage = `Baton could not check the approval. Try again; if it stays, tell an administrator this id: ${correlation}`;
+    const errorMessage = `Baton could not check the approval. Try again. If it keeps happening, give an admin this reference: ${correlation}`;
     return { result: false, errorMessage };
   }
 }

@@ -86,7 +86,7 @@ function toRefusal(error: unknown, { log, correlation }: Invocation): Refused {
     log.error('data-unreadable', { what: error.what, fields: error.issues.map(({ field }) => field) });
     return {
       ok: false,
-      error: `Baton cannot read this ${error.what}. Nothing was changed; tell an administrator this id: ${correlation}`,
+      error: `Baton cannot read this ${error.what}. Nothing was changed. Give an admin this reference: ${correlation}`,
     };
   }
   log.error('resolver-failed', describeError(error));

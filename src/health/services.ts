@@ -42,7 +42,8 @@ const UNREACHED: Record<Service, Words> = {
   },
   mail: {
     title: 'Your mail service hasn’t been reachable',
-    remedy: 'Check its status page. Once it is back, send a test email from Baton’s settings and check the failed messages.',
+    remedy:
+      'Check its status page. Once it is back, send a test email from Baton’s settings and check the failed messages.',
   },
 };
 
@@ -80,7 +81,11 @@ export function createServices({ clock, log, services, contacts }: Deps): Servic
 
   async function tell(service: Service, { title, since, remedy }: OutageView): Promise<void> {
     const { outages, alertOtherwise } = services[service];
-    const alert = { key: `outage-${service}`, subject: `Baton: ${title}`, text: `${title} since ${UTC.format(since)} UTC. ${remedy}` };
+    const alert = {
+      key: `outage-${service}`,
+      subject: `Baton: ${title}`,
+      text: `${title} since ${UTC.format(since)} UTC. ${remedy}`,
+    };
     const ways = await Promise.all((await contacts()).map((to) => alertOtherwise(to, alert)));
     const sends = ways.filter((send) => send !== undefined);
     if (sends.length === 0 || !(await outages.claimAlert())) return;

@@ -121,7 +121,12 @@ it.each([
   await email(telling);
 
   expect(mentions).toEqual([
-    [page(), BEN, expect.stringContaining('rita needs your approval'), { record: 'apr-1', marker: telling.row.key, mayExist }],
+    [
+      page(),
+      BEN,
+      expect.stringContaining('rita needs your approval'),
+      { record: 'apr-1', marker: telling.row.key, mayExist },
+    ],
   ]);
 });
 

@@ -49,9 +49,7 @@ it.each([
 
   await story.start('Launch', { place });
   expect(wordsOf(story.message('ben'))).toContain(`<@${PEOPLE.ada.slack}> wartet in ${product} auf Launch.`);
-  expect(JSON.stringify(story.sandbox.mail.all())).toContain(
-    `Ada Brook wartet in ${product} auf Launch.`,
-  );
+  expect(JSON.stringify(story.sandbox.mail.all())).toContain(`Ada Brook wartet in ${product} auf Launch.`);
 
   accepted(await story.decide('ben', 'approve', { place, comment: 'rollback_plan_v2' }));
   await story.settle();

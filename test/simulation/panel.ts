@@ -21,7 +21,7 @@ export const isFault = (told: Told | undefined) =>
 export const ask = (stage: Stage, question: Question): Promise<Asked> =>
   stage.attempt(question, `${question.handle}: ${question.words}`, {
     call: () => call(stage, question),
-    words: (told) => (told.ok ? 'done' : told.error.replace(/this id: .*/, 'this id')),
+    words: (told) => (told.ok ? 'done' : told.error.replace(/this reference: .*/, 'this reference')),
   });
 
 export async function call({ sandbox }: Stage, { handle, where, functionKey, payload }: Question): Promise<Told> {

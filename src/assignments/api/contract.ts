@@ -2,7 +2,6 @@ import type { SlackChannelView } from '../../settings/contract';
 import type { Answer, Fault, Plain } from '../../shared/answer';
 import type { PoolDraft } from '../definition/pool-schema';
 import type { Rule, TableDraft } from '../definition/table-schema';
-import type { TeamLoadApi } from '../metrics/contract';
 
 export type PoolInput = Plain<PoolDraft>;
 export type RuleInput = Plain<Rule>;
@@ -147,4 +146,4 @@ export type TablesApi = {
 };
 
 /** Served by both resolvers. Each call asks Jira what the caller may do. */
-export type RoutingSettingsApi = PoolsApi & PoolChannelsApi & TablesApi & TeamLoadApi;
+export type RoutingSettingsApi = PoolsApi & PoolChannelsApi & TablesApi;

@@ -1,7 +1,7 @@
 import type { Claim } from '../../ledger/claim';
 import type { AccountId, Instant, PersonId, SlackTeamId, SlackUserId } from '../../shared/brand';
-import type { Route } from './mechanism';
 import type { Subject } from '../../subjects/core/model';
+import type { Route } from './mechanism';
 
 /** What a row is for. */
 export const KINDS = [

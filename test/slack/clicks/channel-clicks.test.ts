@@ -76,11 +76,7 @@ describe('a click on a message in a channel', () => {
   });
 
   it.each<[string, Setting, string]>([
-    [
-      'is not an approver',
-      { links: linked(RITA) },
-      'You’re not an approver here. <@U-ben> and <@U-cleo> can decide.',
-    ],
+    ['is not an approver', { links: linked(RITA) }, 'You’re not an approver here. <@U-ben> and <@U-cleo> can decide.'],
     ['is unknown', { links: {} }, 'Type `/baton link` in any channel to connect it.'],
     ['has decided already', { approval: approvalOf({ decisions: [[BEN, 'approve']] }) }, 'You already approved'],
     ['is not trusted enough', { mayAct: ['verified'] }, 'lets only confirmed people act'],

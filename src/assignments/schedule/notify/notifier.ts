@@ -1,5 +1,5 @@
-import { causedBy } from '../../../delivery/core/trace';
 import type { Planned } from '../../../delivery/core/model';
+import { causedBy } from '../../../delivery/core/trace';
 import type { Notifier, Snapshot, Tell } from '../../../delivery/engine';
 import { createRecords } from '../../../ledger/record';
 import { createRelay } from '../../../ledger/relay';
