@@ -9,6 +9,7 @@ import { PeopleField as PeoplePicker } from '../people/people-picker';
 import type { Person } from '../people/person';
 import { formTexts } from '../texts/form';
 import { Field, type FieldProps, type Option, SelectField } from '../ui/field';
+import { PlainButton } from '../ui/plain-button';
 import { TextField } from '../ui/text-field';
 import styles from './form.module.css';
 import { moved, withTexts } from './lists';
@@ -157,9 +158,9 @@ export const ItemTools = ({ name, move, isFirst, isLast, remove }: ToolsProps): 
 type ToolProps = { label: string; name: string; isDisabled?: boolean; press: () => void };
 
 export const Tool = ({ label, name, isDisabled, press }: ToolProps): ReactElement => (
-  <Button appearance="subtle" spacing="compact" isDisabled={isDisabled} aria-label={name} onClick={press}>
+  <PlainButton appearance="subtle" isCompact isUnavailable={isDisabled} aria-label={name} onClick={press}>
     {label}
-  </Button>
+  </PlainButton>
 );
 
 type ListProps<T> = {

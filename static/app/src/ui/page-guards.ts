@@ -31,7 +31,7 @@ export function ignoreSecondPress(): void {
 }
 
 /** What can take the focus of a control inside it. */
-const PLACES = 'article, li, section, form, main';
+const PLACES = 'article, li, section, form, [role="tabpanel"], main';
 
 /**
  * When the focused control disappears, the closest place around it that is left gets the focus: the card that changed,

@@ -6,17 +6,27 @@ type Props = Omit<ComponentProps<'button'>, 'className'> & {
   isCompact?: boolean;
   /** Ignores presses but, unlike `disabled`, keeps the focus. */
   isBusy?: boolean;
+  /** The same for a button that has nothing to do, often because it was just pressed. */
+  isUnavailable?: boolean;
 };
 
 /** Looks like Atlaskit's Button, whose 40 KB don't fit the panel's budget. */
-export const PlainButton = ({ appearance, isCompact, isBusy, onClick, ...button }: Props): ReactElement => (
+export const PlainButton = ({
+  appearance,
+  isCompact,
+  isBusy,
+  isUnavailable,
+  onClick,
+  ...button
+}: Props): ReactElement => (
   <button
     type="button"
     {...button}
     className={styles.button}
     data-appearance={appearance}
     data-compact={isCompact}
-    aria-disabled={isBusy || undefined}
-    onClick={isBusy ? (event) => event.preventDefault() : onClick}
+    data-busy={isBusy}
+    aria-disabled={isBusy || isUnavailable || undefined}
+    onClick={isBusy || isUnavailable ? (event) => event.preventDefault() : onClick}
   />
 );

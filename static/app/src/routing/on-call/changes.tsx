@@ -1,4 +1,3 @@
-import Button from '@atlaskit/button/new';
 import SectionMessage from '@atlaskit/section-message';
 import type { ReactElement, ReactNode } from 'react';
 import type { SwapView } from '../../../../../src/app/contract';
@@ -7,6 +6,7 @@ import { Tool } from '../../form/fields';
 import { PersonLine } from '../../people/person-line';
 import { shiftChangesTexts as texts } from '../../texts/on-call';
 import { Outcome } from '../../ui/feedback';
+import { PlainButton } from '../../ui/plain-button';
 import styles from './on-call.module.css';
 import { type ScheduleProps, useScheduleChange } from './schedule';
 
@@ -17,13 +17,13 @@ export function SwapRequest({ swap, view, people, times }: ScheduleProps & { swa
   const isOwn = by === view.viewer;
   const words = isOwn ? texts.sent : texts.received;
   const button = (label: string, answer: Input<'schedule/answer-swap'>['answer']): ReactElement => (
-    <Button
+    <PlainButton
       appearance={answer === 'accepted' ? 'primary' : 'default'}
-      isDisabled={change.isPending}
+      isBusy={change.isPending}
       onClick={() => change.mutate({ poolId: view.poolId, id, answer, requestId: crypto.randomUUID() })}
     >
       {label}
-    </Button>
+    </PlainButton>
   );
   return (
     <SectionMessage title={texts.requested}>

@@ -5,6 +5,7 @@ import { publishTexts as texts } from '../../texts/rules';
 import { switchesTexts } from '../../texts/switches';
 import { Problem, Refusal } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
+import { PlainButton } from '../../ui/plain-button';
 import type { TableEditor } from './table-editor';
 
 type Props = { editor: TableEditor };
@@ -23,9 +24,9 @@ export function PublishButtons({ editor, showRules }: Props & { showRules: () =>
       </span>
       <Button onClick={() => setDiscarding(true)}>{texts.discard}</Button>
       {editor.isFirst ? (
-        <Button isDisabled={editor.save.isPending} onClick={() => publish(true)}>
+        <PlainButton isBusy={editor.save.isPending} onClick={() => publish(true)}>
           {switchesTexts.inRouting.publish}
-        </Button>
+        </PlainButton>
       ) : null}
       <Button appearance="primary" isLoading={editor.save.isPending} onClick={() => publish()}>
         {texts.publish}

@@ -8,6 +8,7 @@ import { useUnsaved } from '../../frame/navigation';
 import { mechanismTexts } from '../../texts/mechanism';
 import { Answered, Outcome } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
+import { PlainButton } from '../../ui/plain-button';
 import { Options } from './options';
 
 const { site: texts, switched, names, what, notSaved } = mechanismTexts;
@@ -85,12 +86,12 @@ export function SwitchedToSlack(): ReactNode {
     <SectionMessage title={switched.title}>
       <p>{switched.text}</p>
       <div className="actions">
-        <Button isDisabled={save.isPending} onClick={() => choose('slack')}>
+        <PlainButton isBusy={save.isPending} onClick={() => choose('slack')}>
           {switched.keep}
-        </Button>
-        <Button isDisabled={save.isPending} onClick={() => choose('email')}>
+        </PlainButton>
+        <PlainButton isBusy={save.isPending} onClick={() => choose('email')}>
           {switched.undo}
-        </Button>
+        </PlainButton>
       </div>
       <Outcome change={save} what={notSaved} />
     </SectionMessage>

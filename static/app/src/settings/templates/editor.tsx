@@ -10,6 +10,7 @@ import { usePeople } from '../../people/people';
 import { templatesTexts } from '../../texts/templates';
 import { Answered, Outcome } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
+import { PlainButton } from '../../ui/plain-button';
 import { Instant } from '../../ui/time';
 import { Fields } from './fields';
 import { Preview, usePreview } from './preview';
@@ -63,9 +64,9 @@ export function Editor({ template, subject, setSubject, close }: Props): ReactEl
         <span className="subtle" role="status">
           {isUnsaved ? texts.unsaved : ''}
         </span>
-        <Button appearance="subtle" isDisabled={isSame(text, standard)} onClick={() => edit(standard)}>
+        <PlainButton appearance="subtle" isUnavailable={isSame(text, standard)} onClick={() => edit(standard)}>
           {texts.reset}
-        </Button>
+        </PlainButton>
         <Button appearance="primary" isLoading={save.isPending} onClick={() => send(revision)}>
           {texts.save}
         </Button>
