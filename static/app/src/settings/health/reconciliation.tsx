@@ -3,12 +3,14 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import type { CheckView, ReconciliationView } from '../../../../../src/app/contract';
 import { query, useChange } from '../../api';
+import { useNavigation } from '../../frame/navigation';
 import { reconciliationTexts as texts } from '../../texts/reconciliation';
 import { Answered, Outcome } from '../../ui/feedback';
 import styles from '../../ui/layout.module.css';
 import { formatNumber } from '../../ui/locale';
 import { Table } from '../../ui/table';
 import { formatDay, formatInstant } from '../../ui/time';
+import { routeTo } from '../changes/trace/address';
 
 const POLL_MS = 3_000;
 /** Repairs reach the audit log a moment after the check has ended. */
@@ -66,15 +68,38 @@ function Drift({ drift, countedFrom }: Pick<ReconciliationView, 'drift' | 'count
   const day = formatDay(countedFrom);
   if (drift.length === 0) return <p>{texts.noDrift(day)}</p>;
   return (
-    <Table
-      rows={drift}
-      keyOf={({ cause }) => cause}
-      columns={[
-        { title: texts.columns.cause(day), cell: ({ cause }) => texts.drift[cause].cause },
-        { title: texts.columns.count, cell: ({ count }) => formatNumber(count) },
-        { title: texts.columns.repair, cell: ({ cause }) => texts.drift[cause].repair },
-        { title: texts.columns.keys, cell: ({ keys }) => keys.join(', ') },
-      ]}
-    />
+    <>
+      <h3 className="field">{texts.since(day)}</h3>
+      <Table
+        rows={drift}
+        keyOf={({ cause }) => cause}
+        columns={[
+          { title: texts.columns.cause, cell: ({ cause }) => texts.drift[cause].cause },
+          { title: texts.columns.count, cell: ({ count }) => formatNumber(count) },
+          { title: texts.columns.repair, cell: ({ cause }) => texts.drift[cause].repair },
+          { title: texts.columns.keys, cell: ({ keys }) => <Traces keys={keys} /> },
+        ]}
+      />
+    </>
+  );
+}
+
+function Traces({ keys }: { keys: readonly string[] }): ReactElement {
+  const { goTo } = useNavigation();
+  return (
+    <ul className="facts">
+      {keys.map((key) => (
+        <li key={key}>
+          <button
+            type="button"
+            className="link"
+            aria-label={texts.trace(key)}
+            onClick={() => goTo(routeTo('trace', { q: key }))}
+          >
+            {key}
+          </button>
+        </li>
+      ))}
+    </ul>
   );
 }
