@@ -76,7 +76,7 @@ function blockedReason(approval: Approval): string | undefined {
     case 'rejected':
       return 'was rejected';
     case 'expired':
-      return 'expired before everybody had decided';
+      return 'expired before everyone had decided';
     case 'cancelled':
       return 'was cancelled';
     case 'approved':

@@ -50,15 +50,15 @@ const WORDS: Record<string, string> = {
   'outcome-taken-back': 'The outcome was undone before this could happen.',
 
   'no-mail-api':
-    'People without an account need a mail service. Choose one in Baton’s settings, under Slack and email.',
+    'People without an account need an email service. Choose one in Baton’s settings, under Slack and email.',
   'needs-mail-api':
-    'Jira sends email only about a work item. Choose a mail service in Baton’s settings, under Slack and email.',
+    'Jira sends email only about a work item. Choose an email service in Baton’s settings, under Slack and email.',
   'mail-key-refused':
-    'The mail service does not accept its key. Enter a new one in Baton’s settings, under Slack and email.',
-  'mail-plan-used': 'The plan of your mail service is used up. Upgrade it there; Baton tries again every four hours.',
-  'mail-rate-limited': 'The mail service asked Baton to slow down.',
-  'mail-unanswered': 'The mail service did not answer, so the mail was not sent a second time.',
-  'mail-not-reached': 'The mail service could not be reached.',
+    'The email service does not accept its key. Enter a new one in Baton’s settings, under Slack and email.',
+  'mail-plan-used': 'The plan of your email service is used up. Upgrade it there; Baton tries again every four hours.',
+  'mail-rate-limited': 'The email service asked Baton to slow down.',
+  'mail-unanswered': 'The email service did not answer, so the email was not sent a second time.',
+  'mail-not-reached': 'The email service could not be reached.',
 
   'no-such-transition': 'The workflow has no transition to that status from where the work item stands.',
   'subject-gone': 'Baton can’t open the work item or page. It may be restricted or deleted.',

@@ -41,7 +41,7 @@ const UNREACHED: Record<Service, Words> = {
     remedy: 'People get email instead. Baton keeps trying, and there is nothing you need to do.',
   },
   mail: {
-    title: 'Your mail service hasn’t been reachable',
+    title: 'Your email service hasn’t been reachable',
     remedy:
       'Check its status page. Once it is back, send a test email from Baton’s settings and check the failed messages.',
   },
@@ -50,11 +50,11 @@ const UNREACHED: Record<Service, Words> = {
 /** These don't pass by themselves, so one failure is enough. */
 const REFUSED: Readonly<Record<string, Words>> = {
   'mail-key-refused': {
-    title: 'Your mail service has refused the API key',
+    title: 'Your email service has refused the API key',
     remedy: 'Enter a new key in Baton’s settings, send a test email, and check the failed messages.',
   },
   'mail-plan-used': {
-    title: 'The plan of your mail service has been used up',
+    title: 'The plan of your email service has been used up',
     remedy: 'Upgrade the plan, or wait until it renews. Baton tries waiting emails again every four hours.',
   },
 };

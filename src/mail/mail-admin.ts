@@ -25,7 +25,7 @@ const saveInput = z.object({
     .check(
       z.trim(),
       z.maxLength(300, 'must be at most 300 characters'),
-      z.regex(/^[\x21-\x7e]*$/, 'must be the key as the mail service shows it, without spaces'),
+      z.regex(/^[\x21-\x7e]*$/, 'must be the key as the email service shows it, without spaces'),
     ),
   from: z.string().check(
     z.trim(),
@@ -53,7 +53,7 @@ export function createMailAdmin({ settings, mail, addressOf, correlation }: Deps
     const present = await settings.load();
     // A stored key is only ever sent to the service it belongs to.
     const apiKey = given.apiKey === '' && present?.provider === given.provider ? present.apiKey : given.apiKey;
-    if (apiKey === '') return { ok: false, error: 'Enter the API key of the mail service.', field: 'apiKey' };
+    if (apiKey === '') return { ok: false, error: 'Enter the API key of the email service.', field: 'apiKey' };
     const saved = await settings.save({ ...given, apiKey });
     await onSaved?.(changesBetween(present, saved));
     return { ok: true, value: toView(saved) };
@@ -85,11 +85,11 @@ export function createMailAdmin({ settings, mail, addressOf, correlation }: Deps
 export type MailAdmin = ReturnType<typeof createMailAdmin>;
 
 const changesBetween = (before: MailSettings | undefined, after: MailSettings): readonly ChangeLine[] => [
-  { what: 'Mail service', before: before?.provider, after: after.provider },
+  { what: 'Email service', before: before?.provider, after: after.provider },
   { what: 'Sender of emails', before: before?.from, after: after.from },
   ...(before?.apiKey === after.apiKey
     ? []
-    : [{ what: 'API key of the mail service', after: before ? 'replaced' : 'set' }]),
+    : [{ what: 'API key of the email service', after: before ? 'replaced' : 'set' }]),
 ];
 
 function toView(settings: MailSettings | undefined): MailView {
@@ -100,19 +100,19 @@ function toView(settings: MailSettings | undefined): MailView {
 
 function toProblem(error: unknown): string {
   if (error instanceof TransientError && error.message === 'mail-plan-used') {
-    return 'The plan of your mail service is used up. Upgrade it there, or wait until it is renewed. Baton tries waiting emails again every four hours.';
+    return 'The plan of your email service is used up. Upgrade it there, or wait until it is renewed. Baton tries waiting emails again every four hours.';
   }
-  if (error instanceof TransientError) return 'The mail service is busy or not reached. Try again in a minute.';
+  if (error instanceof TransientError) return 'The email service is busy or not reached. Try again in a minute.';
   if (error instanceof UnknownOutcomeError) {
-    return 'The mail service did not answer. The mail may still have gone out: look into your inbox before you try again.';
+    return 'The email service did not answer. The email may still have gone out: check your inbox before you try again.';
   }
   if (!(error instanceof PermanentError)) throw error;
   switch (error.code) {
     case 'no-mail-api':
-      return 'No mail service is set up yet. Choose one and enter its API key.';
+      return 'No email service is set up yet. Choose one and enter its API key.';
     case 'mail-key-refused':
-      return 'The mail service does not accept the API key. Copy it anew from its settings.';
+      return 'The email service does not accept the API key. Copy it again from its settings.';
     default:
-      return `The mail service refused the mail (${error.code}). Check that it has verified the sender address.`;
+      return `The email service refused the email (${error.code}). Check that it has verified the sender address.`;
   }
 }

@@ -111,8 +111,8 @@ function changeWords(given: { readonly type: string }): Omit<SettingChangeView, 
 /** The same words as on the People tab. */
 const TRUST: Record<z.infer<typeof trust>, string> = {
   verified: 'Only people who have linked themselves',
-  admin: 'People whom an administrator or they themselves have linked',
-  'email-match': 'Everybody who is found, also by e-mail address',
+  admin: 'People linked by an admin or themselves',
+  'email-match': 'Anyone matched, including by email',
 };
 
 const SLACK: Readonly<Record<string, string>> = {

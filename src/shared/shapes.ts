@@ -30,9 +30,7 @@ export const checkSlackChannel = (field: string, id: string): Faults =>
 
 export function checkEmail(field: string, email: string): Faults {
   const fits = email.length <= MAX_EMAIL_CHARS && email.indexOf('@') <= MAX_MAILBOX_CHARS;
-  return fits
-    ? checkShape(field, email, EMAIL, 'an e-mail address')
-    : [{ field, problem: 'must be an e-mail address' }];
+  return fits ? checkShape(field, email, EMAIL, 'an email address') : [{ field, problem: 'must be an email address' }];
 }
 
 export const isFieldId = (id: string): boolean => FIELD.test(id);

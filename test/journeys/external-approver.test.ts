@@ -68,7 +68,7 @@ it('records a decision from the form and names the approver on the page', async 
   });
   await story.decide('cleo', 'approve', { place });
   const [comment] = story.sandbox.confluence.page(place.id)?.comments ?? [];
-  expect(comment?.text).toContain(`${SUPPLIER} approved by e-mail`);
+  expect(comment?.text).toContain(`${SUPPLIER} approved by email`);
 });
 
 it.each([
@@ -86,7 +86,7 @@ it.each([
   expect(story.stored('approval')).toEqual(before);
 });
 
-it('emails once when the mail service is rate-limited and then fails', async () => {
+it('emails once when the email service is rate-limited and then fails', async () => {
   const story = await openStory();
   story.sandbox.faults.add([
     { at: 'egress:api.resend.com', kind: 'rate-limited', retryAfterSeconds: 30 },

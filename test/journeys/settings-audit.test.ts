@@ -44,7 +44,7 @@ it('logs tokens, mail settings and retention without their secrets', async () =>
     ['API token', 'active', 'revoked'],
     ['API token', undefined, 'created'],
     ['Sender of emails', 'old@example.com', 'new@example.com'],
-    ['API key of the mail service', undefined, 'replaced'],
+    ['API key of the email service', undefined, 'replaced'],
   ]);
   expect(JSON.stringify(story.stored('audit'))).not.toMatch(/first-key|second-key|baton_/);
 });

@@ -33,7 +33,7 @@ it('asks the moderator, and no one else, to choose between tied options', async 
   expect(await story.inbox('cleo')).toMatchObject([
     { task: { type: 'close-vote', tied: [{ name: 'Tuesday' }, { name: 'Thursday' }] } },
   ]);
-  expect(wordsOf(await story.openHome('cleo'))).toContain('Your turn: everybody has voted. Close the vote.');
+  expect(wordsOf(await story.openHome('cleo'))).toContain('Your turn: everyone has voted. Close the vote.');
   expect(await story.act('ben', { type: 'close-vote', step: 0, option: 1 })).toMatchObject({ ok: false });
   expect(await story.act('cleo', { type: 'close-vote', step: 0 })).toMatchObject({ ok: false });
   expect(await story.act('cleo', { type: 'close-vote', step: 0, option: 1 })).toMatchObject({ ok: true });

@@ -73,7 +73,7 @@ describe('the attention list', () => {
       items.map(({ title, link }) => [title, link !== undefined && 'route' in link ? link.route : link?.url]),
     ).toEqual([
       ['Lighthouse', 'slack'],
-      ['Mail service', 'mail'],
+      ['Email service', 'mail'],
       ['1 message didn’t arrive', 'history/status=dead'],
       ['API token', 'automation'],
       ['OPS-1 Open the new bridge', stuck.subject.url],
@@ -83,9 +83,9 @@ describe('the attention list', () => {
 
   it.each<[string, Findings, string | undefined]>([
     ['a missing workspace', { slack: { connections: [], warnings: [] } }, 'No Slack workspace is connected.'],
-    ['a missing mail service that no definition needs', { mail: { configured: false, neededBy: [] } }, undefined],
+    ['a missing email service that no definition needs', { mail: { configured: false, neededBy: [] } }, undefined],
     [
-      'a missing mail service for four definitions',
+      'a missing email service for four definitions',
       { mail: { configured: false, neededBy: ['A', 'B', 'C', 'D'] } },
       'are asked in “A”, “B”, “C” and 1 more, and nothing reaches them.',
     ],

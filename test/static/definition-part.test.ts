@@ -83,18 +83,20 @@ describe('faults', () => {
   const faults = [
     { field: 'steps[1].people', problem: 'must name at least one person' },
     { field: 'steps[1].people[2]', problem: 'must not be there twice' },
+    { field: 'name', problem: 'must not be empty' },
     { field: 'steps[10].people', problem: 'is elsewhere' },
   ];
 
   it.each([
-    ['at the field alone', 'steps[1].people', {}, 'Must name at least one person'],
-    ['inside a list', 'steps[1]', { deep: true }, 'Must name at least one person; Must not be there twice'],
+    ['at the field alone', 'steps[1].people', {}, 'Add at least one person.'],
+    ['inside a list', 'steps[1]', { deep: true }, 'Add at least one person. This must not be there twice.'],
     [
       'with their numbers',
       'steps[1].people',
       { deep: true },
-      'Must name at least one person; Number 3 must not be there twice',
+      'Add at least one person. Number 3 must not be there twice.',
     ],
+    ['as an instruction', 'name', {}, 'Fill in this field.'],
     ['nowhere else', 'steps', {}, undefined],
   ])('are reported %s', (_where, path, options, message) => {
     expect(problemAt(faults, path, options)).toBe(message);

@@ -19,9 +19,7 @@ export const shownPerson = z.pipe(id.check(z.minLength(1, 'must name a person'))
 
 /** A new person: an account id or an email address. */
 export const person = z.pipe(
-  z
-    .string()
-    .check(z.overwrite(tidy), z.refine(isPerson, 'must be the id of an Atlassian account or an e-mail address')),
+  z.string().check(z.overwrite(tidy), z.refine(isPerson, 'must be the id of an Atlassian account or an email address')),
   z.transform((text) => toPerson(text)),
 );
 

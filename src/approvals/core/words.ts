@@ -19,7 +19,7 @@ export const VIA: Record<Via, string> = {
   slack: 'in Slack',
   jira: 'in Jira',
   confluence: 'in Confluence',
-  email: 'by e-mail',
+  email: 'by email',
   api: 'through the API',
 };
 

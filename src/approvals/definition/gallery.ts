@@ -85,7 +85,7 @@ const change: GalleryEntry = {
   blanks: [people(0, 'Who reviews changes? One of them is enough.'), people(1, 'Who must agree to a change?')],
   draft: {
     name: 'Change',
-    description: 'Review, then agreement of everybody who is responsible.',
+    description: 'Review, then agreement of everyone who is responsible.',
     scope: { type: 'global' },
     steps: [
       step('Review', PEOPLE, { deadline: due(2 * DAY, { remindBeforeMinutes: [DAY, 4 * HOUR] }) }),
@@ -197,7 +197,7 @@ const contract: GalleryEntry = {
   ],
   draft: {
     name: 'Contract with another company',
-    description: 'Legal, then the other company by e-mail.',
+    description: 'Legal, then the other company by email.',
     scope: { type: 'global' },
     steps: [
       step('Legal', PEOPLE, { comment: 'always' }),
@@ -242,7 +242,7 @@ const policyPage: GalleryEntry = {
   ],
   draft: {
     name: 'Policy page',
-    description: 'An administrator of the space, then everybody who is responsible, every year.',
+    description: 'An administrator of the space, then everyone who is responsible, every year.',
     scope: { type: 'chosen', projects: [], spaces: [] },
     steps: [
       step(
@@ -292,7 +292,7 @@ const choice: GalleryEntry = {
   blanks: [people(0, 'Who votes?')],
   draft: {
     name: 'Choice of a date',
-    description: 'Everybody votes for the dates that suit them.',
+    description: 'Everyone votes for the dates that suit them.',
     scope: { type: 'global' },
     steps: [
       step('Vote', PEOPLE, {

@@ -165,7 +165,7 @@ export function turnLines(waiting: Waiting): readonly Sentence[] {
     case 'decide':
       return [];
     case 'close-vote':
-      return [() => 'Your turn: everybody has voted. Close the vote.'];
+      return [() => 'Your turn: everyone has voted. Close the vote.'];
     case 'resubmit': {
       const asker = changesAskedBy(waiting);
       const { remark } = waiting;

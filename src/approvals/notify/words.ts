@@ -56,7 +56,7 @@ export function closingReason(step: Step): string | undefined {
     case 'expiry': {
       if (step.winner !== undefined) return 'The time was over, so the votes until then decided.';
       const isSilent = tally(step).responded === 0;
-      return `${verdict} because ${isSilent ? 'nobody' : 'not everybody'} answered in time.`;
+      return `${verdict} because ${isSilent ? 'nobody' : 'not everyone'} answered in time.`;
     }
   }
 }

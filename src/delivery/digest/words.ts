@@ -35,7 +35,7 @@ export function quietNote(preferences: Preferences, plan: DigestPlan): string | 
 
 const OUTCOME: Record<DigestOutcome['status'], string> = {
   sent: 'Sent in Slack.',
-  'fallen-back': 'Sent by e-mail.',
+  'fallen-back': 'Sent by email.',
   'nothing-to-tell': 'Nothing was waiting, so nothing was sent.',
   'not-seen': 'It may have arrived: no answer was seen, so it was not sent a second time.',
   'not-sent': 'It could not be sent.',
@@ -56,23 +56,23 @@ const ASK = 'Ask a Jira administrator to look at it.';
 
 const REASONS: Readonly<Record<Reason, string>> = {
   deactivated: 'Your Atlassian account was not active.',
-  'no-email': `Jira gave Baton no e-mail address to find you by in Slack. ${LINK}`,
+  'no-email': `Jira gave Baton no email address to find you by in Slack. ${LINK}`,
   'emails-refused': `Jira does not give Baton email addresses. ${LINK}`,
-  'no-slack-user': `No Slack user has your e-mail address. ${LINK}`,
-  'slack-deactivated': `The Slack user with your e-mail address is deactivated. ${LINK}`,
-  'slack-bot': `The Slack user with your e-mail address is an app. ${LINK}`,
-  'slack-elsewhere': `The Slack user with your e-mail address belongs to another company. ${LINK}`,
-  'slack-guest': `The Slack user with your e-mail address is a guest. ${LINK}`,
-  'slack-user-taken': `The Slack user with your e-mail address is linked to another account. ${ASK}`,
-  'slack-email-unconfirmed': 'Slack has not confirmed your e-mail address. Confirm it there.',
+  'no-slack-user': `No Slack user has your email address. ${LINK}`,
+  'slack-deactivated': `The Slack user with your email address is deactivated. ${LINK}`,
+  'slack-bot': `The Slack user with your email address is an app. ${LINK}`,
+  'slack-elsewhere': `The Slack user with your email address belongs to another company. ${LINK}`,
+  'slack-guest': `The Slack user with your email address is a guest. ${LINK}`,
+  'slack-user-taken': `The Slack user with your email address is linked to another account. ${ASK}`,
+  'slack-email-unconfirmed': 'Slack has not confirmed your email address. Confirm it there.',
   'not-connected': `Slack was not connected. ${ASK}`,
   'answer-not-seen': 'Slack did not answer, so a message may be there too.',
   'too-many-attempts': 'All tries failed.',
 };
 
 const MAIL_REASONS: Readonly<Record<Reason, string>> = {
-  'no-mail-api': 'It could not go by e-mail, because no mail service is set up here.',
-  'no-email': 'It could not go by e-mail, because Jira gives no address for you.',
+  'no-mail-api': 'It could not go by email, because no email service is set up here.',
+  'no-email': 'It could not go by email, because Jira gives no address for you.',
 };
 
 const reasonText = (reason: Reason): string =>
@@ -81,7 +81,7 @@ const reasonText = (reason: Reason): string =>
 const mailText = (reason: Reason): string =>
   Object.hasOwn(MAIL_REASONS, reason)
     ? (MAIL_REASONS[reason] ?? '')
-    : `It could not go by e-mail either (${reason}). ${ASK}`;
+    : `It could not go by email either (${reason}). ${ASK}`;
 
 /** The title of the message, and the subject of the email. */
 export const titleOf = ({ tasks, requests }: DigestContent): string =>

@@ -14,7 +14,7 @@ const ADVICE: Readonly<Record<Reason, string>> = {
   'slack-email-unconfirmed': LINK,
   'reader-without-access': 'Give this person access to the work item, or choose someone else.',
   'answer-not-seen': ASK,
-  'too-many-attempts': 'Check Slack and the mail service under Health.',
+  'too-many-attempts': 'Check Slack and the email service under Health.',
   'told-in-channel': 'Select Related messages to see the message in the channel.',
 };
 

@@ -155,7 +155,7 @@ function awayBlocks({ delegations, at, people, behavior }: Linked): KnownBlock[]
 const TRUST: Record<Trust, string> = {
   verified: 'You confirmed that this Slack user is you.',
   admin: 'An administrator connected this Slack user to your Atlassian account.',
-  'email-match': 'Baton found you by your e-mail address. Type `/baton link` in any channel to confirm that it is you.',
+  'email-match': 'Baton found you by your email address. Type `/baton link` in any channel to confirm that it is you.',
 };
 
 function settingsBlocks({ preferences, trust }: Linked): KnownBlock[] {

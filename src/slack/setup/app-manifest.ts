@@ -10,7 +10,7 @@ export type SlackAddresses = {
 export const SCOPES: readonly { readonly scope: string; readonly why: string }[] = [
   { scope: 'chat:write', why: 'Posts requests and notices, also as direct messages, and keeps them up to date.' },
   { scope: 'users:read', why: 'Reads whether a person is a guest, a bot or deactivated, before an answer counts.' },
-  { scope: 'users:read.email', why: 'Finds the Slack user of a person by e-mail address.' },
+  { scope: 'users:read.email', why: 'Finds the Slack user of a person by email address.' },
   {
     scope: 'channels:read',
     why: 'Finds public channels by name, checks that messages can go there, and reads who is in them.',

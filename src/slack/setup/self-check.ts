@@ -88,7 +88,7 @@ export function createSelfCheck({ clientOf, find, reasonText, ids, inboundCheck 
     const isRefused = reach.type === 'none' && reach.reason === 'emails-refused';
     const remedy = isRefused
       ? undefined
-      : 'Use the same e-mail address in Slack and Atlassian, or link your account with /baton link.';
+      : 'Use the same email address in Slack and Atlassian, or link your account with /baton link.';
     return line('mapping', 'problem', `You were not found in Slack. ${because}`, remedy);
   }
 }

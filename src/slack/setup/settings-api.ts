@@ -163,7 +163,7 @@ export function createSlackSettings(deps: SlackSettingsDeps): SlackSettingsApi {
   async function connect(botToken: string, signingSecret: string, by: AccountId): Promise<Answer<SlackView>> {
     const identity = await whoAmI(botToken).catch(codeOfRefusal);
     if (typeof identity === 'string') {
-      const error = `Slack does not accept this token (${identity}). Copy it anew from OAuth & Permissions.`;
+      const error = `Slack does not accept this token (${identity}). Copy it again from OAuth & Permissions.`;
       return refused(error, 'botToken');
     }
     const changed = await connections.change((present, at): Result<SlackSecrets, Refusal> => {

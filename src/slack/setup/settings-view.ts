@@ -139,11 +139,11 @@ function lostAccess({ name: about, state }: Connection, reconnect: string): read
     case 'healthy':
       return [];
     case 'revoked':
-      return [{ about, text: 'Baton’s access was revoked. People get e-mails instead.', remedy: reconnect }];
+      return [{ about, text: 'Baton’s access was revoked. People get email instead.', remedy: reconnect }];
     case 'uninstalled':
-      return [{ about, text: 'The Slack app was removed. People get e-mails instead.', remedy: reconnect }];
+      return [{ about, text: 'The Slack app was removed. People get email instead.', remedy: reconnect }];
     case 'broken': {
-      const text = `Slack refuses Baton (${state.code}). People get e-mails instead.`;
+      const text = `Slack refuses Baton (${state.code}). People get email instead.`;
       return [{ about, text, remedy: remedyFor(state.code) ?? reconnect }];
     }
   }

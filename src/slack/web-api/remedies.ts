@@ -28,7 +28,7 @@ const REMEDIES: Readonly<Record<string, string>> = {
   access_denied: SLACK_ADMIN,
   app_access_restricted: 'Ask a Slack administrator to let this person use the Baton app.',
   ekm_access_denied: 'Ask a Slack administrator to lift the suspension of messages in this channel.',
-  user_email_unverified: 'Confirm your e-mail address in Slack, then connect the workspace again.',
+  user_email_unverified: 'Confirm your email address in Slack, then connect the workspace again.',
 
   channel_not_found: 'Check that the channel exists; if it is private, invite Baton there with /invite.',
   not_in_channel: INVITE,

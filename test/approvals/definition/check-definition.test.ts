@@ -191,7 +191,7 @@ describe('rejects', () => {
     ['steps[0].asks.groups[0].name', 'must not be empty', asking({ type: 'group', groups: [{ id: 'a', name: '' }] })],
     ['steps[0].asks.field.id', 'id of a field', asking({ type: 'field', field: { id: 'my field', name: 'My field' } })],
     ['steps[0].asks.role.id', 'must not be empty', asking({ type: 'role', role: { id: '', name: 'X' } })],
-    ['steps[0].asks.emails', 'at least one e-mail address', asking(emails())],
+    ['steps[0].asks.emails', 'at least one email address', asking(emails())],
     ['steps[0].asks.emails[1]', 'twice', asking(emails('a@b.example', 'A@B.Example'))],
 
     ['steps[0].quorum.pass', 'at most 2', quorum({ type: 'number', pass: 3 })],
@@ -358,7 +358,7 @@ describe('rejects', () => {
     `anna@${'x.'.repeat(130)}com`,
   ])('the address %s', (address) => {
     expect(faultsOf(asking(emails('ben@example.com', address)))).toEqual([
-      { field: 'steps[0].asks.emails[1]', problem: 'must be an e-mail address' },
+      { field: 'steps[0].asks.emails[1]', problem: 'must be an email address' },
     ]);
   });
 

@@ -147,7 +147,7 @@ describe('a decision in the comment', () => {
     ['in Slack', 'slack'],
     ['in Jira', 'jira'],
     ['in Confluence', 'confluence'],
-    ['by e-mail', 'email'],
+    ['by email', 'email'],
     ['through the API', 'api'],
   ] as const)('names its channel: %s', (where, via) => {
     const { next } = played([userStep([BEN])], decided(BEN, { via }));
@@ -185,7 +185,7 @@ describe('a decision in the comment', () => {
   it('names an external approver by email address', () => {
     const { next } = played([externalStep(['eve@partner.example'])], decided(EVE, { via: 'email' }));
 
-    expect(told(next)).toContain('eve@partner.example approved by e-mail on 2 Mar 2026, 09:00 UTC');
+    expect(told(next)).toContain('eve@partner.example approved by email on 2 Mar 2026, 09:00 UTC');
   });
 
   it('lists the chosen options and the result of a vote', () => {

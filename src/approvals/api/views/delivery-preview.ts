@@ -58,7 +58,7 @@ function inSlack(slack: Reach | undefined, channelTeam: SlackTeamId | undefined)
 
 /** If the channel no longer exists, direct messages are left. */
 function whereText({ mode, workspace: isNamed }: Delivery, { workspace, channel }: DeliveryTarget): string {
-  if (workspace === undefined) return 'e-mail, since Slack is not connected';
+  if (workspace === undefined) return 'email, since Slack is not connected';
   if (mode === 'direct' || channel === undefined) {
     return isNamed === undefined ? 'direct message' : `direct message in ${workspace.name}`;
   }

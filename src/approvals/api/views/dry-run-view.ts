@@ -59,7 +59,7 @@ function toDryStepView(
     group,
     included: step.status !== 'left-out',
     asks: asksText(step.asks),
-    where: step.asks.type === 'external' ? 'e-mail' : where,
+    where: step.asks.type === 'external' ? 'email' : where,
     quorum: quorumText(step.quorum, { vote: step.vote !== undefined, ...counted }),
     people: people.map(({ id, delegates }) => ({
       id,

@@ -53,7 +53,7 @@ const REVOKED: Record<RevokedBecause, string> = {
 const CHANGED: Record<Of<'content.changed'>['meaning'], string> = {
   tell: 'What was decided still stands.',
   mark: 'The approval is outdated.',
-  'ask-again': 'Everybody is asked again.',
+  'ask-again': 'Everyone is asked again.',
 };
 
 const person = (id: PersonId) => ({ person: id });

@@ -8,9 +8,9 @@ import type { Topic } from '../../notify/topics';
 /** A definition in words. The front end adds the names of people. */
 
 const ALLOWED: Record<SpacePermission, string> = {
-  'administer-space': 'everybody who may administer the space',
-  'create-page': 'everybody who may create pages in the space',
-  'delete-page': 'everybody who may delete pages in the space',
+  'administer-space': 'everyone who may administer the space',
+  'create-page': 'everyone who may create pages in the space',
+  'delete-page': 'everyone who may delete pages in the space',
 };
 
 /** `people` is the present number, which can differ from the definition after manual changes. */
@@ -27,7 +27,7 @@ export function asksText(asks: Asked, people?: number): string {
     case 'space-permission':
       return ALLOWED[asks.permission];
     case 'external':
-      return `${counted(asks.emails.length, 'person', 'people')} by e-mail`;
+      return `${counted(asks.emails.length, 'person', 'people')} by email`;
   }
 }
 
@@ -39,7 +39,7 @@ export function quorumText(quorum: Quorum, about: { readonly people?: number; re
     quorum.fail === undefined ? '' : `; ${counted(quorum.fail, 'rejection fails it', 'rejections fail it')}`;
   if (quorum.type === 'any-of')
     return `${quorum.rules.map((rule) => whoOf(rule, people)).join(' or ')} must ${verb}${failed}`;
-  if (quorum.type === 'all-responded') return `everybody answers, one ${verb}s${failed}`;
+  if (quorum.type === 'all-responded') return `everyone decides, one ${verb}s${failed}`;
   return `${whoOf(quorum, people)} must ${verb}${failed}`;
 }
 
@@ -64,7 +64,7 @@ function whoOf(rule: Rule, people: number | undefined): string {
     case 'percent':
       return `at least ${rule.percent} %`;
     case 'all-responded':
-      return 'one, once everybody has answered,';
+      return 'one, once everyone has decided,';
     case 'named':
       return rule.people.length === 1 ? 'the named person' : `all ${rule.people.length} named people`;
   }
@@ -77,7 +77,7 @@ export function countIn(asks: Asked): { people?: number } {
 }
 
 export function scopeText(scope: Scope): string {
-  if (scope.type === 'global') return 'everywhere';
+  if (scope.type === 'global') return 'all projects and spaces';
   const parts = [listed('project', scope.projects), listed('space', scope.spaces)];
   return parts.filter((part) => part !== '').join('; ') || 'nowhere';
 }

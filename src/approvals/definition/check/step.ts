@@ -72,7 +72,7 @@ export function peopleIn(asks: Asked): number | undefined {
 }
 
 const checkEmails = (field: string, emails: readonly string[]): Faults => [
-  ...checkCount(field, emails, { ...PEOPLE, one: 'e-mail address', many: 'e-mail addresses' }),
+  ...checkCount(field, emails, { ...PEOPLE, one: 'email address', many: 'email addresses' }),
   ...checkEach(field, emails, checkEmail),
   ...checkOnce(field, emails.map(nameKey)),
 ];
@@ -201,7 +201,7 @@ export const checkDelivery = (field: string, { mode, workspace, channel }: Deliv
   ...(channel === undefined
     ? []
     : [
-        ...faultIf(mode === 'direct', `${field}.channel`, 'must not be there: everybody gets a direct message'),
+        ...faultIf(mode === 'direct', `${field}.channel`, 'must not be there: everyone gets a direct message'),
         ...checkSlackChannel(`${field}.channel.id`, channel.id),
         ...checkText(`${field}.channel.name`, channel.name, MAX_CHANNEL_CHARS),
       ]),

@@ -1,5 +1,6 @@
 import type { Fault } from '../../../../src/app/contract';
 import type { People } from '../people/people';
+import { problemText } from '../texts/faults';
 import { formTexts } from '../texts/form';
 
 const texts = formTexts.fields;
@@ -70,9 +71,9 @@ export function problemAt(faults: Faults, path: string, { deep = false } = {}): 
   if (found.length === 0) return undefined;
   const messages = found.map(({ field, problem }) => {
     const index = /^\[(\d+)\]/.exec(field.slice(path.length))?.[1];
-    return index === undefined ? capitalize(problem) : texts.itemProblem(Number(index) + 1, problem);
+    return index === undefined ? problemText(problem) : texts.itemProblem(Number(index) + 1, problem);
   });
-  return messages.join('; ');
+  return messages.join(' ');
 }
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

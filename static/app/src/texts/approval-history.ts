@@ -1,6 +1,6 @@
 export const approvalHistoryTexts = {
   loading: 'the history',
-  more: 'Show more',
-  save: 'Save as CSV',
+  more: 'Load more',
+  save: 'Download CSV',
   columns: ['Time', 'What happened', 'Comment', 'Log id'],
 };

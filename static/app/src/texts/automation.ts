@@ -2,7 +2,6 @@ import { plural } from './plural';
 
 export const automationTexts = {
   what: 'the web API',
-  cancel: 'Cancel',
 
   tokens: {
     title: 'API tokens',
@@ -33,7 +32,8 @@ export const automationTexts = {
     name: 'Name',
     nameHint: 'What uses it, such as “Deploy pipeline”.',
     scopes: 'What it can do',
-    answerHint: 'An answer counts as the person’s own. Allow this only for a tool that asks them, such as a pager app.',
+    answerHint:
+      'Each decision counts as the person’s own. Allow this only for a tool that asks them, such as a pager app.',
     lifetime: 'Expires after',
     days: (days: number) => plural(days, '# day', '# days'),
     failed: 'Couldn’t create the token',

@@ -4,7 +4,7 @@ const workItems = (count: number): string => plural(count, '# work item', '# wor
 
 export const backTestTexts = {
   what: 'the test',
-  faulty: 'Fix the errors in your rules first',
+  faulty: 'Fix the problems in your rules first',
   noRules: 'No rules to test yet',
   editRules: 'Edit rules',
   noItems: 'No work items to test with',

@@ -54,7 +54,7 @@ export const definitionTexts = {
   editor: {
     what: 'the definition',
     newTitle: 'New definition',
-    unsaved: 'Unsaved changes',
+    unsaved: 'Not saved yet',
     cancel: 'Cancel',
     test: 'Test',
     save: 'Save',
@@ -287,8 +287,8 @@ export const definitionTexts = {
   },
   test: {
     subject: 'Work item or page',
-    subjectHint: 'A key such as SHOP-1, or a URL.',
-    invalid: 'Enter a work item key or a page URL.',
+    subjectHint: 'A key such as SHOP-1, or a link.',
+    invalid: 'Enter a work item key or a link to a page.',
     run: 'Run',
     failed: 'Couldn’t run the test',
     byHand: 'Someone has to start this approval.',

@@ -14,7 +14,7 @@ export const formTexts = {
     removeItem: (item: string) => `Remove ${item}`,
     addItem: (item: string) => `Add ${item}`,
     addText: (text: string) => `Add “${text}”`,
-    itemProblem: (number: number, problem: string) => `Number ${number} ${problem}`,
+    itemProblem: (number: number, problem: string) => `Number ${number} ${problem}.`,
   },
   calendar: {
     hours: 'Working hours',

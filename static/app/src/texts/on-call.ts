@@ -93,7 +93,7 @@ export const rotationTexts = {
   save: 'Save',
   saved: 'Rotation saved',
   failed: 'Couldn’t save the rotation',
-  backupHint: 'Asked when the layer above is off duty, is away, or doesn’t accept.',
+  backupHint: 'Asked when the layer above isn’t on call, is away, or doesn’t accept.',
   addLayer: 'Add layer',
   addBackup: 'Add backup layer',
   removeLayer: 'Remove layer',

@@ -4,7 +4,7 @@ export const peopleTexts = {
   typeName: 'Type a name',
   typeNameOrAddress: 'Type a name or an email address',
   searchFailed: 'Couldn’t search Jira for people. Try again in a moment.',
-  noMatch: 'No one by that name',
+  noMatch: 'Nobody by that name',
   emailTo: (address: string) => `Email to ${address}`,
   addressHint: 'Someone without an account can be asked by email.',
 };

@@ -19,7 +19,7 @@ export const ruleCardTexts = {
   up: 'Move up',
   down: 'Move down',
   duplicate: 'Duplicate',
-  remove: 'Delete',
+  remove: 'Remove',
   fix: 'Fix',
   archivedPool: 'an archived pool',
   menu: (number: number) => `rule ${number}`,
@@ -102,10 +102,10 @@ export const ruleFormTexts = {
 };
 
 export const ruleFaultTexts = {
-  rules: 'The rules',
+  rules: 'Rules',
   statusMap: 'Statuses',
-  space: 'The space',
-  unknown: 'This',
+  space: 'Space',
+  at: (field: string | undefined, problem: string) => (field === undefined ? problem : `${field}: ${problem}`),
 };
 
 export const publishTexts = {
@@ -116,24 +116,24 @@ export const publishTexts = {
   keep: 'Keep editing',
   discardHint: 'The published rules stay as they are.',
   conflict: 'Someone else published rules while you were editing',
-  conflictHint: 'Your draft isn’t published yet. If you replace their rules, you can still find them under Versions.',
+  conflictHint: 'Your draft isn’t published yet. If you overwrite their rules, you can still find them under Versions.',
   discardMine: 'Discard my draft',
-  replaceTheirs: 'Replace their rules',
+  replaceTheirs: 'Overwrite their changes',
   discardTitle: (count: number) => plural(count, 'Discard # change?', 'Discard # changes?'),
   changes: (count: number) => plural(count, '# change', '# changes'),
-  faulty: (count: number) => `Not published yet. Fix ${plural(count, '# error', '# errors')} in the rules first.`,
+  faulty: (count: number) => `Not published yet. Fix ${plural(count, '# problem', '# problems')} in the rules first.`,
 };
 
 export const routingSwitchTexts = {
   on: (space: string) => `Routing in ${space} is on`,
-  stopped: (space: string) => `Routing in ${space} is stopped`,
+  stopped: (space: string) => `Routing in ${space} is off`,
   stoppedHint: 'New work items aren’t offered to anyone. You can still edit, test, and publish the rules.',
-  resume: 'Resume routing',
-  resumeFailed: 'Couldn’t resume routing',
-  stop: 'Stop routing',
+  resume: 'Turn on routing',
+  resumeFailed: 'Couldn’t turn on routing',
+  stop: 'Turn off routing',
   stopHint: 'Open offers end, and new work items aren’t offered to anyone. Assignees and rules stay as they are.',
-  stopFailed: 'Couldn’t stop routing',
-  stopTitle: (space: string) => `Stop routing in ${space}?`,
+  stopFailed: 'Couldn’t turn off routing',
+  stopTitle: (space: string) => `Turn off routing in ${space}?`,
   onHint: 'New work items follow the first rule that matches.',
   unpublishedHint: 'Once you publish, new work items follow the first rule that matches.',
 };

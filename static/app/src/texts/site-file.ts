@@ -2,7 +2,8 @@ import type { Missing } from '../../../../src/app/contract';
 import { plural } from './plural';
 
 export const siteFileTexts = {
-  intro: 'One file holds your approvals, templates, pools, routing rules and settings. Another site can start from it.',
+  intro:
+    'One file holds your approval definitions, templates, pools, routing rules and settings. Another site can start from it.',
   leftOut:
     'Not in the file: secrets, Slack workspaces, the email service, API tokens, webhooks, on-call schedules, linked accounts and history.',
   back: 'Back to Get started',
@@ -22,7 +23,7 @@ export const siteFileTexts = {
   replace: (name: string) => `Instead of ${name}`,
   columns: { item: 'Item', kind: 'Type', outcome: 'Result', notes: 'Notes' },
   kinds: new Map([
-    ['definition', 'Approval'],
+    ['definition', 'Approval definition'],
     ['pool', 'Pool'],
     ['routing', 'Routing rules'],
     ['templates', 'Templates'],

@@ -17,6 +17,7 @@ export const slackTexts = {
     distribution:
       'For more than one workspace, activate public distribution under Manage Distribution. This lists the app nowhere.',
     manifest: 'App manifest',
+    formats: { yaml: 'YAML', json: 'JSON' },
     manifestNote: 'To create or update the app by hand',
     scopes: 'Permissions',
     scopesNote: 'What the app may do, and why',

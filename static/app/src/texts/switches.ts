@@ -12,7 +12,7 @@ const POSITIONS = { off: 'Off', shadow: 'Shadow', on: 'On' };
 export const switchesTexts = {
   tabs: { label: 'Health', overview: 'Overview', switches: 'Switches' },
   intro:
-    'Start in shadow mode: Baton records who it would choose, and asks no one. You see what a switch changes before you confirm it.',
+    'Start in shadow mode: Baton records who it would choose, and asks nobody. You see what a switch changes before you confirm it.',
   what: { switches: 'switches', channels: 'channels', preview: 'what would change' },
   positions: POSITIONS,
   openRouting: 'Open Routing',
@@ -32,7 +32,7 @@ export const switchesTexts = {
       spaces.length === 0 ? 'No rule uses it' : `Gets work from ${spaces.join(', ')}`,
     off: 'Baton skips the rules of this pool, so the next matching rule decides. Members keep their work and can reassign it.',
   },
-  shadow: 'Baton records who it would choose for new work items. It asks no one and sets no assignee.',
+  shadow: 'Baton records who it would choose for new work items. It asks nobody and sets no assignee.',
   on: 'New work items are offered or assigned as their rules say. Those that came in meanwhile stay as they are.',
 
   title: {
@@ -53,7 +53,7 @@ export const switchesTexts = {
   },
   shadowFirst: 'Try shadow mode first',
 
-  offersEnd: counted('# open offer is withdrawn.', '# open offers are withdrawn.'),
+  offersEnd: counted('# open offer ends.', '# open offers end.'),
   offersStay: counted('# open offer can still be accepted.', '# open offers can still be accepted.'),
   waitingEnds: counted(
     '# waiting work item is left for you to assign.',
@@ -82,7 +82,7 @@ export const switchesTexts = {
     item: 'Work item',
     chosen: 'Baton’s choice',
     assignee: 'Assignee in Jira',
-    none: 'No one',
+    none: 'Nobody',
   },
 
   channel: {

@@ -66,7 +66,7 @@ export const teamLoadTexts = {
   },
   offers: {
     title: 'Offers',
-    note: 'By the day of the offer. Missed: the time to accept ran out. Other: still open, or withdrawn.',
+    note: 'By the day of the offer. Missed: the time to accept ran out. Other: still open, or ended early.',
     offers: 'Offers',
     accepted: 'Accepted',
     declined: 'Declined',

@@ -16,7 +16,6 @@ export const webhooksTexts = {
   form: {
     edit: (name: string) => `Edit ${name}`,
     save: 'Save',
-    cancel: 'Cancel',
     name: 'Name',
     url: 'URL',
     example: 'https://hooks.example.com/baton',

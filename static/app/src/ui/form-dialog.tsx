@@ -24,7 +24,7 @@ const FIRST_INPUT = 'input:not([type="hidden"]), textarea';
  * it starts on the submit button, or on the cancel button when submitting is dangerous.
  */
 export function FormDialog(props: Props) {
-  const { title, confirm, cancel = texts.goBack, appearance = 'primary', width = 'small' } = props;
+  const { title, confirm, cancel = texts.cancel, appearance = 'primary', width = 'small' } = props;
   const { isReady = true, isSending = false, send, close } = props;
   const formId = useId();
   const firstFocus = useRef<HTMLElement | null>(null);

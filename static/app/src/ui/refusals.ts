@@ -1,10 +1,11 @@
 import type { Answer } from '../../../../src/app/contract';
+import { problemText } from '../texts/faults';
 
 /** The message of a refusal for one input of a form; `to[0]` and `to.0` belong to the input `to`. */
 export function refusalAt(answer: Answer<unknown> | undefined, input: string): string | undefined {
   if (answer === undefined || answer.ok) return undefined;
   const fault = answer.faults?.find(({ field }) => isIn(field, input));
-  if (fault !== undefined) return toSentence(fault.problem);
+  if (fault !== undefined) return problemText(fault.problem);
   return isIn(answer.field, input) ? answer.error : undefined;
 }
 
@@ -18,9 +19,3 @@ export function isUnplaced(answer: Answer<unknown> | undefined, inputs: readonly
 
 const isIn = (field: string | undefined, input: string): boolean =>
   field === input || field?.startsWith(`${input}.`) === true || field?.startsWith(`${input}[`) === true;
-
-/** Problems read like `must be after the start`. */
-function toSentence(problem: string): string {
-  const sentence = /^(must|may|can)\b/.test(problem) ? `This ${problem}` : problem;
-  return /[.!?]$/.test(sentence) ? sentence : `${sentence}.`;
-}

@@ -38,7 +38,7 @@ it.each<[string, Delivery | undefined, object, string]>([
   ['in a channel', { mode: 'channel' }, RELEASES, '#releases in Acme'],
   ['in both', { mode: 'both' }, RELEASES, 'direct message and #releases in Acme'],
   ['without the channel', { mode: 'channel' }, ACME, 'direct message'],
-  ['by e-mail without Slack', { mode: 'both' }, {}, 'e-mail, since Slack is not connected'],
+  ['by email without Slack', { mode: 'both' }, {}, 'email, since Slack is not connected'],
 ])('describes delivery %s', async (_where, delivery, place, text) => {
   expect((await given({ place }).ways(delivery)).where).toBe(text);
 });
@@ -60,7 +60,7 @@ it.each<[DeliveryMode, readonly string[]]>([
   expect([...(await given().ways({ mode })).to.values()]).toEqual(ways);
 });
 
-it('cannot reach externals without a mail service', async () => {
+it('cannot reach externals without an email service', async () => {
   expect((await given({ mails: false }).ways()).to.get(EVE)).toBe('nobody');
 });
 

@@ -331,7 +331,7 @@ it('summarizes a definition', () => {
     description: '',
     version: 3,
     archived: false,
-    scope: 'everywhere',
+    scope: 'all projects and spaces',
     automatic: true,
     steps: [
       { name: 'Review', asks: '1 person', quorum: 'they must approve', together: false },
@@ -418,7 +418,7 @@ describe('a dry run', () => {
 
     const view = await viewDryRun({ automatic: run.automatic, steps }, page(), reaching([]));
 
-    expect(view.steps.map(({ where }) => where)).toEqual(['e-mail']);
+    expect(view.steps.map(({ where }) => where)).toEqual(['email']);
   });
 
   it('explains why nothing can start', async () => {

@@ -20,8 +20,8 @@ describe('asksText', () => {
     ],
     ['field Approvers', { type: 'field', field: { id: 'customfield_1', name: 'Approvers' } }],
     ['project role Leads', { type: 'role', role: { id: '7', name: 'Leads' } }],
-    ['everybody who may administer the space', { type: 'space-permission', permission: 'administer-space' }],
-    ['2 people by e-mail', { type: 'external', emails: ['a@b.example', 'c@d.example'] }],
+    ['everyone who may administer the space', { type: 'space-permission', permission: 'administer-space' }],
+    ['2 people by email', { type: 'external', emails: ['a@b.example', 'c@d.example'] }],
   ])('reads as %s', (text, asks) => {
     expect(asksText(asks)).toBe(text);
   });
@@ -41,7 +41,7 @@ describe('a quorum', () => {
     ['2 of 3 must approve', { type: 'number', pass: 2 }, 3, false],
     ['2 must approve', { type: 'number', pass: 2 }, undefined, false],
     ['at least 60 % must approve', { type: 'percent', percent: 60 }, undefined, false],
-    ['everybody answers, one approves', { type: 'all-responded' }, 3, false],
+    ['everyone decides, one approves', { type: 'all-responded' }, 3, false],
     ['the named person must approve', { type: 'named', people: [BEN] }, 3, false],
     ['all 2 named people must approve', { type: 'named', people: [BEN, CLEO] }, 3, false],
     [
@@ -65,7 +65,7 @@ describe('a quorum', () => {
 
 describe('a scope', () => {
   it.each<[string, Scope]>([
-    ['everywhere', { type: 'global' }],
+    ['all projects and spaces', { type: 'global' }],
     ['projects SHOP, OPS', { type: 'chosen', projects: ['SHOP', 'OPS'], spaces: [] }],
     ['project SHOP; space HR', { type: 'chosen', projects: ['SHOP'], spaces: ['HR'] }],
     ['nowhere', { type: 'chosen', projects: [], spaces: [] }],

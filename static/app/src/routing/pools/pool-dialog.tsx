@@ -62,7 +62,6 @@ export function PoolDialog({ title, saved, initial, onSaved, close, children }: 
     <FormDialog
       title={title}
       confirm={saved === undefined ? texts.create : texts.save}
-      cancel={texts.cancel}
       width="medium"
       isSending={save.isPending || save.data?.ok}
       send={send}

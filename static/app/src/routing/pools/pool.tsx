@@ -145,7 +145,6 @@ function AwayDialog({
     <FormDialog
       title={texts.awayTitle(name)}
       confirm={texts.setAway}
-      cancel={texts.cancel}
       isReady={until !== undefined}
       isSending={change.isPending}
       send={send}

@@ -1,7 +1,8 @@
 import type { Fault } from '../../../../../src/app/contract';
+import { problemText } from '../../texts/faults';
 import { ruleLabels, ruleFaultTexts as texts } from '../../texts/rules';
 
-/** A fault for places that don't show its field: `Time to accept must be at least 1.` */
+/** A fault for places that don't show its field: `Condition: Add at least one value.` */
 export function describeFault({ field, problem }: Fault): string {
   const [, list, name] = /^(\w+)(?:\[\d+\]\.(\w+))?/.exec(field) ?? [];
   const labels: Record<string, string | undefined> = {
@@ -10,5 +11,5 @@ export function describeFault({ field, problem }: Fault): string {
     statusMap: texts.statusMap,
     space: texts.space,
   };
-  return `${labels[name ?? list ?? ''] ?? texts.unknown} ${problem}.`;
+  return texts.at(labels[name ?? list ?? ''], problemText(problem));
 }

@@ -37,7 +37,6 @@ export function CreateDialog({ done, close }: { done: (token: NewToken) => void;
     <FormDialog
       title={texts.create.title}
       confirm={texts.create.confirm}
-      cancel={texts.cancel}
       width="medium"
       isSending={add.isPending}
       send={send}
@@ -96,7 +95,6 @@ export function RevokeDialog({ token: { id, name, expiresAt }, now, done, close 
     <FormDialog
       title={texts.revoke.title(name)}
       confirm={texts.revoke.confirm}
-      cancel={texts.cancel}
       appearance="danger"
       isSending={remove.isPending}
       send={send}

@@ -9,6 +9,7 @@ import { LeaveDialog } from '../../frame/leave-dialog';
 import { useUnsaved } from '../../frame/navigation';
 import { PageHeading } from '../../frame/page-heading';
 import { definitionTexts } from '../../texts/definitions';
+import { problemText } from '../../texts/faults';
 import { Outcome } from '../../ui/feedback';
 import { Menu } from '../../ui/menu';
 import { TextAreaField } from '../../ui/text-area-field';
@@ -121,7 +122,7 @@ const FaultList = ({ faults, showsPaths, goTo }: FaultListProps): ReactNode =>
                   {showsPaths ? field : labelOf(field)}
                 </button>
               )}{' '}
-              {problem}
+              {problemText(problem)}
             </li>
           ))}
         </ul>

@@ -137,7 +137,7 @@ function tokenItems(token: ApiView['token'], now: number): AttentionItem[] {
       title: texts.token,
       since: token.createdAt,
       text: texts.oldToken,
-      remedy: texts.replaceToken,
+      remedy: texts.renewToken,
       link: { route: 'automation', label: texts.openApi },
     },
   ];

@@ -63,8 +63,8 @@ const SlackApp = ({ slack }: Props): ReactElement => (
       </ul>
     </Fold>
     <Fold title={texts.manifest} note={texts.manifestNote}>
-      <CopyField label="YAML" value={slack.manifest.yaml} isMultiline />
-      <CopyField label="JSON" value={slack.manifest.json} isMultiline />
+      <CopyField label={texts.formats.yaml} value={slack.manifest.yaml} isMultiline />
+      <CopyField label={texts.formats.json} value={slack.manifest.json} isMultiline />
     </Fold>
     <Fold title={texts.scopes} note={texts.scopesNote}>
       <dl className={styles.scopes}>

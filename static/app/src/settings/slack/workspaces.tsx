@@ -109,7 +109,6 @@ function RenameDialog({ connection, close }: DialogProps): ReactElement {
     <FormDialog
       title={texts.renameOf(connection.name)}
       confirm={texts.rename}
-      cancel={slackTexts.cancel}
       isSending={rename.isPending}
       send={() => rename.mutate({ teamId: connection.teamId, name }, whenAccepted(close))}
       close={close}
@@ -133,7 +132,6 @@ function RemoveDialog({ connection: { teamId, name }, close }: DialogProps): Rea
     <FormDialog
       title={texts.removeOf(name)}
       confirm={texts.remove}
-      cancel={slackTexts.cancel}
       appearance="warning"
       isSending={remove.isPending}
       send={() => remove.mutate({ teamId }, whenAccepted(close))}

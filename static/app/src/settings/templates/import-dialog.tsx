@@ -8,7 +8,7 @@ import layout from '../../ui/layout.module.css';
 
 const texts = templatesTexts.importing;
 
-type Props = { json: string; cancel: string; close: () => void };
+type Props = { json: string; cancel?: string; close: () => void };
 
 /** Templates apply to the whole site, so the admin first sees which ones a file would replace. */
 export function ImportDialog({ json, cancel, close }: Props): ReactElement {

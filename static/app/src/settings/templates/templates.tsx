@@ -90,7 +90,7 @@ function Heading(): ReactElement {
         (file.json === undefined ? (
           <Refusal reason={texts.tooLarge} />
         ) : (
-          <ImportDialog json={file.json} cancel={texts.cancel} close={() => setFile(undefined)} />
+          <ImportDialog json={file.json} close={() => setFile(undefined)} />
         ))}
     </>
   );

@@ -50,7 +50,6 @@ export function WebhookDialog({ webhook, groups, created, close }: Props): React
     <FormDialog
       title={webhook ? texts.edit(webhook.name) : webhooksTexts.add}
       confirm={webhook ? texts.save : webhooksTexts.add}
-      cancel={texts.cancel}
       width="medium"
       isSending={save.isPending}
       send={() => save.mutate(draft)}
