@@ -3,7 +3,8 @@ import { buffer } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
 import { addOlderEntries, openHandedOver } from '../support/audited-work';
 import { storyOf } from '../support/story';
-import { addressOf, pageForEach, press } from './page';
+import { activate, button, pressOn, typeInto } from './keys';
+import { addressOf, focusOn, pageForEach } from './page';
 
 const opened = pageForEach({ open: async () => (await openHandedOver({ port: 0 })).sandbox });
 
@@ -14,7 +15,7 @@ async function openAuditLog(tab = ''): Promise<void> {
 }
 
 async function search(text: string): Promise<void> {
-  await opened.page.getByRole('searchbox').fill(text);
+  await typeInto(opened.page.getByRole('searchbox'), text);
   await opened.page.keyboard.press('Enter');
 }
 
@@ -34,16 +35,17 @@ it('tells who had a work item between 10:00 and 11:00 on Tuesday, and why, after
   ]);
 });
 
-it('leads from a name to the work item, and to the text of its message', async () => {
+it('leads from a name to the work item, and to the text of its message, by keyboard', async () => {
   const { page } = opened;
   await openAuditLog();
 
   await search('Cleo');
-  await press(page, 'SHOP-3 Cart is empty');
+  await pressOn(button(page, 'SHOP-3 Cart is empty').first());
   const created = page.getByRole('article').filter({ hasText: 'Baton received the new work item' });
-  await created.getByRole('button', { name: 'To Ben Castle' }).press('Enter');
+  await pressOn(created.getByRole('button', { name: 'To Ben Castle' }));
 
   await created.getByRole('blockquote').getByText('Cart is empty').waitFor();
+  await focusOn(created.getByRole('button', { name: 'To Ben Castle' }));
 });
 
 it('saves a long export with the hash that it records, and tells that file from a changed one', async () => {
@@ -51,10 +53,11 @@ it('saves a long export with the hash that it records, and tells that file from 
   await addOlderEntries(storyOf(sandbox), 400);
   await openAuditLog('/export');
 
-  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Export')]);
+  const [download] = await Promise.all([page.waitForEvent('download'), activate(page, 'Export')]);
 
   const bytes = await buffer(await download.createReadStream());
   await page.getByRole('cell', { name: createHash('sha256').update(bytes).digest('hex') }).waitFor();
+  await focusOn(button(page, 'Export'));
   const picker = page.locator('input[type=file]');
   await picker.setInputFiles({ name: 'kept.csv', mimeType: 'text/csv', buffer: bytes });
   await page.getByText('kept.csv is unchanged').waitFor();

@@ -4,11 +4,12 @@ import { parse } from 'yaml';
 import { EXAMPLES } from '../../static/app/src/settings/automation/examples';
 import { clientWith } from '../support/api-client';
 import { storyOf } from '../support/story';
-import { addressOf, pageForEach, press } from './page';
+import { activate, button, pressOn, typeInto } from './keys';
+import { addressOf, focusOn, pageForEach, pressKeys } from './page';
 
 const opened = pageForEach({ path: '/mail' });
 
-it('keeps what is filled in for an action of Automation', async () => {
+it('keeps what is typed for an action of Automation', async () => {
   const { page, sandbox } = opened;
   const address = addressOf('start-approval', sandbox, 'ada');
   await page.goto(address);
@@ -17,11 +18,12 @@ it('keeps what is filled in for an action of Automation', async () => {
   const enter = (label: string, value: string) =>
     Promise.all([
       page.waitForResponse((response) => response.request().postDataJSON()?.cmd === 'submit'),
-      page.getByLabel(label).fill(value),
+      value === '' ? pressKeys(page, 'Backspace') : typeInto(page.getByLabel(label), value),
     ]);
   await enter('Approval definition', 'Release approval');
   await enter('Request ID', 'a');
   await enter('Request ID', '');
+  await focusOn(page.getByLabel('Request ID'));
   await page.goto(address);
 
   expect(await page.getByLabel('Approval definition').inputValue()).toBe('Release approval');
@@ -38,11 +40,11 @@ it.each(['cancel-approval', 'read-approval'])('opens the form of the action %s',
 it('creates a token by keyboard that runs the examples until it is revoked', async () => {
   const { page, sandbox } = opened;
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/automation`);
-  await press(page, 'Create token');
-  await page.getByLabel('Name').press('Enter');
+  await activate(page, 'Create token');
+  await pressOn(page.getByLabel('Name'));
   await page.getByText('Enter a name.').waitFor();
-  await page.getByLabel('Start and cancel approvals').press('Space');
-  await page.getByLabel('Name').fill('Deploy pipeline');
+  await pressOn(page.getByLabel('Start and cancel approvals'), 'Space');
+  await typeInto(page.getByLabel('Name'), 'Deploy pipeline');
   await page.keyboard.press('Enter');
 
   const secret = await page.locator('input[readonly]:focus').inputValue();
@@ -55,12 +57,12 @@ it('creates a token by keyboard that runs the examples until it is revoked', asy
   expect(await outcomes()).toEqual([expect.stringMatching(/^20/), '200', '403 missing-scope', '404 no-assignment']);
   expect(await page.getByRole('row', { name: 'Deploy pipeline' }).textContent()).toContain('In 90 days');
 
-  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Download OpenAPI document')]);
+  const [download] = await Promise.all([page.waitForEvent('download'), activate(page, 'Download OpenAPI document')]);
   expect(parse(await text(await download.createReadStream())).servers[0].url).toBe(url);
 
-  await press(page, 'Revoke Deploy pipeline');
-  await press(page, 'Revoke token');
-  await page.locator('button:focus', { hasText: 'Create token' }).waitFor();
+  await activate(page, 'Revoke Deploy pipeline');
+  await activate(page, 'Revoke token');
+  await focusOn(button(page, 'Create token'));
   expect(await page.getByLabel('Token', { exact: true }).count()).toBe(0);
   expect(new Set(await outcomes())).toEqual(new Set(['401 unauthorized']));
 });

@@ -60,7 +60,7 @@ it('creates and reorders two steps by keyboard alone, on one screen', async () =
   await keyboard.press('ArrowDown');
   await focused(button('Move step 2')).waitFor();
   expect((await page.getByRole('main').boundingBox())?.height).toBeLessThanOrEqual(FRAME.height);
-  await activate(page, 'Save', 'Shift+Tab');
+  await activate(page, 'Save');
 
   expect((await saved('Launch')).steps).toMatchObject([
     { name: 'Legal', asks: { people: [PEOPLE.cleo.accountId] } },

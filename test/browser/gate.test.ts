@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { PEOPLE } from '../support/story';
-import { addressOf, pageForEach, startApproval } from './page';
+import { pick } from './keys';
+import { addressOf, focusOn, pageForEach, startApproval } from './page';
 
 const FINISH = { project: 'SHOP', transition: '21' };
 
@@ -21,14 +22,14 @@ it('adds a rule to a workflow that blocks the transition until the chosen defini
   }
 
   await page.goto(addressOf('approval-gate.create', sandbox, 'ada', FINISH));
-  await page.getByText('Choose what has to be approved').waitFor();
+  await page.getByText('Select an approval').waitFor();
   await save();
   await page.getByText('Choose the definition that has to be approved.').waitFor();
   expect(rules()).toEqual([]);
-  await page.getByRole('combobox').click();
-  await page.getByRole('option', { name: 'Release approval' }).click();
+  await pick(page, 'Approval definition', 'Release approval');
   await save();
   await expect.poll(() => rules().length).toBe(1);
+  await focusOn(page.getByRole('combobox'));
   expect(await finish()).toBe(400);
   await page.goto(addressOf('approval-gate.view', sandbox, 'ada', FINISH));
   await page.getByText('“Release approval”').waitFor();

@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
 import { SHOP_2, step, storyOf } from '../support/story';
-import { addressOf, pageForEach, press } from './page';
+import { activate, button, pressOn, typeInto } from './keys';
+import { addressOf, focusOn, pageForEach } from './page';
 
 const opened = pageForEach({ path: '/mail' });
 
-it('shows an outage with the messages of the day, and saves the retention', async () => {
+it('shows an outage with the messages of the day, and saves the retention by keyboard', async () => {
   const { page, sandbox } = opened;
   const story = storyOf(sandbox);
   await story.define('Launch', [step(['ben', 'cleo', 'dev'])]);
@@ -14,15 +15,15 @@ it('shows an outage with the messages of the day, and saves the retention', asyn
   await story.start('Launch', { place: SHOP_2 });
   await story.settle(10);
 
-  await page.goto(addressOf('settings', sandbox, 'ada'));
-  await page.getByRole('tab', { name: 'Health', exact: true }).click();
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/health`);
   await page.getByText('Slack hasn’t been reachable since').waitFor();
   await page.getByText('3 messages went by email since then.').waitFor();
-  await page.getByText('Show as a table').click();
+  await pressOn(page.locator('summary', { hasText: 'Show as a table' }));
   expect(await page.locator('td[data-label="Fell back"]').allTextContents()).toEqual(['1', '3']);
 
-  await press(page, 'Edit retention');
-  await page.getByLabel('Days to keep notifications').fill('90');
-  await press(page, 'Save');
+  await activate(page, 'Edit retention');
+  await typeInto(page.getByLabel('Days to keep notifications'), '90');
+  await activate(page, 'Save');
   await page.getByText('90 days after its approval').waitFor();
+  await focusOn(button(page, 'Edit retention'));
 });

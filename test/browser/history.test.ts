@@ -2,7 +2,8 @@ import { text } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
 import { whileRefused } from '../support/failed-messages';
 import { PEOPLE, RETURN_POLICY, type Story, step, storyOf } from '../support/story';
-import { addressOf, choose, pageForEach } from './page';
+import { activate, button, pick, typeInto } from './keys';
+import { addressOf, focusOn, pageForEach } from './page';
 
 const opened = pageForEach();
 
@@ -23,16 +24,17 @@ it('tells why a person got no message once they are chosen, and keeps them in th
   const { page } = opened;
   await openHistory();
 
-  await choose(page, 'Person', 'Cleo Dale');
+  await pick(page, 'Person', 'Cleo Dale');
 
   await page.getByRole('region', { name: 'Details' }).waitFor();
   await page.reload();
   await page.getByRole('row', { name: /Cleo Dale.*Not sent.*edited the page last/ }).waitFor();
   expect(await page.getByRole('row', { name: 'Ben Castle' }).count()).toBe(0);
 
-  await page.getByLabel('Work item or page').fill('SHOP-1');
+  await typeInto(page.getByLabel('Work item or page'), 'SHOP-1');
   await page.keyboard.press('Enter');
   await page.getByText('This person isn’t an approver or a delegate.').waitFor();
+  await focusOn(page.getByLabel('Work item or page'));
 });
 
 it('shows what was sent with one more click', async () => {
@@ -50,20 +52,21 @@ it('shows what was sent with one more click', async () => {
     .waitFor();
 });
 
-it('resends failed messages with two more clicks, after a preview', async () => {
+it('resends failed messages by keyboard with two more buttons, after a preview', async () => {
   const { page } = opened;
   const story = await openHistory();
 
-  await page.getByRole('button', { name: 'Resend failed' }).click();
+  await activate(page, 'Resend failed');
   await page
     .getByRole('dialog')
     .getByRole('row', { name: /Ben Castle.*SHOP-1.*Yes/ })
     .waitFor();
   expect(story.messages('ben')).toHaveLength(1);
-  await page.getByRole('button', { name: 'Resend 1 message' }).click();
+  await activate(page, 'Resend 1 message');
 
   await page.getByRole('row', { name: /SHOP-1.*Ben Castle.*Sent/ }).waitFor();
   expect(story.messages('ben')).toHaveLength(2);
+  await focusOn(button(page, 'Resend failed'));
 });
 
 it('saves the rows of the filter as CSV', async () => {
@@ -72,7 +75,7 @@ it('saves the rows of the filter as CSV', async () => {
 
   await page.getByRole('button', { name: 'More actions' }).click();
   const download = page.waitForEvent('download');
-  await page.getByRole('menuitem', { name: 'Save as CSV' }).click();
+  await page.getByRole('menuitem', { name: 'Download CSV' }).click();
 
   const [, ...rows] = (await text(await (await download).createReadStream())).trim().split('\r\n');
   expect(rows).toEqual([expect.stringMatching(/"SHOP-1 Release.*"Ben Castle","Email","Failed"/)]);

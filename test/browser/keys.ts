@@ -1,18 +1,65 @@
-import type { Locator, Page } from 'playwright-core';
+import type { FrameLocator, Locator, Page } from 'playwright-core';
 
-const MAX_TABS = 60;
+type Scope = Page | FrameLocator | Locator;
 
-/** Reaches a control with the Tab key alone. */
-export async function tabTo(control: Locator, key = 'Tab'): Promise<void> {
+/** Tests are compiled without the types of the DOM. */
+type Control = {
+  matches(selector: string): boolean;
+  compareDocumentPosition(other: unknown): number;
+  ownerDocument: { activeElement: unknown };
+  DOCUMENT_POSITION_FOLLOWING: number;
+};
+
+const MAX_PRESSES = 60;
+
+export const button = (scope: Scope, name: string): Locator => scope.getByRole('button', { name, exact: true });
+
+/** Presses a key until the control has the focus. By default that is Tab, with Shift if the control is further up. */
+export async function tabTo(control: Locator, key?: string): Promise<void> {
   await control.waitFor();
-  for (let tabs = 0; tabs < MAX_TABS; tabs += 1) {
-    if ((await control.and(control.page().locator(':focus')).count()) > 0) return;
-    await control.page().keyboard.press(key);
+  const handle = await control.evaluateHandle((element): unknown => element);
+  for (let presses = 0; presses < MAX_PRESSES; presses += 1) {
+    const toward = await handle.evaluate((element: Control) => {
+      if (element.matches(':focus')) return undefined;
+      const position = element.compareDocumentPosition(element.ownerDocument.activeElement ?? element);
+      return position & element.DOCUMENT_POSITION_FOLLOWING ? 'Shift+Tab' : 'Tab';
+    });
+    if (toward === undefined) return;
+    await control.page().keyboard.press(key ?? toward);
   }
-  throw new Error(`Tab does not reach ${control}`);
+  throw new Error(`The keyboard does not reach ${control}`);
 }
 
-export async function activate(page: Page, button: string, key?: string): Promise<void> {
-  await tabTo(page.getByRole('button', { name: button, exact: true }), key);
+export async function pressOn(control: Locator, key = 'Enter'): Promise<void> {
+  await tabTo(control);
+  await control.page().keyboard.press(key);
+}
+
+export const activate = (scope: Scope, name: string): Promise<void> =>
+  pressOn(scope.getByRole('button', { name, exact: true, disabled: false }));
+
+/** Activates a button of the open dialog, and waits until that has closed. */
+export async function confirm(page: Page, name: string): Promise<void> {
+  await activate(page.getByRole('dialog'), name);
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+}
+
+/** Replaces the text of a field. */
+export async function typeInto(field: Locator, text: string): Promise<void> {
+  await pressOn(field, 'ControlOrMeta+A');
+  await field.page().keyboard.insertText(text);
+}
+
+/** Types into a select and takes the first match. */
+export async function pick(scope: Scope, field: string, option: string): Promise<void> {
+  const select = scope.getByRole('combobox', { name: field });
+  await typeInto(select, option);
+  await scope.getByRole('option').first().filter({ hasText: option }).waitFor();
+  await select.page().keyboard.press('Enter');
+}
+
+export async function pickInMenu(page: Page, menu: string, item: string): Promise<void> {
+  await activate(page, `More actions for ${menu}`);
+  await tabTo(page.getByRole('menuitem', { name: item }), 'ArrowDown');
   await page.keyboard.press('Enter');
 }

@@ -1,31 +1,34 @@
 import { expect, it } from 'vitest';
 import { storyOf } from '../support/story';
-import { addressOf, pageForEach, press } from './page';
+import { activate, button } from './keys';
+import { addressOf, focusOn, pageForEach } from './page';
 
 const opened = pageForEach({ path: '/mail' });
 
-it('saves an absence without a delegate', async () => {
+it('saves an absence without a delegate by keyboard', async () => {
   const { page, sandbox } = opened;
   await page.goto(addressOf('my-approvals', sandbox, 'ben'));
 
-  await page.getByRole('button', { name: 'Set as away' }).click();
-  await page.getByRole('button', { name: 'Save' }).click();
+  await activate(page, 'Set as away');
+  await activate(page, 'Save');
   await page.getByRole('form', { name: 'Absence' }).waitFor({ state: 'detached' });
   await page.getByRole('heading', { name: 'Away, no delegate' }).waitFor();
+  await focusOn(page.locator('section', { hasText: 'Absence and delegates' }));
 
   expect(await storyOf(sandbox).own('delegations/list', 'ben')).toMatchObject({ value: [{ to: [] }] });
 });
 
-it('turns the daily digest on and off', async () => {
+it('turns the daily digest on and off by keyboard', async () => {
   const { page, sandbox } = opened;
   await page.goto(`${addressOf('my-approvals', sandbox, 'ben')}#/settings`);
 
-  for (const name of ['Set up digest', 'Mon', 'Sun', 'Turn on']) await press(page, name);
+  for (const name of ['Set up digest', 'Mon', 'Sun', 'Turn on']) await activate(page, name);
   await page.getByText('Next:').waitFor();
   expect(await storyOf(sandbox).own('digest/get', 'ben')).toMatchObject({ value: { plan: { days: [2, 3, 4, 5, 7] } } });
-  await press(page, 'Turn off');
+  await activate(page, 'Turn off');
 
-  await page.getByRole('button', { name: 'Set up digest' }).waitFor();
+  await button(page, 'Set up digest').waitFor();
+  await focusOn(page.locator('section', { hasText: 'Daily digest' }));
 });
 
 it('links a Slack account from the answer to /baton link, without typing the code', async () => {
@@ -38,5 +41,5 @@ it('links a Slack account from the answer to /baton link, without typing the cod
   await app.getByRole('button', { name: 'Continue' }).click();
   await app.getByRole('button', { name: 'Link account' }).press('Enter');
 
-  await app.getByRole('button', { name: 'Remove the link' }).waitFor();
+  await app.getByRole('button', { name: 'Remove link' }).waitFor();
 });

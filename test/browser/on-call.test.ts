@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { accountId } from '../../sandbox/world/world';
 import { openCheckout } from '../support/checkout';
-import { addressOf, pageForEach } from './page';
+import { activate, button, pick } from './keys';
+import { addressOf, focusOn, pageForEach } from './page';
 
 let poolId: string;
 const opened = pageForEach({
@@ -19,27 +20,28 @@ async function openAs(name: string): Promise<void> {
   );
 }
 
-const press = (name: string): Promise<void> => opened.page.getByRole('button', { name, exact: true }).first().click();
-
-it('lets the lead reorder the rotation, and two members swap a shift', async () => {
+it('lets the lead reorder the rotation, and two members swap a shift, by keyboard', async () => {
   const { page } = opened;
   await openAs('ada');
   await page.getByRole('heading', { name: 'Sam Reyes is on call' }).waitFor();
-  await press('Edit rotation');
-  await press('Move Priya Nair up');
-  await press('Save');
+  await activate(page, 'Edit rotation');
+  await activate(page, 'Move Priya Nair up');
+  await focusOn(button(page, 'Move Priya Nair up'));
+  await activate(page, 'Save');
   await page.getByRole('heading', { name: 'Priya Nair is on call' }).waitFor();
+  await focusOn(button(page, 'Edit rotation'));
 
   await openAs('priya');
-  await press('Swap shifts');
-  await page.getByLabel('Who should cover for you?').fill('Tom');
-  await page.getByRole('option', { name: 'Tom' }).click();
-  await press('Send request');
+  await activate(page, 'Swap shifts');
+  await pick(page, 'Who should cover for you?', 'Tom');
+  await activate(page, 'Send request');
   await page.getByRole('button', { name: 'Cancel request' }).waitFor();
+  await focusOn(button(page, 'Swap shifts'));
 
   await openAs('tom');
-  await press('Accept');
+  await activate(page, 'Accept');
   await page.getByRole('heading', { name: 'You’re on call' }).waitFor();
+  await focusOn(page.getByRole('tabpanel'));
 
   expect(await page.locator('[aria-current="time"]').textContent()).toContain('For Priya Nair');
   expect(await page.getByRole('button', { name: 'Edit rotation' }).count()).toBe(0);

@@ -4,7 +4,8 @@ import { accountId } from '../../sandbox/world/world';
 import type { TableView } from '../../src/app/contract';
 import { type Checkout, openCheckout } from '../support/checkout';
 import { accepted } from '../support/story';
-import { addressOf, choose, dialogOn, pageForEach, press } from './page';
+import { activate, button, confirm, pick, pickInMenu, pressOn, typeInto } from './keys';
+import { addressOf, choose, dialogOn, focusOn, pageForEach, press } from './page';
 
 let checkout: Checkout;
 const opened = pageForEach({
@@ -24,25 +25,36 @@ describe('rules', () => {
   const published = async (): Promise<TableView> =>
     accepted(await checkout.call('ada', 'routing/get', { space: 'SHOP' }));
 
-  it('lets the admin of a space add a rule, fix its problems, test it and publish it', async () => {
+  it('lets the admin of a space add a rule, fix its problems, test it and publish it by keyboard', async () => {
     const page = await open('space-routing', 'priya', { project: 'SHOP' });
     const second = page.getByRole('listitem', { name: 'Rule 2' });
-    await press(page, 'Add rule');
-    await press(page, 'Publish');
-    await second.getByText('Condition must name at least one value.').waitFor();
-    await choose(page, 'Values', 'Bug');
+    await activate(page, 'Add rule');
+    await activate(page, 'Publish');
+    await second.getByText('Condition: Add at least one value.').waitFor();
+    await pick(page, 'Values', 'Bug');
 
-    await page.getByRole('button', { name: 'Move rule 2' }).press('ArrowUp');
+    await pressOn(page.getByRole('button', { name: 'Move rule 2' }), 'ArrowUp');
     await second.getByText('Never runs').waitFor();
     expect(await page.locator(':focus').getAttribute('aria-label')).toBe('Move rule 1');
-    await press(page, 'Move above rule 1');
-    await page.getByRole('tab', { name: 'Test' }).click();
+    await activate(page, 'Move above rule 1');
+    await pressOn(page.getByRole('tab', { name: 'Rules' }), 'End');
     await page.getByText('This only tests your draft').waitFor();
+    await focusOn(page.getByRole('tab', { name: 'Test' }));
     expect((await published()).space.version).toBe(1);
-    await press(page, 'Publish');
+    await activate(page, 'Publish');
 
     await page.getByText('Version 2, published by Priya Nair').waitFor();
+    await focusOn(page.getByRole('main'));
     expect((await published()).table.rules).toMatchObject([{ strategy: 'on-call' }, { name: 'Type is Bug' }, {}]);
+  });
+
+  it('publishes the first rules of a space in shadow mode', async () => {
+    const page = await open('space-routing', 'ada', { project: 'WARE' });
+    await activate(page, 'Set up routing');
+    await activate(page, 'Publish in shadow mode');
+
+    await page.getByRole('main').getByText('Routing in WARE is in shadow mode').waitFor();
+    await focusOn(page.getByRole('main'));
   });
 
   it('keeps a draft when routing is stopped, and asks before it replaces what another admin published', async () => {
@@ -53,12 +65,12 @@ describe('rules', () => {
     const { table } = await published();
     const rules = table.rules.map((rule) => ({ ...rule, acceptMinutes: 45 }));
     accepted(await checkout.call('priya', 'routing/save', { space: 'SHOP', version: 1, table: { ...table, rules } }));
-    await press(page, 'Stop routing');
-    await page.getByRole('dialog').getByRole('button', { name: 'Stop routing' }).click();
-    await page.getByRole('button', { name: 'Resume routing' }).waitFor();
+    await press(page, 'Turn off routing');
+    await page.getByRole('dialog').getByRole('button', { name: 'Turn off routing' }).click();
+    await page.getByRole('button', { name: 'Turn on routing' }).waitFor();
 
     await press(page, 'Publish');
-    await press(page, 'Replace their rules');
+    await press(page, 'Overwrite their changes');
 
     await page.getByText('Version 3, published by Ada Brook').waitFor();
     expect(await published()).toMatchObject({ space: { isOn: false }, table: { rules: table.rules.slice(1) } });
@@ -70,19 +82,18 @@ describe('My pools', () => {
     accepted(await checkout.editPool({ lead: accountId('lena') }));
     const page = await open('my-approvals', 'lena', { route: 'pools' });
     const tom = page.getByRole('listitem', { name: 'Tom Okafor' });
-    await press(page, 'More actions for Tom Okafor');
-    await page.getByRole('menuitem', { name: 'Edit' }).press('Enter');
-    await page.getByLabel('Share of work').fill('25');
+    await pickInMenu(page, 'Tom Okafor', 'Edit');
+    await typeInto(page.getByLabel('Share of work'), '25');
     // Escape must close the calendar alone.
-    await page.getByLabel('Own hours and holidays').press('Space');
-    await page.getByLabel('Add a holiday').first().click();
+    await pressOn(page.getByLabel('Own hours and holidays'), 'Space');
+    await pressOn(page.getByRole('button', { name: 'open the calendar' }));
     await page.keyboard.press('Escape');
-    await press(page, 'Save');
+    await confirm(page, 'Save');
     await tom.getByText('0 of 2 open').waitFor();
-    await press(page, 'More actions for Tom Okafor');
-    await page.getByRole('menuitem', { name: 'Set away' }).press('Enter');
-    await press(page, 'Set away');
+    await pickInMenu(page, 'Tom Okafor', 'Set as away');
+    await activate(page, 'Set as away');
     await tom.getByText('Away, back').waitFor();
+    await focusOn(button(page, 'More actions for Tom Okafor'));
 
     await open('my-approvals', 'ines', { route: 'pools' });
 

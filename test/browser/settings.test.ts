@@ -1,8 +1,8 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { PEOPLE, storyOf, TEAM } from '../support/story';
-import { activate, tabTo } from './keys';
-import { addressOf, pageForEach } from './page';
+import { activate, pressOn } from './keys';
+import { addressOf, focusOn, pageForEach } from './page';
 
 const RETAIL = { team: 'T0RETAIL1', user: 'U0ADA0002' };
 
@@ -85,7 +85,7 @@ it('asks for a default channel before people can be asked in one, and tests it i
   expect(await form.getByRole('radio', { name: 'Both' }).isChecked()).toBe(true);
 });
 
-it('previews an imported file of linked accounts, applies it, and lists people whom Slack does not reach', async () => {
+it('previews an imported file of linked accounts, applies it by keyboard, and lists people whom Slack does not reach', async () => {
   await storyOf(opened.sandbox).start('Purchase');
   const page = await openTab('People');
   const { ben, cleo } = PEOPLE;
@@ -98,19 +98,20 @@ it('previews an imported file of linked accounts, applies it, and lists people w
 
   const excelText = Buffer.from(`\ufeff${lines.join('\r\n')}`, 'utf16le');
   const file = { name: 'links.csv', mimeType: 'text/csv', buffer: excelText };
-  await tabTo(page.locator('summary', { hasText: 'Import or export links' }));
-  await page.keyboard.press('Enter');
-  await page.locator('input[type="file"]').setInputFiles(file);
+  await pressOn(page.locator('summary', { hasText: 'Import or export links' }));
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), activate(page, 'Import links')]);
+  await chooser.setFiles(file);
   await page.getByText('To be linked: 1. Linked before: 0. Refused: 2.').waitFor();
   const remove = page.getByRole('button', { name: 'Remove link of Ben Castle' });
   expect(await remove.count()).toBe(0);
   await activate(page, 'Link 1 person');
   await page.getByText('Linked: 1.', { exact: false }).waitFor();
-  await activate(page, 'Remove link of Ben Castle');
+  await pressOn(remove);
   await remove.waitFor({ state: 'detached' });
+  await focusOn(page.getByRole('region', { name: 'Slack accounts' }));
 
   const rows = page.getByRole('region', { name: 'Slack accounts' }).getByRole('row');
-  await page.getByLabel('Only people without Slack').press('Space');
+  await pressOn(page.getByLabel('Only people without Slack'), 'Space');
   await rows.filter({ hasText: 'Dev Ellis' }).waitFor();
   expect(await rows.filter({ hasText: 'Dev Ellis' }).textContent()).toMatch(/Gets email instead/);
   expect(await rows.count()).toBe(2);
@@ -125,15 +126,15 @@ it('lists problems that need an administrator, with a link that works by keyboar
   await expect
     .poll(
       async () => {
-        await page.getByRole('button', { name: 'Refresh' }).click();
+        await activate(page, 'Refresh');
         return problem.count();
       },
       { timeout: 20_000, interval: 500 },
     )
     .toBe(1);
-  await problem.getByRole('button', { name: 'Open Slack settings' }).press('Enter');
+  await activate(problem, 'Open Slack settings');
 
-  expect(await page.evaluate('document.activeElement.tagName')).toBe('MAIN');
+  await focusOn(page.getByRole('tabpanel', { name: 'Slack and email' }));
   expect(await tab('Slack and email').getAttribute('aria-selected')).toBe('true');
 });
 

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { RELEASES, step, TEAM } from '../support/story';
 import { openWorkStory, type WorkStory } from '../support/work-story';
-import { addressOf, pageForEach, press } from './page';
+import { activate, confirm, pressOn } from './keys';
+import { addressOf, focusOn, pageForEach } from './page';
 
 let story: WorkStory;
 const opened = pageForEach({
@@ -20,24 +21,43 @@ it('says what a switch changes, suggests shadow mode, and shows what that record
   const { page } = opened;
   await story.report();
   await open('health/switches');
-  await position('Shop', 'Off').press('Enter');
-  await page.getByText('1 open offer is withdrawn.').waitFor();
+  await pressOn(position('Shop', 'Off'));
+  await page.getByText('1 open offer ends.').waitFor();
   expect(await page.getByRole('list', { name: 'Afterward' }).textContent()).toBe('3 not routed');
-  await press(page, 'Turn off');
-  await position('Shop', 'Off', true).waitFor();
+  await activate(page, 'Turn off');
+  await focusOn(position('Shop', 'Off', true));
 
-  await position('Shop', 'On').press('Enter');
-  await press(page, 'Try shadow mode first');
-  await press(page, 'Start shadow mode');
+  await pressOn(position('Shop', 'On'));
+  await activate(page, 'Try shadow mode first');
+  await activate(page, 'Start shadow mode');
   await position('Shop', 'Shadow', true).waitFor();
   await story.report();
-  await position('Shop', 'On').press('Enter');
-  await page.getByRole('row', { name: /SHOP-4.*(Ben|Cleo).*No one/ }).waitFor();
+  await pressOn(position('Shop', 'On'));
+  await page.getByRole('row', { name: /SHOP-4.*(Ben|Cleo).*Nobody/ }).waitFor();
 
   await open('routing');
   await page.getByText('Routing in SHOP is in shadow mode').waitFor();
-  await press(page, 'Turn on');
+  await activate(page, 'Turn on');
   await page.getByText('Routing in SHOP is on').waitFor();
+  await focusOn(page.getByRole('tabpanel'));
+});
+
+it('turns a pool off and on by keyboard', async () => {
+  const { page } = opened;
+  await open('health/switches');
+  await pressOn(position('Support', 'Off'));
+  await page.getByText('Baton skips the rules of this pool').waitFor();
+  await confirm(page, 'Turn off');
+  await focusOn(position('Support', 'Off', true));
+  await page.getByText('Routes to Support (off)').waitFor();
+  await story.report();
+  expect(story.read('ben')).toEqual([]);
+
+  await pressOn(position('Support', 'On'));
+  await confirm(page, 'Turn on');
+  await focusOn(position('Support', 'On', true));
+  await story.report();
+  expect(story.read('ben').join()).toContain('SHOP-4');
 });
 
 it('names what uses a channel, and turns it off and on', async () => {
@@ -47,10 +67,11 @@ it('names what uses a channel, and turns it off and on', async () => {
     step(['ben'], { delivery: { mode: 'channel', channel: { id: RELEASES, name: 'releases' } } }),
   ]);
   await open('health/switches');
-  await position('#releases', 'Off').press('Enter');
+  await pressOn(position('#releases', 'Off'));
   await page.getByRole('dialog').getByText('Launch').waitFor();
-  await press(page, 'Turn off');
-  await position('#releases', 'On').press('Enter');
-  await press(page, 'Turn on');
-  await position('#releases', 'On', true).waitFor();
+  await confirm(page, 'Turn off');
+  await focusOn(position('#releases', 'Off', true));
+  await pressOn(position('#releases', 'On'));
+  await activate(page, 'Turn on');
+  await focusOn(position('#releases', 'On', true));
 });

@@ -1,7 +1,8 @@
 import { text } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
 import { account, berlin, OFFICE_HOURS, openHelpDesk } from '../support/help-desk';
-import { choose, dialogOn, pageForEach, press } from './page';
+import { activate, button, pick, pickInMenu } from './keys';
+import { dialogOn, focusOn, pageForEach } from './page';
 
 let desk: Awaited<ReturnType<typeof openHelpDesk>>;
 
@@ -24,31 +25,31 @@ const opened = pageForEach({
   },
 });
 
-it('lets a lead read and download the figures, assign waiting work, and turn summaries off', async () => {
+it('lets a lead read and download the figures, assign waiting work, and turn summaries off by keyboard', async () => {
   const { page, sandbox } = opened;
   await page.goto(`${sandbox.url}/apps/my-approvals/?accountId=${account('lea')}#/load`);
   await page.getByRole('button', { name: 'To accept Half within 12 min' }).waitFor();
 
-  await choose(page, 'Period', 'Last 7 days');
+  await pick(page, 'Period', 'Last 7 days');
   await page.getByText('Dec 9').first().waitFor();
-  await press(page, 'More actions for Offers');
+  await activate(page, 'More actions for Offers');
   await page.keyboard.press('Enter');
   await page.getByRole('row', { name: 'Dec 14 3 0 1 0' }).waitFor();
-  await press(page, 'More actions for How long it takes');
   const [file] = await Promise.all([
     page.waitForEvent('download'),
-    page.getByRole('menuitem', { name: 'Download CSV' }).press('Enter'),
+    pickInMenu(page, 'How long it takes', 'Download CSV'),
   ]);
   expect((await text(await file.createReadStream())).replaceAll('"', '')).toContain('2026-12-14,3,720,2400');
 
-  await press(page, 'Assign SHOP-7');
-  await choose(dialogOn(page), 'Person', 'Ana');
-  await press(dialogOn(page), 'Assign');
+  await activate(page, 'Assign SHOP-7');
+  await pick(dialogOn(page), 'Person', 'Ana');
+  await activate(dialogOn(page), 'Assign');
   await page.getByText('None of the work items that you can open is waiting.').waitFor();
   await page.locator('section:focus').waitFor();
 
-  await press(page, 'Change summaries');
-  await choose(page, 'Send a summary', 'Never');
-  await press(page, 'Save');
+  await activate(page, 'Change summaries');
+  await pick(page, 'Send a summary', 'Never');
+  await activate(page, 'Save');
   await page.getByText('The lead gets no summaries.').waitFor();
+  await focusOn(button(page, 'Change summaries'));
 });

@@ -1,42 +1,46 @@
 import { expect, it } from 'vitest';
 import { accepted, storyOf } from '../support/story';
-import { addressOf, pageForEach, press } from './page';
+import { activate, button, pressOn, tabTo, typeInto } from './keys';
+import { addressOf, focusOn, pageForEach, press } from './page';
 
 const opened = pageForEach();
 
-it('changes a template with a live preview, resets it, and imports it again with a definition', async () => {
+it('changes a template by keyboard with a live preview, resets it, and imports it again with a definition', async () => {
   const { page, sandbox } = opened;
   const { admin } = storyOf(sandbox);
   const savedBody = async (): Promise<string | undefined> =>
     accepted(await admin('templates/list')).find(({ custom }) => custom)?.custom?.body;
   await page.goto(addressOf('settings', sandbox, 'ada'));
-  await page.getByRole('tab', { name: 'Templates' }).click();
-  await press(page, 'Offer');
+  await tabTo(page.getByRole('tab', { selected: true }));
+  await tabTo(page.getByRole('tab', { name: 'Templates' }), 'ArrowRight');
+  await activate(page, 'Offer');
   const message = page.getByLabel('Message', { exact: true });
 
-  await message.fill('Please take {{key}}');
+  await typeInto(message, 'Please take {{key}}');
   await page.getByText('The message has the unknown variable {{key}}.').waitFor();
-  await message.fill('Please *take* ');
-  await press(page, 'Insert name');
+  await typeInto(message, 'Please *take* ');
+  await activate(page, 'Insert name');
   await page.keyboard.type(' today.');
-  await page.getByLabel('Preview with a work item or page').fill('shop-1');
+  await typeInto(page.getByLabel('Preview with a work item or page'), 'shop-1');
   for (const name of ['Slack', 'Email']) {
     await page.getByRole('region', { name }).getByText('Please take SHOP-1 today.').waitFor();
   }
-  await press(page, 'Save');
-  await page.getByText('Who changed this template').click();
+  await activate(page, 'Save');
+  await pressOn(page.locator('summary', { hasText: 'Who changed this template' }));
   await page.getByText('Ada Brook').waitFor();
   expect(await savedBody()).toBe('Please *take* {{name}} today.');
   const [definition] = accepted(await admin('definitions/list'));
   const { json } = accepted(await admin('definitions/export', { id: definition?.id }));
 
-  await press(page, 'Reset to default');
-  await press(page, 'Save');
+  await activate(page, 'Reset to default');
+  await focusOn(button(page, 'Reset to default'));
+  await activate(page, 'Save');
   await page.getByRole('button', { name: 'Use this text' }).waitFor();
   await page.getByText('Not saved yet').waitFor({ state: 'hidden' });
+  await focusOn(button(page, 'Save'));
   expect(await savedBody()).toBeUndefined();
 
-  await press(page, 'All templates');
+  await activate(page, 'All templates');
   expect(await page.locator(':focus').textContent()).toBe('Offer');
 
   await page.getByRole('tab', { name: 'Approvals' }).click();

@@ -1,44 +1,69 @@
 import { expect, it } from 'vitest';
 import { step, storyOf } from '../support/story';
 import { addWebhook, DEPLOYS, eventsAt } from '../support/webhooks';
-import { addressOf, pageForEach, press } from './page';
+import { activate, button, confirm, pickInMenu, pressOn, typeInto } from './keys';
+import { addressOf, focusOn, pageForEach, press } from './page';
 
 const opened = pageForEach({ path: '/mail' });
 const open = () => opened.page.goto(`${addressOf('administration', opened.sandbox, 'ada')}#/automation/webhooks`);
 
-async function chooseInMenu(name: string): Promise<void> {
-  await press(opened.page, 'More actions for Deploys');
-  await opened.page.getByRole('menuitem', { name }).press('Enter');
-}
-
 it('adds a webhook only with consent, shows its secret once, tests it, and deletes it with its host', async () => {
   const { page, sandbox } = opened;
   await open();
-  await press(page, 'Add webhook');
-  await page.getByLabel('Name').fill('Deploys');
-  await page.getByLabel('URL').fill('deploys.example');
-  await press(page, 'Add webhook');
+  await activate(page, 'Add webhook');
+  await typeInto(page.getByLabel('Name'), 'Deploys');
+  await typeInto(page.getByLabel('URL'), 'deploys.example');
+  await activate(page.getByRole('dialog'), 'Add webhook');
   await page.getByText('starts with https://').waitFor();
-  await page.getByLabel('URL').fill(DEPLOYS.url);
-  await page.getByRole('checkbox', { name: 'Approvals' }).check();
-  await press(page, 'Add webhook');
-  await page.getByRole('button', { name: 'Reject' }).press('Enter');
+  await typeInto(page.getByLabel('URL'), DEPLOYS.url);
+  await pressOn(page.getByRole('checkbox', { name: 'Approvals' }), 'Space');
+  await activate(page.getByRole('dialog'), 'Add webhook');
+  await pressOn(page.getByRole('button', { name: 'Reject' }));
   await page.getByText('Baton may not send to deploys.example yet').waitFor();
   expect(sandbox.egress.all()).toEqual([]);
 
-  await press(page, 'Add webhook');
-  await page.getByRole('button', { name: 'Allow', exact: true }).click();
+  await activate(page.getByRole('dialog'), 'Add webhook');
+  await activate(page, 'Allow');
   await page.locator('input[value^="whsec_"]:focus').waitFor();
-  await press(page, 'I’ve copied it');
+  await activate(page, 'I’ve copied it');
   await page.keyboard.press('Enter');
   await page.getByText('Working').waitFor();
   expect(eventsAt(sandbox)).toMatchObject([{ type: 'webhook.tested' }]);
   expect(await page.content()).not.toContain('whsec_');
 
-  await chooseInMenu('Delete');
-  await press(page, 'Delete');
+  await pickInMenu(page, 'Deploys', 'Delete');
+  await activate(page, 'Delete');
   await page.getByText('No webhooks yet').waitFor();
+  await focusOn(button(page, 'Add webhook'));
   expect(sandbox.egress.all()).toEqual([]);
+});
+
+it('edits, pauses and resumes a webhook, and replaces its secret, by keyboard', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  const oldSecret = await addWebhook(story, { events: ['approval.started'] });
+  const menu = button(page, 'More actions for Releases');
+  await open();
+  await pickInMenu(page, 'Deploys', 'Edit');
+  await typeInto(page.getByLabel('Name'), 'Releases');
+  await page.keyboard.press('Enter');
+  await focusOn(menu);
+
+  await pickInMenu(page, 'Releases', 'Pause');
+  await page.getByText('Paused').waitFor();
+  await focusOn(menu);
+  await story.start('Release approval');
+  await story.settle(1);
+  expect(eventsAt(sandbox)).toEqual([]);
+
+  await pickInMenu(page, 'Releases', 'Replace secret');
+  await confirm(page, 'Replace secret');
+  expect(await page.locator('input[value^="whsec_"]:focus').inputValue()).not.toBe(oldSecret);
+  await pickInMenu(page, 'Releases', 'Resume');
+  await page.getByText('Paused').waitFor({ state: 'detached' });
+  await focusOn(menu);
+  await story.settle(1);
+  expect(eventsAt(sandbox)).toMatchObject([{ type: 'approval.started' }]);
 });
 
 it('shows that a host is no longer allowed, and leads to the failed event', async () => {
@@ -55,6 +80,6 @@ it('shows that a host is no longer allowed, and leads to the failed event', asyn
   await press(page, 'Allow and test');
   await press(page, 'Allow');
   await page.getByText('Deploys received the test event').waitFor();
-  await chooseInMenu('Show in History');
+  await pickInMenu(page, 'Deploys', 'Show in History');
   await page.getByRole('row', { name: /Deploys.*Failed/ }).waitFor();
 });
