@@ -39,7 +39,7 @@ describe('a delegation', () => {
 
     expect(edited).toMatchObject({
       lastDay: '2026-11-29',
-      definitions: [{ name: 'Release' }, { name: 'A definition that is gone' }],
+      definitions: [{ name: 'Release' }, { name: 'A deleted definition' }],
     });
     expect(toInput(edited, now)).toEqual(saved);
     expect(toInput({ ...edited, firstDay: '2026-11-26' }, now)?.from).toBe(midnight(11, 26));
