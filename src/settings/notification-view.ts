@@ -83,6 +83,7 @@ function reasonOf(
   if ('reason' in progress) return words.reason(progress.reason);
   const delays = progress.status === 'pending' ? [progress.fallback ?? [], waitsFor ?? []].flat() : [];
   if (delays.length > 0) return delays.map((each) => words.reason(each)).join(' ');
-  if (mailRefused !== undefined) return `This person prefers email, which didn’t work. ${words.reason(mailRefused)}`;
+  if (mailRefused !== undefined)
+    return `This person usually gets email, which didn’t work. ${words.reason(mailRefused)}`;
   return directly === undefined ? undefined : `Told directly instead of in the channel. ${words.reason(directly)}`;
 }

@@ -150,7 +150,7 @@ describe('a person’s own choice', () => {
   it.each([
     ['slack', { kind: 'server-error', status: 403 }, [1, 0]],
     ['slack', { kind: 'timeout', effect: 'after' }, [0, 1]],
-    ['email', { kind: 'server-error', status: 403 }, [0, 0]],
+    ['email', { kind: 'server-error', status: 403 }, [1, 0]],
   ] as const)('of email, on a site that uses %s, ends after %j as %j', async (usual, fault, counts) => {
     const story = await siteWith(usual);
     await choose(story, 'ben', 'email');
@@ -182,6 +182,23 @@ describe('a person’s own choice', () => {
     await story.settle(21);
 
     expect(got(story, 'ben')).toEqual([1, 1]);
+  });
+});
+
+describe.each([
+  { allowed: ['both'], inSlack: 1 },
+  { allowed: [], inSlack: 0 },
+])('an email site whose mail service refuses, and that also allows $allowed', ({ allowed, inSlack }) => {
+  it(`sends ${inSlack} digests in Slack`, async () => {
+    const story = await siteWith('email');
+    accepted(await story.admin('mechanism/save', { usual: 'email', allowed }));
+    await story.start('Sign-off', { place: RETURN_POLICY });
+    const wrongKey = { provider: 'postmark', key: 'not-the-right-key', from: 'baton@lighthouse.example' };
+    accepted(await story.admin('mail/save', wrongKey));
+    accepted(await story.own('digest/save', 'ben', { at: '19:03', days: [1], timeZone: 'Asia/Tokyo' }));
+    await story.settle(21);
+
+    expect(got(story, 'ben')).toEqual([inSlack, 1]);
   });
 });
 

@@ -19,11 +19,12 @@ export const mechanismFor = (
   { usual, allowed }: MechanismPolicy = DEFAULT_POLICY,
 ): Mechanism => (chosen !== undefined && allowed.includes(chosen) ? chosen : usual);
 
-/** Such a site uses Slack only for people who ask for it: not for channels, external approvers, or refused emails. */
+/** Such a site doesn't use Slack for channels or external approvers. */
 export const isEmailSite = (policy: MechanismPolicy | undefined): boolean => policy?.usual === 'email';
 
-export function routeFor(chosen: Mechanism | undefined, policy: MechanismPolicy | undefined): Route | undefined {
+export function routeFor(chosen: Mechanism | undefined, policy: MechanismPolicy = DEFAULT_POLICY): Route | undefined {
   const mechanism = mechanismFor(chosen, policy);
   if (mechanism === 'slack') return undefined;
-  return mechanism === 'email' && !isEmailSite(policy) ? 'email-first' : mechanism;
+  const allowsSlack = policy.allowed.some((each) => each !== 'email');
+  return mechanism === 'email' && allowsSlack ? 'email-first' : mechanism;
 }

@@ -19,7 +19,7 @@ const ADVICE: Readonly<Record<Reason, string>> = {
 };
 
 const CHOSEN: Record<Route, string> = {
-  email: 'Email is the site’s default. Change that under Slack and email.',
+  email: 'The site allows only email. Change that under Slack and email.',
   'email-first': 'Email was chosen for this person, by them in My settings or by the site’s default.',
   both: 'This person gets both Slack and email.',
 };

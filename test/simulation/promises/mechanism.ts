@@ -18,7 +18,8 @@ function routePromises(row: KeptRow, handle: string, { day, records }: Evidence)
   const copy = records.rows.find((each) => each.isCopy && matterOf(each) === matterOf(row));
   const isSent = row.status === 'sent' || row.status === 'updated';
   const isPosted = postsOf(row) > 0;
-  const mayUseSlack = row.mailRefused !== undefined && choices.some(({ usual }) => usual !== 'email');
+  const mayUseSlack =
+    row.mailRefused !== undefined && choices.some(({ allowed }) => allowed.some((each) => each !== 'email'));
   const owesCopy = isSent && isPosted && !row.hidden && !row.unanswered && !mayUseSlack;
   return brokenOf({
     'is an email, unasked': isSent && isMailed(row) && !chose('email') && !chose('both'),

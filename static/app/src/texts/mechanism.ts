@@ -8,7 +8,8 @@ export const mechanismTexts = {
     usual: 'Default for everyone',
     about: {
       slack: 'Email only if Slack can’t reach someone.',
-      email: 'People decide in Jira or Confluence. Baton posts no new requests in channels.',
+      email:
+        'People decide in Jira or Confluence. Baton posts no new requests in channels. If people can choose Slack, an email that can’t be sent goes there.',
       both: 'Each message in Slack, and a copy by email.',
     },
     allowed: 'People can choose instead',
