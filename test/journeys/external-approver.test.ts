@@ -56,6 +56,13 @@ it('shows the content behind the emailed link and decides nothing until the form
   expect([story.stored('approval'), story.stored('audit')]).toEqual(before);
 });
 
+it('quotes no content in the email', async () => {
+  const [mail] = mailsTo(await openApproval());
+
+  expect(mail?.text).toContain('Return policy');
+  expect(JSON.stringify(mail)).not.toContain('Customers may return');
+});
+
 it('records a decision from the form and names the approver on the page', async () => {
   const story = await openApproval();
 

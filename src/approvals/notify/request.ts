@@ -82,7 +82,8 @@ function openRequest(source: Source, seat: Seat, reader: PersonId): ApprovalMess
   return {
     ...message,
     notes: [...(isOwnRequest(approval, seat, reader) ? [['This is your own request.']] : []), ...changeNotes(approval)],
-    excerpt: excerptOf(approval, source.row.createdAt, source.fieldNames),
+    // External approvers read the content only behind their link, which ends. A message can't be taken back.
+    excerpt: isExternal(reader) ? undefined : excerptOf(approval, source.row.createdAt, source.fieldNames),
     facts: [...stepFacts(source), ...(isRequesterKnown ? [] : [phrase`Requested by ${{ person: requester }}`])],
     details: decisionsSoFar(source, step),
     offers: { decide: step, reassign: approver.id === reader },
