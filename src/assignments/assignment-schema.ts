@@ -138,6 +138,7 @@ const write = z.object({
 /** Why a search ended without a new holder. `hidden`: Jira does not show the work item to Baton. */
 export const withdrawal = z.enum([
   'turned-off',
+  'shadow',
   'no-rule',
   'not-licensed',
   'not-accepted',

@@ -30,7 +30,7 @@ async function givenShop(): Promise<Shop> {
 
 async function turn(story: WorkStory, { kind, id }: SwitchTarget, position: string): Promise<void> {
   if (kind === 'pool') accepted(await story.admin('pools/switch', { id, position }));
-  else accepted(await story.admin('routing/switch', { space: id, isOn: true, isShadow: position === 'shadow' }));
+  else accepted(await story.admin('routing/switch', { space: id, isOn: position !== 'off', isShadow: position === 'shadow' }));
   await story.settle(1);
 }
 
@@ -56,6 +56,29 @@ it.each(['space', 'support'] as const)(
     expect(shop.read('ben')).toEqual([offered('SHOP-4')]);
   },
 );
+
+it.each([
+  ['space', ['shadow']],
+  ['space', ['off', 'shadow']],
+  ['pool', ['shadow']],
+  ['pool', ['off']],
+])('resumes waiting work when its %s is on again after %j', async (kind, positions) => {
+  const story = await openWorkStory({ members: ['ben'] });
+  const target = accepted(await story.admin('switches/list')).find((each) => each.kind === kind);
+  if (!target) throw new Error('a switch is missing');
+  await story.command('ben', 'away until friday');
+  await story.report();
+  for (const position of positions) await turn(story, target, position);
+  await story.command('ben', 'back');
+  await story.report();
+  const paused = story.stored('assignment');
+  await turn(story, target, positions.at(-1) ?? '');
+  expect([story.read('ben'), story.stored('assignment')]).toEqual([[], paused]);
+
+  await turn(story, target, 'on');
+
+  expect(story.read('ben')).toEqual([offered('SHOP-3')]);
+});
 
 it('does what the preview said when a pool is turned off: offers stay, waiting work moves on', async () => {
   const shop = await givenShop();

@@ -37,6 +37,7 @@ const ESCALATED: Record<Of<'escalated'>['because'], string> = {
 };
 const WITHDRAWN: Record<Of<'withdrawn'>['because'], string> = {
   'turned-off': 'routing was turned off',
+  shadow: 'it was in shadow mode',
   'no-rule': 'no rule applied',
   'not-licensed': 'its license had ended',
   'not-accepted': 'no one accepted',

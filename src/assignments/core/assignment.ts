@@ -42,6 +42,10 @@ export const hasBegun = ({ progress }: Item): boolean => progress === 'in-progre
 
 export const isStarted = ({ holder, item }: Assignment): boolean => holder !== undefined && hasBegun(item);
 
+/** Its routing had begun when a switch or a rule's mode stopped it. It goes on once they allow it. */
+export const isPaused = ({ routing, withdrawn }: Assignment): boolean =>
+  routing !== undefined && (withdrawn === 'shadow' || withdrawn === 'no-rule');
+
 export function stateOf(assignment: Assignment): State {
   const { closed, holder, item } = assignment;
   if (closed !== undefined) return 'closed';

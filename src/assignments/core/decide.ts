@@ -1,7 +1,7 @@
 import type { AccountId } from '../../shared/brand';
 import { err, ok, type Result } from '../../shared/result';
 import type { Assignment } from '../assignment-schema';
-import { isAwaited, isStarted, type Offer, offerOf } from './assignment';
+import { isAwaited, isPaused, isStarted, type Offer, offerOf } from './assignment';
 import { type Actor, type Command, MAX_REASON_CHARS, type Refusal } from './command';
 import {
   ask,
@@ -165,7 +165,7 @@ function release(t: Transition, command: Of<'release'>): Decision {
   const { by, reason } = command;
   const { holder, search } = t.next;
   if (holder?.id !== by && !isInCharge(t.next, command)) return err(refusalForOthers(t.next));
-  if (holder === undefined && search === undefined) return ok(t);
+  if (holder === undefined && search === undefined && !isPaused(t.next)) return ok(t);
   if (isStarted(t.next) && reason === undefined) return err('reason-required');
   const released = set(endSearch(t), { holder: undefined, released: { at: t.at, by }, write: owedWrite(t) });
   return ok(emit(released, { type: 'assignment.released', from: holder?.id, by, reason }));

@@ -82,8 +82,15 @@ function adopt(t: Transition, { table, index, rule, team, demand, search, hidden
 
 function shadow(t: Transition, attempt: Attempt): Resolution {
   const { choice, turn } = choose(t, attempt, `shadow:${attempt.team.id}`);
-  const explained = explain(standDown(t), attempt, choice, { outcome: 'shadow' });
+  const explained = explain(pause(t, attempt), attempt, choice, { outcome: 'shadow' });
   return { ...explained, turn: turn && { ...turn, topics: undefined } };
+}
+
+/** Work that was already being routed remembers the rule that stopped it. New work is only recorded. */
+function pause(t: Transition, { table, index, rule }: Attempt): Transition {
+  const { routing, holder } = t.next;
+  if (routing === undefined || holder !== undefined) return standDown(t);
+  return withdraw(set(t, { routing: { ...routing, table, rule: index, ruleName: rule.name } }), 'shadow');
 }
 
 function askNamed(t: Transition, attempt: Attempt, id: AccountId): Resolution {

@@ -1,5 +1,6 @@
 import type { AccountId } from '../../shared/brand';
-import { isStarted, isUnwritten } from './assignment';
+import type { Rule } from '../definition/table-schema';
+import { isPaused, isStarted, isUnwritten } from './assignment';
 import type { Departure } from './codes';
 import type { Team } from './team';
 import {
@@ -35,13 +36,25 @@ export const review = (t: Transition, roster: Roster): Transition =>
 
 /** Where routing is off, offers are withdrawn and work does not count as load. */
 export function followSwitch(t: Transition, isOn: boolean): Transition {
-  const { withdrawn, search, closed, holder, escalation, routing, released } = t.next;
+  const { withdrawn, search, closed, holder, escalation } = t.next;
   if (closed !== undefined || isOn !== (withdrawn === 'turned-off')) return t;
-  const wasInterrupted = routing !== undefined && holder === undefined && released === undefined;
-  if (isOn)
-    return wasInterrupted ? startSearch(t, { cause: 'asked' }) : recheckHolder(set(t, { withdrawn: undefined }));
+  if (isOn) return resume(t);
   const hasButtons = search !== undefined || escalation !== undefined || holder?.round !== undefined;
   return hasButtons ? withdraw(t, 'turned-off') : set(t, { withdrawn: 'turned-off' });
+}
+
+/** Resumes paused work if the rules in force, of version `table`, may route it now. */
+export function followRules(t: Transition, table: number, rules: readonly Rule[]): Transition {
+  const { routing, withdrawn } = t.next;
+  const staysPaused =
+    withdrawn === 'shadow' ? routing?.table === table && rules[routing.rule]?.mode === 'shadow' : rules.at(-1)?.mode === 'off';
+  return staysPaused ? t : resume(t);
+}
+
+function resume(t: Transition): Transition {
+  const { routing, holder, released } = t.next;
+  const wasInterrupted = routing !== undefined && holder === undefined && released === undefined;
+  return wasInterrupted ? startSearch(t, { cause: 'asked' }) : recheckHolder(set(t, { withdrawn: undefined }));
 }
 
 /** `pool` is the one that Baton chose them from. */
@@ -90,6 +103,8 @@ function reviewHolder(t: Transition, roster: Roster): Transition {
   if (isStarted(t.next)) {
     return escalation === undefined ? escalate(t, { to: routing.lead, because: 'holder-gone', departure }) : t;
   }
+  // Another search would end at once with the same holder, again and again.
+  if (isPaused(t.next)) return t;
   const gone = { who: holder.id, because: departure };
   const left = set(reject(t, gone), { holder: undefined, write: undefined });
   return setSearch(startSearch(left, { cause: 'holder-gone' }, [holder.id]), { gone });

@@ -1,9 +1,9 @@
 import { inParallel } from '../../shared/parallel';
 import type { Assignment } from '../assignment-schema';
-import { nomineeOf, spaceKeyOf } from '../core/assignment';
+import { isPaused, nomineeOf, spaceKeyOf } from '../core/assignment';
 import type { Match } from '../core/match';
 import { isPassedOn } from '../core/resolve';
-import { followSwitch, type Roster, review } from '../core/review';
+import { followRules, followSwitch, type Roster, review } from '../core/review';
 import { type Job, needsPerson } from '../core/step';
 import { poolPosition } from '../core/switches';
 import { setSearch, type Transition, withdraw } from '../core/transition';
@@ -31,14 +31,15 @@ export const prepareJobs = (run: Run, all: readonly Synced[]): Promise<readonly 
 const settled = (transition: Transition): Job => ({ transition, roster: NO_ROSTER });
 
 async function prepare(run: Run, synced: Synced): Promise<Job> {
-  const { space } = await run.tableIn(synced.transition.next.item.space);
+  const { space, switched: inForce } = await run.tableIn(synced.transition.next.item.space);
   const switched = followSwitch(synced.transition, space?.isOn === true);
   const { closed, postponed, routing, search } = switched.next;
   if (!space?.isOn || closed !== undefined || postponed !== undefined) return settled(switched);
   if (routing === undefined && search === undefined) return settled(switched);
   if (routing === undefined && !(await run.isLicensed())) return settled(withdraw(switched, 'not-licensed'));
 
-  const t = review(switched, await rosterOf(run, switched.next, synced));
+  const resumed = isPaused(switched.next) ? followRules(switched, space.tableVersion, (await inForce()).rules) : switched;
+  const t = review(resumed, await rosterOf(run, resumed.next, synced));
   if (!needsPerson(t.next)) return settled(t);
   const match = await matchOf(run, t.next, synced);
   // Without the work item's fields it stays due, and the next pass reads them.

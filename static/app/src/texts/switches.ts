@@ -56,8 +56,8 @@ export const switchesTexts = {
   offersEnd: counted('# open offer ends.', '# open offers end.'),
   offersStay: counted('# open offer can still be accepted.', '# open offers can still be accepted.'),
   waitingEnds: counted(
-    '# waiting work item is left for you to assign.',
-    '# waiting work items are left for you to assign.',
+    '# waiting work item is paused until routing is on again.',
+    '# waiting work items are paused until routing is on again.',
   ),
   waitingMoves: counted(
     '# waiting work item goes to the next matching rule, if there is one.',

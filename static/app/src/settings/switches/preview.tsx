@@ -37,8 +37,8 @@ export function Preview(props: Props): ReactElement {
   );
 }
 
-function effectsOnOpenWork({ target: { kind, position }, wanted, preview }: Props): readonly string[] {
-  if (wanted === 'on') return kind === 'space' && position === 'off' ? [texts.resumes] : [];
+function effectsOnOpenWork({ target: { kind }, wanted, preview }: Props): readonly string[] {
+  if (wanted === 'on') return [texts.resumes];
   const { offered, waiting } = preview.open;
   const ofOffers = kind === 'space' && wanted === 'off' ? texts.offersEnd : texts.offersStay;
   const ofWaiting = kind === 'pool' && wanted === 'off' ? texts.waitingMoves : texts.waitingEnds;
