@@ -64,7 +64,7 @@ const phase = z.discriminatedUnion('type', [
   /** The router has yet to look. */
   z.object({ type: z.literal('due') }),
   z.object({ type: z.literal('offered'), round: z.number(), to: account, why, at: instant, until: instant }),
-  z.object({ type: z.literal('suggested'), round: z.number(), to: account, why }),
+  z.object({ type: z.literal('suggested'), round: z.number(), to: account, why, until: instant }),
   z.object({
     type: z.literal('waiting'),
     obstacle,
@@ -89,6 +89,8 @@ const search = z.object({
   demand: z.optional(demand),
   /** Gets it back if they can take it. */
   formerHolder: maybeAccount,
+  /** Was suggested, and the lead didn't decide in time. The rest of the search makes offers. */
+  unconfirmed: maybeAccount,
   /** People to whom Jira does not show the work item. */
   hiddenFrom: z.optional(z.array(account)),
   /** For `holder-gone`, until the lead has been told who is next. */

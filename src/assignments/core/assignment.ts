@@ -88,10 +88,10 @@ export function dueAt(assignment: Assignment): Instant | undefined {
     case 'due':
       return AT_ONCE;
     case 'offered':
+    case 'suggested':
       return phase.until;
     case 'waiting':
       return escalation === undefined ? Math.min(phase.retryAt, phase.escalateAt) : phase.retryAt;
-    case 'suggested':
     case undefined:
       return write?.retryAt;
   }

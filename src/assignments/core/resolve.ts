@@ -17,6 +17,9 @@ type Attempt = Situation & { readonly search: Search; readonly team: Team };
 type Chosen = NonNullable<Choice['chosen']>;
 type Resolved = Extract<AssignmentEvent, { type: 'assignment.resolved' }>;
 
+/** A lead has a working day to decide on a suggestion. Work for people on call can't wait that long. */
+const CONFIRM_MINUTES = 8 * 60;
+
 /** Takes a search one step on: to an offer, a holder or a suggestion, or to waiting. */
 export function resolve(t: Transition, situation: Situation): Resolution {
   const { search } = t.next;
@@ -111,6 +114,7 @@ function askPool(t: Transition, attempt: Attempt): Resolution {
   if (chosen === undefined) return wait(t, attempt, choice);
   if (chosen.why === 'before') return assign(t, attempt, choice, chosen);
   if (chosen.id === t.next.holder?.id) return { ...assign(t, attempt, choice, chosen), turn };
+  if (attempt.search.unconfirmed !== undefined) return { ...offer(t, attempt, choice, chosen), turn };
   if (modeOf(attempt) === 'suggest') return { ...suggest(t, attempt, choice, chosen), turn };
   const needsAcceptance = attempt.rule.needsAcceptance || isPassedOn(attempt.search);
   return { ...(needsAcceptance ? offer : assign)(t, attempt, choice, chosen), turn };
@@ -131,6 +135,7 @@ function choose({ next, at }: Transition, attempt: Attempt, queue: string): { ch
     hiddenFrom: next.search?.hiddenFrom,
     parentHolder: memberWith(team, workers, demand.parent),
     formerHolder: search.formerHolder,
+    keepsTurn: search.unconfirmed,
   };
   const first = route(request, candidates, at);
   // Another pool may have no schedule, and the person on call may have no backup to hand over to.
@@ -153,9 +158,11 @@ function offer(t: Transition, attempt: Attempt, choice: Choice, { id: to, why }:
 }
 
 function suggest(t: Transition, attempt: Attempt, choice: Choice, { id: to, why }: Chosen): Transition {
-  const asked = set(ask(t, 'suggestion', attempt.team.lead), { escalation: undefined });
-  const suggested = setSearch(asked, { phase: { type: 'suggested', round: t.sequence, to, why } });
-  return explain(suggested, attempt, choice, { outcome: 'suggested' });
+  const { rule, team } = attempt;
+  const until = rule.strategy === 'on-call' ? t.at + rule.acceptMinutes * 60_000 : team.after(team.lead, CONFIRM_MINUTES);
+  const asked = set(ask(t, 'suggestion', team.lead), { escalation: undefined });
+  const suggested = setSearch(asked, { phase: { type: 'suggested', round: t.sequence, to, why, until } });
+  return explain(suggested, attempt, choice, { outcome: 'suggested', until });
 }
 
 function assign(t: Transition, attempt: Attempt, choice: Choice, { id, why }: Chosen): Transition {

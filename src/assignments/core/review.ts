@@ -30,7 +30,7 @@ export type Roster = {
 /** What Baton knows about an account can be this old, so a more recent choice by hand is better informed. */
 const PROFILE_AGE_MS = 86_400_000;
 
-/** Ends an offer whose time is over, and takes work from people who cannot keep it. */
+/** Ends an offer or suggestion whose time is over, and takes work from people who cannot keep it. */
 export const review = (t: Transition, roster: Roster): Transition =>
   reviewHolder(reviewNominee(followPool(t, roster), roster), roster);
 
@@ -87,7 +87,9 @@ function reviewNominee(t: Transition, roster: Roster): Transition {
   const departure = departureOf(who, phase.why === 'named' ? undefined : routing?.pool, roster);
   if (departure !== undefined) return reject(t, { who, because: departure });
   if (roster.away.has(who)) return reject(t, { who, because: 'away' });
-  return phase.type === 'offered' && phase.until <= t.at ? reject(t, { who, because: 'timed-out' }) : t;
+  if (t.at < phase.until) return t;
+  if (phase.type === 'offered') return reject(t, { who, because: 'timed-out' });
+  return setSearch(t, { phase: { type: 'due' }, unconfirmed: who });
 }
 
 function reviewHolder(t: Transition, roster: Roster): Transition {

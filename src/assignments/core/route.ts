@@ -37,6 +37,8 @@ export type Request = Pick<Demand, 'skills' | 'excluded' | 'topics'> & {
   readonly parentHolder?: AccountId;
   /** Of a reopened work item. */
   readonly formerHolder?: AccountId;
+  /** Has used a turn on this work item without being asked. */
+  readonly keepsTurn?: AccountId;
 };
 
 export type Choice = {
@@ -88,7 +90,7 @@ const PREFERENCES: readonly Why[] = ['before', 'parent', 'component', 'reporter'
 function rank(each: Candidate, request: Request, at: Instant): Ranked {
   const { from = 0, usage = 0, open = 0 } = each.headStart ?? {};
   const remaining = Math.max(0, 1 - (at - from) / HEAD_START_MS);
-  const turnAt = Math.max(each.turnAt, each.backAt);
+  const turnAt = each.id === request.keepsTurn ? 0 : Math.max(each.turnAt, each.backAt);
   const byStrategy: Record<Strategy, number> = {
     'round-robin': turnAt,
     // Whole thousandths, so that rounding errors break no tie.

@@ -48,7 +48,7 @@ export function askStatement(assignment: Assignment, ask: Pick<Ask, 'kind' | 'ro
   const pool = poolNameOf(assignment);
   const phase = assignment.search?.phase;
   if (ask.kind === 'suggestion' && phase?.type === 'suggested') {
-    const statement = say('suggestion', { pool, to: phase.to, why: WHY[phase.why].they });
+    const statement = say('suggestion', { pool, to: phase.to, why: WHY[phase.why].they, due: phase.until });
     return { ...statement, facts: [pool], buttons: ['confirm', 'choose-other'] };
   }
   const statement = say('escalation', { pool, problem: needText(assignment), next: remedyText(assignment) });

@@ -2,7 +2,7 @@ import { defineCatalog } from '../../delivery/templates/catalog';
 import { variable } from '../../delivery/templates/variables';
 
 const VARIABLES = {
-  due: variable.time('When the offer ends'),
+  due: variable.time('When the offer or suggestion ends'),
   pool: variable.text('Name of the pool', 'Support'),
   rule: variable.text('Name of the routing rule', 'Urgent bugs'),
   space: variable.text('Key of the space', 'DEMO'),
@@ -112,9 +112,9 @@ export const workCatalog = defineCatalog('assignment', VARIABLES, {
   suggestion: {
     name: 'Suggestion',
     reader: 'Lead',
-    variables: ['pool', 'to', 'why'],
+    variables: ['pool', 'to', 'why', 'due'],
     label: 'Assignee suggested',
-    body: 'Baton suggests {{to}} because {{why}}.',
+    body: 'Baton suggests {{to}} because {{why}}. Without your decision by {{due}}, Baton offers the work item itself.',
     example: { facts: ['Support'], buttons: ['Assign', 'Choose someone else…', 'Open in Jira'] },
   },
   'suggestion-ended': {
@@ -282,7 +282,7 @@ export const workCatalog = defineCatalog('assignment', VARIABLES, {
     reader: 'Lead',
     variables: ['note'],
     label: 'Assignee suggested',
-    body: '{{note}}\nPlease choose the assignees.',
+    body: '{{note}}\nPlease choose the assignees. Otherwise, Baton later offers these work items itself.',
     example: { ...LIST, buttons: ['Assign…', 'Open in Jira'] },
   },
   'list-escalation': {

@@ -4,7 +4,7 @@ import type { AccountId } from '../../shared/brand';
 import { TransientError } from '../../shared/errors';
 import { inParallel } from '../../shared/parallel';
 import type { Assignment, Item } from '../assignment-schema';
-import { carriersOf, isUnwritten, offerOf, spaceKeyOf } from '../core/assignment';
+import { carriersOf, isUnwritten, spaceKeyOf } from '../core/assignment';
 import { confirmWrite, forbidWrite, hide } from '../core/observe';
 import { refuseHolder } from '../core/review';
 import { poolPosition } from '../core/switches';
@@ -53,8 +53,9 @@ export function createSync(run: Run): Sync {
     const { postponed, unread, write, search } = state;
     if (postponed !== undefined) return postponed.until <= at;
     if (unread !== undefined || (isUnwritten(state) && (write?.retryAt ?? at) <= at)) return true;
-    if (search?.phase.type === 'waiting') return hasLostRule(state);
-    return search?.phase.type === 'due' || (offerOf(state)?.until ?? Number.POSITIVE_INFINITY) <= at;
+    if (search === undefined) return false;
+    if (search.phase.type === 'waiting') return hasLostRule(state);
+    return search.phase.type === 'due' || search.phase.until <= at;
   }
 
   async function hasLostRule({ routing, item }: Assignment): Promise<boolean> {

@@ -24,6 +24,19 @@ describe('modes', () => {
     expect([desk.told('ana'), desk.assignee(id)]).toEqual([[expect.stringMatching(/^Assigned to you/)], 'ana']);
   });
 
+  it('offers the work, and assigns no one, if the lead leaves a suggestion for a working day', async () => {
+    const desk = await givenDesk({ rule: { mode: 'suggest', needsAcceptance: false, acceptMinutes: 240 } });
+    const id = await desk.report();
+    await desk.story.hours(7);
+    expect([desk.told('ana'), desk.told('lea')]).toEqual([[], [expect.stringContaining('Without your decision by')]]);
+
+    await desk.story.hours(2);
+    expect([desk.buttons('ana'), desk.buttons('lea'), desk.assignee(id)]).toEqual([['accept', 'reassign'], [], undefined]);
+
+    await desk.act(id, 'ana', DECLINE);
+    expect([desk.buttons('bert'), desk.load('ana')]).toEqual([['accept', 'reassign'], 0]);
+  });
+
   it('assigns at once where no acceptance is needed', async () => {
     const desk = await givenDesk({ rule: { needsAcceptance: false } });
 

@@ -52,10 +52,13 @@ function rulePromises({ each, rule, at }: Choice, { routing }: Day): string[] {
 }
 
 /** People who pass work on can name a pool, and always get an offer. */
-function modePromises({ rule, pool, outcome, why, round: [request] }: Choice): string[] {
+function modePromises({ rule, pool, outcome, why, round, at }: Choice): string[] {
+  const [request] = round;
   if (request?.cause !== 'created' && request?.cause !== 'moved') return [];
   const automatic = rule.needsAcceptance ? 'offered' : 'assigned';
-  const due = { automatic, suggest: 'suggested', shadow: 'shadow', off: 'skipped' }[rule.mode];
+  const suggestion = round.findLast((each) => each.outcome === 'suggested');
+  const mayOffer = outcome === 'offered' && suggestion?.until !== undefined && suggestion.until <= at;
+  const due = { automatic, suggest: mayOffer ? 'offered' : 'suggested', shadow: 'shadow', off: 'skipped' }[rule.mode];
   return brokenOf({
     [`from ${pool.name}`]: pool.name !== rule.pool && pool.name !== rule.fallbackPool,
     [`${outcome} instead of ${due}`]: outcome !== due && !(rule.takesBack && outcome === 'assigned'),
