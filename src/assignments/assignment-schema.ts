@@ -161,8 +161,8 @@ const assignment = z.object({
   isRenamed: flag,
   escalation: z.optional(escalation),
   write: z.optional(write),
-  /** A person removed the assignee, or closed or deleted the work item. */
-  released: z.optional(z.object({ at: instant, by: maybeAccount })),
+  /** A person removed the assignee or ended the search, or closed or deleted the work item. */
+  released: z.optional(z.object({ at: instant, by: maybeAccount, wasUnassigned: flag })),
   closed: z.optional(z.object({ at: instant, by: maybeAccount, isDeleted: flag })),
   withdrawn: z.optional(withdrawal),
   /** The sequence of the latest `assignment.resolved`, whose audit entry lists the candidates. */

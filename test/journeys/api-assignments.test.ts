@@ -104,6 +104,7 @@ it('withdraws an offer on release, and routes again if that is requested before 
   await request();
   await act('release');
   expect(desk.buttons('ana')).toEqual([]);
+  expect(desk.told('ana')).toEqual([expect.stringContaining('stopped routing this work item')]);
 
   await request();
   await desk.press('bert', 'accept');

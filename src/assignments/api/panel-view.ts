@@ -4,7 +4,7 @@ import type { Assignment, Holder, Search, Withdrawal } from '../assignment-schem
 import { nomineeOf, offerOf, stateOf } from '../core/assignment';
 import type { Actor } from '../core/command';
 import { isInCharge, refusalOf } from '../core/decide';
-import { departureText, forbiddenText, obstacleText } from '../notify/words';
+import { departureText, forbiddenText, obstacleText, releaseText } from '../notify/words';
 import { type Resolved, toExplanation } from './explanation';
 import type { AssignmentAction, AssignmentView, Phrase } from './panel-contract';
 
@@ -65,7 +65,7 @@ function summaryOf(state: Assignment, actor: Actor): Summary {
   }
   const remover = released?.by === undefined ? 'Someone' : { person: released.by };
   const next = released
-    ? phrase`${remover} removed the assignee. Select Route again to find a new one.`
+    ? phrase`${remover} ${releaseText(state)}. Select Route again to find an assignee.`
     : ['Select Route again to find an assignee.'];
   return { headline: ['No assignee'], details: notes.length > 0 ? notes : [next] };
 }

@@ -5,7 +5,7 @@ import { isAwaited, type Offer, offerOf } from '../core/assignment';
 import type { Why } from '../core/codes';
 import { workCatalog } from './catalog';
 import type { WorkContent } from './content';
-import { departureText, forbiddenText, obstacleText, poolNameOf, quoted, WHY } from './words';
+import { departureText, forbiddenText, obstacleText, poolNameOf, quoted, releaseText, WHY } from './words';
 
 export const ASK_LABEL: Record<Ask['kind'], string> = {
   offer: 'Work offered',
@@ -157,7 +157,7 @@ export function standing(assignment: Assignment, reader: Reader): Phrase {
   }
   if (search !== undefined) return ['Baton is looking for someone else.'];
   if (holder !== undefined) return holderText(assignment, holder, reader);
-  if (released !== undefined) return phrase`${actor(released.by, reader)} removed the assignee.`;
+  if (released !== undefined) return phrase`${actor(released.by, reader)} ${releaseText(assignment)}.`;
   return [isTurnedOff(assignment) ? 'Routing was turned off in this space.' : 'Baton no longer routes this work item.'];
 }
 

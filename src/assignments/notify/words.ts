@@ -104,3 +104,7 @@ export const workItems = (count: number): string => `${count} ${count === 1 ? WO
 
 /** A person's reason, to follow a sentence. */
 export const quoted = (reason: string | undefined): string => (reason === undefined ? '' : ` “${reason}”`);
+
+/** What the person did who released it. */
+export const releaseText = ({ released }: Assignment): string =>
+  released?.wasUnassigned ? 'stopped routing this work item' : 'removed the assignee';
