@@ -31,10 +31,11 @@ export function projectHandlers(site: JiraSite) {
       return { status: 200, body: { ...page, values }, points: 1 + shown.length };
     },
     'GET /rest/api/3/project/{projectIdOrKey}': (call) => {
-      const { id } = findProject(site, call.actor, call.param('projectIdOrKey'));
+      const { id, defaultAssignee } = findProject(site, call.actor, call.param('projectIdOrKey'));
+      const assigneeType = defaultAssignee === undefined ? 'UNASSIGNED' : 'PROJECT_LEAD';
       const types = ISSUE_TYPES.map(({ name }) => beans.issueType(name));
       const more = { description: '', issueTypes: types, style: 'classic', isPrivate: false, properties: {} };
-      return { status: 200, body: { ...beans.project(id), ...more }, points: 2 };
+      return { status: 200, body: { ...beans.project(id), ...more, assigneeType }, points: 2 };
     },
     'GET /rest/api/3/project/{projectIdOrKey}/statuses': (call) => {
       findProject(site, call.actor, call.param('projectIdOrKey'));

@@ -15,6 +15,8 @@ export type ProjectRecord = {
   key: string;
   name: string;
   lastNumber: number;
+  /** The project's lead, if new work items are assigned to them. */
+  defaultAssignee?: string;
   /** Accounts that can't browse the project. */
   hiddenFrom?: readonly string[];
   /** Accounts that lack a permission, by its key. */

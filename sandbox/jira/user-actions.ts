@@ -21,6 +21,7 @@ export type UserActions = {
   hideProject(project: string, from: readonly string[]): void;
   /** Replaces the accounts that lack a permission in a project. Jira sends no event for it. */
   deny(project: string, permission: Deniable, to: readonly string[]): void;
+  setDefaultAssignee(project: string, lead: string | undefined): void;
   /** Deletes a project with its work items. Only the project gets an event. */
   deleteProject(project: string, by: string): void;
 };
@@ -83,6 +84,7 @@ export function createUserActions(site: JiraSite): UserActions {
       const project = projectOf(idOrKey);
       store.putProject({ ...project, denied: { ...project.denied, [permission]: to } });
     },
+    setDefaultAssignee: (project, lead) => void store.putProject({ ...projectOf(project), defaultAssignee: lead }),
     deleteProject(idOrKey, by) {
       const [project, actor] = [projectOf(idOrKey), actorOf(by)];
       for (const item of store.items()) if (item.projectId === project.id) store.delete(item);

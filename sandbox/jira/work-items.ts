@@ -106,6 +106,7 @@ export function workItemHandlers(site: JiraSite) {
       description: null,
       creator: accountId,
       reporter: accountId,
+      assignee: project.defaultAssignee,
       priority: DEFAULT_PRIORITY,
       labels: [],
       custom: {},

@@ -120,6 +120,14 @@ describe('warnings', () => {
     ]);
   });
 
+  it.each([
+    [false, [warning('space', 'default assignee')]],
+    [true, []],
+  ])('name a default assignee unless the rules take back (%s)', async (takesBack, warnings) => {
+    shop.sandbox.jira.setDefaultAssignee(space, ADA);
+    expect(await warningsOf({ takesBack })).toEqual(warnings);
+  });
+
   it('say so if Jira did not answer a check, and let the save through', async () => {
     shop.sandbox.faults.add([{ at: 'jira:GET /rest/api/3/user/assignable/search', kind: 'rate-limited' }]);
     expect(await warningsOf({})).toEqual([warning('space', 'couldn’t finish its checks')]);

@@ -1,5 +1,5 @@
 import type { Jira } from '../../../atlassian/jira';
-import type { RoutingPermission } from '../../../atlassian/jira-routing';
+import type { Project, RoutingPermission } from '../../../atlassian/jira-routing';
 import type { Directory } from '../../../people/directory';
 import type { Profile, Profiles } from '../../../people/profiles';
 import type { Ports } from '../../../ports';
@@ -14,7 +14,7 @@ import type { Schedules } from '../../schedule/schedules';
 import type { Assignable } from '../assignable';
 import type { Pool, PoolDraft } from '../pool-schema';
 import type { Pools } from '../pools';
-import type { RoutedSpace, Rule, TableDraft } from '../table-schema';
+import type { Rule, TableDraft } from '../table-schema';
 import type { Tables } from '../tables';
 import { unknownNames, unreachableRules } from './conditions';
 
@@ -28,7 +28,7 @@ type Deps = Pick<Ports, 'clock' | 'log'> & {
   tables: Tables;
 };
 
-type Space = Pick<RoutedSpace, 'id' | 'key'>;
+type Space = Omit<Project, 'name'>;
 type Found = readonly RoutingWarning[];
 type Texts = readonly string[];
 /** A pool with its active members. */
@@ -116,6 +116,13 @@ export function createWarnings(deps: Deps): Warnings {
         textIf(
           missing.length > 0,
           `Baton needs the ${permissions} in ${space.key}. In the permission scheme, add the role “atlassian-addons-project-access”.`,
+        ),
+      ),
+      ...at(
+        'space',
+        textIf(
+          space.assigneeType === 'PROJECT_LEAD' && rules.some(({ mode, takesBack }) => mode !== 'off' && !takesBack),
+          `Jira assigns new work items in ${space.key} to the space’s lead, so Baton doesn’t route them. In the space’s settings, under Details, set the default assignee to Unassigned.`,
         ),
       ),
       ...at(
