@@ -137,13 +137,14 @@ const write = z.object({
   replaces: z.array(z.nullable(account)),
 });
 
-/** Why a search ended without a new holder. `hidden`: Jira does not show the work item to Baton. */
+/** Why a search or a suggestion ended without a new holder. `hidden`: Jira does not show the work item to Baton. */
 export const withdrawal = z.enum([
   'turned-off',
   'shadow',
   'no-rule',
   'not-licensed',
   'not-accepted',
+  'unconfirmed',
   'started',
   'hidden',
   'moved',

@@ -30,7 +30,10 @@ async function givenShop(): Promise<Shop> {
 
 async function turn(story: WorkStory, { kind, id }: SwitchTarget, position: string): Promise<void> {
   if (kind === 'pool') accepted(await story.admin('pools/switch', { id, position }));
-  else accepted(await story.admin('routing/switch', { space: id, isOn: position !== 'off', isShadow: position === 'shadow' }));
+  else
+    accepted(
+      await story.admin('routing/switch', { space: id, isOn: position !== 'off', isShadow: position === 'shadow' }),
+    );
   await story.settle(1);
 }
 

@@ -35,7 +35,7 @@ const ESCALATED: Record<Of<'escalated'>['because'], string> = {
   'no-members': 'no member could take the work item',
   'holder-gone': 'the assignee couldn’t continue',
 };
-const WITHDRAWN: Record<Of<'withdrawn'>['because'], string> = {
+const WITHDRAWN: Record<Exclude<Of<'withdrawn'>['because'], 'unconfirmed'>, string> = {
   'turned-off': 'routing was turned off',
   shadow: 'it was in shadow mode',
   'no-rule': 'no rule applied',
@@ -75,6 +75,7 @@ export function sentenceOf(event: AssignmentEvent): AuditText {
         ? [named(event.by), ' removed the assignee in Jira']
         : [named(event.by), ' made ', named(event.to), ' the assignee in Jira'];
     case 'assignment.withdrawn':
+      if (event.because === 'unconfirmed') return ['The suggestion ended without a decision by the lead'];
       return [`Baton stopped routing, because ${WITHDRAWN[event.because]}`];
     case 'assignment.started':
       return [named(event.by), ' started the work'];

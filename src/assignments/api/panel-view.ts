@@ -86,8 +86,9 @@ function searchSummary({ phase }: Search, state: Assignment, { by }: Actor): Sum
       return {
         headline: phrase`Baton suggests ${{ person: phase.to }}`,
         details: [
-...(routing && routing.lead !== by ? [phrase`Waiting for ${{ person: routing.lead }} to confirm.`] : []),
-phrase`The suggestion ends ${{ at: phase.until }}. Then Baton offers the work item itself.`],
+          ...(routing && routing.lead !== by ? [phrase`Waiting for ${{ person: routing.lead }} to confirm.`] : []),
+          phrase`The suggestion ends ${{ at: phase.until }}. Then Baton offers the work item itself.`,
+        ],
       };
     case 'waiting':
       return {

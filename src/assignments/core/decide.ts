@@ -168,6 +168,10 @@ function release(t: Transition, command: Of<'release'>): Decision {
   if (holder === undefined && search === undefined && !isPaused(t.next)) return ok(t);
   if (isStarted(t.next) && reason === undefined) return err('reason-required');
   const wasUnassigned = (holder ?? t.next.item.assignee) === undefined || undefined;
-  const released = set(endSearch(t), { holder: undefined, released: { at: t.at, by, wasUnassigned }, write: owedWrite(t) });
+  const released = set(endSearch(t), {
+    holder: undefined,
+    released: { at: t.at, by, wasUnassigned },
+    write: owedWrite(t),
+  });
   return ok(emit(released, { type: 'assignment.released', from: holder?.id, by, reason }));
 }

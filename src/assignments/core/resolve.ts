@@ -159,7 +159,8 @@ function offer(t: Transition, attempt: Attempt, choice: Choice, { id: to, why }:
 
 function suggest(t: Transition, attempt: Attempt, choice: Choice, { id: to, why }: Chosen): Transition {
   const { rule, team } = attempt;
-  const until = rule.strategy === 'on-call' ? t.at + rule.acceptMinutes * 60_000 : team.after(team.lead, CONFIRM_MINUTES);
+  const until =
+    rule.strategy === 'on-call' ? t.at + rule.acceptMinutes * 60_000 : team.after(team.lead, CONFIRM_MINUTES);
   const asked = set(ask(t, 'suggestion', team.lead), { escalation: undefined });
   const suggested = setSearch(asked, { phase: { type: 'suggested', round: t.sequence, to, why, until } });
   return explain(suggested, attempt, choice, { outcome: 'suggested', until });

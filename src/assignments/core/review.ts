@@ -47,7 +47,9 @@ export function followSwitch(t: Transition, isOn: boolean): Transition {
 export function followRules(t: Transition, table: number, rules: readonly Rule[]): Transition {
   const { routing, withdrawn } = t.next;
   const staysPaused =
-    withdrawn === 'shadow' ? routing?.table === table && rules[routing.rule]?.mode === 'shadow' : rules.at(-1)?.mode === 'off';
+    withdrawn === 'shadow'
+      ? routing?.table === table && rules[routing.rule]?.mode === 'shadow'
+      : rules.at(-1)?.mode === 'off';
   return staysPaused ? t : resume(t);
 }
 
@@ -89,7 +91,8 @@ function reviewNominee(t: Transition, roster: Roster): Transition {
   if (roster.away.has(who)) return reject(t, { who, because: 'away' });
   if (t.at < phase.until) return t;
   if (phase.type === 'offered') return reject(t, { who, because: 'timed-out' });
-  return setSearch(t, { phase: { type: 'due' }, unconfirmed: who });
+  const lapsed = setSearch(t, { phase: { type: 'due' }, unconfirmed: who });
+  return emit(lapsed, { type: 'assignment.withdrawn', because: 'unconfirmed' });
 }
 
 function reviewHolder(t: Transition, roster: Roster): Transition {

@@ -38,7 +38,9 @@ async function prepare(run: Run, synced: Synced): Promise<Job> {
   if (routing === undefined && search === undefined) return settled(switched);
   if (routing === undefined && !(await run.isLicensed())) return settled(withdraw(switched, 'not-licensed'));
 
-  const resumed = isPaused(switched.next) ? followRules(switched, space.tableVersion, (await inForce()).rules) : switched;
+  const resumed = isPaused(switched.next)
+    ? followRules(switched, space.tableVersion, (await inForce()).rules)
+    : switched;
   const t = review(resumed, await rosterOf(run, resumed.next, synced));
   if (!needsPerson(t.next)) return settled(t);
   const match = await matchOf(run, t.next, synced);

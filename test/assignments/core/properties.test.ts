@@ -172,9 +172,11 @@ it('asks each person at most once in a round', () => {
   always(choiceIn, (moment) => {
     const history = [...moment.earlier, ...moment.events];
     const round = history.slice(history.findLastIndex(({ type }) => type === 'assignment.requested'));
-    expect(
-      round.filter((event) => event.type === 'assignment.resolved' && event.to === choiceIn(moment)?.to),
-    ).toHaveLength(1);
+    const theirs = round.flatMap((event) =>
+      event.type === 'assignment.resolved' && event.to === choiceIn(moment)?.to ? [event.outcome] : [],
+    );
+    // A suggestion asks only the lead.
+    expect(theirs.join()).toMatch(/^(\w+|suggested,offered)$/);
   });
 });
 

@@ -158,17 +158,20 @@ describe('access', () => {
     expect([desk.asked(id), desk.buttons('ana')]).toEqual(['bert', []]);
   });
 
-  it.each(['shadow', 'off'])('replaces a holder without access only once their pool is no longer %s', async (position) => {
-    const desk = await givenDesk();
-    const id = await desk.held();
-    await desk.after(desk.story.admin('pools/switch', { id: desk.poolId, position }));
-    await desk.after(desk.jira.restrict(id, { users: [APP, BERT, EVA] }, EVA));
-    expect(desk.audit(id).filter(({ type }) => type === 'assignment.rejected')).toHaveLength(1);
+  it.each(['shadow', 'off'])(
+    'replaces a holder without access only once their pool is no longer %s',
+    async (position) => {
+      const desk = await givenDesk();
+      const id = await desk.held();
+      await desk.after(desk.story.admin('pools/switch', { id: desk.poolId, position }));
+      await desk.after(desk.jira.restrict(id, { users: [APP, BERT, EVA] }, EVA));
+      expect(desk.audit(id).filter(({ type }) => type === 'assignment.rejected')).toHaveLength(1);
 
-    await desk.after(desk.story.admin('pools/switch', { id: desk.poolId, position: 'on' }));
+      await desk.after(desk.story.admin('pools/switch', { id: desk.poolId, position: 'on' }));
 
-    expect(desk.asked(id)).toBe('bert');
-  });
+      expect(desk.asked(id)).toBe('bert');
+    },
+  );
 
   it('takes work from a holder who lost access while routing was off', async () => {
     const desk = await givenDesk();

@@ -31,7 +31,11 @@ describe('modes', () => {
     expect([desk.told('ana'), desk.told('lea')]).toEqual([[], [expect.stringContaining('Without your decision by')]]);
 
     await desk.story.hours(2);
-    expect([desk.buttons('ana'), desk.buttons('lea'), desk.assignee(id)]).toEqual([['accept', 'reassign'], [], undefined]);
+    expect([desk.buttons('ana'), desk.buttons('lea'), desk.assignee(id)]).toEqual([
+      ['accept', 'reassign'],
+      [],
+      undefined,
+    ]);
 
     await desk.act(id, 'ana', DECLINE);
     expect([desk.buttons('bert'), desk.load('ana')]).toEqual([['accept', 'reassign'], 0]);

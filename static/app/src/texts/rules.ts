@@ -52,7 +52,10 @@ export const ruleSentence = <Link>({
 
 export const ruleModes = {
   automatic: { label: 'Automatic', hint: 'Baton chooses the person.' },
-  suggest: { label: 'Suggests first', hint: 'The lead confirms each choice. After 8 working hours, or the time to accept if on call, Baton offers the work itself.' },
+  suggest: {
+    label: 'Suggests first',
+    hint: 'The lead confirms each choice. After 8 working hours, or the time to accept if on call, Baton offers the work itself.',
+  },
   shadow: { label: 'Shadow', hint: 'Baton only records its choice.' },
   off: { label: 'Off', hint: 'Work items skip this rule.' },
 };
