@@ -59,7 +59,7 @@ it('shows the content behind the emailed link and decides nothing until the form
 it('quotes no content in the email', async () => {
   const [mail] = mailsTo(await openApproval());
 
-  expect(mail?.text).toContain('Return policy');
+  expect(mail?.subject).toContain('Return policy');
   expect(JSON.stringify(mail)).not.toContain('Customers may return');
 });
 

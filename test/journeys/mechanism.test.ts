@@ -193,7 +193,7 @@ describe.each([
     const story = await siteWith('email');
     accepted(await story.admin('mechanism/save', { usual: 'email', allowed }));
     await story.start('Sign-off', { place: RETURN_POLICY });
-    const wrongKey = { provider: 'postmark', key: 'not-the-right-key', from: 'baton@lighthouse.example' };
+    const wrongKey = { provider: 'postmark', apiKey: 'not-the-right-key', from: 'baton@lighthouse.example' };
     accepted(await story.admin('mail/save', wrongKey));
     accepted(await story.own('digest/save', 'ben', { at: '19:03', days: [1], timeZone: 'Asia/Tokyo' }));
     await story.settle(21);
