@@ -579,7 +579,7 @@ components:
         withdrawn:
           description: Why routing ended without a new assignee.
           type: string
-          enum: [ turned-off, shadow, no-rule, not-licensed, not-accepted, started, hidden, moved ]
+          enum: [ turned-off, shadow, no-rule, not-licensed, not-accepted, unconfirmed, started, hidden, moved ]
         jiraWrite:
           description: "Whether Jira has the assignee. `forbidden`: Baton lacks the permission to assign, and keeps trying."
           type: string
