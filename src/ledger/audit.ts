@@ -54,7 +54,7 @@ export function toAuditWrite(entry: AuditEntry): EntityWrite {
       actor,
       list,
       correlation,
-      person: personIn(event) ?? actor,
+      person: personIn(entry) ?? actor,
       day: new Date(at).toISOString().slice(0, 10),
       data: { v: 1, correlation, event, context },
     },
@@ -64,8 +64,10 @@ export function toAuditWrite(entry: AuditEntry): EntityWrite {
 /** Members that name the person whom an event is about, if that is not its actor. */
 const PERSON_MEMBERS = ['inPlaceOf', 'to', 'who', 'account', 'from'] as const;
 
-const personIn = (event: AuditEntry['event']): string | undefined =>
-  PERSON_MEMBERS.map((name) => event[name]).find((value): value is string => typeof value === 'string');
+const personIn = ({ event, actor }: AuditEntry): string | undefined =>
+  PERSON_MEMBERS.map((name) => event[name]).find(
+    (value): value is string => typeof value === 'string' && value !== actor,
+  );
 
 export function toEntry<E extends { type: string }>(
   record: string,

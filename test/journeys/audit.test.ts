@@ -90,6 +90,14 @@ describe('a trace', () => {
     expect(lines.slice(-2)).toMatchObject([{ kind: 'event', happenedAt: changedAt }, { kind: 'repair' }]);
   });
 
+  it('shows an accepted hand-over to both people', async () => {
+    const story = await openHandedOver();
+
+    for (const { accountId: person } of [ben, cleo]) {
+      expect((await trace(story, { person })).lines.map(({ type }) => type)).toContain('assignment.reassigned');
+    }
+  });
+
   it('finds what a person did and what happened to them, page by page', async () => {
     const story = await openHandedOver();
     await addOlderEntries(story, 60);
