@@ -172,30 +172,18 @@ describe('a person’s own choice', () => {
     expect(story.mailsTo('ben')[0]?.text).toMatch(/Tokyo|GMT\+9/);
   });
 
-  it('of email leaves the digest in Slack if its email is refused', async () => {
+  it.each([
+    [1, { usual: 'slack', allowed: ['email'] }],
+    [1, { usual: 'email', allowed: ['both'] }],
+    [0, { usual: 'email', allowed: [] }],
+  ])('of email leaves %i digests in Slack if the email is refused on a site with %j', async (inSlack, policy) => {
     const story = await openWorkStory({ members: ['ben'] });
+    accepted(await story.admin('mechanism/save', policy));
     await choose(story, 'ben', 'email');
     accepted(await story.own('digest/save', 'ben', { at: '19:03', days: [1], timeZone: 'Asia/Tokyo' }));
     await story.report();
     const wrongKey = { provider: 'resend', apiKey: 're_0123456789abcdef', from: 'baton@lighthouse.example' };
     accepted(await story.admin('mail/save', wrongKey));
-    await story.settle(21);
-
-    expect(got(story, 'ben')).toEqual([1, 1]);
-  });
-});
-
-describe.each([
-  { allowed: ['both'], inSlack: 1 },
-  { allowed: [], inSlack: 0 },
-])('an email site whose mail service refuses, and that also allows $allowed', ({ allowed, inSlack }) => {
-  it(`sends ${inSlack} digests in Slack`, async () => {
-    const story = await siteWith('email');
-    accepted(await story.admin('mechanism/save', { usual: 'email', allowed }));
-    await story.start('Sign-off', { place: RETURN_POLICY });
-    const wrongKey = { provider: 'postmark', apiKey: 'not-the-right-key', from: 'baton@lighthouse.example' };
-    accepted(await story.admin('mail/save', wrongKey));
-    accepted(await story.own('digest/save', 'ben', { at: '19:03', days: [1], timeZone: 'Asia/Tokyo' }));
     await story.settle(21);
 
     expect(got(story, 'ben')).toEqual([inSlack, 1]);
