@@ -7,6 +7,7 @@ import { createAudit } from '../ledger/audit';
 import type { Profiles } from '../people/profiles';
 import type { Ports } from '../ports';
 import type { SlackTeamId } from '../shared/brand';
+import { MAX_DELAY_SECONDS } from '../shared/durations';
 import { describeError } from '../shared/errors';
 import { inChunks, inParallel } from '../shared/parallel';
 import { ok } from '../shared/result';
@@ -33,7 +34,6 @@ type Parts = Omit<NotifierParts, 'clock'> & {
 const ROWS_PER_TASK = 100;
 /** Thousands of late updates must not use up the limits of a minute. */
 const PAUSE_SECONDS = 30;
-const MAX_DELAY_SECONDS = 900;
 const AT_ONCE = 4;
 
 /** Judges Slack connections, tells administrators about lost ones, and catches up on those that are back. */

@@ -1,5 +1,6 @@
 import type { Clock, Log, StoreRef } from '../ports';
 import type { AccountId, ApprovalId, Instant } from '../shared/brand';
+import { DAY_MS } from '../shared/durations';
 import { TransientError } from '../shared/errors';
 import { inParallel } from '../shared/parallel';
 import {
@@ -63,7 +64,6 @@ type About = {
 
 const AT_ONCE = 4;
 /** How long an event may take to arrive. Applies to definitions without `startsSince`. */
-const DAY_MS = 86_400_000;
 
 /** Applies a product event to the approvals of its subject, and starts automatic ones. */
 export function createSubjectChanges(deps: Deps) {

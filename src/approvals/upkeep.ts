@@ -2,6 +2,7 @@ import { correlationAfter } from '../ledger/record';
 import type { Profiles } from '../people/profiles';
 import type { Clock, Log } from '../ports';
 import type { ApprovalId } from '../shared/brand';
+import { DAY_MS } from '../shared/durations';
 import { ConflictError, describeError, PermanentError } from '../shared/errors';
 import { lazily } from '../shared/lazily';
 import { inParallel } from '../shared/parallel';
@@ -286,7 +287,6 @@ const isContentCheckDue = ({ steps, subject }: Approval, at: number) =>
     return subject.kind === 'page' || weekAt(at) > weekAt(step.staffedAt);
   });
 
-const DAY_MS = 24 * 3_600_000;
 const WEEK_MS = 7 * DAY_MS;
 
 /** Identical for the same observation of the same version, so that it is applied once. */

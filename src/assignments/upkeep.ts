@@ -1,5 +1,6 @@
 import { INDEX_LAG_SECONDS } from '../ledger/alarm';
 import type { Ports } from '../ports';
+import { MAX_DELAY_SECONDS } from '../shared/durations';
 import { describeError, PermanentError } from '../shared/errors';
 import { inChunks, inParallel } from '../shared/parallel';
 import type { Pools } from './definition/pools';
@@ -31,7 +32,6 @@ export type Upkeep = {
 const PAGE = 100;
 /** Between two pages, so that long lists leave room for people who are waiting. */
 const PAUSE_SECONDS = 10;
-const LONGEST_DELAY_SECONDS = 900;
 const REVIEW_TRIES = 10;
 /** A review this soon after a space was turned on takes in the work that its people already have. */
 const JUST_TURNED_ON_MS = 30 * 60_000;
@@ -44,7 +44,7 @@ export function createUpkeep(deps: Deps): Upkeep {
   const spread = (tasks: readonly RoutingTask[], firstSeconds = 0): Promise<void> =>
     queue.pushAll(
       'commands',
-      tasks.map((task, n) => ({ task, delaySeconds: (firstSeconds + n * PAUSE_SECONDS) % LONGEST_DELAY_SECONDS })),
+      tasks.map((task, n) => ({ task, delaySeconds: (firstSeconds + n * PAUSE_SECONDS) % MAX_DELAY_SECONDS })),
     );
 
   async function review({ scope, reads }: Of<'review-routing'>): Promise<void> {

@@ -9,6 +9,7 @@ import {
   type SlackTeamId,
   type SlackUserId,
 } from '../shared/brand';
+import { MAX_DELAY_SECONDS } from '../shared/durations';
 import { describeError } from '../shared/errors';
 import { inParallel } from '../shared/parallel';
 import { missingAccessNotices } from './access-notices';
@@ -83,7 +84,6 @@ type Batch = {
 const AT_ONCE = 4;
 /** No new row is started after this; the rest of the 55 seconds is for rows in progress. */
 const BEGIN_MS = 15_000;
-const MAX_DELAY_SECONDS = 900;
 const NO_PEOPLE: People = new Map();
 
 /** Brings rows of one record up to date, with one read for everything that they need. */

@@ -5,9 +5,10 @@ import { writeNext } from '../ledger/document';
 import { pagesOf } from '../ledger/pages';
 import type { Ports } from '../ports';
 import type { Instant } from '../shared/brand';
+import { HOUR_MS } from '../shared/durations';
 import { readOrThrow } from '../shared/parse';
 import type { FiguresView } from './contract';
-import { HOUR_MS, type Hour, hourOf, toHours, toPeriod } from './core/hours';
+import { type Hour, hourOf, toHours, toPeriod } from './core/hours';
 
 const FIGURES = { entity: 'lease', key: 'delivery-figures' } as const;
 const WEEK_MS = 7 * 24 * HOUR_MS;

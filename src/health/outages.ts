@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { writeNext } from '../ledger/document';
 import { isRateLimit } from '../ledger/judge';
 import type { Ports, StoreRef } from '../ports';
+import { DAY_MS } from '../shared/durations';
 import { describeError, PermanentError, TransientError, UnknownOutcomeError } from '../shared/errors';
 import { readOrThrow } from '../shared/parse';
 
@@ -36,7 +37,6 @@ export type Outages = {
 
 /** A burst of failures costs one write a minute. */
 const NOTE_EVERY_MS = 60_000;
-const DAY_MS = 86_400_000;
 
 /** Stores when a service stops working and when it is back. While it works, nothing is written. */
 export function createOutages(

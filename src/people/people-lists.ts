@@ -4,6 +4,7 @@ import type { Confluence } from '../atlassian/confluence';
 import type { Jira } from '../atlassian/jira';
 import type { Clock, Store, StoreRef } from '../ports';
 import { type AccountId, toAccountId } from '../shared/brand';
+import { HOUR_MS } from '../shared/durations';
 import type { PeopleField } from '../subjects/core/model';
 
 type Deps = {
@@ -21,7 +22,6 @@ const cached = z.object({
 });
 
 const CACHE_SECONDS = 24 * 3_600;
-const HOUR_MS = 3_600_000;
 /** Decides whether a message names its subject. */
 const GROUPS_OF_PERSON_MS = 600_000;
 

@@ -4,6 +4,7 @@ import { writeNext } from '../ledger/document';
 import { forgetMatches } from '../people/person-cache';
 import type { Ports } from '../ports';
 import { type AccountId, toFormerId } from '../shared/brand';
+import { DAY_MS, MAX_DELAY_SECONDS } from '../shared/durations';
 import { TransientError } from '../shared/errors';
 import { inChunks } from '../shared/parallel';
 import { readOrThrow } from '../shared/parse';
@@ -36,7 +37,6 @@ export type PersonalData = {
 };
 
 const CYCLE = { entity: 'lease', key: 'personal-data' } as const;
-const DAY_MS = 24 * 3_600_000;
 /** Every seventh daily run, also if it comes a little early. */
 const CYCLE_MS = 6.5 * DAY_MS;
 /** Atlassian's limit. */
@@ -46,7 +46,6 @@ const MAX_CLOSED = 1_500;
 /** A step ends at the first of these limits. With the pause, it leaves most of the store's capacity to people. */
 const STEP = { ms: 15_000, chars: 2_000_000, accounts: 5 * PER_REPORT, erasures: 100 };
 const PAUSE_SECONDS = 30;
-const MAX_DELAY_SECONDS = 900;
 
 /**
  * Reports all stored accounts to Atlassian once a week, and erases those that were closed.

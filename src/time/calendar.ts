@@ -1,5 +1,6 @@
 import type { Temporal } from 'temporal-polyfill';
 import type { Instant } from '../shared/brand';
+import { MINUTE_MS } from '../shared/durations';
 import { instantOf, isTimeZone } from './wall-clock';
 
 /** Without working hours every minute counts. `day` is 1 (Monday) to 7; times are `HH:MM` in the time zone. */
@@ -17,8 +18,6 @@ export type WorkingTime = {
   between(calendar: Calendar | undefined, from: Instant, until: Instant): number;
   isTimeZone(name: string): boolean;
 };
-
-const MINUTE_MS = 60_000;
 
 /** The latest possible deadline, for calendars with hardly any working time. */
 const MAX_DAYS = 4_000;

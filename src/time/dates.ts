@@ -1,8 +1,7 @@
 import type { Instant } from '../shared/brand';
+import { DAY_MS } from '../shared/durations';
 
 // Dates are written `YYYY-MM-DD`.
-
-const DAY_MS = 86_400_000;
 
 /** Tells the date of an instant in this time zone. Swedish writes dates as ISO 8601 does. */
 export const datesIn = (timeZone: string): ((at: Instant) => string) =>

@@ -1,4 +1,5 @@
 import type { Instant } from '../shared/brand';
+import { DAY_MS } from '../shared/durations';
 import { instantOf } from './wall-clock';
 
 /** The clocks of one time zone. A day is a date, counted from January 1, 1970. */
@@ -9,8 +10,6 @@ export type Zone = {
 };
 
 export type Zones = (timeZone: string) => Zone;
-
-const DAY_MS = 86_400_000;
 
 /** Loaded where it is needed, so that a click is acknowledged without it. */
 export async function loadZones(): Promise<Zones> {

@@ -5,6 +5,7 @@ import type { Administrator } from '../settings/administrator';
 import { logChange, type TrailPorts } from '../settings/trail';
 import { type Answer, answered, type Refused, refused, type Served } from '../shared/answer';
 import type { AccountId } from '../shared/brand';
+import { DAY_MS } from '../shared/durations';
 import { describeError } from '../shared/errors';
 import { lazilyFor } from '../shared/lazily';
 import { tidy } from '../shared/names';
@@ -14,7 +15,6 @@ import { formatUtc } from '../time/instant';
 import type { ApiView, TokensApi } from './contract';
 import { type ApiTokens, MAX_TOKENS, type TokenRefusal, UNNAMED } from './tokens';
 
-const DAY_MS = 86_400_000;
 const AT_ONCE = 4;
 const MAX_DAYS = 365;
 const MAX_NAME_CHARS = 60;

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { Notification } from '../../src/delivery/core/model';
-import { DAY_MS } from '../../src/delivery/retention/period';
 import { loadPolicy } from '../../src/delivery/retention/policy';
 import { createRetention } from '../../src/delivery/retention/retention';
 import { createNotificationStore } from '../../src/delivery/store';
+import { DAY_MS } from '../../src/shared/durations';
 import { NEVER } from '../../src/time/instant';
 import { fakeClock, fakeLog, fakeQueue } from '../support/fake-ports';
 import { createMemoryStore } from '../support/memory-store';

@@ -1,4 +1,5 @@
 import type { Instant } from '../../shared/brand';
+import { DAY_MS } from '../../shared/durations';
 import type { Deadline } from './definition';
 import {
   type Approval,
@@ -12,7 +13,6 @@ import {
 } from './model';
 import { areHidden } from './steps';
 
-const DAY_MS = 86_400_000;
 export const MAX_REQUESTER_REMINDERS = 5;
 /** Right after an installation, the products may not show Baton anything yet. */
 const FIRST_READ_AGAIN_MS = 5 * 60_000;

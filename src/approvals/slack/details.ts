@@ -2,6 +2,7 @@ import type { KnownBlock, ModalView } from '@slack/types';
 import type { Delegate } from '../../people/core/delegation';
 import type { People } from '../../people/core/model';
 import type { Instant, PersonId } from '../../shared/brand';
+import { MINUTE_MS } from '../../shared/durations';
 import { context, header, label, mrkdwn, nameOfSubject, personIn, section, when } from '../../slack/ui/elements';
 import { clip, escapeMrkdwn, LIMITS } from '../../slack/ui/limits';
 import { title } from '../../slack/ui/views';
@@ -284,4 +285,3 @@ function delegatesText({ status }: Step, delegates: readonly Delegate[], { peopl
 
 const SHOWN_DELEGATES = 3;
 /** Shows the last minute, because midnight would name the following day. */
-const MINUTE_MS = 60_000;

@@ -3,14 +3,13 @@ import type { Planned } from '../../delivery/core/model';
 import { auditKey } from '../../ledger/audit';
 import { keyPart, untilWritten, writeNext } from '../../ledger/document';
 import type { Ports } from '../../ports';
+import { DAY_MS } from '../../shared/durations';
 import { readOrThrow } from '../../shared/parse';
 import type { Tables } from '../definition/tables';
 import type { StoredAssignment } from '../store';
 import { type Events, noticeRow } from './plan';
 
 export type Deps = Pick<Ports, 'store' | 'clock'> & { tables: Pick<Tables, 'space'> };
-
-const DAY_MS = 86_400_000;
 
 const lease = z.optional(
   z.object({ version: z.number(), data: z.object({ v: z.literal(1), until: z.number(), event: z.string() }) }),

@@ -1,7 +1,8 @@
 import type { Planned } from '../../delivery/core/model';
 import type { Plan } from '../../delivery/engine';
-import { DAY_MS, RETENTION_DAYS } from '../../delivery/retention/period';
+import { RETENTION_DAYS } from '../../delivery/retention/period';
 import type { Owed } from '../../ledger/record';
+import { DAY_MS } from '../../shared/durations';
 import type { Ask, Assignment, AssignmentEvent } from '../assignment-schema';
 import { type Notice, noticeOf } from './notices';
 

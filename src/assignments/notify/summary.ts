@@ -3,6 +3,7 @@ import { type Phrase, phrase } from '../../delivery/templates/phrase';
 import type { Directory } from '../../people/directory';
 import type { Ports } from '../../ports';
 import type { Instant } from '../../shared/brand';
+import { DAY_MS } from '../../shared/durations';
 import { lazilyFor } from '../../shared/lazily';
 import { inChunks, inParallel } from '../../shared/parallel';
 import { type Calendar, loadWorkingTime } from '../../time/calendar';
@@ -38,7 +39,6 @@ export type Summaries = Notifier & {
 /** What a summary covers. `morning` is when the pool's latest working day began. */
 type Period = Dates & { readonly pool: Pool; readonly morning: Instant; readonly isWeek: boolean };
 
-const DAY_MS = 86_400_000;
 /** Two hourly runs, in case one is lost. Both name the same notification. */
 const DUE_MS = 2 * 3_600_000;
 const LOOK_BACK_MS = 8 * DAY_MS;

@@ -1,4 +1,5 @@
 import type { Ports } from '../../ports';
+import { MAX_DELAY_SECONDS } from '../../shared/durations';
 import { inChunks } from '../../shared/parallel';
 
 /** As many as one read returns. */
@@ -6,7 +7,6 @@ const PER_TASK = 25;
 const FEW = 10;
 /** At this pace, a burst uses less than half of what Forge's store allows in a minute. */
 const SECONDS_PER_RECORD = 0.24;
-const LONGEST_DELAY_SECONDS = 900;
 /** Until when earlier runs have queued relays. Without this note, they only come sooner. */
 const BOOKED_KEY = 'router:relays';
 
@@ -25,10 +25,10 @@ export async function queueRelays(
   const now = clock.now();
   const bookedUntil = Number((await store.getMany([{ key: BOOKED_KEY }])).get(BOOKED_KEY) ?? 0);
   const delayOf = (nth: number): number =>
-    Math.min(Math.round(Math.max(0, bookedUntil - now) / 1_000 + nth * SECONDS_PER_RECORD), LONGEST_DELAY_SECONDS);
+    Math.min(Math.round(Math.max(0, bookedUntil - now) / 1_000 + nth * SECONDS_PER_RECORD), MAX_DELAY_SECONDS);
   await queue.pushAll(
     'relay',
     inChunks(PER_TASK, paced).map((id, n) => ({ task: { id }, delaySeconds: delayOf(n * PER_TASK) })),
   );
-  await store.setMany([{ key: BOOKED_KEY, value: now + delayOf(paced.length) * 1_000 }], LONGEST_DELAY_SECONDS);
+  await store.setMany([{ key: BOOKED_KEY, value: now + delayOf(paced.length) * 1_000 }], MAX_DELAY_SECONDS);
 }

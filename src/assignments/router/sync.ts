@@ -1,6 +1,7 @@
 import type { WorkItem } from '../../atlassian/jira-work-items';
 import { retryAt } from '../../ledger/judge';
 import type { AccountId } from '../../shared/brand';
+import { DAY_MS } from '../../shared/durations';
 import { TransientError } from '../../shared/errors';
 import { inParallel } from '../../shared/parallel';
 import type { Assignment, Item } from '../assignment-schema';
@@ -32,7 +33,6 @@ export type Sync = (all: readonly StoredAssignment[], reread: ReadonlySet<string
 const WRITES_PER_RUN = 40;
 const WRITE_PAUSE_MS = 15_000;
 const AT_ONCE = 8;
-const DAY_MS = 86_400_000;
 /** How long Jira may answer with a state older than that of its own event. */
 const READ_LAG_MS = 60_000;
 

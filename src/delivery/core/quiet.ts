@@ -1,4 +1,5 @@
 import type { Instant } from '../../shared/brand';
+import { MINUTE_MS } from '../../shared/durations';
 import type { Digest } from './digest';
 import type { Mechanism } from './mechanism';
 import type { Notification } from './model';
@@ -14,7 +15,6 @@ export type Preferences = {
   readonly mechanism?: Mechanism;
 };
 
-const MINUTE_MS = 60_000;
 const DAY_MINUTES = 1_440;
 
 /** When the current quiet hours end, if there are any. `wallClock` is the time of day in the person's time zone. */

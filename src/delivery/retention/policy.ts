@@ -2,8 +2,9 @@ import * as z from 'zod/mini';
 import { untilWritten, writeNext } from '../../ledger/document';
 import { changeWrites, type TrailPorts } from '../../settings/trail';
 import type { AccountId, Instant } from '../../shared/brand';
+import { DAY_MS } from '../../shared/durations';
 import { readOrThrow } from '../../shared/parse';
-import { DAY_MS, RETENTION_DAYS } from './period';
+import { RETENTION_DAYS } from './period';
 
 const POLICY = { entity: 'lease', key: 'retention' } as const;
 const GRACE_MS = 30 * DAY_MS;

@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { pagesOf } from '../../ledger/pages';
 import type { Ports } from '../../ports';
 import type { Instant } from '../../shared/brand';
+import { DAY_MS } from '../../shared/durations';
 import { describeError, UnreadableError } from '../../shared/errors';
 import { lazilyFor } from '../../shared/lazily';
 import { readOrThrow } from '../../shared/parse';
@@ -9,7 +10,6 @@ import { NEVER } from '../../time/instant';
 import { isInOutbox } from '../core/model';
 import { dueOf, WHEN_CONNECTED } from '../core/progress';
 import { createNotificationStore } from '../store';
-import { DAY_MS } from './period';
 import { loadPolicy } from './policy';
 
 /**

@@ -1,4 +1,5 @@
 import { type Instant, toAccountId } from '../../shared/brand';
+import { HOUR_MS } from '../../shared/durations';
 import { productOf } from '../../slack/ui/elements';
 import type { Subject } from '../../subjects/core/model';
 import { formatUtc } from '../../time/instant';
@@ -8,8 +9,6 @@ import type { MessagePreview, TemplatePreview } from './contract';
 import { conditionsIn } from './lint';
 import { formatted, plainFormat, written } from './phrase';
 import type { Value } from './variables';
-
-const HOUR_MS = 3_600_000;
 
 const EXAMPLE: Subject = {
   kind: 'work-item',

@@ -1,9 +1,9 @@
 import type { Notification } from '../../delivery/core/model';
 import type { Instant } from '../../shared/brand';
+import { HOUR_MS } from '../../shared/durations';
 import { merged, percentile } from '../../shared/histogram';
 import type { Counts, PeriodView } from '../contract';
 
-export const HOUR_MS = 3_600_000;
 /** Each bucket of latencies is this much longer than the one before, so percentiles are right to 10%. */
 const GROWTH = 1.2;
 

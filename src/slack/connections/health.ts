@@ -1,5 +1,6 @@
 import type { Clock, Log } from '../../ports';
 import type { AccountId, Instant, SlackTeamId } from '../../shared/brand';
+import { DAY_MS } from '../../shared/durations';
 import { describeError, PermanentError } from '../../shared/errors';
 import { ok } from '../../shared/result';
 import type { ConnectionEvent } from '../requests/tasks';
@@ -25,7 +26,6 @@ type Deps = {
   contactMethod: (contact: AccountId, connection: Connection) => Promise<(() => Promise<void>) | undefined>;
 };
 
-const DAY_MS = 24 * 3_600_000;
 const SECOND_MS = 1_000;
 
 /** Detects connections that no longer work. A broken one is marked and not used until it is authorized again. */

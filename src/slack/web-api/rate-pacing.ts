@@ -1,12 +1,12 @@
 import * as z from 'zod/mini';
 import type { Clock, Log, Store, StoreRef } from '../../ports';
 import type { Instant, SlackTeamId } from '../../shared/brand';
+import { MINUTE_MS } from '../../shared/durations';
 import { describeError } from '../../shared/errors';
 
 /** At most `count` calls in any period of `windowMs`. */
 type RateLimit = { readonly count: number; readonly windowMs: number };
 
-const MINUTE_MS = 60_000;
 const perMinute = (count: number): RateLimit => ({ count, windowMs: MINUTE_MS });
 const TIER_2 = perMinute(20);
 const TIER_3 = perMinute(50);

@@ -8,9 +8,10 @@ import {
 } from 'node-ical';
 import { Temporal } from 'temporal-polyfill';
 import type { Instant } from '../../../shared/brand';
+import { DAY_MS } from '../../../shared/durations';
 import { isTimeZone } from '../../../time/wall-clock';
 import { LIMITS } from '../core/limits';
-import { DAY_MS, daysFrom, overlap } from '../core/spans';
+import { daysFrom, overlap } from '../core/spans';
 import type { Span } from '../schedule-schema';
 import { normalizeCalendar, quoted, unreadable } from './normalize';
 

@@ -1,4 +1,5 @@
 import type { AccountId } from '../../../shared/brand';
+import { DAY_MS } from '../../../shared/durations';
 import { err, ok } from '../../../shared/result';
 import { NEVER } from '../../../time/instant';
 import type { Schedule, ScheduleEvent, Span } from '../schedule-schema';
@@ -9,7 +10,7 @@ import { LIMITS } from './limits';
 import { changeNotices, withNotices } from './notices';
 import { review } from './review';
 import { SHOWN_DAYS } from './rota';
-import { DAY_MS, daysFrom, overlap } from './spans';
+import { daysFrom, overlap } from './spans';
 import { answerSwap, endSwaps, isOpen, outdateSwaps, requestSwap } from './swaps';
 
 export const emptySchedule = (pool: string): Schedule => ({

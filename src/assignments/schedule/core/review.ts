@@ -1,10 +1,11 @@
+import { DAY_MS } from '../../../shared/durations';
 import { NEVER } from '../../../time/instant';
 import type { Notice, Schedule, Span } from '../schedule-schema';
 import { andThen, type Change, type Context } from './command';
 import { type Cover, coverageOf, firstShiftIn, gapsIn } from './coverage';
 import { withNotices } from './notices';
 import { hasShifts, SIGHT_DAYS } from './rota';
-import { DAY_MS, daysFrom, overlap } from './spans';
+import { daysFrom, overlap } from './spans';
 import { expireSwaps, expiryOf, isOpen } from './swaps';
 
 /** Absences and members can change without word reaching the schedule. */

@@ -1,7 +1,6 @@
 import type { Instant } from '../../../shared/brand';
+import { DAY_MS } from '../../../shared/durations';
 import type { Span } from '../schedule-schema';
-
-export const DAY_MS = 86_400_000;
 
 /** The day of a date, `YYYY-MM-DD`, as a `Zone` counts it. */
 export const toDay = (date: string): number => Date.parse(date) / DAY_MS;
