@@ -2,13 +2,14 @@ import { expect, it } from 'vitest';
 import { storyOf } from '../support/story';
 import { pageForEach, press, startApproval } from './page';
 
-const opened = pageForEach({ path: '/#SHOP-2' });
+const opened = pageForEach();
 
 it('plays “Slack is down”: Ben gets one email, and the admin sees why', async () => {
   const { page, sandbox } = opened;
   const settings = page.frameLocator('iframe[title="Baton’s settings"]');
   await page.getByRole('tab', { name: 'Slack is down' }).click();
   await press(page, 'Take Slack down');
+  await page.getByRole('link', { name: 'SHOP-2', exact: true }).click();
   await startApproval(page.frameLocator('.work-item iframe'), 'Purchase');
 
   await press(page, 'Open Health 15 minutes later');

@@ -1,5 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { Tabs } from '../parts';
+import { hrefOf } from '../places';
 import { chaptersOf } from './chapters';
 import type { Chapter, SandboxView, Step } from './progress';
 import { StepButton } from './step-button';
@@ -11,7 +12,12 @@ type Props = { sandbox: SandboxView; children: (chapter: Chapter | undefined) =>
 export function Story({ sandbox, children }: Props): ReactNode {
   const chapters = chaptersOf(sandbox);
   const next = chapters.find((chapter) => !isFinished(chapter));
-  const [open, choose] = useState(next?.id ?? chapters[0]?.id ?? '');
+  const [open, setOpen] = useState(next?.id ?? chapters[0]?.id ?? '');
+  /** The last story may have ended in the settings, which push Slack out of view, or as another person. */
+  function choose(id: string): void {
+    setOpen(id);
+    if (!sandbox.isReinstalled) sandbox.visit(hrefOf(sandbox.items[0]?.key ?? ''), 'Ada');
+  }
   const tabs = chapters.map((chapter) => ({
     id: chapter.id,
     label: `${isFinished(chapter) ? '✓ ' : ''}${chapter.role ? `${chapter.role}: ` : ''}${chapter.title}`,
