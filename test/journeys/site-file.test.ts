@@ -136,6 +136,18 @@ it('blocks an item of an unknown kind or with a faulty value', async () => {
   }
 });
 
+it('stops a live space before it gets rules that are meant for shadow mode', async () => {
+  const { value } = (await named('SHOP')) ?? {};
+
+  await imported({ kind: 'routing', name: 'SHOP', value: { ...value, position: 'shadow' } });
+
+  const entries = story.stored('audit').filter(({ value: entry }) => JSON.stringify(entry).includes('"type":"routing'));
+  expect(entries.toSorted((a, b) => a.key.localeCompare(b.key)).slice(-2)).toMatchObject([
+    { value: { data: { event: { type: 'routing.switched' } } } },
+    { value: { data: { event: { type: 'routing-table.saved' } } } },
+  ]);
+});
+
 it('carries which summaries the lead of a pool gets', async () => {
   const value = { lead: PEOPLE.ada.accountId, people: [{ id: PEOPLE.ben.accountId }], summaries: 'off' };
 

@@ -130,7 +130,12 @@ export const tableSection = (pools: Pools, api: Api): Section => ({
     if (!table.ok) return refusedFor(table.error);
 
     const { version } = view.value.space;
+    const flip = (): Promise<Answer<unknown>> =>
+      api['routing/switch'](caller, { space, isOn: position !== 'off', isShadow: position === 'shadow' });
     const save = async (): Promise<Answer<unknown>> => {
+      // New rules must never be live for a moment in a space that is to be off, or in shadow mode.
+      const stopped = version > 0 && position !== 'on' ? await flip() : undefined;
+      if (stopped?.ok === false) return stopped;
       // The first save turns routing on, so a space that is to be off begins in shadow mode.
       const saved = await api['routing/save'](caller, {
         space,
@@ -138,9 +143,7 @@ export const tableSection = (pools: Pools, api: Api): Section => ({
         table: table.value,
         isShadow: position !== 'on',
       });
-      return saved.ok
-        ? api['routing/switch'](caller, { space, isOn: position !== 'off', isShadow: position === 'shadow' })
-        : saved;
+      return saved.ok && stopped === undefined ? flip() : saved;
     };
     const present = version === 0 ? undefined : { ...view.value.table, position: positionOf(view.value.space) };
     return answered({ present, wanted: { ...table.value, position }, notes: notesOn(space, position, named), save });
