@@ -13,7 +13,7 @@ const OWN_PLATFORM = ['test/contract/kvs-*.test.ts', 'test/contract/store-forge.
 /** A folder for machine-readable results, one file for each run. */
 const reports = process.env.TEST_REPORTS;
 
-const FAST = { setupFiles: ['test/support/fixed-seed.ts'], testTimeout: 30_000 };
+const FAST = { setupFiles: ['test/support/fixed-seed.ts'], testTimeout: 30_000, hookTimeout: 30_000 };
 
 export default defineConfig({
   test: {

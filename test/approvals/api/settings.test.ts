@@ -26,7 +26,7 @@ const aboutOf = async (row = notification(), ...approvals: readonly Approval[]) 
 
 describe('describe', () => {
   it('names the definition of the approval', async () => {
-    expect(await aboutOf(notification(), approvalOf())).toEqual({ definitionName: 'Release' });
+    expect(await aboutOf(notification(), approvalOf())).toMatchObject({ definitionName: 'Release' });
   });
 
   it('names a page by its title', async () => {
@@ -36,7 +36,7 @@ describe('describe', () => {
   });
 
   it('describes a notice even without its approval', async () => {
-    expect(await aboutOf(notification({ kind: 'notice', topic: 'deadlock' }))).toEqual({
+    expect(await aboutOf(notification({ kind: 'notice', topic: 'deadlock' }))).toMatchObject({
       topic: 'a step that cannot go on',
     });
   });

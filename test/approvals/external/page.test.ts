@@ -40,7 +40,7 @@ describe('opening the page', () => {
     expect(titleOf(body)).toBe('Approval requested: OPS-1 Open the new bridge');
     for (const words of [
       'OPS-1 Open the new bridge',
-      '<dd dir="auto">7</dd>',
+      '(this code changes with the content)',
       'Name of rita',
       'On Monday.',
       'Bridge &amp; Sons',
