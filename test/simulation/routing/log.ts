@@ -1,7 +1,7 @@
 import type { WorkItemView } from '../../../sandbox/jira/jira';
 import type { Click, SentClick } from '../clicking';
-import type { Day } from '../day-log';
 import type { Asked } from '../panel';
+import type { Stage } from '../stage';
 import type { Timeline } from '../world-log';
 import type { PlannedPool, PlannedRule } from './plan';
 
@@ -63,17 +63,19 @@ export const createRoutingLog = (): RoutingLog => ({
 /** Where the app shows the state of an assignment in Jira. */
 export const PROPERTY = 'baton-assignment';
 
+type RoutingDay = { readonly stage: Stage; readonly routing: RoutingLog };
+
 export type LiveTicket = Ticket & WorkItemView;
 
 /** The tickets that still exist, as Jira shows them now. */
-export const liveTickets = ({ routing, stage }: Day): readonly LiveTicket[] =>
+export const liveTickets = ({ routing, stage }: RoutingDay): readonly LiveTicket[] =>
   routing.tickets.flatMap((ticket) => {
     const item = stage.sandbox.jira.workItem(ticket.id);
     return item === undefined ? [] : [{ ...item, ...ticket }];
   });
 
 /** Whether routing was on in each space that the ticket was in, for each state of their switches. */
-export const switchesOf = ({ routing }: Day, { space }: Ticket, from: number, to: number): readonly boolean[] =>
+export const switchesOf = ({ routing }: RoutingDay, { space }: Ticket, from: number, to: number): readonly boolean[] =>
   space
     .between(from, to)
     .flatMap((key) => routing.spaces.find((each) => each.key === key)?.isOn.between(from, to) ?? [false]);
