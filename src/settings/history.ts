@@ -110,7 +110,7 @@ function changeWords(given: { readonly type: string }): Omit<SettingChangeView, 
 
 /** The same words as on the People tab. */
 const TRUST: Record<z.infer<typeof trust>, string> = {
-  verified: 'Only people who have linked themselves',
+  verified: 'Only people who linked themselves',
   admin: 'People linked by an admin or themselves',
   'email-match': 'Anyone matched, including by email',
 };
@@ -118,7 +118,7 @@ const TRUST: Record<z.infer<typeof trust>, string> = {
 const SLACK: Readonly<Record<string, string>> = {
   actWithoutLogin: 'Decide from Slack without signing in',
   actionButtons: 'Action buttons',
-  delivery: 'Where people are asked',
+  delivery: 'Send requests to',
   mechanism: 'How people get messages',
   'allowed-mechanisms': 'What people can choose for their messages',
   workspace: 'Slack workspace',

@@ -27,8 +27,8 @@ export const quietHoursForm = (now: Preferences | undefined): ModalView => ({
 /** Undefined when no quiet hours are chosen. */
 export function readQuietHoursForm(entries: Entries): Result<QuietHours | undefined, Faults> {
   const [from, to] = [FROM, TO].map((block) => timeIn(entries, block));
-  if (from === undefined && to !== undefined) return err({ [FROM]: 'Say also when quiet hours begin.' });
-  if (to === undefined && from !== undefined) return err({ [TO]: 'Say also when quiet hours end.' });
+  if (from === undefined && to !== undefined) return err({ [FROM]: 'Enter a start time.' });
+  if (to === undefined && from !== undefined) return err({ [TO]: 'Enter an end time.' });
   if (from !== undefined && from === to) return err({ [TO]: 'Choose another time than the beginning.' });
   return ok(from === undefined || to === undefined ? undefined : { from, to });
 }

@@ -77,7 +77,7 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
       return decisionText(approval, event, step);
     case 'decision.withdrawn':
       return event.because === undefined
-        ? [person(event.by), ` took a decision in ${step} back`, ...inPlaceOf(event.inPlaceOf)]
+        ? [person(event.by), ` undid a decision in ${step}`, ...inPlaceOf(event.inPlaceOf)]
         : ['The decision of ', person(event.by), ` in ${step} was removed: ${REVOKED[event.because]}`];
     case 'question.asked':
       return [person(event.by), ' asked a question'];
@@ -101,8 +101,8 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
       return remindedText(event, step);
     case 'step.escalated':
       return event.to === undefined
-        ? [`${step} took too long, and there are no further approvers to call in`]
-        : [`${step} took too long, so `, person(event.to), ' was called in'];
+        ? [`${step} was late, with nobody left to escalate to`]
+        : [`${step} was escalated to `, person(event.to)];
     case 'content.changed':
       return [changedText(event)];
     case 'subject.unreadable':
@@ -118,7 +118,7 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'approval.renewing':
       return ['The approval ends soon, so it was time to ask again'];
     case 'approval.lapsed':
-      return ['The time for which the approval held was over'];
+      return ['The approval was no longer valid'];
     case 'approval.loop-stopped':
       return ['It was not started again: only Baton itself had changed something since'];
     case 'approval.shelved':
@@ -127,7 +127,7 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
 }
 
 function reopenedText({ by, because }: Of<'approval.reopened'>): HistoryText {
-  if (because === undefined) return ['The approval opened again, because ', person(by), ' took a decision back'];
+  if (because === undefined) return ['The approval opened again, because ', person(by), ' undid a decision'];
   const what = because === 'unreadable' ? ' couldn’t be checked yet' : ' was removed';
   return ['The approval opened again, because the decision of ', person(by), what];
 }
@@ -173,7 +173,7 @@ function winnerText({ steps }: Approval, { step, winner }: Of<'step.closed'>): s
 function staffedText({ asked, left }: Of<'step.staffed'>, step: string): HistoryText {
   const now: HistoryText = asked.length === 0 ? [] : [`Asked in ${step}: `, ...people(asked)];
   const gone: HistoryText = left.length === 0 ? [] : [`No longer asked in ${step}: `, ...people(left)];
-  if (now.length + gone.length === 0) return [`The people or the deadline of ${step} were looked up again`];
+  if (now.length + gone.length === 0) return [`The approvers and deadline of ${step} were refreshed`];
   return now.length > 0 && gone.length > 0 ? [...now, '. ', ...gone] : [...now, ...gone];
 }
 
