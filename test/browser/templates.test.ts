@@ -33,6 +33,7 @@ it('changes a template by keyboard with a live preview, resets it, and imports i
   const { json } = accepted(await admin('definitions/export', { id: definition?.id }));
 
   await activate(page, 'Reset to default');
+  await page.getByText('Please take SHOP-1 today.').first().waitFor({ state: 'detached' });
   await focusOn(button(page, 'Reset to default'));
   await activate(page, 'Save');
   await page.getByRole('button', { name: 'Use this text' }).waitFor();
