@@ -6,7 +6,6 @@ import type { Approval } from '../core/model';
 /** The content to decide on, as text. */
 export type Content = {
   readonly title: string;
-  readonly version?: number;
   /** A work item has no versions, and can have changed before Baton hears of it. */
   readonly digest?: string;
   readonly paragraphs: readonly string[];
@@ -25,7 +24,6 @@ export async function readContent(read: Subjects['read'], approval: Approval): P
   const parts = names.length === 0 ? terms.changes.parts : names;
   return {
     title: state.subject.title,
-    version,
     digest: subject.kind === 'work-item' ? observationOf(approval, state).seen.digest : undefined,
     paragraphs: parts.flatMap((name) =>
       (state.content.parts[name] ?? '').split(/\n+/).filter((line) => line.trim() !== ''),

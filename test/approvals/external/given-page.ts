@@ -42,7 +42,7 @@ export async function givenPage(what: Definition = forBoth(), given: Given = {})
   const id: ApprovalId = begun.value.state.id;
 
   const content: Content | undefined =
-    'content' in given ? given.content : { title: 'Open the new bridge', version: 7, paragraphs: ['On Monday.'] };
+    'content' in given ? given.content : { title: 'Open the new bridge', paragraphs: ['On Monday.'] };
   const page = createExternalPage({
     key: async () => KEY,
     approvals,

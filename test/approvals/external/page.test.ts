@@ -48,7 +48,7 @@ describe('opening the page', () => {
     ]) {
       expect(body).toContain(words);
     }
-    expect(buttonsIn(body)).toEqual(['approve', 'reject', 'request-changes', 'abstain']);
+    expect(buttonsIn(body)).toEqual(['ask', 'approve', 'reject', 'request-changes', 'abstain']);
   });
 
   it.each(['GET', 'HEAD'])('changes nothing, however often it is requested with %s', async (method) => {
