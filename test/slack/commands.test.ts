@@ -32,7 +32,7 @@ describe('/baton list', () => {
   it('says when nothing waits', async () => {
     const { command } = givenBridge({ approval: approvalOf({ decisions: [[BEN, 'reject']] }) });
 
-    expect(textIn(await command('list'))).toBe('Nothing waits for you.');
+    expect(textIn(await command('list'))).toBe('Nothing is waiting for you.');
   });
 
   it('shows twenty tasks and counts the others', async () => {

@@ -51,7 +51,7 @@ export type Inbox = {
 
 export type InboxOf = (account: AccountId) => Promise<Inbox>;
 
-export const NOTHING_WAITS = 'Nothing waits for you.';
+export const NOTHING_WAITS = 'Nothing is waiting for you.';
 
 /** What holds others up comes first, then deadlines, then age. Tasks without a deadline come last. */
 export const mostUrgentFirst = (one: Task, other: Task): number =>

@@ -38,7 +38,7 @@ export function digestForm(now: Preferences | undefined): ModalView {
       section(
         'One message with everything that waits for you. Where nothing waits, nothing is sent; in quiet hours it waits until they end. Times are of your time zone in Slack.',
       ),
-      input(WANTED, 'Send me a digest?', {
+      input(WANTED, 'Daily digest', {
         type: 'radio_buttons',
         action_id: WANTED,
         options: [YES, NO],

@@ -46,7 +46,7 @@ describe('the text of a digest email', () => {
   });
 
   it('says so if nothing is open', () => {
-    expect(renderDigestMail(content([])).text).toContain('Nothing waits for you.');
+    expect(renderDigestMail(content([])).text).toContain('Nothing is waiting for you.');
   });
 });
 

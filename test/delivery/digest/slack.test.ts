@@ -115,7 +115,7 @@ describe('the Slack message of a digest', () => {
     const text = wordsOf([], { requests: Array.from({ length: count }, () => toRequest(approvalOf())) });
 
     expect(text).toContain(expected);
-    expect(text).toContain('Nothing waits for you.');
+    expect(text).toContain('Nothing is waiting for you.');
   });
 
   it('has one button, which opens My approvals', () => {

@@ -83,7 +83,7 @@ describe('App Home', () => {
   });
 
   it('says when nothing waits', () => {
-    expect(wordsOf({ waiting: [] })).toContain('Nothing waits for you.');
+    expect(wordsOf({ waiting: [] })).toContain('Nothing is waiting for you.');
   });
 
   it('offers reminders for open requests of the person', () => {
