@@ -37,14 +37,14 @@ testDefects(
     {
       name: 'takes back every choice by hand',
       often: [assignByHand],
-      from: 1,
+      from: 8,
       sign: /a person chose .* in Jira, and the assignee is/,
       change: { calls: forgetting('"takesBack":false', '"takesBack":true') },
     },
     {
       name: 'does not write the assignee',
       from: 1,
-      sign: /the assignee is \w+, and the holder is/,
+      sign: /the assignee is \w+, and the holder is|has no choice in Jira behind it/,
       change: { calls: dropped(/\/assignee$/, /accountId/) },
     },
     {

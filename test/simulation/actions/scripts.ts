@@ -21,14 +21,14 @@ export const callApi: Action = {
 };
 
 export const runRule: Action = {
-  weight: 1,
+  weight: 1.3,
   isPossible: () => true,
   async run(day) {
     const { stage, calls } = day;
     const { random } = stage;
     const plan = planFor(day);
     const others = PEOPLE.filter((handle) => !isAdmin(handle) && handle !== plan.requester);
-    const kind = random.chance(0.75) ? 'genuine' : 'for another requester';
+    const kind = random.chance(0.6) ? 'genuine' : 'for another requester';
     calls.push(await startByRule(stage, plan, kind, random.pick(others)));
   },
 };

@@ -65,7 +65,7 @@ function planPool(name: string, people: readonly string[], random: Random): Plan
     capacity: random.pick([1, 2, 3, 8, 8]),
     hours: random.chance(0.3) ? { from: random.pick([7, 7, 9]), to: random.pick([10, 17]) } : undefined,
     layers: Array.from({ length: random.int(1, 2) }, () => random.some(people, 2)),
-    channel: random.chance(0.2) ? { id: channel.id, name: channel.name } : undefined,
+    channel: random.chance(0.35) ? { id: channel.id, name: channel.name } : undefined,
   };
 }
 
@@ -77,7 +77,7 @@ function planRule(space: string, priority: string, pools: readonly PlannedPool[]
     pool,
     fallbackPool: random.chance(0.3) ? other : undefined,
     strategy: random.pick(['round-robin', 'least-loaded', 'on-call'] as const),
-    mode: random.chance(0.75) ? 'automatic' : random.pick(rareModes),
+    mode: random.chance(0.65) ? 'automatic' : random.pick(rareModes),
     skills: random.chance(0.25) ? [SKILL] : [],
     prefer: random.chance(0.3) ? ['reporter'] : [],
     needsAcceptance: random.chance(0.75),

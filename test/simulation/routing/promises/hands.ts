@@ -21,7 +21,10 @@ export const handPromises = (work: WorkEvidence): string[] => [
       return [
         ...answerPromises(event, before),
         ...commandPromises(event, before, work.day),
-        ...brokenOf({ 'has no click or call behind it': isCommand(event) && !hasAsked(work.day, each, event) }),
+        ...brokenOf({
+          'has no click or call behind it': isCommand(event) && !hasAsked(work.day, each, event),
+          'has no choice in Jira behind it': event.type === 'overridden' && !wasChosen(each, event),
+        }),
       ].map((text) => `entry ${event.sequence} (${event.type}) ${text}`);
     }),
     ...manualPromise(each, work.day),
@@ -45,6 +48,9 @@ const isCommand = ({ type, because, cause, by }: WorkEvent): boolean =>
     because === 'declined' ||
     cause === 'asked' ||
     cause === 'hand-over');
+
+const wasChosen = ({ edits }: WorkCase, { to }: WorkEvent): boolean =>
+  edits.some(({ choice }) => choice !== undefined && choice.to === to);
 
 const hasAsked = ({ routing }: Day, { id }: WorkCase, { by, at }: WorkEvent): boolean =>
   routing.asked.some(({ handle, where, sentAt }) => handle === by && where?.id === id && sentAt <= at) ||
