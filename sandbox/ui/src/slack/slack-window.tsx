@@ -23,7 +23,8 @@ export function SlackWindow({ world, screens, involves = () => true }: Props) {
   const { teamId, name, installed, members } = workspace;
   const others = world.people.filter((person) => !members.some((member) => member.name === person.name));
   const all = screens.filter(({ team }) => team.id === teamId);
-  const involved = all.filter((screen) => involves(screen) || isAsked(screen) || screen.user.id === lastUsed);
+  const isInStory = workspace === world.workspaces[0] ? involves : () => true;
+  const involved = all.filter((screen) => isInStory(screen) || isAsked(screen) || screen.user.id === lastUsed);
   return (
     <section className="slack" aria-label="Slack">
       {world.workspaces.length < 2 ? null : (
