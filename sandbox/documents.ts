@@ -33,32 +33,47 @@ export function openDocuments(path: string): Documents {
     );
     CREATE TABLE IF NOT EXISTS counter (name TEXT PRIMARY KEY, value INTEGER NOT NULL);
   `);
-  const get = database.prepare('SELECT value FROM document WHERE collection = ? AND id = ?');
   const put = database.prepare(
     'INSERT INTO document (collection, id, value) VALUES (?, ?, ?) ON CONFLICT (collection, id) DO UPDATE SET value = excluded.value',
   );
   const remove = database.prepare('DELETE FROM document WHERE collection = ? AND id = ?');
   const list = database.prepare('SELECT id, value FROM document WHERE collection = ? ORDER BY position');
-  const size = database.prepare('SELECT count(*) AS n FROM document WHERE collection = ?');
   const empty = database.prepare('DELETE FROM document WHERE collection = ?');
   const count = database.prepare(
     'INSERT INTO counter (name, value) VALUES (?, 1) ON CONFLICT (name) DO UPDATE SET value = value + 1 RETURNING value',
   );
 
+  /** Reads outnumber writes by far, so each collection's JSON is also kept in memory. */
+  const loaded = new Map<string, Map<string, string>>();
+  function textsOf(name: string): Map<string, string> {
+    const texts = loaded.get(name) ?? new Map(list.all(name).map((row) => [String(row.id), String(row.value)]));
+    loaded.set(name, texts);
+    return texts;
+  }
+
   function collection<T>(name: string): Collection<T> {
-    const entries = () =>
-      list.all(name).map((row): [string, T] => [String(row.id), JSON.parse(String(row.value)) as T]);
+    const entries = () => [...textsOf(name)].map(([id, text]): [string, T] => [id, JSON.parse(text) as T]);
     return {
       get(id) {
-        const row = get.get(name, id);
-        return row === undefined ? undefined : (JSON.parse(String(row.value)) as T);
+        const text = textsOf(name).get(id);
+        return text === undefined ? undefined : (JSON.parse(text) as T);
       },
-      put: (id, value) => void put.run(name, id, JSON.stringify(value)),
-      delete: (id) => remove.run(name, id).changes > 0,
+      put(id, value) {
+        const text = JSON.stringify(value);
+        put.run(name, id, text);
+        textsOf(name).set(id, text);
+      },
+      delete(id) {
+        textsOf(name).delete(id);
+        return remove.run(name, id).changes > 0;
+      },
       all: () => entries().map(([, value]) => value),
       entries,
-      count: () => Number(size.get(name)?.n ?? 0),
-      clear: () => void empty.run(name),
+      count: () => textsOf(name).size,
+      clear() {
+        empty.run(name);
+        loaded.delete(name);
+      },
     };
   }
 
@@ -66,7 +81,10 @@ export function openDocuments(path: string): Documents {
     database,
     collection,
     next: (name) => Number(count.get(name)?.value ?? 0),
-    clear: () => database.exec('DELETE FROM document; DELETE FROM counter;'),
+    clear() {
+      database.exec('DELETE FROM document; DELETE FROM counter;');
+      loaded.clear();
+    },
     close: () => database.close(),
   };
 }
