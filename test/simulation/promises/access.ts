@@ -102,7 +102,7 @@ export async function homePromises({ day, cases, messages, channels }: Evidence)
 
 /** The reader may need the link, which has the key. */
 const isNamedIn = (text: string, { title, key }: Place): boolean =>
-  text.includes(title) || (key !== '' && text.replaceAll(`/browse/${key}`, '').includes(key));
+  text.includes(title) || (key !== '' && new RegExp(`(?<!/browse/)${key}(?!\\d)`).test(text));
 
 function hidingPromise(seen: SeenMessage, { text, from }: Version, each: Case, world: WorldLog): string[] {
   const { place } = each.plan;
