@@ -9,19 +9,19 @@ const ada = { id: accountOf('ada'), until: Date.UTC(2030, 0) };
 testDefects([
   {
     name: 'takes all people for members of the channel',
-    from: 11,
+    from: 20,
     sign: /counts as told of step .*, and is not in it/,
     change: { calls: misread(/members$/, '"members":[', `"members":[${members},`) },
   },
   {
     name: 'loses a request in a channel',
-    from: 11,
+    from: 13,
     sign: /0 messages in channels, and/,
     change: { calls: pretended(/chat\.postMessage$/, TO_CHANNEL) },
   },
   {
     name: 'posts twice in a channel',
-    from: 11,
+    from: 18,
     sign: /messages in channels, and|its end is said in \w+ 2 times/,
     change: {
       async calls(call) {
@@ -33,19 +33,19 @@ testDefects([
   },
   {
     name: 'does not update its messages in a channel',
-    from: 11,
+    from: 20,
     sign: /channels: .* in \w+: still has buttons/,
     change: { calls: pretended(/chat\.update$/, TO_CHANNEL) },
   },
   {
     name: 'does not post the outcome in the thread',
-    from: 35,
+    from: 46,
     sign: /its end is said in \w+ 0 times/,
     change: { calls: pretended(/chat\.postMessage$/, /thread_ts=/) },
   },
   {
     name: 'lets any member of a channel decide',
-    from: 144,
+    from: 149,
     sign: /ada decides in step \d+ for \w+, and is no delegate/,
     change: { calls: rewritten('"delegates":[]', `"delegates":${JSON.stringify([ada])}`) },
   },

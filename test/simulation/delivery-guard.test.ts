@@ -1,12 +1,15 @@
+import { chooseOwn } from './actions/mechanism';
+import { replay } from './actions/replay';
 import { forgetting, tampered } from './defects';
 import { testDefects } from './guarding';
 
 testDefects([
   {
     name: 'ignores that people chose email',
-    from: 1,
+    often: [chooseOwn],
+    from: 4,
     sign: /is in Slack, unasked|has no copy by email/,
-    change: { calls: forgetting(/"usual":"\w+"/g, '"usual":"slack"') },
+    change: { calls: forgetting(/"mechanism":"\w+"/g, '"mechanism":"slack"') },
   },
   {
     name: 'replays nothing',
@@ -17,7 +20,8 @@ testDefects([
   },
   {
     name: 'replays what has arrived',
-    from: 1,
+    often: [replay],
+    from: 6,
     sign: /mails on \w+ to/,
     change: ({ adminResolver }) =>
       tampered(
@@ -27,7 +31,7 @@ testDefects([
   },
   {
     name: 'drops the events that a receiver fails to take',
-    from: 1,
+    from: 21,
     sign: /webhooks: .* never arrived/,
     change: {
       async calls(call) {

@@ -47,7 +47,7 @@ testDefects([
   {
     name: 'loses a reminder',
     often: [start, days],
-    from: 9,
+    from: 19,
     sign: /messages on \w+ to/,
     change: { calls: pretended(/chat\.postMessage$/, /still needed: /) },
   },
@@ -61,7 +61,7 @@ testDefects([
   {
     name: 'applies the effects of an outcome twice',
     often: [start, decide, click],
-    from: 17,
+    from: 20,
     sign: /effects of/,
     change: {
       async calls(call) {
@@ -85,7 +85,7 @@ testDefects([
   },
   {
     name: 'refuses an approver who may decide',
-    from: 3,
+    from: 4,
     sign: /refusals: .* was told/,
     change: ({ slackInteractions }) =>
       tampered({ slackInteractions }, misread(/^\/api\/v1\//, '"user":"U0', '"user":"U9')),
@@ -93,14 +93,14 @@ testDefects([
   {
     name: 'names subjects to people who may not see them',
     often: [start, restrict],
-    from: 1,
+    from: 6,
     sign: /who may not see it, is told the name of/,
     change: { calls: showAllWorkItems },
   },
   {
     name: 'does not check decisions',
     often: [start, decideWithoutAccess],
-    from: 1,
+    from: 39,
     sign: /counts, without (a right|access)/,
     change: { calls: showAllWorkItems },
   },
@@ -128,7 +128,7 @@ testDefects([
   {
     name: 'starts another approval for a repeated request',
     often: [callApi],
-    from: 8,
+    from: 9,
     sign: /was started \d times|scripts were told of/,
     change({ approvalsApi }) {
       let count = 0;
@@ -154,7 +154,7 @@ testDefects([
   {
     name: 'takes late news of an earlier Slack installation for new',
     often: [revoke, enterToken],
-    from: 21,
+    from: 22,
     sign: /works, and is shown as/,
     change: {
       calls(call) {

@@ -43,7 +43,7 @@ testDefects(
     },
     {
       name: 'does not write the assignee',
-      from: 1,
+      from: 2,
       sign: /the assignee is \w+, and the holder is|has no choice in Jira behind it/,
       change: { calls: dropped(/\/assignee$/, /accountId/) },
     },
