@@ -75,7 +75,8 @@ export const spoiltClick: Action = {
         ({ token = '' }) =>
           () =>
             spoilt(stage, made, 'forged token', ({ actions }) => {
-              actions[0].value = token;
+              // The choices of a menu carry their token after their action.
+              Object.assign(actions[0], { value: token, selected_option: { value: `${made.action} ${token}` } });
             }),
       ),
     ];
