@@ -36,6 +36,7 @@ it('links a Slack account from the answer to /baton link, without typing the cod
   await storyOf(sandbox).command('ada', 'link');
   await page.goto(sandbox.url ?? '');
 
+  await page.getByRole('button', { name: 'Show everyone' }).click();
   await page.getByRole('link', { name: 'Link your Atlassian account' }).click();
   const app = page.frameLocator('iframe[src*="my-approvals"]');
   await app.getByRole('button', { name: 'Continue' }).click();

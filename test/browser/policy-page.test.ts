@@ -9,7 +9,7 @@ it('plays the policy story: changes requested, page edited, submitted again and 
   const byline = page.frameLocator('iframe[title="Approvals"]');
   const slackOf = (name: string) => page.getByRole('region', { name: `Slack of ${name}` });
   await page.getByRole('tab', { name: 'A policy page' }).click();
-  await page.getByRole('tab', { name: 'Confluence' }).click();
+  await page.getByRole('tab', { name: 'Confluence', exact: true }).click();
   await page.getByRole('button', { name: 'Approvals' }).click();
   await startApproval(byline, 'Policy page');
   await page.getByRole('button', { name: /^Waiting for \d approver/ }).waitFor();

@@ -73,7 +73,6 @@ function Shift({ shift, isNow, choose, ...props }: Props & { shift: ShiftView; i
       className={styles.shift}
       data-vacant={person === undefined ? vacancy : undefined}
       aria-current={isNow && 'time'}
-      aria-label={label}
       title={label}
       disabled={!isOffered}
       onClick={() => choose(shift)}
@@ -82,6 +81,7 @@ function Shift({ shift, isNow, choose, ...props }: Props & { shift: ShiftView; i
       {isGap && <WarningIcon label="" />}
       <span className={styles.words}>
         <strong>{name}</strong>
+        <span className="visually-hidden">{times.span(shift)}</span>
         <span>{[...(isNow ? [texts.now] : []), ...note].join(' · ')}</span>
       </span>
       {isGap && isOffered && <u>{texts.fill}</u>}
