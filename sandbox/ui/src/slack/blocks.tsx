@@ -51,9 +51,11 @@ function BlockView({ block, ...props }: Props & { block: Block }) {
 
 type ElementProps = Props & { element: SlackButton | Input; blockId: string | undefined };
 
-function Element({ element, blockId, directory, view, isBusy, act }: ElementProps) {
+function Element({ element, blockId, blocks, directory, view, isBusy, act }: ElementProps) {
   const { action_id: actionId } = element;
-  const ref = { actionId, blockId };
+  // An update gives a message new block ids, and may be on its way to this page.
+  const isUnique = blocks.flatMap(elementsIn).filter((each) => Object(each).action_id === actionId).length === 1;
+  const ref = { actionId, blockId: view === undefined && isUnique ? undefined : blockId };
   if (element.type === 'button') return <ActionButton button={element} isBusy={isBusy} press={() => act(ref)} />;
   if (element.type === 'overflow') {
     return <OverflowMenu input={element} isBusy={isBusy} choose={(value) => act(ref, value)} />;
