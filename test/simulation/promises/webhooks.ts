@@ -48,6 +48,7 @@ const typeOf = ({ event: { type, meaning } }: KeptEntry): string =>
 /** A decision that failed its check may be left out, but only with its removal. So may what followed from it. */
 function isVoid(entry: KeptEntry, audit: readonly KeptEntry[], arrived: ReadonlySet<KeptEntry>): boolean {
   const log = audit.filter(({ record }) => record === entry.record).sort((a, b) => a.sequence - b.sequence);
+  if (isHeldBack(entry, log)) return true;
   const removals = log.filter(({ event }) => event.type === 'decision.withdrawn' && event.because !== undefined);
   return removals.some((removal) => {
     const made = log.findLast(
@@ -60,4 +61,14 @@ function isVoid(entry: KeptEntry, audit: readonly KeptEntry[], arrived: Readonly
     const isBetween = made.sequence < entry.sequence && entry.sequence < removal.sequence;
     return entry === made || entry === removal || (isBetween && /step.opened|approval.settled/.test(entry.event.type));
   });
+}
+
+/** While the app cannot read the subject, a decision stands, but what followed from it is taken back. */
+function isHeldBack({ sequence, event }: KeptEntry, log: readonly KeptEntry[]): boolean {
+  const later = log.filter((each) => each.sequence > sequence).map((each) => each.event);
+  if (event.type === 'approval.settled') {
+    return later.find(({ type }) => type === 'approval.reopened')?.because === 'unreadable';
+  }
+  const reopensEarlier = later.some(({ type, step }) => type === 'step.reopened' && Number(step) < Number(event.step));
+  return event.type === 'step.opened' && reopensEarlier && later.some(({ type }) => type === 'subject.unreadable');
 }
