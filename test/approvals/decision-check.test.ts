@@ -60,7 +60,9 @@ describe('a new decision', () => {
     await engine.relay(id);
 
     const [first] = (await engine.stateOf(id)).steps;
-    expect(first?.approvers).toMatchObject([{ id: ADA, delegates: [] }]);
+    // Still listed, so that their message loses its buttons.
+    expect(first?.approvers).toMatchObject([{ id: ADA, delegates: [{ id: CLEO }] }]);
+    expect(await engine.do(id, decision(CLEO))).toMatchObject({ ok: false });
     expect(first?.approvers[0]).not.toHaveProperty('left');
     await engine.do(id, decision(ADA));
     await engine.relay(id);

@@ -50,7 +50,11 @@ export const withoutExcluded = (approval: Pick<Approval, 'requester'>, step: Ste
   });
 
 /** Former delegates stay listed, so that their messages can say that they may no longer decide. */
-function withFormerDelegates(before: Approver, delegates: readonly Delegate[], at: Instant): readonly Delegate[] {
+export function withFormerDelegates(
+  before: Approver,
+  delegates: readonly Delegate[],
+  at: Instant,
+): readonly Delegate[] {
   const now = new Set(delegates.map(({ id }) => id));
   const ended = before.delegates.filter(({ id }) => !now.has(id));
   return [...delegates, ...ended.map(({ id, until }) => ({ id, until: Math.min(until, at) }))];

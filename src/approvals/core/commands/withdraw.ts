@@ -7,7 +7,7 @@ import { stepRefusal } from '../seat';
 import { deciderOf, exclusionReason } from '../steps';
 import { advance, andThen, reevaluateStep, reevaluateSteps, SYSTEM, type Transition, withStep } from '../transition';
 import { actorOf } from './cast';
-import { exclude } from './merge-approvers';
+import { exclude, withFormerDelegates } from './merge-approvers';
 import { reopen, reopenEvents } from './reopen';
 
 type FoundDecision = {
@@ -61,7 +61,8 @@ export function revoke(
     const lostAccess = [...new Set([...(approval.lostAccess ?? []), who])];
     return ok(removeDecision({ ...approval, lostAccess }, found.value, { after: undecided, by: SYSTEM, because }, at));
   }
-  const delegates = undecided.delegates.filter(({ id }) => id !== who);
+  const others = undecided.delegates.filter(({ id }) => id !== who);
+  const delegates = withFormerDelegates(undecided, others, at);
   const after: Approver =
     undecided.id === who ? { ...undecided, left: { reason: because, at } } : { ...undecided, delegates };
   return ok(removeDecision(approval, found.value, { after, by: SYSTEM, because }, at));
