@@ -107,6 +107,7 @@ const CHANGES: Readonly<Record<string, (entry: Entry) => void>> = {
     open(step, at);
     for (const later of history.steps.slice(endOfGroup(plan, event.step))) {
       if (later.status !== 'left-out') later.status = 'waiting';
+      clearDecisions(later);
     }
   },
   'step.resubmitted'({ history, step, at }) {

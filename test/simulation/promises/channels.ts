@@ -137,7 +137,17 @@ function endPromises({ rows, kept: { approval } }: Case, { channels, day }: Evid
     );
     const isLost = outcomes.some(isUnsure) || !requests.some(isPosted);
     const isShut = requests.some(({ createdAt: postedAt }) => isCutOff(day, { team: TEAM, channel, postedAt }));
-    const isMissing = ends === 0 && !isLost && !isShut;
+    // A site that has changed to email asks its next round without the channel.
+    const hasMovedOn = requests.every(({ step, round, createdAt }) =>
+      rows.some(
+        (row) =>
+          row.kind === 'approval-request' &&
+          row.step === step &&
+          row.round > round &&
+          day.mechanisms.between(createdAt, row.createdAt).some(({ usual }) => usual === 'email'),
+      ),
+    );
+    const isMissing = ends === 0 && !isLost && !isShut && !hasMovedOn;
     return isMissing || ends > 1 ? [`its end is said in ${channel} ${ends} times`] : [];
   });
 }
