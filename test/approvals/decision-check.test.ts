@@ -62,7 +62,7 @@ describe('a new decision', () => {
     const [first] = (await engine.stateOf(id)).steps;
     // Still listed, so that their message loses its buttons.
     expect(first?.approvers).toMatchObject([{ id: ADA, delegates: [{ id: CLEO }] }]);
-    expect(await engine.do(id, decision(CLEO))).toMatchObject({ ok: false });
+    expect(await engine.do(id, decision(CLEO), 'again')).toMatchObject({ ok: false });
     expect(first?.approvers[0]).not.toHaveProperty('left');
     await engine.do(id, decision(ADA));
     await engine.relay(id);

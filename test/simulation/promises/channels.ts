@@ -137,17 +137,16 @@ function endPromises({ rows, kept: { approval } }: Case, { channels, day }: Evid
     );
     const isLost = outcomes.some(isUnsure) || !requests.some(isPosted);
     const isShut = requests.some(({ createdAt: postedAt }) => isCutOff(day, { team: TEAM, channel, postedAt }));
-    // A site that has changed to email asks its next round without the channel.
-    const hasMovedOn = requests.every(({ step, round, createdAt }) =>
-      rows.some(
-        (row) =>
-          row.kind === 'approval-request' &&
-          row.step === step &&
-          row.round > round &&
-          day.mechanisms.between(createdAt, row.createdAt).some(({ usual }) => usual === 'email'),
-      ),
-    );
+    const hasMovedOn = requests.every((request) => rows.some((row) => leavesChannel(request, row, day)));
     const isMissing = ends === 0 && !isLost && !isShut && !hasMovedOn;
     return isMissing || ends > 1 ? [`its end is said in ${channel} ${ends} times`] : [];
   });
+}
+
+/** A later round is asked without the channel once the subject is restricted, or the site has changed to email. */
+function leavesChannel(request: KeptRow, later: KeptRow, { mechanisms }: Evidence['day']): boolean {
+  if (later.step !== request.step || later.round <= request.round) return false;
+  if (later.kind === 'channel-request') return later.progress.reason === 'subject-restricted';
+  const choices = mechanisms.between(request.createdAt, later.createdAt);
+  return later.kind === 'approval-request' && choices.some(({ usual }) => usual === 'email');
 }
