@@ -11,5 +11,3 @@ export function formatDuration(ms: number): string {
   if (ms > 2 * MINUTE_MS) return texts.minutes(Math.ceil(ms / MINUTE_MS));
   return texts.seconds(Math.max(0, Math.ceil(ms / 1_000)));
 }
-
-export const count = (number: number, unit: string): string => `${number} ${unit}${number === 1 ? '' : 's'}`;
