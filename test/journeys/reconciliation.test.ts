@@ -60,6 +60,23 @@ describe('a lost event', () => {
     expect(desk.story.stored('audit').filter(({ value }) => value.list === 'repair')).toHaveLength(1);
   });
 
+  it('does not make Baton repeat an unconfirmed write that a person has undone', async () => {
+    const desk = await givenDesk();
+    const id = await desk.report();
+    desk.sandbox.faults.add([
+      { at: 'jira:PUT /rest/api/3/issue/{id}/assignee', kind: 'timeout', effect: 'after' },
+      { at: 'jira:POST /rest/api/3/issue/bulkfetch', kind: 'rate-limited', retryAfterSeconds: 60, skip: 1 },
+    ]);
+    await desk.act(id, 'ana', ACCEPT);
+    expect([desk.assignee(id), desk.state(id).write?.status]).toEqual(['ana', 'owed']);
+    lose(desk, 'updated');
+    await desk.jira.assign(id, undefined, LEA);
+
+    await desk.story.settle(3);
+
+    expect([desk.assignee(id), desk.state(id).released?.by]).toEqual([undefined, LEA]);
+  });
+
   it('is made up for on demand: a new, a closed and a flagged work item', async () => {
     const desk = await givenDesk();
     const [closed, flagged] = [await desk.held(), await desk.held()];

@@ -11,6 +11,8 @@ export type AssigneeChange = { readonly at: Instant; readonly by?: AccountId; re
 const EVENT_LAG_MS = 3 * 60_000;
 /** A write that timed out can take effect this much later. */
 const WRITE_LAG_MS = 15 * 60_000;
+/** No write is repeated sooner. */
+const FIRST_ATTEMPT_MS = 5_000;
 const COMPARED = ['key', 'title', 'progress', 'isFlagged'] as const;
 
 export const noteRepair = (t: Transition, cause: Drift): Transition =>
@@ -20,15 +22,23 @@ export const noteRepair = (t: Transition, cause: Drift): Transition =>
 export const noteMissed = (t: Transition, changedAt: Instant): Transition =>
   t.at - changedAt < EVENT_LAG_MS ? t : noteRepair(t, 'missed-event');
 
-/** Whether the assignee has changed, and only the changelog can tell who changed it. */
-export function isUnexplained(known: Assignment, item: Item): boolean {
-  const assigned = known.unread?.assigned;
-  return isManualChange(known, item) && (assigned === undefined || assigned.to !== item.assignee);
+/** Whether only the changelog can tell who set the assignee. */
+export function isUnexplained(t: Transition, item: Item): boolean {
+  const assigned = t.next.unread?.assigned;
+  if (assigned !== undefined && assigned.to === item.assignee) return false;
+  return isManualChange(t.next, item) || mayBeUndone(t, item);
+}
+
+/** A write that Baton never saw confirmed, and that a person has undone since, looks like one that is still owed. */
+function mayBeUndone({ next: { write, holder, item: known }, at }: Transition, { assignee, updatedAt }: Item): boolean {
+  if (write?.status !== 'owed' || assignee === holder?.id || at - write.since < FIRST_ATTEMPT_MS) return false;
+  return updatedAt > Math.max(write.since, known.updatedAt);
 }
 
 /** Like `observe`, for a work item that was read. It undoes only Baton's own stray writes. */
-export function reconcile(t: Transition, item: Item, change?: AssigneeChange): Transition {
+export function reconcile(t: Transition, item: Item, latest?: AssigneeChange): Transition {
   const known = t.next;
+  const change = latest?.isOwn && !isManualChange(known, item) ? undefined : latest;
   if (change !== undefined && isLateWrite(known, item, change)) {
     const write = { status: 'owed', since: t.at, replaces: [item.assignee ?? null] } as const;
     return noteRepair(observe(set(t, { write }), item), 'late-write');

@@ -9,7 +9,7 @@ import type { Run } from './run';
 
 /** The changelog costs REST points, so it is read only for an assignee that no event explains. */
 export async function compareItem(run: Run, t: Transition, item: Item): Promise<Transition> {
-  return reconcile(t, item, isUnexplained(t.next, item) ? await lastAssigneeChange(run, item) : undefined);
+  return reconcile(t, item, isUnexplained(t, item) ? await lastAssigneeChange(run, item) : undefined);
 }
 
 async function lastAssigneeChange(run: Run, { id, updatedAt }: Item): Promise<AssigneeChange | undefined> {
