@@ -3,6 +3,7 @@ import type { RunDry } from '../approvals/dry-run';
 import { createApprovalQueries } from '../approvals/store';
 import type { Confluence } from '../atlassian/confluence';
 import type { Jira } from '../atlassian/jira';
+import { notificationKey } from '../delivery/store';
 import type { Profiles } from '../people/profiles';
 import type { Ports } from '../ports';
 import { onDemand } from '../shared/lazily';
@@ -41,7 +42,19 @@ export function createEngine(
   const parts = { clock, log, correlation, approvals, definitions };
   const upkeep = onDemand(async () => {
     const { createUpkeep } = await import('../approvals/upkeep');
-    return createUpkeep({ ...parts, approverLookup, accounts: profiles, access, storedOn, readSubject: subjects.read });
+    const isAnnounced = async (id: string): Promise<boolean> => {
+      const key = notificationKey(id, { kind: 'outcome-comment', step: 0, round: 0 });
+      return (await store.getEntity('notification', key)) !== undefined;
+    };
+    return createUpkeep({
+      ...parts,
+      isAnnounced,
+      approverLookup,
+      accounts: profiles,
+      access,
+      storedOn,
+      readSubject: subjects.read,
+    });
   });
   const changes = onDemand(async () => {
     const { createSubjectChanges } = await import('../approvals/subject-changes');

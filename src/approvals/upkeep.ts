@@ -32,6 +32,8 @@ type Deps = {
   accounts: Pick<Profiles, 'activeOf'>;
   access: Pick<SubjectAccess, 'accessOf'>;
   storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
+  /** Whether a relay has begun to write the final outcome to the subject. */
+  isAnnounced: (id: ApprovalId) => Promise<boolean>;
   /** Reads as the app. Undefined if the product does not show it, which may mean that it was deleted. */
   readSubject: (subject: Subject) => Promise<SubjectState | undefined>;
 };
@@ -54,6 +56,7 @@ export function createUpkeep({
   accounts,
   access,
   storedOn,
+  isAnnounced,
   readSubject,
 }: Deps) {
   async function run(id: ApprovalId): Promise<void> {
@@ -144,6 +147,9 @@ export function createUpkeep({
       isReadable: async () => (await read()) !== undefined,
       onRefusal: (error) => log.warn('decision-not-checked', { record: stored.id, ...describeError(error) }),
     });
+    // A relay that died halfway had checked them already. What it announced must stay true.
+    const isFinal = stored.state.status !== 'pending' && stored.state.settled;
+    if (corrections.length > 0 && isFinal && (await isAnnounced(stored.state.id))) return stored;
     let current = stored;
     for (const each of corrections) current = await apply(current, each);
     return current;

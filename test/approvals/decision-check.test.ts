@@ -53,6 +53,15 @@ describe('a new decision', () => {
     expect(engine.relayed.map(({ type }) => type)).toContain('approval.reopened');
   });
 
+  it('stands if an earlier relay has announced its outcome', async () => {
+    const { engine, id } = await givenRunning([userStep([ADA])]);
+    await engine.do(id, decision(ADA));
+    Object.assign(engine.world, { gone: [ADA], isAnnounced: true });
+    await engine.relay(id);
+
+    expect((await engine.stateOf(id)).status).toBe('approved');
+  });
+
   it('of a deactivated delegate leaves the approver in place', async () => {
     const { engine, id } = await givenRunning([userStep([ADA])], { rules: [rule(ADA, [CLEO])] });
     engine.world.gone = [CLEO];

@@ -29,6 +29,7 @@ export type World = {
   owners: readonly AccountId[];
   groups: Record<string, readonly AccountId[]>;
   gone: readonly AccountId[];
+  isAnnounced?: boolean;
   /** Who may see the subject; by default, all active people. */
   access: Readonly<Record<string, Access>>;
   rules: readonly DelegationRule[];
@@ -101,6 +102,7 @@ export function givenEngine(first: Partial<World> = {}, around: Around = async (
     });
     const storedOn = async (subject: SubjectKey) => queries.byIds((await register.load(subject)).approvals);
     return createUpkeep({
+      isAnnounced: async () => world.isAnnounced === true,
       clock,
       log,
       correlation,

@@ -72,6 +72,7 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
     delegations: { rulesOf: async () => delegations(DELEGATIONS) },
   });
   const upkeep = createUpkeep({
+    isAnnounced: async () => false,
     clock,
     log,
     correlation: 'c-upkeep',
