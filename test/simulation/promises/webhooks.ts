@@ -63,12 +63,12 @@ function isVoid(entry: KeptEntry, audit: readonly KeptEntry[], arrived: Readonly
   });
 }
 
-/** While the app cannot read the subject, a decision stands, but what followed from it is taken back. */
+/** An outcome on an unreadable subject, or a step that has to wait again, may be taken back before it is relayed. */
 function isHeldBack({ sequence, event }: KeptEntry, log: readonly KeptEntry[]): boolean {
   const later = log.filter((each) => each.sequence > sequence).map((each) => each.event);
   if (event.type === 'approval.settled') {
     return later.find(({ type }) => type === 'approval.reopened')?.because === 'unreadable';
   }
   const reopensEarlier = later.some(({ type, step }) => type === 'step.reopened' && Number(step) < Number(event.step));
-  return event.type === 'step.opened' && reopensEarlier && later.some(({ type }) => type === 'subject.unreadable');
+  return event.type === 'step.opened' && reopensEarlier;
 }

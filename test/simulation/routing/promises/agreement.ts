@@ -51,7 +51,9 @@ function ticketPromises(each: WorkCase, day: Day): string[] {
   const { kept, shown } = each;
   const now = day.stage.now();
   if (!shown?.readers.includes(APP) || switchesOf(day, each, now, now).includes(false)) {
-    return brokenOf({ 'is deleted, hidden or not routed, and is still active': kept && isActive(kept) });
+    // Work that a person released where routing is off concerns no one, so the router has no cause to mark it.
+    const isIdle = shown?.readers.includes(APP) && kept?.holder === undefined && kept?.search === undefined;
+    return brokenOf({ 'is deleted, hidden or not routed, and is still active': kept && isActive(kept) && !isIdle });
   }
   if (kept === undefined) {
     const wasAlwaysOn = !switchesOf(day, each, each.edits[0]?.at ?? 0, now).includes(false);
