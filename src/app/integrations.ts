@@ -43,6 +43,7 @@ export function createIntegrations(ports: Ports, { engine, routing, jira, conflu
     externalPage: createExternalPage({
       key: linkKey.load,
       approvals,
+      catchUp: engine.upkeep.catchUp,
       contentOf: (approval) => readContent(subjects.read, approval),
       names: namesOf,
       siteTitle: jira.siteTitle,

@@ -11,7 +11,7 @@ import type { Subject, SubjectKey, SubjectState } from '../subjects/core/model';
 import { loadWorkingTime } from '../time/calendar';
 import { type Approvals, approvalId, observationOf } from './approvals';
 import type { ApproverLookup } from './approver-lookup';
-import { effectsOf } from './core/approval';
+import { currentContent, effectsOf } from './core/approval';
 import { MAX_REQUESTER_REMINDERS, readAgainAt, staffAgainAt } from './core/clock';
 import type { Command } from './core/command';
 import { successorsOf } from './core/in-force';
@@ -170,6 +170,13 @@ export function createUpkeep({
     if (after.version !== stored.version) await approvals.queueRelay(after.state.id);
   }
 
+  /** Before a decision: `digest` is of content that was just read, and the event of its edit may be late or lost. */
+  async function catchUp(stored: StoredApproval, digest: string): Promise<void> {
+    if (digest === currentContent(stored.state).digest) return;
+    const after = await checkContent(stored, () => readSubject(stored.state.subject));
+    if (after.version !== stored.version) await approvals.queueRelay(after.state.id);
+  }
+
   async function checkContent(stored: StoredApproval, read: Read): Promise<StoredApproval> {
     if (stored.state.terms.changes.onChange === 'ignore') return stored;
     const state = await read();
@@ -255,6 +262,7 @@ export function createUpkeep({
   return {
     run,
     prepare: (stored: StoredApproval) => checkAndPrepare(stored),
+    catchUp,
     refresh,
     refreshApprovers,
     retryAccess,

@@ -53,6 +53,8 @@ export type UserAction = {
   readonly step: number;
   /** What was entered in the form, by block id. */
   readonly entries?: ReadonlyMap<string, Entry>;
+  /** What the form was about when it opened: the `private_metadata` that the engine gave it, without blanks. */
+  readonly seen?: string;
   /** The workspace of the users who were chosen in the form. */
   readonly team?: SlackTeamId;
 };

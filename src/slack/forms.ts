@@ -116,7 +116,8 @@ export function createForms({ clock, log, engines, performer, ownForms, enqueue,
       const isReadOnly = engineForm(form, token)?.isReadOnly === true;
       const action = form.replace(AT_HOME, '');
       const view = await performer.formFor({ sender, action, title, isReadOnly, token, message });
-      return view.submit === undefined ? view : { ...view, callback_id: form, private_metadata: token };
+      const metadata = view.private_metadata === undefined ? token : `${token} ${view.private_metadata}`;
+      return view.submit === undefined ? view : { ...view, callback_id: form, private_metadata: metadata };
     } catch (error) {
       log.error('modal-not-filled', { ...describeError(error) });
       return textView(title, NO_FORM);
@@ -135,10 +136,12 @@ export function createForms({ clock, log, engines, performer, ownForms, enqueue,
 
   /** The answer is shown at the input that is wrong, or in place of the form. */
   async function carryOut(submission: Submission, { title }: Form, deadline: Instant): Promise<SlackAnswer> {
-    const { team, user, token, entries, submissionId: commandId } = submission;
+    const { team, user, entries, submissionId: commandId } = submission;
+    const [token = '', seen] = submission.token.split(' ');
     const action = submission.form.replace(AT_HOME, '');
     const atHome = action !== submission.form;
-    const request = { sender: submission, token, action, entries, commandId, deadline, to: { team, user, atHome } };
+    const to = { team, user, atHome };
+    const request = { sender: submission, token, action, entries, seen, commandId, deadline, to };
     const { outcome, refused, text } = await performer.act(request);
     if (atHome && (outcome === 'done' || outcome === 'refused')) await followUp({ type: 'home', team, user });
 

@@ -164,3 +164,20 @@ it('passes offered work to the next person, who accepts it and finds it under Do
 
   await page.getByRole('tabpanel', { name: 'Done' }).getByText('You accepted').waitFor();
 });
+
+it('leaves out of a bulk approval what was edited, even if the list has reloaded since', async () => {
+  await opened.page.clock.install();
+  const page = await openInbox('ben');
+  for (const key of ['SHOP-1', 'SHOP-2']) await row(key).locator('[data-title]').press('Space');
+  await company.editItem('SHOP-2', PEOPLE.ada.accountId, { summary: 'Twice the price' });
+  await page.clock.fastForward(15_000);
+  await row('Twice the price').waitFor();
+
+  await press(page, 'Approve 2…');
+  await press(dialogOn(page), 'Approve 2');
+
+  await page.getByText('You approved 1 of 2').waitFor();
+  await row('SHOP-2').getByText('Read the new version').waitFor();
+  await press(page, 'Approve SHOP-2');
+  await row('SHOP-2').getByText('You approved').waitFor();
+});

@@ -172,6 +172,19 @@ it('refuses a decision on a work item that has changed before Baton heard of it'
   expect(await response.text()).not.toContain(basis.slice(0, 8));
 });
 
+it('audits the version that the page showed, even if Baton had not heard of it', async () => {
+  const story = await openStory();
+  await story.define('Offer', [step([], { asks: { type: 'external', emails: [SUPPLIER] } })]);
+  await story.start('Offer');
+  story.sandbox.jira.edit('SHOP-1', { fields: { summary: 'Twice the price' } }, PEOPLE.ada.accountId);
+  const basis = /name="basis" value="([^"]+)"/.exec((await visit(story, linkTo(story))).html)?.[1];
+
+  await story.sandbox.webTrigger(linkTo(story), { body: `decision=approve&basis=${basis}` });
+  await story.sandbox.drain();
+
+  expect(JSON.stringify(story.audited())).toContain(`"basis":"${basis}"`);
+});
+
 describe('a question', () => {
   const ask = (story: Story, question: string) => submit(story, linkTo(story), { decision: 'ask', question });
 

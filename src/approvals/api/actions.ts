@@ -8,6 +8,7 @@ import { err, type Result } from '../../shared/result';
 import type { SubjectState } from '../../subjects/core/model';
 import { fingerprintOf } from '../../subjects/fingerprint';
 import { DECISION_KINDS } from '../approval-schema';
+import { observationOf } from '../approvals';
 import type { Command, Refusal } from '../core/command';
 import { start } from '../core/commands/start';
 import { decide } from '../core/decide';
@@ -30,6 +31,7 @@ const decideInput = z.object({
   approvalId,
   step: z.optional(step),
   decision: z.enum(DECISION_KINDS),
+  seen: z.optional(z.string()),
   comment: z.optional(z.string()),
   options: z.optional(z.array(option).check(z.maxLength(MAX_OPTIONS, `must be at most ${MAX_OPTIONS} options`))),
   requestId,
@@ -69,8 +71,13 @@ export function createUserActions(parts: UserParts): Pick<Served<ApprovalsApi, V
   ): Promise<Answer<ApprovalView>> {
     const visible = await access.approval(viewer, input.approvalId);
     if (!visible.ok) return visible.error;
+    const { stored, state } = visible.value;
+    if (what.type === 'decide' && what.seen !== undefined) {
+      await parts.upkeep.catchUp(stored, observationOf(stored.state, state).seen.digest);
+    }
     const result = await approvals.handle(input.approvalId, what, commandFor(viewer, input));
-    return result.ok ? showOne(result.value, viewer) : refused(refusedText(result.error, kindOf(viewer)));
+    if (result.ok) return showOne(result.value, viewer);
+    return refused(refusedText(result.error, kindOf(viewer)), result.error === 'content-changed' ? 'seen' : undefined);
   }
 
   /** The same id for a repeated call, and another for every viewer. */
@@ -156,8 +163,8 @@ export function createUserActions(parts: UserParts): Pick<Served<ApprovalsApi, V
 
   return {
     async 'approvals/decide'(viewer, payload) {
-      const { decision: kind, step, comment, options, ...input } = parseOrThrow(decideInput, payload, 'decision');
-      const decided = { kind, step, comment: comment?.trim() || undefined, options };
+      const { decision: kind, step, seen, comment, options, ...input } = parseOrThrow(decideInput, payload, 'decision');
+      const decided = { kind, step, seen, comment: comment?.trim() || undefined, options };
       return apply(viewer, input, { type: 'decide', by: viewer.accountId, via: viaOf(viewer), ...decided });
     },
 

@@ -184,6 +184,8 @@ export type StepView = {
 export type MayView = {
   decide?: {
     step: number;
+    /** The digest of the current content. */
+    content?: string;
     kinds: readonly DecisionKind[];
     /** Kinds that need a comment. */
     explain: readonly DecisionKind[];
@@ -261,6 +263,8 @@ export type InboxEntry = {
 export type InboxTask =
   | {
       type: 'decide';
+      /** The digest of the current content. */
+      content?: string;
       kinds: readonly DecisionKind[];
       /** Kinds that need a comment. */
       explain: readonly DecisionKind[];
@@ -380,6 +384,8 @@ export type ApprovalsApi = {
     approvalId: string;
     step?: number;
     decision: DecisionKind;
+    /** The `content` that the person saw. If it has changed since, the refusal names this field. */
+    seen?: string;
     comment?: string;
     options?: readonly number[];
     requestId: string;

@@ -1,6 +1,7 @@
 import { answered, type Served } from '../../shared/answer';
 import type { AccountId } from '../../shared/brand';
 import { inParallel } from '../../shared/parallel';
+import { currentContent } from '../core/approval';
 import { isOffered, needsComment } from '../core/commands/cast';
 import { isOwnRequest } from '../core/seat';
 import { changesAskedBy, dueOf, inPlaceOf, type Waiting, waitsSince } from '../notify/inbox';
@@ -57,6 +58,7 @@ function toTask(waiting: Waiting, viewer: AccountId): InboxTask {
       const explain = kinds.filter((each) => needsComment(waiting.step, each));
       return {
         type: 'decide',
+        content: waiting.hidden ? undefined : currentContent(waiting.approval).digest,
         kinds,
         explain,
         inPlaceOf: inPlaceOf(waiting, viewer),

@@ -33,7 +33,7 @@ export type Parts = {
   people: { resolvePerson: ResolvePerson };
   delegations: Pick<Delegations, 'rulesOf' | 'save' | 'remove'>;
   delegationsChanged: DelegationChange;
-  upkeep: Pick<Upkeep, 'retryAccess'>;
+  upkeep: Pick<Upkeep, 'retryAccess' | 'catchUp'>;
   rows: Pick<NotificationStore, 'requestsOf'>;
   audit: Pick<Audit, 'read'>;
   jira: Pick<Jira, 'findPeople'>;

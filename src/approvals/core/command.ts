@@ -33,6 +33,8 @@ export type Command =
       readonly step?: number;
       /** The round that is answered. Defaults to the person's current one. */
       readonly round?: number;
+      /** The digest of the content that the person saw. Defaults to the current one. */
+      readonly seen?: string;
       readonly comment?: string;
       readonly options?: readonly number[];
     }
@@ -109,6 +111,8 @@ export type Refusal =
   | 'asked-anew'
   | 'no-longer-asked'
   | 'outdated'
+  /** The person saw other content than the current one. */
+  | 'content-changed'
   | 'kind-not-offered'
   | 'comment-required'
   | 'comment-too-long'

@@ -7,6 +7,7 @@ import type { PageAnswer } from '../../shared/page';
 import type { Approvals } from '../approvals';
 import type { Command, Refusal } from '../core/command';
 import type { StoredApproval } from '../store';
+import type { Upkeep } from '../upkeep';
 import { shownDigest } from './content';
 import { type FormInput, parseForm } from './form';
 import { toNoticePage } from './layout';
@@ -25,6 +26,7 @@ type PageRequest = {
 type Deps = RendererDeps & {
   key: () => Promise<string>;
   approvals: Pick<Approvals, 'load' | 'handle'>;
+  catchUp: Upkeep['catchUp'];
   now: () => Instant;
   correlation: string;
   log: Log;
@@ -74,18 +76,22 @@ export function createExternalPage(deps: Deps) {
     const input = parseForm(body);
     const command = toCommand(visit, input);
     if (!('type' in command)) return show(visit, command);
-    const isStale = command.type === 'decide' && (await hasChanged(visit.stored, input));
-    return isStale ? show(visit, { status: 409, fault: CONTENT_CHANGED, sent: input }) : apply(visit, input, command);
+    if (command.type !== 'decide' || input.basis === undefined) return apply(visit, input, command);
+    const digest = await digestNow(visit.stored);
+    if (input.basis !== digest) return show(visit, { status: 409, fault: CONTENT_CHANGED, sent: input });
+    await deps.catchUp(visit.stored, digest);
+    // The record doesn't follow edits that it ignores.
+    const seen = visit.stored.state.terms.changes.onChange === 'ignore' ? undefined : digest;
+    return apply(visit, input, { ...command, seen });
   }
 
   /** A decision doesn't wait for a busy product: then the record alone says what the content is. */
-  async function hasChanged({ state }: StoredApproval, { basis }: FormInput): Promise<boolean> {
-    if (basis === undefined) return false;
+  async function digestNow({ state }: StoredApproval): Promise<string> {
     const content = await deps.contentOf(state).catch((error: unknown) => {
       if (error instanceof TransientError) return undefined;
       throw error;
     });
-    return basis !== shownDigest(state, content);
+    return shownDigest(state, content);
   }
 
   async function apply(visit: Visit, input: FormInput, command: Command): Promise<PageAnswer> {

@@ -136,6 +136,7 @@ export const FAULT: Partial<Record<Refusal, Fault>> = {
   'comment-too-long': { at: 'comment', text: 'Shorten the comment to 2,000 characters. Nothing was recorded yet.' },
   'unknown-option': { at: 'options', text: 'Choose an option. Nothing was recorded yet.' },
   'one-option-only': { at: 'options', text: 'Choose one option only. Nothing was recorded yet.' },
+  'content-changed': CONTENT_CHANGED,
   'kind-not-offered': NO_BUTTON,
 };
 

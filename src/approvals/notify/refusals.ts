@@ -19,6 +19,7 @@ const REFUSALS: Record<Refused, Text> = {
   'step-expired': 'Too late: the deadline has passed.',
   'no-longer-asked': 'You’re no longer an approver here.',
   outdated: 'The content changed, so nobody can decide now. The requester can restart the approval.',
+  'content-changed': 'Not recorded: the content changed after you opened this. Read the new version, then decide.',
   'kind-not-offered': 'Choose one of the decisions shown.',
   'comment-required': 'Enter a comment.',
   'comment-too-long': 'Shorten a comment to 2,000 characters, or a reason to 500.',

@@ -23,6 +23,7 @@ export const slackCommand = z.lazy(() =>
       via: z.literal('slack'),
       step,
       round: z.optional(z.number()),
+      seen: z.optional(z.string()),
       comment: z.optional(z.string()),
       options: z.optional(z.array(z.number())),
     }),
@@ -74,7 +75,7 @@ function inChannel({ steps }: Approval, action: UserAction, kind: DecisionKind):
   return ok(decision(action, kind, readersOf(asked).get(action.by)));
 }
 
-function decision({ by, step: index, entries }: UserAction, kind: DecisionKind, round?: number): SlackCommand {
+function decision({ by, step: index, entries, seen }: UserAction, kind: DecisionKind, round?: number): SlackCommand {
   const chosen = entries?.get(OPTIONS)?.chosen ?? [];
   return {
     type: 'decide',
@@ -83,6 +84,7 @@ function decision({ by, step: index, entries }: UserAction, kind: DecisionKind, 
     via: 'slack',
     step: index,
     round,
+    seen,
     comment: entries?.get(COMMENT)?.text,
     // An invalid value becomes an option that no vote has.
     options:

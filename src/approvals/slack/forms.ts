@@ -16,7 +16,7 @@ import {
 } from '../../slack/ui/elements';
 import { clip } from '../../slack/ui/limits';
 import { title } from '../../slack/ui/views';
-import { hasLostAccess } from '../core/approval';
+import { currentContent, hasLostAccess } from '../core/approval';
 import { needsComment } from '../core/commands/cast';
 import { awaitsAnswer, questionAt } from '../core/commands/questions';
 import type { Vote } from '../core/definition';
@@ -57,7 +57,7 @@ export async function formFor(
   if (kind === undefined) return ok(reassignForm(shown));
   const { approver } = seat.value;
   const more = approver.id === by ? [] : delegateFacts(approval, seat.value, by, await known([approver.id]));
-  return ok(decisionForm(shown, seat.value, kind, more));
+  return ok({ ...decisionForm(shown, seat.value, kind, more), private_metadata: currentContent(approval).digest });
 }
 
 async function detailsFor(

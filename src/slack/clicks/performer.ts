@@ -25,6 +25,7 @@ export type Request = {
   /** The action id of the button, or the callback id of the form. */
   readonly action: string;
   readonly entries?: ReadonlyMap<string, Entry>;
+  readonly seen?: string;
   /** The same for every delivery. */
   readonly commandId: string;
   readonly deadline: Instant;
@@ -86,9 +87,9 @@ export function createPerformer(deps: Deps) {
   }
 
   async function actAs(found: Target, actor: Actor, request: Request): Promise<Answer> {
-    const { sender, action, entries } = request;
+    const { sender, action, entries, seen } = request;
     const { message, step, record } = found;
-    const command = record.commandFor({ action, by: actor.by, message, step, entries, team: sender.team });
+    const command = record.commandFor({ action, by: actor.by, message, step, entries, seen, team: sender.team });
     if (!command.ok) return refuse(command.error, request);
     await expectKnown?.(command.value.named ?? []);
     const barred = await decidingBarred(sender, actor.by);

@@ -259,7 +259,12 @@ describe('the inbox', () => {
       step: 0,
       stepName: 'Review',
       since: HERE.startedAt,
-      task: { type: 'decide', kinds: ['approve', 'reject', 'request-changes', 'abstain'], explain: [] },
+      task: {
+        type: 'decide',
+        content: expect.any(String),
+        kinds: ['approve', 'reject', 'request-changes', 'abstain'],
+        explain: [],
+      },
     });
   });
 

@@ -96,7 +96,7 @@ export function given(setting: Setting = {}) {
     },
     rows: { requestsOf: async () => () => undefined },
     delegationsChanged: async (whose) => void lookedUpAgain.push(whose),
-    upkeep: { retryAccess: async () => {} },
+    upkeep: { retryAccess: async () => {}, catchUp: async () => {} },
     audit: { read: async () => new Map() },
     definitions: {
       load: async (id) => definitions.find((each) => each.id === id),

@@ -48,6 +48,7 @@ export async function givenPage(what: Definition = forBoth(), given: Given = {})
     approvals,
     siteTitle: async () => 'Bridge & Sons',
     commentsOf: async () => new Map(),
+    catchUp: async () => {},
     contentOf: async () => content,
     names: async (ids) => new Map(ids.map((each) => [each, `Name of ${each}`])),
     now: clock.now,

@@ -385,6 +385,7 @@ describe('unexpected input', () => {
     const page = createExternalPage({
       key: async () => KEY,
       approvals: { load: broken, handle: broken },
+      catchUp: broken,
       contentOf: broken,
       names: broken,
       siteTitle: broken,

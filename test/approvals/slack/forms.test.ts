@@ -41,7 +41,7 @@ describe('a button that needs a form', () => {
     expect(textsOf(opened[0])).toContainEqual(expect.stringContaining('Loading'));
     expect(opened[0]).not.toHaveProperty('private_metadata');
     expect(shown).toMatchObject([
-      { private_metadata: TOKEN, callback_id: 'decide-reject', submit: { text: 'Reject' } },
+      { private_metadata: expect.stringContaining(TOKEN), callback_id: 'decide-reject', submit: { text: 'Reject' } },
     ]);
   });
 

@@ -1,4 +1,5 @@
 import { type Instant, toAccountId, toExternalId } from '../../../shared/brand';
+import { currentContent } from '../../core/approval';
 import type { Command } from '../../core/command';
 import { isOffered, needsComment } from '../../core/commands/cast';
 import { decide } from '../../core/decide';
@@ -75,6 +76,7 @@ function decideView(approval: Approval, { id }: Caller, at: Instant): Pick<MayVi
   return {
     decide: {
       step: index,
+      content: currentContent(approval).digest,
       kinds,
       explain: kinds.filter((kind) => needsComment(step, kind)),
       inPlaceOf: approver.id === id ? undefined : approver.id,

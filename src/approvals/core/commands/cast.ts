@@ -70,9 +70,10 @@ export function castDecision(
   return ok({ next: after.next, events: [event, ...after.events] });
 }
 
-function refuseStale({ outdatedAt }: PendingApproval, step: OpenStep, { by, round }: Cast): Refusal | undefined {
-  if (outdatedAt !== undefined) return 'outdated';
-  return round !== undefined && readersOf(step).get(by) !== round ? 'asked-anew' : undefined;
+function refuseStale(approval: PendingApproval, step: OpenStep, { by, round, seen }: Cast): Refusal | undefined {
+  if (approval.outdatedAt !== undefined) return 'outdated';
+  if (round !== undefined && readersOf(step).get(by) !== round) return 'asked-anew';
+  return seen !== undefined && seen !== currentContent(approval).digest ? 'content-changed' : undefined;
 }
 
 /** External approvers have no account, so their decisions are recorded as made by Baton. */

@@ -13,6 +13,7 @@ import { badgeOf } from './approvals';
 import { showChange } from './change';
 import { Changes } from './changes';
 import { isButton, useControls } from './controls';
+import { useSeen } from './seen';
 import { ownBadge } from './steps';
 import { Timeline } from './timeline';
 import { decisionBy, notesOn, turnIn } from './turns';
@@ -33,7 +34,8 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
   const { id, definitionName, steps } = approval;
   const { changing, forTurn, forApproval } = useControls(people, showChange);
   const turn = turnIn(approval);
-  const answers = turn === undefined ? [] : forTurn(turn);
+  const seen = useSeen(turn === undefined ? [] : [turn]);
+  const answers = turn === undefined ? [] : forTurn(turn, seen);
   const decision = turn === undefined ? decisionBy(approval, viewer) : undefined;
   const badge = badgeOf({ ...approval, isReturned: steps.some(({ state }) => state === 'returned') });
   const notes = turn === undefined ? [] : notesOn(turn.task, people.nameOf);

@@ -4,7 +4,8 @@ import { approvalTexts as texts } from '../texts/approval';
 import styles from './approval.module.css';
 
 /** Shows what changed since people were asked, or else what had changed when they were asked again. */
-export function Changes({ approval: { changes, outdated, state, askedAgain } }: { approval: ApprovalView }): ReactNode {
+export function Changes({ approval }: { approval: ApprovalView }): ReactNode {
+  const { changes, outdated, state, askedAgain, may } = approval;
   const hasChanged = changes.length > 0;
   const shown = hasChanged ? changes : askedAgain?.changes;
   if (shown === undefined) return null;
@@ -12,7 +13,7 @@ export function Changes({ approval: { changes, outdated, state, askedAgain } }: 
   return (
     <details
       className={isOutdated ? `${styles.changes} ${styles.outdated}` : styles.changes}
-      open={isOutdated && state === 'pending'}
+      open={isOutdated ? state === 'pending' : hasChanged && may.decide !== undefined}
     >
       <summary>{(hasChanged ? texts.changed : texts.askedAgain)(shown.map(({ part }) => part).join(', '))}</summary>
       {isOutdated ? <p className="subtle">{texts.outdatedHint}</p> : null}

@@ -6,6 +6,7 @@ import type { People } from '../people/people';
 import { approvalTexts as texts } from '../texts/approval';
 import type { MenuItem } from '../ui/menu';
 import { type Change, type Changing, useChanging } from './change';
+import { isEdited, type Seen } from './seen';
 import { canApproveAtOnce, type Kind, notesOn, type Turn, turnIn } from './turns';
 
 export type Control = MenuItem & { name: keyof typeof texts.buttons };
@@ -14,7 +15,7 @@ type Controls = {
   /** Of the controls that act without a dialog. */
   changing: Changing;
   /** The usual answers come first. */
-  forTurn: (turn: Turn) => readonly Control[];
+  forTurn: (turn: Turn, seen: Seen) => readonly Control[];
   /** Everything else that the viewer may do. */
   forApproval: (approval: ApprovalView) => readonly Control[];
 };
@@ -31,15 +32,20 @@ export function useControls(people: People, onChange: (change: Change | undefine
     onChange(change);
   };
 
-  function forDecision(turn: Turn, task: Extract<InboxTask, { type: 'decide' }>): readonly Control[] {
+  function forDecision(turn: Turn, task: Extract<InboxTask, { type: 'decide' }>, seen: Seen): readonly Control[] {
     const { approvalId, step } = turn;
-    const approve = (): void => changing.mutate({ call: 'approvals/decide', approvalId, step, decision: 'approve' });
+    const approve = (): void =>
+      changing.mutate(
+        { call: 'approvals/decide', approvalId, step, decision: 'approve', seen: seen.of(turn) },
+        { onSuccess: (answer) => isEdited(answer) && seen.renew(turn) },
+      );
     const ask = (kind: Kind) => (): void =>
       openDialog(
         'decide',
-        { ...turn, task, kind, notes: notesOn(task, people.nameOf), draft: draft.current },
+        { ...turn, task, kind, seen: seen.of(turn), notes: notesOn(task, people.nameOf), draft: draft.current },
         (result) => {
           draft.current = result?.draft ?? '';
+          if (result?.isEdited) seen.renew(turn);
           finish(result?.change);
         },
       );
@@ -55,11 +61,11 @@ export function useControls(people: People, onChange: (change: Change | undefine
       changing.mutate({ call: 'approvals/act', approvalId, action: { type: 'resubmit', step } }),
     );
 
-  function forTurn(turn: Turn): readonly Control[] {
+  function forTurn(turn: Turn, seen: Seen): readonly Control[] {
     const { task } = turn;
     switch (task.type) {
       case 'decide':
-        return forDecision(turn, task);
+        return forDecision(turn, task, seen);
       case 'resubmit':
         return [resubmit(turn.approvalId, turn.step)];
       case 'close-vote':

@@ -1,5 +1,6 @@
 import { type ReactElement, useState } from 'react';
 import { useChanging } from '../approval/change';
+import { isEdited } from '../approval/seen';
 import { titleOf } from '../approval/turns';
 import { approvalTexts } from '../texts/approval';
 import { dialogTexts } from '../texts/dialog';
@@ -15,7 +16,7 @@ const texts = dialogTexts.decide;
 const MAX_COMMENT_CHARS = 2_000;
 
 export function DecisionDialog({ kind, task, notes, draft, close, ...turn }: DialogProps<'decide'>): ReactElement {
-  const { approvalId, definitionName, step, stepName, subject } = turn;
+  const { approvalId, definitionName, step, stepName, subject, seen } = turn;
   const [comment, setComment] = useState(draft);
   const [options, setOptions] = useState<readonly number[]>([]);
   const [wasSubmitted, setSubmitted] = useState(false);
@@ -29,23 +30,36 @@ export function DecisionDialog({ kind, task, notes, draft, close, ...turn }: Dia
   const errorAt = (input: keyof typeof missing): string | undefined =>
     (wasSubmitted ? missing[input] : undefined) ?? refusalAt(changing.data, input);
 
+  const isStale = isEdited(changing.data);
+  const leave = (): void => close({ draft: comment, isEdited: isStale });
+
   function send(): void {
     setSubmitted(true);
     if (missing.comment || missing.options) return;
-    changing.mutate({ call: 'approvals/decide', approvalId, step, decision: kind, comment, options: vote && options });
+    changing.mutate({
+      call: 'approvals/decide',
+      approvalId,
+      step,
+      decision: kind,
+      seen,
+      comment,
+      options: vote && options,
+    });
   }
 
+  const appearance = kind === 'reject' ? 'danger' : 'primary';
+  const button = isStale
+    ? { confirm: texts.backToRead, send: leave }
+    : ({ confirm: approvalTexts.buttons[kind], appearance, send } as const);
   return (
     <DialogForm
       title={texts.titles[kind](subject === undefined ? definitionName : titleOf(subject))}
-      confirm={approvalTexts.buttons[kind]}
-      appearance={kind === 'reject' ? 'danger' : 'primary'}
+      {...button}
       isSending={changing.isPending}
-      send={send}
-      close={() => close({ draft: comment })}
+      close={leave}
     >
       <Facts items={[subject && definitionName, texts.step(stepName), ...notes]} />
-      <p className="field">{texts.effects[kind]}</p>
+      <p className="field">{isStale ? texts.commentKept : texts.effects[kind]}</p>
       <Outcome change={{ ...changing, mutate: send }} what={approvalTexts.failed} inputs={['comment', 'options']} />
       {vote && (
         <OptionsField

@@ -25,10 +25,11 @@ type Dialogs = {
     input: Omit<Turn, 'task'> & {
       task: Extract<InboxTask, { type: 'decide' }>;
       kind: Kind;
+      seen?: string;
       notes: readonly string[];
       draft: string;
     },
-  ) => { change?: Change; draft?: string };
+  ) => { change?: Change; draft?: string; isEdited?: boolean };
   'close-vote': (input: Pick<Turn, 'approvalId' | 'step' | 'stepName'> & { tied: readonly TiedOption[] }) => Change;
   confirm: (input: Named & { action: Confirmable }) => Change;
   approver: (input: { type: 'reassign' | 'add-approver'; approval: ApprovalView }) => Change;

@@ -1,10 +1,12 @@
 import { useState } from 'react';
 import { outdate } from '../api';
 import { sendCommand } from '../approval/change';
+import { isEdited } from '../approval/seen';
 import { titleOf } from '../approval/turns';
 import { openDialog } from '../dialog/open-dialog';
 import { inboxTexts as texts } from '../texts/inbox';
-import { type ApprovalTask, type Result, resultOf, type Task } from './tasks';
+import { type ApprovalTask, resultOf, type Task } from './tasks';
+import type { Tasks } from './use-tasks';
 
 type Run = { all: number; approved: number; left: readonly Task[] };
 
@@ -23,7 +25,7 @@ export type Bulk = {
 };
 
 /** Approves several tasks, each as a decision of its own: one that fails doesn't stop the others. */
-export function useBulk(record: (task: Task, result: Result) => void): Bulk {
+export function useBulk({ record, seen }: Tasks): Bulk {
   const [selected, setSelected] = useState<Readonly<Record<string, boolean>>>({});
   const [failures, setFailures] = useState<Bulk['failures']>({});
   const [run, setRun] = useState<Run>();
@@ -40,10 +42,12 @@ export function useBulk(record: (task: Task, result: Result) => void): Bulk {
     for (const [index, task] of tasks.entries()) {
       setRun({ all: tasks.length, approved, left: tasks.slice(index) });
       const { approvalId, step } = task.entry;
-      const answer = await sendCommand({ call: 'approvals/decide', approvalId, step, decision: 'approve' }).catch(
+      const about = { approvalId, step, seen: seen.of(task.entry) };
+      const answer = await sendCommand({ call: 'approvals/decide', ...about, decision: 'approve' }).catch(
         () => ({ ok: false, error: texts.unconfirmed }) as const,
       );
       setFailure(task, answer.ok ? undefined : answer.error);
+      if (isEdited(answer)) seen.renew(task.entry);
       if (!answer.ok) continue;
       approved += 1;
       record(task, resultOf(answer.value));

@@ -24,7 +24,7 @@ export function InboxPage(): ReactElement {
   const [chosen, setFilter] = useState(NO_FILTER);
   const filter = tab === 'requested' ? { ...NO_FILTER, text: chosen.text } : chosen;
   const tasks = useTasks();
-  const bulk = useBulk(tasks.record);
+  const bulk = useBulk(tasks);
   // Rows keep their places until the viewer refreshes.
   const [refreshes, setRefreshes] = useState(0);
   const refresh = useMutation({

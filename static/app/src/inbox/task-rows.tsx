@@ -1,6 +1,7 @@
 import type { ReactElement } from 'react';
 import { openTab, outdate } from '../api';
 import { type Control, isButton, useControls } from '../approval/controls';
+import type { Seen } from '../approval/seen';
 import { dueText } from '../approval/steps';
 import { UndoButton } from '../approval/undo-button';
 import { showAssignment, useActing } from '../assignment/act';
@@ -25,15 +26,15 @@ type Props<T> = { task: T; outcome: Result | undefined; record: (result: Result)
 
 const SHORTCUTS: Partial<Record<Control['name'], 'a' | 'r'>> = { approve: 'a', vote: 'a', reject: 'r' };
 
-export function ApprovalRow(props: Props<ApprovalTask> & { people: People; bulk: Bulk }): ReactElement {
-  const { task, outcome, record, people, bulk } = props;
+export function ApprovalRow(props: Props<ApprovalTask> & { people: People; seen: Seen; bulk: Bulk }): ReactElement {
+  const { task, outcome, record, people, seen, bulk } = props;
   const { entry } = task;
   const { changing, forTurn } = useControls(people, (change) => {
     if (change !== undefined) record(resultOf(change));
     bulk.forget(task);
-    void outdate([change === undefined ? 'inbox/get' : 'approvals/get']);
+    void outdate(change === undefined ? ['inbox/get', 'approvals/get'] : ['approvals/get']);
   });
-  const controls = forTurn(entry);
+  const controls = forTurn(entry, seen);
   const failure = bulk.failures[task.key];
   const { badge, approval } = outcome ?? {};
   const isBusy = changing.isPending || bulk.isSending(task);

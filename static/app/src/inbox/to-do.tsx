@@ -41,7 +41,7 @@ export function ToDo({ tasks, bulk, moreOffers, filter, setFilter }: Props): Rea
     const { item } = row;
     const shared = { outcome: tasks.outcomeOf(row), record: (result: Result) => tasks.record(item, result) };
     if ('offer' in item) return <WorkRow key={item.key} {...shared} task={item} />;
-    return <ApprovalRow key={item.key} {...shared} task={item} people={tasks.people} bulk={bulk} />;
+    return <ApprovalRow key={item.key} {...shared} task={item} people={tasks.people} seen={tasks.seen} bulk={bulk} />;
   }
 
   function toSection(group: Group): ReactElement {

@@ -2,6 +2,7 @@ import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Answer, InboxView } from '../../../../src/app/contract';
 import { ask } from '../api';
+import { type Seen, useSeen } from '../approval/seen';
 import { type People, usePeople } from '../people/people';
 import type { Row } from '../ui/in-place';
 import { outcomeOf, peopleIn, type Result, reloadAfterMs, type Task, type TimedResult, tasksIn } from './tasks';
@@ -10,6 +11,7 @@ export type Tasks = {
   query: UseQueryResult<Answer<InboxView>>;
   latest: readonly Task[];
   people: People;
+  seen: Seen;
   outcomeOf: (row: Row<Task>) => Result | undefined;
   record: (task: Task, result: Result) => void;
 };
@@ -31,6 +33,7 @@ export function useTasks(): Tasks {
     query,
     latest: tasksIn(view, people.nameOf),
     people,
+    seen: useSeen(view.approvals),
     outcomeOf: ({ item, isListed }) => outcomeOf(isListed, results[item.key], query.data?.askedAt ?? 0),
     record: ({ key }, result) => setResults((known) => ({ ...known, [key]: { ...result, at: performance.now() } })),
   };

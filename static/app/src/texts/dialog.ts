@@ -37,6 +37,8 @@ export const dialogTexts = {
     optionalComment: 'Comment (optional)',
     commentHint: (left: number) =>
       plural(left, '# character left. Ctrl+Enter sends.', '# characters left. Ctrl+Enter sends.'),
+    backToRead: 'Go back and read',
+    commentKept: 'Your comment is kept while this page stays open.',
     enterComment: 'Enter a comment.',
     choose: { single: 'Choose one', multiple: 'Choose one or more' },
     chooseOption: 'Choose an option.',

@@ -220,6 +220,7 @@ describe('what the viewer may do', () => {
       step: 0,
       kinds: ['approve', 'reject', 'request-changes', 'abstain'],
       explain: ['reject', 'request-changes'],
+      content: expect.any(String),
     });
   });
 

@@ -1,0 +1,37 @@
+import { useEffect, useRef } from 'react';
+import type { Answer } from '../../../../src/app/contract';
+import type { Turn } from './turns';
+
+export type Seen = {
+  /** The content that a decision on this turn is about. */
+  of: (turn: Turn) => string | undefined;
+  /** The viewer was told of an edit, so their next decision is about the new content. */
+  renew: (turn: Turn) => void;
+};
+
+export const isEdited = (answer: Answer<unknown> | undefined): boolean =>
+  answer?.ok === false && answer.field === 'seen';
+
+/** Keeps the content with which each turn appeared: a reload in the background doesn't make the viewer read an edit. */
+export function useSeen(turns: readonly Turn[]): Seen {
+  const first = useRef(new Map<string, { content?: string; isRefused?: true }>());
+  useEffect(() => {
+    first.current = new Map(
+      turns.map((turn) => {
+        const [kept, content] = [first.current.get(keyOf(turn)), contentOf(turn)];
+        const isNew = kept?.content === undefined || (kept.isRefused && kept.content !== content);
+        return [keyOf(turn), isNew ? { content } : kept];
+      }),
+    );
+  });
+  return {
+    of(turn) {
+      const kept = first.current.get(keyOf(turn));
+      return kept === undefined || kept.isRefused ? contentOf(turn) : kept.content;
+    },
+    renew: (turn) => first.current.set(keyOf(turn), { ...first.current.get(keyOf(turn)), isRefused: true }),
+  };
+}
+
+const keyOf = ({ approvalId, step }: Turn): string => `${approvalId} ${step}`;
+const contentOf = ({ task }: Turn): string | undefined => (task.type === 'decide' ? task.content : undefined);
