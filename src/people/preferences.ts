@@ -20,6 +20,7 @@ const run = z.object({
   attempts: z.number(),
   retryAt: z.number(),
   route: z.optional(z.enum(['email', 'email-first'])),
+  mail: z.optional(z.string()),
   fallback: z.optional(z.string()),
   claim: z.optional(z.object({ doing: z.enum(['post', 'email']), until: z.number() })),
 });

@@ -73,14 +73,18 @@ const isMailed = (row: Notification): boolean =>
 const statusOf = ({ progress, claim }: Notification) =>
   progress.status === 'pending' && claim !== undefined ? 'sending' : progress.status;
 
+const UNCONFIRMED_EMAIL = 'The email may have arrived, but wasn’t confirmed, so Baton turned to Slack.';
+
 function reasonOf(
-  { progress, directly, slack, waitsFor, mailRefused }: Notification,
+  { progress, directly, slack, waitsFor, mailRefused, unanswered }: Notification,
   words: Words,
 ): string | undefined {
   if (progress.status === 'dead' && slack?.posted !== undefined) {
     return `The message was sent, but couldn’t be updated. ${words.reason(progress.reason)}`;
   }
-  if ('reason' in progress) return words.reason(progress.reason);
+  const ending = 'reason' in progress ? words.reason(progress.reason) : '';
+  if (mailRefused !== undefined && unanswered) return `${UNCONFIRMED_EMAIL} ${ending}`.trim();
+  if (ending !== '') return ending;
   const delays = progress.status === 'pending' ? [progress.fallback ?? [], waitsFor ?? []].flat() : [];
   if (delays.length > 0) return delays.map((each) => words.reason(each)).join(' ');
   if (mailRefused !== undefined)

@@ -149,7 +149,8 @@ describe('a person’s own choice', () => {
 
   it.each([
     ['slack', { kind: 'server-error', status: 403 }, [1, 0]],
-    ['slack', { kind: 'timeout', effect: 'after' }, [0, 1]],
+    ['slack', { kind: 'timeout', effect: 'after' }, [1, 1]],
+    ['slack', { kind: 'timeout', effect: 'before' }, [1, 0]],
     ['email', { kind: 'server-error', status: 403 }, [1, 0]],
   ] as const)('of email, on a site that uses %s, ends after %j as %j', async (usual, fault, counts) => {
     const story = await siteWith(usual);
@@ -159,6 +160,21 @@ describe('a person’s own choice', () => {
     await story.settle(6);
 
     expect(got(story, 'ben')).toEqual(counts);
+  });
+
+  it.each(['ben', 'dev'] as const)('of email repeats no unconfirmed email if Slack can’t reach %s', async (who) => {
+    const story = await siteWith('email');
+    story.sandbox.faults.add([
+      { at: NOTIFY, times: 3, kind: 'timeout', effect: 'after' },
+      { at: POST, times: 2, kind: 'slack-error', error: 'restricted_action' },
+    ]);
+    await story.start('Sign-off');
+    await story.settle(6);
+    await story.admin('notifications/replay', { keys: story.stored('notification').map(({ key }) => key) });
+    await story.settle(1);
+
+    expect(got(story, who)).toEqual([0, 1]);
+    expect((await story.history('dead'))[0]?.reason).toContain('may have arrived');
   });
 
   it('of email names times in their zone, and covers the digest', async () => {

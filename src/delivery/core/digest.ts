@@ -25,6 +25,8 @@ export type DigestRun = {
   readonly route?: Exclude<Route, 'both'>;
   /** Why Slack cannot be used. Once set, the digest goes by email. */
   readonly fallback?: Reason;
+  /** Why the email that its reader chose failed. Once set, the digest goes to Slack. */
+  readonly mail?: Reason;
   readonly claim?: Claim<'post' | 'email'>;
 };
 
@@ -93,8 +95,8 @@ const startRun = (digest: PlannedDigest, at: Instant, nextAt: Instant, route: Ro
 });
 
 /** Whether sending was at least attempted. */
-export const isInProgress = ({ claim, attempts, fallback }: DigestRun): boolean =>
-  claim !== undefined || attempts > 0 || fallback !== undefined;
+export const isInProgress = ({ claim, attempts, fallback, mail }: DigestRun): boolean =>
+  claim !== undefined || attempts > 0 || (fallback ?? mail) !== undefined;
 
 export function finished(digest: PlannedDigest, last: DigestOutcome): Digest {
   const { run: _, ...rest } = digest;
@@ -103,42 +105,39 @@ export function finished(digest: PlannedDigest, last: DigestOutcome): Digest {
 }
 
 export function delivered(digest: ClaimedDigest, at: Instant): Digest {
-  const { fallback, claim } = digest.run;
+  const { fallback, mail, claim } = digest.run;
   const last: DigestOutcome =
-    claim.doing === 'post' ? { at, status: 'sent' } : { at, status: 'fallen-back', reason: fallback };
+    claim.doing === 'post' ? { at, status: 'sent', mail } : { at, status: 'fallen-back', reason: fallback };
   return finished(digest, last);
 }
 
-/** Applies the verdict on a failed attempt. A digest that may have been posted is emailed, never posted again. */
+/** Applies the verdict on a failed attempt. A digest that may have arrived is never sent the same way again. */
 export function failed(digest: ClaimedDigest, verdict: Exclude<Verdict, { type: 'again' }>, at: Instant): Digest {
-  const { claim, ...run } = digest.run;
+  const { claim: _, ...run } = digest.run;
   switch (verdict.type) {
     case 'later': {
       const attempts = verdict.failed ? run.attempts : run.attempts - 1;
       return { ...digest, run: { ...run, retryAt: verdict.dueAt, attempts } };
     }
     case 'unknown':
-      if (claim.doing === 'post') return { ...digest, run: byEmail(run, NOT_SEEN, at) };
-      return finished(digest, { at, status: 'not-seen', reason: run.fallback });
+      return givenUp(digest, NOT_SEEN, at);
     case 'give-up':
-      if (run.route === 'email-first') return { ...digest, run: { since: run.since, attempts: 0, retryAt: at } };
-      return claim.doing === 'post'
-        ? { ...digest, run: byEmail(run, verdict.reason, at) }
-        : finished(digest, emailFailed(run, verdict.reason, at));
+      return givenUp(digest, verdict.reason, at);
   }
 }
 
-const byEmail = (run: DigestRun, fallback: Reason, at: Instant): DigestRun => ({
-  ...run,
-  fallback,
-  attempts: 0,
-  retryAt: at,
-});
-
-/** If the post was never answered, the digest may have arrived even though the email failed. */
-function emailFailed({ fallback }: DigestRun, mail: Reason, at: Instant): DigestOutcome {
-  const status = fallback === NOT_SEEN ? 'not-seen' : 'not-sent';
-  return { at, status, mail, reason: fallback };
+/** Takes the other way, if one is left. */
+function givenUp(digest: ClaimedDigest, reason: Reason, at: Instant): Digest {
+  const { since, claim, route, fallback, mail } = digest.run;
+  const anew = { since, attempts: 0, retryAt: at };
+  if (route === 'email-first') return { ...digest, run: { ...anew, mail: reason } };
+  if (claim.doing === 'post' && mail === undefined) return { ...digest, run: { ...anew, fallback: reason } };
+  const reasons = claim.doing === 'post' ? { reason, mail } : { reason: fallback, mail: reason };
+  return finished(digest, {
+    at,
+    status: Object.values(reasons).includes(NOT_SEEN) ? 'not-seen' : 'not-sent',
+    ...reasons,
+  });
 }
 
 /** The Atlassian account is no longer active. */

@@ -89,7 +89,7 @@ export function addressed(row: Notification, person: Person | undefined, asked?:
 
   const { slack } = person;
   if (slack.type === 'unresolved') return row;
-  if (slack.type === 'none') return { ...row, progress: { status: 'pending', fallback: slack.reason } };
+  if (slack.type === 'none') return { ...row, progress: withoutSlack(row, slack.reason) };
   if (row.slack?.user === slack.user && row.slack.team === slack.team) return row;
   const reader = { team: slack.team, user: slack.user };
   const before = deliveredBefore(row, reader);
@@ -167,14 +167,19 @@ export function givenUp(row: Notification, reason: Reason, at: Instant, isAwaite
   if (startsWithEmail(row)) return notMailed(rest, reason, at);
   return row.recipient === undefined || isToExternal(row)
     ? { ...rest, progress: { status: 'dead', reason } }
-    : { ...rest, attempts: 0, retryAt: at, progress: { status: 'pending', fallback: reason } };
+    : { ...rest, attempts: 0, retryAt: at, progress: withoutSlack(row, reason) };
 }
 
-/** Slack takes over only from an email that certainly didn't go out, because its own fallback is another email. */
-const notMailed = (row: Notification, reason: Reason, at: Instant): Notification =>
-  row.route === 'email-first' && reason !== NOT_SEEN && !row.unanswered
-    ? { ...row, route: undefined, mailRefused: reason, attempts: 0, retryAt: at }
-    : { ...row, progress: { status: 'dead', reason } };
+/** Email takes over, unless the reader may have it already. */
+const withoutSlack = ({ mailRefused, unanswered }: Notification, reason: Reason): Progress =>
+  mailRefused !== undefined && unanswered ? { status: 'dead', reason } : { status: 'pending', fallback: reason };
+
+/** Slack takes over where the site allows it, also from an email that may have arrived. */
+function notMailed(row: Notification, reason: Reason, at: Instant): Notification {
+  if (row.route !== 'email-first') return { ...row, progress: { status: 'dead', reason } };
+  const unanswered = reason === NOT_SEEN || row.unanswered;
+  return { ...row, route: undefined, mailRefused: reason, unanswered, attempts: 0, retryAt: at };
+}
 
 /** A message that Slack refuses to change is replaced, unless it was deleted and asks for nothing any more. */
 function notUpdated(row: Notification, reason: Reason, at: Instant, isAwaited: boolean): Notification {

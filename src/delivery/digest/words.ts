@@ -71,6 +71,7 @@ const REASONS: Readonly<Record<Reason, string>> = {
 };
 
 const MAIL_REASONS: Readonly<Record<Reason, string>> = {
+  'answer-not-seen': 'The email wasn’t confirmed.',
   'no-mail-api': 'It could not go by email, because no email service is set up here.',
   'no-email': 'It could not go by email, because Jira gives no address for you.',
 };
@@ -79,9 +80,7 @@ const reasonText = (reason: Reason): string =>
   Object.hasOwn(REASONS, reason) ? (REASONS[reason] ?? '') : `Slack refused it (${reason}). ${ASK}`;
 
 const mailText = (reason: Reason): string =>
-  Object.hasOwn(MAIL_REASONS, reason)
-    ? (MAIL_REASONS[reason] ?? '')
-    : `It could not go by email either (${reason}). ${ASK}`;
+  Object.hasOwn(MAIL_REASONS, reason) ? (MAIL_REASONS[reason] ?? '') : `It could not go by email (${reason}). ${ASK}`;
 
 /** The title of the message, and the subject of the email. */
 export const titleOf = ({ tasks, requests }: DigestContent): string =>

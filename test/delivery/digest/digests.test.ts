@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { toTask } from '../../../src/approvals/slack/inbox';
 import type { Digest } from '../../../src/delivery/core/digest';
+import type { MechanismPolicy } from '../../../src/delivery/core/mechanism';
 import type { QuietHours } from '../../../src/delivery/core/quiet';
 import { type DigestContent, groupedByDue } from '../../../src/delivery/digest/content';
 import { createDigests } from '../../../src/delivery/digest/digests';
@@ -24,6 +25,7 @@ type Setting = {
   /** Errors of the first posts and emails; the others succeed. */
   posts?: readonly Error[];
   mails?: readonly Error[];
+  policy?: MechanismPolicy;
   active?: boolean;
   asked?: boolean;
   quietHours?: QuietHours;
@@ -60,7 +62,7 @@ async function given(setting: Setting = {}) {
   };
   const digests = () =>
     createDigests({
-      policy: async () => undefined,
+      policy: async () => setting.policy,
       clock,
       log,
       preferences: createPreferences({ store }),
@@ -459,4 +461,27 @@ it('keeps both of two settings saved at the same time', async () => {
   ]);
 
   expect(await preferences.load(BEN)).toMatchObject({ quietHours: { from: '20:00' }, digest: { status: 'planned' } });
+});
+
+describe('a digest whose email is not confirmed', () => {
+  const mails = [new UnknownOutcomeError('timeout')];
+
+  it.each([
+    ['sent', []],
+    ['not-seen', [refused('no-slack-user')]],
+    ['not-seen', [new UnknownOutcomeError('timeout')]],
+  ])('goes to Slack, is not emailed again, and ends as %s', async (status, posts) => {
+    const { run, did, stored } = await given({ policy: { usual: 'email', allowed: ['email', 'slack'] }, mails, posts });
+    await run();
+
+    expect(did).toEqual([`mail ${KEY}`, 'post']);
+    expect((await stored())?.last?.status).toBe(status);
+  });
+
+  it('stays out of Slack if the site allows only email', async () => {
+    const { run, did } = await given({ policy: { usual: 'email', allowed: ['email'] }, mails });
+    await run();
+
+    expect(did).toEqual([`mail ${KEY}`]);
+  });
 });
