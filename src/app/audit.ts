@@ -6,6 +6,7 @@ import type { AuditApi } from '../audit/contract';
 import { continueExport, startExport } from '../audit/export/export';
 import { describeReceipt, listReceipts } from '../audit/export/receipts';
 import { createReader } from '../audit/reader';
+import { describeReplay } from '../audit/replays';
 import { describeSettings } from '../audit/settings';
 import { trace } from '../audit/trace';
 import { createAudit } from '../ledger/audit';
@@ -29,6 +30,8 @@ type Parts = {
   engineWords: readonly ChangeWords[];
 };
 
+const RELAYED = ['approval', 'assignment', 'schedule'] as const;
+
 /** Trace and export, over the audit entries of both engines. */
 export function createAuditCalls(ports: Ports, parts: Parts): Served<AuditApi, Administrator> {
   const [audit, names, work] = [createAudit(ports), createViewerNames(parts), createAssignmentAudit(parts.routing)];
@@ -36,9 +39,9 @@ export function createAuditCalls(ports: Ports, parts: Parts): Served<AuditApi, A
     audit,
     names,
     engines: [createApprovalAudit(parts.engine), work],
-    others: [describeReceipt, describeSettings(parts.engineWords)],
+    others: [describeReceipt, describeReplay, describeSettings(parts.engineWords)],
   });
-  const deps = { ...ports, audit, names, reader, pools: work, profiles: parts.people.profiles };
+  const deps = { ...ports, audit, names, reader, relayed: RELAYED, pools: work, profiles: parts.people.profiles };
   return {
     'audit/trace': (caller, payload) =>
       trace({ ...deps, messages: (filter) => parts.history['notifications/search'](caller, filter) }, payload),

@@ -14,7 +14,7 @@ export type AuditLine = {
   happenedAt?: number;
   type: string;
   /** `write`: Baton wrote to Jira, or wasn't allowed to. */
-  kind: 'event' | 'write' | 'repair' | 'setting' | 'export';
+  kind: 'event' | 'write' | 'repair' | 'setting' | 'export' | 'replay';
   correlation: string;
   subject?: AuditSubject;
   text: AuditText;
@@ -91,6 +91,8 @@ export type ExportView = {
   sha256: string;
   /** The file stops at this time, because it reached a limit. */
   cutAt?: number;
+  /** Events from this time on may be missing, because Baton was still processing some. */
+  missingFrom?: number;
 };
 
 /** The file is the texts of all parts in UTF-8. `share` is how much of the period is done. */

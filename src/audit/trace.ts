@@ -1,16 +1,18 @@
 import * as z from 'zod/mini';
 import type { Audit, AuditPage, AuditQuery } from '../ledger/audit';
-import type { Clock } from '../ports';
+import type { Clock, Store } from '../ports';
 import type { NotificationFilter, NotificationPage } from '../settings/notifications/contract';
 import { type Answer, answered, refused } from '../shared/answer';
 import { parseOrThrow } from '../shared/parse';
 import { NO_SUBJECT, type ViewerNames } from '../subjects/viewer-names';
 import type { TracePage } from './contract';
-import { type Reader, refsOf, toAuditSubject } from './reader';
+import { inTimeOrder, type Reader, refsOf, toAuditSubject } from './reader';
+import { replaysOn } from './replays';
 
 type Deps = {
   audit: Pick<Audit, 'page'>;
   clock: Clock;
+  store: Pick<Store, 'query'>;
   names: Pick<ViewerNames, 'find'>;
   reader: Reader;
   messages(filter: NotificationFilter & { cursor?: string }): Promise<Answer<NotificationPage>>;
@@ -32,7 +34,7 @@ export function trace(deps: Deps, payload: unknown): Promise<Answer<TracePage>> 
   return CORRELATION.test(typed) ? ofCorrelation(deps, typed.toLowerCase(), cursor) : ofSubject(deps, typed);
 }
 
-async function ofSubject({ names, reader, messages, clock }: Deps, typed: string): Promise<Answer<TracePage>> {
+async function ofSubject({ names, reader, messages, clock, store }: Deps, typed: string): Promise<Answer<TracePage>> {
   const subject = await names.find(typed);
   if (subject === undefined) return refused(NO_SUBJECT);
   const [records, sent] = await Promise.all([reader.recordsOn(subject), messages({ subject: typed, technical: true })]);
@@ -42,7 +44,7 @@ async function ofSubject({ names, reader, messages, clock }: Deps, typed: string
   return answered({
     at: clock.now(),
     subject: toAuditSubject(subject),
-    lines: await reader.linesOf(entries),
+    lines: await reader.linesOf([...entries, ...(await replaysOn(store, subject))].sort(inTimeOrder)),
     messages: sent.value.rows,
     holdings: records.flatMap(
       ({ id, holdingsFrom }) => holdingsFrom?.(entries.filter(({ record }) => record === id)) ?? [],

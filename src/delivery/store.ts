@@ -85,6 +85,7 @@ const data = z.object({
       type: z.string(),
       subject: z.object({ kind: z.enum(SUBJECT_KINDS), id: z.string(), container: z.string() }),
       data: z.record(z.string(), z.unknown()),
+      isDeleted: z.optional(z.literal(true)),
     }),
   ),
   shown: z.number(),
@@ -196,9 +197,9 @@ export function createNotificationStore(store: Store) {
     },
 
     /** Moves a row on from the version that was read; undefined if another invocation wrote it first. */
-    async replace(next: Notification): Promise<Notification | undefined> {
+    async replace(next: Notification, along: readonly EntityWrite[] = []): Promise<Notification | undefined> {
       const moved = { ...next, version: next.version + 1 };
-      const outcome = await store.commit([{ ...toWrite(moved), ifVersion: next.version }]);
+      const outcome = await store.commit([{ ...toWrite(moved), ifVersion: next.version }, ...along]);
       return outcome === 'committed' ? moved : undefined;
     },
 

@@ -4,8 +4,10 @@ import { describe, expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
 import type { ExportPart, ExportRequest, ExportView, TracePage } from '../../src/app/contract';
 import { addOlderEntries, HAND_OVER_REASON, openHandedOver } from '../support/audited-work';
+import { whileRefused } from '../support/failed-messages';
 import { openHelpDesk } from '../support/help-desk';
 import { accepted, openStory, PEOPLE, RETURN_POLICY, type Story, step } from '../support/story';
+import { addWebhook } from '../support/webhooks';
 import { openWorkStory } from '../support/work-story';
 
 const { ada, ben, cleo, dev } = PEOPLE;
@@ -197,12 +199,56 @@ describe('an export', () => {
     expect((await exported(story, { ...request, from: file.cutAt })).entries).toBe(11);
   });
 
+  it('says that it is incomplete while an event of its period isn’t relayed', async () => {
+    const story = await openWorkStory();
+    await story.report();
+    const at = story.sandbox.clock.now();
+    const accept = { action: { type: 'accept' }, requestId: 'acceptance' };
+    accepted(await story.onItem('assignments/act', 'ben', accept, story.sandbox.jira.workItem('SHOP-3')?.id));
+    const isComplete = async (scope = {}): Promise<boolean> =>
+      JSON.parse((await exported(story, { format: 'json', ...scope })).text).complete;
+
+    expect(await isComplete()).toBe(false);
+    expect(await isComplete({ to: at - 1 })).toBe(true);
+    expect(await isComplete({ subject: 'SHOP-3' })).toBe(true);
+    for (const format of ['csv', 'html'] as const) {
+      expect(await exported(story, { format })).toMatchObject({
+        missingFrom: at,
+        text: expect.stringContaining('may lack'),
+      });
+    }
+    await story.settle(1);
+    expect(await isComplete()).toBe(true);
+  });
+
   it('refuses a scope that it can’t find, instead of exporting everything', async () => {
     const story = await openStory();
     for (const [field, value] of Object.entries({ subject: '', pool: 'pool-gone', from: Date.UTC(2100, 0) })) {
       expect(await story.admin('audit/export', { format: 'csv', [field]: value })).toMatchObject({ ok: false, field });
     }
   });
+});
+
+it('logs each replay once, for its work item, its reader, and its period', async () => {
+  const story = await openStory();
+  await story.define('Go', [step(['ben'])]);
+  await addWebhook(story, { events: ['approval.started'] });
+  story.sandbox.receiver.answer(422);
+  await whileRefused(story, () => story.start('Go'));
+  await story.settle(1);
+  const keys = story.stored('notification').map(({ key }) => key);
+  await Promise.all([1, 2].map(() => story.admin('notifications/replay', { keys })));
+
+  for (const scope of [{}, { subject: 'SHOP-1' }]) {
+    const replays = (await entriesOf(story, scope)).filter(({ event }) => event === 'notification.replayed');
+    expect(replays.map(({ text }) => text).sort()).toEqual([
+      'Ada Brook resent a message to Ben Castle',
+      'Ada Brook resent the event approval.started to the webhook “Deploys”',
+    ]);
+  }
+  for (const query of [{ text: 'SHOP-1' }, { person: ben.accountId }]) {
+    expect((await trace(story, query)).lines.map(({ type }) => type)).toContain('notification.replayed');
+  }
 });
 
 it('shows no key, title, or comment of what the admin can’t open', async () => {

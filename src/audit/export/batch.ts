@@ -1,10 +1,12 @@
 import { type Audit, type AuditEntry, auditKey } from '../../ledger/audit';
+import type { Store } from '../../ports';
 import type { SubjectKey } from '../../subjects/core/model';
 import type { PoolAudit } from '../engine';
 import { type EntryRef, inTimeOrder, type Reader, refsOf } from '../reader';
+import { replaysOn } from '../replays';
 import type { Job } from './job';
 
-export type BatchDeps = { audit: Pick<Audit, 'page'>; reader: Reader; pools: PoolAudit };
+export type BatchDeps = { audit: Pick<Audit, 'page'>; store: Pick<Store, 'query'>; reader: Reader; pools: PoolAudit };
 
 /** `read` is all that was looked at, and `entries` the part of it that belongs in the file. */
 type Batch = {
@@ -39,7 +41,11 @@ async function inPeriod({ audit }: BatchDeps, job: Job): Promise<Omit<Batch, 'en
 }
 
 /** The cursor is the key of the next entry. If its record was dropped from the subject, so were those before it. */
-async function onSubject({ reader }: BatchDeps, subject: SubjectKey, cursor?: string): Promise<Omit<Batch, 'entries'>> {
+async function onSubject(
+  { reader, store }: BatchDeps,
+  subject: SubjectKey,
+  cursor?: string,
+): Promise<Omit<Batch, 'entries'>> {
   const keyOf = ({ record, sequence }: EntryRef): string => auditKey(record.id, sequence);
   const refs = refsOf(await reader.recordsOn(subject));
   const start = Math.max(
@@ -47,5 +53,7 @@ async function onSubject({ reader }: BatchDeps, subject: SubjectKey, cursor?: st
     refs.findIndex((ref) => keyOf(ref) === cursor),
   );
   const end = start + PAGES * PAGE;
-  return { read: await reader.read(refs.slice(start, end)), cursor: refs.slice(end, end + 1).map(keyOf)[0] };
+  const replays = end < refs.length ? [] : await replaysOn(store, subject);
+  const read = [...(await reader.read(refs.slice(start, end))), ...replays].sort(inTimeOrder);
+  return { read, cursor: refs.slice(end, end + 1).map(keyOf)[0] };
 }

@@ -14,8 +14,10 @@ import { WRITERS } from './formats';
 import { FORMATS, type Job, loadJob, saveJob } from './job';
 import { writeReceipt } from './receipts';
 import { loadNames, peopleIn, toRow } from './rows';
+import { type UnloggedDeps, unloggedFrom } from './unlogged';
 
 type Deps = BatchDeps &
+  UnloggedDeps &
   Pick<Ports, 'store' | 'clock' | 'ids' | 'correlation'> & {
     names: Pick<ViewerNames, 'find'>;
     profiles: Pick<Profiles, 'load'>;
@@ -66,6 +68,7 @@ export async function startExport(deps: Deps, caller: Administrator, payload: un
     separator,
     read: 0,
     entries: 0,
+    missingFrom: await unloggedFrom(deps, scope),
   };
   const about = named === undefined ? pool?.name : toAuditSubject(named).name;
   const exportedBy = (await loadNames(deps.profiles, [by]))(by);
@@ -104,6 +107,10 @@ async function writePart(deps: Deps, before: Job, head = ''): Promise<ExportPart
 
   const cutAt = cursor === undefined ? undefined : reached;
   const foot = writer.foot(job.entries, cutAt);
-  const done = await writeReceipt(deps, job, { sha256: hash.update(Buffer.from(foot)).digest('hex'), cutAt });
+  const done = await writeReceipt(deps, job, {
+    sha256: hash.update(Buffer.from(foot)).digest('hex'),
+    cutAt,
+    missingFrom: job.missingFrom,
+  });
   return { text: text + foot, done };
 }

@@ -14,11 +14,19 @@ type Writer = {
 };
 
 const iso = (at: number | undefined): string | undefined => (at === undefined ? undefined : new Date(at).toISOString());
-const cutNote = (time: string | undefined): string =>
-  `This file is incomplete. It stops at ${time}. Export again from that time.`;
+
+/** Empty if the file is complete. */
+const gapNote = (cutAt: number | undefined, missingFrom: number | undefined, timeOf = iso): string =>
+  [
+    cutAt !== undefined && `This file is incomplete. It stops at ${timeOf(cutAt)}. Export again from that time.`,
+    missingFrom !== undefined &&
+      `This file may lack events since ${timeOf(missingFrom)}, which Baton was still processing. Export again in a few minutes.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
 
 /** Excel reads UTF-8 only after a byte order mark. */
-function csv({ separator }: Job): Writer {
+function csv({ separator, missingFrom }: Job): Writer {
   const line = (row: Readonly<Record<string, unknown>>): string =>
     csvLine(
       Object.keys(COLUMNS).map((name) => String(row[name] ?? '')),
@@ -27,11 +35,14 @@ function csv({ separator }: Job): Writer {
   return {
     head: () => `\uFEFF${line(COLUMNS)}`,
     row: line,
-    foot: (_entries, cutAt) => (cutAt === undefined ? '' : line({ text: cutNote(iso(cutAt)) })),
+    foot(_entries, cutAt) {
+      const text = gapNote(cutAt, missingFrom);
+      return text && line({ text });
+    },
   };
 }
 
-function json({ scope, startedAt }: Job): Writer {
+function json({ scope, startedAt, missingFrom }: Job): Writer {
   const members = (value: object): string => JSON.stringify(value, undefined, 2).slice(2, -2);
   return {
     head(heading) {
@@ -39,7 +50,8 @@ function json({ scope, startedAt }: Job): Writer {
       return `{\n${members({ version: 1, ...heading, ...times })},\n  "entries": [`;
     },
     row: (row, index) => `${index === 0 ? '' : ','}\n    ${JSON.stringify(row)}`,
-    foot: (_entries, cutAt) => `\n  ],\n${members({ complete: cutAt === undefined, cutAt: iso(cutAt) })}\n}\n`,
+    foot: (_entries, cutAt) =>
+      `\n  ],\n${members({ complete: (cutAt ?? missingFrom) === undefined, cutAt: iso(cutAt), missingFrom: iso(missingFrom) })}\n}\n`,
   };
 }
 
@@ -49,7 +61,7 @@ h1 { font-size: 15pt } table { border-collapse: collapse; width: 100%; table-lay
 th, td { border-bottom: 1px solid #bbb; padding: 4pt 10pt 4pt 0; text-align: left; vertical-align: top; overflow-wrap: anywhere }
 th:nth-child(2) { width: 38% } th:nth-child(4) { width: 30% } small { display: block; color: #444; font-size: 8pt }`;
 
-function printable({ scope, startedAt, timeZone }: Job): Writer {
+function printable({ scope, startedAt, timeZone, missingFrom }: Job): Writer {
   const { format } = new Intl.DateTimeFormat('en-US', { dateStyle: 'medium', timeStyle: 'long', timeZone });
   const period =
     scope.from === undefined ? `Until ${format(scope.to)}` : `From ${format(scope.from)} to ${format(scope.to)}`;
@@ -75,7 +87,7 @@ function printable({ scope, startedAt, timeZone }: Job): Writer {
 `.markup,
     foot: (entries, cutAt) =>
       html`</tbody></table>
-<p>Entries: ${entries}. <strong>${cutAt === undefined ? 'End of the export.' : cutNote(format(cutAt))}</strong></p></body></html>
+<p>Entries: ${entries}. <strong>${gapNote(cutAt, missingFrom, format) || 'End of the export.'}</strong></p></body></html>
 `.markup,
   };
 }

@@ -25,6 +25,7 @@ const job = z.object({
   /** How many entries were read, and how many of them are in the file. */
   read: z.number(),
   entries: z.number(),
+  missingFrom: z.optional(z.number()),
   firstAt: z.optional(z.number()),
   cursor: z.optional(z.string()),
   /** The state of SHA-256 after the parts so far, in base64. */

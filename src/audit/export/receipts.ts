@@ -16,6 +16,7 @@ const receipt = z.object({
   format: z.enum(FORMATS),
   entries: z.number(),
   sha256: z.string(),
+  missingFrom: z.optional(z.number()),
   cutAt: z.optional(z.number()),
 });
 
@@ -32,7 +33,7 @@ const prefixOf = (sha256: string): string => `file-${sha256}-`;
 export async function writeReceipt(
   { store, correlation, clock }: Pick<Ports, 'store' | 'correlation' | 'clock'>,
   job: Job,
-  file: Pick<ExportView, 'sha256' | 'cutAt'>,
+  file: Pick<ExportView, 'sha256' | 'cutAt' | 'missingFrom'>,
 ): Promise<ExportView> {
   const event = { type: 'audit.exported', scope: job.scope, format: job.format, entries: job.entries, ...file };
   const entry = {
@@ -75,8 +76,21 @@ function toView(entry: AuditEntry, about?: string): ExportView {
     entries,
     sha256,
     cutAt,
+    missingFrom,
   } = receiptIn(entry);
-  return { id: entry.record, at: entry.at, by: entry.actor, about, from, to, format, entries, sha256, cutAt };
+  return {
+    id: entry.record,
+    at: entry.at,
+    by: entry.actor,
+    about,
+    from,
+    to,
+    format,
+    entries,
+    sha256,
+    cutAt,
+    missingFrom,
+  };
 }
 
 export const describeReceipt: Describe = ({ actor, event }) => {

@@ -1,20 +1,22 @@
+import { toReplayWrite } from '../../audit/replays';
 import { INDEX_LAG_SECONDS } from '../../ledger/alarm';
 import type { Ports } from '../../ports';
 import type { AccountId } from '../../shared/brand';
 import { lazilyFor } from '../../shared/lazily';
 import { inParallel } from '../../shared/parallel';
+import type { SubjectKey } from '../../subjects/core/model';
 import type { Notification } from '../core/model';
 import { type Obstacle, obstacleTo, replayed } from '../core/replay';
 import { inTasks } from '../due';
 import type { Notifier } from '../engine';
 import type { NotificationStore } from '../store';
 
-type Deps = Pick<Ports, 'clock' | 'queue' | 'log'> & {
+type Deps = Pick<Ports, 'clock' | 'queue' | 'log' | 'correlation'> & {
   rows: Pick<NotificationStore, 'loadAll' | 'replace'>;
   loadSnapshot: Notifier['snapshot'];
 };
 
-type Checked = { readonly row: Notification; readonly obstacle: Obstacle | undefined };
+type Checked = { readonly row: Notification; readonly obstacle: Obstacle | undefined; readonly on?: SubjectKey };
 
 export type Replay = {
   /** Reads the rows by key, because the index that listed them lags. */
@@ -26,18 +28,21 @@ export type Replay = {
 const AT_ONCE = 8;
 
 /** Hands failed rows back to delivery. Of two replays only one can write a row, and the sweep makes up for a lost task. */
-export function createReplay({ clock, queue, log, rows, loadSnapshot }: Deps): Replay {
+export function createReplay({ clock, queue, log, correlation, rows, loadSnapshot }: Deps): Replay {
   async function check(keys: readonly string[]): Promise<readonly Checked[]> {
     const snapshotOf = lazilyFor(loadSnapshot);
-    return inParallel(AT_ONCE, await rows.loadAll([...new Set(keys)]), async (row) => ({
-      row,
-      obstacle: obstacleTo(row, row.progress.status === 'dead' ? await snapshotOf(row.record) : undefined),
-    }));
+    return inParallel(AT_ONCE, await rows.loadAll([...new Set(keys)]), async (row) => {
+      const snapshot = row.progress.status === 'dead' ? await snapshotOf(row.record) : undefined;
+      return { row, obstacle: obstacleTo(row, snapshot), on: row.webhook?.subject ?? snapshot?.subject };
+    });
   }
 
   async function send(keys: readonly string[], by: AccountId): Promise<number> {
     const missed = (await check(keys)).filter(({ obstacle }) => obstacle === undefined);
-    const written = await inParallel(AT_ONCE, missed, ({ row }) => rows.replace(replayed(row, by, clock.now())));
+    const written = await inParallel(AT_ONCE, missed, ({ row, on }) => {
+      const at = clock.now();
+      return rows.replace(replayed(row, by, at), [toReplayWrite(row, on, { at, actor: by, correlation })]);
+    });
     const owed = written.filter((row) => row !== undefined);
     log.info('notifications-replayed', { notifications: owed.map(({ key }) => key) });
     const messages = owed.filter(({ kind }) => kind !== 'webhook');

@@ -29,7 +29,7 @@ export const traceTexts = {
   cut: 'Only the latest steps are shown. An export has all events, and History has all messages.',
   older: 'Show older steps',
   correlation: (id: string) => `Correlation ID ${id}`,
-  kinds: { event: 'Event', write: 'Jira', repair: 'Repair', setting: 'Setting', export: 'Export' },
+  kinds: { event: 'Event', write: 'Jira', repair: 'Repair', setting: 'Setting', export: 'Export', replay: 'Resent' },
   message: 'Message',
   sentTo: (what: string, reader: string) => `To ${reader}: ${what}`,
   source: (source: string) => `Source: ${source}`,
@@ -80,6 +80,8 @@ export const exportTexts = {
   damaged: 'The file didn’t arrive as Baton wrote it, so it wasn’t saved. Export again.',
   saved: (fileName: string, entries: number) => `Saved ${fileName} with ${plural(entries, '# entry', '# entries')}`,
   cut: (at: string) => `The file is full, and stops on ${at}.`,
+  missing: (at: string) =>
+    `The file may lack events since ${at}, which Baton is still processing. Export again in a few minutes.`,
   rest: 'Export the rest',
   hash: 'SHA-256',
   print: 'Print',

@@ -34,8 +34,8 @@ export async function download(
 }
 
 async function save(parts: string[], done: ExportView): Promise<Answer<Saved>> {
-  const { at, sha256, cutAt, format } = done;
-  const name = `audit-${new Date(at).toISOString().slice(0, 10)}-${sha256.slice(0, 8)}${cutAt ? '-partial' : ''}.${format}`;
+  const { at, sha256, cutAt, missingFrom, format } = done;
+  const name = `audit-${new Date(at).toISOString().slice(0, 10)}-${sha256.slice(0, 8)}${cutAt || missingFrom ? '-partial' : ''}.${format}`;
   const file = new File(parts, name, { type: TYPES[format] });
   if ((await sha256Of(file)) !== sha256) return { ok: false, error: texts.damaged };
   saveBlob(name, file);

@@ -105,10 +105,10 @@ function ExportTable({ rows }: Exports): ReactElement {
         },
         {
           title: texts.columns.file,
-          cell: ({ format, entries, cutAt }) => (
+          cell: ({ format, entries, cutAt, missingFrom }) => (
             <>
               <p>{texts.file(texts.formats[format], entries)}</p>
-              {cutAt !== undefined && <p className="warning">{texts.incomplete}</p>}
+              {(cutAt ?? missingFrom) !== undefined && <p className="warning">{texts.incomplete}</p>}
             </>
           ),
         },

@@ -118,9 +118,13 @@ export function Export({ subject = '' }: { subject?: string }): ReactElement {
 }
 
 function SavedFile({ saved, exportFrom }: { saved: Saved; exportFrom: (at: number) => void }): ReactElement {
-  const { file, entries, sha256, cutAt, format } = saved;
+  const { file, entries, sha256, cutAt, missingFrom, format } = saved;
   return (
-    <SectionMessage appearance={cutAt === undefined ? 'success' : 'warning'} title={texts.saved(file.name, entries)}>
+    <SectionMessage
+      appearance={(cutAt ?? missingFrom) === undefined ? 'success' : 'warning'}
+      title={texts.saved(file.name, entries)}
+    >
+      {missingFrom !== undefined && <p>{texts.missing(formatInstant(missingFrom))}</p>}
       {cutAt !== undefined && <p>{texts.cut(formatInstant(cutAt))}</p>}
       <p>
         {texts.hash} <code>{sha256}</code>
