@@ -681,7 +681,7 @@ components:
               description: The ID of the approval or assignment, with which the API returns the rest.
             sequence: { description: Orders the events of one ID., type: number }
             hidden:
-              description: The webhook’s owner can’t open the subject, so the rest is left out.
+              description: The subject was deleted, so the rest is left out.
               type: boolean
               const: true
             subject:

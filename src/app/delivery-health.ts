@@ -6,6 +6,7 @@ import type { Connection } from '../slack/connections/connections';
 import type { Contacts } from '../slack/connections/contacts';
 import { isUsable } from '../slack/connections/model';
 import type { SlackClient } from '../slack/web-api/client';
+import { webhookAlert } from '../webhooks/alert';
 import { createAlertWays, type Parts as WayParts } from './owner-notifier';
 
 type Parts = Omit<WayParts, 'clock' | 'clientOf'> & {
@@ -24,14 +25,15 @@ export function createDeliveryHealth(ports: Ports, parts: Parts): DeliveryHealth
   const services = createServices({
     ...ports,
     contacts: async () => (await parts.contacts()).accounts,
+    webhooks: { outages: createOutages(ports, 'webhooks'), alert: () => webhookAlert(ports) },
     services: {
       slack: {
         outages: createOutages(ports, 'slack'),
         isSetUp: async () => (await usable()).length > 0,
         probe: async () => Promise.all((await usable()).map((each) => clientOf(each).whoAmI())),
-        alertOtherwise: byEmail,
+        way: inSlack,
       },
-      mail: { outages: createOutages(ports, 'mail'), isSetUp: mail.isConfigured, alertOtherwise: inSlack },
+      mail: { outages: createOutages(ports, 'mail'), isSetUp: mail.isConfigured, way: byEmail },
     },
   });
   return { ...services, ...createFigures(ports) };

@@ -35,13 +35,16 @@ export type Outages = {
   claimAlert(): Promise<boolean>;
 };
 
+/** Admins hear of failures that last this long. */
+export const LASTING_MS = 30 * 60_000;
+
 /** A burst of failures costs one write a minute. */
 const NOTE_EVERY_MS = 60_000;
 
 /** Stores when a service stops working and when it is back. While it works, nothing is written. */
 export function createOutages(
   { store, clock, log }: Pick<Ports, 'store' | 'clock' | 'log'>,
-  service: Service,
+  service: Service | 'webhooks',
 ): Outages {
   const ref = { entity: 'lease', key: `outage:${service}` } as const;
   let known: { value: unknown } | undefined;

@@ -2,7 +2,7 @@ import type { Ports } from '../ports';
 import type { AccountId } from '../shared/brand';
 import { describeError } from '../shared/errors';
 import type { OutageView, ServiceView } from './contract';
-import { type Outage, type Outages, SERVICES, type Service } from './outages';
+import { LASTING_MS, type Outage, type Outages, SERVICES, type Service } from './outages';
 
 export type Alert = { readonly key: string; readonly subject: string; readonly text: string };
 
@@ -14,23 +14,23 @@ type Watched = {
   isSetUp: () => Promise<boolean>;
   /** A call that sends nothing, if the service has one. */
   probe?: () => Promise<unknown>;
-  alertOtherwise: AlertWay;
+  way: AlertWay;
 };
 
 type Deps = Pick<Ports, 'clock' | 'log'> & {
   services: Record<Service, Watched>;
+  webhooks: { outages: Pick<Outages, 'claimAlert'>; alert: () => Promise<Alert | undefined> };
   contacts: () => Promise<readonly AccountId[]>;
 };
 
 export type Services = {
   check(): Promise<readonly ServiceView[]>;
-  /** Tells the contacts about outages that last. */
+  /** Tells the contacts about outages that last, and webhooks that keep failing. */
   alert(): Promise<void>;
 };
 
 /** Longer than the pause between two attempts: a probe may succeed while messages still fail. */
 const PROBE_AFTER_MS = 2 * 60_000;
-const LASTING_MS = 30 * 60_000;
 const HICCUP_MS = 60_000;
 
 type Words = Omit<OutageView, 'since'>;
@@ -62,7 +62,7 @@ const REFUSED: Readonly<Record<string, Words>> = {
 const UTC = new Intl.DateTimeFormat('en-US', { timeZone: 'UTC', dateStyle: 'medium', timeStyle: 'short' });
 
 /** Whether Slack and the mail service work. */
-export function createServices({ clock, log, services, contacts }: Deps): Services {
+export function createServices({ clock, log, services, webhooks, contacts }: Deps): Services {
   async function probed({ outages, probe }: Watched): Promise<Outage | undefined> {
     const known = await outages.current();
     if (known === undefined || probe === undefined || clock.now() - known.lastAt < PROBE_AFTER_MS) return known;
@@ -79,14 +79,17 @@ export function createServices({ clock, log, services, contacts }: Deps): Servic
     return words === undefined ? { service, state: 'unsure' } : { service, state: 'down', outage: { ...words, since } };
   }
 
-  async function tell(service: Service, { title, since, remedy }: OutageView): Promise<void> {
-    const { outages, alertOtherwise } = services[service];
-    const alert = {
-      key: `outage-${service}`,
-      subject: `Baton: ${title}`,
-      text: `${title} since ${UTC.format(since)} UTC. ${remedy}`,
-    };
-    const ways = await Promise.all((await contacts()).map((to) => alertOtherwise(to, alert)));
+  /** If no way is left, the day's alert waits for one. */
+  async function tell(
+    alert: Alert,
+    outages: Pick<Outages, 'claimAlert'>,
+    views: readonly ServiceView[],
+  ): Promise<void> {
+    const wayBy = (service: Service): AlertWay | undefined =>
+      views.some((each) => each.service === service && each.state === 'down') ? undefined : services[service].way;
+    const ways = await Promise.all(
+      (await contacts()).map(async (to) => (await wayBy('mail')?.(to, alert)) ?? wayBy('slack')?.(to, alert)),
+    );
     const sends = ways.filter((send) => send !== undefined);
     if (sends.length === 0 || !(await outages.claimAlert())) return;
     for (const send of sends) await send().catch((error: unknown) => log.warn('alert-not-sent', describeError(error)));
@@ -97,10 +100,19 @@ export function createServices({ clock, log, services, contacts }: Deps): Servic
   return {
     check,
     async alert() {
-      const [down, ...alsoDown] = (await check()).filter(({ state }) => state === 'down');
-      // With both down there is no way left, and the day's alert waits for one.
-      if (down?.outage === undefined || alsoDown.length > 0) return;
-      if (clock.now() - down.outage.since >= LASTING_MS) await tell(down.service, down.outage);
+      const views = await check();
+      for (const { service, outage } of views) {
+        if (outage !== undefined && clock.now() - outage.since >= LASTING_MS)
+          await tell(toAlert(service, outage), services[service].outages, views);
+      }
+      const failing = await webhooks.alert();
+      if (failing !== undefined) await tell(failing, webhooks.outages, views);
     },
   };
 }
+
+const toAlert = (service: Service, { title, since, remedy }: OutageView): Alert => ({
+  key: `outage-${service}`,
+  subject: `Baton: ${title}`,
+  text: `${title} since ${UTC.format(since)} UTC. ${remedy}`,
+});

@@ -1,31 +1,54 @@
 import type { Notification } from '../delivery/core/model';
+import { type Search, searchRows } from '../delivery/history/search';
+import { createNotificationStore } from '../delivery/store';
 import type { Profiles } from '../people/profiles';
+import type { Store } from '../ports';
 import { type AccountId, isFormer } from '../shared/brand';
 import { lazilyFor } from '../shared/lazily';
+import { err, ok, type Result } from '../shared/result';
 import type { SubjectAccess } from '../subjects/access';
+import type { Subject } from '../subjects/core/model';
 
 export type Parts = { access: Pick<SubjectAccess, 'accessOf'>; profiles: Pick<Profiles, 'activeOf'> };
 
-/** Undefined if the owner has left: every event would arrive empty, and one that has arrived can't be resent. */
-export type BodyOf = (row: Notification, owner: AccountId) => Promise<object | undefined>;
+/** Why an event can't be sent: its owner may not see the subject, the product doesn't say, or the owner has left. */
+export type Hindrance = 'no' | 'unknown' | 'owner-gone';
 
-/** What a receiver gets. Unless the webhook's owner may see the subject now, it learns only that something happened. */
-export function createBodies({ access, profiles }: Parts): BodyOf {
+export type BodyOf = (row: Notification, owner: AccountId) => Promise<Result<object, Hindrance>>;
+
+/**
+ * What a receiver gets: only what the webhook's owner may see now. No one can see a deleted subject, so a receiver that
+ * knows its record learns that something happened, and no more.
+ */
+export function createBodies(store: Store, { access, profiles }: Parts): BodyOf {
   const accessOf = lazilyFor(access.accessOf);
   const isActive = lazilyFor(async (owner: AccountId) => (await profiles.activeOf([owner], 0)).get(owner));
 
-  return async ({ record, round, subjectKey: key, cause, webhook }, owner) => {
+  async function sightOf(subject: Subject, owner: AccountId): Promise<'yes' | Hindrance> {
+    if (isFormer(owner)) return 'owner-gone';
+    const answer = await accessOf(subject, owner);
+    return answer === 'yes' || (await isActive(owner)) ? answer : 'owner-gone';
+  }
+
+  async function isKnown({ record, topic }: Notification): Promise<boolean> {
+    const sent: Search = { records: [record], status: 'sent', narrow: (each) => each.topic === topic };
+    return (await searchRows({ store, rows: createNotificationStore(store) }, sent)).rows.length > 0;
+  }
+
+  return async (row, owner) => {
+    const { record, round, subjectKey: key, cause, webhook } = row;
     if (webhook === undefined || cause === undefined) throw new TypeError('not the notification of a webhook');
     const { kind, id, container } = webhook.subject;
-    const maySee =
-      !isFormer(owner) && (await accessOf({ ...webhook.subject, key, title: '', url: '' }, owner)) === 'yes';
-    if (!maySee && !(await isActive(owner))) return undefined;
     const subject = { kind, id, key: key || undefined, space: container };
-    const details = maySee ? { subject, ...webhook.data, correlation: cause.correlation } : { hidden: true };
-    return {
+    const bodyWith = (details: object): object => ({
       type: webhook.type,
       timestamp: new Date(cause.at).toISOString(),
       data: { id: record, sequence: round, ...details },
-    };
+    });
+
+    const sight = await sightOf({ ...webhook.subject, key, title: '', url: '' }, owner);
+    if (sight === 'yes') return ok(bodyWith({ subject, ...webhook.data, correlation: cause.correlation }));
+    if (sight === 'owner-gone' || !webhook.isDeleted) return err(sight);
+    return (await isKnown(row)) ? ok(bodyWith({ hidden: true })) : err('no');
   };
 }

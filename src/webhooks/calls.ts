@@ -31,14 +31,15 @@ export function createWebhookCalls(ports: Ports, groups: readonly EventGroup[]):
   const known = groups.flatMap(({ events }) => Object.keys(events));
 
   async function toView(webhook: Webhook): Promise<WebhookView> {
-    const [{ sentAt, failure }, { rows, isCut }] = await Promise.all([
+    const [{ sentAt, withheldAt, failure }, { rows, isCut }] = await Promise.all([
       loadReceiver(store, webhook.id),
       outboxOf(store, webhook.id),
     ]);
     return {
       ...webhook,
       sentAt,
-      failure: failure && { ...failure, reason: inWords(failure.reason) },
+      withheldAt,
+      failure: failure && { since: failure.since, reason: inWords(failure.reason) },
       waiting: { count: rows.length, isCut },
     };
   }

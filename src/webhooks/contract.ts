@@ -9,6 +9,8 @@ export type WebhookView = WebhookDraft & {
   /** Events that have not arrived yet. `isCut` if there are more. */
   waiting: { count: number; isCut: boolean };
   sentAt?: number;
+  /** When an event was last not sent, because the owner can't open its subject. */
+  withheldAt?: number;
   /** Set if the last attempt failed. */
   failure?: { since: number; reason: string };
 };

@@ -17,6 +17,8 @@ export type PublicEvent = { readonly type: string } & Readonly<Record<string, un
 export type Publication = {
   readonly record: string;
   readonly subject: Subject;
+  /** Whether the subject was deleted. */
+  readonly isDeleted?: true;
   readonly events: readonly Owed<PublicEvent>[];
 };
 
@@ -48,7 +50,7 @@ export function createPublisher(ports: Pick<Ports, 'store' | 'clock' | 'queue' |
 
 function toRow(
   { id, name }: Webhook,
-  { record, subject }: Publication,
+  { record, subject, isDeleted }: Publication,
   { sequence, at, correlation, event }: Owed<PublicEvent>,
   now: Instant,
 ): Notification {
@@ -68,6 +70,12 @@ function toRow(
     retryAt: now,
     shown: 0,
     wanted: sequence,
-    webhook: { name, type, data, subject: { kind: subject.kind, id: subject.id, container: subject.container } },
+    webhook: {
+      name,
+      type,
+      data,
+      isDeleted,
+      subject: { kind: subject.kind, id: subject.id, container: subject.container },
+    },
   };
 }

@@ -5,7 +5,8 @@ import { readOrThrow } from '../shared/parse';
 const receiver = z._default(
   z.object({
     sentAt: z.optional(z.number()),
-    failure: z.optional(z.object({ since: z.number(), reason: z.string() })),
+    failure: z.optional(z.object({ since: z.number(), lastAt: z.optional(z.number()), reason: z.string() })),
+    withheldAt: z.optional(z.number()),
     pausedUntil: z.number(),
   }),
   { pausedUntil: 0 },

@@ -9,7 +9,7 @@ import { ConflictError, describeError, TransientError } from '../shared/errors';
 import { inParallel } from '../shared/parallel';
 import { NEVER } from '../time/instant';
 import { createBodies, type Parts } from './body';
-import { afterAttempt, arrived, type Failure, givenUp, isOverdue, missed } from './core/outcome';
+import { type Attempt, arrived, failed, givenUp, hindered, isOverdue } from './core/outcome';
 import { outboxOf } from './outbox';
 import { post } from './post';
 import { loadReceiver, noteReceiver } from './receivers';
@@ -18,8 +18,6 @@ import { loadWebhooks, type Webhook } from './store';
 
 /** `ids` may name deleted webhooks whose events still wait. */
 export type Sender = { run(ids?: readonly string[]): Promise<void> };
-
-type Attempt = { readonly next: Notification; readonly failure?: Failure };
 
 /** Forge allows an invocation 100 calls to other hosts; fewer leave the store's capacity to people. */
 const POSTS_PER_RUN = 50;
@@ -35,7 +33,7 @@ export function createSender(ports: Ports, parts: Parts): Sender {
   const { store, clock, log } = ports;
   const rows = createNotificationStore(store);
   const hold = createLease(ports);
-  const bodyOf = createBodies(parts);
+  const bodyOf = createBodies(store, parts);
 
   async function run(ids: readonly string[] = []): Promise<void> {
     const webhooks = await loadWebhooks(store);
@@ -86,24 +84,23 @@ export function createSender(ports: Ports, parts: Parts): Sender {
 
     for (const row of due) {
       if (mustStop()) break;
-      const { next, failure } = await attempt(webhook, secrets, row);
-      await rows.replace(next);
-      receiver = afterAttempt(receiver, failure, clock.now());
+      const after = await attempt(webhook, secrets, { row, receiver });
+      await rows.replace(after.row);
+      receiver = after.receiver;
     }
     await noteReceiver(store, webhook.id, receiver);
     return mustStop() ? receiver.pausedUntil : nextAt;
   }
 
-  async function attempt({ url, owner }: Webhook, secrets: readonly string[], row: Notification): Promise<Attempt> {
-    const failed = (failure: Failure): Attempt => ({ failure, next: missed(row, failure, clock.now()) });
+  async function attempt({ url, owner }: Webhook, secrets: readonly string[], before: Attempt): Promise<Attempt> {
     try {
-      const body = await bodyOf(row, owner);
-      if (body === undefined) return failed({ reason: 'webhook-owner-gone' });
-      const failure = await post(ports, { url, secrets, id: row.key, body });
-      return failure ? failed(failure) : { next: arrived(row, body, clock.now()) };
+      const body = await bodyOf(before.row, owner);
+      if (!body.ok) return hindered(before, body.error, clock.now());
+      const failure = await post(ports, { url, secrets, id: before.row.key, body: body.value });
+      return failure ? failed(before, failure, clock.now()) : arrived(before, body.value, clock.now());
     } catch (error) {
       if (!(error instanceof TransientError)) throw error;
-      return failed({ reason: 'webhook-access-unknown', waitMs: error.retryAfterMs });
+      return failed(before, { reason: 'webhook-access-unknown', waitMs: error.retryAfterMs }, clock.now());
     }
   }
 

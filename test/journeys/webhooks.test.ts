@@ -9,6 +9,7 @@ const { id } = DEPLOYS;
 const [ADA, BEN] = [PEOPLE.ada.accountId, PEOPLE.ben.accountId];
 const STARTED = ['approval.started', 'step.opened'];
 const DRAFT = { ...DEPLOYS, events: STARTED };
+const WHO_SEES = 'jira:GET /rest/api/3/user/viewissue/search';
 const AT_RECEIVER = 'egress:deploys.example';
 
 async function givenWebhook(definition = {}): Promise<Story & { secret: string }> {
@@ -89,13 +90,60 @@ describe('events', () => {
     ]);
   });
 
-  it('leaves out all details if the owner can’t see the work item when it is sent', async () => {
+  it('sends nothing about a work item that the owner can’t see, until it is resent with access', async () => {
     const story = await givenWebhook();
-    const approval = await story.start('Go');
+    await story.start('Go');
     story.sandbox.jira.hideProject('SHOP', [ADA]);
     await story.settle(1);
+    await resend(story);
 
-    expect(eventsAt(story.sandbox)[0]?.data).toEqual({ id: approval.id, sequence: 1, hidden: true });
+    expect(story.sandbox.receiver.all()).toEqual([]);
+    expect((await history(story))[0]).toMatchObject({
+      status: 'suppressed',
+      reason: expect.stringContaining('can’t open'),
+    });
+    expect((await view(story))?.withheldAt).toBeDefined();
+    expect((await view(story))?.failure).toBeUndefined();
+    expect(
+      accepted(await story.admin('notifications/preview-replay', { status: 'suppressed', type: 'webhook' })).rows,
+    ).toHaveLength(2);
+
+    story.sandbox.jira.hideProject('SHOP', []);
+    await resend(story);
+    expect(types(story)).toEqual(STARTED);
+  });
+
+  it.each([
+    [10, 'sent'],
+    [90, 'dead'],
+  ])('loses none if Jira refuses for %i minutes to say what the owner sees: %s', async (minutes, status) => {
+    const story = await givenWebhook();
+    await story.start('Go');
+    story.sandbox.faults.add([{ at: WHO_SEES, kind: 'server-error', status: 403, times: 99 }]);
+    await story.settle(minutes);
+    expect(types(story)).toEqual([]);
+
+    story.sandbox.faults.clear();
+    await story.settle(20);
+    expect(await history(story)).toMatchObject([{ status }, { status }]);
+    await resend(story);
+    expect(types(story)).toEqual(STARTED);
+  });
+
+  it.each([
+    [[], [{ id: expect.any(String), sequence: expect.any(Number), hidden: true }]],
+    [[ADA], []],
+  ])('tells of a deleted work item only if the receiver knows it: hidden from %j', async (hiddenFrom, expected) => {
+    const story = await givenWebhook();
+    await story.start('Go');
+    story.sandbox.jira.hideProject('SHOP', hiddenFrom);
+    await story.settle(1);
+    story.sandbox.jira.delete('SHOP-1', BEN);
+    await story.settle();
+
+    const settled = eventsAt(story.sandbox).filter(({ type }) => type === 'approval.settled');
+    expect(settled.map(({ data }) => data)).toEqual(expected);
+    expect((await view(story))?.waiting.count).toBe(0);
   });
 
   it('holds them while the owner is deactivated, and sends them whole once another admin saves', async () => {
@@ -210,6 +258,37 @@ describe('failures', () => {
     expect((await history(story))[0]).toMatchObject({ status: 'dead', attempts: 1, reason });
     expect(await story.admin('webhooks/test', { id })).toMatchObject({ error: reason });
     expect(story.sandbox.receiver.all()).toEqual([]);
+  });
+});
+
+describe('alerts', () => {
+  async function givenFault(cause: (sandbox: Story['sandbox']) => void): Promise<Story> {
+    const story = await givenWebhook();
+    accepted(await story.admin('slack/save-contacts', { accounts: [PEOPLE.cleo.accountId] }));
+    await story.start('Go');
+    cause(story.sandbox);
+    await story.hours(4);
+    return story;
+  }
+  const alerts = ({ sandbox }: Story): string[] =>
+    sandbox.mail.all().flatMap(({ to, text }) => (to.address.startsWith('cleo@') ? [text] : []));
+
+  it('tells the contacts once a day while a webhook keeps failing', async () => {
+    const story = await givenFault(({ receiver }) => receiver.answer(503));
+    expect(alerts(story)).toEqual([expect.stringMatching(/“Deploys”.*status 503/)]);
+    await story.hours(24);
+    story.sandbox.receiver.answer(200);
+    await story.hours(24);
+    expect(alerts(story)).toHaveLength(2);
+  });
+
+  it('tells them that the owner has left', async () => {
+    const story = await givenFault(({ jira }) => jira.setActive(ADA, false));
+    expect(alerts(story)).toEqual([expect.stringContaining('was deactivated')]);
+  });
+
+  it('sends none after a single refusal', async () => {
+    expect(alerts(await givenFault(({ receiver }) => receiver.answer(422)))).toEqual([]);
   });
 });
 

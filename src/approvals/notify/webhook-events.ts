@@ -30,7 +30,8 @@ export function approvalPublication(stored: StoredApproval, relayed: readonly Ow
     const event = isTrial(stored.state) || isVoid(owed, stored) ? undefined : toPublic(owed.event);
     return event === undefined ? [] : [{ ...owed, event: { ...common, ...event } }];
   });
-  return { record: stored.id, subject, events };
+  const isDeleted = ('cancelled' in stored.state && stored.state.cancelled === 'subject-deleted') || undefined;
+  return { record: stored.id, subject, isDeleted, events };
 }
 
 /** A decision from Slack that failed its check never counted, and neither did what followed from it. */

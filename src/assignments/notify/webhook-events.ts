@@ -39,7 +39,7 @@ export function assignmentPublication(
   const events = relayed
     .filter(({ event }) => event.type in ASSIGNMENT_EVENTS.events)
     .map((owed) => ({ ...owed, event: { ...common, ...toPublic(owed.event) } }));
-  return { record: id, subject: subjectOf(state), events };
+  return { record: id, subject: subjectOf(state), isDeleted: state.closed?.isDeleted, events };
 }
 
 /** Members are named one by one: candidates, written reasons, and absences stay on the site. */

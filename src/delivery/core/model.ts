@@ -91,6 +91,9 @@ export const SLACK_COPY = 'slack-copy';
 /** The topic of a row that only says why a person got no request. */
 export const NOT_ASKED = 'not-asked';
 
+/** The reason on a webhook's event about a subject that its owner can't open. */
+export const WITHHELD: Reason = 'webhook-withheld';
+
 /** When an event happened, and in which invocation. */
 export type Cause = { readonly at: Instant; readonly correlation: string };
 
@@ -140,6 +143,7 @@ export type Notification = Planned & {
     readonly type: string;
     readonly subject: Pick<Subject, 'kind' | 'id' | 'container'>;
     readonly data: Readonly<Record<string, unknown>>;
+    readonly isDeleted?: true;
   };
   /** Only for a request in a channel. */
   readonly audience?: Audience;
@@ -151,7 +155,7 @@ export type Notification = Planned & {
   readonly claim?: Claim<Doing>;
   readonly sent?: Transcript & { readonly at: Instant; readonly attempts: number };
   readonly updatedAt?: Instant;
-  /** A mail service may have accepted an attempt that was then repeated. */
+  /** An email may have arrived, although it was then repeated or followed by Slack. */
   readonly unanswered?: true;
   readonly replayed?: { readonly at: Instant; readonly by: string };
 };

@@ -1,6 +1,6 @@
 import { type AccountId, type Instant, isExternal } from '../../shared/brand';
 import type { Snapshot } from '../engine';
-import type { Kind, Notification } from './model';
+import { type Kind, type Notification, WITHHELD } from './model';
 import { NOT_SEEN, startsWithEmail } from './progress';
 
 export type Obstacle = 'not-failed' | 'not-a-message' | 'arrived' | 'may-have-arrived' | 'outdated';
@@ -14,6 +14,7 @@ export function obstacleTo(
   snapshot: Pick<Snapshot, 'settledReason' | 'isStale'> | undefined,
 ): Obstacle | undefined {
   const { progress } = row;
+  if (isWithheld(row)) return undefined;
   if (progress.status !== 'dead') return 'not-failed';
   // An event stays true, and its receiver knows a repeat by its id.
   if (row.kind === 'webhook') return undefined;
@@ -24,6 +25,9 @@ export function obstacleTo(
   const isNeeded = snapshot !== undefined && snapshot.settledReason(row) === undefined && !snapshot.isStale?.(row);
   return isNeeded ? undefined : 'outdated';
 }
+
+const isWithheld = ({ progress }: Notification): boolean =>
+  progress.status === 'suppressed' && progress.reason === WITHHELD;
 
 /** Earlier versions kept only the result of the last attempt. */
 const mayHideAnAttempt = ({ recipient, slack, attempts }: Notification): boolean =>

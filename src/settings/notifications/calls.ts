@@ -77,11 +77,17 @@ export function createNotificationCalls(parts: Parts): Served<NotificationsApi, 
     return (await shown(failed.map(({ row }) => row))).map((view) => ({ ...view, obstacle: obstacles.get(view.key) }));
   }
 
-  async function detailOf(row: Notification, view: CheckedRow): Promise<NotificationDetail> {
+  async function detailOf(
+    row: Notification,
+    view: NotificationRow,
+    obstacle: Obstacle | undefined,
+  ): Promise<NotificationDetail> {
     const { sent, progress, updatedAt, replayed } = row;
     const mayRead = sent?.listed === undefined ? view.subjectFilter !== undefined : await names.seesAll(sent.listed);
     return {
       ...view,
+      obstacle: obstacle && OBSTACLES[obstacle],
+      canResend: obstacle === undefined,
       advice: adviceOn(row),
       firstReason: progress.status === 'dead' && progress.fallback ? words.reason(progress.fallback) : undefined,
       sent: sent && { at: sent.at, text: mayRead ? sent.text : undefined, isCut: sent.isCut },
@@ -94,15 +100,17 @@ export function createNotificationCalls(parts: Parts): Served<NotificationsApi, 
   return {
     'notifications/search': async (_caller, payload) => pageOf(parseOrThrow(filterInput, payload, 'filter'), shown),
 
-    'notifications/preview-replay': async (_caller, payload) =>
-      pageOf({ ...parseOrThrow(filterInput, payload, 'filter'), status: 'dead' }, previewed),
+    async 'notifications/preview-replay'(_caller, payload) {
+      const filter = parseOrThrow(filterInput, payload, 'filter');
+      const isWithheld = filter.status === 'suppressed' && filter.type === 'webhook';
+      return pageOf(isWithheld ? filter : { ...filter, status: 'dead' }, previewed);
+    },
 
     async 'notifications/get'(_caller, payload) {
       const [checked] = await replay.check([parseOrThrow(getInput, payload, 'notification').key]);
       const [view] = checked === undefined ? [] : await shown([checked.row]);
       if (checked === undefined || view === undefined) return refused('This notification is no longer stored.');
-      const { row, obstacle } = checked;
-      return answered(await detailOf(row, { ...view, obstacle: obstacle && OBSTACLES[obstacle] }));
+      return answered(await detailOf(checked.row, view, checked.obstacle));
     },
 
     'notifications/replay': async ({ accountId }, payload) =>

@@ -37,6 +37,7 @@ export type NotificationPage<Row = NotificationRow> = {
 export type CheckedRow = NotificationRow & { obstacle?: string };
 
 export type NotificationDetail = CheckedRow & {
+  canResend: boolean;
   advice?: string;
   /** Why Slack wasn't used before the email failed too. */
   firstReason?: string;
@@ -52,7 +53,7 @@ type Query = NotificationFilter & { cursor?: string };
 export type NotificationsApi = {
   'notifications/search': (input: Query) => Answer<NotificationPage>;
   'notifications/get': (input: { key: string }) => Answer<NotificationDetail>;
-  /** The failed notifications within a filter. */
+  /** The failed notifications within a filter, unless it asks for the suppressed events of webhooks. */
   'notifications/preview-replay': (input: Query) => Answer<NotificationPage<CheckedRow>>;
   /** At most 100. Each is checked again, so a repeated call sends nothing twice. */
   'notifications/replay': (input: { keys: readonly string[] }) => Answer<{ queued: number }>;

@@ -141,6 +141,12 @@ export const historyTexts = {
     message: 'Message',
     resend: 'Resend',
     yes: 'Yes',
+    withheld: {
+      open: 'Resend events',
+      title: 'Resend events that weren’t sent',
+      none: 'No events to resend were found with this filter.',
+      lead: 'Baton sends only those that the admin who last saved the webhook can open now.',
+    },
     nothingLeft: 'Nothing was left to resend',
     failed: 'Couldn’t resend all messages',
     no: (reason: string): string => `No. ${reason}`,

@@ -22,7 +22,7 @@ export const webhooksTexts = {
     urlHint: 'Jira asks you to allow a new host.',
     events: 'Events',
     noEvents: 'Choose at least one event.',
-    access: 'Events have no titles or comments, and have details only for work items and pages that you can see.',
+    access: 'Events have no titles or comments, and are sent only for work items and pages that you can see.',
     failed: 'Couldn’t save the webhook',
   },
 
@@ -36,6 +36,9 @@ export const webhooksTexts = {
   events: (count: number) => plural(count, '# event type', '# event types'),
   owner: (name: string) => `Sees what ${name} can see`,
   lastSent: (time: string) => `Last sent ${time}`,
+  withheld: (time: string) =>
+    `Baton held back events about work items or pages that this admin can’t open, most recently on ${time}.`,
+  showWithheld: 'Show these events',
   failure: (time: string, reason: string) => `Failing since ${time}. ${reason}`,
   blocked: 'Events fail until you allow the host. Then resend them from History.',
   paused: 'Events wait for up to three days. After that, you can resend them from History.',

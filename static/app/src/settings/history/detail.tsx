@@ -29,7 +29,7 @@ export function Detail({ rowKey, showSubject }: Props): ReactElement {
             <SentText row={row} />
             <p>{[row.obstacle, row.advice].join(' ').trim()}</p>
             <div className="actions">
-              {row.status === 'dead' && row.obstacle === undefined ? (
+              {row.canResend ? (
                 <Button appearance="primary" isLoading={replay.isPending} onClick={() => replay.mutate([row.key])}>
                   {texts.resend}
                 </Button>

@@ -13,6 +13,9 @@ import { readerOf, subjectOf, typeOf } from './words';
 
 const texts = historyTexts.replay;
 
+const textsFor = ({ status, type }: NotificationFilter): typeof texts.withheld =>
+  status === 'suppressed' && type === 'webhook' ? texts.withheld : texts;
+
 const PER_CALL = 50;
 /** By then most messages have left the queue. */
 const DELIVERED_MS = 3_000;
@@ -44,7 +47,7 @@ export function ResendFailed({ filter }: { filter: NotificationFilter }): ReactE
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <Button onClick={() => setOpen(true)}>{texts.open}</Button>
+      <Button onClick={() => setOpen(true)}>{textsFor(filter).open}</Button>
       {isOpen ? <Preview filter={filter} close={() => setOpen(false)} /> : null}
     </>
   );
@@ -60,7 +63,7 @@ function Preview({ filter, close }: { filter: NotificationFilter; close: () => v
   const missed = rows.filter(({ obstacle }) => obstacle === undefined);
   return (
     <FormDialog
-      title={texts.title}
+      title={textsFor(filter).title}
       confirm={missed.length === 0 ? texts.resend : texts.confirm(missed.length)}
       width="medium"
       isReady={missed.length > 0 && !list.isFetching}
@@ -76,7 +79,7 @@ function Preview({ filter, close }: { filter: NotificationFilter; close: () => v
       <Loaded query={list} what={texts.what}>
         {() => (
           <>
-            <p>{rows.length === 0 ? texts.none : texts.lead}</p>
+            <p>{rows.length === 0 ? textsFor(filter).none : textsFor(filter).lead}</p>
             <Recipients rows={[...missed, ...rows.filter((row) => !missed.includes(row))]} />
             <MoreRows list={list} order={filter.order} />
           </>

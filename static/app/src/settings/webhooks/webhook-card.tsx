@@ -101,12 +101,13 @@ export function WebhookCard({ webhook, groups, secret, showSecret, deleted }: Pr
 }
 
 function Facts({
-  webhook: { url, events, owner, sentAt, failure, waiting },
+  webhook: { url, events, owner, sentAt, withheldAt, failure, waiting },
   state,
 }: {
   webhook: WebhookView;
   state: State;
 }): ReactElement {
+  const { goTo } = useNavigation();
   const people = usePeople([owner]);
   const note =
     state === 'blocked' || state === 'paused'
@@ -126,6 +127,18 @@ function Facts({
         )}
       </ul>
       {note === undefined ? null : <p>{note}</p>}
+      {withheldAt === undefined ? null : (
+        <p>
+          {texts.withheld(formatInstant(withheldAt))}{' '}
+          <button
+            type="button"
+            className="link"
+            onClick={() => goTo(routeTo({ type: 'webhook', status: 'suppressed' }))}
+          >
+            {texts.showWithheld}
+          </button>
+        </p>
+      )}
     </>
   );
 }
