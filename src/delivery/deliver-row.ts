@@ -207,7 +207,8 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
       return { type: 'arrived', slack: await act({ ...telling, row: { ...row, hidden } }), hidden };
     } catch (error) {
       const at = clock.now();
-      const verdict = spread(row, judge(error, row.attempts, at), at);
+      const isRateLimited = isRateLimit(error);
+      const verdict = spread(row, { verdict: judge(error, row.attempts, at), isRateLimited }, at);
       const { key: notification, attempts, claim } = row;
       log.warn('delivery-failed', {
         notification,
@@ -225,7 +226,7 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
         hidden,
         waitsFor: waitReasonOf(error),
         unanswered,
-        isRateLimited: isRateLimit(error),
+        isRateLimited,
       };
     }
   }

@@ -34,9 +34,9 @@ export function judge(error: unknown, attempts: number, now: Instant): Verdict {
   return { type: 'later', dueAt: now + backoff, failed: true };
 }
 
-/** Slack and the mail services each spell it their own way. */
+/** The products, Slack and the mail services each spell it their own way. */
 export const isRateLimit = (error: unknown): boolean =>
-  error instanceof TransientError && /rate.?limited/.test(error.message);
+  error instanceof TransientError && /rate.?limited| 429$/.test(error.message);
 
 /** For work that is never given up: it waits as long again as it has been failing, or as long as it was asked to. */
 export function retryAt(

@@ -9,7 +9,7 @@ const asked = (at: number): Verdict => ({ type: 'later', dueAt: at + 1_000, fail
 const mail = (key: string, doing: Doing = 'email') => notification({ key, claim: { doing, until: START + 60_000 } });
 const dueAfter = (key: string, waitedMs: number, doing?: Doing) => {
   const at = START + waitedMs;
-  const verdict = spread(mail(key, doing), asked(at), at);
+  const verdict = spread(mail(key, doing), { verdict: asked(at), isRateLimited: false }, at);
   return verdict.type === 'later' ? verdict.dueAt - at : undefined;
 };
 
@@ -34,10 +34,23 @@ describe('messages that Slack or the mail service defers', () => {
     expect(dueAfter('apr-1:000000000000000000800000', 10_000, 'post')).toBe(6_000);
   });
 
+  it.each([
+    [undefined, 3_000],
+    [3, 17_000],
+    [20, 151_000],
+  ])('spread an old post by how often a rate limit refused it before: %s', (rateLimits, dueMs) => {
+    const at = START + 3_600_000;
+    const row = { ...mail('apr-1:000000000000000000800000', 'post'), rateLimits };
+
+    expect(spread(row, { verdict: asked(at), isRateLimited: true }, at)).toMatchObject({ dueAt: at + dueMs });
+  });
+
   it('are the only deliveries that are spread', () => {
     const failed: Verdict = { type: 'later', dueAt: START + 5_000, failed: true };
 
     expect(dueAfter('apr-1:000000000000000000ffffff', 60_000, 'update')).toBe(1_000);
-    expect(spread(mail('apr-1:000000000000000000ffffff'), failed, START + 60_000)).toBe(failed);
+    expect(
+      spread(mail('apr-1:000000000000000000ffffff'), { verdict: failed, isRateLimited: false }, START + 60_000),
+    ).toBe(failed);
   });
 });

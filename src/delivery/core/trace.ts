@@ -8,7 +8,7 @@ export const causedBy = ([first]: readonly Cause[], snapshot: Snapshot): Snapsho
   cause: first && { at: first.at, correlation: first.correlation },
 });
 
-type Failure = { readonly verdict: Verdict; readonly isRateLimited: boolean };
+export type Failure = { readonly verdict: Verdict; readonly isRateLimited: boolean };
 
 /** Adds to what Health counts: attempts that were repeated at once, and the failure after them. Zeros are not stored. */
 export function withSetbacks(row: Notification, repeats: number, failure?: Failure): Notification {
