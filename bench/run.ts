@@ -27,6 +27,10 @@ console.error = () => {};
 /** `cold` measures only the first request of a cold process, and each key of `named` only its parts. */
 const [, , only] = process.argv;
 const named: Record<string, readonly (() => readonly Section[] | Promise<readonly Section[]>)[]> = {
+  clicks: [countClicks, raceDecide],
+  crowd: [countHundred, countThousand],
+  morning: [countMorning],
+  idle: [countIdle],
   load: [countTeamLoad],
   webhooks: [countWebhooks],
   api: [countWebApi],
@@ -35,10 +39,12 @@ const named: Record<string, readonly (() => readonly Section[] | Promise<readonl
   notifications: [countNotifications, countPages],
   trace: [countTraces],
 };
-const counted = [countClicks, countHundred, countThousand, countMorning, countIdle, raceDecide];
+if (only !== undefined && only !== 'cold' && !Object.hasOwn(named, only)) {
+  throw new Error(`There is no part "${only}". The parts are ${Object.keys(named).join(', ')}, and cold.`);
+}
 
 const sections: Section[] = [];
-const parts = only === undefined ? [...counted, ...Object.values(named).flat()] : (named[only] ?? []);
+const parts = only === undefined ? Object.values(named).flat() : (named[only] ?? []);
 for (const part of parts) sections.push(...(await part()));
 if (only === undefined || only === 'cold') {
   await withBundles(async (bundles) => {
