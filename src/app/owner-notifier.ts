@@ -74,4 +74,4 @@ export function createAlertWays({
 }
 
 const textOf = (workspace: string) =>
-  `Baton can no longer reach the Slack workspace ${workspace}. People get email instead. Open Baton’s settings in Jira, section Slack, and connect it again.`;
+  `Baton can no longer reach the Slack workspace ${workspace}. People get email instead. Open Baton’s settings in Jira, and connect it again under Slack and email.`;

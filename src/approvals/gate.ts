@@ -34,7 +34,7 @@ export function createGate({ now, readWorkItem, storedOn, nameOf }: Deps) {
     const chosen = configuration.safeParse(typeof configured === 'string' ? parseJson(configured) : configured);
     if (!chosen.success)
       return refuse(
-        'This transition waits for an approval, but no approval definition is chosen in its rule. Tell a Jira administrator.',
+        'This transition waits for an approval, but no approval definition is chosen in its rule. Tell a Jira admin.',
       );
 
     const { definitionId } = chosen.data;
@@ -59,7 +59,7 @@ const uncheckedReason = (stored: StoredApproval | undefined) =>
     ? 'was approved a moment ago. Baton is checking it, so try again in a few seconds'
     : undefined;
 
-const HINT = 'Open the Approvals panel of this work item to go on.';
+const HINT = 'Open the Approvals panel of this work item to continue.';
 
 const refuse = (errorMessage: string): GateAnswer => ({ result: false, errorMessage });
 
@@ -86,7 +86,7 @@ function blockedReason(approval: Approval): string | undefined {
 
 /** An approval that can still be withdrawn does not open the gate. */
 function invalidReason({ outdatedAt, validity, settled }: ClosedApproval): string | undefined {
-  if (outdatedAt !== undefined) return 'is outdated: the work item was changed since';
+  if (outdatedAt !== undefined) return 'is outdated: the work item changed';
   if (validity === 'lapsed') return 'is no longer valid';
-  return settled ? undefined : 'can still be taken back for a few minutes';
+  return settled ? undefined : 'can still be undone for a few minutes';
 }

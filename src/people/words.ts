@@ -13,7 +13,7 @@ const FAULTS: Record<Exclude<MappingFault, 'unknown-workspace'>, string> = {
   'unknown-email':
     'Jira finds no account for this email address. If the profile hides it, put the account ID under “accountId”.',
   'too-many-addresses': 'Only 100 accounts are looked up by address in one file. Give account ids, or split the file.',
-  'unknown-slack-user': 'Slack knows no such user in the workspaces that are connected.',
+  'unknown-slack-user': 'No connected workspace has this Slack user.',
   'slack-deactivated': 'This Slack user is deactivated.',
   'slack-bot': 'This is an app, not a person.',
   'slack-elsewhere': 'This Slack user belongs to another company.',
@@ -28,8 +28,7 @@ const CODES: Record<CodeRefusal, string> = {
   'no-such-code':
     'This code is wrong, was used, or is older than ten minutes. Type /baton link in Slack for a new one.',
   'too-many-tries': 'You entered five wrong codes. Wait ten minutes, then type /baton link in Slack for a new one.',
-  'slack-user-taken':
-    'Another account is linked to this Slack user. Remove the link there, or ask an administrator to do it.',
+  'slack-user-taken': 'Another account is linked to this Slack user. Remove the link there, or ask an admin to do it.',
   'account-linked':
     'Your account is linked to another Slack user. Remove that link, then type /baton link in Slack for a new code.',
 };
@@ -54,6 +53,6 @@ export function fileProblem(refusal: FileRefusal): string {
 }
 
 export const OWNER_UNKNOWN = 'Slack did not say whose code this is, so nothing was linked. Try again in a minute.';
-export const NOT_LINKED = 'There is no such link any more. Reload to see those that are.';
+export const NOT_LINKED = 'This link no longer exists. Reload the page.';
 export const slackWaits = (seconds: number): string =>
   `Slack asks to wait. Try again in ${seconds} ${seconds === 1 ? 'second' : 'seconds'}; nothing was changed since.`;

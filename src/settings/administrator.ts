@@ -5,7 +5,7 @@ export type Administrator = { readonly accountId: AccountId; readonly siteUrl?: 
 
 type Call = (caller: Administrator, payload: unknown) => Promise<unknown>;
 
-const NOT_ADMIN = refused('Only a Jira administrator can do this. Ask one, or sign in as one.');
+const NOT_ADMIN = refused('Only a Jira admin can do this. Ask one, or sign in as one.');
 
 /** Anyone who can load a page can call its resolver, so each call first checks with Jira. */
 export function forAdministrators<Api extends Readonly<Record<string, Call>>>(

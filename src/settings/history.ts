@@ -132,7 +132,7 @@ const SLACK: Readonly<Record<string, string>> = {
   'client-id': 'Client ID of the Slack app',
   'client-secret': 'New client secret of the Slack app',
   'signing-secret': 'New signing secret of the Slack app',
-  'former-signing-secret': 'Former signing secret: it no longer counts',
+  'former-signing-secret': 'Old signing secret expired',
 };
 
 const PLACES: Readonly<Record<string, string>> = { direct: 'Direct messages', channel: 'Channel', both: 'Both' };

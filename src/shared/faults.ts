@@ -42,7 +42,7 @@ export function checkOnce(field: string, values: readonly string[], member = '')
   return values.flatMap((value, index) => {
     const isRepeated = seen.has(value);
     seen.add(value);
-    return faultIf(isRepeated, `${field}[${index}]${member}`, 'must not be there twice');
+    return faultIf(isRepeated, `${field}[${index}]${member}`, 'must not appear twice');
   });
 }
 

@@ -19,7 +19,7 @@ export const checkAccount = (field: string, id: string): Faults =>
 export const checkFieldId = (field: string, id: string): Faults =>
   checkShape(field, id, FIELD, 'the id of a field, such as customfield_10010');
 export const checkProject = (field: string, key: string): Faults =>
-  checkShape(field, key, PROJECT, 'the key of a project');
+  checkShape(field, key, PROJECT, 'the key of a Jira space');
 export const checkSpace = (field: string, key: string): Faults => checkShape(field, key, SPACE, 'the key of a space');
 export const checkLabel = (field: string, label: string): Faults =>
   checkShape(field, label, LABEL, 'a label: at most 255 characters and no spaces');

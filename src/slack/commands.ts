@@ -49,12 +49,12 @@ const form = z.object({
 
 const HELP = [
   '*What you can type*',
-  `\`${COMMAND}\` or \`${COMMAND} list\` shows what waits for you.`,
+  `\`${COMMAND}\` or \`${COMMAND} list\` shows what’s waiting for you.`,
   `\`${COMMAND} away until friday\` or \`until 16 oct\` marks you as away. Name your first day back.`,
   `\`${COMMAND} back\` makes you available again.`,
-  `\`${COMMAND} link\` connects your Slack user to your Atlassian account.`,
+  `\`${COMMAND} link\` links your Slack user to your Atlassian account.`,
   `\`${COMMAND} help\` shows this.`,
-  'Your settings, and everything that waits for you, are in the Home tab of Baton.',
+  'Baton’s Home tab has your settings and everything waiting for you.',
 ].join('\n');
 
 const MAX_WORD_CHARS = 40;

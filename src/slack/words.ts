@@ -18,27 +18,26 @@ const REFUSED: Record<SlackRefusal, string> = {
     'Baton does not know this message, so nothing was changed. Open the work item in Jira to decide there.',
   'message-replaced': 'There’s a newer message from Baton about this. Decide there.',
   'not-linked':
-    'Baton does not know which Atlassian account is yours, so nothing was changed. Type `/baton link` in any channel to connect it.',
-  'still-looking': 'Baton is still finding out who is who, so nothing was changed. Click again in a minute.',
+    'Baton does not know which Atlassian account is yours, so nothing was changed. Type `/baton link` in any channel to link it.',
+  'still-looking': 'Baton is still looking up your account, so nothing was changed. Try again in a minute.',
   'log-in-to-decide': 'Decisions are made in Jira and Confluence here. Open the work item or page to decide.',
   'not-connected':
-    'Baton is no longer connected to this workspace, so nothing was changed. Decide in Jira or Confluence, and ask an administrator there to connect Slack again.',
+    'Baton is no longer connected to this workspace, so nothing was changed. Decide in Jira or Confluence, and ask an admin there to connect Slack again.',
   'from-elsewhere':
-    'Baton answers people of its own workspace only, so nothing was changed. Ask the person who started it to have it decided there.',
+    'Only members of Baton’s own workspace can decide, so nothing was changed. Ask the requester for help.',
   'is-bot': 'Apps cannot decide, so nothing was changed.',
   deactivated: 'This Slack account is deactivated, so nothing was changed.',
   'linked-elsewhere':
-    'It is known by now that this message was meant for someone else, so nothing was changed. Type `/baton link` in any channel to connect the account that is yours, or decide in Jira or Confluence.',
+    'This message was meant for someone else, so nothing was changed. Type `/baton link` in any channel to link your own account, or decide in Jira or Confluence.',
   'link-not-trusted':
-    'An administrator lets only confirmed people act from Slack, so nothing was changed. Type `/baton link` in any channel to confirm that you are you, or decide in Jira or Confluence.',
+    'Only people with a linked account can act from Slack, so nothing was changed. Type `/baton link` in any channel to link yours, or decide in Jira or Confluence.',
 };
 
 export const UNREADABLE =
-  'Baton cannot read this at the moment, so nothing was changed. Tell a Jira administrator, and decide later.';
-export const FAILED =
-  'Something went wrong on our side. Please click again in a minute: a decision is only ever recorded once.';
-export const CLICK_AGAIN = 'Slack did not open the form in time, so nothing was changed. Please click again.';
-export const NO_FORM = 'The form could not be filled in. Close it, and click again.';
+  'Baton cannot read this at the moment, so nothing was changed. Tell a Jira admin, and decide later.';
+export const FAILED = 'Something went wrong. Try again in a minute. Your decision can’t count twice.';
+export const CLICK_AGAIN = 'Slack did not open the form in time, so nothing was changed. Try again.';
+export const NO_FORM = 'Couldn’t load the form. Close it and try again.';
 
 export const refusedText = (refusal: SlackRefusal): string => REFUSED[refusal];
 

@@ -35,7 +35,7 @@ function checkSpan(field: string, { day, from, to }: Span): Faults {
     ...faultIf(!CLOCK.test(from), `${field}.from`, 'must be a time, such as 09:00'),
     ...faultIf(!CLOCK.test(to), `${field}.to`, 'must be a time, such as 17:30'),
   ];
-  const order = times.length > 0 ? times : faultIf(from >= to, `${field}.to`, 'must be later than its beginning');
+  const order = times.length > 0 ? times : faultIf(from >= to, `${field}.to`, 'must be later than its start');
   return [...checkWhole(`${field}.day`, day, 1, 7), ...order];
 }
 

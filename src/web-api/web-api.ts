@@ -79,7 +79,7 @@ export function createWebApi(
   function failed(error: unknown): Reply {
     log.error('api-failed', describeError(error));
     const waitMs = error instanceof TransientError ? error.retryAfterMs : undefined;
-    const message = `Something went wrong on our side. Send the same request again. Reference: ${correlation}`;
+    const message = `Something went wrong. Send the same request again. Reference: ${correlation}`;
     return toReply(fail(500, 'failed', message), { 'retry-after': String(Math.ceil((waitMs ?? 1_000) / 1_000)) });
   }
 

@@ -3,30 +3,21 @@ import type { DeadlockReason } from '../../src/approvals/core/model';
 import { decidedText, stuckText } from '../../src/approvals/core/words';
 
 it.each<[DeadlockReason, string]>([
-  [
-    'nobody-to-ask',
-    'nobody to ask. An administrator can add an approver, or correct the definition and start the approval again.',
-  ],
+  ['nobody-to-ask', 'nobody to ask. An admin can add an approver, or correct the definition and restart the approval.'],
   [
     'nobody-active',
-    'nobody to ask but people without an active account. An administrator can add an approver, or correct the definition and start the approval again.',
+    'nobody to ask but people without an active account. An admin can add an approver, or correct the definition and restart the approval.',
   ],
   [
     'too-many-people',
-    'more people to ask than the 100 that an approval has room for. An administrator can choose fewer people in the definition and start the approval again.',
+    'more people to ask than the 100 that an approval has room for. An admin can choose fewer people in the definition and restart the approval.',
   ],
   [
     'quorum-out-of-reach',
-    'too few people left to decide it. An administrator can add or replace an approver, or someone can take a decision back.',
+    'too few people left to decide it. An admin can add or replace an approver, or someone can undo their decision.',
   ],
-  [
-    'tie',
-    'options with the same number of votes. An administrator can add an approver, or someone can take a vote back.',
-  ],
-  [
-    'no-moderator',
-    'a moderator without an active account, or who must not choose. An administrator can close the vote.',
-  ],
+  ['tie', 'options with the same number of votes. An admin can add an approver, or someone can undo their vote.'],
+  ['no-moderator', 'a moderator without an active account, or who must not choose. An admin can close the vote.'],
 ])('stuckText names the reason and the way out: %s', (reason, text) => {
   expect(stuckText('Step Leads', reason, [])).toBe(`Step Leads has ${text}`);
 });

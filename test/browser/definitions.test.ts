@@ -93,7 +93,7 @@ it('unfolds what a template lacks, and tests the draft beside the form', async (
   await press(page, 'Save');
   await page.getByText('Fix 2 problems to save').waitFor();
   await choose(page, 'People', 'Cleo');
-  await choose(page, 'Projects', 'SHOP');
+  await choose(page, 'Jira spaces', 'SHOP');
 
   await press(page, 'Test');
   await focused(page.getByLabel('Work item or page')).fill('SHOP-1');

@@ -62,11 +62,11 @@ it('lets people edit, label, restrict, delete and restore pages', async () => {
   expect(edited?.history[0]).toMatchObject({ by: ben.accountId, minorEdit: true });
 
   await page.getByRole('button', { name: 'Move to trash' }).click();
-  await page.getByText('This page is not there for you.').waitFor();
+  await page.getByText('You can’t open this page.').waitFor();
   await page.getByRole('button', { name: 'Restore' }).click();
   await page.getByRole('heading', { name: 'Information security policy' }).waitFor();
   sandbox.confluence.restrict('50002', { users: [ada.accountId] }, ada.accountId);
   await page.reload();
   await page.getByLabel('You are').selectOption(ben.accountId);
-  await page.getByText('This page is not there for you.').waitFor();
+  await page.getByText('You can’t open this page.').waitFor();
 });

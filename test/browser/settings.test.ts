@@ -65,7 +65,7 @@ it('asks for a default channel before people can be asked in one, and tests it i
   await form.getByLabel('Show Approve and Reject').uncheck({ force: true });
   await form.getByRole('radio', { name: 'Both' }).check({ force: true });
   await form.getByRole('button', { name: 'Save' }).click();
-  await form.getByRole('alert').getByText('choose the default channel', { exact: false }).waitFor();
+  await form.getByRole('alert').getByText('Choose a default channel', { exact: false }).waitFor();
   await chooseChannel(lighthouse, 'Default channel', 'releases');
   await page.getByText('Default channel saved').waitFor();
   await form.getByRole('button', { name: 'Save' }).click();
@@ -73,7 +73,7 @@ it('asks for a default channel before people can be asked in one, and tests it i
 
   await lighthouse.getByRole('button', { name: 'Send a test message' }).click();
   const lines = lighthouse.getByRole('list', { name: 'Result of the test' }).getByRole('listitem');
-  await lines.filter({ hasText: 'Press the button in the message' }).waitFor();
+  await lines.filter({ hasText: 'Select the button in the message' }).waitFor();
   const { channel, ts } = sandbox.slack.messages(TEAM).at(-1) ?? { channel: '', ts: '' };
   await sandbox.slack.click({ team: TEAM, channel, ts, user: PEOPLE.ada.slack, actionId: 'finish-check' });
   await lines.filter({ hasText: 'Slack’s answer arrived.' }).waitFor();

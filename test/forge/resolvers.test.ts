@@ -23,7 +23,7 @@ const administer = (functionKey: string, payload: unknown = {}, accountId: strin
   sandbox.invoke({ module: 'settings', functionKey, payload, accountId });
 
 const refused = (error: unknown, field?: string) => ({ ok: false, error, ...(field === undefined ? {} : { field }) });
-const NOT_ADMIN = 'Only a Jira administrator can do this. Ask one, or sign in as one.';
+const NOT_ADMIN = 'Only a Jira admin can do this. Ask one, or sign in as one.';
 const CHARACTERS = 'Request id must be 8 to 64 letters, digits or hyphens.';
 const ON_PAGE = { extension: { content: { id: '20001', type: 'page' }, space: { key: 'HR' } } };
 const step = (more: object = {}) => ({
@@ -250,8 +250,8 @@ describe('the caller and the subject', () => {
     ];
 
     expect(answers[0]).toMatchObject({ ok: true, value: { kind: 'work-item' } });
-    expect(JSON.stringify(answers[1])).toMatch(/"kind":"page"|Confluence does not show you this page/);
-    expect(answers[2]).toEqual(refused(expect.stringContaining('a work item or a page only')));
+    expect(JSON.stringify(answers[1])).toMatch(/"kind":"page"|You can’t open this page/);
+    expect(answers[2]).toEqual(refused(expect.stringContaining('Open the work item or page first')));
   });
 
   it('are enough without the address of the site', async () => {
@@ -266,7 +266,7 @@ describe('the caller and the subject', () => {
 
   it('get the same answer for a hidden and a missing approval', async () => {
     const missing = { context: { extension: { issue: { id: '99999' } } } };
-    const expected = refused('Jira does not show you this work item, so Baton does not either.');
+    const expected = refused('You can’t open this work item in Jira. Ask for access first.');
 
     expect(await ask('approvals/list', {}, missing)).toEqual(expected);
     expect(
@@ -379,7 +379,7 @@ it.each(Object.keys(USER_CALLS))('offers %s on the panel', async (functionKey) =
   expect(await ask(functionKey, undefined)).toHaveProperty('ok');
 });
 
-it.each(Object.keys(ADMIN_CALLS))('offers %s only to Jira administrators', async (functionKey) => {
+it.each(Object.keys(ADMIN_CALLS))('offers %s only to Jira admins', async (functionKey) => {
   const before = sandbox.kvs.dump(sandbox.world.site.installationId);
 
   const answer = await administer(functionKey, 'nonsense', PEOPLE.ben.accountId);

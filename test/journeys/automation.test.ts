@@ -59,7 +59,7 @@ it('starts, reads and cancels approvals in automation rules with the rights of t
 
   expect(await automate('start-approval', { ...inputs, requester: ada.accountId }, 'ben')).toMatchObject({
     outcome: 'failed',
-    errors: [expect.stringContaining('administrator')],
+    errors: [expect.stringContaining('admin')],
   });
   await automate('start-approval', inputs, 'cleo');
   const { id: approvalId, requester } = await story.approval();

@@ -90,7 +90,7 @@ it('sends direct messages when Baton cannot enter the channel, and tells adminis
 });
 
 it.each([
-  ['a member of another company', EVE_OF_THE_OTHER_COMPANY, 'people of its own workspace only'],
+  ['a member of another company', EVE_OF_THE_OTHER_COMPANY, 'Only members of Baton’s own workspace'],
   ['a guest without a known account', MARA_THE_GUEST, 'does not know which Atlassian account is yours'],
   ['a colleague who is not an approver', ada.slack, `<@${ben.slack}> and <@${cleo.slack}> can decide`],
 ])('refuses a click by %s in a shared channel', async (_who, user, words) => {

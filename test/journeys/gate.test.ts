@@ -56,7 +56,7 @@ it('blocks the transition while the decision can be taken back and after the wor
   const story = await openGate({ undoMinutes: 5, changes: { onChange: 'mark' } });
   await story.start('Sign-off');
   await story.decide('ben', 'approve');
-  expect(await finish(story)).toContain('can still be taken back');
+  expect(await finish(story)).toContain('can still be undone');
   await story.settle(11);
   expect(await finish(story)).toBe('Done');
 

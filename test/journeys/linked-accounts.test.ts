@@ -24,7 +24,7 @@ describe('when only verified people may act', () => {
     const linked = accepted(await story.own('link/enter', 'ben', { code }));
     const after = await story.press('ben', 'approve');
 
-    expect(before.told).toContain('An administrator lets only confirmed people act from Slack');
+    expect(before.told).toContain('Only people with a linked account can act from Slack');
     expect(linked).toMatchObject({ link: { trust: 'verified' } });
     expect(after.told).toContain('You approved SHOP-1.');
   });
@@ -43,7 +43,7 @@ describe('when only verified people may act', () => {
     accepted(await story.own('link/remove', 'ben'));
 
     expect(await story.own('link/enter', 'cleo', { code })).toMatchObject({ ok: false });
-    expect((await story.press('cleo', 'approve')).told).toContain('only confirmed people');
+    expect((await story.press('cleo', 'approve')).told).toContain('Only people with a linked account');
   });
 
   it('links from Slack to the page in Jira, with the code', async () => {

@@ -60,7 +60,7 @@ describe('Baton refuses and changes nothing', () => {
     [
       'by a person from another workspace',
       { user: { id: ben.slack, team_id: OTHER_TEAM } },
-      'of its own workspace only',
+      'Only members of Baton’s own workspace',
     ],
     [
       'in a workspace that is not connected',
@@ -122,14 +122,14 @@ describe('Baton refuses and changes nothing', () => {
   it('a look at the approvals of a work item that Jira does not show', async () => {
     expect(await story.onItem('approvals/list', 'dev', {}, '99999')).toEqual({
       ok: false,
-      error: 'Jira does not show you this work item, so Baton does not either.',
+      error: 'You can’t open this work item in Jira. Ask for access first.',
     });
   });
 
   it.each(['slack/get', 'definitions/list'] as const)('%s for a person who is not an administrator', async (call) => {
     expect(await story.admin(call, {}, 'ben')).toEqual({
       ok: false,
-      error: 'Only a Jira administrator can do this. Ask one, or sign in as one.',
+      error: 'Only a Jira admin can do this. Ask one, or sign in as one.',
     });
   });
 });

@@ -35,11 +35,11 @@ describe('the relay', () => {
       return effect();
     });
 
-    await relayOver(watched, (sequences) => void calls.push(['handed on', ...sequences])).run('apr-1');
+    await relayOver(watched, (sequences) => void calls.push(['reassigned', ...sequences])).run('apr-1');
 
     expect(calls).toEqual([
       ['getEntity', 'apr-1'],
-      ['handed on', 1, 2],
+      ['reassigned', 1, 2],
       ['commit', 'apr-1', ...keys(1, 2)],
     ]);
     expect(await world.counters.load('apr-1')).toMatchObject({

@@ -104,7 +104,7 @@ describe('an invalid delegation', () => {
     ['name a person twice', { to: [BEN, BEN] }, {}, /^to must name each person once/],
     ['name eleven people', { to: crowd(MAX_DELEGATES + 1) }, {}, /^to must name at most 10/],
     ['end when it starts', { from: START + HOUR_MS, until: START + HOUR_MS }, {}, /^until must be after the start/],
-    ['have ended', { from: START - DAY_MS, until: START }, {}, /^until must not lie in the past/],
+    ['have ended', { from: START - DAY_MS, until: START }, {}, /^until must not be in the past/],
     ['last longer than a year', { until: START + 366 * DAY_MS + 1 }, {}, /^until must be within a year/],
     ['be for no definition', { definitions: [] }, {}, /^definitions must name at least one/],
     ['be for more than a hundred', { definitions: Array(101).fill(CHANGE) }, {}, /^definitions must name at most 100/],
@@ -121,12 +121,12 @@ describe('an invalid delegation', () => {
       /^from must not overlap/,
     ],
     ['be the twenty-first', {}, { own: ownRules(MAX_RULES) }, /^rules must be at most 20/],
-    ['lead straight back', {}, { others: [rule(BEN, [CLEO, ADA])] }, /^to must not lead back/],
+    ['lead straight back', {}, { others: [rule(BEN, [CLEO, ADA])] }, /^to must not be someone who delegates back/],
     [
       'lead back through two other people',
       {},
       { others: [rule(BEN, [CLEO]), rule(CLEO, [OLGA]), rule(OLGA, [ADA])] },
-      /^to must not lead back/,
+      /^to must not be someone who delegates back/,
     ],
   ])('cannot %s', (_name, more, given, fault) => {
     expect(faultsOf(more, given)).toEqual([expect.stringMatching(fault)]);
@@ -149,7 +149,7 @@ describe('an invalid delegation', () => {
   });
 
   it('cannot end at a time that is not a number', () => {
-    expect(faultsOf({ until: Number.NaN })).toEqual(['until must not lie in the past']);
+    expect(faultsOf({ until: Number.NaN })).toEqual(['until must not be in the past']);
   });
 });
 
@@ -170,7 +170,9 @@ describe('delegation loops', () => {
     ],
     ['ignore loops among other people', [rule(BEN, [CLEO]), rule(CLEO, [BEN])], false],
   ])('%s', (_name, others, loop) => {
-    expect(faultsOf({ definitions: [CHANGE] }, { others })).toEqual(loop ? [expect.stringMatching(/lead back/)] : []);
+    expect(faultsOf({ definitions: [CHANGE] }, { others })).toEqual(
+      loop ? [expect.stringMatching(/delegates back/)] : [],
+    );
   });
 
   it('are found through rules for all definitions but not through rules for different ones', () => {
@@ -215,7 +217,7 @@ describe('delegation loops', () => {
           );
 
           expect(faultsOf(draft, { others: rules.filter(({ person }) => person !== ADA) })).toEqual(
-            loop ? [expect.stringMatching(/lead back/)] : [],
+            loop ? [expect.stringMatching(/delegates back/)] : [],
           );
         },
       ),

@@ -29,7 +29,7 @@ describe('forAdministrators', () => {
 
     expect(await api.change(ADA, 'payload')).toEqual({
       ok: false,
-      error: 'Only a Jira administrator can do this. Ask one, or sign in as one.',
+      error: 'Only a Jira admin can do this. Ask one, or sign in as one.',
     });
     expect(done).toEqual([]);
   });

@@ -185,7 +185,7 @@ describe('a workspace', () => {
 
     const answer = await call('slack/delete', { teamId: 'T1' });
 
-    expect(answer).toMatchObject({ ok: false, error: expect.stringContaining('try again') });
+    expect(answer).toMatchObject({ ok: false, error: expect.stringContaining('Try again') });
     expect(valueOfAnswer(await call('slack/get')).connections).toHaveLength(1);
   });
 
@@ -365,7 +365,7 @@ it('reports a simultaneous change', async () => {
     during = await call('slack/save-app', APP);
   });
 
-  expect(during).toMatchObject({ ok: false, error: expect.stringContaining('Another administrator') });
+  expect(during).toMatchObject({ ok: false, error: expect.stringContaining('Another admin') });
 });
 
 it.each<[SlackCall, object, string]>([

@@ -94,7 +94,7 @@ describe.each([
 
   it.each([
     ['without a link', { links: {} }, '/baton link'],
-    ['without a trusted link', { mayAct: ['verified'] as const }, 'only confirmed people'],
+    ['without a trusted link', { mayAct: ['verified'] as const }, 'Only people with a linked account'],
     [
       'during a delegation that needs a login',
       { behavior, rules: [rule(BEN, [CLEO], { from: 0, until: NEVER })] },

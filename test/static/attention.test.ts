@@ -10,7 +10,7 @@ const stuck: AttentionEntry = {
   definitionName: 'Release',
   subject: { key: 'OPS-1', title: 'Open the new bridge', url: 'https://lighthouse.example/browse/OPS-1' },
   step: 'Review',
-  problem: 'This step has nobody to ask. An administrator can add an approver.',
+  problem: 'This step has nobody to ask. An admin can add an approver.',
   since: NOW - DAY_MS,
 };
 const connection: ConnectionView = {

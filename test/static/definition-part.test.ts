@@ -82,19 +82,19 @@ describe('a path', () => {
 describe('faults', () => {
   const faults = [
     { field: 'steps[1].people', problem: 'must name at least one person' },
-    { field: 'steps[1].people[2]', problem: 'must not be there twice' },
+    { field: 'steps[1].people[2]', problem: 'must not appear twice' },
     { field: 'name', problem: 'must not be empty' },
     { field: 'steps[10].people', problem: 'is elsewhere' },
   ];
 
   it.each([
     ['at the field alone', 'steps[1].people', {}, 'Add at least one person.'],
-    ['inside a list', 'steps[1]', { deep: true }, 'Add at least one person. This must not be there twice.'],
+    ['inside a list', 'steps[1]', { deep: true }, 'Add at least one person. This must not appear twice.'],
     [
       'with their numbers',
       'steps[1].people',
       { deep: true },
-      'Add at least one person. Number 3 must not be there twice.',
+      'Add at least one person. Number 3 must not appear twice.',
     ],
     ['as an instruction', 'name', {}, 'Fill in this field.'],
     ['nowhere else', 'steps', {}, undefined],

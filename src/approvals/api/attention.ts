@@ -16,7 +16,7 @@ export type Parts = {
 };
 
 const pageInput = z.object({ cursor: z.optional(z.string()) });
-const NO_APPROVAL = refused('Baton knows no such approval.');
+const NO_APPROVAL = refused('Baton can’t find this approval.');
 
 /** Approvals that wait for an administrator, and the history of any approval, deleted ones included. */
 export const createAttention = ({ approvals, queries, audit }: Parts): Served<AttentionApi, unknown> => ({

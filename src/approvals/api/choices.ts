@@ -16,7 +16,7 @@ const OF_PEOPLE = new Set(['user', 'user[]', 'group', 'group[]']);
 
 const text = z.string().check(z.overwrite(tidy), z.maxLength(255, 'must be at most 255 characters'));
 const query = z.object({ query: text });
-const rolesInput = z.object({ project: text.check(z.minLength(1, 'must be the key of a project')) });
+const rolesInput = z.object({ project: text.check(z.minLength(1, 'must be the key of a Jira space')) });
 
 /** The choices for a definition, read as the caller. Definitions refer to projects and spaces by key. */
 export function createChoices({ jira, confluence }: Parts): Served<ChoicesApi, unknown> {

@@ -9,7 +9,7 @@ export type DefinitionSummary = {
   description: string;
   version: number;
   archived: boolean;
-  /** Such as `everywhere` or `projects SHOP, OPS`. */
+  /** Such as `all spaces` or `Jira spaces SHOP, OPS`. */
   scope: string;
   automatic: boolean;
   steps: readonly { name: string; asks: string; quorum: string; together: boolean }[];

@@ -153,9 +153,9 @@ export function createDefinitionCalls(parts: Parts): Served<DefinitionsApi, Admi
 const UNSAVED = { id: toDefinitionId('unsaved'), version: 0 };
 const GONE = refused(NO_DEFINITION, 'id');
 const CHANGED = refused('Someone else has saved this definition while you were editing it.', 'version');
-const NAME_TAKEN = { field: 'name', problem: 'must be another one: there is a definition with this name' };
+const NAME_TAKEN = { field: 'name', problem: 'must be unique: another definition has this name' };
 const SLACK_UNANSWERED = refused(
-  'Slack is busy or not reached, so it could not be checked where people are asked. Nothing was saved; try again in a minute.',
+  'Baton can’t reach Slack to check the channel, so nothing was saved. Try again in a minute.',
 );
 
 /** Undefined if Slack does not answer. */

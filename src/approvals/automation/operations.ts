@@ -133,7 +133,7 @@ export function createOperations({ definitions, approvals, storedOn, isActive, c
 
   async function whyNotFor(requester: AccountId, caller: Caller): Promise<Outcome<never> | undefined> {
     if (requester !== caller.accountId && !(await caller.isAdmin())) {
-      return fail(403, 'not-allowed', 'Only an administrator can start an approval for someone else.', 'requester');
+      return fail(403, 'not-allowed', 'Only an admin can start an approval for someone else.', 'requester');
     }
     return (await isActive(requester))
       ? undefined
@@ -157,7 +157,7 @@ const toKey = (subject: SubjectInput): SubjectKey => ({
 });
 
 const NO_APPROVAL = fail(404, 'no-approval', 'There is no such approval.', 'approval');
-const NOT_YOURS = fail(403, 'not-allowed', 'Only the requester of an approval or an administrator can cancel it.');
+const NOT_YOURS = fail(403, 'not-allowed', 'Only the requester of an approval or an admin can cancel it.');
 const OUT_OF_SCOPE = fail(
   400,
   'out-of-scope',

@@ -40,7 +40,7 @@ export function decidedText(vote: Vote | undefined, { kind, options }: Pick<Deci
 }
 
 const INACTIVE = 'nobody to ask but people without an active account';
-const OWN_WORK = 'who must not decide on their own work';
+const OWN_WORK = 'who can’t approve their own work';
 
 const LACK: Record<DeadlockReason, string> = {
   'nobody-to-ask': 'nobody to ask',
@@ -53,17 +53,17 @@ const LACK: Record<DeadlockReason, string> = {
   'no-moderator': 'a moderator without an active account, or who must not choose',
 };
 
-const ADD_OR_CORRECT = 'add an approver, or correct the definition and start the approval again';
+const ADD_OR_CORRECT = 'add an approver, or correct the definition and restart the approval';
 
 /** What an administrator can do. The reader may not be one. */
 const WAY_OUT: Record<DeadlockReason, string> = {
   'nobody-to-ask': ADD_OR_CORRECT,
   'nobody-active': ADD_OR_CORRECT,
-  'too-many-people': 'choose fewer people in the definition and start the approval again',
+  'too-many-people': 'choose fewer people in the definition and restart the approval',
   'group-hidden': 'give Baton the “Browse users and groups” permission',
   'role-hidden': 'give Baton the “Administer projects” permission',
-  'quorum-out-of-reach': 'add or replace an approver, or someone can take a decision back',
-  tie: 'add an approver, or someone can take a vote back',
+  'quorum-out-of-reach': 'add or replace an approver, or someone can undo their decision',
+  tie: 'add an approver, or someone can undo their vote',
   'no-moderator': 'close the vote',
 };
 
@@ -71,7 +71,7 @@ const WAY_OUT: Record<DeadlockReason, string> = {
 export const stuckText = (name: string, reason: DeadlockReason, excluded: readonly Excluded[]): string =>
   areHidden(reason)
     ? `Baton can’t see who the approvers are. A Jira admin can ${WAY_OUT[reason]}.`
-    : `${name} has ${lackText(reason, excluded)}. An administrator can ${WAY_OUT[reason]}.`;
+    : `${name} has ${lackText(reason, excluded)}. An admin can ${WAY_OUT[reason]}.`;
 
 /** Follows “has” or “had”. `excluded`: the people left out, if known. */
 export function lackText(reason: DeadlockReason, excluded?: readonly Excluded[]): string {
@@ -90,10 +90,10 @@ export const UNREADABLE: Record<Subject['kind'], string> = {
 
 /** Why an approval was not renewed. Follows a colon and ends the sentence. */
 export const NOT_RENEWED: Record<RenewalFault, string> = {
-  'definition-archived': 'its definition is archived. Start one by another definition where it is needed.',
-  'out-of-scope': 'its definition no longer applies here. Start one by another definition where it is needed.',
+  'definition-archived': 'its definition is archived. If you need an approval, choose another definition.',
+  'out-of-scope': 'its definition no longer applies here. If you need an approval, choose another definition.',
   'no-step-applies': 'no step of its definition applies any more. If that is right, there is nothing to do.',
-  'subject-gone': 'Baton can’t open what it is about. It may be restricted or deleted.',
+  'subject-gone': 'Baton can’t open the work item or page. It may be restricted or deleted.',
   'not-licensed': 'this site has no active license for Baton.',
   succeeded: 'a newer one counts already.',
 };

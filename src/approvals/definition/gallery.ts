@@ -103,16 +103,16 @@ const urgentChange: GalleryEntry = {
   title: 'Urgent change',
   about: 'For emergency fixes. Anyone on call can approve. Escalates after 30 minutes.',
   blanks: [
-    group(0, 'Which group is on duty?'),
+    group(0, 'Which group is on call?'),
     {
       field: 'steps[0].deadline.escalate[0].to',
       needs: 'person',
-      question: 'Who decides if the people on duty don’t answer?',
+      question: 'Who decides if the people on call don’t?',
     },
   ],
   draft: {
     name: 'Urgent change',
-    description: 'One decision by someone on duty, within an hour.',
+    description: 'One decision by someone on call, within an hour.',
     scope: { type: 'global' },
     steps: [
       step('On duty', GROUP, {
@@ -213,7 +213,7 @@ const acceptance: GalleryEntry = {
   key: 'acceptance',
   title: 'Reporter sign-off',
   about: 'The reporter accepts the finished work, unless they did it themselves.',
-  blanks: [{ field: 'scope.projects', needs: 'projects', question: 'In which projects?' }],
+  blanks: [{ field: 'scope.projects', needs: 'projects', question: 'In which Jira spaces?' }],
   draft: {
     name: 'Reporter sign-off',
     description: 'The reporter of the work item accepts the result.',
@@ -242,7 +242,7 @@ const policyPage: GalleryEntry = {
   ],
   draft: {
     name: 'Policy page',
-    description: 'An administrator of the space, then everyone who is responsible, every year.',
+    description: 'An admin of the space, then everyone who is responsible, every year.',
     scope: { type: 'chosen', projects: [], spaces: [] },
     steps: [
       step(

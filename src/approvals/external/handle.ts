@@ -121,18 +121,18 @@ function notAllowed(): PageAnswer {
   return { ...page, headers: { ...page.headers, allow: METHODS.join(', ') } };
 }
 
-const NOT_ALLOWED = { status: 405, title: 'This cannot be done here', sentences: ['Open the link in your email.'] };
+const NOT_ALLOWED = { status: 405, title: 'You can’t do this here', sentences: ['Open the link in your email.'] };
 const TOO_LARGE = {
   status: 413,
-  title: 'That is too much text',
+  title: 'The comment is too long',
   sentences: ['Nothing was recorded. Go back, and shorten the comment to 2,000 characters.'],
 };
 const failed = (correlation: string) => ({
   status: 500,
-  title: 'Something went wrong on our side',
+  title: 'Something went wrong',
   sentences: [
-    'Try again in a minute: a decision is only ever recorded once.',
-    `If it happens again, tell the person who asked you, and name this number: ${correlation}.`,
+    'Try again in a minute. Your decision can’t count twice.',
+    `If it happens again, give the requester this reference: ${correlation}.`,
   ],
 });
 

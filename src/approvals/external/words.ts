@@ -50,14 +50,14 @@ export const NOTICE: Record<NoticeType, Notice> = {
   'decided-for': {
     status: 200,
     title: 'Already decided',
-    sentences: ['Someone has decided in this place already. There is nothing left for you to do.'],
+    sentences: ['Someone has already decided for you. No action needed.'],
   },
   outdated: {
     status: 200,
     title: 'The content has changed',
     sentences: [
-      'It is no longer what you were asked to decide on, so nobody can decide now.',
-      'The person who asked you has to start the approval again; you will then get a new email.',
+      'It changed after the request, so nobody can decide now.',
+      'You’ll get a new email when the requester restarts the approval.',
     ],
   },
   returned: {
@@ -76,7 +76,7 @@ export const NOTICE: Record<NoticeType, Notice> = {
   'step-over': {
     status: 200,
     title: 'Already decided',
-    sentences: ['Others have decided this step already. There is nothing left for you to do.'],
+    sentences: ['Others have decided this step already. No action needed.'],
   },
 };
 
@@ -90,8 +90,8 @@ export const OUTCOME: Record<Outcome, Notice> = {
 function over(status: number, verdict: string): Notice {
   return {
     status,
-    title: 'This approval is over',
-    sentences: [`It ${verdict}. There is nothing left for you to do.`],
+    title: 'This approval is closed',
+    sentences: [`It ${verdict}. No action needed.`],
   };
 }
 
@@ -124,7 +124,7 @@ export const CONTENT_CHANGED: Fault = {
   at: 'form',
   text: 'The content changed while this page was open. Read the new version, then decide.',
 };
-export const NO_BUTTON: Fault = { at: 'form', text: 'Press one of the buttons to decide. Nothing was recorded.' };
+export const NO_BUTTON: Fault = { at: 'form', text: 'Select one of the buttons to decide. Nothing was recorded.' };
 export const TOO_LATE_TO_WITHDRAW: Fault = {
   at: 'form',
   text: 'It’s too late to undo your decision.',

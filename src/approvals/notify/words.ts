@@ -48,15 +48,15 @@ export function closingReason(step: Step): string | undefined {
     case 'quorum':
       return undefined;
     case 'escalation':
-      return `${verdict} by someone who was called in, and decides alone.`;
+      return `${verdict} after escalation.`;
     case 'moderator':
       return step.approvers.some(isUndecided) ? 'The moderator closed the vote.' : undefined;
     case 'admin':
-      return 'An administrator closed the vote.';
+      return 'An admin closed the vote.';
     case 'expiry': {
-      if (step.winner !== undefined) return 'The time was over, so the votes until then decided.';
+      if (step.winner !== undefined) return 'The votes cast by the deadline decided.';
       const isSilent = tally(step).responded === 0;
-      return `${verdict} because ${isSilent ? 'nobody' : 'not everyone'} answered in time.`;
+      return `${verdict} because ${isSilent ? 'nobody' : 'not everyone'} decided in time.`;
     }
   }
 }

@@ -20,7 +20,7 @@ export const PROCESSING = {
   message: 'Saving your decision… The message will show the result.',
   home: 'Saving your decision… You’ll see the result here.',
 };
-export const REMINDING = 'Your reminder is on its way. You are told when it went out.';
+export const REMINDING = 'Sending your reminder… You’ll see the result here.';
 
 function refusedText(refusal: ClickRefusal): string {
   if (refusal === 'not-found') return 'Baton can’t find this approval. Check in Jira or Confluence.';
@@ -58,7 +58,7 @@ export function doneText(done: Done, { approval, step, by }: About): Sentence {
   switch (done.type) {
     case 'remind':
       return (nameOf) =>
-        `Reminder sent to ${waitingFor(approval.steps[step], nameOf, by) || 'everyone else who is awaited'} about ${name}.`;
+        `Reminder sent to ${waitingFor(approval.steps[step], nameOf, by) || 'the other approvers'} about ${name}.`;
     case 'answer':
       return () => `Your answer about ${name} is on its way by email.`;
     case 'withdraw':

@@ -105,7 +105,7 @@ export const remindButton = (subject: Subject, token: string): Button => ({
   action_id: REMIND,
   text: label('Remind'),
   value: token,
-  accessibility_label: plain(`Remind those who have not decided on ${shortNameOf(subject)}`, 75).text,
+  accessibility_label: plain(`Remind everyone who hasn’t decided on ${shortNameOf(subject)}`, 75).text,
 });
 
 /** Links to the subject, where people sign in before they decide. */

@@ -41,7 +41,10 @@ export function renderDetails(approval: Approval, reading: Reading): ModalView {
   const head = [
     header(`${stateOf(approval)}: ${definition.name}`),
     section(nameOfSubject(subject) || definition.name),
-    ...context([mrkdwn(`Asked by ${personIn(reading.people, requester)} ${when(startedAt)}`), ...outcomeOf(approval)]),
+    ...context([
+      mrkdwn(`Requested by ${personIn(reading.people, requester)} ${when(startedAt)}`),
+      ...outcomeOf(approval),
+    ]),
     ...changesOf(approval),
   ];
   return {
@@ -83,7 +86,7 @@ function changesOf({ changed }: Approval): KnownBlock[] {
     .map(({ part, before, after }) => `• ${escapeMrkdwn(part, 60)}: ${worded(before)} → ${worded(after)}`);
   const more = changed.changes.length - CHANGES;
   const rest = more > 0 ? [`… and ${more} more`] : [];
-  return [textBlock([`*Changed since it was asked*, noticed ${when(changed.at)}`, ...lines, ...rest].join('\n'))];
+  return [textBlock([`*Changed after the request*, noticed ${when(changed.at)}`, ...lines, ...rest].join('\n'))];
 }
 
 const worded = (text: string): string =>
@@ -98,12 +101,12 @@ export type Reading = {
 
 const STATUS: Record<Step['status'], string> = {
   waiting: 'comes later',
-  resolving: 'looking up who is asked',
+  resolving: 'finding the approvers',
   open: 'open',
   returned: 'changes requested',
   approved: 'approved',
   rejected: 'rejected',
-  skipped: 'not needed any more',
+  skipped: 'no longer needed',
   'left-out': 'left out',
   expired: 'expired',
 };
@@ -187,7 +190,7 @@ function factsOf(step: Step): readonly string[] {
 function runningFacts({ clock, deadlock, reminders }: Pick<OpenStep, 'clock' | 'deadlock' | 'reminders'>): string[] {
   const escalated = clock?.escalated ?? 0;
   return [
-    ...(deadlock === undefined ? [] : ['cannot go on']),
+    ...(deadlock === undefined ? [] : ['stuck']),
     ...(clock === undefined ? [] : [`due ${when(clock.dueAt)}`]),
     ...(reminders === 0 ? [] : [`reminded ${times(reminders)}`]),
     ...(escalated === 0 ? [] : [`escalated ${times(escalated)}`]),
@@ -218,7 +221,7 @@ function decisionLine(
   commentChars: number,
 ): string {
   const { by, kind, at, options, commented, sequence } = decision;
-  const place = by === undefined ? '' : ` in place of ${personIn(people, id)}`;
+  const place = by === undefined ? '' : ` for ${personIn(people, id)}`;
   const chosen = options === undefined ? '' : ` ${optionsText(step, options)}`;
   const said = `${personIn(people, by ?? id)} ${DECIDED[kind]}${chosen}${place} ${when(at)}`;
   const comment = commented ? comments.get(sequence) : undefined;
@@ -243,7 +246,7 @@ function leftText(
 ): string {
   switch (left.reason) {
     case 'reassigned':
-      return left.to === undefined ? 'handed on' : `handed on to ${personIn(people, left.to)}`;
+      return left.to === undefined ? 'reassigned' : `reassigned to ${personIn(people, left.to)}`;
     case 'inactive':
       return 'is no longer asked, without an active account, since';
     case 'no-longer-named': {
@@ -254,7 +257,7 @@ function leftText(
 }
 
 function openText({ status }: Step, { added }: Approver): string {
-  const how = { 'by-hand': ' (added)', escalation: ' (called in)' };
+  const how = { 'by-hand': ' (added)', escalation: ' (after escalation)' };
   const suffix = added === undefined ? '' : how[added];
   switch (status) {
     case 'open':
@@ -280,7 +283,7 @@ function delegatesText({ status }: Step, delegates: readonly Delegate[], { peopl
     .slice(0, SHOWN_DELEGATES)
     .map(({ id, until }) => `${personIn(people, id)} until ${when(until - MINUTE_MS)}`);
   const more = present.length > SHOWN_DELEGATES ? ` and ${present.length - SHOWN_DELEGATES} more` : '';
-  return `, or in their place ${shown.join(', ')}${more}`;
+  return `, or as a delegate ${shown.join(', ')}${more}`;
 }
 
 const SHOWN_DELEGATES = 3;

@@ -80,7 +80,7 @@ export function checkDelegation(
     ...checkDefinitions(draft.definitions),
     ...checkOthers(draft, others),
     ...(formsLoop(draft, context.rulesOf)
-      ? [{ field: 'to', problem: 'must not lead back to the person, by the rules of those who are named' }]
+      ? [{ field: 'to', problem: 'must not be someone who delegates back to this person' }]
       : []),
   ];
   return faults.length === 0 ? ok(true) : err(faults);
@@ -102,7 +102,7 @@ function checkPeople({ person, to, definitions }: DelegationTerms & { person: Pe
 export function checkTimes({ from, until, to }: DelegationTerms, at: Instant): InputIssue[] {
   const faults: InputIssue[] = [];
   // Negated, so that NaN is refused too.
-  if (!(until > at)) faults.push({ field: 'until', problem: 'must not lie in the past' });
+  if (!(until > at)) faults.push({ field: 'until', problem: 'must not be in the past' });
   else if (!(until > from)) faults.push({ field: 'until', problem: 'must be after the start' });
   if (until === NEVER && to.length === 0) return faults;
   if (until - from > MAX_DURATION_MS) faults.push({ field: 'until', problem: 'must be within a year after the start' });

@@ -198,6 +198,6 @@ function refusedIn({ message }: Target, code: SlackRefusal): Refused {
   return {
     ...refusedBy(code),
     text: (nameOf) =>
-      `These buttons belong to ${nameOf(recipient)}, so nothing was changed. If you are asked too, use the message that Baton sent to you; if you got none, type \`/baton link\` in any channel to connect your account.`,
+      `These buttons belong to ${nameOf(recipient)}, so nothing was changed. If you are asked too, use the message that Baton sent to you; if you got none, type \`/baton link\` in any channel to link your account.`,
   };
 }

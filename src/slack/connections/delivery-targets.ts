@@ -64,8 +64,8 @@ export function createDeliveryTargets({ connections, clientOf }: Deps) {
       return await ask(clientOf(connection), id);
     } catch (error) {
       if (!(error instanceof PermanentError)) throw error;
-      const remedy = remedyFor(error.code) ?? 'Check the connection in the Slack tab.';
-      return { ok: false, problem: `Slack refuses to look (${error.code}).`, remedy };
+      const remedy = remedyFor(error.code) ?? 'Check the connection under Slack and email.';
+      return { ok: false, problem: `Slack refused the check (${error.code}).`, remedy };
     }
   }
 
@@ -116,7 +116,7 @@ const connectionFor = (all: readonly Connection[], { workspace }: Delivery): Con
 const faultText = ({ problem, remedy }: { problem: string; remedy: string }) =>
   `${problem.replace(/^Th/, 'th')} ${remedy.replace(/\.$/, '')}`;
 
-const NOT_CONNECTED = 'Slack is not connected. Connect a workspace in the Slack tab, or choose direct messages';
+const NOT_CONNECTED = 'Slack is not connected. Connect a workspace under Slack and email, or choose direct messages';
 
 /** Without Slack, direct messages are sent as emails. */
 function withoutConnection(
@@ -130,12 +130,12 @@ function withoutConnection(
 function unknownWorkspace(all: readonly Connection[]): string {
   const known = all.map(({ name }) => name).join(', ');
   return all.length === 0
-    ? 'must not be there: no Slack workspace is connected here. Connect one in the Slack tab, or leave it out'
-    : `must be a workspace that is connected here: choose ${known}, or connect it in the Slack tab`;
+    ? 'must not be there: no Slack workspace is connected here. Connect one under Slack and email, or leave it out'
+    : `must be a workspace that is connected here: choose ${known}, or connect it under Slack and email`;
 }
 
 const accessLost = (name: string) =>
-  `must be a workspace that Baton reaches: its access to ${name} is gone. Authorize it again in the Slack tab`;
+  `must be a workspace that Baton reaches: its access to ${name} is gone. Authorize it again under Slack and email`;
 
 const channelMissing = (name: string) =>
-  `must be chosen: ${name} has no default channel either. Choose one here, or for ${name} in the Slack tab`;
+  `must be chosen: ${name} has no default channel either. Choose one here, or for ${name} under Slack and email`;

@@ -13,7 +13,7 @@ export const CHECK_FINISHED = said('The check is finished: Slack’s answer arri
 
 /** Replaces CHECK_BEGUN, so that the check covers updating a message too. */
 export function checkMessage(check: string): Message {
-  const { text, blocks } = said('Baton’s test message arrived. Press the button to finish the check.');
+  const { text, blocks } = said('Baton’s test message arrived. Select the button to finish the check.');
   const button = { type: 'button', action_id: FINISH_CHECK, value: check, text: label('Finish the check') } as const;
   return { text, blocks: [...blocks, { type: 'actions', elements: [{ ...button, style: 'primary' }] }] };
 }

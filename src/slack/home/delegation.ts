@@ -116,7 +116,7 @@ export async function saveAbsence(
 const NOT_KNOWN =
   'Baton does not know the Atlassian account of this person. Ask them to type /baton link, or choose someone else.';
 const STILL_LOOKING = 'Baton is still finding out who this person is. Save again in a minute.';
-const AGAIN = 'That could not be saved. Close this, and begin again.';
+const AGAIN = 'Couldn’t save this. Close the form and try again.';
 
 /** Falls back to UTC for an unknown time zone. */
 async function endOf(date: string, timeZone: string): Promise<Instant> {

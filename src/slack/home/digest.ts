@@ -36,7 +36,7 @@ export function digestForm(now: Preferences | undefined): ModalView {
     close: label('Cancel'),
     blocks: [
       section(
-        'One message with everything that waits for you. Where nothing waits, nothing is sent; in quiet hours it waits until they end. Times are of your time zone in Slack.',
+        'One message with everything waiting for you. Skipped when nothing is, and held during quiet hours. Times are in your Slack time zone.',
       ),
       input(WANTED, 'Daily digest', {
         type: 'radio_buttons',
@@ -70,7 +70,7 @@ export function readDigestForm(entries: Entries): Result<DigestPlan | undefined,
   const days = DAY_OPTIONS.flatMap(({ value }, index) =>
     value !== undefined && values.includes(value) ? [index + 1] : [],
   );
-  if (at === undefined) return err({ [AT]: 'Choose the time at which it is to come.' });
+  if (at === undefined) return err({ [AT]: 'Choose a time.' });
   if (days.length === 0) return err({ [DAYS]: 'Choose at least one day.' });
   return ok({ at, days });
 }

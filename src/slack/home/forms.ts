@@ -143,4 +143,4 @@ export const delegationRefused = (refusal: SlackRefusal): string =>
 
 const LOG_IN_TO_DELEGATE =
   'Decisions are made in Jira and Confluence here, so nothing was changed. Delegate on My approvals in Jira.';
-const NO_ZONE = 'Slack tells a time zone of yours that Baton does not know. Choose another one in Slack’s preferences.';
+const NO_ZONE = 'Baton doesn’t know your Slack time zone. Choose another one in Slack’s preferences.';

@@ -16,9 +16,7 @@ export const quietHoursForm = (now: Preferences | undefined): ModalView => ({
   submit: label('Save'),
   close: label('Cancel'),
   blocks: [
-    section(
-      'In quiet hours Baton sends you nothing; what comes meanwhile follows afterwards. Times are of your time zone in Slack.',
-    ),
+    section('Baton holds your messages until quiet hours end. Times are in your Slack time zone.'),
     timeInput(FROM, 'Quiet from', now?.quietHours?.from),
     timeInput(TO, 'Quiet until', now?.quietHours?.to),
   ],
@@ -29,7 +27,7 @@ export function readQuietHoursForm(entries: Entries): Result<QuietHours | undefi
   const [from, to] = [FROM, TO].map((block) => timeIn(entries, block));
   if (from === undefined && to !== undefined) return err({ [FROM]: 'Enter a start time.' });
   if (to === undefined && from !== undefined) return err({ [TO]: 'Enter an end time.' });
-  if (from !== undefined && from === to) return err({ [TO]: 'Choose another time than the beginning.' });
+  if (from !== undefined && from === to) return err({ [TO]: 'Choose an end time that differs from the start.' });
   return ok(from === undefined || to === undefined ? undefined : { from, to });
 }
 

@@ -63,7 +63,7 @@ const toLink = (): KnownBlock[] => [
   header('Welcome to Baton'),
   section('Baton does not know yet which Atlassian account is yours.'),
   text('Type `/baton link` in any channel. It answers with a code, and says where in Jira to enter it.'),
-  actions([button(REFRESH, 'Look again', 'again')]),
+  actions([button(REFRESH, 'Check again', 'again')]),
 ];
 
 function ofPerson(content: Linked): KnownBlock[] {
@@ -97,7 +97,7 @@ function taskBlocks(task: Task, { account, people, behavior }: Linked): KnownBlo
       plain(title, 150),
       ...(requester === undefined
         ? []
-        : [mrkdwn(`Asked by ${requester === account ? 'you' : personIn(people, requester)}`)]),
+        : [mrkdwn(`Requested by ${requester === account ? 'you' : personIn(people, requester)}`)]),
       ...(progress === undefined ? [] : [plain(progress, 300)]),
       ...(inPlaceOf === undefined ? [] : [mrkdwn(`*Delegated to you* by ${personIn(people, inPlaceOf)}`)]),
       ...(dueAt === undefined ? [] : [mrkdwn(`Due ${when(dueAt)}`)]),
@@ -115,7 +115,7 @@ const overviewBlocks = ({ overviews = [], people }: Linked): KnownBlock[] =>
 function requestBlocks({ inbox: { requests }, behavior }: Linked): KnownBlock[] {
   if (requests.length === 0) return [];
   return [
-    header('Asked by you'),
+    header('Requested by you'),
     ...requests
       .slice(0, SHOWN_REQUESTS)
       .flatMap((request) => [
@@ -136,7 +136,7 @@ function awayBlocks({ delegations, at, people, behavior }: Linked): KnownBlock[]
     .sort((one, other) => one.from - other.from);
   const buttons = delegations.some((rule) => isAwayBy(rule, at))
     ? [button(END_DELEGATION, 'I’m back', BACK), button(DELEGATE, 'Change…', 'delegate')]
-    : [button(DELEGATE, 'Set away…', 'delegate')];
+    : [button(DELEGATE, 'Set as away…', 'delegate')];
   return [
     header('Away'),
     text(availabilityText(delegations, at, people)),
@@ -154,7 +154,7 @@ function awayBlocks({ delegations, at, people, behavior }: Linked): KnownBlock[]
 
 const TRUST: Record<Trust, string> = {
   verified: 'You confirmed that this Slack user is you.',
-  admin: 'An administrator connected this Slack user to your Atlassian account.',
+  admin: 'An admin linked this Slack user to your Atlassian account.',
   'email-match': 'Baton found you by your email address. Type `/baton link` in any channel to confirm that it is you.',
 };
 

@@ -16,7 +16,7 @@ export const SCOPES: readonly { readonly scope: string; readonly why: string }[]
     why: 'Finds public channels by name, checks that messages can go there, and reads who is in them.',
   },
   { scope: 'groups:read', why: 'Does the same for the private channels that Baton was invited to.' },
-  { scope: 'channels:join', why: 'Joins a public channel that an administrator has chosen.' },
+  { scope: 'channels:join', why: 'Joins a public channel that an admin has chosen.' },
   { scope: 'commands', why: 'Adds the command /baton.' },
   { scope: 'usergroups:read', why: 'Optional. Finds the user group of a pool’s person on call.' },
   { scope: 'usergroups:write', why: 'Optional. Creates that group and keeps the person on call in it.' },
@@ -37,7 +37,7 @@ export function appManifest({ interactions, events, commands, oauth }: SlackAddr
   return {
     display_information: {
       name: 'Baton',
-      description: 'Approvals of Jira and Confluence, decided in Slack',
+      description: 'Approvals for Jira and Confluence, in Slack',
       background_color: '#1d3a6b',
     },
     features: {

@@ -11,7 +11,7 @@ const progress = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('refused'),
     title: z._default(z.string(), 'Slack was not connected'),
-    text: z._default(z.string(), 'Press “Connect a workspace” again.'),
+    text: z._default(z.string(), 'Select “Connect a workspace” again.'),
   }),
   /** The installation is parked among the secrets until the administrator confirms it. */
   z.object({ type: z.literal('ready'), teamName: z.string(), again: z.boolean() }),

@@ -6,49 +6,49 @@ import { remedyFor } from '../web-api/remedies';
 
 type PageText = readonly [title: string, ...sentences: string[]];
 
-const AGAIN = 'Go back to Baton’s settings in Jira and press “Connect a workspace” again.';
+const AGAIN = 'Go back to Baton’s settings in Jira and select “Connect a workspace” again.';
 
 const REFUSALS = {
   'access-denied': ['Slack was not connected', 'You cancelled in Slack, so nothing was changed.', AGAIN],
   'not-configured': [
     'The Slack app is not known',
     'Its client ID and client secret are no longer stored.',
-    'Enter them in Baton’s settings, then begin again.',
+    'Enter them in Baton’s settings, then try again.',
   ],
   'org-wide': [
     'Baton cannot be installed for a whole organization',
-    'Each workspace is connected by itself, so that its own administrators decide.',
-    'Begin again, and choose one workspace on Slack’s page instead of the organization.',
+    'Each workspace is connected by itself, so that its own admins decide.',
+    'Try again, and choose one workspace on Slack’s page instead of the organization.',
   ],
   'token-rotation': [
     'Token rotation is on in this Slack app',
     'It cannot be turned off again, and Baton needs it off.',
-    'Make a new Slack app from the manifest in Baton’s settings, and connect that.',
+    'Create a new Slack app from the manifest in Baton’s settings, and connect that.',
   ],
   'other-workspace': [
     'This is another workspace',
     'You wanted to authorize a workspace again, and chose a different one on Slack’s page. Nothing was changed.',
-    'Begin again, and choose the same workspace at the top right of Slack’s page.',
+    'Try again, and choose the same workspace at the top right of Slack’s page.',
   ],
   'too-many': [
     `${MAX_CONNECTIONS} workspaces are connected already`,
     'That is as many as Baton can have.',
-    'Remove one in Baton’s settings, then begin again.',
+    'Remove one in Baton’s settings, then try again.',
   ],
   'client-refused': [
     'Slack does not accept the credentials of the app',
     'The client ID or the client secret in Baton’s settings is wrong.',
-    'Copy both again from Basic Information of the Slack app, then begin again.',
+    'Copy both again from Basic Information of the Slack app, then try again.',
   ],
   'code-refused': ['Slack’s confirmation is no longer valid', 'It works once, and for ten minutes.', AGAIN],
   'slack-refused': ['Slack did not finish the installation', AGAIN],
   unanswered: ['Slack did not answer', 'Its confirmation works only once, so it cannot simply be repeated.', AGAIN],
   busy: [
-    'Another administrator was changing the Slack settings',
+    'Another admin was changing the Slack settings',
     'The workspace was not connected, and nothing was changed.',
     AGAIN,
   ],
-  'not-kept': ['Something went wrong on our side', 'The workspace was not connected, and nothing was changed.', AGAIN],
+  'not-kept': ['Something went wrong', 'The workspace was not connected, and nothing was changed.', AGAIN],
 } as const satisfies Record<string, PageText>;
 
 /** Why a workspace was not connected. `code` is Slack's. */
@@ -71,7 +71,7 @@ export const PAGES = {
   ],
   'no-state': [
     'Begin in Baton’s settings',
-    'A workspace is connected from the Slack section of Baton’s settings in Jira.',
+    'Connect a workspace in Baton’s settings in Jira, under Slack and email.',
     'Nothing was changed.',
   ],
   unknown: [
@@ -81,14 +81,11 @@ export const PAGES = {
   ],
   used: [
     'This link was used already',
-    'Each works once. Look into Baton’s settings: the workspace may be waiting there for you.',
+    'A link works only once. Check Baton’s settings: the workspace may already be there.',
   ],
-  busy: [
-    'Another administrator is changing the Slack settings',
-    'Nothing was changed yet. Reload this page in half a minute.',
-  ],
-  method: ['This cannot be done here', 'Open the link that Slack sent you to.'],
-  failed: ['Something went wrong on our side', 'The workspace was not connected.', AGAIN],
+  busy: ['Another admin is changing the Slack settings', 'Nothing was changed yet. Reload this page in half a minute.'],
+  method: ['You can’t do this here', 'Open the link that Slack sent you to.'],
+  failed: ['Something went wrong', 'The workspace was not connected.', AGAIN],
 } as const satisfies Record<string, PageText>;
 
 const STYLE = `

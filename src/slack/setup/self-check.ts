@@ -25,11 +25,11 @@ type Deps = {
 /** `scopes` are those of the token, unless Slack refused it. */
 export type SelfCheck = SlackCheckView & { readonly scopes: readonly string[] | undefined };
 
-const TRY_AGAIN = 'Slack is busy or not reached. Try again in a minute.';
-const RECONNECT = 'Connect the workspace again in the Slack section of Baton’s settings.';
+const TRY_AGAIN = 'Baton can’t reach Slack. Try again in a minute.';
+const RECONNECT = 'Connect the workspace again in Baton’s settings, under Slack and email.';
 /** For a refusal that is undocumented, or caused by a defect of Baton. */
 const TRY_OR_RECONNECT =
-  'Send the test message once more. If Slack refuses it again, connect the workspace again in the Slack section of Baton’s settings.';
+  'Send the test message once more. If Slack refuses it again, connect the workspace again in Baton’s settings, under Slack and email.';
 
 const line = (
   check: SlackCheckLine['check'],
@@ -132,7 +132,7 @@ async function roundTrip(
 export function inboundLine(standing: CheckState): SlackCheckLine {
   switch (standing.type) {
     case 'waiting':
-      return line('way-back', 'waiting', 'Press the button in the message that Baton sent you.');
+      return line('way-back', 'waiting', 'Select the button in the message that Baton sent you.');
     case 'arrived':
       return line('way-back', 'ok', 'Slack’s answer arrived.');
     case 'refused':

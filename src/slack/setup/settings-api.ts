@@ -318,18 +318,15 @@ const REFUSALS = {
   'too-many': [`Baton can have ${MAX_CONNECTIONS} workspaces. Remove one first.`],
   'not-connected': ['This workspace is not connected any more. Reload the page.'],
   'not-configured': ['Enter the client ID and the client secret of your Slack app first.', 'clientId'],
-  'attempt-over': ['This attempt is over. Press “Connect a workspace” again.'],
+  'attempt-over': ['This attempt has expired. Select “Connect a workspace” again.'],
   'not-ready': ['Slack has not confirmed yet. Finish on Slack’s page first.'],
   'client-secret-missing': ['Enter the client secret that belongs to this client ID.', 'clientSecret'],
   'signing-secret-missing': ['Enter the signing secret that belongs to this client ID.', 'signingSecret'],
   'other-signing-secret': [
-    'This is not the signing secret that Baton has, and with another one the buttons in the workspaces that are connected would stop working. Use the token of the same Slack app; if the app or its secret is new, enter that under Credentials first.',
+    'This is not the signing secret that Baton has. Changing it here would break the buttons in connected workspaces. Use the token of the same Slack app; if the app or its secret is new, enter that under Credentials first.',
     'signingSecret',
   ],
-  'no-default-channel': [
-    'People can only be asked in a channel where there is one: choose the default channel of the default workspace under Workspaces first.',
-    'delivery',
-  ],
+  'no-default-channel': ['Choose a default channel for the default workspace first, under Workspaces.', 'delivery'],
   'channel-needed': [
     'People are asked in this channel by default. Choose another one, or have people asked in direct messages first, under Message settings.',
     'channel',
@@ -338,11 +335,11 @@ const REFUSALS = {
     'People are asked in a channel by default, and this workspace has none. Choose its default channel first.',
   ],
   'org-wide': [
-    'This token is of a whole organization, for which Baton cannot be installed. Install the Slack app in one workspace, and enter the token of that.',
+    'This token belongs to a whole organization. Install the Slack app in one workspace, and enter that workspace’s token.',
     'botToken',
   ],
-  busy: ['Another administrator is changing the Slack settings. Try again in half a minute.'],
-  'slack-busy': ['Slack is busy or not reached. Nothing was changed; try again in a minute.'],
+  busy: ['Another admin is changing the Slack settings. Try again in half a minute.'],
+  'slack-busy': ['Baton can’t reach Slack, so nothing changed. Try again in a minute.'],
 } as const satisfies Record<string, readonly [error: string, field?: string]>;
 
 function refusedFor(refusal: Refusal): Refused {

@@ -94,7 +94,7 @@ export function warningsOf(secrets: SlackSecrets, at: Instant, refused?: Refusal
   const reconnect =
     client === undefined
       ? 'Connect it again with the bot token of your Slack app, below the workspaces.'
-      : 'Press “Authorize again” at this workspace.';
+      : 'Select “Authorize again” for this workspace.';
   return [
     ...missingChannel(secrets),
     ...refusedRequest(secrets, refused),
@@ -111,7 +111,7 @@ export function warningsOf(secrets: SlackSecrets, at: Instant, refused?: Refusal
 function missingChannel(secrets: SlackSecrets): readonly SlackWarning[] {
   const about = defaultOf(secrets.connections)?.name;
   if (about === undefined || !lacksChannel(secrets)) return [];
-  const text = 'People are to be asked in its default channel, and it has none. They get direct messages instead.';
+  const text = 'This workspace has no default channel, so people get direct messages instead.';
   return [{ about, text, remedy: 'Choose its default channel below.' }];
 }
 
@@ -126,11 +126,11 @@ function refusedRequest({ signingSecrets, connections }: SlackSecrets, refused?:
 export function refusedWords({ reason }: Pick<Refusal, 'reason'>): Pick<SlackWarning, 'text' | 'remedy'> {
   if (reason === 'timestamp-stale') {
     const text = 'A request in Slack’s name was refused: it was more than five minutes old.';
-    return { text, remedy: 'Send a test message and press its button: if that arrives, there is nothing else to do.' };
+    return { text, remedy: 'Send a test message and select its button. If that works, you’re done.' };
   }
   const text = 'A request in Slack’s name was refused: it was signed with another signing secret.';
   const remedy =
-    'Copy the signing secret from Basic Information of the Slack app again, and replace it under Credentials. Then send a test message and press its button: if that arrives, there is nothing else to do.';
+    'Copy the signing secret from Basic Information of the Slack app again, and replace it under Credentials. Then send a test message and select its button. If that works, you’re done.';
   return { text, remedy };
 }
 

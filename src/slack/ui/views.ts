@@ -14,7 +14,7 @@ export const loadingView = (name: string): ModalView => ({
   type: 'modal',
   title: title(name),
   close: label('Close'),
-  blocks: [section('Loading… If this does not change within a few seconds, close it and click again.')],
+  blocks: [section('Loading… If nothing appears in a few seconds, close this and try again.')],
 });
 
 /** A modal without inputs. `text` is mrkdwn; `kept` is what the person wrote and would otherwise lose. */

@@ -1,7 +1,7 @@
-const RECONNECT = 'Connect the workspace again in the Slack section of Baton’s settings.';
+const RECONNECT = 'Connect the workspace again in Baton’s settings, under Slack and email.';
 const INVITE = 'Invite Baton with /invite in the channel, or choose another channel.';
-const OTHER_CHANNEL = 'Choose another channel, or ask a Slack administrator to let apps post in this one.';
-const SLACK_ADMIN = 'Ask a Slack administrator to allow Baton to do this.';
+const OTHER_CHANNEL = 'Choose another channel, or ask a Slack admin to let apps post in this one.';
+const SLACK_ADMIN = 'Ask a Slack admin to allow Baton to do this.';
 const CREDENTIALS = 'Copy the client ID and the client secret from the Slack app into Baton’s settings again.';
 const BEGIN_AGAIN = 'Start connecting again: Slack’s confirmation was used already, or is older than ten minutes.';
 const MANIFEST = 'Update the Slack app with the app manifest from Baton’s settings';
@@ -15,8 +15,7 @@ const REMEDIES: Readonly<Record<string, string>> = {
   invalid_token: RECONNECT,
   bad_token: RECONNECT,
   authorization_not_found: RECONNECT,
-  token_expired:
-    'Turn token rotation off by making a new Slack app, since Slack never lets go of it, and connect that.',
+  token_expired: 'Token rotation can’t be turned off, so create a new Slack app without it and connect that.',
   not_allowed_token_type: 'Connect the workspace through Slack’s consent page, which gives Baton a bot token.',
   two_factor_setup_required: 'Set up two-factor authentication in Slack, then connect the workspace again.',
   enterprise_is_restricted: 'Install the Slack app in one workspace instead of the whole organization.',
@@ -24,10 +23,10 @@ const REMEDIES: Readonly<Record<string, string>> = {
 
   missing_scope: `${MANIFEST}, then connect the workspace again to grant the new scopes.`,
   no_permission: INVITE,
-  accesslimited: 'Ask a Slack administrator to add Atlassian’s outgoing addresses to the list of allowed networks.',
+  accesslimited: 'Ask a Slack admin to add Atlassian’s outgoing addresses to the list of allowed networks.',
   access_denied: SLACK_ADMIN,
-  app_access_restricted: 'Ask a Slack administrator to let this person use the Baton app.',
-  ekm_access_denied: 'Ask a Slack administrator to lift the suspension of messages in this channel.',
+  app_access_restricted: 'Ask a Slack admin to let this person use the Baton app.',
+  ekm_access_denied: 'Ask a Slack admin to lift the suspension of messages in this channel.',
   user_email_unverified: 'Confirm your email address in Slack, then connect the workspace again.',
 
   channel_not_found: 'Check that the channel exists; if it is private, invite Baton there with /invite.',
@@ -41,7 +40,7 @@ const REMEDIES: Readonly<Record<string, string>> = {
   restricted_action_read_only_channel: OTHER_CHANNEL,
   restricted_action_thread_only_channel: OTHER_CHANNEL,
   restricted_action_non_threadable_channel: 'Choose a channel that allows threads.',
-  restricted_action_thread_locked: 'Ask a Slack administrator to unlock the thread.',
+  restricted_action_thread_locked: 'Ask a Slack admin to unlock the thread.',
   messages_tab_disabled: `${MANIFEST}, which turns on the Messages tab of its App Home.`,
   not_enabled: `${MANIFEST}, which turns on the Home tab of its App Home.`,
 
@@ -54,7 +53,7 @@ const REMEDIES: Readonly<Record<string, string>> = {
   invalid_grant: BEGIN_AGAIN,
   cannot_install_an_org_installed_app: 'Remove the Slack app from the organization, then install it in one workspace.',
   cannot_find_service: SLACK_ADMIN,
-  plan_upgrade_required: 'Ask a Slack administrator whether the plan of this workspace includes this.',
+  plan_upgrade_required: 'Ask a Slack admin whether the plan of this workspace includes this.',
   preview_feature_not_available: 'Ask Slack’s support whether this workspace may install apps.',
 };
 

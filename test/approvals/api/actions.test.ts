@@ -121,7 +121,7 @@ it('explains why a new approver must not decide', async () => {
     act({ type: 'reassign', step: 0, from: BEN, to: SAM, reason: 'Away.' }),
   );
 
-  expect(answer).toEqual(refused('This person is the assignee, so they must not decide here. Choose someone else.'));
+  expect(answer).toEqual(refused('This person is the assignee, so they can’t decide here. Choose someone else.'));
 });
 
 describe('a restart', () => {

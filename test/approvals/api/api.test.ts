@@ -22,9 +22,9 @@ import {
   withdraw,
 } from './given-user-api';
 
-const NOT_VISIBLE = 'Jira does not show you this work item, so Baton does not either.';
+const NOT_VISIBLE = 'You can’t open this work item in Jira. Ask for access first.';
 const NOT_HERE = 'This approval does not exist on this work item. Reload the page.';
-const NOT_YOURS = 'This approval is not among yours. Reload to see those that are.';
+const NOT_YOURS = 'This approval isn’t one of yours. Reload the page.';
 const RULE = {
   id: 'dlg-1',
   person: BEN,
@@ -83,7 +83,7 @@ describe('the list', () => {
 describe('a viewer without access to the subject', () => {
   it.each([
     ['a work item', viewer(), NOT_VISIBLE],
-    ['a page', viewer({ place: ON_PAGE }), 'Confluence does not show you this page, so Baton does not either.'],
+    ['a page', viewer({ place: ON_PAGE }), 'You can’t open this page in Confluence. Ask for access first.'],
   ])('is refused every call on %s', async (_what, who, text) => {
     const { api, began, handled } = given({ visible: [] });
 
@@ -190,7 +190,7 @@ describe('on “My approvals”', () => {
   });
 
   it('listing and starting are refused', async () => {
-    const text = expect.stringContaining('works on a work item or a page only');
+    const text = expect.stringContaining('Open the work item or page first');
     expect(await given().api['approvals/list'](mine, undefined)).toEqual(refused(text));
     expect(await given().api['approvals/start'](mine, start())).toEqual(refused(text));
   });

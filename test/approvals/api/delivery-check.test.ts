@@ -130,7 +130,7 @@ describe('during an outage of Slack', () => {
 
     for (const call of ['definitions/save', 'definitions/check'] as const) {
       const answer = await api[call](ADMIN, { definition });
-      expect(answer).toEqual({ ok: false, error: expect.stringMatching(/Nothing was saved; try again/) });
+      expect(answer).toEqual({ ok: false, error: expect.stringMatching(/nothing was saved\. Try again/) });
     }
     expect(saved).toEqual([]);
   });

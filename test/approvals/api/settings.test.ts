@@ -37,7 +37,7 @@ describe('describe', () => {
 
   it('describes a notice even without its approval', async () => {
     expect(await aboutOf(notification({ kind: 'notice', topic: 'deadlock' }))).toMatchObject({
-      topic: 'a step that cannot go on',
+      topic: 'a stuck step',
     });
   });
 

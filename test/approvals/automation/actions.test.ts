@@ -54,7 +54,7 @@ it('starts one approval per run or request id', async () => {
 it.each([
   ['nothing', {}, 'definition'],
   ['an unknown definition', { ...INPUTS, definition: 'None' }, 'There is no approval definition'],
-  ['another requester', { ...INPUTS, requester: BEN }, 'Only an administrator'],
+  ['another requester', { ...INPUTS, requester: BEN }, 'Only an admin'],
   ['something unreadable', { ...INPUTS, definition: {} }, 'cannot be read'],
   ['no inputs', undefined, 'cannot be read'],
 ])('stops the rule at %s', async (_what, inputs, words) => {

@@ -198,7 +198,7 @@ describe('submitting a decision', () => {
     const { status, body } = await post(fields);
 
     expect(status).toBe(422);
-    expect(body).toContain('Press one of the buttons');
+    expect(body).toContain('Select one of the buttons');
     expect(await decided()).toBeUndefined();
   });
 

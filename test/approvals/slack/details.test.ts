@@ -55,7 +55,7 @@ describe('the timeline of an approval', () => {
     const text = shown(approval, { comments: commented(approval, 'Looks good.\n\nShip it.') });
 
     expect(text).toMatch(/• <@U-ben> approved <!date\^\d+[^>]*>\n> Looks good\.\n> Ship it\./);
-    expect(text).toMatch(/• <@U-dev> approved in place of <@U-ada> <!date/);
+    expect(text).toMatch(/• <@U-dev> approved for <@U-ada> <!date/);
     expect(text.indexOf('<@U-ben> approved')).toBeLessThan(text.indexOf('<@U-dev> approved'));
   });
 
@@ -78,8 +78,8 @@ describe('the timeline of an approval', () => {
     );
 
     expect(shown(approval)).toMatch(/1\. [^*]+\* open, since <!date[^>]*>, 0 of \d approvals, due <!date/);
-    expect(shown(approval)).toMatch(/<@U-ada> is asked, or in their place <@U-dev> until <!date/);
-    expect(shown(approval, { at: START + HOUR_MS })).not.toContain('in their place');
+    expect(shown(approval)).toMatch(/<@U-ada> is asked, or as a delegate <@U-dev> until <!date/);
+    expect(shown(approval, { at: START + HOUR_MS })).not.toContain('as a delegate');
   });
 
   it('shows former and excluded approvers with the reason', () => {
@@ -95,7 +95,7 @@ describe('the timeline of an approval', () => {
       }),
     );
 
-    expect(shown(approval)).toMatch(/<@U-ada> handed on to <@U-dev> <!date/);
+    expect(shown(approval)).toMatch(/<@U-ada> reassigned to <@U-dev> <!date/);
     expect(shown(approval)).toMatch(/<@U-ben> is no longer asked, and edited the page last, since <!date/);
     expect(shown(approval)).toContain('<@U-rita> is left out: asked for this approval');
     expect(shown(approval)).toContain('<@U-dev> is asked (added)');
@@ -131,7 +131,7 @@ describe('the timeline of an approval', () => {
     });
     const { next } = played(watching, observation(fingerprint({ summary: 'Close *it* <!here>' })));
 
-    expect(shown(next)).toMatch(/\*Changed since it was asked\*, noticed <!date/);
+    expect(shown(next)).toMatch(/\*Changed after the request\*, noticed <!date/);
     expect(shown(next)).toMatch(/• summary: “.+” → “Close \*it\* &lt;!here&gt;”/);
   });
 

@@ -138,7 +138,7 @@ describe('a button that needs a form', () => {
       await click(press('reject-form'));
 
       expect(did).toEqual(['secret', 'open view', 'reply']);
-      expect(told).toEqual([expect.stringContaining('Please click again')]);
+      expect(told).toEqual([expect.stringContaining('Try again')]);
     },
   );
 
@@ -158,7 +158,7 @@ describe('a button that needs a form', () => {
       'belong to <@U-ben>',
     ],
     ['is unknown', { row: { slack: { ...posted, posted: { ...MESSAGE, ts: '9.9' } } } }, 'does not know this message'],
-    ['cannot be read', { readFails: new UnreadableError('stored approval', []) }, 'could not be filled in'],
+    ['cannot be read', { readFails: new UnreadableError('stored approval', []) }, 'Couldn’t load the form'],
     ['needs a login', { behavior: { actWithoutLogin: false, actionButtons: true } }, 'Decisions are made in Jira'],
     ['has no buttons', { behavior: { actWithoutLogin: true, actionButtons: false } }, 'Decisions are made in Jira'],
   ])('explains in the modal that the approval %s', async (_what, setting, text) => {
@@ -359,7 +359,7 @@ describe('the details of an approval', () => {
 
     await drain();
     const text = textsOf(shown[0]).join('\n');
-    expect(text).toContain('Asked by <@U-rita>');
+    expect(text).toContain('Requested by <@U-rita>');
     expect(text).toMatch(/<@U-cleo> approved <!date/);
     expect(text).toContain('<@U-ben> is asked');
     expect(shown[0]).not.toHaveProperty('submit');
@@ -371,7 +371,7 @@ describe('the details of an approval', () => {
       { links: { [PERSON]: { account: CLEO, trust: 'verified' } } },
       'was meant for someone else',
     ],
-    ['is not trusted enough', { mayAct: ['verified'] }, 'only confirmed people'],
+    ['is not trusted enough', { mayAct: ['verified'] }, 'Only people with a linked account'],
   ])('stay hidden from a person who %s', async (_who, setting, words) => {
     const approval = approvalOf({ decisions: [[CLEO, 'approve', 'Fine by me']] });
     const { click, shown, drain } = givenBridge({ approval, comments: new Map([[2, 'Fine by me']]), ...setting });

@@ -44,7 +44,7 @@ describe('the Slack message of a digest', () => {
     const text = wordsOf([item()]);
 
     expect(text).toContain('<https://lighthouse.example/browse/OPS-1|OPS-1 · Open the new bridge>');
-    expect(text).toMatch(/Asked by <@U-rita>, since <!date\^\d+\^/);
+    expect(text).toMatch(/Requested by <@U-rita>, since <!date\^\d+\^/);
   });
 
   it('groups tasks by deadline: today, later, none', () => {
@@ -70,7 +70,7 @@ describe('the Slack message of a digest', () => {
     const items = returned === undefined ? [] : [toTask({ ...returned, remark: 'Name the owner_of_v2.' }, RITA)];
 
     expect(wordsOf(items, { account: RITA })).toContain(
-      'Your turn: change it and submit again.\n<@U-ben> wrote: “Name the owner_of_v2.”\nAsked by you, since <!date',
+      'Your turn: change it and submit again.\n<@U-ben> wrote: “Name the owner_of_v2.”\nRequested by you, since <!date',
     );
   });
 
@@ -206,7 +206,7 @@ describe('a digest sent to Slack', () => {
 
     await sent;
 
-    expect(texts.join()).toContain('Asked by Rita Stone');
+    expect(texts.join()).toContain('Requested by Rita Stone');
   });
 
   it.each([

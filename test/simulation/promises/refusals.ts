@@ -56,7 +56,7 @@ export function refusedClicks({ day, cases }: Evidence): Attempt[] {
   });
 }
 
-const NOT_KNOWN = /^Baton (does not know which Atlassian account is yours|is still finding out who is who)/;
+const NOT_KNOWN = /^Baton (does not know which Atlassian account is yours|is still looking up your account)/;
 
 /** The app learns which account a member of a channel has when it notifies them. */
 const isKnownIn = ({ rows }: Case, { person, team }: { person: string; team: string }) =>

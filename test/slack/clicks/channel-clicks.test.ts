@@ -77,9 +77,9 @@ describe('a click on a message in a channel', () => {
 
   it.each<[string, Setting, string]>([
     ['is not an approver', { links: linked(RITA) }, 'You’re not an approver here. <@U-ben> and <@U-cleo> can decide.'],
-    ['is unknown', { links: {} }, 'Type `/baton link` in any channel to connect it.'],
+    ['is unknown', { links: {} }, 'Type `/baton link` in any channel to link it.'],
     ['has decided already', { approval: approvalOf({ decisions: [[BEN, 'approve']] }) }, 'You already approved'],
-    ['is not trusted enough', { mayAct: ['verified'] }, 'lets only confirmed people act'],
+    ['is not trusted enough', { mayAct: ['verified'] }, 'Only people with a linked account'],
   ])('from a person who %s changes neither the approval nor the message', async (_who, setting, text) => {
     const { click, present, told, did } = given(setting);
     const before = present();

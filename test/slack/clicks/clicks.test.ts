@@ -212,7 +212,7 @@ describe('a click that cannot be decided inline', () => {
     const answer = await click();
 
     expect(answer.status).toBe(200);
-    expect(told).toEqual([expect.stringContaining('Please click again')]);
+    expect(told).toEqual([expect.stringContaining('Try again')]);
   });
 });
 
@@ -437,7 +437,7 @@ describe('reminding', () => {
       readMs: 2_000,
     });
 
-    const ON_ITS_WAY = 'Your reminder is on its way. You are told when it went out.';
+    const ON_ITS_WAY = 'Sending your reminder… You’ll see the result here.';
 
     await click(press('remind'));
     await drain();
@@ -462,7 +462,7 @@ it('reports unreadable records and unexpected errors', async () => {
   await broken.click();
 
   expect(unreadable.told).toEqual([expect.stringContaining('cannot read this at the moment')]);
-  expect(broken.told).toEqual([expect.stringContaining('Something went wrong on our side')]);
+  expect(broken.told).toEqual([expect.stringContaining('Something went wrong')]);
   expect(JSON.stringify(broken.log.lines)).not.toContain('the text of an error');
 });
 

@@ -87,7 +87,7 @@ describe('a click', () => {
 
     expect(fine.did.slice(0, 4)).toEqual(['secret', 'ask slack', 'read', 'decide']);
     expect(stranger.did).toEqual(['secret', 'ask slack', 'reply']);
-    expect(stranger.told).toEqual([expect.stringContaining('people of its own workspace only')]);
+    expect(stranger.told).toEqual([expect.stringContaining('Only members of Baton’s own workspace')]);
   });
 
   it('from another company is refused without a call to Slack', async () => {
@@ -108,7 +108,7 @@ describe('a click', () => {
     await click();
 
     expect(handled).toHaveLength(decided ? 1 : 0);
-    if (!decided) expect(told).toEqual([expect.stringContaining('only confirmed people')]);
+    if (!decided) expect(told).toEqual([expect.stringContaining('Only people with a linked account')]);
   });
 
   it('without a workspace counts for the person’s own', async () => {

@@ -339,7 +339,7 @@ describe('an action in App Home', () => {
     await drain();
     await drain();
 
-    expect(said).toEqual(['Your reminder is on its way. You are told when it went out.']);
+    expect(said).toEqual(['Sending your reminder… You’ll see the result here.']);
     expect(textsOf(homes.at(-1)?.view)[0]).toBe('Reminder sent to <@U-ben> and <@U-cleo> about OPS-1.');
   });
 
@@ -440,7 +440,7 @@ describe('delegating', () => {
   it('shows refusals at their inputs', async () => {
     const faults = [
       { field: 'to[0]', problem: 'must be another person' },
-      { field: 'until', problem: 'must not lie in the past' },
+      { field: 'until', problem: 'must not be in the past' },
     ];
     const { submit } = givenBridge({ links, saves: err({ type: 'faults', faults }) });
 
@@ -448,7 +448,7 @@ describe('delegating', () => {
 
     expect(JSON.parse(answer.body).errors).toEqual({
       person: 'This must be another person.',
-      'last-day': 'This must not lie in the past.',
+      'last-day': 'This must not be in the past.',
     });
   });
 
@@ -469,7 +469,7 @@ describe('delegating', () => {
     const answer = await submit('home-delegate', values);
     await pressAtHome('end-delegation', 'dlg-1');
 
-    expect(JSON.parse(answer.body).errors.person).toContain('only confirmed people');
+    expect(JSON.parse(answer.body).errors.person).toContain('Only people with a linked account');
     expect(saved).toEqual([]);
   });
 });

@@ -274,8 +274,8 @@ describe('a refused installation', () => {
   it('revokes the token when another change takes too long', async () => {
     const { page, progress, slack } = await decidedDuringChange(25_000);
 
-    expect(page).toMatchObject({ status: 400, body: expect.stringContaining('press “Connect a workspace” again') });
-    expect(progress).toMatchObject({ type: 'refused', title: expect.stringContaining('Another administrator') });
+    expect(page).toMatchObject({ status: 400, body: expect.stringContaining('select “Connect a workspace” again') });
+    expect(progress).toMatchObject({ type: 'refused', title: expect.stringContaining('Another admin') });
     expect(slack.workspaces().find(({ teamId }) => teamId === 'T3')?.authorized).toBe(false);
   });
 

@@ -46,7 +46,7 @@ it('posts a test message to the administrator and changes it', async () => {
   const [message] = slack.messages('T1');
 
   expect(states).toEqual(['token ok', 'scopes ok', 'channel ok', 'mapping ok', 'round-trip ok', 'way-back waiting']);
-  expect(message).toMatchObject({ text: expect.stringContaining('Press the button'), history: [{}] });
+  expect(message).toMatchObject({ text: expect.stringContaining('Select the button'), history: [{}] });
 });
 
 it('stops at a dead token and suggests a remedy', async () => {
@@ -128,7 +128,7 @@ it('skips the test message when there is no recipient', async () => {
 it('suggests trying again when Slack is down', async () => {
   const { by } = await checked({ fails: new TransientError('http-503') });
 
-  expect(by.token?.remedy).toBe('Slack is busy or not reached. Try again in a minute.');
+  expect(by.token?.remedy).toBe('Baton can’t reach Slack. Try again in a minute.');
 });
 
 it.each(['something_of_2027', 'invalid_arguments'])(
@@ -149,6 +149,6 @@ it('reports a failed lookup differently from an unknown user', async () => {
   expect(by.mapping).toMatchObject({
     state: 'problem',
     text: 'Jira or Slack did not say who you are in Slack.',
-    remedy: 'Slack is busy or not reached. Try again in a minute.',
+    remedy: 'Baton can’t reach Slack. Try again in a minute.',
   });
 });

@@ -37,7 +37,7 @@ export function ConfluenceView({ world, pageId, viewerId, nameOf }: Props) {
         <Trash pages={pages.filter(({ status }) => status === 'trashed')} viewerId={viewerId} />
       </nav>
       {page === undefined || page.status === 'trashed' ? (
-        <p className="quiet">{pageId === undefined ? 'There is no page.' : 'This page is not there for you.'}</p>
+        <p className="quiet">{pageId === undefined ? 'There is no page.' : 'You can’t open this page.'}</p>
       ) : (
         <PageView key={page.id} page={page} surfaces={world.surfaces} viewerId={viewerId} nameOf={nameOf} />
       )}

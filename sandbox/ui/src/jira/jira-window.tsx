@@ -94,7 +94,7 @@ export function JiraWindow({ firstViewer, world, items }: Props) {
           {world.people.map(({ accountId, name, admin: isAdmin }) => (
             <option key={accountId} value={accountId}>
               {name}
-              {isAdmin ? ' (administrator)' : ''}
+              {isAdmin ? ' (admin)' : ''}
             </option>
           ))}
         </select>

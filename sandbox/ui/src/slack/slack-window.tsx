@@ -174,7 +174,7 @@ function restrictionOf({ user, team, conversations }: Screen, { enterprise, name
   if (member?.guest === true || member?.singleChannel === true) {
     return {
       label: 'guest',
-      note: 'Baton asks a guest nothing until an administrator has linked them: an e-mail address does not prove enough.',
+      note: 'Baton asks a guest nothing until an admin has linked them: an email address does not prove enough.',
     };
   }
   return conversations.some((conversation) => conversation.team !== team.id)

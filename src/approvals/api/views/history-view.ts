@@ -27,11 +27,11 @@ export const toHistoryView = (
 type Of<T extends ApprovalEvent['type']> = Extract<ApprovalEvent, { type: T }>;
 
 const BECAUSE: Record<Of<'step.closed'>['because'], string> = {
-  quorum: 'the answers decided it',
-  escalation: 'someone who was called in decided it',
+  quorum: 'enough approvers had decided',
+  escalation: 'it was decided after escalation',
   expiry: 'its deadline had passed',
   moderator: 'the moderator closed the vote',
-  admin: 'an administrator closed the vote',
+  admin: 'an admin closed the vote',
 };
 const CLOSED: Record<Of<'step.closed'>['status'], string> = {
   approved: 'was approved',
@@ -43,7 +43,7 @@ const CLOSED: Record<Of<'step.closed'>['status'], string> = {
 const SHELVED: Record<Of<'approval.shelved'>['as'], string> = {
   archived: 'archived the approval',
   deleted: 'deleted the approval',
-  none: 'brought the approval back from the archive',
+  none: 'restored the approval',
 };
 const REVOKED: Record<RevokedBecause, string> = {
   inactive: 'the account was deactivated',
@@ -51,7 +51,7 @@ const REVOKED: Record<RevokedBecause, string> = {
   'no-access': 'they couldn’t open the work item or page',
 };
 const CHANGED: Record<Of<'content.changed'>['meaning'], string> = {
-  tell: 'What was decided still stands.',
+  tell: 'Earlier decisions still count.',
   mark: 'The approval is outdated.',
   'ask-again': 'Everyone is asked again.',
 };
@@ -66,13 +66,13 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'approval.started':
       return startedText(event);
     case 'step.reached':
-      return [`It was the turn of ${step}`];
+      return [`The approval reached ${step}`];
     case 'step.opened':
       return [`${step} opened`];
     case 'step.staffed':
       return staffedText(event, step);
     case 'step.deadlocked':
-      return [`${step} could not go on: it had ${lackText(event.reason)}`];
+      return [`${step} was stuck: it had ${lackText(event.reason)}`];
     case 'decision.made':
       return decisionText(approval, event, step);
     case 'decision.withdrawn':
@@ -94,9 +94,9 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'step.reopened':
       return [`${step} opened again`];
     case 'approver.reassigned':
-      return [person(event.by), ' handed the place of ', person(event.from), ` in ${step} to `, person(event.to)];
+      return [person(event.by), ` reassigned ${step} from `, person(event.from), ' to ', person(event.to)];
     case 'approver.added':
-      return [person(event.by), ' had ', person(event.who), ` asked in ${step} too`];
+      return [person(event.by), ' added ', person(event.who), ` to ${step}`];
     case 'step.reminded':
       return remindedText(event, step);
     case 'step.escalated':
@@ -106,9 +106,9 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'content.changed':
       return [changedText(event)];
     case 'subject.unreadable':
-      return ['Baton could no longer open what the approval is about, so it waited'];
+      return ['Baton lost access to the work item or page, so the approval waited'];
     case 'subject.readable':
-      return ['Baton could open it again'];
+      return ['Baton had access again'];
     case 'approval.closed':
       return closedText(event);
     case 'approval.reopened':
@@ -116,11 +116,11 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'approval.settled':
       return [`The outcome is final: ${event.outcome}`];
     case 'approval.renewing':
-      return ['The approval ends soon, so it was time to ask again'];
+      return ['The approval was due for renewal'];
     case 'approval.lapsed':
       return ['The approval was no longer valid'];
     case 'approval.loop-stopped':
-      return ['It was not started again: only Baton itself had changed something since'];
+      return ['The approval wasn’t restarted, because the only change was Baton’s own'];
     case 'approval.shelved':
       return [person(event.by), ` ${SHELVED[event.as]}`];
   }
@@ -140,13 +140,13 @@ function startedText({ by, automatic, changedBy }: Of<'approval.started'>): Hist
 }
 
 function remindedText({ by }: Of<'step.reminded'>, step: string): HistoryText {
-  const whom = `those who had not answered in ${step}`;
+  const whom = `everyone who hadn’t decided in ${step}`;
   return by.type === 'account' ? [person(by.accountId), ` reminded ${whom}`] : [`Baton reminded ${whom}`];
 }
 
 const changedText = ({ changes, meaning }: Of<'content.changed'>): string =>
   changes.length === 0
-    ? 'The content is again what it was'
+    ? 'The change to the content was undone'
     : `The content changed: ${partsIn(changes)}. ${CHANGED[meaning]}`;
 
 const closedText = ({ by, outcome }: Of<'approval.closed'>): HistoryText =>
@@ -154,8 +154,7 @@ const closedText = ({ by, outcome }: Of<'approval.closed'>): HistoryText =>
     ? [person(by.accountId), ' cancelled the approval']
     : [`The approval ended: ${outcome}`];
 
-const inPlaceOf = (other: PersonId | undefined): HistoryText =>
-  other === undefined ? [] : [', in place of ', person(other)];
+const inPlaceOf = (other: PersonId | undefined): HistoryText => (other === undefined ? [] : [', for ', person(other)]);
 
 function decisionText({ steps }: Approval, event: Of<'decision.made'>, step: string): HistoryText {
   return [

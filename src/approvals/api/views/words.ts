@@ -23,7 +23,7 @@ export function asksText(asks: Asked, people?: number): string {
     case 'field':
       return `field ${asks.field.name}`;
     case 'role':
-      return `project role ${asks.role.name}`;
+      return `role ${asks.role.name}`;
     case 'space-permission':
       return ALLOWED[asks.permission];
     case 'external':
@@ -44,10 +44,10 @@ export function quorumText(quorum: Quorum, about: { readonly people?: number; re
 }
 
 const TIE: Record<Vote['tie'], string> = {
-  first: 'In a tie the option that stands first wins.',
+  first: 'In a tie, the option listed first wins.',
   reject: 'A tie counts as a rejection.',
   moderator: 'In a tie the moderator chooses.',
-  deadlock: 'A tie is broken by nobody: the vote stays open and is reported.',
+  deadlock: 'In a tie, the vote stays open and Baton reports it.',
 };
 
 export const tieText = (tie: Vote['tie']): string => TIE[tie];
@@ -77,8 +77,8 @@ export function countIn(asks: Asked): { people?: number } {
 }
 
 export function scopeText(scope: Scope): string {
-  if (scope.type === 'global') return 'all projects and spaces';
-  const parts = [listed('project', scope.projects), listed('space', scope.spaces)];
+  if (scope.type === 'global') return 'all spaces';
+  const parts = [listed('Jira space', scope.projects), listed('Confluence space', scope.spaces)];
   return parts.filter((part) => part !== '').join('; ') || 'nowhere';
 }
 
@@ -103,24 +103,24 @@ const counted = (count: number, one: string, many: string) => `${count} ${count 
 /** The state of an approval in words, with what to do next if something is wrong. */
 
 const LEFT: Record<NonNullable<Approver['left']>['reason'], string> = {
-  reassigned: 'Handed on to someone else, who is asked now.',
-  'no-longer-named': 'No longer one of those who are asked in this step.',
-  inactive: 'The account is deactivated. An administrator can add another approver.',
+  reassigned: 'Reassigned to someone else.',
+  'no-longer-named': 'No longer an approver in this step.',
+  inactive: 'The account is deactivated. An admin can add another approver.',
 };
 
 const TOPIC: Record<Topic, string> = {
   outcome: 'the outcome',
-  'changes-requested': 'changes that were asked for',
+  'changes-requested': 'requested changes',
   'vote-turn': 'a vote that waits for its moderator',
-  deadlock: 'a step that cannot go on',
+  deadlock: 'a stuck step',
   'no-access': 'a work item or page that Baton can’t open',
   'approver-no-access': 'an approver who can’t open the work item or page',
   'decision-removed': 'a decision that doesn’t count',
   'content-changed': 'a change of the content',
-  outdated: 'content that is no longer what was decided on',
+  outdated: 'an outdated approval',
   'asked-again': 'being asked again after a change',
   renewing: 'an approval that ends soon',
-  lapsed: 'an approval that no longer holds',
+  lapsed: 'an approval that is no longer valid',
   question: 'a question',
   answer: 'the answer to a question',
   'loop-stopped': 'an approval that would start again and again',
@@ -134,7 +134,7 @@ export function leftText({ reason }: NonNullable<Approver['left']>, excluded?: E
 
 /** For an approver who was added by hand and is still listed. */
 export const barredText = (because: Excluded['because']): string =>
-  `Cannot decide: this person ${EXCLUDED[because]}. An administrator can reassign it.`;
+  `Cannot decide: this person ${EXCLUDED[because]}. An admin can reassign it.`;
 
 export const excludedText = ({ because }: Pick<Excluded, 'because'>): string => EXCLUDED[because];
 
@@ -151,22 +151,22 @@ export function refusedText(refusal: Refused, kind?: Kind): string {
 }
 
 export const excludedRefusal = (because: Excluded['because']): string =>
-  `This person ${excludedText({ because })}, so they must not decide here. Choose someone else.`;
+  `This person ${excludedText({ because })}, so they can’t decide here. Choose someone else.`;
 
-const NOT_YOURS = 'This approval is not among yours. Reload to see those that are.';
+const NOT_YOURS = 'This approval isn’t one of yours. Reload the page.';
 
 export const NOT_VISIBLE: Record<Kind, string> = {
-  'work-item': 'Jira does not show you this work item, so Baton does not either.',
-  page: 'Confluence does not show you this page, so Baton does not either.',
+  'work-item': 'You can’t open this work item in Jira. Ask for access first.',
+  page: 'You can’t open this page in Confluence. Ask for access first.',
 };
 export const ACCESS_NEEDED: Record<Kind, string> = {
   'work-item': 'Baton can’t open this work item. Ask a Jira admin to let Baton browse it, then start the approval.',
   page: 'Baton can’t open this page. Add Baton under Restrictions on the page, then start the approval.',
 };
 export const NO_DEFINITION = refusedText('definition-gone');
-export const NO_SUBJECT = 'This works on a work item or a page only. Open the one that it is about.';
+export const NO_SUBJECT = 'Open the work item or page first.';
 export const NO_BLOG_POSTS = 'Blog posts can’t be approved. Put the text on a page, and start the approval there.';
-export const NO_DELEGATION = 'This delegation no longer exists. Reload to see those that do.';
+export const NO_DELEGATION = 'This delegation no longer exists. Reload the page.';
 export const NO_SUCH_SUBJECT: Record<Kind, string> = {
   'work-item': 'Jira shows you no work item with this key. Check the key, such as SHOP-1.',
   page: 'Confluence shows you no page with this id. It is the number in the address of the page.',

@@ -14,8 +14,8 @@ export function checkScope(field: string, scope: Scope): Faults {
   if (scope.type === 'global') return [];
   const { projects, spaces } = scope;
   return [
-    ...faultIf(projects.length + spaces.length === 0, field, 'must name at least one project or space'),
-    ...checkCount(`${field}.projects`, projects, { max: MAX_KEYS, one: 'project', many: 'projects' }),
+    ...faultIf(projects.length + spaces.length === 0, field, 'must name at least one space'),
+    ...checkCount(`${field}.projects`, projects, { max: MAX_KEYS, one: 'space', many: 'spaces' }),
     ...checkEach(`${field}.projects`, projects, checkProject),
     ...checkOnce(`${field}.projects`, projects),
     ...checkCount(`${field}.spaces`, spaces, { max: MAX_KEYS, one: 'space', many: 'spaces' }),
@@ -59,7 +59,7 @@ const checkFeasible = (field: string, condition: Condition, scope: Scope): Fault
     'must be possible for something in the scope',
   );
 
-const WORDS: Readonly<Record<Kind, string>> = { 'work-item': 'project', page: 'space' };
+const WORDS: Readonly<Record<Kind, string>> = { 'work-item': 'Jira space', page: 'Confluence space' };
 
 const KIND_OF_ASKED: Readonly<Record<Asked['type'], Kind | undefined>> = {
   user: undefined,

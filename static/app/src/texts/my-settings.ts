@@ -48,7 +48,7 @@ export const delegationTexts = {
 
 export const digestTexts = {
   loading: 'your daily digest',
-  intro: 'A daily summary of what waits for you. Skipped when there’s nothing to do.',
+  intro: 'A daily summary of what’s waiting for you. Skipped when there’s nothing to do.',
   next: (when: string) => `Next: ${when}.`,
   last: (when: string, outcome: string) => `Last time, ${when}: ${outcome}`,
   form: 'Daily digest',

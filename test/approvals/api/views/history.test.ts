@@ -37,9 +37,9 @@ describe('the history of an approval', () => {
       'rita started the approval',
       '“Review” opened',
       'ada approved in “Review”, in Slack',
-      'rita reminded those who had not answered in “Review”',
+      'rita reminded everyone who hadn’t decided in “Review”',
       'ben rejected in “Review”, in Slack',
-      '“Review” was rejected, because the answers decided it',
+      '“Review” was rejected, because enough approvers had decided',
       'The approval ended: rejected',
       'The outcome is final: rejected',
     ]);

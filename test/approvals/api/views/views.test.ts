@@ -126,8 +126,8 @@ describe('a step', () => {
 
   it.each<[string, readonly Excluded['because'][], RegExp, RegExp]>([
     ['inactive accounts', ['inactive'], /without an active account\./, /their own work/],
-    ['excluded people', ['requester', 'last-editor'], /people who must not decide on their own work/, /active account/],
-    ['both', ['inactive', 'assignee'], /without an active account, or who must not decide/, /gone/],
+    ['excluded people', ['requester', 'last-editor'], /people who can’t approve their own work/, /active account/],
+    ['both', ['inactive', 'assignee'], /without an active account, or who can’t approve/, /gone/],
   ])('without approvers gives the reason: %s', (_which, becauses, says, saysNot) => {
     const excluded = becauses.map((because, n) => ({ id: [BEN, CLEO][n] ?? DEV, because }));
     const found = staffing([], { problem: 'nobody-active', excluded });
@@ -184,7 +184,7 @@ describe('a step', () => {
       ],
       voters: 2,
       choice: 'single',
-      tie: 'A tie is broken by nobody: the vote stays open and is reported.',
+      tie: 'In a tie, the vote stays open and Baton reports it.',
     });
     expect(first?.approvers[0]?.decision).toMatchObject({ kind: 'vote', options: ['Yes'] });
   });
@@ -210,7 +210,7 @@ describe('a step', () => {
     const [first] = viewOf(approvalAfter([userStep([BEN])], handed)).steps;
 
     expect(first?.approvers).toMatchObject([
-      { id: BEN, left: 'Handed on to someone else, who is asked now.' },
+      { id: BEN, left: 'Reassigned to someone else.' },
       { id: DEV, added: 'by-hand' },
     ]);
   });
@@ -331,7 +331,7 @@ it('summarizes a definition', () => {
     description: '',
     version: 3,
     archived: false,
-    scope: 'all projects and spaces',
+    scope: 'all spaces',
     automatic: true,
     steps: [
       { name: 'Review', asks: '1 person', quorum: 'they must approve', together: false },

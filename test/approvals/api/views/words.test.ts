@@ -19,7 +19,7 @@ describe('asksText', () => {
       },
     ],
     ['field Approvers', { type: 'field', field: { id: 'customfield_1', name: 'Approvers' } }],
-    ['project role Leads', { type: 'role', role: { id: '7', name: 'Leads' } }],
+    ['role Leads', { type: 'role', role: { id: '7', name: 'Leads' } }],
     ['everyone who may administer the space', { type: 'space-permission', permission: 'administer-space' }],
     ['2 people by email', { type: 'external', emails: ['a@b.example', 'c@d.example'] }],
   ])('reads as %s', (text, asks) => {
@@ -65,9 +65,9 @@ describe('a quorum', () => {
 
 describe('a scope', () => {
   it.each<[string, Scope]>([
-    ['all projects and spaces', { type: 'global' }],
-    ['projects SHOP, OPS', { type: 'chosen', projects: ['SHOP', 'OPS'], spaces: [] }],
-    ['project SHOP; space HR', { type: 'chosen', projects: ['SHOP'], spaces: ['HR'] }],
+    ['all spaces', { type: 'global' }],
+    ['Jira spaces SHOP, OPS', { type: 'chosen', projects: ['SHOP', 'OPS'], spaces: [] }],
+    ['Jira space SHOP; Confluence space HR', { type: 'chosen', projects: ['SHOP'], spaces: ['HR'] }],
     ['nowhere', { type: 'chosen', projects: [], spaces: [] }],
   ])('reads as %s', (text, scope) => {
     expect(scopeText(scope)).toBe(text);
@@ -83,7 +83,7 @@ describe('a refusal', () => {
   it.each([
     ['work-item', 'This approval does not exist on this work item. Reload the page.'],
     ['page', 'This approval does not exist on this page. Reload the page.'],
-    [undefined, 'This approval is not among yours. Reload to see those that are.'],
+    [undefined, 'This approval isn’t one of yours. Reload the page.'],
   ] as const)('depends on the place: %s', (kind, text) => {
     expect(refusedText('not-found', kind)).toBe(text);
   });
