@@ -59,7 +59,9 @@ export function DecisionDialog({ kind, task, notes, draft, close, ...turn }: Dia
       close={leave}
     >
       <Facts items={[subject && definitionName, texts.step(stepName), ...notes]} />
-      <p className="field">{isStale ? texts.commentKept : texts.effects[kind]}</p>
+      <p className="field" hidden={isStale}>
+        {texts.effects[kind]}
+      </p>
       <Outcome change={{ ...changing, mutate: send }} what={approvalTexts.failed} inputs={['comment', 'options']} />
       {vote && (
         <OptionsField
@@ -76,7 +78,7 @@ export function DecisionDialog({ kind, task, notes, draft, close, ...turn }: Dia
       )}
       <TextAreaField
         label={isRequired ? texts.comment : texts.optionalComment}
-        hint={texts.commentHint(MAX_COMMENT_CHARS - comment.length)}
+        hint={isStale ? texts.commentKept : texts.commentHint(MAX_COMMENT_CHARS - comment.length)}
         error={errorAt('comment')}
         minimumRows={6}
         maxLength={MAX_COMMENT_CHARS}
