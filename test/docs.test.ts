@@ -1,4 +1,5 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { MAX_OPTIONS, MAX_PEOPLE } from '../src/approvals/core/definition';
@@ -57,4 +58,23 @@ it('states the same main limits in README.md', () => {
 
   expect(readme).toContain(`at most ${MAX_PEOPLE} people and ${MAX_STEPS} steps`);
   expect(readme).toContain(`up to ${MAX_CONNECTIONS} Slack workspaces`);
+});
+
+const anchorsIn = (page: string): readonly string[] =>
+  [...read(page).matchAll(/^#+ (.+)/gm)].map(([, title = '']) =>
+    title
+      .toLowerCase()
+      .replace(/[^\w -]/g, '')
+      .replaceAll(' ', '-'),
+  );
+
+it.each(['README.md', ...globSync('docs/*.md')])('links only to files and headings that exist: %s', (page) => {
+  const links = read(page).match(/(?<=\]\()(?!\w+:)[^)\s]+/g) ?? [];
+  const broken = links.filter((link) => {
+    const [path, anchor] = link.split('#');
+    const target = path ? join(dirname(page), path) : page;
+    return !existsSync(target) || (anchor !== undefined && !anchorsIn(target).includes(anchor));
+  });
+
+  expect(broken).toEqual([]);
 });
