@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import type { Sandbox } from '../../sandbox/sandbox';
 
 const value = z.looseObject({ data: z.unknown() });
 const line = z.union([
@@ -12,7 +13,7 @@ const line = z.union([
 ]);
 export type Value = z.output<typeof value>;
 export type Line = z.output<typeof line>;
-export type StoredLine = Exclude<Line, { queue: string }>;
+type StoredLine = Exclude<Line, { queue: string }>;
 
 /** One stored value or queued task on each line. */
 export const readLines = (file: string): readonly Line[] =>
@@ -20,3 +21,20 @@ export const readLines = (file: string): readonly Line[] =>
     .trimEnd()
     .split('\n')
     .map((each) => line.parse(JSON.parse(each)));
+
+/** Writes the stored values, and leaves out queued tasks. */
+export async function restore(sandbox: Sandbox, lines: readonly Line[]): Promise<void> {
+  for (const each of lines) if (!('queue' in each)) await write(sandbox, each);
+}
+
+async function write({ kvs, world, signingSecret }: Sandbox, stored: StoredLine): Promise<void> {
+  const value = JSON.parse(JSON.stringify(stored).replace('made-up-signing-secret', signingSecret)).value;
+  const [path, place] = placeOf(stored);
+  const { status } = await kvs.handle(world.site.installationId, `/api/v1/${path}`, { ...place, value });
+  if (status >= 300) throw new Error(`${JSON.stringify(stored)} was refused: ${status}`);
+}
+
+function placeOf(stored: StoredLine): readonly [path: string, place: object] {
+  if ('entity' in stored) return ['entity/set', { entityName: stored.entity, key: stored.key }];
+  return 'secret' in stored ? ['secret/set', { key: stored.secret }] : ['set', { key: stored.key }];
+}

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { account, berlin, openHelpDesk } from '../support/help-desk';
-import { readLines } from './fixtures';
+import { readLines, restore } from './fixtures';
 
 /** `routing.jsonl` holds format 1: Bert is on call and Ana is the backup, each with two work items, and a fifth waits. */
 it('goes on with pools, rules, schedules and assignments in their first format', async () => {
@@ -11,9 +11,7 @@ it('goes on with pools, rules, schedules and assignments in their first format',
   for (let n = 0; n < 5; n += 1) ids.push(await desk.report());
   const [held = '', offered = '', , , waiting = ''] = ids;
   await desk.after(sandbox.jira.assign(held, account('bert'), account('bert')));
-  for (const { entity: entityName, key, value } of readLines('routing.jsonl').filter((line) => 'entity' in line)) {
-    await sandbox.kvs.handle(sandbox.world.site.installationId, '/api/v1/entity/set', { entityName, key, value });
-  }
+  await restore(sandbox, readLines('routing.jsonl'));
   expect(await desk.notes(offered)).toMatchObject({ bert: 'On call, 1 of 2 open', ana: 'Backup, 0 of 2 open' });
 
   await desk.act(offered, 'bert', { type: 'accept' });

@@ -16,7 +16,7 @@ import {
   storyOf,
   TEAM,
 } from '../support/story';
-import { readLines, type StoredLine } from './fixtures';
+import { readLines, restore } from './fixtures';
 
 /**
  * `site.jsonl` contains everything that commit 26606d9 had stored and queued for a site with nine approvals. The
@@ -47,24 +47,12 @@ beforeAll(async () => {
   await story.editPage(RETURN_POLICY.id, PEOPLE.ben.accountId, {
     text: 'Customers can return anything within 60 days.',
   });
-  for (const each of lines) if (!('queue' in each)) await restore(sandbox, each);
+  await restore(sandbox, lines);
 
   log = recordConsole();
   await sandbox.webTrigger(urlOf(sandbox, 'slack-commands'), { body: '' });
   await sandbox.drain();
 }, 60_000);
-
-async function restore({ kvs, world, signingSecret }: Sandbox, line: StoredLine): Promise<void> {
-  const value = JSON.parse(JSON.stringify(line).replace('made-up-signing-secret', signingSecret)).value;
-  const [path, place] = placeOf(line);
-  const { status } = await kvs.handle(world.site.installationId, `/api/v1/${path}`, { ...place, value });
-  if (status >= 300) throw new Error(`${JSON.stringify(line)} was refused: ${status}`);
-}
-
-function placeOf(line: StoredLine): readonly [path: string, place: object] {
-  if ('entity' in line) return ['entity/set', { entityName: line.entity, key: line.key }];
-  return 'secret' in line ? ['secret/set', { key: line.secret }] : ['set', { key: line.key }];
-}
 
 const urlOf = (sandbox: Sandbox, key: string) =>
   sandbox.state().webTriggers.find(({ moduleKey }) => moduleKey === key)?.url ?? '';
