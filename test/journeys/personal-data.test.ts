@@ -1,7 +1,8 @@
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { accountId } from '../../sandbox/world/world';
 import { openCheckout } from '../support/checkout';
 import { accepted, openStory, PEOPLE, type Story, step, TEAM } from '../support/story';
+import { addWebhook, DEPLOYS } from '../support/webhooks';
 
 const { ada, ben, cleo } = PEOPLE;
 let story: Story;
@@ -147,4 +148,18 @@ it('revokes the Slack token at an uninstall, even if Slack fails at first', asyn
 
   expect(await check()).toMatchObject({ ok: false });
   expect(accepted(await story.admin('slack/get')).connections).toEqual([]);
+});
+
+it('erases the secret of a webhook at an uninstall, because Forge keeps the store for a while', async () => {
+  const calls = vi.spyOn(story.sandbox.kvs, 'handle').mock.calls;
+  const lastStored = () =>
+    calls
+      .flatMap(([, path, body]) => (path.endsWith('/secret/set') ? [JSON.stringify(body)] : []))
+      .findLast((body) => body.includes(DEPLOYS.id));
+  const secret = await addWebhook(story);
+  expect(lastStored()).toContain(secret);
+
+  await story.sandbox.reinstall();
+
+  expect(lastStored()).not.toContain(secret);
 });
