@@ -14,9 +14,13 @@ export async function isServed(story: Story): Promise<boolean> {
   }
 }
 
+/** The size of a write without its records' `data`, which is all that a shorter format could save. */
+const frameBytesOf = (body: unknown): number =>
+  Buffer.byteLength(JSON.stringify(body, (key, value) => (key === 'data' ? undefined : value)));
+
 /** Listens to everything that the store is asked from now on. */
 export function watchStore({ sandbox }: Story) {
-  const seen = { refused: 0, busiest: 0 };
+  const seen = { refused: 0, busiest: 0, frameBytes: 0 };
   let minute = { at: 0, reads: 0, writes: 0 };
   const { handle } = sandbox.kvs;
   sandbox.kvs.handle = async (installation, path, body) => {
@@ -26,6 +30,7 @@ export function watchStore({ sandbox }: Story) {
     const { reads, readBytes, writes, writeBytes } = answer.usage;
     if (reads > 0) minute.reads += unitsOf(readBytes);
     if (writes > 0) minute.writes += unitsOf(writeBytes);
+    if (writes > 0) seen.frameBytes += frameBytesOf(body);
     seen.busiest = Math.max(seen.busiest, minute.reads, minute.writes);
     if (answer.status === 429) seen.refused += 1;
     return answer;

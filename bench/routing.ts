@@ -2,7 +2,7 @@ import { account, openHelpDesk } from '../test/support/help-desk';
 import { atMost, counted, holds, type Section } from './budget';
 import { isServed, watchStore } from './load';
 import { round } from './table';
-import { measured, sum } from './usage';
+import { measured } from './usage';
 
 const agentsOf = (count: number): readonly string[] => Array.from({ length: count }, (_, n) => `agent${n + 10}`);
 
@@ -18,8 +18,9 @@ export async function countAssignment(): Promise<readonly Section[]> {
   }
   // People's Slack users are looked up once.
   for (let n = 0; n < 10; n += 1) await routeOne();
-  const { invocations } = await measured(desk.sandbox, routeOne);
-  const usage = sum(invocations);
+  const store = watchStore(desk.story);
+  const { usage } = await measured(desk.sandbox, routeOne);
+  const { frameBytes } = store;
 
   async function idlePoints(): Promise<number> {
     await desk.story.hours(3);
@@ -37,6 +38,8 @@ export async function countAssignment(): Promise<readonly Section[]> {
         atMost('dollars per million', round(usage.usd * 1e6), 10),
         counted('invocations', usage.invocations),
         counted('KB written', round(usage.writeBytes / 1_000, 1)),
+        counted('of these, keys, indexed attributes and conditions', round(frameBytes / 1_000, 1)),
+        counted('KB read', round(usage.readBytes / 1_000, 1)),
         atMost('REST points a day for each further open assignment', round((many - few) / 100), 1.1),
         counted('REST points a day for the space, its pool and 12 open assignments', round(few, 0)),
       ],
