@@ -113,7 +113,7 @@ export function createParts(ports: Ports, given: Given) {
   });
   const slackAdmin = lazily(async () => {
     const { createSlackAdmin } = await import('./slack-admin');
-    return createSlackAdmin(ports, { ...given, health, find });
+    return createSlackAdmin(ports, { ...given, jira, health, find });
   });
   const desk = lazily(async () => {
     const { createDesk } = await import('./desk');

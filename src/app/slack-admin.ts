@@ -1,3 +1,4 @@
+import type { Jira } from '../atlassian/jira';
 import type { Config } from '../config';
 import { createReasonText } from '../delivery/words';
 import type { Directory } from '../people/directory';
@@ -8,6 +9,7 @@ import { createDeliveryTargets } from '../slack/connections/delivery-targets';
 import { createInboundCheck } from '../slack/connections/inbound-check';
 import { revokeAllTokens } from '../slack/connections/uninstall';
 import { createClientCheck } from '../slack/setup/check-client';
+import { createInstallerCheck } from '../slack/setup/installer';
 import { createOAuth, type OAuthDeps } from '../slack/setup/oauth';
 import { createSelfCheck } from '../slack/setup/self-check';
 import { createSlackSettings } from '../slack/setup/settings-api';
@@ -18,6 +20,7 @@ import type { SlackHealth } from './slack-health';
 
 type Parts = {
   config: Config;
+  jira: Jira;
   connections: Connections;
   client: (token: string, team?: SlackTeamId) => SlackClient;
   plainClientOf: (connection: Connection) => SlackClient;
@@ -43,6 +46,7 @@ export function createSlackAdmin(ports: Ports, parts: Parts) {
     authorizeUrl: config.slackAuthorizeUrl,
     ...tokenExchange,
     clientOf: client,
+    checkInstaller: createInstallerCheck({ log: ports.log, jira: parts.jira, client }),
     connected: health.connected,
   });
 

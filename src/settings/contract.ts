@@ -196,7 +196,13 @@ export type SlackView = {
 export type SlackAttemptView =
   | { state: 'waiting' }
   /** `again`: the workspace is already connected and is authorized again. */
-  | { state: 'ready'; teamName: string; again: boolean }
+  | {
+      state: 'ready';
+      teamName: string;
+      again: boolean;
+      /** Who allowed Baton, if that may not be the caller. The page then asks before it claims the workspace. */
+      unverified?: { name?: string };
+    }
   | { state: 'refused'; title: string; text: string }
   | { state: 'connected'; teamName: string };
 

@@ -56,6 +56,28 @@ it('creates the Slack app and connects a second workspace, even if the page is r
   await retail.getByText('Baton found you in Slack.').waitFor();
 });
 
+it('connects a workspace that a colleague allowed only after the admin confirms it', async () => {
+  const { sandbox } = opened;
+  const { admin } = storyOf(sandbox);
+  await admin('slack/save-app', sandbox.slack.app());
+  await admin('slack/delete', { teamId: TEAM });
+  const page = await openTab('Slack and email');
+  async function allowAsBen(): Promise<void> {
+    const [consent] = await Promise.all([page.waitForEvent('popup'), activate(page, 'Connect a workspace')]);
+    await consent.getByLabel('Who are you').selectOption(`${TEAM}/${PEOPLE.ben.slack}`);
+    await consent.getByRole('button', { name: 'Allow' }).click();
+    await page.getByText('Ben Castle allowed Baton').waitFor();
+  }
+
+  await allowAsBen();
+  await activate(page, 'Don’t connect');
+  await allowAsBen();
+  expect(await admin('slack/get')).toMatchObject({ value: { connections: [] } });
+  await activate(page, 'Connect');
+
+  await page.getByRole('article', { name: 'Lighthouse', exact: true }).waitFor();
+});
+
 it('asks for a default channel before people can be asked in one, and tests it in both directions', async () => {
   const page = await openTab('Slack and email');
   const { sandbox } = opened;

@@ -74,3 +74,21 @@ it('keeps a rejected work item rejected for searches, scripts, and webhooks afte
   expect.soft((await api.get('/v1/approvals?workItem=SHOP-1')).approvals).toMatchObject([{ state: 'rejected' }]);
   expect.soft(eventsAt(story.sandbox)).toEqual([]);
 });
+
+it.each([
+  ['the admin', 'ada', undefined, undefined],
+  ['a colleague', 'ben', undefined, { name: 'Ben Castle' }],
+  ['the admin, while Slack is busy', 'ada', 'slack:users.info', {}],
+  ['the admin, while Jira is busy', 'ada', 'jira:GET /rest/api/3/user/email/bulk', {}],
+] as const)('tells whether to confirm a workspace that was allowed by %s', async (_who, by, at, unverified) => {
+  const { sandbox, admin } = await open();
+  accepted(await admin('slack/save-app', sandbox.slack.app()));
+  const begun = accepted(await admin('slack/begin'));
+  if (at !== undefined) sandbox.faults.add([{ at, kind: 'rate-limited' }]);
+
+  const back = sandbox.slack.authorize(begun.url, { team: TEAM, user: PEOPLE[by].slack, allow: true });
+  await sandbox.webTrigger(back, { method: 'GET' });
+
+  const ready = { state: 'ready', teamName: 'Lighthouse', again: true };
+  expect(accepted(await admin('slack/attempt', begun))).toEqual({ ...ready, unverified });
+});

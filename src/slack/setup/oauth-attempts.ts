@@ -14,7 +14,13 @@ const progress = z.discriminatedUnion('type', [
     text: z._default(z.string(), 'Select “Connect a workspace” again.'),
   }),
   /** The installation is parked among the secrets until the administrator confirms it. */
-  z.object({ type: z.literal('ready'), teamName: z.string(), again: z.boolean() }),
+  z.object({
+    type: z.literal('ready'),
+    teamName: z.string(),
+    again: z.boolean(),
+    /** Who allowed Baton, if that may not be the admin. */
+    unverified: z.optional(z.object({ name: z.optional(z.string()) })),
+  }),
   z.object({ type: z.literal('connected'), teamName: z.string() }),
 ]);
 const stored = z.object({

@@ -64,11 +64,7 @@ export function refusalText({ reason, code }: InstallFailure): PageText {
 }
 
 export const PAGES = {
-  ready: [
-    'Almost done',
-    'Go back to Baton’s settings in Jira. The workspace connects there by itself.',
-    'You can close this page.',
-  ],
+  ready: ['Almost done', 'Go back to Baton’s settings in Jira to finish.', 'You can close this page.'],
   'no-state': [
     'Begin in Baton’s settings',
     'Connect a workspace in Baton’s settings in Jira, under Slack and email.',

@@ -9,6 +9,7 @@ import { type Installed, MAX_CONNECTIONS } from '../connections/model';
 import type { SlackClient } from '../web-api/client';
 import type { AuthorizationCode, Installation } from '../web-api/oauth-access';
 import { scopeNames } from './app-manifest';
+import type { CheckInstaller } from './installer';
 import { type Attempt, createAttempts } from './oauth-attempts';
 import { type InstallFailure, type InstallRefusal, PAGES, refusalText, toPage } from './oauth-pages';
 
@@ -24,6 +25,7 @@ export type OAuthDeps = {
   redirectUrl: () => Promise<string>;
   exchange: (code: AuthorizationCode) => Promise<Installation>;
   clientOf: (token: string) => Pick<SlackClient, 'whoAmI' | 'revoke'>;
+  checkInstaller: CheckInstaller;
   /** Called after a workspace was stored; it must not throw. */
   connected: (team: SlackTeamId) => Promise<void>;
 };
@@ -159,7 +161,8 @@ export function createOAuth(deps: OAuthDeps) {
       return err({ reason: error instanceof ConflictError ? 'busy' : 'not-kept' });
     }
     const again = (await connections.all()).connections.some(({ team }) => team === installed.team);
-    await attempts.put({ ...attempt, progress: { type: 'ready', teamName: installed.teamName, again } });
+    const unverified = await deps.checkInstaller(installed, attempt.account);
+    await attempts.put({ ...attempt, progress: { type: 'ready', teamName: installed.teamName, again, unverified } });
     return ok(true);
   }
 

@@ -80,7 +80,7 @@ export function toAttemptView(progress: Progress): SlackAttemptView {
     case 'refused':
       return { state: 'refused', title: progress.title, text: progress.text };
     case 'ready':
-      return { state: 'ready', teamName: progress.teamName, again: progress.again };
+      return { state: 'ready', teamName: progress.teamName, again: progress.again, unverified: progress.unverified };
     case 'connected':
       return { state: 'connected', teamName: progress.teamName };
   }

@@ -53,6 +53,7 @@ export async function givenOAuth({
         const client = createSlackClient(twin.web, token);
         return { ...client, whoAmI: async () => ({ ...(await client.whoAmI()), ...identity }) };
       },
+      checkInstaller: async () => undefined,
       connected: async (team) => void connected.push(team),
       ...deps,
       ...more,

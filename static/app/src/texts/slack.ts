@@ -48,6 +48,11 @@ export const slackTexts = {
   connect: {
     button: 'Connect a workspace',
     waiting: 'Waiting for Slack. Allow Baton in the other tab.',
+    question: (workspace: string) => `Connect “${workspace}”?`,
+    unverified: (name = 'Someone') =>
+      `${name} allowed Baton in this workspace, and Baton can’t tell whether that’s you. Connect it only if you expected this: its members can get requests and decide them.`,
+    confirm: 'Connect',
+    decline: 'Don’t connect',
     reopen: 'Open Slack again',
     what: 'Slack’s answer',
     done: (name: string) => `Connected to ${name}`,

@@ -5,6 +5,7 @@ import type { Answer, SlackAttemptView } from '../../../../../src/app/contract';
 import { openTab, query, useChange, type Value, whenAccepted } from '../../api';
 import { slackTexts } from '../../texts/slack';
 import { Loaded, Outcome, Refusal } from '../../ui/feedback';
+import { Message } from '../../ui/status';
 
 const texts = slackTexts.connect;
 
@@ -19,7 +20,7 @@ type Connecting = {
 
 const REFRESH_MS = 2_000;
 
-/** Opens Slack's consent page, and connects the workspace as soon as Baton is allowed there. */
+/** Opens Slack's consent page, and connects the workspace once the admin has allowed Baton there or confirmed it here. */
 export function useConnecting(): Connecting {
   const [attempt, setAttempt] = useState(readAttempt);
   const [refusal, setRefusal] = useState<string>();
@@ -60,15 +61,35 @@ function Waiting({ attempt, token, url, end }: Attempt & { end: (reason?: string
     outdates: ['health/services', 'mechanism/get'],
   });
 
-  useEffect(() => {
-    const refusal = claim.data?.ok === false ? claim.data.error : answer && refusalIn(answer);
-    if (refusal !== undefined || claim.isSuccess) return end(refusal);
-    if (allowed === undefined || !claim.isIdle) return;
+  const doubtful = answer?.ok && answer.value.state === 'ready' && answer.value.unverified ? answer.value : undefined;
+
+  function connect(): void {
     // The answer can close the step that shows this component.
     storage()?.removeItem(STORAGE_KEY);
     claim.mutate({ attempt, token });
+  }
+
+  useEffect(() => {
+    const refusal = claim.data?.ok === false ? claim.data.error : answer && refusalIn(answer);
+    if (refusal !== undefined || claim.isSuccess) return end(refusal);
+    if (allowed !== undefined && doubtful === undefined && claim.isIdle) connect();
   });
 
+  if (doubtful !== undefined && !claim.isError) {
+    return (
+      <Message tone="warning" title={texts.question(doubtful.teamName)}>
+        <p>{texts.unverified(doubtful.unverified?.name)}</p>
+        <div className="actions">
+          <Button isLoading={claim.isPending} onClick={connect}>
+            {texts.confirm}
+          </Button>
+          <Button appearance="subtle" isDisabled={claim.isPending} onClick={() => end()}>
+            {texts.decline}
+          </Button>
+        </div>
+      </Message>
+    );
+  }
   return (
     <div>
       <Loaded query={progress} what={texts.what}>
