@@ -61,6 +61,8 @@ const approver = z.object({
   round: z.number(),
   delegates: z.array(z.object({ id: person, until: instant })),
   decision: z.optional(decision),
+  /** Their last decision was cleared, because one in an earlier step failed its check. */
+  wasCleared: z.optional(z.literal(true)),
   /** Set when the approver is no longer asked. Their messages still show the outcome. */
   left: z.optional(
     z.object({
@@ -269,13 +271,13 @@ export const approvalEvent = z.lazy(() =>
       /** Of the page. Missing in older entries. */
       version: z.optional(z.number()),
     }),
-    /** `because`: Baton removed the decision, because the person may no longer decide. */
+    /** `because`: Baton removed the decision, because the person may no longer decide or an earlier step reopened. */
     z.object({
       type: z.literal('decision.withdrawn'),
       ...onStep,
       by: person,
       inPlaceOf: z.optional(person),
-      because: z.optional(revokedBecause),
+      because: z.optional(z.enum([...revokedBecause.options, 'earlier-step'])),
     }),
     z.object({ type: z.literal('question.asked'), ...onStep, by: person, comment: z.string() }),
     /** `question` is the sequence at which it was asked. */

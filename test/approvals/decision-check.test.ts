@@ -41,6 +41,19 @@ describe('a new decision', () => {
     },
   );
 
+  it.each([
+    ['removed', { access: { [ADA]: 'no' } }],
+    ['held', { subject: undefined }],
+  ] as const)('logs each decision of a later step that is cleared when it is %s', async (_what, change) => {
+    const { engine, id } = await givenRunning([userStep([ADA]), next]);
+    await engine.do(id, decision(ADA));
+    await engine.do(id, { type: 'decide', by: CLEO, kind: 'approve', via: 'jira' });
+    Object.assign(engine.world, change);
+    await engine.relay(id);
+
+    expect(engine.relayed).toContainEqual({ type: 'decision.withdrawn', step: 1, by: CLEO, because: 'earlier-step' });
+  });
+
   it('reopens an approval that it had closed', async () => {
     const { engine, id } = await givenRunning([userStep([ADA])]);
     engine.world.gone = [ADA];

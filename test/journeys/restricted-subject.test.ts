@@ -173,3 +173,25 @@ it('a message does not show later edits to an approver who has lost access', asy
   expect(JSON.stringify(story.messages('cleo')[0])).toContain('Secret merger');
   expect(JSON.stringify([story.messages('ben'), await story.openHome('ben')])).not.toContain('Secret merger');
 });
+
+it('tells a later approver why their decision was cleared along with one that failed its check', async () => {
+  const story = await openStory();
+  const { confluence, slack } = story.sandbox;
+  const readers = [ada.accountId, cleo.accountId, BATON];
+  await story.define('Twice', [step(['ben']), step(['cleo'], { name: 'Legal' })]);
+  const { id: approvalId } = await story.start('Twice', { place });
+  confluence.restrict(place.id, { users: readers }, ada.accountId);
+  const { channel, ts } = story.message('ben');
+  await slack.click({ team: TEAM, channel, ts, user: ben.slack, actionId: 'approve' });
+  expect(await story.decide('cleo', 'approve', { place })).toMatchObject({ ok: true });
+
+  confluence.restrict(place.id, { users: [...readers, ben.accountId] }, ada.accountId);
+  await story.decide('ben', 'approve', { place });
+  await story.settle(1);
+
+  expect(wordsOf(story.message('cleo'))).toContain('couldn’t confirm a decision in an earlier step');
+  expect(await story.inbox('cleo')).toMatchObject([{ task: { wasCleared: true } }]);
+  expect(JSON.stringify(await story.at(place, 'approvals/history', 'cleo', { approvalId }))).toContain(
+    'in “Legal” was removed: an earlier step opened again',
+  );
+});

@@ -193,6 +193,8 @@ export type MayView = {
     inPlaceOf?: string;
     /** The delegate requested the approval themselves. */
     isOwnRequest?: boolean;
+    /** The last decision in this place was cleared when an earlier step reopened. */
+    wasCleared?: boolean;
   };
   withdraw?: { step: number; until?: number };
   resubmit?: { step: number };
@@ -270,6 +272,7 @@ export type InboxTask =
       explain: readonly DecisionKind[];
       inPlaceOf?: string;
       isOwnRequest?: boolean;
+      wasCleared?: boolean;
       vote?: StepView['vote'];
     }
   /** All votes are in, and the viewer is the moderator. */

@@ -63,6 +63,7 @@ function toTask(waiting: Waiting, viewer: AccountId): InboxTask {
         explain,
         inPlaceOf: inPlaceOf(waiting, viewer),
         isOwnRequest: isOwnRequest(waiting.approval, waiting, viewer) || undefined,
+        wasCleared: waiting.approver.wasCleared,
         vote: waiting.hidden ? undefined : toVoteView(waiting.step),
       };
     }

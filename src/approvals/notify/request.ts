@@ -2,7 +2,7 @@ import { askingOf, replacementOf } from '../../delivery/core/replaced';
 import { type Phrase, phrase } from '../../delivery/templates/phrase';
 import { isExternal, type PersonId } from '../../shared/brand';
 import { withdraw } from '../core/commands/withdraw';
-import type { Approval, Decision, Step } from '../core/model';
+import type { Approval, Approver, Decision, Step } from '../core/model';
 import { decisionOf, isOwnRequest, type Seat } from '../core/seat';
 import { isEscalatedTo, isUndecided, readersOf } from '../core/steps';
 import { awaitsModerator } from '../core/vote';
@@ -81,7 +81,11 @@ function openRequest(source: Source, seat: Seat, reader: PersonId): ApprovalMess
   const isRequesterKnown = automatic || requester === reader || message.template.body.includes('{{requester}}');
   return {
     ...message,
-    notes: [...(isOwnRequest(approval, seat, reader) ? [['This is your own request.']] : []), ...changeNotes(approval)],
+    notes: [
+      ...(isOwnRequest(approval, seat, reader) ? [['This is your own request.']] : []),
+      ...clearedNotes([approver]),
+      ...changeNotes(approval),
+    ],
     // External approvers read the content only behind their link, which ends. A message can't be taken back.
     excerpt: isExternal(reader) ? undefined : excerptOf(approval, source.row.createdAt, source.fieldNames),
     facts: [...stepFacts(source), ...(isRequesterKnown ? [] : [phrase`Requested by ${{ person: requester }}`])],
@@ -114,6 +118,11 @@ function firstQuestion(source: Source, { vote }: Step, reader: PersonId): Approv
   });
 }
 
+export const clearedNotes = (approvers: readonly Approver[]): readonly Phrase[] =>
+  approvers.some((each) => each.wasCleared && isUndecided(each))
+    ? [['Baton cleared this step’s decisions, because it couldn’t confirm a decision in an earlier step.']]
+    : [];
+
 export const changeNotes = ({ changed }: Approval): readonly Phrase[] =>
   changed?.changes.length ? [phrase`The ${changedParts(changed.changes)} changed after the request.`] : [];
 
@@ -127,7 +136,9 @@ export function sharedState(source: Source, step: Step): ApprovalMessage | undef
   if (approval.outdatedAt !== undefined) {
     return say(source, 'request-outdated', { changes: changedParts(approval.changed?.changes) });
   }
-  if (step.status === 'waiting' || step.status === 'resolving') return say(source, 'not-yet');
+  if (step.status === 'waiting' || step.status === 'resolving') {
+    return { ...say(source, 'not-yet'), notes: clearedNotes(step.approvers) };
+  }
   if (step.status !== 'returned') return undefined;
   const asked = changeRequestIn(step);
   const person = asked?.decision.by ?? asked?.id ?? ['An approver'];

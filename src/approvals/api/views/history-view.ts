@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import type { PersonId } from '../../../shared/brand';
 import type { ApprovalEvent, HistoryPage } from '../../core/event';
-import type { Approval, RevokedBecause } from '../../core/model';
+import type { Approval } from '../../core/model';
 import { decidedText, lackText, VIA } from '../../core/words';
 import { partsIn } from '../../notify/words';
 import type { HistoryText, HistoryView } from '../contract';
@@ -45,7 +45,8 @@ const SHELVED: Record<Of<'approval.shelved'>['as'], string> = {
   deleted: 'deleted the approval',
   none: 'restored the approval',
 };
-const REVOKED: Record<RevokedBecause, string> = {
+const REVOKED: Record<NonNullable<Of<'decision.withdrawn'>['because']>, string> = {
+  'earlier-step': 'an earlier step opened again',
   inactive: 'the account was deactivated',
   'no-longer-named': 'they were no longer an approver',
   'no-access': 'they couldn’t open the work item or page',

@@ -46,7 +46,8 @@ export function castDecision(
     by: isDelegate ? by : undefined,
     options,
   };
-  const approvers = step.approvers.map((each) => (each === approver ? { ...each, decision } : each));
+  const { wasCleared: _, ...rest } = approver;
+  const approvers = step.approvers.map((each) => (each === approver ? { ...rest, decision } : each));
   const event: ApprovalEvent = {
     type: 'decision.made',
     step: index,

@@ -1,6 +1,6 @@
 import type { Instant } from '../../../shared/brand';
 import type { ApprovalEvent } from '../event';
-import type { Approval, OpenStep, PendingApproval, Step, StepClock } from '../model';
+import type { Approval, Approver, OpenStep, PendingApproval, Step, StepClock } from '../model';
 import { groupsOf, termsOf, toOpenStep, withNewRound } from '../steps';
 
 /** Restores the state before a decision: its group runs again, and later steps wait. */
@@ -21,14 +21,28 @@ export function reopen(
   return { ...toPending(approval), steps };
 }
 
-/** Events for the step of the decision and for those that its end had cut short. */
+/** Events for the step of the decision, for those that its end had cut short, and for the decisions of later steps. */
 export function reopenEvents(before: Approval, { steps }: PendingApproval): readonly ApprovalEvent[] {
   return steps.flatMap(({ status }, index): ApprovalEvent[] => {
     if (status === before.steps[index]?.status) return [];
     if (status === 'returned') return [{ type: 'step.returned', step: index }];
+    if (status === 'waiting') return before.steps[index]?.approvers.flatMap((each) => clearing(each, index)) ?? [];
     return status === 'open' ? [{ type: 'step.reopened', step: index }] : [];
   });
 }
+
+const clearing = ({ id, decision }: Approver, step: number): readonly ApprovalEvent[] =>
+  decision === undefined
+    ? []
+    : [
+        {
+          type: 'decision.withdrawn',
+          step,
+          by: decision.by ?? id,
+          inPlaceOf: decision.by && id,
+          because: 'earlier-step',
+        },
+      ];
 
 function toPending(approval: Approval): PendingApproval {
   if (approval.status === 'pending') return approval;
@@ -68,9 +82,10 @@ function reset(step: Step): Step {
   if (step.status === 'left-out') return step;
   const wasAsked = 'openedAt' in step && step.openedAt !== undefined;
   const terms = termsOf(step);
+  const marked = terms.approvers.map((each): Approver => (each.decision ? { ...each, wasCleared: true } : each));
   return {
     ...terms,
     status: 'waiting',
-    approvers: wasAsked ? withNewRound(terms.approvers, () => true) : terms.approvers,
+    approvers: wasAsked ? withNewRound(marked, () => true) : terms.approvers,
   };
 }

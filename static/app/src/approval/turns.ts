@@ -42,8 +42,11 @@ function hasAllVotes(step: StepView | undefined): boolean {
 export function notesOn(task: InboxTask, nameOf: (id: string) => string): readonly string[] {
   switch (task.type) {
     case 'decide':
-      if (task.inPlaceOf === undefined) return [];
-      return [texts.delegate(nameOf(task.inPlaceOf)), ...(task.isOwnRequest ? [texts.ownRequest] : [])];
+      return [
+        task.inPlaceOf && texts.delegate(nameOf(task.inPlaceOf)),
+        task.isOwnRequest && texts.ownRequest,
+        task.wasCleared && texts.cleared,
+      ].flatMap((note) => note || []);
     case 'resubmit':
       return [texts.changesRequested(task.by && nameOf(task.by))];
     case 'close-vote':
