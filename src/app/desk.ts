@@ -49,6 +49,7 @@ import type { CheckClient } from '../slack/setup/check-client';
 import type { SlackSettingsApi } from '../slack/setup/settings-api';
 import { remedyFor } from '../slack/web-api/remedies';
 import type { Subject } from '../subjects/core/model';
+import { checkCreators } from '../web-api/creators';
 import { createTokenCalls } from '../web-api/token-calls';
 import { createWebhookCalls } from '../webhooks/calls';
 import { webhookReason } from '../webhooks/words';
@@ -172,6 +173,12 @@ export function createDesk(ports: Ports, parts: Parts) {
     ...createAdminApi({ ...engine, ...parts, audit, templates, previewDelivery }),
   });
 
+  async function isAdmin({ accountId }: Administrator): Promise<boolean> {
+    if (await jira.isAdmin()) return true;
+    await checkCreators({ ...ports, jira }, openApiTokens(ports), accountId);
+    return false;
+  }
+
   const help: Served<HelpApi, Administrator> = { 'setup/contacts': parts.slack['slack/contacts'] };
-  return { userApi, adminApi: { ...forAdministrators(jira.isAdmin, adminApi), ...help } };
+  return { userApi, adminApi: { ...forAdministrators(isAdmin, adminApi), ...help } };
 }

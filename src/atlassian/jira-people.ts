@@ -123,7 +123,7 @@ export function jiraPeople(calls: Calls) {
         mayAssign: granted.includes('ASSIGN_ISSUES'),
       };
     },
-    /** Jira tells this only to an admin, never to Baton itself. */
+    /** Jira tells this only to an admin or to that person, never to Baton itself. */
     async isOtherAdmin(accountId: AccountId): Promise<boolean> {
       if (isFormer(accountId)) return false;
       const body = await calls.asUser(

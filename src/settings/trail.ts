@@ -14,7 +14,7 @@ export type TrailPorts = Pick<Ports, 'store' | 'clock' | 'ids' | 'correlation'>;
 /** The audit entry to commit with a setting; none if nothing differs. */
 export function changeWrites(
   { clock, ids, correlation }: TrailPorts,
-  actor: AccountId,
+  actor: AccountId | 'system',
   all: readonly ChangeLine[],
   { record, sequence } = { record: ids.next('set'), sequence: 1 },
 ): readonly EntityWrite[] {
@@ -25,7 +25,11 @@ export function changeWrites(
 }
 
 /** For secrets, which Forge can't write in a transaction. */
-export async function logChange(ports: TrailPorts, actor: AccountId, lines: readonly ChangeLine[]): Promise<void> {
+export async function logChange(
+  ports: TrailPorts,
+  actor: AccountId | 'system',
+  lines: readonly ChangeLine[],
+): Promise<void> {
   const writes = changeWrites(ports, actor, lines);
   if (writes.length > 0) await ports.store.commit(writes);
 }

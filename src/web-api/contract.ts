@@ -8,6 +8,8 @@ export type TokenView<Scope = string> = {
   createdBy: string;
   /** Its creator is no longer an admin. */
   isOrphaned: boolean;
+  /** Its requests are refused for that reason. */
+  isStopped?: boolean;
   expiresAt?: number;
 };
 

@@ -1,21 +1,17 @@
 import * as z from 'zod/mini';
-import type { Jira } from '../atlassian/jira';
 import type { Ports } from '../ports';
 import type { Administrator } from '../settings/administrator';
-import { logChange, type TrailPorts } from '../settings/trail';
+import { logChange } from '../settings/trail';
 import { type Answer, answered, type Refused, refused, type Served } from '../shared/answer';
 import type { AccountId } from '../shared/brand';
 import { DAY_MS } from '../shared/durations';
-import { describeError } from '../shared/errors';
-import { lazilyFor } from '../shared/lazily';
 import { tidy } from '../shared/names';
-import { inParallel } from '../shared/parallel';
 import { parseOrThrow } from '../shared/parse';
 import { formatUtc } from '../time/instant';
 import type { ApiView, TokensApi } from './contract';
-import { type ApiTokens, MAX_TOKENS, type TokenRefusal, UNNAMED } from './tokens';
+import { checkCreators, type Deps } from './creators';
+import { type ApiTokens, isStopped, labelOf, MAX_TOKENS, type TokenRefusal, UNNAMED } from './tokens';
 
-const AT_ONCE = 4;
 const MAX_DAYS = 365;
 const MAX_NAME_CHARS = 60;
 
@@ -26,7 +22,7 @@ const REFUSED: Record<TokenRefusal, Refused> = {
 
 /** The settings page's calls. `known` lists the scopes of all engines. */
 export function createTokenCalls<Scope extends string>(
-  ports: TrailPorts & Pick<Ports, 'webTriggerUrl' | 'log'> & { jira: Pick<Jira, 'isOtherAdmin'> },
+  ports: Deps & Pick<Ports, 'webTriggerUrl'>,
   tokens: ApiTokens,
   known: readonly Scope[],
 ): Served<TokensApi<Scope>, Administrator> {
@@ -37,26 +33,18 @@ export function createTokenCalls<Scope extends string>(
   });
   const knownOf = (scopes: readonly string[]): readonly Scope[] => known.filter((each) => scopes.includes(each));
 
-  /** Tokens must be listed and revoked even if Jira doesn't answer. */
-  const isFormerAdmin = lazilyFor(async (account: AccountId): Promise<boolean> => {
-    try {
-      return !(await ports.jira.isOtherAdmin(account));
-    } catch (error) {
-      ports.log.warn('token-creator-not-checked', describeError(error));
-      return false;
-    }
-  });
-
   async function view(): Promise<ApiView<Scope>> {
+    const formerAdmins = await checkCreators(ports, tokens);
     const [url, all] = await Promise.all([ports.webTriggerUrl('approvals-api'), tokens.list()]);
     const unnamed = all.find(({ id }) => id === UNNAMED);
     return {
       url,
       now: ports.clock.now(),
-      tokens: await inParallel(AT_ONCE, all, async (each) => ({
+      tokens: all.map((each) => ({
         ...each,
         scopes: knownOf(each.scopes),
-        isOrphaned: await isFormerAdmin(each.createdBy),
+        isOrphaned: isStopped(each) || formerAdmins.includes(each.createdBy),
+        isStopped: isStopped(each),
       })),
       token: unnamed && { createdAt: unnamed.createdAt, createdBy: unnamed.createdBy },
     };
@@ -100,5 +88,3 @@ export function createTokenCalls<Scope extends string>(
     'api/revoke-token': ({ accountId }) => revoke(UNNAMED, accountId),
   };
 }
-
-const labelOf = (name?: string): string => (name === undefined ? 'API token' : `API token “${name}”`);

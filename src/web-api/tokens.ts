@@ -3,7 +3,7 @@ import * as z from 'zod/mini';
 import { createLease } from '../ledger/lease';
 import type { TokenUse } from '../ledger/owed';
 import type { Ports } from '../ports';
-import { type AccountId, toAccountId } from '../shared/brand';
+import { type AccountId, isFormer, toAccountId } from '../shared/brand';
 import { isSameName } from '../shared/names';
 import { type DeepReadonly, readOrThrow } from '../shared/parse';
 import { err, ok, type Result } from '../shared/result';
@@ -25,6 +25,8 @@ const named = z.extend(issued, {
   name: z.string(),
   scopes: z.array(z.string()),
   expiresAt: z.optional(z.number()),
+  /** Jira's last answer was that the creator is no admin. */
+  isOrphaned: z.optional(z.boolean()),
 });
 const stored = z.object({ v: z.literal(1), token: z.optional(issued), named: z._default(z.array(named), []) });
 type Stored = DeepReadonly<z.output<typeof stored>>;
@@ -46,6 +48,8 @@ export type ApiTokens = {
   replaceUnnamed(createdBy: AccountId): Promise<string>;
   /** Returns the token, if it existed. */
   revoke(id: string): Promise<ApiToken | undefined>;
+  /** Marks the named tokens of a creator, and returns those that changed. */
+  setOrphaned(creator: AccountId, isOrphaned: boolean): Promise<readonly ApiToken[]>;
   /** The token in the header, even if it has expired. */
   identify(authorization: readonly string[]): Promise<ApiToken | undefined>;
 };
@@ -102,6 +106,13 @@ export function createApiTokens(
         return { next, result: found && withoutDigest(found) };
       }),
 
+    setOrphaned: (creator, isOrphaned) =>
+      change((present) => {
+        const changed = present.named.filter((each) => each.createdBy === creator && isStopped(each) !== isOrphaned);
+        const named = present.named.map((each) => (changed.includes(each) ? { ...each, isOrphaned } : each));
+        return { next: { ...present, named }, result: changed.map(withoutDigest) };
+      }),
+
     async identify(authorization) {
       const [, secret] = BEARER.exec(authorization[0] ?? '') ?? [];
       if (secret === undefined || authorization.length > 1) return undefined;
@@ -114,6 +125,13 @@ export function createApiTokens(
     },
   };
 }
+
+/** A named token acts as its creator, so it needs them to be an admin. The unnamed one belongs to the site. */
+export const isStopped = ({ id, createdBy, isOrphaned = false }: ApiToken): boolean =>
+  id !== UNNAMED && (isOrphaned || isFormer(createdBy));
+
+/** In the audit log. */
+export const labelOf = (name?: string): string => (name === undefined ? 'API token' : `API token “${name}”`);
 
 export const toTokenUse = ({ id, name, createdBy }: ApiToken): TokenUse => ({ id, name, owner: createdBy });
 

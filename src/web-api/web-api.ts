@@ -6,7 +6,7 @@ import { parametersIn, type Route } from './endpoint';
 import { createOnce, KEY_FORMAT, KEY_HEADER } from './idempotency';
 import { fail, type Json, type Outcome, type Reply, refusalWithout, toReply } from './outcome';
 import { type ApiRequest, readBody, readInput } from './request';
-import type { ApiToken, ApiTokens } from './tokens';
+import { type ApiToken, type ApiTokens, isStopped } from './tokens';
 
 type ApiAnswer = { readonly status: number; readonly headers: Readonly<Record<string, string>>; readonly body: string };
 export type WebApi = (request: ApiRequest) => Promise<ApiAnswer>;
@@ -50,6 +50,11 @@ export function createWebApi(
   async function authenticate({ headers }: ApiRequest): Promise<Outcome<ApiToken>> {
     const token = await tokens.identify(headers.authorization ?? []);
     if (token === undefined) return unauthorized('Send the header Authorization: Bearer and a token that is valid.');
+    if (isStopped(token)) {
+      return unauthorized(
+        `The creator of the token “${token.name}” is no longer a Jira admin. Ask an admin for a new token.`,
+      );
+    }
     if (token.expiresAt === undefined || clock.now() < token.expiresAt) return ok(token);
     return unauthorized(`The token “${token.name}” expired on ${formatUtc(token.expiresAt)}. Create a new one.`);
   }

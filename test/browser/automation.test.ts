@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { EXAMPLES } from '../../static/app/src/settings/automation/examples';
 import { clientWith } from '../support/api-client';
-import { storyOf } from '../support/story';
+import { PEOPLE, storyOf } from '../support/story';
 import { activate, button, pressOn, typeInto } from './keys';
 import { addressOf, focusOn, pageForEach, pressKeys } from './page';
 
@@ -65,4 +65,18 @@ it('creates a token by keyboard that runs the examples until it is revoked', asy
   await focusOn(button(page, 'Create token'));
   expect(await page.getByLabel('Token', { exact: true }).count()).toBe(0);
   expect(new Set(await outcomes())).toEqual(new Set(['401 unauthorized']));
+});
+
+it('shows that the token of a former admin has stopped', async () => {
+  const { page, sandbox } = opened;
+  await storyOf(sandbox).admin('api/add-token', { name: 'Deploy', scopes: ['approvals:read'], days: 90 });
+  sandbox.jira.setAdmin(PEOPLE.ben.accountId, true);
+  sandbox.jira.setAdmin(PEOPLE.ada.accountId, false);
+
+  await page.goto(addressOf('settings', sandbox, 'ben'));
+  await page.getByRole('tab', { name: 'Health' }).click();
+  await page.getByText('The API token “Deploy” has stopped').waitFor();
+  await page.getByRole('tab', { name: 'API and webhooks' }).click();
+
+  await page.getByRole('row', { name: 'Deploy' }).getByText('Stopped').waitFor();
 });

@@ -119,18 +119,40 @@ it('repeats the first answer, whatever the order of members, and has the store d
   expect(story.stored('request')).toEqual([]);
 });
 
-it('marks a token whose creator is no longer an admin, and lists it even if Jira doesn’t tell', async () => {
+it('stops the named tokens of a former admin until they are one again, and only if Jira says so', async () => {
   const story = await openStory();
   const { jira, faults } = story.sandbox;
-  await openApi(story);
+  const [named, unnamed] = [await openApi(story), clientWith(story, accepted(await story.admin('api/create-token')))];
   jira.setAdmin(BEN, true);
-  const marks = async (): Promise<readonly boolean[]> =>
-    accepted(await story.admin('api/get', {}, 'ben')).tokens.map(({ isOrphaned }) => isOrphaned);
-  expect(await marks()).toEqual([false]);
+  async function afterLook({ isJiraBusy = false } = {}): Promise<unknown> {
+    if (isJiraBusy) faults.add([{ at: 'jira:POST /rest/api/3/permissions/check', kind: 'rate-limited' }]);
+    const { tokens } = accepted(await story.admin('api/get', {}, 'ben'));
+    return [tokens.map(({ isStopped }) => isStopped), (await named.get(LIST)).outcome];
+  }
+  const [working, stopped] = [
+    [[false, false], '200'],
+    [[false, true], '401 unauthorized'],
+  ];
 
   jira.setAdmin(ADA, false);
+  expect(await afterLook({ isJiraBusy: true })).toEqual(working);
+  expect(await afterLook()).toEqual(stopped);
+  expect((await unnamed.get(LIST)).outcome).toBe('200');
 
-  expect(await marks()).toEqual([true]);
-  faults.add([{ at: 'jira:POST /rest/api/3/permissions/check', kind: 'rate-limited' }]);
-  expect(await marks()).toEqual([false]);
+  jira.setAdmin(ADA, true);
+  expect(await afterLook({ isJiraBusy: true })).toEqual(stopped);
+  expect(await afterLook()).toEqual(working);
+  expect(JSON.stringify(accepted(await story.admin('settings/changes'))).match(/no longer an admin/g)).toHaveLength(2);
+});
+
+it('stops a token when the settings turn its creator away, but not when they turn others away', async () => {
+  const story = await openStory();
+  const api = await openApi(story);
+  await story.admin('slack/get', {}, 'ben');
+  expect((await api.get(LIST)).outcome).toBe('200');
+
+  story.sandbox.jira.setAdmin(ADA, false);
+  await story.admin('slack/get');
+
+  expect((await api.post('/v1/approvals', START)).error?.message).toContain('no longer a Jira admin');
 });

@@ -12,6 +12,8 @@ export const automationTexts = {
     age: (days: number) => (days === 0 ? 'Less than a day ago' : plural(days, '# day ago', '# days ago')),
     creator: (name: string) => `By ${name}`,
     orphaned: 'No longer an admin',
+    stopped: 'Stopped',
+    stoppedHint: 'Replace it with a new token.',
     expiresIn: (days: number) => plural(days, 'Within a day', 'In # days'),
     expired: 'Expired',
     never: 'Never',

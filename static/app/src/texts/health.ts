@@ -38,6 +38,7 @@ export const healthTexts = {
     tokenExpires: (name: string, day: string): string => `The API token “${name}” expires on ${day}`,
     tokenExpired: (name: string, day: string): string => `The API token “${name}” expired on ${day}`,
     tokenOrphaned: (name: string): string => `The creator of the API token “${name}” is no longer an admin`,
+    tokenStopped: (name: string): string => `The API token “${name}” has stopped: its creator is no longer an admin`,
     renewToken: 'Create a new token for the scripts that use it, then revoke this one.',
     openApi: 'Open API settings',
     mailNeeded: (definitions: readonly string[]): string =>

@@ -23,9 +23,15 @@ export function TokenTable({ tokens, now, revoke }: Props): ReactElement {
       columns={[
         {
           title: texts.columns.name,
-          cell: ({ name, expiresAt }) => (
+          cell: ({ name, expiresAt, isStopped }) => (
             <div>
               <strong>{name}</strong>
+              {isStopped ? (
+                <div>
+                  <Status tone="bad" label={texts.stopped} />
+                  <div className="subtle">{texts.stoppedHint}</div>
+                </div>
+              ) : null}
               {expiresAt === undefined ? <div className="subtle">{texts.unnamedHint}</div> : null}
             </div>
           ),

@@ -144,12 +144,13 @@ function tokenItems(token: ApiView['token'], now: number): AttentionItem[] {
 }
 
 function orphanItem(
-  { id, name, isOrphaned, expiresAt }: ApiView['tokens'][number],
+  { id, name, isOrphaned, isStopped, expiresAt }: ApiView['tokens'][number],
   now: number,
 ): AttentionItem | undefined {
   if (!isOrphaned || (expiresAt !== undefined && expiresAt <= now)) return undefined;
   const link = { route: 'automation', label: texts.openApi };
-  return { id: `token ${id}`, title: texts.tokenOrphaned(name), text: texts.renewToken, link };
+  const title = (isStopped ? texts.tokenStopped : texts.tokenOrphaned)(name);
+  return { id: `token ${id}`, title, text: texts.renewToken, link };
 }
 
 function expiryItems({ id, name, expiresAt }: ApiView['tokens'][number], now: number): AttentionItem[] {
