@@ -85,6 +85,24 @@ describe('a closed account', () => {
     expect((await story.history()).filter(({ recipient }) => recipient?.startsWith('former:'))).toEqual([]);
   });
 
+  it('loses the comments and reasons that it wrote, and others keep theirs', async () => {
+    accepted(
+      await story.act('ben', { type: 'add-approver', step: 0, who: PEOPLE.dev.accountId, reason: 'My surgery is due' }),
+    );
+    await story.decide('ben', 'approve', 'Fine, back after my surgery');
+    await story.decide('cleo', 'approve', 'Checked the figures');
+
+    story.sandbox.closeAccount(ben.accountId);
+    await days(3);
+
+    expect(JSON.stringify([story.stored('approval'), story.stored('audit')])).not.toContain('surgery');
+    expect((await story.approval()).steps[0]?.approvers).toMatchObject([
+      { decision: { kind: 'approve', comment: '[Erased with the account]' } },
+      { decision: { comment: 'Checked the figures' } },
+      { called: { reason: '[Erased with the account]' } },
+    ]);
+  });
+
   it('still counts among the approvals that a step needs', async () => {
     story.sandbox.closeAccount(ben.accountId);
     await days(3);

@@ -87,6 +87,19 @@ describe('erasure', () => {
     expect(await store.getSecret('slack')).toEqual([{ botToken: 'xoxb-1', installedBy: CODE }]);
   });
 
+  it.each([
+    [{ from: CLOSED, to: ACTIVE }, false],
+    [{ from: CLOSED, by: ACTIVE }, true],
+    [{ from: ACTIVE, to: CLOSED }, true],
+  ])('keeps the reason of the hand-over %j only if another person wrote it', async (people, isKept) => {
+    const { put, runDay, everything } = given();
+    await put('row', { ...people, reason: 'On sick leave' });
+
+    await runDay();
+
+    expect(everything().includes('On sick leave')).toBe(isKept);
+  });
+
   it('takes short steps if the store is slow', async () => {
     const site = given(async (_call, effect) => {
       site.clock.advance(400);

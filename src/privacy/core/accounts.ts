@@ -19,7 +19,9 @@ export function namesAny(stored: unknown, codes: Codes): boolean {
 
 /** The same value with codes in place of closed accounts, also inside texts. */
 export function withCodes<T>(stored: T, codes: Codes): T {
-  const json = JSON.stringify(stored, (_name, value: unknown) => withoutSlackUser(value, codes));
+  const json = JSON.stringify(stored, (_name, value: unknown) =>
+    withoutOwnWords(withoutSlackUser(value, codes), codes),
+  );
   return JSON.parse(Object.entries(codes).reduce((text, [account, code]) => text.replaceAll(account, code), json));
 }
 
@@ -29,4 +31,16 @@ function withoutSlackUser(value: unknown, codes: Codes): unknown {
   if (Object.hasOwn(codes, installedBy)) return { ...Object(value), authorizedBy: undefined };
   const isLinkChange = type === 'person.linked' || type === 'person.unlinked';
   return isLinkChange && Object.hasOwn(codes, account) ? { type, account } : value;
+}
+
+const WRITTEN = ['comment', 'reason'];
+const ERASED = '[Erased with the account]';
+
+/** What a person wrote is stored beside `by`. An accepted hand-over has no `by`: its reason is about the former holder. */
+function withoutOwnWords(value: unknown, codes: Codes): unknown {
+  const members = Object(value);
+  const author: unknown = members.by ?? members.from;
+  if (typeof author !== 'string' || !Object.hasOwn(codes, author)) return value;
+  const written = WRITTEN.filter((name) => typeof members[name] === 'string');
+  return { ...members, ...Object.fromEntries(written.map((name) => [name, ERASED])) };
 }
