@@ -1,4 +1,4 @@
-import type { Story } from '../test/support/story';
+import { RETURN_POLICY, SHOP_1, type Story } from '../test/support/story';
 import { atMost, counted, type Section } from './budget';
 import { CROWD, crowd, pressAsFirst } from './crowd';
 import { measured, sum, type Usage } from './usage';
@@ -7,9 +7,9 @@ type Told = { readonly click: Usage; readonly all: Usage; readonly property: Par
 type Part = { readonly reads: number; readonly writes: number; readonly points: number };
 
 /** One click on an approval of `people` approvers, whose Slack users are cached. */
-async function pressAmong(people: number, actionId = 'approve'): Promise<Told> {
+async function pressAmong(people: number, actionId = 'approve', place = SHOP_1): Promise<Told> {
   const story = await crowd(people, { quorum: 'all', ...(actionId === 'approve' ? {} : { comment: 'always' }) });
-  await story.start(CROWD);
+  await story.start(CROWD, { place });
   const property = countProperty(story);
   const { invocations, usage } = await measured(story.sandbox, () => pressAsFirst(story, actionId));
   await story.sandbox.close();
@@ -41,6 +41,7 @@ function countProperty({ sandbox }: Story): Part {
 
 export async function countClicks(): Promise<readonly Section[]> {
   const [one, more, modal] = [await pressAmong(2), await pressAmong(3), await pressAmong(2, 'approve-form')];
+  const page = await pressAmong(2, 'approve', RETURN_POLICY);
   const extra = { reads: more.all.reads - one.all.reads, writes: more.all.writes - one.all.writes };
   const decision = {
     reads: one.all.reads - extra.reads - one.property.reads,
@@ -70,9 +71,11 @@ export async function countClicks(): Promise<readonly Section[]> {
       title: 'A decision by click from end to end: its record, its message, its audit (people known)',
       lines: [
         atMost('KVS reads, with two of the Slack secret', decision.reads, 6),
+        atMost('KVS reads, on a page', page.all.reads - extra.reads - page.property.reads, 6),
         atMost('KVS writes', decision.writes, 5),
         atMost('invocations', one.all.invocations, 3),
         atMost('product REST points', one.all.points - one.property.points, 3),
+        counted('product REST points on a page, with its property', page.all.points),
         counted('besides: the property of the work item, KVS reads', one.property.reads),
         counted('besides: the property of the work item, KVS writes', one.property.writes),
         counted('besides: the property of the work item, REST points', one.property.points),

@@ -1,12 +1,15 @@
 import { type Approvals, createApprovals } from '../approvals/approvals';
 import type { RunDry } from '../approvals/dry-run';
-import { createApprovalQueries } from '../approvals/store';
+import { createApprovalQueries, type StoredApproval } from '../approvals/store';
 import type { Confluence } from '../atlassian/confluence';
 import type { Jira } from '../atlassian/jira';
 import { notificationKey } from '../delivery/store';
+import { createReadAhead } from '../ledger/read-ahead';
 import type { Profiles } from '../people/profiles';
 import type { Ports } from '../ports';
+import type { ApprovalId } from '../shared/brand';
 import { onDemand } from '../shared/lazily';
+import type { PageReader } from '../subjects/access';
 import type { SubjectKey } from '../subjects/core/model';
 
 /** The approvals engine and what it is about, made of the products' calls. */
@@ -29,11 +32,12 @@ export function createEngine(
 
   const storedOn = async (subject: SubjectKey) => queries.byIds((await register.load(subject)).approvals);
   const subjects = onDemand(async () => (await import('../subjects/subjects')).createSubjects({ jira, confluence }));
-  const lists = onDemand(async () =>
-    (await import('../people/people-lists')).createPeopleLists({ store, clock, jira, confluence }),
-  );
+  const ahead = createReadAhead(store);
+  const cached = { store: { ...store, getMany: ahead.getMany }, clock, jira, confluence };
+  const accounts = onDemand(async () => (await import('../people/profiles')).createProfiles(cached));
+  const lists = onDemand(async () => (await import('../people/people-lists')).createPeopleLists(cached));
   const access = onDemand(async () =>
-    (await import('../subjects/access')).createSubjectAccess({ jira, confluence, lists, accounts: profiles }),
+    (await import('../subjects/access')).createSubjectAccess({ jira, confluence, lists, accounts }),
   );
   const approverLookup = onDemand(async () => {
     const { createApproverLookup } = await import('../approvals/approver-lookup');
@@ -76,6 +80,12 @@ export function createEngine(
     });
   });
 
+  /** One read for the approval and for what `access` will need. */
+  async function loadWithAccess(id: ApprovalId, reader: PageReader): Promise<StoredApproval | undefined> {
+    ahead.expect((await import('../subjects/access')).pageAccessRefs(reader));
+    return (await createApprovalQueries(cached.store).byIds([id]))[0];
+  }
+
   const dryRun: RunDry = async (...about) => {
     const { createDryRun } = await import('../approvals/dry-run');
     return createDryRun({ clock, approverLookup, access })(...about);
@@ -89,6 +99,7 @@ export function createEngine(
     subjects,
     access,
     storedOn,
+    loadWithAccess,
     upkeep,
     changes,
     dryRun,

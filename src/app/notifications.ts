@@ -38,6 +38,7 @@ import { defaultOf, isUsable } from '../slack/connections/model';
 import { engineOf } from '../slack/engine';
 import type { SlackClient } from '../slack/web-api/client';
 import type { Pacing } from '../slack/web-api/rate-pacing';
+import type { PageReader } from '../subjects/access';
 import { readableFields } from '../subjects/field-names';
 import { createPublisher } from '../webhooks/publish';
 import { WEBHOOKS } from '../webhooks/store';
@@ -187,13 +188,18 @@ export function createNotifications(given: Ports, parts: Parts) {
     };
   }
 
+  async function relayPageDecision(record: string, reader: PageReader): Promise<void> {
+    ahead.expect([WEBHOOKS]);
+    await relay.run(record, await engine.loadWithAccess(toApprovalId(record), reader));
+  }
+
   const redirect = createRedirect({
     ...ports,
     rows,
     isTheirs: async (account, team, user) => (await parts.trustOf(account, team, user)).trust !== undefined,
   });
 
-  return { delivery, loadSnapshot, relayFor, summaries, redirect };
+  return { delivery, loadSnapshot, relayFor, relayPageDecision, summaries, redirect };
 }
 
 export type Notifications = ReturnType<typeof createNotifications>;

@@ -59,7 +59,10 @@ const EVENT_MS = 8_000;
 const POSTPONED_SECONDS = 60;
 
 /** The sweep names several records, which it finds again if one fails. Any other task is repeated by Forge. */
-const relayTask = z.object({ id: z.union([z.string(), z.array(z.string())]) });
+const relayTask = z.object({
+  id: z.union([z.string(), z.array(z.string())]),
+  reader: z.optional(z.object({ account: z.pipe(z.string(), z.transform(toAccountId)), space: z.string() })),
+});
 
 /** Background work: product events and the queues. */
 export function createTasks({
@@ -177,7 +180,8 @@ export function createTasks({
   }
 
   async function runRelay(task: unknown): Promise<void> {
-    const { id } = parseOrThrow(relayTask, task, 'relay task');
+    const { id, reader } = parseOrThrow(relayTask, task, 'relay task');
+    if (reader !== undefined && typeof id === 'string') return (await notifications()).relayPageDecision(id, reader);
     const relay = (await notifications()).relayFor([id].flat());
     await (typeof id === 'string' ? relay(id) : runEach('relay', id, relay));
   }

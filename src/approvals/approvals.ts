@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
 import { type ChangeOptions, type CommandId, createRecords } from '../ledger/record';
 import type { Ports } from '../ports';
-import { type AccountId, type ApprovalId, toApprovalId } from '../shared/brand';
+import { type AccountId, type ApprovalId, isExternal, toApprovalId } from '../shared/brand';
 import { describeError } from '../shared/errors';
 import { err, ok, type Result } from '../shared/result';
+import type { PageReader } from '../subjects/access';
 import { type SubjectKey, type SubjectState, subjectRef } from '../subjects/core/model';
 import { fingerprintOf } from '../subjects/fingerprint';
 import type { Command, Refusal } from './core/command';
@@ -55,9 +56,9 @@ export function createApprovals({ store, clock, queue, log, isLicensed, register
     return ok(stored);
   }
 
-  const handle: typeof apply = async (id, ...command) => {
-    const applied = await apply(id, ...command);
-    if (applied.ok) await queueRelay(id);
+  const handle: typeof apply = async (id, what, ...command) => {
+    const applied = await apply(id, what, ...command);
+    if (applied.ok) await queueRelay(id, readerToCheck(applied.value.state, what));
     return applied;
   };
 
@@ -98,9 +99,9 @@ export function createApprovals({ store, clock, queue, log, isLicensed, register
   }
 
   /** Queues the relay. If that fails, the next sweep takes over, so the stored change stands. */
-  async function queueRelay(id: ApprovalId): Promise<void> {
+  async function queueRelay(id: ApprovalId, reader?: PageReader): Promise<void> {
     try {
-      await queue.push('relay', { id });
+      await queue.push('relay', { id, reader });
     } catch (error) {
       log.warn('relay-not-queued', { record: id, ...describeError(error) });
     }
@@ -108,6 +109,12 @@ export function createApprovals({ store, clock, queue, log, isLicensed, register
 
   return { begin, handle, apply, queueRelay, records, load: records.load };
 }
+
+/** Lets the relay read what it needs to check a decision together with the record. The check doesn't depend on it. */
+const readerToCheck = ({ subject }: Approval, what: Command): PageReader | undefined =>
+  what.type === 'decide' && what.via === 'slack' && subject.kind === 'page' && !isExternal(what.by)
+    ? { account: what.by, space: subject.container }
+    : undefined;
 
 /** Derived from the request, so that a repeated start yields the same approval. */
 export function approvalId(subject: SubjectKey, definition: Pick<Definition, 'id'>, requestId: string): ApprovalId {

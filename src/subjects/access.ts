@@ -1,8 +1,9 @@
 import type { Confluence } from '../atlassian/confluence';
 import type { ViewRestriction } from '../atlassian/confluence-restrictions';
 import type { Jira } from '../atlassian/jira';
-import type { PeopleLists } from '../people/people-lists';
-import type { Profiles } from '../people/profiles';
+import { type PeopleLists, readerRefs } from '../people/people-lists';
+import { type Profiles, profileRef } from '../people/profiles';
+import type { StoreRef } from '../ports';
 import type { AccountId } from '../shared/brand';
 import { PermanentError } from '../shared/errors';
 import { lazilyFor } from '../shared/lazily';
@@ -20,6 +21,14 @@ type Deps = {
 
 /** Confluence lists deactivated people too. What Jira said about an account this long ago still counts. */
 const MAX_AGE_MS = 10 * 60_000;
+
+export type PageReader = { readonly account: AccountId; readonly space: string };
+
+/** The cached values on which access to a page depends, for callers that read ahead. */
+export const pageAccessRefs = ({ account, space }: PageReader): readonly StoreRef[] => [
+  profileRef(account),
+  ...readerRefs(space, account),
+];
 
 /** Tells who may see a subject, for messages that are sent outside of its product. */
 export function createSubjectAccess({ jira, confluence, lists, accounts }: Deps) {

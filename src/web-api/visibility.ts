@@ -2,11 +2,11 @@ import { createHash } from 'node:crypto';
 import type { Confluence } from '../atlassian/confluence';
 import type { Jira } from '../atlassian/jira';
 import { createReadAhead } from '../ledger/read-ahead';
-import { createPeopleLists, readerRefs } from '../people/people-lists';
-import { createProfiles, profileRef } from '../people/profiles';
+import { createPeopleLists } from '../people/people-lists';
+import { createProfiles } from '../people/profiles';
 import type { Ports, StoreRef } from '../ports';
 import { inParallel } from '../shared/parallel';
-import { createSubjectAccess } from '../subjects/access';
+import { createSubjectAccess, pageAccessRefs } from '../subjects/access';
 import type { Subject } from '../subjects/core/model';
 import type { ApiToken } from './tokens';
 
@@ -63,7 +63,7 @@ export function createVisibility({ store, clock, jira, confluence }: Deps): Visi
 }
 
 const refsOf = ({ createdBy }: ApiToken, { kind, container }: Subject): readonly StoreRef[] =>
-  kind === 'page' ? [profileRef(createdBy), ...readerRefs(container, createdBy)] : [];
+  kind === 'page' ? pageAccessRefs({ account: createdBy, space: container }) : [];
 
 /** A new title or space is never shown on the strength of an earlier answer. */
 function keyOf({ createdBy }: ApiToken, { kind, id, container, title }: Subject): string {
