@@ -49,6 +49,7 @@ import type { CheckClient } from '../slack/setup/check-client';
 import type { SlackSettingsApi } from '../slack/setup/settings-api';
 import { remedyFor } from '../slack/web-api/remedies';
 import type { Subject } from '../subjects/core/model';
+import { createViewerNames } from '../subjects/viewer-names';
 import { checkCreators } from '../web-api/creators';
 import { createTokenCalls } from '../web-api/token-calls';
 import { createWebhookCalls } from '../webhooks/calls';
@@ -170,7 +171,7 @@ export function createDesk(ports: Ports, parts: Parts) {
     ...createSetupCalls({ ...ports, ...parts }),
     ...createTrialCalls({ ...ports, ...engine, jira, rows, words: WORDS }),
     ...createTemplateCalls({ ...ports, listed: TEMPLATES, templates, subjects: engine.subjects }),
-    ...createAdminApi({ ...engine, ...parts, audit, templates, previewDelivery }),
+    ...createAdminApi({ ...engine, ...parts, audit, templates, previewDelivery, names: createViewerNames(parts) }),
   });
 
   async function isAdmin({ accountId }: Administrator): Promise<boolean> {

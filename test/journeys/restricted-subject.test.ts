@@ -195,3 +195,21 @@ it('tells a later approver why their decision was cleared along with one that fa
     'in “Legal” was removed: an earlier step opened again',
   );
 });
+
+it.each([
+  ['approvals/stuck', TITLE],
+  ['approvals/attention', TITLE],
+  ['approvals/history', 'Sixty days'],
+] as const)('shows content in %s only to an admin who can open the page', async (call, content) => {
+  const story = await openStory();
+  await story.define('Stuck', [step(['ben']), step(['ada'], { name: 'Own', exclude: ['requester'] })]);
+  const { id: approvalId } = await story.start('Stuck', { place });
+  await story.decide('ben', 'approve', { place, comment: 'Sixty days is fine' });
+  const shown = async (): Promise<string> => JSON.stringify(await story.admin(call, { approvalId }));
+  expect(await shown()).toContain(content);
+
+  story.sandbox.confluence.restrict(place.id, { users: [ben.accountId, BATON] }, ben.accountId);
+
+  expect(await shown()).toContain('Own');
+  expect(await shown()).not.toMatch(/Return.policy|Sixty/);
+});

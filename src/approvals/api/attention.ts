@@ -2,10 +2,13 @@ import * as z from 'zod/mini';
 import type { Audit } from '../../ledger/audit';
 import { answered, refused, type Served } from '../../shared/answer';
 import { parseOrThrow } from '../../shared/parse';
+import { hiddenSubject, subjectRef } from '../../subjects/core/model';
+import { HIDDEN_SUBJECT, type ViewerNames } from '../../subjects/viewer-names';
 import type { Approvals } from '../approvals';
+import type { Approval } from '../core/model';
 import { stuckText, UNREADABLE } from '../core/words';
 import { readHistory } from '../history';
-import type { ApprovalQueries, StoredApproval } from '../store';
+import type { ApprovalQueries } from '../store';
 import type { AttentionApi, AttentionEntry } from './contract';
 import { historyInput, toHistoryView } from './views/history-view';
 
@@ -13,30 +16,42 @@ export type Parts = {
   approvals: Pick<Approvals, 'load'>;
   queries: Pick<ApprovalQueries, 'inList'>;
   audit: Pick<Audit, 'read'>;
+  names: Pick<ViewerNames, 'of'>;
 };
 
 const pageInput = z.object({ cursor: z.optional(z.string()) });
 const NO_APPROVAL = refused('Baton can’t find this approval.');
 
 /** Approvals that wait for an administrator, and the history of any approval, deleted ones included. */
-export const createAttention = ({ approvals, queries, audit }: Parts): Served<AttentionApi, unknown> => ({
-  'approvals/attention': async () => answered((await queries.inList('stuck')).approvals.flatMap(toEntries)),
+export function createAttention({ approvals, queries, audit, names }: Parts): Served<AttentionApi, unknown> {
+  async function stuck(cursor?: string): Promise<{ rows: readonly AttentionEntry[]; cursor?: string }> {
+    const page = await queries.inList('stuck', cursor);
+    const visible = await names.of(page.approvals.map(({ state }) => state.subject));
+    const rows = page.approvals.flatMap(({ state }) => toEntries(state, visible.has(subjectRef(state.subject))));
+    return { rows, cursor: page.cursor };
+  }
 
-  async 'approvals/stuck'(_caller, payload) {
-    const page = await queries.inList('stuck', parseOrThrow(pageInput, payload, 'query').cursor);
-    return answered({ rows: page.approvals.flatMap(toEntries), cursor: page.cursor });
-  },
+  return {
+    'approvals/attention': async () => answered((await stuck()).rows),
+    'approvals/stuck': async (_caller, payload) =>
+      answered(await stuck(parseOrThrow(pageInput, payload, 'query').cursor)),
 
-  async 'approvals/history'(_caller, payload) {
-    const input = parseOrThrow(historyInput, payload, 'history');
-    const stored = await approvals.load(input.approvalId);
-    if (stored === undefined) return NO_APPROVAL;
-    return answered(toHistoryView(stored.state, await readHistory(stored, audit.read, input.from), { admin: true }));
-  },
-});
+    async 'approvals/history'(_caller, payload) {
+      const input = parseOrThrow(historyInput, payload, 'history');
+      const stored = await approvals.load(input.approvalId);
+      if (stored === undefined) return NO_APPROVAL;
+      const view = toHistoryView(stored.state, await readHistory(stored, audit.read, input.from), { admin: true });
+      const isVisible = (await names.of([stored.state.subject])).size > 0;
+      return answered(isVisible ? view : { ...view, entries: view.entries.map(({ remark: _, ...entry }) => entry) });
+    },
+  };
+}
 
-function toEntries({ state: approval }: StoredApproval): readonly AttentionEntry[] {
-  const { key, title, url, kind } = approval.subject;
+function toEntries(approval: Approval, isVisible: boolean): readonly AttentionEntry[] {
+  const { subject } = approval;
+  const { key, title, url, kind } = isVisible
+    ? subject
+    : { ...hiddenSubject(subject), title: HIDDEN_SUBJECT[subject.kind] };
   const entry = { approvalId: approval.id, definitionName: approval.definition.name, subject: { key, title, url } };
   if (approval.unreadable !== undefined) {
     const waiting = approval.steps.find(({ status }) => status === 'open' || status === 'resolving');

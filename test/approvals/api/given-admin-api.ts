@@ -82,6 +82,7 @@ export function givenAdmin(setting: Setting = {}) {
     queries: {
       inList: async (_list, cursor) => ({ approvals: approvals.map(storedOf), cursor: cursor && `after ${cursor}` }),
     },
+    names: { of: async () => new Map() },
     audit: { read: async () => new Map() },
   });
   return { api, saved, asked, ran, moved };
