@@ -191,6 +191,25 @@ describe('manifest.yml', () => {
     expect(manifest.egress.toSorted()).toEqual([...called].toSorted());
   });
 
+  it('gives the functions that Slack waits for enough memory for a quick cold start', () => {
+    const awaited = raw.modules.function?.filter(({ handler }) => String(handler).startsWith('from-slack.'));
+
+    expect(new Set(awaited?.map(({ runtime }) => Object(runtime).memoryMB))).toEqual(new Set([1024]));
+  });
+
+  it('has an admin page that Jira lists, and a panel that no one has to add', () => {
+    const listed = raw.modules['jira:adminPage']?.filter((each) => !each.useAsConfig && !each.useAsGetStarted);
+
+    expect(listed).toHaveLength(1);
+    expect(raw.modules['jira:issueContext']).toHaveLength(1);
+  });
+
+  it('declares the outputs that Automation offers to later steps', () => {
+    const action = { outputs: { approvalId: {}, state: {} }, outputContext: { entityName: 'approval' } };
+
+    expect(raw.modules.action).toMatchObject([action, action, action]);
+  });
+
   it('names every entity and index that the stores ask for, and none besides', () => {
     const storage = z
       .object({

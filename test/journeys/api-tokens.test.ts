@@ -145,6 +145,16 @@ it('stops the named tokens of a former admin until they are one again, and only 
   expect(JSON.stringify(accepted(await story.admin('settings/changes'))).match(/no longer an admin/g)).toHaveLength(2);
 });
 
+it('stops the token of a closed account without an admin’s visit', async () => {
+  const story = await openStory();
+  const api = await openApi(story);
+
+  story.sandbox.closeAccount(ADA);
+  await story.hours(30);
+
+  expect((await api.get(LIST)).outcome).toBe('401 unauthorized');
+});
+
 it('stops a token when the settings turn its creator away, but not when they turn others away', async () => {
   const story = await openStory();
   const api = await openApi(story);

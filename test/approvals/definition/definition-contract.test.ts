@@ -189,6 +189,12 @@ describe('an invalid draft', () => {
     expect(faults.at(-1)).toEqual({ field: 'value', problem: 'has more problems than these' });
   });
 
+  it('is refused for its number of steps alone if it has 10,000', () => {
+    const steps = Array.from({ length: 10_000 }, () => ({ name: 7 }));
+
+    expect(faultsOf({ ...draft(), steps })).toEqual([{ field: 'steps', problem: 'must have at most 50 steps' }]);
+  });
+
   it('can be nested deeply', () => {
     let startWhen: object = { op: 'exists', fact: 'label' };
     for (let depth = 1; depth < 100_000; depth += 1) startWhen = { op: 'not', of: startWhen };
