@@ -31,7 +31,7 @@ import type { SlackIdentity } from '../people/trust';
 import type { Ports } from '../ports';
 import { type SlackTeamId, toApprovalId } from '../shared/brand';
 import { lazily, onDemand } from '../shared/lazily';
-import { mayReadTitles } from '../slack/connections/confirmed-channels';
+import { isInShadow, mayReadTitles } from '../slack/connections/confirmed-channels';
 import type { Connection, Connections } from '../slack/connections/connections';
 import { createMembership } from '../slack/connections/membership';
 import { defaultOf, isUsable } from '../slack/connections/model';
@@ -92,6 +92,7 @@ export function createNotifications(given: Ports, parts: Parts) {
       team: each.team,
       channel: each.defaultChannel,
       isUnconfirmed: (id: string) => !mayReadTitles(each, id),
+      isInShadow: (id: string) => isInShadow(each, id),
     }));
     return { mode: settings.delivery, mechanism, workspaces };
   }

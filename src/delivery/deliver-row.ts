@@ -5,6 +5,7 @@ import type { Clock, Log, Wait } from '../ports';
 import type { Instant } from '../shared/brand';
 import { ConflictError, describeError } from '../shared/errors';
 import type { SubjectAccess } from '../subjects/access';
+import { IN_SHADOW } from './core/delivery';
 import type { Doing, Notification, Planned, SlackMessage } from './core/model';
 import { askedAgain, claimed, delivered, failed, nextOf, putOff, settleDeserted, wanting } from './core/progress';
 import { deferForQuietHours } from './core/quiet';
@@ -235,8 +236,18 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
     const doing = telling.row.claim?.doing;
     if (doing === undefined) throw new TypeError(`notification ${telling.row.key} is acted on without a claim`);
     if (doing === 'post') return surfaces.post(telling);
-    await (doing === 'direct' ? sendDirectly(telling) : surfaces[doing](telling));
+    await (doing === 'direct' ? bypassChannel(telling) : surfaces[doing](telling));
     return undefined;
+  }
+
+  /**
+   * No one ever counts as told in a channel in shadow mode, so only its text is left to record. A restricted subject
+   * would have had none.
+   */
+  async function bypassChannel(telling: Telling): Promise<void> {
+    const [{ progress }, { subject }] = [telling.row, telling.snapshot];
+    if (progress.status !== 'pending' || progress.fallback !== IN_SHADOW) return sendDirectly(telling);
+    if (subject === undefined || (await access.isOpen(subject))) await surfaces.draft(telling);
   }
 
   return deliverRow;

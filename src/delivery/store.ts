@@ -37,9 +37,7 @@ const inChannel = z.object({
   thread: z.optional(z.string()),
 });
 const accounts = z.array(z.pipe(z.string(), z.transform(toAccountId)));
-const sent = z.object({
-  at: z.number(),
-  attempts: z.number(),
+const transcript = z.object({
   text: z.array(z.union([z.string(), z.object({ person: z.string() })])),
   isCut: z.optional(z.literal(true)),
   listed: z.optional(z.array(z.string())),
@@ -92,7 +90,8 @@ const data = z.object({
   wanted: z.number(),
   digest: z.optional(z.string()),
   claim: z.optional(z.object({ doing: z.enum(DOINGS), until: z.number() })),
-  sent: z.optional(sent),
+  sent: z.optional(z.object({ ...transcript.shape, at: z.number(), attempts: z.number() })),
+  shadow: z.optional(transcript),
   updatedAt: z.optional(z.number()),
   unanswered: z.optional(z.literal(true)),
   replayed: z.optional(z.object({ at: z.number(), by: z.string() })),

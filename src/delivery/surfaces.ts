@@ -17,6 +17,8 @@ export type Telling = Told & { readonly snapshot: Snapshot };
 export type Surfaces = {
   /** Returns where the message is. */
   post(telling: Telling): Promise<SlackMessage>;
+  /** Writes the message of a post, for the history, and sends nothing. */
+  draft(telling: Telling): Promise<void>;
   update(telling: Telling): Promise<void>;
   /** Replaces a message that went to the wrong reader with a note, without buttons. */
   retract(telling: Telling): Promise<void>;
@@ -46,7 +48,7 @@ export function createSlackSurface({
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => Client;
   behavior: () => Promise<SlackBehavior>;
-}): Pick<Surfaces, 'post' | 'update' | 'retract'> {
+}): Pick<Surfaces, 'post' | 'draft' | 'update' | 'retract'> {
   const clientFor = createClientFor({ connections, clientOf });
   const textOf = async ({ snapshot, ...told }: Telling, team: SlackTeamId) =>
     snapshot.texts.slack({ ...told, people: seenIn(team, told.people) }, await behavior());
@@ -60,6 +62,11 @@ export function createSlackSurface({
       const message = await textOf(telling, slack.team);
       if (slack.channel === undefined) return { ...slack, posted: await client.post(slack.user, message) };
       return { ...slack, posted: await postInChannel(client, slack, message) };
+    },
+
+    async draft(telling) {
+      const { slack } = telling.row;
+      if (slack !== undefined) await textOf(telling, slack.team);
     },
 
     async update(telling) {

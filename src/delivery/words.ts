@@ -38,6 +38,7 @@ const WORDS: Record<string, string> = {
   'subject-restricted': 'Not everyone may see it, so each person was asked directly instead of in the channel.',
   'channel-not-confirmed':
     'No admin has confirmed that the channel’s members may read titles. Confirm it under Health.',
+  'channel-in-shadow': 'The channel was in shadow mode, so nothing was posted there.',
   'no-channel': 'No channel is chosen. Choose a default channel in Baton’s settings, under Slack and email.',
   'workspace-not-connected':
     'The workspace that the definition names is not connected. Connect it in Baton’s settings, under Slack and email.',

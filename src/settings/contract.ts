@@ -155,6 +155,8 @@ export type ChannelUseView = Omit<SlackChannelView, 'kind'> & {
   teamId: string;
   workspace: string;
   isConfirmed: boolean;
+  /** Not confirmed, and the history shows what would be posted. */
+  isShadow?: true;
   /** The names of the definitions and pools that post there. */
   usedBy: readonly string[];
   isDefault: boolean;
@@ -255,6 +257,8 @@ export type SlackApi = {
   'slack/confirm-channel': (input: { teamId: string; channel: string }) => Answer<SlackView>;
   /** Removes that confirmation. */
   'slack/stop-channel': (input: { teamId: string; channel: string }) => Answer<SlackView>;
+  /** Removes it too, and records what would be posted until one of those two is called. */
+  'slack/shadow-channel': (input: { teamId: string; channel: string }) => Answer<SlackView>;
   /** Channels that are in use or confirmed. */
   'slack/channels-in-use': () => Answer<readonly ChannelUseView[]>;
   'slack/contacts': () => Answer<ContactsView>;

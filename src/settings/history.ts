@@ -127,6 +127,7 @@ const SLACK: Readonly<Record<string, string>> = {
   'default-channel': 'Default channel',
   'shared-channel': 'Channel with people from other companies',
   'confirmed-channel': 'Confirmed channel',
+  'shadow-channel': 'Channel in shadow mode',
   contacts: 'Contacts for lost connections',
   'default-workspace': 'Default workspace',
   'client-id': 'Client ID of the Slack app',

@@ -60,7 +60,7 @@ it('turns a pool off and on by keyboard', async () => {
   expect(story.read('ben').join()).toContain('SHOP-4');
 });
 
-it('names what uses a channel, and turns it off and on', async () => {
+it('names what uses a channel, and turns it off, to shadow mode, and on', async () => {
   const { page } = opened;
   await story.admin('slack/set-channel', { teamId: TEAM, channel: RELEASES });
   await story.define('Launch', [
@@ -71,6 +71,19 @@ it('names what uses a channel, and turns it off and on', async () => {
   await page.getByRole('dialog').getByText('Launch').waitFor();
   await confirm(page, 'Turn off');
   await focusOn(position('#releases', 'Off', true));
+  await pressOn(position('#releases', 'On'));
+  await activate(page, 'Try shadow mode first');
+  await activate(page, 'Start shadow mode');
+  await position('#releases', 'Shadow', true).waitFor();
+
+  await story.start('Launch');
+  await story.sandbox.travel(10_000);
+  await open('history/status=fallen-back');
+  await pressOn(page.getByRole('row', { name: '#releases' }).getByRole('button').first());
+  await page.getByRole('heading', { name: 'What Baton would have posted' }).waitFor();
+  await page.getByRole('blockquote').getByText('SHOP-1').waitFor();
+
+  await open('health/switches');
   await pressOn(position('#releases', 'On'));
   await activate(page, 'Turn on');
   await focusOn(position('#releases', 'On', true));

@@ -119,6 +119,7 @@ export function givenMessenger({
         return standsAt(telling);
       },
       update: (telling) => call('update', telling),
+      draft: async () => undefined,
       retract: (telling) => call('retract', telling),
       email: (telling) => call('email', telling),
       comment: (telling) => call('comment', telling).then(() => void calls.push(mayExist(telling))),

@@ -127,6 +127,7 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'slack/check-channel': true,
   'slack/confirm-channel': true,
   'slack/set-channel': true,
+  'slack/shadow-channel': true,
   'slack/stop-channel': true,
   'slack/channels-in-use': true,
   'slack/contacts': true,

@@ -1,6 +1,9 @@
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
+import type { NotificationDetail } from '../../src/app/contract';
 import { openCheckout } from '../support/checkout';
 import { accepted, openStory, PEOPLE, RELEASES, type Story, step, TEAM } from '../support/story';
+import { openWorkStory } from '../support/work-story';
 
 const releases = { teamId: TEAM, channel: RELEASES };
 const delivery = { mode: 'channel', workspace: TEAM, channel: { id: RELEASES, name: 'releases' } };
@@ -71,4 +74,72 @@ it('lists the channel of a pool as not confirmed', async () => {
   accepted(await shop.editPool({ channel: { ...delivery.channel, workspace: TEAM } }));
 
   expect(await listed()).toContainEqual(expect.objectContaining({ name: 'releases', isConfirmed: false }));
+});
+
+describe('a channel in shadow mode', () => {
+  const { ada, ben } = PEOPLE;
+  beforeEach(async () => {
+    await confirmAndSave();
+    accepted(await story.admin('slack/shadow-channel', releases));
+  });
+
+  async function recorded(): Promise<NotificationDetail> {
+    const row = (await story.history('fallen-back')).find(({ channel }) => channel === 'releases');
+    return accepted(await story.admin('notifications/get', { key: row?.key }));
+  }
+  const restrictTo = (...users: readonly string[]): unknown =>
+    story.sandbox.jira.restrict('SHOP-1', { users: [...users, APP_ACCOUNT.accountId] }, ada.accountId);
+
+  it('gets neither request nor outcome, while the history shows the request', async () => {
+    expect(await whereBenIsAsked()).toEqual(['direct']);
+    await story.press('ben', 'approve');
+    await story.hours(1);
+
+    expect(story.messages('ben').filter(({ channel }) => channel === RELEASES)).toEqual([]);
+    const { shadow, sent, reason } = await recorded();
+    expect(shadow?.text).toContainEqual({ person: ben.accountId });
+    expect([sent, reason]).toEqual([undefined, expect.stringContaining('shadow mode')]);
+  });
+
+  it('records no text for a restricted work item', async () => {
+    restrictTo(ada.accountId, ben.accountId);
+
+    expect(await whereBenIsAsked()).toEqual(['direct']);
+    expect((await recorded()).shadow).toBeUndefined();
+  });
+
+  it('hides the text from an admin who has lost access', async () => {
+    await whereBenIsAsked();
+    restrictTo(ben.accountId);
+
+    expect((await recorded()).shadow).toEqual({});
+  });
+
+  it('stays so when it is chosen again, until it is turned on', async () => {
+    for (const confirmsChannels of [false, true]) {
+      const another = { ...definition, name: `Confirms: ${confirmsChannels}` };
+      accepted(await story.admin('definitions/save', { definition: another, confirmsChannels }));
+    }
+    accepted(await story.admin('slack/set-channel', releases));
+    expect(await listed()).toMatchObject([{ isShadow: true, isConfirmed: false }]);
+
+    accepted(await story.admin('slack/confirm-channel', releases));
+
+    expect(await whereBenIsAsked()).toEqual(['channel']);
+    const changes = accepted(await story.admin('settings/changes'));
+    expect(changes.filter(({ what }) => what.includes('shadow mode'))).toHaveLength(2);
+  });
+
+  it('records the offers of a pool, which go to their people directly', async () => {
+    await story.sandbox.close();
+    const work = await openWorkStory({ members: ['ben'], pool: { channel: { ...delivery.channel, workspace: TEAM } } });
+    story = work;
+    accepted(await story.admin('slack/shadow-channel', releases));
+
+    await work.report();
+    await story.settle(1);
+
+    expect(story.messages('ben').map(({ channel }) => channel === RELEASES)).toEqual([false]);
+    expect((await recorded()).shadow?.text?.join()).toContain('SHOP-3');
+  });
 });

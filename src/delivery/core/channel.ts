@@ -1,7 +1,7 @@
 import type { Person } from '../../people/core/model';
 import { type AccountId, type Instant, isExternal, type PersonId, type SlackUserId } from '../../shared/brand';
 import type { Group, Snapshot } from '../engine';
-import { deliveryFor, type Site, type Way } from './delivery';
+import { deliveryFor, IN_SHADOW, type Site, type Way } from './delivery';
 import type { Audience, ChannelMessage, Notification, Planned, Reason } from './model';
 
 /**
@@ -108,6 +108,8 @@ function isCarried({ progress }: Notification): boolean {
 export function placed(row: Notification, way: Way | undefined, at: Instant): Notification {
   const isNew = row.progress.status === 'pending' && row.progress.fallback === undefined && row.slack === undefined;
   if (!isNew || way === undefined || way.mode === 'direct') return row;
+  // Due at once, so that its text is recorded before anyone decides.
+  if (way.shadow !== undefined) return { ...turnedDown(row, IN_SHADOW, at), slack: way.shadow, retryAt: at };
   return way.place.ok ? { ...row, slack: way.place.value } : turnedDown(row, way.place.error, at);
 }
 

@@ -25,13 +25,21 @@ export type Site = {
     readonly channel?: ChannelMessage['channel'] | undefined;
     /** Whether an administrator has yet to confirm that the members of a channel may read titles. */
     readonly isUnconfirmed?: (channel: string) => boolean;
+    readonly isInShadow?: (channel: string) => boolean;
   }[];
 };
 
 /** How to ask the people of a step. Without a usable channel it says why, and each of them is asked directly. */
 export type Way =
   | { readonly mode: 'direct'; readonly workspace?: SlackTeamId }
-  | { readonly mode: 'channel' | 'both'; readonly place: Result<ChannelMessage, Reason> };
+  | {
+      readonly mode: 'channel' | 'both';
+      readonly place: Result<ChannelMessage, Reason>;
+      /** The channel, if it is in shadow mode. */
+      readonly shadow?: ChannelMessage;
+    };
+
+export const IN_SHADOW: Reason = 'channel-in-shadow';
 
 /** Pure: the site's default holds unless `delivery` is set. */
 export function deliveryFor(delivery: Delivery | undefined, { mode: usual, mechanism, workspaces }: Site): Way {
@@ -43,8 +51,11 @@ export function deliveryFor(delivery: Delivery | undefined, { mode: usual, mecha
   const found = workspace === undefined ? first : workspaces.find(({ team }) => team === workspace);
   if (found === undefined) return { mode, place: err('workspace-not-connected') };
   const where = channel ?? found.channel;
-  if (where !== undefined && found.isUnconfirmed?.(where.id)) return { mode, place: err('channel-not-confirmed') };
-  return { mode, place: where === undefined ? err('no-channel') : ok({ team: found.team, channel: where }) };
+  if (where === undefined) return { mode, place: err('no-channel') };
+  const place = { team: found.team, channel: where };
+  if (found.isInShadow?.(where.id)) return { mode, place: err(IN_SHADOW), shadow: place };
+  if (found.isUnconfirmed?.(where.id)) return { mode, place: err('channel-not-confirmed') };
+  return { mode, place: ok(place) };
 }
 
 /** The workspace in which to reach its people if possible. */

@@ -154,6 +154,8 @@ export type Notification = Planned & {
   readonly digest?: string;
   readonly claim?: Claim<Doing>;
   readonly sent?: Transcript & { readonly at: Instant; readonly attempts: number };
+  /** What a channel in shadow mode would have got. */
+  readonly shadow?: Transcript;
   readonly updatedAt?: Instant;
   /** An email may have arrived, although it was then repeated or followed by Slack. */
   readonly unanswered?: true;

@@ -11,7 +11,7 @@ export const MAX_TRANSCRIPT_BYTES = 1_500;
 type Recording = {
   readonly telling: Telling;
   /** What the history keeps of an attempt that succeeded. */
-  stamp(at: Instant): Pick<Notification, 'sent' | 'updatedAt'>;
+  stamp(at: Instant): Pick<Notification, 'sent' | 'shadow' | 'updatedAt'>;
 };
 
 /** Notes the text that a surface gets from the engine for a new message. */
@@ -43,7 +43,11 @@ export function recording(telling: Telling): Recording {
   };
   return {
     telling: { ...telling, snapshot: { ...snapshot, texts }, onNamed: (more) => people.push(...more.values()) },
-    stamp: (at) => (transcript ? { sent: { ...transcript, at, attempts: row.attempts }, updatedAt: undefined } : {}),
+    stamp(at) {
+      if (transcript === undefined) return {};
+      if (row.claim?.doing === 'direct') return { shadow: transcript };
+      return { sent: { ...transcript, at, attempts: row.attempts }, updatedAt: undefined };
+    },
   };
 }
 

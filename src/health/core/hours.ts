@@ -1,3 +1,4 @@
+import { IN_SHADOW } from '../../delivery/core/delivery';
 import type { Notification } from '../../delivery/core/model';
 import type { Instant } from '../../shared/brand';
 import { HOUR_MS } from '../../shared/durations';
@@ -15,12 +16,15 @@ export type Counted = Pick<Notification, 'kind' | 'createdAt' | 'progress' | 'ca
 
 const NOT_MESSAGES: readonly Notification['kind'][] = ['state-property', 'outcome-comment', 'effect', 'webhook'];
 
+const isMessage = ({ kind, progress }: Counted): boolean =>
+  !NOT_MESSAGES.includes(kind) && !('reason' in progress && progress.reason === IN_SHADOW);
+
 export const hourOf = (at: Instant): Instant => at - (at % HOUR_MS);
 const sum = <T>(all: readonly T[], of: (each: T) => number): number => all.reduce((total, each) => total + of(each), 0);
 
 /** Only hours with messages. */
 export function toHours(rows: readonly Counted[]): readonly Hour[] {
-  const messages = rows.filter(({ kind }) => !NOT_MESSAGES.includes(kind));
+  const messages = rows.filter(isMessage);
   const starts = new Set(messages.map(({ createdAt }) => hourOf(createdAt)));
   return [...starts].map((at) =>
     toHour(

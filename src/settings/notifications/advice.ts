@@ -17,6 +17,8 @@ const ADVICE: Readonly<Record<Reason, string>> = {
   'too-many-attempts': 'Check Slack and the email service under Health.',
   'webhook-withheld':
     'To send it, give that admin access, or have one with access save the webhook. Then select Resend.',
+  'channel-in-shadow':
+    'To post there, turn the channel on under Health, in Switches. Restricted work items and pages never go to a channel.',
   'told-in-channel': 'Select Related messages to see the message in the channel.',
 };
 

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { NOT_ASKED, type Notification } from '../../delivery/core/model';
+import { NOT_ASKED, type Notification, type Transcript } from '../../delivery/core/model';
 import type { Obstacle } from '../../delivery/core/replay';
 import { recordOfToken } from '../../delivery/due';
 import type { Replay } from '../../delivery/history/replay';
@@ -12,7 +12,14 @@ import type { Administrator } from '../administrator';
 import type { EngineHistory } from '../engine';
 import { toNotificationView, type Words } from '../notification-view';
 import { adviceOn } from './advice';
-import type { CheckedRow, NotificationDetail, NotificationPage, NotificationRow, NotificationsApi } from './contract';
+import type {
+  CheckedRow,
+  NotificationDetail,
+  NotificationPage,
+  NotificationRow,
+  NotificationsApi,
+  TranscriptView,
+} from './contract';
 import { type Filter, filterInput, narrowing } from './filter';
 
 type Parts = {
@@ -77,20 +84,25 @@ export function createNotificationCalls(parts: Parts): Served<NotificationsApi, 
     return (await shown(failed.map(({ row }) => row))).map((view) => ({ ...view, obstacle: obstacles.get(view.key) }));
   }
 
+  async function readable({ text, isCut, listed }: Transcript, view: NotificationRow): Promise<TranscriptView> {
+    const mayRead = listed === undefined ? view.subjectFilter !== undefined : await names.seesAll(listed);
+    return { text: mayRead ? text : undefined, isCut };
+  }
+
   async function detailOf(
     row: Notification,
     view: NotificationRow,
     obstacle: Obstacle | undefined,
   ): Promise<NotificationDetail> {
-    const { sent, progress, updatedAt, replayed } = row;
-    const mayRead = sent?.listed === undefined ? view.subjectFilter !== undefined : await names.seesAll(sent.listed);
+    const { sent, shadow, progress, updatedAt, replayed } = row;
     return {
       ...view,
       obstacle: obstacle && OBSTACLES[obstacle],
       canResend: obstacle === undefined,
       advice: adviceOn(row),
       firstReason: progress.status === 'dead' && progress.fallback ? words.reason(progress.fallback) : undefined,
-      sent: sent && { at: sent.at, text: mayRead ? sent.text : undefined, isCut: sent.isCut },
+      sent: sent && { at: sent.at, ...(await readable(sent, view)) },
+      shadow: shadow && (await readable(shadow, view)),
       retryAt: view.status === 'pending' && row.retryAt > 0 ? row.retryAt : undefined,
       updatedAt,
       replayed,

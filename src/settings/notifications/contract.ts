@@ -36,13 +36,17 @@ export type NotificationPage<Row = NotificationRow> = {
 /** `obstacle` says why a failed notification isn't sent again. */
 export type CheckedRow = NotificationRow & { obstacle?: string };
 
+/** `text` is missing if the viewer can't open all that it is about. */
+export type TranscriptView = { text?: readonly (string | { person: string })[]; isCut?: boolean };
+
 export type NotificationDetail = CheckedRow & {
   canResend: boolean;
   advice?: string;
   /** Why Slack wasn't used before the email failed too. */
   firstReason?: string;
-  /** `text` is missing if the viewer can't open all that it is about. */
-  sent?: { at: number; text?: readonly (string | { person: string })[]; isCut?: boolean };
+  sent?: TranscriptView & { at: number };
+  /** What a channel in shadow mode would have got. */
+  shadow?: TranscriptView;
   updatedAt?: number;
   retryAt?: number;
   replayed?: { at: number; by: string };

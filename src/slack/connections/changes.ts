@@ -1,7 +1,7 @@
 import { DEFAULT_POLICY } from '../../delivery/core/mechanism';
 import type { SlackTeamId } from '../../shared/brand';
 import { err, ok, type Result } from '../../shared/result';
-import { withoutTitles, withTitles } from './confirmed-channels';
+import { turnedOff, withTitles } from './confirmed-channels';
 import {
   type Channel,
   type Connection,
@@ -32,6 +32,7 @@ export function connectWorkspace(secrets: SlackSecrets, installed: Installed): C
       movedChannels,
       confirmedChannels,
       titleChannels,
+      shadowChannels,
       sharedChannels,
       teamName,
     } = present;
@@ -43,6 +44,7 @@ export function connectWorkspace(secrets: SlackSecrets, installed: Installed): C
       movedChannels,
       confirmedChannels,
       titleChannels,
+      shadowChannels,
       sharedChannels,
     };
     const again: Connection = { ...installed, ...kept, state: { status: 'healthy' } };
@@ -110,14 +112,20 @@ export const confirmChannel = (secrets: SlackSecrets, team: SlackTeamId, channel
     const others = (all: readonly Channel[] = []) => all.filter(({ id }) => id !== channel.id);
     const { confirmedChannels, sharedChannels } = each;
     return {
-      ...withTitles(each, channel),
+      ...withTitles(turnedOff(each, channel.id), channel),
       confirmedChannels: isShared ? [...others(confirmedChannels), channel] : confirmedChannels,
       sharedChannels: others(sharedChannels),
     };
   });
 
 export const stopChannel = (secrets: SlackSecrets, team: SlackTeamId, id: string): Changed =>
-  changeOne(secrets, team, (each) => withoutTitles(each, id));
+  changeOne(secrets, team, (each) => turnedOff(each, id));
+
+export const shadowChannel = (secrets: SlackSecrets, team: SlackTeamId, channel: Channel): Changed =>
+  changeOne(secrets, team, (each) => {
+    const off = turnedOff(each, channel.id);
+    return { ...off, shadowChannels: [...(off.shadowChannels ?? []), channel] };
+  });
 
 /** Everything that names the former ID means the same channel. */
 export function moveChannel(secrets: SlackSecrets, team: SlackTeamId, { from, to }: ChannelMove): Changed {

@@ -15,14 +15,22 @@ export function mayReadTitles(connection: Confirmations, id: string): boolean {
   return titleChannels === undefined || hasChannel(connection, titleChannels, id);
 }
 
-/** Before the first look at channels, all of them count as confirmed already. */
+export const isInShadow = (connection: Connection, id: string): boolean =>
+  hasChannel(connection, connection.shadowChannels, id);
+
+/** Before the first look at channels, all of them count as confirmed already. Shadow mode stays. */
 export function withTitles(connection: Connection, channel: Channel): Connection {
   const { titleChannels } = connection;
+  if (isInShadow(connection, channel.id)) return connection;
   if (titleChannels === undefined || hasChannel(connection, titleChannels, channel.id)) return connection;
   return { ...connection, titleChannels: [...titleChannels, channel] };
 }
 
-export function withoutTitles(connection: Connection, id: string): Connection {
+export function turnedOff(connection: Connection, id: string): Connection {
   const isOther = (each: Channel): boolean => !hasChannel(connection, [each], id);
-  return { ...connection, titleChannels: connection.titleChannels?.filter(isOther) };
+  return {
+    ...connection,
+    titleChannels: connection.titleChannels?.filter(isOther),
+    shadowChannels: connection.shadowChannels?.filter(isOther),
+  };
 }

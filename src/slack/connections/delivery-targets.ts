@@ -6,7 +6,7 @@ import type { SlackClient } from '../web-api/client';
 import { remedyFor } from '../web-api/remedies';
 import { confirmChannel } from './changes';
 import { type ChannelVerdict, checkChannel, enterChannel, isUnconfirmed, sharedText } from './channels';
-import { mayReadTitles } from './confirmed-channels';
+import { isInShadow, mayReadTitles } from './confirmed-channels';
 import type { Connections } from './connections';
 import { type Channel, type Connection, defaultOf, isUsable } from './model';
 
@@ -101,7 +101,8 @@ export function createDeliveryTargets({ connections, clientOf }: Deps) {
     const { mode, channel } = delivery;
     const connection = connectionFor((await connections.all()).connections, delivery);
     if (mode === 'direct' || channel === undefined || connection === undefined) return undefined;
-    return mayReadTitles(connection, channel.id) ? undefined : { team: connection.team, channel };
+    const isDecided = mayReadTitles(connection, channel.id) || isInShadow(connection, channel.id);
+    return isDecided ? undefined : { team: connection.team, channel };
   }
 
   return { look, lookConfirmed, enter, confirm, describe };

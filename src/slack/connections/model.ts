@@ -42,6 +42,8 @@ const connection = z.object({
   lostChannels: z.optional(z.array(channel)),
   /** Channels whose members may read titles, as administrators confirmed. Undefined until channels were looked at. */
   titleChannels: z.optional(z.array(channel)),
+  /** Channels for which Baton only records what it would post. They aren't among `titleChannels`. */
+  shadowChannels: z.optional(z.array(channel)),
   /** Channels with people from other companies that administrators agreed to. Undefined until channels were looked at. */
   confirmedChannels: z.optional(z.array(channel)),
   /** Channels in which people are asked, and other companies read it, without such an agreement. */

@@ -14,6 +14,7 @@ type SlackChange = {
     | 'default-channel'
     | 'shared-channel'
     | 'confirmed-channel'
+    | 'shadow-channel'
     | 'contacts'
     | 'default-workspace'
     | 'client-id'
@@ -75,6 +76,12 @@ function workspaceOf(before: Connection | undefined, after: Connection | undefin
     ),
     ...added(after.titleChannels, before.titleChannels).map(
       (name): About => ({ what: 'confirmed-channel', about, before: name }),
+    ),
+    ...added(before.shadowChannels ?? [], after.shadowChannels).map(
+      (name): About => ({ what: 'shadow-channel', about, after: name }),
+    ),
+    ...added(after.shadowChannels, before.shadowChannels).map(
+      (name): About => ({ what: 'shadow-channel', about, before: name }),
     ),
   ];
 }

@@ -118,6 +118,7 @@ const INPUTS = {
   'slack/channels': z.object({ teamId, query: text(300) }),
   'slack/check-channel': z.object({ teamId, channel }),
   'slack/confirm-channel': z.object({ teamId, channel }),
+  'slack/shadow-channel': z.object({ teamId, channel }),
   'slack/stop-channel': z.object({ teamId, channel }),
   'slack/channels-in-use': nothing,
   'slack/contacts': nothing,
@@ -224,6 +225,14 @@ export function createSlackSettings(deps: SlackSettingsDeps): SlackSettingsApi {
     return change(by, (secrets) => changes.confirmChannel(secrets, connection.team, { id: present, name }, isShared));
   }
 
+  async function shadowChannel(connection: Connection, id: string, by: AccountId): Promise<Answer<SlackView>> {
+    const verdict = await checkChannel(clientOf(connection), id);
+    if (!verdict.ok) return channelRefused(verdict);
+    if ((await lookedAt(connection)).titleChannels === undefined) return refusedFor('slack-busy');
+    const { id: present, name } = verdict.channel;
+    return change(by, (secrets) => changes.shadowChannel(secrets, connection.team, { id: present, name }));
+  }
+
   async function stopChannel(connection: Connection, id: string, by: AccountId): Promise<Answer<SlackView>> {
     if ((await lookedAt(connection)).titleChannels === undefined) return refusedFor('slack-busy');
     return change(by, (secrets) => changes.stopChannel(secrets, connection.team, id));
@@ -275,6 +284,8 @@ export function createSlackSettings(deps: SlackSettingsDeps): SlackSettingsApi {
       withConnection(team, (found) => confirmChannel(found, id, by)),
     'slack/set-channel': ({ teamId: team, channel: id }, by) =>
       withConnection(team, (found) => setChannel(found, id, by)),
+    'slack/shadow-channel': ({ teamId: team, channel: id }, by) =>
+      withConnection(team, (found) => shadowChannel(found, id, by)),
     'slack/stop-channel': ({ teamId: team, channel: id }, by) =>
       withConnection(team, (found) => stopChannel(found, id, by)),
     async 'slack/channels-in-use'() {

@@ -2,7 +2,7 @@ import type { ChannelUseView, SlackAttemptView, SlackView, SlackWarning } from '
 import type { Instant } from '../../shared/brand';
 import { lacksChannel } from '../connections/changes';
 import { inUse } from '../connections/channels-in-use';
-import { hasChannel, mayReadTitles } from '../connections/confirmed-channels';
+import { hasChannel, isInShadow, mayReadTitles } from '../connections/confirmed-channels';
 import type { Connection, SlackSecrets } from '../connections/connections';
 import { isOfFormerApp } from '../connections/credentials';
 import type { Refusal } from '../connections/inbound-check';
@@ -60,7 +60,7 @@ export type NamedChannel = Channel & { readonly usedBy: string };
 
 export function toChannelViews(connection: Connection, named: readonly NamedChannel[]): readonly ChannelUseView[] {
   const { team, name: workspace, titleChannels = [], sharedChannels: shared = [], confirmedChannels = [] } = connection;
-  return inUse(connection, [...named, ...titleChannels]).map(({ id, name }) => ({
+  return inUse(connection, [...named, ...titleChannels, ...(connection.shadowChannels ?? [])]).map(({ id, name }) => ({
     id,
     name,
     teamId: team,
@@ -68,6 +68,7 @@ export function toChannelViews(connection: Connection, named: readonly NamedChan
     usedBy: [...new Set(named.filter((each) => hasChannel(connection, [each], id)).map(({ usedBy }) => usedBy))],
     isDefault: hasChannel(connection, [connection.defaultChannel ?? []].flat(), id),
     isConfirmed: mayReadTitles(connection, id),
+    isShadow: isInShadow(connection, id) || undefined,
     isShared: hasChannel(connection, [...shared, ...confirmedChannels], id) || undefined,
   }));
 }

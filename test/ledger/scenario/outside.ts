@@ -62,6 +62,7 @@ export function createOutsideSurfaces(outside: Outside, chance: Chance, turn: ()
   }
 
   return {
+    draft: async () => undefined,
     post: (telling) =>
       call(telling, () => {
         const { slack } = telling.row;

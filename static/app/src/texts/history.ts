@@ -105,6 +105,7 @@ export const historyTexts = {
   detail: {
     title: 'Details',
     what: 'the notification',
+    whatWouldBePosted: 'What Baton would have posted',
     whatWasSent: 'What was sent',
     hidden: 'The text is hidden, because you can’t open everything it’s about.',
     cut: 'The message was longer. Baton kept only the beginning.',

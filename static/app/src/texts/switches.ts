@@ -12,7 +12,7 @@ const POSITIONS = { off: 'Off', shadow: 'Shadow', on: 'On' };
 export const switchesTexts = {
   tabs: { label: 'Health', overview: 'Overview', switches: 'Switches' },
   intro:
-    'Start in shadow mode: Baton records who it would choose, and asks nobody. You see what a switch changes before you confirm it.',
+    'Start in shadow mode: Baton only records who it would choose, or what it would post. You see what a switch changes before you confirm it.',
   what: { switches: 'switches', channels: 'channels', preview: 'what would change' },
   positions: POSITIONS,
   openRouting: 'Open Routing',
@@ -94,9 +94,19 @@ export const switchesTexts = {
     off: 'People get direct messages instead. Messages that are already in the channel stay there.',
     on: (name: string) =>
       `Everyone in ${name} can read the titles of work items and pages there, even without access to Jira or Confluence. Restricted ones never go to a channel.`,
+    shadow:
+      'People get direct messages instead, and History shows what Baton would have posted. Messages that are already in the channel stay there.',
     shared: 'People from other companies are in this channel.',
-    question: (name: string, isOn: boolean) => (isOn ? `Post in ${name}?` : `Stop posting in ${name}?`),
-    done: (name: string, isOn: boolean) => (isOn ? `Baton can post in ${name}` : `Baton no longer asks in ${name}`),
+    question: {
+      off: (name: string) => `Turn off ${name}?`,
+      shadow: (name: string) => `Start shadow mode for ${name}?`,
+      on: (name: string) => `Post in ${name}?`,
+    },
+    done: {
+      off: (name: string) => `Baton no longer asks in ${name}`,
+      shadow: (name: string) => `${name} is in shadow mode`,
+      on: (name: string) => `Baton can post in ${name}`,
+    },
     affects: 'This changes new messages for:',
   },
 };

@@ -55,7 +55,7 @@ export const toItems = (
   now: number,
 ): AttentionItem[] => [
   ...(slack === undefined ? [] : slackItems(slack)),
-  ...channels.filter(({ isConfirmed }) => !isConfirmed).map(channelItem),
+  ...channels.filter(({ isConfirmed, isShadow }) => !isConfirmed && !isShadow).map(channelItem),
   ...(mail === undefined ? [] : mailItems(mail, now)),
   ...webhooks.flatMap(webhookItems),
   ...undeliveredItems(dead, now),

@@ -25,7 +25,7 @@ export function Detail({ rowKey, showSubject }: Props): ReactElement {
       {(row) => (
         <section className={styles.detail} aria-label={texts.title}>
           <div>
-            <h2>{row.sent === undefined ? texts.whatToDo : texts.whatWasSent}</h2>
+            <h2>{headingOf(row)}</h2>
             <SentText row={row} />
             <p>{[row.obstacle, row.advice].join(' ').trim()}</p>
             <div className="actions">
@@ -48,13 +48,19 @@ export function Detail({ rowKey, showSubject }: Props): ReactElement {
   );
 }
 
+function headingOf({ sent, shadow }: NotificationDetail): string {
+  if (shadow !== undefined) return texts.whatWouldBePosted;
+  return sent === undefined ? texts.whatToDo : texts.whatWasSent;
+}
+
 const WITHOUT_TEXT: Partial<Record<NotificationDetail['status'], string>> = {
   suppressed: texts.leftOut,
   pending: texts.waiting,
   sending: texts.sending,
 };
 
-function SentText({ row: { sent, status, obstacle, advice } }: Shown): ReactNode {
+function SentText({ row: { shadow, sent: message, status, obstacle, advice } }: Shown): ReactNode {
+  const sent = message ?? shadow;
   const { nameOf } = usePeople(sent?.text?.map((part) => (typeof part === 'string' ? undefined : part.person)) ?? []);
   if (sent === undefined) {
     if (status === 'dead') return obstacle === undefined && <p>{texts.missed}</p>;

@@ -1,3 +1,4 @@
+import Button from '@atlaskit/button/new';
 import type { ReactElement } from 'react';
 import type { ChannelUseView, Position } from '../../../../../src/app/contract';
 import { useChange, whenAccepted } from '../../api';
@@ -6,6 +7,13 @@ import { Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
 import layout from '../../ui/layout.module.css';
 import { SwitchRow } from './switch-row';
+
+const CALLS = { off: 'slack/stop-channel', shadow: 'slack/shadow-channel', on: 'slack/confirm-channel' } as const;
+
+function positionOf({ isConfirmed, isShadow }: ChannelUseView): Position {
+  if (isShadow) return 'shadow';
+  return isConfirmed ? 'on' : 'off';
+}
 
 const usesOf = ({ usedBy, isDefault }: ChannelUseView): readonly string[] =>
   isDefault ? [...usedBy, texts.channel.asDefault] : usedBy;
@@ -22,10 +30,9 @@ export const ChannelSwitches = ({ channels }: { channels: readonly ChannelUseVie
             key={`${each.teamId} ${each.id}`}
             name={`#${each.name}`}
             note={texts.channel.usedBy(each.workspace, usesOf(each))}
-            positions={['off', 'on']}
-            position={each.isConfirmed ? 'on' : 'off'}
+            position={positionOf(each)}
           >
-            {(wanted, want) => <ChannelDialog channel={each} wanted={wanted} close={() => want(undefined)} />}
+            {(wanted, want) => <ChannelDialog key={wanted} channel={each} wanted={wanted} want={want} />}
           </SwitchRow>
         ))}
       </ul>
@@ -36,23 +43,24 @@ export const ChannelSwitches = ({ channels }: { channels: readonly ChannelUseVie
 function ChannelDialog({
   channel,
   wanted,
-  close,
+  want,
 }: {
   channel: ChannelUseView;
   wanted: Position;
-  close: () => void;
+  want: (position: Position | undefined) => void;
 }): ReactElement {
   const name = `#${channel.name}`;
   const isOn = wanted === 'on';
   const isRisky = isOn && channel.isShared;
   const uses = usesOf(channel);
-  const change = useChange(isOn ? 'slack/confirm-channel' : 'slack/stop-channel', {
-    done: texts.channel.done(name, isOn),
+  const close = (): void => want(undefined);
+  const change = useChange(CALLS[wanted], {
+    done: texts.channel.done[wanted](name),
     outdates: ['slack/get', 'slack/channels-in-use'],
   });
   return (
     <FormDialog
-      title={texts.channel.question(name, isOn)}
+      title={texts.channel.question[wanted](name)}
       confirm={texts.confirm[wanted]}
       appearance={isRisky ? 'warning' : 'primary'}
       isSending={change.isPending}
@@ -61,7 +69,7 @@ function ChannelDialog({
     >
       <div className={layout.stack}>
         {isRisky ? <p>{texts.channel.shared}</p> : null}
-        <p>{isOn ? texts.channel.on(name) : texts.channel.off}</p>
+        <p>{isOn ? texts.channel.on(name) : texts.channel[wanted]}</p>
         {uses.length === 0 ? null : (
           <div>
             <p>{texts.channel.affects}</p>
@@ -72,6 +80,11 @@ function ChannelDialog({
             </ul>
           </div>
         )}
+        {isOn && !channel.isShadow ? (
+          <div>
+            <Button onClick={() => want('shadow')}>{texts.shadowFirst}</Button>
+          </div>
+        ) : null}
         <Outcome change={change} what={texts.failed} />
       </div>
     </FormDialog>

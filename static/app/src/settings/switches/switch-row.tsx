@@ -3,16 +3,17 @@ import type { Position } from '../../../../../src/app/contract';
 import { switchesTexts as texts } from '../../texts/switches';
 import styles from './switches.module.css';
 
+const POSITIONS: readonly Position[] = ['off', 'shadow', 'on'];
+
 type Props = {
   name: string;
   note: string;
-  positions: readonly Position[];
   position: Position;
   /** The dialog that explains and makes the change. `want(undefined)` closes it. */
   children: (wanted: Position, want: (position: Position | undefined) => void) => ReactNode;
 };
 
-export function SwitchRow({ name, note, positions, position, children }: Props): ReactElement {
+export function SwitchRow({ name, note, position, children }: Props): ReactElement {
   const [wanted, want] = useState<Position>();
   return (
     <li className={styles.row}>
@@ -21,7 +22,7 @@ export function SwitchRow({ name, note, positions, position, children }: Props):
         <p className="secondary">{note}</p>
       </div>
       <fieldset className={styles.positions} aria-label={name}>
-        {positions.map((each) => (
+        {POSITIONS.map((each) => (
           <button
             key={each}
             type="button"

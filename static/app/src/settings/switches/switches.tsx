@@ -50,7 +50,6 @@ function RoutingSwitches({ kind, all }: { kind: SwitchView['kind']; all: readonl
               key={each.id}
               name={each.name}
               note={related(each.related.map(texts.related))}
-              positions={['off', 'shadow', 'on']}
               position={each.position}
             >
               {(wanted, want) => <RoutingDialog key={wanted} target={each} wanted={wanted} want={want} />}
