@@ -19,7 +19,7 @@ export type ItemView = {
 
 export type SiteFileApi = {
   'site/export': () => Answer<{ fileName: string; json: string }>;
-  /** Changes nothing. `earlier`: the items that would be created before this one. */
+  /** Changes nothing. `earlier`: the items that would be imported before this one. */
   'site/preview': (input: { item: Item; earlier: readonly ItemName[] }) => Answer<ItemView>;
   /** Replaces what has the same name. An item that is blocked or the same changes nothing. */
   'site/import': (input: { item: Item }) => Answer<ItemView>;

@@ -1,5 +1,6 @@
 import type { Administrator } from '../settings/administrator';
 import type { Answer } from '../shared/answer';
+import { isSameName } from '../shared/names';
 import type { Item, ItemName } from './file-schema';
 import type { References } from './references';
 
@@ -25,6 +26,10 @@ export type Plan = {
   readonly notes?: readonly string[];
   save(): Promise<Answer<unknown>>;
 };
+
+/** Whether a preview can count on an item that is imported before this one. */
+export const isPlanned = (earlier: readonly ItemName[], kind: string, name: string): boolean =>
+  earlier.some((each) => each.kind === kind && isSameName(each.name, name));
 
 /** For reads that an admin is never refused. */
 export function accepted<T>(answer: Answer<T>): T {

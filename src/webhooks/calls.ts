@@ -22,6 +22,7 @@ const TOO_MANY = `A site can have ${MAX_WEBHOOKS} webhooks. Delete one first.`;
 const GONE = 'This webhook was deleted. Reload the page.';
 const EXISTS = 'This webhook was already added. If you didn’t get its secret, replace the secret.';
 
+const createInput = z.object({ isPaused: z._default(z.boolean(), false) });
 const pauseInput = z.extend(named, { isPaused: z.boolean() });
 const inWords = (reason: string): string => webhookReason(reason) ?? reason;
 
@@ -88,7 +89,7 @@ export function createWebhookCalls(ports: Ports, groups: readonly EventGroup[]):
           ports,
           draft.id,
           accountId,
-          adding({ ...draft, owner: accountId, isPaused: false }),
+          adding({ ...draft, owner: accountId, ...parseOrThrow(createInput, payload, 'webhook') }),
         );
         return added.ok ? answered({ secret: await replaceSecret(ports, draft.id) }) : refused(added.error);
       }),

@@ -28,7 +28,7 @@ export type WebhooksApi = {
   /** Refuses what saving would refuse, before Jira asks the admin to allow the host. */
   'webhooks/check': (input: WebhookDraft) => Answer<null>;
   /** A secret is returned once. */
-  'webhooks/create': (input: WebhookDraft) => Answer<{ secret: string }>;
+  'webhooks/create': (input: WebhookDraft & { isPaused?: boolean }) => Answer<{ secret: string }>;
   /** Makes the caller its owner. */
   'webhooks/update': (input: WebhookDraft) => Answer<null>;
   'webhooks/pause': (input: Named & { isPaused: boolean }) => Answer<null>;

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { checkCount, checkEach, checkOnce, checkText, type Faults, faultIf } from '../shared/faults';
 import type { WebhookDraft } from './contract';
 
-const MAX_NAME_CHARS = 60;
+export const MAX_NAME_CHARS = 60;
 const MAX_URL_CHARS = 1_000;
 /** A name in the public DNS: no wildcard, no IP address. */
 const HOST = /^([a-z0-9]([a-z0-9-]*[a-z0-9])?\.)+[a-z][a-z0-9-]+$/;

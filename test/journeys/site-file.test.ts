@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { SANDBOX_MAIL_KEY } from '../../sandbox/mail/api';
 import { routingWorld } from '../../sandbox/world/checkout';
 import type { ItemView, SiteItem } from '../../src/app/contract';
+import type { ScheduleView } from '../../src/assignments/schedule/api/contract';
 import { parseSiteFile } from '../../src/site-file/file-schema';
 import { accepted, openStory, PEOPLE, RELEASES, type Story, step, TEAM } from '../support/story';
 
@@ -37,7 +38,7 @@ it('gives a new site the same setup, without secrets, and changes nothing the se
   const [pool] = accepted(await story.admin('pools/list')).pools;
   accepted(await story.admin('pools/switch', { id: pool?.id, position: 'shadow' }));
   const items = await exported();
-  expect(items.slice(-2).map(({ value }) => value.position)).toEqual(['shadow', 'off']);
+  expect(items.flatMap(({ value }) => value.position ?? [])).toEqual(['shadow', 'off']);
   const secrets = { botToken: routingWorld.workspaces[0]?.app.token, signingSecret: story.sandbox.signingSecret };
   for (const secret of [...Object.values(secrets), SANDBOX_MAIL_KEY])
     expect(JSON.stringify(items)).not.toContain(secret);
@@ -128,7 +129,17 @@ it('imports a pool without a missing member and channel, and says so', async () 
 });
 
 it('blocks an item of an unknown kind or with a faulty value', async () => {
-  for (const kind of ['robot', 'definition', 'pool', 'routing', 'retention', 'slack', 'templates']) {
+  for (const kind of [
+    'robot',
+    'definition',
+    'pool',
+    'schedule',
+    'routing',
+    'webhook',
+    'retention',
+    'slack',
+    'templates',
+  ]) {
     expect(await imported({ kind, name: 'SHOP', value: { days: 1 } })).toMatchObject({
       outcome: 'blocked',
       notes: [expect.any(String)],
@@ -154,4 +165,102 @@ it('carries which summaries the lead of a pool gets', async () => {
   expect((await imported({ kind: 'pool', name: 'Quiet', value })).outcome).toBe('new');
 
   expect((await named('Quiet'))?.value.summaries).toBe('off');
+});
+
+async function schedule(): Promise<ScheduleView> {
+  const [pool] = accepted(await story.admin('pools/list')).pools;
+  return accepted(await story.admin('schedule/get', { poolId: pool?.id }));
+}
+
+async function moveToNewSite(): Promise<void> {
+  await story.sandbox.close();
+  story = await openStory({ world: routingWorld, prepare: false, seed: 2 });
+}
+
+const ofKinds = async (...kinds: readonly string[]): Promise<readonly SiteItem[]> =>
+  (await exported()).filter(({ kind }) => kinds.includes(kind));
+
+async function importAll(items: readonly SiteItem[]): Promise<readonly ItemView[]> {
+  const views: ItemView[] = [];
+  for (const item of items) views.push(await imported(item));
+  return views;
+}
+
+it('puts the same person on call on a new site, weeks later and without a missing member', async () => {
+  const items = await ofKinds('pool', 'schedule', 'routing');
+  const [first = '', , third] = (await schedule()).rotation.layers[0]?.people ?? [];
+  await moveToNewSite();
+  story.sandbox.jira.setActive(first, false);
+  story.sandbox.clock.advance(14 * 86_400_000);
+
+  const [, rotation, rules] = await importAll(items);
+
+  expect((await schedule()).now.person).toBe(third);
+  expect(rotation?.notes[0]).toContain('Left out');
+  expect(rules?.notes).toEqual(['Routing in SHOP is turned on.']);
+});
+
+it('exports a rotation without a person who has left the pool', async () => {
+  const { poolId: id } = await schedule();
+  const { version, draft } = accepted(await story.admin('pools/get', { id }));
+  accepted(await story.admin('pools/save', { id, version, pool: { ...draft, people: draft?.people.slice(0, -1) } }));
+  const items = await ofKinds('pool', 'schedule');
+  await moveToNewSite();
+
+  expect(await importAll(items)).toMatchObject([{ outcome: 'new' }, { outcome: 'new' }]);
+});
+
+it('replaces whose turn it is with a rotation', async () => {
+  const [items, { poolId, rotation, now }] = [await ofKinds('schedule'), await schedule()];
+  const layers = rotation.layers.map((layer) => ({ ...layer, current: layer.people[1] }));
+  accepted(await story.admin('schedule/save', { poolId, rotation: { ...rotation, layers } }));
+
+  await importAll(items);
+
+  expect((await schedule()).now.person).toBe(now.person);
+});
+
+it('imports a file without schedules, and says which pool needs one', async () => {
+  const items = await ofKinds('pool', 'routing');
+  await moveToNewSite();
+
+  const [, rules] = await importAll(items);
+
+  expect(rules?.outcome).toBe('new');
+  expect(rules?.notes[1]).toContain('Checkout needs an on-call schedule');
+});
+
+it('blocks a rotation without its pool, or with a person outside it', async () => {
+  const ben = PEOPLE.ben.accountId;
+  const value = { timeZone: 'UTC', layers: [{ people: [ben], start: '2026-01-05', handOver: '09:00' }] };
+  const item = { kind: 'schedule', value, names: { [ben]: 'Ben Castle' } };
+
+  expect((await imported({ ...item, name: 'Night' })).missing).toEqual([{ kind: 'pool', name: 'Night' }]);
+  expect((await imported({ ...item, name: 'Checkout' })).notes).toEqual(['Add Ben Castle to the pool first.']);
+});
+
+const HOST = 'https://hooks.example.com';
+const WEBHOOK = { id: 'hook-1', name: 'Deploy', url: `${HOST}/t0ken?key=t0ken`, events: ['approval.started'] };
+
+it('carries webhooks paused, without secrets or paths, also if they share a name', async () => {
+  for (const id of ['hook-1', 'hook-2']) accepted(await story.admin('webhooks/create', { ...WEBHOOK, id }));
+  const items = await ofKinds('webhook');
+  expect(JSON.stringify(items)).not.toMatch(/t0ken|whsec/);
+  expect(await importAll(items)).toMatchObject([{ outcome: 'same' }, { outcome: 'same' }]);
+  await moveToNewSite();
+
+  await importAll([...items, ...items]);
+
+  expect(accepted(await story.admin('webhooks/list')).webhooks).toMatchObject(
+    ['Deploy', 'Deploy 2'].map((name) => ({ name, url: HOST, events: WEBHOOK.events, isPaused: true })),
+  );
+});
+
+it('pauses a webhook that a file changes, and keeps its path', async () => {
+  accepted(await story.admin('webhooks/create', WEBHOOK));
+  const events = ['decision.made'];
+
+  await imported({ kind: 'webhook', name: 'Deploy', value: { url: HOST, events } });
+
+  expect(accepted(await story.admin('webhooks/list')).webhooks).toMatchObject([{ ...WEBHOOK, events, isPaused: true }]);
 });

@@ -3,21 +3,25 @@ import { type Answer, answered, refusedFor, type Served } from '../../shared/ans
 import { isSameName } from '../../shared/names';
 import { inParallel } from '../../shared/parallel';
 import { parseOrThrow } from '../../shared/parse';
+import type { ItemName } from '../../site-file/file-schema';
 import type { References } from '../../site-file/references';
-import { accepted, type Section } from '../../site-file/section';
+import { accepted, isPlanned, type Section } from '../../site-file/section';
 import { POSITIONS, type Position } from '../core/codes';
 import { positionOf } from '../core/switches';
 import { readTable } from '../definition/check/drafts';
 import { type PoolDraft, poolDraft } from '../definition/pool-schema';
 import type { Pools } from '../definition/pools';
 import { type TableDraft, tableDraft } from '../definition/table-schema';
+import type { Schedules } from '../schedule/schedules';
 import type { RoutingSettingsApi } from './contract';
 import type { Caller } from './settings-parts';
 import type { SwitchesApi } from './switches-contract';
 
+type Parts = { pools: Pools; schedules: Schedules };
 type Api = Served<RoutingSettingsApi & SwitchesApi, Caller>;
 
-const POOL = 'pool';
+export const POOL = 'pool';
+export const SCHEDULE = 'schedule';
 const AT_ONCE = 4;
 const SWITCHED: Record<Position, string> = { on: 'turned on', shadow: 'in shadow mode', off: 'turned off' };
 
@@ -96,7 +100,7 @@ async function adaptPool(draft: PoolDraft, references: References): Promise<Pool
 const exportedTable = z.extend(tableDraft, switched);
 
 /** An item is named by the key of its space. Its pools and statuses have names instead of IDs. */
-export const tableSection = (pools: Pools, api: Api): Section => ({
+export const tableSection = ({ pools, schedules }: Parts, api: Api): Section => ({
   kind: 'routing',
 
   async items(caller) {
@@ -146,16 +150,29 @@ export const tableSection = (pools: Pools, api: Api): Section => ({
       return saved.ok && stopped === undefined ? flip() : saved;
     };
     const present = version === 0 ? undefined : { ...view.value.table, position: positionOf(view.value.space) };
-    return answered({ present, wanted: { ...table.value, position }, notes: notesOn(space, position, named), save });
+    const unscheduled = await withoutSchedule({ pools, schedules }, named, earlier);
+    const notes = [
+      `Routing in ${space} is ${SWITCHED[position]}.`,
+      ...unscheduled.map((pool) => `${pool} needs an on-call schedule. Add one under Routing.`),
+    ];
+    return answered({ present, wanted: { ...table.value, position }, notes, save });
   },
 });
 
-const notesOn = (space: string, position: Position, { rules }: TableDraft): readonly string[] => [
-  `Routing in ${space} is ${SWITCHED[position]}.`,
-  ...rules
-    .filter(({ strategy }) => strategy === 'on-call')
-    .map(({ pool }) => `${pool} needs an on-call schedule, which isn’t in the file.`),
-];
+/** The names of the pools whose person on call a rule asks, although there will be none. */
+async function withoutSchedule(
+  { pools, schedules }: Parts,
+  { rules }: TableDraft,
+  earlier: readonly ItemName[],
+): Promise<readonly string[]> {
+  const listed = await pools.listed();
+  const asked = new Set(rules.filter(({ strategy }) => strategy === 'on-call').map(({ pool }) => pool));
+  const lacking = await inParallel(AT_ONCE, [...asked], async (name) => {
+    const pool = listed.find((each) => isSameName(each.name, name));
+    return isPlanned(earlier, SCHEDULE, name) || (pool && (await schedules.rotaOf(pool.id))) ? [] : [name];
+  });
+  return lacking.flat();
+}
 
 /** Swaps IDs for names, or back. A status that isn't known is left out. */
 const translate = (

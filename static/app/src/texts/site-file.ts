@@ -3,9 +3,9 @@ import { plural } from './plural';
 
 export const siteFileTexts = {
   intro:
-    'One file holds your approval definitions, templates, pools, routing rules and settings. Another site can start from it.',
+    'One file holds your approval definitions, templates, pools, on-call rotations, routing rules, webhooks and settings. Another site can start from it.',
   leftOut:
-    'Not in the file: secrets, Slack workspaces, the email service, API tokens, webhooks, on-call schedules, linked accounts and history.',
+    'Not in the file: secrets, the paths of webhook URLs, Slack workspaces, the email service, API tokens, linked accounts and history.',
   back: 'Back to Get started',
   export: 'Export setup',
   notExported: 'Couldn’t export the setup',
@@ -25,6 +25,8 @@ export const siteFileTexts = {
   kinds: new Map([
     ['definition', 'Approval definition'],
     ['pool', 'Pool'],
+    ['schedule', 'On-call rotation'],
+    ['webhook', 'Webhook'],
     ['routing', 'Routing rules'],
     ['templates', 'Templates'],
   ]),

@@ -20,7 +20,7 @@ type Rows = {
   importRows: (chosen: readonly Row[]) => void;
 };
 
-export const isImportable = ({ outcome }: Row): boolean => outcome === 'new' || outcome === 'changed';
+export const isImportable = ({ outcome }: Pick<Row, 'outcome'>): boolean => outcome === 'new' || outcome === 'changed';
 
 /** One call per item, in the file's order, keeps each call within Forge's limits of size and time. */
 export function useRows(items: readonly SiteItem[], replacements: Replacements): Rows {
@@ -41,7 +41,7 @@ export function useRows(items: readonly SiteItem[], replacements: Replacements):
         await load(['site/preview', item, earlier.length], () => ask('site/preview', { item, earlier })),
       );
       signal.throwIfAborted();
-      if (view.outcome === 'new') earlier.push({ kind: item.kind, name: item.name });
+      if (isImportable(view)) earlier.push({ kind: item.kind, name: item.name });
       show({ ...view, index, item });
     }
     return null;

@@ -1,0 +1,92 @@
+import type { Clock } from '../../../ports';
+import { answered, refused, type Served } from '../../../shared/answer';
+import type { AccountId } from '../../../shared/brand';
+import { isSameName } from '../../../shared/names';
+import { inParallel } from '../../../shared/parallel';
+import { parseOrThrow } from '../../../shared/parse';
+import { isPlanned, type Section } from '../../../site-file/section';
+import { loadWallClock } from '../../../time/wall-clock';
+import { loadZones } from '../../../time/zone';
+import type { Caller } from '../../api/settings-parts';
+import { POOL, SCHEDULE } from '../../api/site-file';
+import type { Pool } from '../../definition/pool-schema';
+import type { Pools } from '../../definition/pools';
+import { continueRotation, lineUpOf } from '../core/layer';
+import type { ScheduleChanges } from '../schedule-changes';
+import { type Rotation, type RotationDraft, rotationDraft } from '../schedule-schema';
+import { checkRotation, throwIfAny } from './checks';
+import type { ScheduleApi } from './contract';
+
+type Parts = { clock: Clock; pools: Pools; changes: Pick<ScheduleChanges, 'load'> };
+
+const AT_ONCE = 4;
+const NOTE = 'People are told about their shifts. Overrides, swaps and calendar files aren’t in the file.';
+
+/** An item is named after its pool. Turns count from each layer's start, so an old file gives today's person too. */
+export function scheduleSection({ clock, pools, changes }: Parts, api: Served<ScheduleApi, Caller>): Section {
+  /** Leaves the others out without changing who is on call. Undefined if no layer is left. */
+  async function withOnly(kept: readonly { id: AccountId }[], draft: RotationDraft): Promise<Rotation | undefined> {
+    const [zones, at] = [await loadZones(), clock.now()];
+    const empty = { timeZone: draft.timeZone, holidays: draft.holidays, layers: [] };
+    const whole = continueRotation(empty, draft, zones, at);
+    const layers = whole.layers
+      .map((layer) => ({ ...layer, people: layer.people.filter((person) => kept.some(({ id }) => id === person)) }))
+      .filter(({ people }) => people.length > 0);
+    return layers.length === 0 ? undefined : continueRotation(whole, { ...empty, layers }, zones, at);
+  }
+
+  /** A stored rotation can still name people who have left the pool. */
+  const rotationOf = async (pool: Pool): Promise<Rotation | undefined> =>
+    withOnly(pool.members, await changes.load(pool.id));
+
+  /** Without `current`, saving would leave the turn with the person who has it on this site. */
+  async function toDraft(rotation: Rotation): Promise<RotationDraft> {
+    const zone = (await loadZones())(rotation.timeZone);
+    const layers = rotation.layers.map((each) => ({
+      ...each,
+      current: lineUpOf(each, rotation, zone, clock.now())[0],
+    }));
+    return { ...rotation, layers };
+  }
+
+  async function poolNamed(name: string): Promise<Pool | undefined> {
+    const listed = (await pools.listed()).find((each) => isSameName(each.name, name));
+    return listed && pools.load(listed.id);
+  }
+
+  return {
+    kind: SCHEDULE,
+
+    async items() {
+      const all = await inParallel(AT_ONCE, await pools.all(), async (pool) => {
+        const value = await rotationOf(pool);
+        return value === undefined ? [] : [{ name: pool.name, value }];
+      });
+      return all.flat();
+    },
+
+    async plan({ name, value, names = {} }, { caller, references, earlier }) {
+      const draft = parseOrThrow(rotationDraft, value, 'schedule');
+      const named = new Set(draft.layers.flatMap(({ people }) => people));
+      throwIfAny(checkRotation(draft, named, (await loadWallClock()).isTimeZone));
+
+      const pool = await poolNamed(name);
+      const active = await references.members([...named].map((id) => ({ id })));
+      if (!isPlanned(earlier, POOL, name)) {
+        if (pool === undefined) references.missing.push({ kind: 'pool', name });
+        const outside = active.filter(({ id }) => pool?.members.every((each) => each.id !== id));
+        if (outside.length > 0)
+          return refused(`Add ${outside.map(({ id }) => names[id] ?? id).join(', ')} to the pool first.`);
+      }
+
+      const wanted = await withOnly(active, draft);
+      if (wanted === undefined) return refused('The rotation needs at least one person with an active account.');
+      return answered({
+        present: pool && (await rotationOf(pool)),
+        wanted,
+        notes: [NOTE],
+        save: async () => api['schedule/save'](caller, { poolId: pool?.id, rotation: await toDraft(wanted) }),
+      });
+    },
+  };
+}
