@@ -5,6 +5,7 @@
  */
 
 import type {
+  ActivityApi,
   ApprovalsApi,
   AttentionApi,
   ChoicesApi,
@@ -104,6 +105,7 @@ export type AdminApi = DefinitionsApi &
   TemplatesApi &
   WebhooksApi &
   SwitchesApi &
+  ActivityApi &
   SlackApi &
   RoutingSettingsApi &
   TeamLoadApi &

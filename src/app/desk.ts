@@ -1,3 +1,4 @@
+import { createActivityCalls } from '../approvals/api/activity';
 import { createAdminApi } from '../approvals/api/admin';
 import { createUserApi } from '../approvals/api/api';
 import { createChoices } from '../approvals/api/choices';
@@ -169,6 +170,7 @@ export function createDesk(ports: Ports, parts: Parts) {
     ...createWebhookCalls(ports, [APPROVAL_EVENTS, ASSIGNMENT_EVENTS]),
     ...createPeopleSettings({ people, rows, words: WORDS }),
     ...createSetupCalls({ ...ports, ...parts }),
+    ...createActivityCalls({ ...ports, ...engine }),
     ...createTrialCalls({ ...ports, ...engine, jira, rows, words: WORDS }),
     ...createTemplateCalls({ ...ports, listed: TEMPLATES, templates, subjects: engine.subjects }),
     ...createAdminApi({ ...engine, ...parts, audit, templates, previewDelivery, names: createViewerNames(parts) }),

@@ -64,6 +64,15 @@ export type DryRunView = {
   }[];
 };
 
+/** By the ID of the definition. `isCut`: more may be open. A version that changed nothing has no time. */
+export type DefinitionActivity = {
+  open: Readonly<Record<string, number>>;
+  isCut: boolean;
+  changedAt: Readonly<Record<string, number>>;
+};
+
+export type ActivityApi = { 'definitions/activity': () => Answer<DefinitionActivity> };
+
 export type DefinitionsApi = {
   'definitions/list': (input: { archived?: boolean }) => Answer<readonly DefinitionSummary[]>;
   'definitions/get': (input: { id: string }) => Answer<DefinitionView>;

@@ -140,7 +140,7 @@ type HeaderProps = Pick<Props, 'saved' | 'close'> & {
 function Header({ title, saved, editor, close, goTo, children }: HeaderProps): ReactElement {
   const save = useChange('definitions/save', {
     done: ({ form }) => texts.saved(form.name),
-    outdates: ['definitions/list'],
+    outdates: ['definitions/list', 'definitions/activity'],
   });
   const check = useChange('definitions/check', { isRead: true });
   const [isLeaving, setLeaving] = useState(false);

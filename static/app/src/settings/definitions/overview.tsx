@@ -12,6 +12,7 @@ import { useInPlace } from '../../ui/in-place';
 import { Menu } from '../../ui/menu';
 import { saveFile } from '../../ui/save-file';
 import { Table } from '../../ui/table';
+import { Instant } from '../../ui/time';
 import styles from './definitions.module.css';
 import { summarizeFlow } from './summary';
 
@@ -61,6 +62,8 @@ function Rows({
   ...openers
 }: ListProps & { listed: readonly DefinitionSummary[] }): ReactNode {
   const [search, setSearch] = useState<string>();
+  const { data: answer } = useAnswer('definitions/activity');
+  const activity = answer?.ok ? answer.value : undefined;
   // The index behind the list lags.
   const present = useMemo(() => listed.filter(({ archived }) => archived === isArchive), [listed, isArchive]);
   const { rows } = useInPlace(present, ({ id }) => id);
@@ -109,7 +112,11 @@ function Rows({
           { title: texts.where, cell: ({ scope }) => capitalize(scope) },
           { title: texts.who, cell: ({ steps }) => summarizeFlow(steps) },
           { title: texts.starts, cell: startOf },
-          { title: texts.version, cell: ({ version }) => version },
+          { title: texts.open, cell: ({ id }) => activity && texts.openCount(activity.open[id] ?? 0, activity.isCut) },
+          {
+            title: texts.changed,
+            cell: ({ id, version }) => <Changed version={version} at={activity?.changedAt[id]} />,
+          },
           { title: texts.actions, isTitleHidden: true, cell: (row) => <Actions {...row} {...openers} /> },
         ]}
       />
@@ -117,6 +124,13 @@ function Rows({
     </div>
   );
 }
+
+const Changed = ({ version, at }: { version: number; at: number | undefined }): ReactElement => (
+  <div className={styles.changed}>
+    {at === undefined ? null : <Instant at={at} />}
+    <p className="subtle">{texts.version(version)}</p>
+  </div>
+);
 
 function startOf({ archived, automatic }: DefinitionSummary): string {
   if (archived) return texts.archived;
@@ -132,7 +146,7 @@ function Actions({
 }: DefinitionSummary & Openers & { isMoved: boolean }): ReactElement {
   const archive = useChange('definitions/archive', {
     done: (changed) => (changed.archived ? texts.wasArchived : texts.wasRestored)(changed.name),
-    outdates: ['definitions/list'],
+    outdates: ['definitions/list', 'definitions/activity'],
   });
   const download = useChange('definitions/export', { isRead: true });
   const move = (): void => archive.mutate({ id, archived: !archived });
