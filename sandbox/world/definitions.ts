@@ -28,7 +28,7 @@ export const DEFINITIONS: readonly ExampleDefinition[] = [
     // Dev has no Slack user, so Baton sends an email.
     people: ['Ben', 'Dev'],
     build: (accountOf) => ({
-      description: 'Whoever pays agrees.',
+      description: 'The budget owner approves spending.',
       steps: [{ name: 'Purchase', asks: user(accountOf('Ben'), accountOf('Dev')), quorum: { type: 'all' } }],
     }),
   },
@@ -36,7 +36,7 @@ export const DEFINITIONS: readonly ExampleDefinition[] = [
     name: 'Policy page',
     people: ['Ben', 'Cleo'],
     build: (accountOf) => ({
-      description: 'A policy is read by its owner and by a second pair of eyes. A change of its text asks again.',
+      description: 'The policy’s owner, then a second reader. An edit needs a new approval.',
       steps: [
         {
           name: 'Policy owner',
@@ -81,7 +81,7 @@ export const DEFINITIONS: readonly ExampleDefinition[] = [
     name: 'Supplier contract',
     people: ['Cleo'],
     build: (accountOf) => ({
-      description: 'The supplier signs off by e-mail, without an Atlassian account.',
+      description: 'The supplier signs off by email, without an Atlassian account.',
       steps: [
         {
           name: 'Supplier',
