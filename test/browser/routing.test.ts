@@ -66,7 +66,7 @@ describe('rules', () => {
     const rules = table.rules.map((rule) => ({ ...rule, acceptMinutes: 45 }));
     accepted(await checkout.call('priya', 'routing/save', { space: 'SHOP', version: 1, table: { ...table, rules } }));
     await press(page, 'Turn off routing');
-    await page.getByRole('dialog').getByRole('button', { name: 'Turn off routing' }).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Turn off' }).click();
     await page.getByRole('button', { name: 'Turn on routing' }).waitFor();
 
     await press(page, 'Publish');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { RELEASES, step, TEAM } from '../support/story';
 import { openWorkStory, type WorkStory } from '../support/work-story';
-import { activate, confirm, pressOn } from './keys';
+import { activate, confirm, pick, pressOn } from './keys';
 import { addressOf, focusOn, pageForEach } from './page';
 
 let story: WorkStory;
@@ -37,9 +37,11 @@ it('says what a switch changes, suggests shadow mode, and shows what that record
 
   await open('routing');
   await page.getByText('Routing in SHOP is in shadow mode').waitFor();
-  await activate(page, 'Turn on');
-  await page.getByText('Routing in SHOP is on').waitFor();
-  await focusOn(page.getByRole('tabpanel'));
+  await activate(page, 'Turn on routing');
+  await page.getByRole('dialog').getByText('What shadow mode recorded').waitFor();
+  await confirm(page, 'Turn on');
+  await page.getByText('Routing for SHOP is on').waitFor();
+  await page.locator('[role="tabpanel"]:focus-within').waitFor();
 });
 
 it('turns a pool off and on by keyboard', async () => {
@@ -87,4 +89,15 @@ it('names what uses a channel, and turns it off, to shadow mode, and on', async 
   await pressOn(position('#releases', 'On'));
   await activate(page, 'Turn on');
   await focusOn(position('#releases', 'On', true));
+});
+
+it('starts a newly chosen channel in shadow mode', async () => {
+  const { page } = opened;
+  await open('slack');
+  await pick(page, 'Default channel', 'releases');
+  await activate(page, 'Try shadow mode first');
+
+  await expect
+    .poll(() => story.admin('slack/channels-in-use'), { timeout: 10_000 })
+    .toMatchObject({ value: [{ name: 'releases', isDefault: true, isShadow: true, isConfirmed: false }] });
 });

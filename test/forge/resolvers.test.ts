@@ -66,6 +66,7 @@ const ROUTING_CALLS = {
   'routing/check': true,
   'routing/save': true,
   'routing/switch': true,
+  'routing/preview-switch': true,
   'routing/test': true,
 } as const;
 const USER_CALLS: Record<keyof UserApi, true> = {
@@ -133,6 +134,7 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'slack/contacts': true,
   'slack/save-contacts': true,
   'definitions/list': true,
+  'definitions/activity': true,
   'definitions/get': true,
   'definitions/save': true,
   'definitions/check': true,

@@ -35,6 +35,7 @@ describe('rules of a space', () => {
       'routing/check',
       'routing/save',
       'routing/switch',
+      'routing/preview-switch',
       'routing/test',
     ] as const) {
       expect(await shop.call('sam', name, input), name).toMatchObject(refusal);

@@ -2,6 +2,7 @@ import type { SlackChannelView } from '../../settings/contract';
 import type { Answer, Fault, Plain } from '../../shared/answer';
 import type { PoolDraft } from '../definition/pool-schema';
 import type { Rule, TableDraft } from '../definition/table-schema';
+import type { SwitchPreview } from './switches-contract';
 
 export type PoolInput = Plain<PoolDraft>;
 export type RuleInput = Plain<Rule>;
@@ -142,6 +143,8 @@ export type TablesApi = {
   }) => Answer<TableView & Pick<RoutingCheck, 'warnings'>>;
   /** Turning it off withdraws open offers. */
   'routing/switch': (input: { space: string; isOn: boolean; isShadow?: boolean }) => Answer<SpaceSummary>;
+  /** Like `switches/preview`, also for the admins of the space. */
+  'routing/preview-switch': (input: { space: string }) => Answer<SwitchPreview>;
   'routing/test': (input: { space: string; table: TableInput }) => Answer<BackTestView>;
 };
 

@@ -9,9 +9,11 @@ import type { TableVersion } from '../definition/tables';
 import { runBackTest } from './back-test';
 import type { RoutingCheck, SpaceSummary, TablesApi, TableVersionView, TableView } from './contract';
 import { type Caller, type SettingsParts, savedFirst } from './settings-parts';
+import { previewSwitch } from './switch-preview';
 
 export const spaceName = z.string().check(z.regex(/^\w{1,255}$/, 'must be the key or ID of a space'));
 const version = z.int().check(z.minimum(0));
+const spaceInput = z.object({ space: spaceName });
 const getInput = z.object({ space: spaceName, version: z.optional(version) });
 const versionsInput = z.object({ space: spaceName, before: z.optional(version) });
 const draftInput = z.object({ space: spaceName, table: z.unknown() });
@@ -127,6 +129,10 @@ export function createTablesApi(parts: SettingsParts): Served<TablesApi, Caller>
       await assignments.review({ space: id });
       return answered(toSummary(stored));
     }),
+
+    'routing/preview-switch': inSpace(spaceInput, async ({ id }) =>
+      answered(await previewSwitch(parts, { kind: 'space', id })),
+    ),
 
     'routing/test': inSpace(draftInput, async (space, input) => {
       if (space.isHidden) return HIDDEN;

@@ -1,3 +1,4 @@
+import Button from '@atlaskit/button/new';
 import { AsyncSelect } from '@atlaskit/select';
 import { type ReactElement, useRef, useState } from 'react';
 import type { SlackChannelView } from '../../../../src/app/contract';
@@ -81,26 +82,35 @@ export function ConfirmChannel({ api = 'slack', teamId, channel, choose, close }
     done: texts.confirmed(channel.name),
     outdates: ['slack/get', 'slack/channels-in-use'],
   });
+  const shadow = useChange('slack/shadow-channel', {
+    done: texts.inShadow(channel.name),
+    outdates: ['slack/channels-in-use'],
+  });
   const { id, name } = channel;
+  function finish(): void {
+    close();
+    choose?.({ id, name });
+  }
   return (
     <FormDialog
       title={texts.question(name)}
       confirm={texts.confirm}
       appearance={channel.isShared ? 'warning' : undefined}
-      isSending={change.isPending}
-      send={() =>
-        change.mutate(
-          { teamId, channel: id },
-          whenAccepted(() => {
-            close();
-            choose?.({ id, name });
-          }),
-        )
-      }
+      isSending={change.isPending || shadow.isPending}
+      send={() => change.mutate({ teamId, channel: id }, whenAccepted(finish))}
       close={close}
     >
       {channel.isShared ? <p>{texts.shared}</p> : null}
       <p>{texts.warning(name)} </p>
+      {api === 'slack' && !channel.isShared ? (
+        <div className="actions">
+          <Button onClick={() => shadow.mutate({ teamId, channel: id }, whenAccepted(finish))}>
+            {texts.shadowFirst}
+          </Button>
+          <span className="subtle">{texts.shadowHint}</span>
+        </div>
+      ) : null}
+      <Outcome change={shadow} what={texts.notConfirmed} />
       <Outcome change={change} what={texts.notConfirmed} />
     </FormDialog>
   );

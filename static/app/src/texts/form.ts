@@ -31,7 +31,7 @@ export const formTexts = {
     to: (day: string) => `${day}: to`,
     days: ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday', 'Sunday'],
     range: (from = '', to = '') => `${from} to ${to}`,
-    zone: (city = '') => `${city} time`,
+    zone: (city = '') => (city === 'UTC' ? city : `${city} time`),
   },
   duration: {
     units: { minutes: 'minutes', hours: 'hours', days: 'days' },
@@ -48,6 +48,9 @@ export const formTexts = {
     shared: 'People from other companies are in this channel.',
     notConfirmed: 'Couldn’t confirm the channel',
     cut: 'There are more channels. Type more of the name, or paste the channel’s link.',
+    shadowFirst: 'Try shadow mode first',
+    shadowHint: 'People get direct messages, and History shows what Baton would have posted.',
+    inShadow: (name: string) => `#${name} is in shadow mode. Turn it on under Health, in Switches`,
     confirmed: (name: string) => `#${name} is confirmed`,
     question: (name: string) => `Use #${name}?`,
     warning: (name: string) =>

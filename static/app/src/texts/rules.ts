@@ -128,15 +128,10 @@ export const publishTexts = {
 };
 
 export const routingSwitchTexts = {
-  on: (space: string) => `Routing in ${space} is on`,
   stopped: (space: string) => `Routing in ${space} is off`,
   stoppedHint: 'New work items aren’t offered to anyone. You can still edit, test, and publish the rules.',
   resume: 'Turn on routing',
-  resumeFailed: 'Couldn’t turn on routing',
   stop: 'Turn off routing',
-  stopHint: 'Open offers end, and new work items aren’t offered to anyone. Assignees and rules stay as they are.',
-  stopFailed: 'Couldn’t turn off routing',
-  stopTitle: (space: string) => `Turn off routing in ${space}?`,
   onHint: 'New work items follow the first rule that matches.',
   unpublishedHint: 'Once you publish, new work items follow the first rule that matches.',
 };

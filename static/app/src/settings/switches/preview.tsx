@@ -6,7 +6,7 @@ import layout from '../../ui/layout.module.css';
 import { Table } from '../../ui/table';
 import styles from './switches.module.css';
 
-type Props = { target: SwitchView; wanted: Position; preview: SwitchPreview };
+type Props = { target: Pick<SwitchView, 'kind' | 'position'>; wanted: Position; preview: SwitchPreview };
 
 /** What a switch would do to open work, and to work like the latest. */
 export function Preview(props: Props): ReactElement {

@@ -1,7 +1,7 @@
 import Button from '@atlaskit/button/new';
-import { useQuery } from '@tanstack/react-query';
+import { type UseQueryOptions, useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
-import type { Position, SwitchView } from '../../../../../src/app/contract';
+import type { Answer, Position, SwitchPreview, SwitchView } from '../../../../../src/app/contract';
 import { query, useChange, whenAccepted } from '../../api';
 import { switchesTexts as texts } from '../../texts/switches';
 import { Answered, Outcome } from '../../ui/feedback';
@@ -9,12 +9,14 @@ import { FormDialog } from '../../ui/form-dialog';
 import layout from '../../ui/layout.module.css';
 import { Preview } from './preview';
 
-type Props = { target: SwitchView; wanted: Position; want: (position: Position | undefined) => void };
+type Props = { target: Omit<SwitchView, 'related'>; wanted: Position; want: (position: Position | undefined) => void };
 
 /** The switch doesn't wait for its preview: stopping must work while Jira is slow. */
 export function RoutingDialog({ target, wanted, want }: Props): ReactElement {
   const { kind, id, name, position } = target;
-  const preview = useQuery({ ...query('switches/preview', { kind, id }), gcTime: 0, refetchOnWindowFocus: false });
+  const asked: UseQueryOptions<Answer<SwitchPreview>> =
+    kind === 'space' ? query('routing/preview-switch', { space: id }) : query('switches/preview', { kind, id });
+  const preview = useQuery({ ...asked, gcTime: 0, refetchOnWindowFocus: false });
   const change = useChange(kind === 'space' ? 'routing/switch' : 'pools/switch', {
     done: texts.done[wanted](name),
     outdates: ['switches/list', 'routing/get', 'routing/spaces', 'routing/check'],
