@@ -165,8 +165,12 @@ export function useAction<I, O>(act: (input: I) => Promise<O>) {
 }
 
 export const SLACK_IS_DOWN = { at: 'slack:*', kind: 'server-error', times: 1_000 };
+export const EVENT_COMES_TWICE = { at: 'event:avi:jira:created:issue', kind: 'duplicate' };
+export const JIRA_IS_BUSY = { at: 'jira:PUT *', kind: 'rate-limited', retryAfterSeconds: 20, times: 3 };
 export const addFaults = (faults: readonly object[]) => call('/sandbox/faults', anything, faults);
 export const clearFaults = () => call('/sandbox/faults', anything, undefined, 'DELETE');
+export const createWorkItem = (fields: object, by: string): Promise<{ key: string }> =>
+  call('/sandbox/jira/create', z.object({ key: z.string() }), { fields, by });
 export const resetWorld = () => call('/sandbox/reset', anything, {});
 export const travel = (advanceMs: number) => call('/sandbox/travel', anything, { advanceMs });
 

@@ -2,6 +2,8 @@ import { useState } from 'react';
 import {
   addFaults,
   clearFaults,
+  EVENT_COMES_TWICE,
+  JIRA_IS_BUSY,
   type Mail,
   type SandboxState,
   SLACK_IS_DOWN,
@@ -144,6 +146,16 @@ const FAULTS = [
     label: 'Slack is down',
     effect: 'Every call fails from now on. Messages become emails; clear the fault to bring Slack back.',
     fault: SLACK_IS_DOWN,
+  },
+  {
+    label: 'An event comes twice',
+    effect: 'Jira reports the next new work item twice. Baton offers it once.',
+    fault: EVENT_COMES_TWICE,
+  },
+  {
+    label: 'Jira is busy',
+    effect: 'The next three changes are refused with “too many requests”. Baton waits, then makes them.',
+    fault: JIRA_IS_BUSY,
   },
 ];
 

@@ -1,6 +1,5 @@
 import type { FormEvent, ReactNode } from 'react';
-import { z } from 'zod';
-import { call, useAction } from '../api';
+import { createWorkItem, useAction } from '../api';
 import { Failure } from '../parts';
 import { hrefOf } from '../places';
 
@@ -9,11 +8,9 @@ type Props = { project: string; viewerId: string; onClose: () => void };
 const TYPES = ['Bug', 'Task', 'Story'];
 const PRIORITIES = ['Highest', 'High', 'Medium', 'Low', 'Lowest'];
 
-const created = z.object({ key: z.string() });
-
 /** Creates a work item as the viewer, and opens it. */
 export function ReportForm({ project, viewerId, onClose }: Props): ReactNode {
-  const create = useAction((fields: object) => call('/sandbox/jira/create', created, { fields, by: viewerId }));
+  const create = useAction((fields: object) => createWorkItem(fields, viewerId));
 
   function submit(event: FormEvent<HTMLFormElement>): void {
     event.preventDefault();
