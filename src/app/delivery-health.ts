@@ -1,3 +1,4 @@
+import type { Parts as WayParts } from '../delivery/direct-ways';
 import { createFigures, type Figures } from '../health/figures';
 import { createOutages } from '../health/outages';
 import { createServices, type Services } from '../health/services';
@@ -7,7 +8,7 @@ import type { Contacts } from '../slack/connections/contacts';
 import { isUsable } from '../slack/connections/model';
 import type { SlackClient } from '../slack/web-api/client';
 import { webhookAlert } from '../webhooks/alert';
-import { createAlertWays, type Parts as WayParts } from './owner-notifier';
+import { createAlertWays } from './owner-notifier';
 
 type Parts = Omit<WayParts, 'clock' | 'clientOf'> & {
   clientOf: (connection: Connection) => SlackClient;

@@ -22,6 +22,7 @@ import type { Confluence } from '../atlassian/confluence';
 import type { Jira } from '../atlassian/jira';
 import { isEmailSite } from '../delivery/core/mechanism';
 import type { OwnSettings } from '../delivery/digest/settings';
+import { createDirectWays, type Parts as WayParts } from '../delivery/direct-ways';
 import type { Notifier } from '../delivery/engine';
 import type { NotificationStore } from '../delivery/store';
 import { createTemplateCalls, templateChangeWords } from '../delivery/templates/calls';
@@ -78,6 +79,7 @@ type Parts = {
   people: PeopleParts;
   connections: Connections;
   slack: SlackSettingsApi;
+  clientOf: WayParts['clientOf'];
   checkClient: CheckClient;
   deliveryTargets: DeliveryTargets;
   rows: NotificationStore;
@@ -143,6 +145,7 @@ export function createDesk(ports: Ports, parts: Parts) {
   const history = createNotificationHistory(ports, { ...parts, words: WORDS });
   const addressOf = async (id: AccountId) => (await jira.emails([id]))?.get(id);
   const templates = createTemplateStore(ports);
+  const ways = createDirectWays({ ...ports, ...parts, find: people.directory.find });
   const engineWords = [routingChangeWords, scheduleChangeWords, templateChangeWords];
   const adminApi = withSiteFile(ports, parts, {
     ...parts.slack,
@@ -172,7 +175,7 @@ export function createDesk(ports: Ports, parts: Parts) {
     ...createSetupCalls({ ...ports, ...parts }),
     ...createActivityCalls({ ...ports, ...engine }),
     ...createTrialCalls({ ...ports, ...engine, jira, rows, words: WORDS }),
-    ...createTemplateCalls({ ...ports, listed: TEMPLATES, templates, subjects: engine.subjects }),
+    ...createTemplateCalls({ ...ports, listed: TEMPLATES, templates, ways, subjects: engine.subjects }),
     ...createAdminApi({ ...engine, ...parts, audit, templates, previewDelivery, names: createViewerNames(parts) }),
   });
 

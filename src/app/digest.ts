@@ -4,12 +4,14 @@ import { type DigestContent, groupedByDue } from '../delivery/digest/content';
 import { createDigests } from '../delivery/digest/digests';
 import { createDigestMail } from '../delivery/digest/mail';
 import { createDigestPost } from '../delivery/digest/slack';
+import { WORDING, wordingIn } from '../delivery/templates/store';
 import type { MailApi } from '../mail/mail-api';
 import type { Directory } from '../people/directory';
 import { createPreferences } from '../people/preferences';
 import type { Profiles } from '../people/profiles';
 import type { Ports } from '../ports';
 import { type AccountId, isExternal } from '../shared/brand';
+import { lazily } from '../shared/lazily';
 import type { Connection, Connections } from '../slack/connections/connections';
 import type { SlackClient } from '../slack/web-api/client';
 import { loadWallClock } from '../time/wall-clock';
@@ -29,6 +31,7 @@ type Parts = {
 export function createDigestSender(ports: Ports, parts: Parts) {
   const { clock, log } = ports;
   const { profiles, directory, connections, clientOf, jira, mail, inboxOf, pageUrl } = parts;
+  const wording = lazily(async () => wordingIn(await ports.store.getMany([WORDING]), log));
 
   async function contentFor(account: AccountId, timeZone: string): Promise<DigestContent> {
     const [inbox, wallClock, url] = await Promise.all([inboxOf(account), loadWallClock(), pageUrl()]);
@@ -44,6 +47,7 @@ export function createDigestSender(ports: Ports, parts: Parts) {
       requests: inbox.requests.filter(({ waitsForOthers }) => waitsForOthers),
       people: await directory.find([...new Set([account, ...others])]),
       pageUrl: url,
+      wording: await wording(),
     };
   }
 

@@ -7,11 +7,13 @@ import { describeWorkRows } from '../assignments/notify/history';
 import { describeScheduleRows } from '../assignments/schedule/history';
 import type { Confluence } from '../atlassian/confluence';
 import type { Jira } from '../atlassian/jira';
+import { describeDigestRows, digestNote } from '../delivery/digest/history';
 import type { Notifier } from '../delivery/engine';
 import { createReplay } from '../delivery/history/replay';
 import { searchRows } from '../delivery/history/search';
 import type { NotificationStore } from '../delivery/store';
 import { createAudit } from '../ledger/audit';
+import { createPreferences } from '../people/preferences';
 import type { Ports } from '../ports';
 import type { EngineHistory } from '../settings/engine';
 import type { Words } from '../settings/notification-view';
@@ -43,6 +45,7 @@ export function createNotificationHistory(ports: Ports, parts: Parts): Notificat
         ...(await createApprovalSettings(parts.engine).describe(some.filter(isOfApproval))),
         ...(await describeWorkRows(routing.pools, some)),
         ...(await describeScheduleRows(routing.pools, some)),
+        ...describeDigestRows(some),
       ]),
 
     async trailOf(subject, person) {
@@ -61,6 +64,7 @@ export function createNotificationHistory(ports: Ports, parts: Parts): Notificat
     calls: createNotificationCalls({
       search: (search) => searchRows({ ...ports, rows }, search),
       replay: createReplay({ ...ports, ...parts }),
+      digestNoteOn: async (account) => digestNote(await createPreferences(ports).load(account)),
       engine,
       names,
       words,

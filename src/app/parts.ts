@@ -119,7 +119,7 @@ export function createParts(ports: Ports, given: Given) {
     const { createDesk } = await import('./desk');
     const { desk: slack, deliveryTargets, checkClient } = await slackAdmin();
     const products = { engine, jira, confluence };
-    const slackParts = { connections, slack, deliveryTargets, checkClient };
+    const slackParts = { connections, clientOf, slack, deliveryTargets, checkClient };
     return createDesk(ports, {
       routing: await routing(),
       people,

@@ -1,5 +1,6 @@
 import { approvalButtons } from '../approvals/slack/actions';
 import { closingsOfWork } from '../assignments/notify/closed-at';
+import { DIGEST_RECORD } from '../delivery/digest/history';
 import { createRetention, type Retention } from '../delivery/retention/retention';
 import type { Ports } from '../ports';
 import { type Instant, toApprovalId } from '../shared/brand';
@@ -16,6 +17,10 @@ export function openRetention(ports: Ports, { approvals }: Pick<Engine, 'approva
     return state.status !== 'pending' && state.settled && owed.length === 0 ? state.closedAt : NEVER;
   }
 
-  const kinds = [{ prefix: approvalButtons.prefix, closedAt: ofApproval }, ...closingsOfWork(ports)];
+  const kinds = [
+    { prefix: approvalButtons.prefix, closedAt: ofApproval },
+    ...closingsOfWork(ports),
+    { prefix: DIGEST_RECORD, closedAt: async () => 0 },
+  ];
   return createRetention(ports, async (record) => engineOf(kinds, record)?.closedAt(record) ?? NEVER);
 }

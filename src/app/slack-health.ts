@@ -1,6 +1,7 @@
 import type { Pools } from '../assignments/definition/pools';
 import type { Notification } from '../delivery/core/model';
 import { WHEN_CONNECTED } from '../delivery/core/progress';
+import type { Parts as NotifierParts } from '../delivery/direct-ways';
 import { dueRows, inTasks } from '../delivery/due';
 import type { NotificationStore } from '../delivery/store';
 import { createAudit } from '../ledger/audit';
@@ -20,7 +21,7 @@ import { isUsable } from '../slack/connections/model';
 import type { ConnectionEvent, SlackTask } from '../slack/requests/tasks';
 import type { SlackClient } from '../slack/web-api/client';
 import type { Engine } from './engine';
-import { createOwnerNotifier, type Parts as NotifierParts } from './owner-notifier';
+import { createOwnerNotifier } from './owner-notifier';
 
 type Parts = Omit<NotifierParts, 'clock'> & {
   plainClientOf: (connection: Connection) => SlackClient;

@@ -1,9 +1,15 @@
 import { approvalCatalog } from '../approvals/notify/catalog';
 import { workCatalog } from '../assignments/notify/catalog';
 import { onCallCatalog } from '../assignments/schedule/notify/catalog';
+import { digestCatalog } from '../delivery/digest/catalog';
 import type { ListedTemplate } from '../delivery/templates/calls';
 
-const CATALOGS = { Approvals: approvalCatalog, Assignments: workCatalog, 'On call': onCallCatalog };
+const CATALOGS = {
+  Approvals: approvalCatalog,
+  Assignments: workCatalog,
+  'On call': onCallCatalog,
+  Digest: digestCatalog,
+};
 
 /** Every type of message, in the order of the page "Templates". */
 export const TEMPLATES: readonly ListedTemplate[] = Object.entries(CATALOGS).flatMap(([group, { templates }]) =>

@@ -217,7 +217,7 @@ export function createNotificationStore(store: Store) {
   };
 }
 
-function toWrite(notification: Notification): EntityWrite {
+export function toWrite(notification: Notification): EntityWrite {
   const { key, version, createdAt, record, misdelivered, ...rest } = notification;
   return {
     entity: 'notification',

@@ -25,6 +25,8 @@ const WORDS: Record<string, string> = {
   'decided-before-sent': 'The person had decided before this could be sent.',
   'asked-anew-before-sent': 'A newer request replaced this one before it was sent.',
   'no-longer-asked': 'The person was no longer asked when this was to be sent.',
+  'nothing-to-tell': 'Nothing was waiting for this person.',
+  deactivated: 'This person had no active account.',
   'quiet-hours': 'The message waits until this person’s quiet hours end.',
   'excluded-requester': 'This person is the requester, and the step excludes the requester.',
   'excluded-assignee': 'This person was the assignee, and the step excludes the assignee.',

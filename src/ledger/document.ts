@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { EntityName, EntityValue, Store } from '../ports';
+import type { EntityName, EntityValue, EntityWrite, Store } from '../ports';
 import { ConflictError } from '../shared/errors';
 
 type DocumentStore = Pick<Store, 'getEntity' | 'createEntity' | 'commit'>;
@@ -29,15 +29,16 @@ export async function untilWritten<T>(
   throw new ConflictError(`${what} changed ${attempts} times while it was being written`);
 }
 
-/** Stores `value` as the next version. False if another write came first. */
+/** Stores `value` as the next version, with `along` unless it is the first. False if another write came first. */
 export async function writeNext(
   store: DocumentStore,
   { entity, key, version }: DocumentVersion,
   value: EntityValue,
+  along: readonly EntityWrite[] = [],
 ): Promise<boolean> {
   const next = { ...value, version: version + 1 };
   if (version === 0) return (await store.createEntity(entity, key, next)) === 'created';
-  return (await store.commit([{ entity, key, value: next, ifVersion: version }])) === 'committed';
+  return (await store.commit([{ entity, key, value: next, ifVersion: version }, ...along])) === 'committed';
 }
 
 /** Hashes ids that contain characters not allowed in keys. */

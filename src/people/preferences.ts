@@ -3,7 +3,7 @@ import { digestDueOf } from '../delivery/core/digest';
 import { MECHANISMS } from '../delivery/core/mechanism';
 import { type Preferences, quietUntil } from '../delivery/core/quiet';
 import { untilWritten, writeNext } from '../ledger/document';
-import type { Store, StoreRef } from '../ports';
+import type { EntityWrite, Store, StoreRef } from '../ports';
 import type { AccountId, Instant, PersonId } from '../shared/brand';
 import { readOrThrow } from '../shared/parse';
 import { NEVER, timeOfDay } from '../time/instant';
@@ -63,12 +63,13 @@ export function createPreferences({ store }: { store: Store }) {
     return value === undefined ? undefined : parse(value);
   }
 
-  /** Undefined if another write came first. */
+  /** Undefined if another write came first. `along` is committed with preferences that exist. */
   async function replace(
     account: AccountId,
     { version, preferences }: StoredPreferences,
+    along?: readonly EntityWrite[],
   ): Promise<StoredPreferences | undefined> {
-    const isWritten = await writeNext(store, { ...ref(account), version }, toValue(preferences));
+    const isWritten = await writeNext(store, { ...ref(account), version }, toValue(preferences), along);
     return isWritten ? { version: version + 1, preferences } : undefined;
   }
 

@@ -48,6 +48,7 @@ function surfaceOf(row: Notification): NotificationView['surface'] {
       return isToldInChannel(row) ? 'slack-channel' : personalSurface(row);
     case 'reminder':
     case 'notice':
+    case 'digest':
       return personalSurface(row);
     case 'outcome-comment':
       return 'comment';

@@ -25,6 +25,9 @@ it('changes a template by keyboard with a live preview, resets it, and imports i
   for (const name of ['Slack', 'Email']) {
     await page.getByRole('region', { name }).getByText('Please take SHOP-1 today.').waitFor();
   }
+  await activate(page, 'Send me a test');
+  await page.getByText('Baton sent you the test in Slack.').waitFor();
+  expect(storyOf(sandbox).message('ada').text).toContain('Please take SHOP-1 today.');
   await activate(page, 'Save');
   await pressOn(page.locator('summary', { hasText: 'Who changed this template' }));
   await page.getByText('Ada Brook').waitFor();

@@ -199,6 +199,7 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'site/import': true,
   'templates/list': true,
   'templates/save': true,
+  'templates/test': true,
   'templates/preview': true,
   'templates/history': true,
   'templates/export': true,

@@ -52,7 +52,7 @@ it('delegates to a colleague Baton has never messaged, until the delegation is e
 it('sends a daily digest on the chosen days, after quiet hours', async () => {
   const story = await openStory();
   await story.start('Release approval');
-  const digests = () => story.headlines('ben').filter((each) => each?.startsWith('Your open approvals'));
+  const digests = () => story.headlines('ben').filter((each) => each?.startsWith('Waiting for you'));
   await story.openHome('ben');
 
   await story.pressAtHome('ben', 'settings');

@@ -112,3 +112,28 @@ it('previews a text on a real page, and refuses a subject that does not exist', 
   const subject = { kind: 'work-item', id: 'SHOP-99' };
   expect(await story.admin('templates/preview', { id, text, subject })).toMatchObject({ ok: false, field: 'subject' });
 });
+
+it('sends an unsaved text to the admin as a test, and says which way failed', async () => {
+  story = await openStory();
+  const draft = {
+    id: 'approval.request',
+    text: { label: 'Look', body: 'At {{name}}' },
+    subject: { kind: 'work-item', id: 'SHOP-1' },
+  };
+
+  expect((await story.admin('templates/test', { ...draft, text: { label: '', body: '' } })).ok).toBe(false);
+  expect(accepted(await story.admin('templates/test', draft))).toEqual([
+    { surface: 'slack', result: 'sent' },
+    { surface: 'email', result: 'sent' },
+  ]);
+  expect(story.message('ada').text).toMatch(/At SHOP-1.*This is a test/);
+  expect(story.sandbox.mail.all()).toMatchObject([
+    { to: { address: expect.stringMatching(/^ada@/) }, text: expect.stringContaining('At SHOP-1') },
+  ]);
+
+  story.sandbox.faults.add([{ at: 'slack:chat.postMessage', kind: 'server-error' }]);
+  expect(accepted(await story.admin('templates/test', draft))).toMatchObject([
+    { result: 'failed' },
+    { result: 'sent' },
+  ]);
+});

@@ -275,7 +275,9 @@ describe('the lead', () => {
     await story.submit('ada', { 'digest-wanted': 'on', 'digest-at': '15:00', 'digest-days': ['1'] });
     await story.hours(14);
 
-    expect(story.read('ada')[1]).toMatch(/^Your open work items.*Assignee suggested.*@ben.*Waiting since <time>/s);
+    expect(story.read('ada')[1]).toMatch(
+      /^Waiting for you: 1 work item.*Assignee suggested.*@ben.*Waiting since <time>/s,
+    );
   });
 
   it('hears once that Baton may not assign', async () => {

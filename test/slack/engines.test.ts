@@ -155,10 +155,9 @@ describe('the tasks of all engines', () => {
     const { text, blocks } = renderDigest(content);
     const mail = renderDigestMail(content);
 
-    expect(text).toBe('1 approval and 1 errand wait for you.');
-    expect(textsOf(blocks)).toContain('Your open approvals and errands');
-    expect(textsOf(blocks)).toContain('1 errand that you started waits for others.');
-    expect(mail.subject).toBe('Your open approvals and errands');
+    expect(text).toBe('Waiting for you: 1 approval and 1 errand. Waiting for others: 1 errand that you started.');
+    expect(textsOf(blocks)).toContain('Waiting for you: 1 approval and 1 errand');
+    expect(mail.subject).toBe('Waiting for you: 1 approval and 1 errand');
     expect(mail.text).toContain('- Travel policy: Water the plants, asked by rita');
   });
 });

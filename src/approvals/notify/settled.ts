@@ -36,6 +36,7 @@ export function settledReason(approval: Approval, planned: Planned): string | un
     case 'state-property':
     case 'effect':
     case 'webhook':
+    case 'digest':
       return undefined;
   }
 }

@@ -19,6 +19,8 @@ export const KINDS = [
   'effect',
   /** One event for one webhook, whose id is the topic. `webhooks/` sends it. */
   'webhook',
+  /** How one digest ended. `digest/` sends it. */
+  'digest',
 ] as const;
 export type Kind = (typeof KINDS)[number];
 

@@ -24,6 +24,7 @@ const FIRST_ROUTE: Record<Notification['kind'], Doing | undefined> = {
   'state-property': 'property',
   effect: 'effect',
   webhook: undefined,
+  digest: undefined,
 };
 
 /** The rows of people without an account have one route: email, or Slack for the copy beside it. */

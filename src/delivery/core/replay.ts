@@ -3,10 +3,15 @@ import type { Snapshot } from '../engine';
 import { type Kind, type Notification, WITHHELD } from './model';
 import { NOT_SEEN, startsWithEmail } from './progress';
 
-export type Obstacle = 'not-failed' | 'not-a-message' | 'arrived' | 'may-have-arrived' | 'outdated';
+export type Obstacle = 'not-failed' | 'not-a-message' | 'digest' | 'arrived' | 'may-have-arrived' | 'outdated';
 
 /** The people of a failed channel request have rows of their own, and a late effect could undo a person's work. */
-const REPLAYABLE: readonly Kind[] = ['request', 'reminder', 'notice', 'channel-outcome', 'outcome-comment'];
+const NEVER_REPLAYED: Partial<Record<Kind, Obstacle>> = {
+  'channel-request': 'not-a-message',
+  'state-property': 'not-a-message',
+  effect: 'not-a-message',
+  digest: 'digest',
+};
 
 /** Why a row must not be sent again. Undefined only if its reader is known to have missed it, and still needs it. */
 export function obstacleTo(
@@ -19,7 +24,7 @@ export function obstacleTo(
   // An event stays true, and its receiver knows a repeat by its id.
   if (row.kind === 'webhook') return undefined;
   if (row.slack?.posted !== undefined || row.lost !== undefined) return 'arrived';
-  if (!REPLAYABLE.includes(row.kind)) return 'not-a-message';
+  if (row.kind in NEVER_REPLAYED) return NEVER_REPLAYED[row.kind];
   if (row.unanswered || progress.reason === NOT_SEEN || progress.fallback === NOT_SEEN) return 'may-have-arrived';
   if (progress.fallback === undefined && !startsWithEmail(row) && mayHideAnAttempt(row)) return 'may-have-arrived';
   const isNeeded = snapshot !== undefined && snapshot.settledReason(row) === undefined && !snapshot.isStale?.(row);

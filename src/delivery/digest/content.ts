@@ -1,6 +1,7 @@
 import type { People } from '../../people/core/model';
 import type { AccountId, Instant } from '../../shared/brand';
 import { mostUrgentFirst, type OpenItem, type Task } from '../core/inbox';
+import type { Wording } from '../templates/catalog';
 
 export type Due = 'today' | 'later' | 'whenever';
 export type DigestGroup = { readonly due: Due; readonly tasks: readonly Task[] };
@@ -16,6 +17,7 @@ export type DigestContent = {
   /** Open items that the person started. */
   readonly requests: readonly OpenItem[];
   readonly people: People;
+  readonly wording?: Wording;
   readonly pageUrl: string;
 };
 

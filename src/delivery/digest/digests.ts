@@ -15,7 +15,9 @@ import {
 } from '../core/digest';
 import { nextDayAfter } from '../core/digest-plan';
 import { type MechanismPolicy, routeFor } from '../core/mechanism';
+import { toWrite } from '../store';
 import { type DigestContent, isEmpty } from './content';
+import { toDigestRow } from './history';
 
 export type Deps = {
   clock: Clock;
@@ -34,6 +36,8 @@ export type Deps = {
 
 type ClaimedPreferences = StoredPreferences & { readonly account: AccountId; readonly digest: ClaimedDigest };
 type Change = (digest: ClaimedDigest) => Digest;
+type Tried = { readonly change: Change; readonly sent?: DigestContent };
+type Saving = { readonly present: StoredPreferences; readonly digest: Digest; readonly sent?: DigestContent };
 
 /** Slack, then email, then a check that nothing is left to do. */
 const ROUNDS = 3;
@@ -63,7 +67,7 @@ export function createDigests(deps: Deps) {
     const turn = nextDigestStep(digest, at, { nextAt, route, quietUntil: quietAt(present.preferences, at) });
     if (turn.type === 'nothing') return undefined;
 
-    const stored = await preferences.replace(account, withDigest(present, turn.digest));
+    const stored = await save(account, { present, digest: turn.digest });
     if (stored === undefined) return undefined;
     if (turn.type === 'act') return { ...stored, account, digest: turn.digest };
     report(account, turn.digest);
@@ -71,7 +75,7 @@ export function createDigests(deps: Deps) {
   }
 
   /** Repeats the attempt while the verdict is `again`. */
-  async function trySending({ account, preferences: { timeZone }, digest }: ClaimedPreferences): Promise<Change> {
+  async function trySending({ account, preferences: { timeZone }, digest }: ClaimedPreferences): Promise<Tried> {
     for (let { attempts } = digest.run; ; attempts += 1) {
       try {
         return await send(account, timeZone, digest);
@@ -81,31 +85,31 @@ export function createDigests(deps: Deps) {
         const { doing } = digest.run.claim;
         log.warn('digest-failed', { account, doing, attempts, verdict, ...describeError(error) });
         if (verdict.type === 'again') continue;
-        return (current) => failed({ ...current, run: { ...current.run, attempts } }, verdict, at);
+        return { change: (current) => failed({ ...current, run: { ...current.run, attempts } }, verdict, at) };
       }
     }
   }
 
-  async function send(account: AccountId, timeZone: string, { run: { claim, since } }: ClaimedDigest): Promise<Change> {
+  async function send(account: AccountId, timeZone: string, { run: { claim, since } }: ClaimedDigest): Promise<Tried> {
+    const at = clock.now();
     if (!(await isActive(account))) {
-      return (current) => finished(current, { at: clock.now(), status: 'not-sent', reason: DEACTIVATED });
+      return { change: (current) => finished(current, { at, status: 'not-sent', reason: DEACTIVATED }) };
     }
     const content = await contentFor(account, timeZone);
-    const { at } = content;
-    if (isEmpty(content)) return (current) => finished(current, { at, status: 'nothing-to-tell' });
+    if (isEmpty(content)) return { change: (current) => finished(current, { at, status: 'nothing-to-tell' }) };
     await (claim.doing === 'post' ? post(content) : email(content, `digest-${account}-${since}`));
-    return (current) => delivered(current, at);
+    return { change: (current) => delivered(current, at), sent: content };
   }
 
   /**
    * Applies the change to what is stored now, since the owner may have saved another plan meanwhile. Retries, so that a
    * brief store failure does not leave a delivered post without an outcome.
    */
-  async function storeOutcome(claimed: ClaimedPreferences, change: Change): Promise<Digest | undefined> {
+  async function storeOutcome(claimed: ClaimedPreferences, { change, sent }: Tried): Promise<Digest | undefined> {
     let present: StoredPreferences = claimed;
     for (let attempt = 1; attempt <= ATTEMPTS; attempt += 1) {
       const digest = applyChange(present, claimed, change);
-      const tried = await write(claimed.account, { present, digest, attempt });
+      const tried = await write(claimed.account, { present, digest, sent }, attempt);
       if (tried === 'written') return report(claimed.account, digest);
       present = tried;
     }
@@ -113,18 +117,21 @@ export function createDigests(deps: Deps) {
   }
 
   /** Returns the stored preferences if the write has to be repeated on them. */
-  async function write(
-    account: AccountId,
-    { present, digest, attempt }: { present: StoredPreferences; digest: Digest; attempt: number },
-  ): Promise<'written' | StoredPreferences> {
+  async function write(account: AccountId, saving: Saving, attempt: number): Promise<'written' | StoredPreferences> {
     try {
-      if ((await preferences.replace(account, withDigest(present, digest))) !== undefined) return 'written';
-      return (await preferences.stored(account)) ?? present;
+      if ((await save(account, saving)) !== undefined) return 'written';
+      return (await preferences.stored(account)) ?? saving.present;
     } catch (error) {
       if (attempt === ATTEMPTS) throw error;
       log.warn('digest-outcome-not-stored', { account, attempt, ...describeError(error) });
-      return present;
+      return saving.present;
     }
+  }
+
+  /** The write that ends a digest also adds its row to the history. */
+  function save(account: AccountId, { present, digest, sent }: Saving): Promise<StoredPreferences | undefined> {
+    const row = toDigestRow(account, { before: present.preferences.digest, after: digest, sent });
+    return preferences.replace(account, withDigest(present, digest), row && [toWrite(row)]);
   }
 
   function report(account: AccountId, digest: Digest): Digest {

@@ -1,12 +1,15 @@
 import type { Jira } from '../../atlassian/jira';
 import type { Mail, MailApi } from '../../mail/mail-api';
 import { oneLine } from '../../mail/text';
-import { emailOf, type Instant, isExternal, type PersonId } from '../../shared/brand';
+import { emailOf, isExternal, type PersonId } from '../../shared/brand';
 import { PermanentError } from '../../shared/errors';
 import { html } from '../../shared/html';
-import { NOTHING_WAITS, type Task } from '../core/inbox';
+import { formatIn } from '../../time/instant';
+import type { Task } from '../core/inbox';
+import { drawMail } from '../templates/mail';
+import { drawOpening } from './catalog';
 import type { DigestContent } from './content';
-import { DUE_HEADING, moreText, startedText, titleOf } from './words';
+import { DUE_HEADING, moreText } from './words';
 
 type Deps = { jira: Pick<Jira, 'notify' | 'emails'>; mail: MailApi };
 
@@ -25,18 +28,16 @@ export const createDigestMail =
     await jira.notify(first.subject.id, account, written);
   };
 
-const HOW_TO_CHANGE = 'You asked for this summary. Change it, or turn it off, on the page My approvals:';
+const HOW_TO_CHANGE = 'Change this digest in Jira:';
 
 export function renderDigestMail(content: DigestContent): Mail {
-  const { tasks, groups, requests, pageUrl } = content;
-  const rest = [
-    ...moreText(content),
-    ...(requests.length === 0 ? [] : [startedText(requests)]),
-    ...(tasks.length === 0 ? [NOTHING_WAITS] : []),
-  ];
+  const { groups, pageUrl } = content;
+  const opening = drawOpening(content, drawMail);
+  const rest = moreText(content);
   return {
-    subject: titleOf(content),
+    subject: opening.subject,
     text: [
+      opening.text,
       ...groups.flatMap((group) => [
         DUE_HEADING[group.due],
         ...group.tasks.flatMap((task) => [`- ${nameOf(task)}: ${factsOf(task, content)}`, `  ${task.subject.url}`]),
@@ -47,8 +48,10 @@ export function renderDigestMail(content: DigestContent): Mail {
       HOW_TO_CHANGE,
       pageUrl,
       '',
-    ].join('\n'),
-    html: html`${groups.map(
+    ]
+      .join('\n')
+      .trimStart(),
+    html: html`${{ markup: opening.html }}${groups.map(
       (group) =>
         html`<p><b>${DUE_HEADING[group.due]}</b></p><ul>${group.tasks.map(
           (task) => html`<li><a href="${task.subject.url}">${nameOf(task)}</a>: ${factsOf(task, content)}</li>`,
@@ -66,9 +69,9 @@ function factsOf(task: Task, { account, people, timeZone }: DigestContent): stri
   const facts = [
     title,
     ...(requester === undefined ? [] : [`asked by ${requester === account ? 'you' : person(requester)}`]),
-    `since ${timeIn(timeZone, since)}`,
-    ...(dueAt === undefined ? [] : [`due ${timeIn(timeZone, dueAt)}`]),
-    ...(inPlaceOf === undefined ? [] : [`in place of ${person(inPlaceOf)}`]),
+    `since ${formatIn(timeZone, since)}`,
+    ...(dueAt === undefined ? [] : [`due ${formatIn(timeZone, dueAt)}`]),
+    ...(inPlaceOf === undefined ? [] : [`for ${person(inPlaceOf)}`]),
   ];
   const more = lines.map((line) =>
     line(
@@ -78,14 +81,3 @@ function factsOf(task: Task, { account, people, timeZone }: DigestContent): stri
   );
   return oneLine([`${facts.join(', ')}.`, ...more].join(' '));
 }
-
-const timeIn = (timeZone: string, at: Instant): string =>
-  new Intl.DateTimeFormat('en-GB', {
-    timeZone,
-    day: 'numeric',
-    month: 'short',
-    year: 'numeric',
-    hour: '2-digit',
-    minute: '2-digit',
-    timeZoneName: 'short',
-  }).format(at);

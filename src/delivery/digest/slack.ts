@@ -6,38 +6,37 @@ import { isUsable } from '../../slack/connections/model';
 import {
   actions,
   context,
-  header,
   label,
   linkToSubject,
   mrkdwn,
   personIn,
   plain,
-  section,
   seenIn,
   sentenceIn,
   when,
 } from '../../slack/ui/elements';
 import { clip, escapeMrkdwn, LIMITS } from '../../slack/ui/limits';
 import type { Message, SlackClient } from '../../slack/web-api/client';
-import { NOTHING_WAITS, type Task } from '../core/inbox';
+import type { Task } from '../core/inbox';
+import { drawSlack } from '../templates/slack';
+import { drawOpening } from './catalog';
 import type { DigestContent, DigestGroup } from './content';
-import { DUE_HEADING, moreText, startedText, summaryOf, titleOf } from './words';
+import { DUE_HEADING, moreText } from './words';
 
-const HOW_TO_CHANGE = 'You asked for this summary. Change it, or turn it off, in the Home tab of Baton.';
+const HOW_TO_CHANGE = 'Change this digest in Baton’s Home tab.';
 
 /** Links only: the message is never updated, so its buttons would outlive the tasks. */
 export function renderDigest(content: DigestContent): Message {
-  const { tasks, groups, requests, pageUrl, at } = content;
+  const { groups, pageUrl, at } = content;
+  const opening = drawOpening(content, drawSlack);
   const blocks: KnownBlock[] = [
-    header(titleOf(content)),
-    ...(tasks.length === 0 ? [section(NOTHING_WAITS)] : []),
+    ...opening.blocks,
     ...groups.flatMap((group) => groupBlocks(group, content)),
     ...context(moreText(content).map((text) => plain(text, 50))),
-    ...(requests.length === 0 ? [] : [section(startedText(requests))]),
     actions([{ type: 'button', action_id: 'open', text: label('Open My approvals'), url: pageUrl, style: 'primary' }]),
     ...context([mrkdwn(`As of ${when(at)}`), plain(HOW_TO_CHANGE, 150)]),
   ];
-  return { text: summaryOf(content), blocks };
+  return { text: opening.text, blocks };
 }
 
 const groupBlocks = ({ due, tasks }: DigestGroup, content: DigestContent): KnownBlock[] =>
@@ -47,7 +46,7 @@ const groupBlocks = ({ due, tasks }: DigestGroup, content: DigestContent): Known
   }));
 
 /** Slack refuses messages of more than about 12,000 characters, so many tasks share what may be quoted. */
-const QUOTED_CHARS = 2_500;
+const QUOTED_CHARS = 1_500;
 
 function lineOf(task: Task, { account, people, groups }: DigestContent): string {
   const shown = groups.flatMap(({ tasks }) => tasks).length;
@@ -57,7 +56,7 @@ function lineOf(task: Task, { account, people, groups }: DigestContent): string 
   const facts = [
     `${asked} since ${when(since)}`,
     ...(dueAt === undefined ? [] : [`due ${when(dueAt)}`]),
-    ...(inPlaceOf === undefined ? [] : [`in place of ${personIn(people, inPlaceOf)}`]),
+    ...(inPlaceOf === undefined ? [] : [`for ${personIn(people, inPlaceOf)}`]),
   ];
   const about = `• ${linkToSubject(task)}: ${escapeMrkdwn(title, 80)}`;
   const quoteChars = Math.min(500, Math.floor(QUOTED_CHARS / shown));

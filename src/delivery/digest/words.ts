@@ -1,6 +1,5 @@
 import type { DigestOutcome, DigestPlan } from '../core/digest';
 import { quietEndFor } from '../core/digest-plan';
-import { countText, joined, type OpenItem } from '../core/inbox';
 import type { Reason } from '../core/model';
 import type { Preferences } from '../core/quiet';
 import { type DigestContent, type Due, SHOWN_IN_DIGEST } from './content';
@@ -10,7 +9,7 @@ export const DAY_NAMES = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday'
 export const DUE_HEADING: Record<Due, string> = {
   today: 'Due today',
   later: 'Due later',
-  whenever: 'Without a deadline',
+  whenever: 'No deadline',
 };
 
 export function planText({ at, days }: DigestPlan): string {
@@ -82,19 +81,5 @@ const reasonText = (reason: Reason): string =>
 const mailText = (reason: Reason): string =>
   Object.hasOwn(MAIL_REASONS, reason) ? (MAIL_REASONS[reason] ?? '') : `It could not go by email (${reason}). ${ASK}`;
 
-/** The title of the message, and the subject of the email. */
-export const titleOf = ({ tasks, requests }: DigestContent): string =>
-  `Your open ${joined([...new Set([...tasks, ...requests].map(({ noun }) => noun.many))])}`;
-
-/** The text that notifications and screen readers use. */
-export function summaryOf({ tasks, requests }: DigestContent): string {
-  const [first] = tasks;
-  if (first === undefined) return startedText(requests);
-  return tasks.length === 1 ? `One ${first.noun.one} waits for you.` : `${countText(tasks)} wait for you.`;
-}
-
 export const moreText = ({ tasks }: DigestContent): readonly string[] =>
   tasks.length > SHOWN_IN_DIGEST ? [`… and ${tasks.length - SHOWN_IN_DIGEST} more`] : [];
-
-export const startedText = (requests: readonly OpenItem[]): string =>
-  `${countText(requests)} that you started ${requests.length === 1 ? 'waits' : 'wait'} for others.`;

@@ -8,10 +8,12 @@ import { parseJson, parseOrThrow } from '../../shared/parse';
 import { clip } from '../../slack/ui/limits';
 import { EXCERPT_CHARS, SUBJECT_KINDS } from '../../subjects/core/model';
 import type { Subjects } from '../../subjects/subjects';
+import type { DirectWays } from '../direct-ways';
 import { type CustomText, hasLabel, hasSubject, type Template, variablesOf } from './catalog';
-import type { TemplatePreview, TemplatesApi, TemplateView } from './contract';
+import type { TemplatesApi, TemplateView } from './contract';
 import { lint } from './lint';
-import { exampleLabelOf, previewOf } from './preview';
+import { type Draft, exampleLabelOf, previewOf } from './preview';
+import { sendTest } from './send-test';
 import {
   changesIn,
   customText,
@@ -27,6 +29,7 @@ export type ListedTemplate = Template & { readonly group: string };
 
 type Parts = {
   clock: Clock;
+  ways: DirectWays;
   listed: readonly ListedTemplate[];
   templates: TemplateStore;
   subjects: Pick<Subjects, 'load'>;
@@ -60,6 +63,7 @@ export function createTemplateCalls({
   listed,
   templates,
   subjects,
+  ways,
 }: Parts): Served<TemplatesApi, Administrator> {
   const viewsOf = (texts: SiteTexts): readonly TemplateView[] => listed.map((each) => toView(each, texts, clock.now()));
   const find = (id: string): ListedTemplate | undefined => listed.find((each) => each.id === id);
@@ -74,7 +78,7 @@ export function createTemplateCalls({
     return saved.ok ? answered(viewsOf(saved.value)) : NOT_SAVED[saved.error];
   }
 
-  async function preview({ siteUrl }: Administrator, payload: unknown): Promise<Answer<TemplatePreview>> {
+  async function draftIn({ siteUrl }: Administrator, payload: unknown): Promise<Answer<Draft>> {
     const { id, text, subject, shown } = parseOrThrow(previewInput, payload, 'preview');
     const template = find(id);
     if (template === undefined) return UNKNOWN;
@@ -84,7 +88,7 @@ export function createTemplateCalls({
     if (subject && !found) return refused('This work item or page doesn’t exist, or you can’t open it.', 'subject');
     const { description, body } = { ...found?.content.parts, ...found?.content.unformatted };
     const excerpt = found && clip(description ?? body ?? '', EXCERPT_CHARS);
-    return answered(previewOf(template, text, { at: clock.now(), subject: found?.subject, excerpt, shown }));
+    return answered({ template, text, scene: { at: clock.now(), subject: found?.subject, excerpt, shown } });
   }
 
   async function fromFile({ accountId }: Administrator, payload: unknown): Promise<Answer<readonly string[]>> {
@@ -101,7 +105,14 @@ export function createTemplateCalls({
   return {
     'templates/list': async () => answered(viewsOf(await templates.load())),
     'templates/save': save,
-    'templates/preview': preview,
+    async 'templates/preview'(caller, payload) {
+      const draft = await draftIn(caller, payload);
+      return draft.ok ? answered(previewOf(draft.value)) : draft;
+    },
+    async 'templates/test'(caller, payload) {
+      const draft = await draftIn(caller, payload);
+      return draft.ok ? answered(await sendTest(ways, caller.accountId, draft.value)) : draft;
+    },
     'templates/import': fromFile,
     async 'templates/history'(_caller, payload) {
       const { id } = parseOrThrow(idInput, payload, 'template');

@@ -38,17 +38,18 @@ export type TemplatePreview = {
   conditions: readonly { name: string; isOn: boolean }[];
 };
 
+export type TestResult = { surface: 'slack' | 'email'; result: 'sent' | 'unreachable' | 'failed' };
+
+type DraftInput = { id: string; text: CustomText; subject?: SubjectKey; shown?: Record<string, boolean> };
+
 export type TemplatesApi = {
   'templates/list': () => Answer<readonly TemplateView[]>;
   /** Without a text, goes back to the default. */
   'templates/save': (input: { id: string; text?: CustomText; revision?: number }) => Answer<readonly TemplateView[]>;
   /** Refuses a text that could not be saved. `shown` turns variables on and off. */
-  'templates/preview': (input: {
-    id: string;
-    text: CustomText;
-    subject?: SubjectKey;
-    shown?: Record<string, boolean>;
-  }) => Answer<TemplatePreview>;
+  'templates/preview': (input: DraftInput) => Answer<TemplatePreview>;
+  /** Sends the preview to the caller. */
+  'templates/test': (input: DraftInput) => Answer<readonly TestResult[]>;
   'templates/history': (input: { id: string }) => Answer<readonly Revision[]>;
   'templates/export': () => Answer<{ fileName: string; json: string }>;
   /** Takes an export of templates or of a definition. Returns the names of the templates that it changes. */

@@ -4,7 +4,7 @@ import { productOf } from '../../slack/ui/elements';
 import type { Subject } from '../../subjects/core/model';
 import { formatUtc } from '../../time/instant';
 import type { CustomText, Template, Wording } from './catalog';
-import { type Content, compose } from './content';
+import { type Content, compose, type Reading } from './content';
 import type { MessagePreview, TemplatePreview } from './contract';
 import { conditionsIn } from './lint';
 import { formatted, plainFormat, written } from './phrase';
@@ -26,6 +26,9 @@ type Scene = {
   readonly shown?: Readonly<Record<string, boolean>>;
 };
 
+/** A valid text that need not be saved. */
+export type Draft = { readonly template: Template; readonly text: CustomText; readonly scene: Scene };
+
 /** A content with an example for each variable. */
 export function exampleOf(
   template: Template,
@@ -45,16 +48,20 @@ export function exampleLabelOf(template: Template, wording: Wording, at: Instant
   return written(compose(content, { row: {}, wording }, 'slack').headline, plainFormat(new Map(), formatUtc));
 }
 
-function surfacesOf({ only }: Template): readonly MessagePreview['surface'][] {
+export const rowOf = ({ only }: Template): Reading['row'] => ({
+  recipient: only === 'channel' || only === 'reply' ? undefined : toAccountId('reader'),
+});
+
+export function surfacesOf({ only }: Template): readonly MessagePreview['surface'][] {
   if (only === undefined) return ['slack', 'email'];
   return only === 'email' || only === 'comment' ? [only] : ['slack'];
 }
 
 /** Composes a valid text exactly as delivery would. */
-export function previewOf(template: Template, text: CustomText, scene: Scene): TemplatePreview {
-  const { id, only, example } = template;
+export function previewOf({ template, text, scene }: Draft): TemplatePreview {
+  const { id, example } = template;
   const content = exampleOf(template, scene);
-  const row = { recipient: only === 'channel' || only === 'reply' ? undefined : toAccountId('reader') };
+  const row = rowOf(template);
   const format = plainFormat(new Map(), formatUtc);
   const actions = { slack: example?.buttons ?? [], email: [example?.link ?? 'Open in Jira'], comment: [] };
   const sources = [text.label, text.body, text.email?.label, text.email?.body];

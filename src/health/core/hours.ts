@@ -38,8 +38,9 @@ function toHour(at: Instant, rows: readonly Counted[]): Hour {
   const count = (status: Notification['progress']['status']): number =>
     rows.filter(({ progress }) => progress.status === status).length;
   const latencies: Hour['latencies'] = {};
-  for (const { sent, cause, createdAt } of rows) {
-    if (sent === undefined) continue;
+  for (const { kind, sent, cause, createdAt } of rows) {
+    // A digest follows no event.
+    if (sent === undefined || kind === 'digest') continue;
     const bucket = Math.round(Math.log(Math.max(1, sent.at - (cause?.at ?? createdAt))) / Math.log(GROWTH));
     latencies[bucket] = (latencies[bucket] ?? 0) + 1;
   }

@@ -5,6 +5,7 @@ import { recordOfToken } from '../../delivery/due';
 import type { Replay } from '../../delivery/history/replay';
 import type { Found, Search } from '../../delivery/history/search';
 import { type Answer, answered, refused, type Served } from '../../shared/answer';
+import { type AccountId, isExternal } from '../../shared/brand';
 import { parseOrThrow } from '../../shared/parse';
 import { subjectRef } from '../../subjects/core/model';
 import { HIDDEN_SUBJECT, NO_SUBJECT, type ViewerNames } from '../../subjects/viewer-names';
@@ -25,6 +26,7 @@ import { type Filter, filterInput, narrowing } from './filter';
 type Parts = {
   search: (search: Search) => Promise<Found>;
   replay: Replay;
+  digestNoteOn: (account: AccountId) => Promise<string>;
   engine: EngineHistory;
   names: ViewerNames;
   words: Words;
@@ -38,6 +40,7 @@ const replayInput = z.object({ keys: z.array(key).check(z.maxLength(MAX_REPLAYED
 const OBSTACLES: Record<Obstacle, string | undefined> = {
   'not-failed': undefined,
   'not-a-message': 'Only messages to people, thread replies, and comments can be resent.',
+  digest: 'Digests aren’t resent. The next one lists everything that is still waiting.',
   arrived: 'The message arrived, so Baton won’t resend it.',
   'may-have-arrived': 'The message may have arrived, so Baton won’t resend it.',
   outdated: 'The message is no longer needed.',
@@ -56,7 +59,13 @@ export function createNotificationCalls(parts: Parts): Served<NotificationsApi, 
     const { records, notes = [] } = (subject && (await engine.trailOf(subject, filter.person))) ?? {};
     const narrow = narrowing(filter, engine.productOf);
     const found = await search({ ...filter, records, narrow, isOldestFirst: filter.order === 'oldest' });
-    return answered({ ...found, rows: await toRows(found.rows), notes });
+    return answered({ ...found, rows: await toRows(found.rows), notes: (await digestNotes(filter)) ?? notes });
+  }
+
+  async function digestNotes({ type, person }: Filter): Promise<readonly string[] | undefined> {
+    return type === 'digest' && person !== undefined && !isExternal(person)
+      ? [await parts.digestNoteOn(person)]
+      : undefined;
   }
 
   async function shown(rows: readonly Notification[]): Promise<readonly NotificationRow[]> {

@@ -9,7 +9,7 @@ export type NotificationFilter = {
   status?: Status;
   from?: number;
   to?: number;
-  type?: 'request' | 'reminder' | 'notice' | 'comment' | 'change' | 'webhook';
+  type?: 'request' | 'reminder' | 'notice' | 'comment' | 'change' | 'webhook' | 'digest';
   product?: 'jira' | 'confluence';
   workspace?: string;
   /** Includes the properties that Baton writes for searches. Failed ones are always included. */
@@ -29,7 +29,7 @@ export type NotificationPage<Row = NotificationRow> = {
   cursor?: string;
   /** The search stopped at this time, before it had a full page. */
   searchedTo?: number;
-  /** With a person and a subject: where that person wasn't asked, and why. */
+  /** With a person and a subject: where that person wasn't asked, and why. With a person and digests: their plan. */
   notes: readonly string[];
 };
 

@@ -16,7 +16,7 @@ export const filterInput = z
     status: z.optional(z.enum(STATUSES)),
     from: instant,
     to: instant,
-    type: z.optional(z.enum(['request', 'reminder', 'notice', 'comment', 'change', 'webhook'])),
+    type: z.optional(z.enum(['request', 'reminder', 'notice', 'comment', 'change', 'webhook', 'digest'])),
     product: z.optional(z.enum(['jira', 'confluence'])),
     workspace: z.optional(text(64)),
     technical: z.optional(z.boolean()),
@@ -35,6 +35,7 @@ const TYPES: Record<Kind, NotificationFilter['type']> = {
   'channel-outcome': 'notice',
   'outcome-comment': 'comment',
   effect: 'change',
+  digest: 'digest',
   webhook: 'webhook',
   'state-property': 'change',
 };

@@ -28,11 +28,11 @@ describe('the text of a digest email', () => {
   it('lists each task with its link, requester and age in the reader’s time zone', () => {
     const { text, html, subject } = renderDigestMail(content([approvalOf()]));
 
-    expect(subject).toBe('Your open approvals');
-    expect(text).toContain('Without a deadline\n- OPS-1 Open the new bridge:');
+    expect(subject).toBe('Waiting for you: 1 approval');
+    expect(text).toContain('No deadline\n- OPS-1 Open the new bridge:');
     expect(text).toContain('asked by Rita, since');
-    expect(text).toContain('GMT+5:30');
-    expect(text).toContain('2 approvals that you started wait for others.');
+    expect(text).toContain('14:30 Asia/Kolkata');
+    expect(text).toContain('Waiting for others: 2 approvals that you started.');
     expect(html).toContain('<a href="https://lighthouse.example/browse/OPS-1">OPS-1 Open the new bridge</a>');
     expect(html).toContain('<a href="https://lighthouse.example/jira/apps">');
   });
@@ -46,7 +46,7 @@ describe('the text of a digest email', () => {
   });
 
   it('says so if nothing is open', () => {
-    expect(renderDigestMail(content([])).text).toContain('Nothing is waiting for you.');
+    expect(renderDigestMail(content([])).subject).toBe('Nothing is waiting for you');
   });
 });
 

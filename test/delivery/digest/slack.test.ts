@@ -17,6 +17,7 @@ import { readContract } from '../../support/contracts';
 import { approvalAfter, approvalOf, awaitedOf, namedOnly, peopleOf } from '../../support/running-approvals';
 import { NOW } from '../../support/slack-requests';
 
+const LONGEST_TEMPLATE = 1_500;
 const DAY_ENDS = NOW + 12 * HOUR_MS;
 
 const item = (approval: Approval = approvalOf(), dueAt?: number): Task => ({
@@ -59,7 +60,7 @@ describe('the Slack message of a digest', () => {
     const places = [
       ...['*Due today*', 'In an hour', 'This evening'],
       ...['*Due later*', 'At midnight', 'Next week'],
-      ...['*Without a deadline*', 'Whenever'],
+      ...['*No deadline*', 'Whenever'],
     ].map((each) => text.indexOf(each));
     expect(places).not.toContain(-1);
     expect(places).toEqual([...places].sort((one, other) => one - other));
@@ -79,7 +80,7 @@ describe('the Slack message of a digest', () => {
     if (returned === undefined) throw new Error('nothing was returned');
     const tasks = Array.from({ length: 20 }, () => toTask({ ...returned, remark: LONG }, RITA));
 
-    expect(wordsOf(tasks, { account: RITA }).length).toBeLessThan(12_000);
+    expect(wordsOf(tasks, { account: RITA }).length + LONGEST_TEMPLATE).toBeLessThan(12_000);
   });
 
   it('leaves out empty groups', () => {
@@ -93,8 +94,8 @@ describe('the Slack message of a digest', () => {
       staffing: { people: [{ id: CLEO, delegates: [{ id: BEN, until: Number.MAX_SAFE_INTEGER }] }], excluded: [] },
     });
 
-    expect(wordsOf([item(delegated)])).toContain('in place of <@U-cleo>');
-    expect(wordsOf([item()])).not.toContain('in place of');
+    expect(wordsOf([item(delegated)])).toContain(', for <@U-cleo>');
+    expect(wordsOf([item()])).not.toContain(', for ');
   });
 
   it('shows the twenty most urgent tasks and counts the rest', () => {
@@ -105,14 +106,16 @@ describe('the Slack message of a digest', () => {
     expect(text).toContain('… and 5 more');
     expect(text).toContain('Due 24.');
     expect(text).not.toContain('Due 4.');
-    expect(renderDigest(content(many)).text).toBe('25 approvals wait for you.');
+    expect(renderDigest(content(many)).text).toBe('Waiting for you: 25 approvals.');
   });
 
   it.each([
-    [1, '1 approval that you started waits for others.'],
-    [3, '3 approvals that you started wait for others.'],
+    [1, '1 approval that you started'],
+    [3, '3 approvals that you started'],
   ])('counts open approvals that the reader started: %i', (count, expected) => {
-    const text = wordsOf([], { requests: Array.from({ length: count }, () => toRequest(approvalOf())) });
+    const { text } = renderDigest(
+      content([], { requests: Array.from({ length: count }, () => toRequest(approvalOf())) }),
+    );
 
     expect(text).toContain(expected);
     expect(text).toContain('Nothing is waiting for you.');
@@ -165,7 +168,7 @@ describe.skipIf(schema === undefined)('every block', () => {
         expect(items.length).toBeGreaterThan(SHOWN_IN_DIGEST);
         for (const each of textsOf(blocks)) expect(each.length).toBeLessThanOrEqual(3_000);
         expect(JSON.stringify(blocks)).not.toMatch(/\\ud[89a-f]/i);
-        expect(text).toBe('30 approvals wait for you.');
+        expect(text).toContain('Waiting for you: 30 approvals.');
       }),
       { numRuns: 50 },
     );

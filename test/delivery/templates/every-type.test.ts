@@ -127,6 +127,7 @@ it('gives each template its own id and name', () => {
 
 describe.each(TEMPLATES)('$id', (template) => {
   const subjects = template.id.startsWith('approval.') ? [workItem(), page()] : [workItem()];
+  const titled = template.example?.about === '' ? /^Hinweis\nBitte lesen/ : /^Hinweis: .+\nBitte lesen/;
   const textsIn = ({ slack, email, comment }: Arrived): readonly (string | undefined)[] =>
     template.only === 'comment' ? [comment] : [slack, email];
 
@@ -151,7 +152,7 @@ describe.each(TEMPLATES)('$id', (template) => {
     expect(lint(template, changed)).toEqual([]);
 
     for (const text of textsIn(await send(template, subject, changed))) {
-      expect(text).toMatch(hasLabel(template) ? /^Hinweis: .+\nBitte lesen/ : /Bitte lesen/);
+      expect(text).toMatch(hasLabel(template) ? titled : /Bitte lesen/);
       expect(text).not.toContain('()');
       if (hasSubject(template)) expect(text).toContain(subject.kind === 'page' ? 'Confluence' : 'Jira');
     }

@@ -27,6 +27,20 @@ export const templatesTexts = {
     saved: 'Template saved',
     unsaved: 'Not saved yet',
     notSaved: 'Couldn’t save the template',
+    test: 'Send me a test',
+    notTested: 'Couldn’t send the test',
+    tested: {
+      slack: {
+        sent: 'Baton sent you the test in Slack.',
+        unreachable: 'Baton couldn’t find you in Slack. Check your link under People.',
+        failed: 'Slack didn’t confirm the test. Try again, or check Health.',
+      },
+      email: {
+        sent: 'The test email is on its way.',
+        unreachable: 'A test email needs an email service and your address in Jira.',
+        failed: 'The email service didn’t confirm the test. Try again, or check Health.',
+      },
+    },
     overwrite: 'Overwrite their changes',
     history: 'History',
     historyNote: 'Who changed this template',

@@ -77,7 +77,7 @@ function Results({ pages, filter }: { pages: readonly NotificationPage[]; filter
     <>
       {last.notes.length === 0 ? null : (
         <section className={`card ${styles.notes}`}>
-          <h2>{texts.notAsked}</h2>
+          <h2>{filter.type === 'digest' ? texts.digest : texts.notAsked}</h2>
           {[...new Set(last.notes)].map((note) => (
             <p key={note}>{note}</p>
           ))}
@@ -99,7 +99,9 @@ function NoRows({ filter, isFinished }: { filter: NotificationFilter; isFinished
   }
   return (
     <Empty title={texts.noMatch}>
-      {filter.person !== undefined && filter.subject === undefined ? texts.enterSubject : texts.removeFilter}
+      {filter.person !== undefined && filter.subject === undefined && filter.type !== 'digest'
+        ? texts.enterSubject
+        : texts.removeFilter}
     </Empty>
   );
 }

@@ -1,6 +1,7 @@
 import Button from '@atlaskit/button/new';
+import SectionMessage from '@atlaskit/section-message';
 import { type ReactElement, useState } from 'react';
-import type { CustomText, TemplateView } from '../../../../../src/app/contract';
+import type { CustomText, TemplateView, TestResult } from '../../../../../src/app/contract';
 import { useAnswer, useChange, whenAccepted } from '../../api';
 import { isSame } from '../../form/part';
 import { LeaveDialog } from '../../frame/leave-dialog';
@@ -12,6 +13,7 @@ import { Answered, Outcome } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
 import { PlainButton } from '../../ui/plain-button';
 import { Instant } from '../../ui/time';
+import { parseSubject } from '../definitions/subject';
 import { Fields } from './fields';
 import { Preview, usePreview } from './preview';
 import styles from './templates.module.css';
@@ -40,6 +42,7 @@ export function Editor({ template, subject, setSubject, close }: Props): ReactEl
     updates: 'templates/list',
     outdates: ['templates/history'],
   });
+  const test = useChange('templates/test');
   const preview = usePreview(template, text, subject);
   const isUnsaved = !isSame(text, custom);
   useUnsaved(isUnsaved);
@@ -47,6 +50,7 @@ export function Editor({ template, subject, setSubject, close }: Props): ReactEl
 
   function edit(next: CustomText): void {
     save.reset();
+    test.reset();
     setDraft({ text: next, revision });
   }
   const send = (basedOn?: number): void =>
@@ -54,6 +58,8 @@ export function Editor({ template, subject, setSubject, close }: Props): ReactEl
       { id, text, revision: basedOn },
       whenAccepted(() => setDraft(undefined)),
     );
+  const sendTest = (): void =>
+    test.mutate({ id, text, shown: preview.shown, subject: parseSubject(template.hasSubject ? subject : '') });
 
   return (
     <>
@@ -67,11 +73,18 @@ export function Editor({ template, subject, setSubject, close }: Props): ReactEl
         <PlainButton appearance="subtle" isUnavailable={isSame(text, standard)} onClick={() => edit(standard)}>
           {texts.reset}
         </PlainButton>
+        {template.only === 'comment' ? null : (
+          <Button isLoading={test.isPending} onClick={sendTest}>
+            {texts.test}
+          </Button>
+        )}
         <Button appearance="primary" isLoading={save.isPending} onClick={() => send(revision)}>
           {texts.save}
         </Button>
       </PageHeading>
       <Outcome change={save} what={texts.notSaved} inputs={['label', 'body', 'email']} />
+      <Outcome change={test} what={texts.notTested} />
+      <div role="status">{test.data?.ok ? <TestResults results={test.data.value} /> : null}</div>
       {refusal?.field === 'revision' ? (
         <div className="actions">
           <Button onClick={() => send()}>{texts.overwrite}</Button>
@@ -92,6 +105,12 @@ export function Editor({ template, subject, setSubject, close }: Props): ReactEl
     </>
   );
 }
+
+const TestResults = ({ results }: { results: readonly TestResult[] }): ReactElement => (
+  <SectionMessage appearance={results.every(({ result }) => result === 'sent') ? 'success' : 'warning'}>
+    {results.map(({ surface, result }) => texts.tested[surface][result]).join(' ')}
+  </SectionMessage>
+);
 
 function History({ id, restore }: { id: string; restore: (text: CustomText | undefined) => void }): ReactElement {
   const history = useAnswer('templates/history', { id });

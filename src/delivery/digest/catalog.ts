@@ -1,0 +1,39 @@
+import { countText } from '../core/inbox';
+import { defineCatalog } from '../templates/catalog';
+import type { Content, Reading } from '../templates/content';
+import { variable } from '../templates/variables';
+import type { DigestContent } from './content';
+
+export const digestCatalog = defineCatalog(
+  'digest',
+  {
+    count: variable.text('What is waiting for the reader', '3 approvals and 1 work item'),
+    started: variable.text('The reader’s own requests that are waiting for others', '2 approvals'),
+  },
+  {
+    daily: {
+      name: 'Daily digest',
+      reader: 'Anyone who turned it on',
+      label: '{{#count}}Waiting for you: {{count}}{{/count}}{{^count}}Nothing is waiting for you{{/count}}',
+      body: '{{#started}}Waiting for others: {{started}} that you started.{{/started}}',
+      variables: ['count', 'started'],
+      example: {
+        about: '',
+        facts: ['The list of what is waiting follows here.'],
+        buttons: ['Open My approvals'],
+        link: 'My approvals',
+      },
+    },
+  },
+);
+
+/** Draws the title and the text above the list. */
+export const drawOpening = <T>(
+  { account, tasks, requests, people, wording }: DigestContent,
+  draw: (content: Content, reading: Reading) => T,
+): T =>
+  draw(digestCatalog.say('daily', { count: countText(tasks), started: countText(requests) }), {
+    row: { recipient: account },
+    people,
+    wording,
+  });
