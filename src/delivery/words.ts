@@ -3,18 +3,17 @@ import type { Reason } from './core/model';
 /** Baton's own codes, and product codes that an administrator can act on. */
 const WORDS: Record<string, string> = {
   'no-email': 'Jira has no email address for this person.',
-  'emails-refused':
-    'Jira does not give Baton email addresses. Import a mapping file in the People section of Baton’s settings.',
+  'emails-refused': 'Jira doesn’t give Baton email addresses. Import a mapping file in Baton’s settings, under People.',
   'reader-without-access': 'This person can’t open the work item, and Jira emails only people who can.',
   'no-slack-user': 'No Slack user has this person’s email address.',
   'slack-deactivated': 'The Slack user with this person’s email address is deactivated.',
   'slack-bot': 'The Slack user with this person’s email address is an app.',
   'slack-elsewhere': 'The Slack user with this person’s email address belongs to another company.',
   'slack-guest':
-    'The Slack user with this person’s email address is a guest. Link them in the People section of Baton’s settings.',
+    'The Slack user with this person’s email address is a guest. Link them in Baton’s settings, under People.',
   'slack-user-taken':
-    'The Slack user with this person’s email address is linked to another account. If that is wrong, remove the link in the People section of Baton’s settings.',
-  'slack-email-unconfirmed': 'The Slack user has not confirmed this person’s email address.',
+    'The Slack user with this person’s email address is linked to another account. If that is wrong, remove the link in Baton’s settings, under People.',
+  'slack-email-unconfirmed': 'The Slack user hasn’t confirmed this person’s email address.',
   'not-connected': 'No Slack workspace is connected. Connect one in Baton’s settings, under Slack and email.',
   'person-not-resolved': 'Baton couldn’t look this person up in Slack.',
   'answer-not-seen': 'Baton got no confirmation. The message may have arrived, so it wasn’t repeated.',
@@ -43,7 +42,7 @@ const WORDS: Record<string, string> = {
   'channel-in-shadow': 'The channel was in shadow mode, so nothing was posted there.',
   'no-channel': 'No channel is chosen. Choose a default channel in Baton’s settings, under Slack and email.',
   'workspace-not-connected':
-    'The workspace that the definition names is not connected. Connect it in Baton’s settings, under Slack and email.',
+    'The workspace that the definition names isn’t connected. Connect it in Baton’s settings, under Slack and email.',
   'nobody-left-to-ask': 'No one was left to ask.',
   'not-asked-in-channel': 'The channel has no request to reply to.',
   'message-not-known': 'Baton doesn’t know where the message is in Slack.',
@@ -57,23 +56,23 @@ const WORDS: Record<string, string> = {
   'needs-mail-api':
     'Jira sends email only about a work item. Choose an email service in Baton’s settings, under Slack and email.',
   'mail-key-refused':
-    'The email service does not accept its key. Enter a new one in Baton’s settings, under Slack and email.',
+    'The email service doesn’t accept its key. Enter a new one in Baton’s settings, under Slack and email.',
   'mail-plan-used': 'The plan of your email service is used up. Upgrade it there; Baton tries again every four hours.',
   'mail-rate-limited': 'The email service asked Baton to slow down.',
-  'mail-unanswered': 'The email service did not answer, so the email was not sent a second time.',
-  'mail-not-reached': 'The email service could not be reached.',
+  'mail-unanswered': 'The email service didn’t answer, so the email wasn’t sent a second time.',
+  'mail-not-reached': 'The email service couldn’t be reached.',
 
-  'no-such-transition': 'The workflow has no transition to that status from where the work item stands.',
+  'no-such-transition': 'The workflow has no transition to that status from the current one.',
   'subject-gone': 'Baton can’t open the work item or page. It may be restricted or deleted.',
-  'field-not-editable': 'The field is not on the edit screen of this work item.',
+  'field-not-editable': 'The field isn’t on the edit screen of this work item.',
   'not-a-number': 'The field takes a number.',
   'no-such-option': 'The field has no such option.',
-  'field-not-supported': 'Baton cannot write a field of this type.',
+  'field-not-supported': 'Baton can’t write a field of this type.',
   'not-for-pages': 'This can be done on work items only.',
 
-  'jira-403': 'Jira does not allow Baton to do this. Check the permissions of the project.',
+  'jira-403': 'Jira doesn’t allow Baton to do this. Check the permissions of the project.',
   'jira-404': 'The work item no longer exists, or Baton may not see it.',
-  'confluence-403': 'Confluence does not allow Baton to do this. Check the permissions of the space.',
+  'confluence-403': 'Confluence doesn’t allow Baton to do this. Check the permissions of the space.',
   'confluence-404': 'The page no longer exists, or Baton may not see it.',
 };
 

@@ -39,8 +39,8 @@ const saveInput = z.object({
 
 const TEST_MAIL = {
   subject: 'Test message from Baton',
-  text: 'Baton can send email through the service that you chose. Nothing else is to be done.\n',
-  html: html`<p>Baton can send email through the service that you chose. Nothing else is to be done.</p>`.markup,
+  text: 'Baton can send email through the service that you chose.\n',
+  html: html`<p>Baton can send email through the service that you chose.</p>`.markup,
 };
 
 /** The mail settings page. Callers must have checked that the person is an administrator. */
@@ -64,7 +64,7 @@ export function createMailAdmin({ settings, mail, addressOf, correlation }: Deps
     if (to === undefined || to === '') {
       return {
         ok: false,
-        error: 'Jira does not share your email address. Ask another administrator to send the test.',
+        error: 'Jira doesn’t share your email address. Ask another admin to send the test.',
       };
     }
     try {
@@ -102,16 +102,16 @@ function toProblem(error: unknown): string {
   if (error instanceof TransientError && error.message === 'mail-plan-used') {
     return 'The plan of your email service is used up. Upgrade it there, or wait until it is renewed. Baton tries waiting emails again every four hours.';
   }
-  if (error instanceof TransientError) return 'The email service is busy or not reached. Try again in a minute.';
+  if (error instanceof TransientError) return 'The email service is busy or can’t be reached. Try again in a minute.';
   if (error instanceof UnknownOutcomeError) {
-    return 'The email service did not answer. The email may still have gone out: check your inbox before you try again.';
+    return 'The email service didn’t answer. The email may still have gone out: check your inbox before you try again.';
   }
   if (!(error instanceof PermanentError)) throw error;
   switch (error.code) {
     case 'no-mail-api':
       return 'No email service is set up yet. Choose one and enter its API key.';
     case 'mail-key-refused':
-      return 'The email service does not accept the API key. Copy it again from its settings.';
+      return 'The email service doesn’t accept the API key. Copy it again from its settings.';
     default:
       return `The email service refused the email (${error.code}). Check that it has verified the sender address.`;
   }

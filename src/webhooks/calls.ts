@@ -5,6 +5,7 @@ import type { Administrator } from '../settings/administrator';
 import { logChange } from '../settings/trail';
 import { type Answer, answered, refused, refusedFor, type Served } from '../shared/answer';
 import type { AccountId } from '../shared/brand';
+import { DAY_MS } from '../shared/durations';
 import { parseOrThrow } from '../shared/parse';
 import { err, ok } from '../shared/result';
 import type { EventGroup, WebhookDraft, WebhooksApi, WebhookView } from './contract';
@@ -18,6 +19,7 @@ import { webhookReason } from './words';
 
 /** Forge lets admins allow ten groups of hosts. */
 const MAX_WEBHOOKS = 10;
+const RECENT_MS = 7 * DAY_MS;
 const TOO_MANY = `A site can have ${MAX_WEBHOOKS} webhooks. Delete one first.`;
 const GONE = 'This webhook was deleted. Reload the page.';
 const EXISTS = 'This webhook was already added. If you didn’t get its secret, replace the secret.';
@@ -32,14 +34,14 @@ export function createWebhookCalls(ports: Ports, groups: readonly EventGroup[]):
   const known = groups.flatMap(({ events }) => Object.keys(events));
 
   async function toView(webhook: Webhook): Promise<WebhookView> {
-    const [{ sentAt, withheldAt, failure }, { rows, isCut }] = await Promise.all([
+    const [{ sentAt, withheldAt = 0, failure }, { rows, isCut }] = await Promise.all([
       loadReceiver(store, webhook.id),
       outboxOf(store, webhook.id),
     ]);
     return {
       ...webhook,
       sentAt,
-      withheldAt,
+      withheldAt: clock.now() - withheldAt < RECENT_MS ? withheldAt : undefined,
       failure: failure && { since: failure.since, reason: inWords(failure.reason) },
       waiting: { count: rows.length, isCut },
     };

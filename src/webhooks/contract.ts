@@ -9,7 +9,7 @@ export type WebhookView = WebhookDraft & {
   /** Events that have not arrived yet. `isCut` if there are more. */
   waiting: { count: number; isCut: boolean };
   sentAt?: number;
-  /** When an event was last not sent, because the owner can't open its subject. */
+  /** When an event was last not sent, because the owner can't open its subject. Set for a week. */
   withheldAt?: number;
   /** Set if the last attempt failed. */
   failure?: { since: number; reason: string };

@@ -69,7 +69,7 @@ it.each(['not-approved', 'not-enabled'] as const)(
     await startForBen(story);
 
     expect(story.mailsTo('ben')).toHaveLength(1);
-    expect((await requestTo(story, 'ben'))?.reason).toContain('Jira does not give Baton email addresses.');
+    expect((await requestTo(story, 'ben'))?.reason).toContain('Jira doesn’t give Baton email addresses.');
   },
 );
 

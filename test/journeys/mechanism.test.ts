@@ -206,6 +206,17 @@ describe('a person’s own choice', () => {
   });
 });
 
+it('sends a summary in Slack if the site uses email and has no mail service', async () => {
+  const story = await openWorkStory();
+  const { kvs, world } = story.sandbox;
+  await kvs.handle(world.site.installationId, '/api/v1/secret/delete', { key: 'mail' });
+  accepted(await story.admin('mechanism/save', { usual: 'email', allowed: ['slack'] }));
+  await story.report();
+  await story.hours(25);
+
+  expect(story.headlines('ada')).toEqual([expect.stringContaining('Team summary')]);
+});
+
 it('announces the switch to Slack at the first workspace, and logs its undoing', async () => {
   const story = await openStory();
   const switched = accepted(await story.admin('mechanism/get'));

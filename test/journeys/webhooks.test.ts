@@ -100,7 +100,7 @@ describe('events', () => {
     expect(story.sandbox.receiver.all()).toEqual([]);
     expect((await history(story))[0]).toMatchObject({
       status: 'suppressed',
-      reason: expect.stringContaining('can’t open'),
+      reason: expect.stringContaining('couldn’t open'),
     });
     expect((await view(story))?.withheldAt).toBeDefined();
     expect((await view(story))?.failure).toBeUndefined();

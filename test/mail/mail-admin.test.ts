@@ -75,7 +75,7 @@ it('sends a test message to the caller', async () => {
 });
 
 it.each([
-  ['the key is wrong', new PermanentError('mail-key-refused'), 'does not accept the API key'],
+  ['the key is wrong', new PermanentError('mail-key-refused'), 'doesn’t accept the API key'],
   ['nothing is set up', new PermanentError('no-mail-api'), 'No email service is set up'],
   ['the sender is refused', new PermanentError('sendgrid-403'), 'sendgrid-403'],
   ['the plan is used up', new TransientError('mail-plan-used'), 'Upgrade it there'],

@@ -45,7 +45,7 @@ describe('the viewer’s digest', () => {
     const { calls } = await given({ timeZone: 'UTC', quietHours });
 
     expect(await calls['digest/save'](viewer(), input)).toMatchObject({
-      value: { quietHours, note: 'Your quiet hours hold then, so it comes when they end, at 10:00.' },
+      value: { quietHours, note: 'That’s within your quiet hours, so the digest comes at 10:00.' },
     });
   });
 
@@ -72,7 +72,7 @@ describe('the viewer’s digest', () => {
         timeZone: 'UTC',
         plan,
         paused: expect.stringContaining('save the digest again'),
-        last: { at: START, ok: false, text: expect.stringContaining('could not be sent') },
+        last: { at: START, ok: false, text: expect.stringContaining('couldn’t send it') },
       },
     });
   });

@@ -14,7 +14,7 @@ export const digestCatalog = defineCatalog(
     daily: {
       name: 'Daily digest',
       reader: 'Anyone who turned it on',
-      label: '{{#count}}Waiting for you: {{count}}{{/count}}{{^count}}Nothing is waiting for you{{/count}}',
+      label: 'Waiting for you: {{count}}',
       body: '{{#started}}Waiting for others: {{started}} that you started.{{/started}}',
       variables: ['count', 'started'],
       example: {
@@ -32,7 +32,7 @@ export const drawOpening = <T>(
   { account, tasks, requests, people, wording }: DigestContent,
   draw: (content: Content, reading: Reading) => T,
 ): T =>
-  draw(digestCatalog.say('daily', { count: countText(tasks), started: countText(requests) }), {
+  draw(digestCatalog.say('daily', { count: countText(tasks) || 'nothing', started: countText(requests) }), {
     row: { recipient: account },
     people,
     wording,

@@ -29,15 +29,15 @@ function daysText(days: readonly number[]): string {
 /** Undefined unless quiet hours delay the digest. */
 export function quietNote(preferences: Preferences, plan: DigestPlan): string | undefined {
   const until = quietEndFor(preferences, plan);
-  return until === undefined ? undefined : `Your quiet hours hold then, so it comes when they end, at ${until}.`;
+  return until === undefined ? undefined : `That’s within your quiet hours, so the digest comes at ${until}.`;
 }
 
 const OUTCOME: Record<DigestOutcome['status'], string> = {
   sent: 'Sent in Slack.',
   'fallen-back': 'Sent by email.',
   'nothing-to-tell': 'Nothing was waiting, so nothing was sent.',
-  'not-seen': 'It may have arrived: no answer was seen, so it was not sent a second time.',
-  'not-sent': 'It could not be sent.',
+  'not-seen': 'Baton got no confirmation. The digest may have arrived, so it wasn’t repeated.',
+  'not-sent': 'Baton couldn’t send it.',
 };
 
 /** How the last digest ended, why, and what its owner can do about it. */
@@ -48,38 +48,38 @@ export function outcomeText({ status, reason, mail }: DigestOutcome): string {
 }
 
 export const pausedText = (reason: Reason): string =>
-  `Paused, because you cannot be reached. ${reasonText(reason)} Then save the digest again.`;
+  `Paused, because Baton can’t reach you. ${reasonText(reason)} Then save the digest again.`;
 
-const LINK = 'Type /baton link in Slack to say who you are.';
-const ASK = 'Ask a Jira administrator to look at it.';
+const LINK = 'Type /baton link in Slack to link your account.';
+const ASK = 'Ask a Jira admin for help.';
 
 const REASONS: Readonly<Record<Reason, string>> = {
-  deactivated: 'Your Atlassian account was not active.',
+  deactivated: 'Your Atlassian account wasn’t active.',
   'no-email': `Jira gave Baton no email address to find you by in Slack. ${LINK}`,
-  'emails-refused': `Jira does not give Baton email addresses. ${LINK}`,
+  'emails-refused': `Jira doesn’t give Baton email addresses. ${LINK}`,
   'no-slack-user': `No Slack user has your email address. ${LINK}`,
   'slack-deactivated': `The Slack user with your email address is deactivated. ${LINK}`,
   'slack-bot': `The Slack user with your email address is an app. ${LINK}`,
   'slack-elsewhere': `The Slack user with your email address belongs to another company. ${LINK}`,
   'slack-guest': `The Slack user with your email address is a guest. ${LINK}`,
   'slack-user-taken': `The Slack user with your email address is linked to another account. ${ASK}`,
-  'slack-email-unconfirmed': 'Slack has not confirmed your email address. Confirm it there.',
-  'not-connected': `Slack was not connected. ${ASK}`,
-  'answer-not-seen': 'Slack did not answer, so a message may be there too.',
-  'too-many-attempts': 'All tries failed.',
+  'slack-email-unconfirmed': 'Slack hasn’t confirmed your email address. Confirm it there.',
+  'not-connected': `Slack wasn’t connected. ${ASK}`,
+  'answer-not-seen': 'Slack didn’t answer, so a message may be there too.',
+  'too-many-attempts': 'All attempts failed.',
 };
 
 const MAIL_REASONS: Readonly<Record<Reason, string>> = {
   'answer-not-seen': 'The email wasn’t confirmed.',
-  'no-mail-api': 'It could not go by email, because no email service is set up here.',
-  'no-email': 'It could not go by email, because Jira gives no address for you.',
+  'no-mail-api': 'It couldn’t go by email, because no email service is set up here.',
+  'no-email': 'It couldn’t go by email, because Jira gives no address for you.',
 };
 
 const reasonText = (reason: Reason): string =>
   Object.hasOwn(REASONS, reason) ? (REASONS[reason] ?? '') : `Slack refused it (${reason}). ${ASK}`;
 
 const mailText = (reason: Reason): string =>
-  Object.hasOwn(MAIL_REASONS, reason) ? (MAIL_REASONS[reason] ?? '') : `It could not go by email (${reason}). ${ASK}`;
+  Object.hasOwn(MAIL_REASONS, reason) ? (MAIL_REASONS[reason] ?? '') : `It couldn’t go by email (${reason}). ${ASK}`;
 
 export const moreText = ({ tasks }: DigestContent): readonly string[] =>
   tasks.length > SHOWN_IN_DIGEST ? [`… and ${tasks.length - SHOWN_IN_DIGEST} more`] : [];

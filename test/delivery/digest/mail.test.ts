@@ -46,7 +46,7 @@ describe('the text of a digest email', () => {
   });
 
   it('says so if nothing is open', () => {
-    expect(renderDigestMail(content([])).subject).toBe('Nothing is waiting for you');
+    expect(renderDigestMail(content([])).subject).toBe('Waiting for you: nothing');
   });
 });
 

@@ -118,7 +118,7 @@ describe('the Slack message of a digest', () => {
     );
 
     expect(text).toContain(expected);
-    expect(text).toContain('Nothing is waiting for you.');
+    expect(text).toContain('Waiting for you: nothing.');
   });
 
   it('has one button, which opens My approvals', () => {

@@ -101,7 +101,7 @@ describe('digestText', () => {
   it('mentions quiet hours', () => {
     const quietHours = { from: '20:00', to: '09:30' };
 
-    expect(text({ timeZone: ZONE, quietHours, digest: planned })).toContain('it comes when they end, at 09:30');
+    expect(text({ timeZone: ZONE, quietHours, digest: planned })).toContain('the digest comes at 09:30');
   });
 
   it.each([
@@ -109,14 +109,14 @@ describe('digestText', () => {
     [
       'emailed with the reason',
       { status: 'fallen-back', reason: 'not-connected' },
-      'Sent by email. Slack was not connected.',
+      'Sent by email. Slack wasn’t connected.',
     ],
     ['empty', { status: 'nothing-to-tell' }, 'nothing was sent'],
-    ['sent without an answer', { status: 'not-seen' }, 'It may have arrived'],
+    ['sent without an answer', { status: 'not-seen' }, 'The digest may have arrived'],
     [
       'not sent, with a remedy',
       { status: 'not-sent', reason: 'no-slack-user', mail: 'no-mail-api' },
-      'Type /baton link in Slack to say who you are. It could not go by email, because no email service is set up here.',
+      'Type /baton link in Slack to link your account. It couldn’t go by email, because no email service is set up here.',
     ],
     ['refused for an unknown reason', { status: 'not-sent', reason: 'constructor' }, '(constructor)'],
   ] as const)('reports the last digest: %s', (_what, last, expected) => {

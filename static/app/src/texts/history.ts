@@ -126,7 +126,9 @@ export const historyTexts = {
     sent: 'Sent',
     updated: 'Last updated in Slack',
     nextAttempt: 'Next attempt',
-    logId: 'Correlation ID',
+    logIds: 'IDs in the logs',
+    correlationId: (id: string): string => `Correlation ID: ${id}`,
+    notificationId: (id: string): string => `Notification ID: ${id}`,
     approvalHistory: 'Approval history',
     close: 'Close',
     resentBy: (name = ''): string => `Resent by ${name}`,
@@ -147,6 +149,7 @@ export const historyTexts = {
     yes: 'Yes',
     withheld: {
       open: 'Resend events',
+      confirm: (count: number): string => plural(count, 'Resend # event', 'Resend # events'),
       title: 'Resend events that weren’t sent',
       none: 'No events to resend were found with this filter.',
       lead: 'Baton sends only those that the admin who last saved the webhook can open now.',

@@ -37,7 +37,7 @@ export const webhooksTexts = {
   owner: (name: string) => `Sees what ${name} can see`,
   lastSent: (time: string) => `Last sent ${time}`,
   withheld: (time: string) =>
-    `Baton held back events about work items or pages that this admin can’t open, most recently on ${time}.`,
+    `Baton held back events about work items or pages that the webhook’s admin couldn’t open, most recently on ${time}.`,
   showWithheld: 'Show these events',
   failure: (time: string, reason: string) => `Failing since ${time}. ${reason}`,
   blocked: 'Events fail until you allow the host. Then resend them from History.',

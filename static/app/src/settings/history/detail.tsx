@@ -78,7 +78,7 @@ function SentText({ row: { shadow, sent: message, status, obstacle, advice } }: 
 }
 
 function Trace({
-  row: { key, createdAt, replayed, sent, updatedAt, retryAt, attempts, firstReason },
+  row: { key, correlation, createdAt, replayed, sent, updatedAt, retryAt, attempts, firstReason },
 }: Shown): ReactElement {
   const { nameOf } = usePeople([replayed?.by]);
   const moments: readonly [number | undefined, string][] = [
@@ -103,8 +103,9 @@ function Trace({
       {firstReason === undefined ? null : <p>{texts.triedEmail(firstReason)}</p>}
       {attempts === 0 ? null : <p>{texts.attempts(attempts)}</p>}
       <details className="subtle">
-        <summary>{texts.logId}</summary>
-        {key}
+        <summary>{texts.logIds}</summary>
+        {correlation === undefined ? null : <p>{texts.correlationId(correlation)}</p>}
+        <p>{texts.notificationId(key)}</p>
       </details>
     </div>
   );

@@ -64,7 +64,7 @@ function Preview({ filter, close }: { filter: NotificationFilter; close: () => v
   return (
     <FormDialog
       title={textsFor(filter).title}
-      confirm={missed.length === 0 ? texts.resend : texts.confirm(missed.length)}
+      confirm={missed.length === 0 ? texts.resend : textsFor(filter).confirm(missed.length)}
       width="medium"
       isReady={missed.length > 0 && !list.isFetching}
       isSending={replay.isPending}
