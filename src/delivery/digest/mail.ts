@@ -68,7 +68,7 @@ function factsOf(task: Task, { account, people, timeZone }: DigestContent): stri
     isExternal(id) ? emailOf(id) : (people.get(id)?.name ?? unknown);
   const facts = [
     title,
-    ...(requester === undefined ? [] : [`asked by ${requester === account ? 'you' : person(requester)}`]),
+    ...(requester === undefined ? [] : [`requested by ${requester === account ? 'you' : person(requester)}`]),
     `since ${formatIn(timeZone, since)}`,
     ...(dueAt === undefined ? [] : [`due ${formatIn(timeZone, dueAt)}`]),
     ...(inPlaceOf === undefined ? [] : [`for ${person(inPlaceOf)}`]),

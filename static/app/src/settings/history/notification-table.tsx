@@ -32,7 +32,7 @@ type Props = {
 };
 
 const firstUnsent = (rows: readonly NotificationRow[]): NotificationRow | undefined =>
-  rows.find(({ status }) => ['dead', 'suppressed', 'pending'].includes(status)) ??
+  rows.find(({ kind, status }) => kind !== 'digest' && ['dead', 'suppressed', 'pending'].includes(status)) ??
   rows.find(({ status }) => status === 'fallen-back');
 
 export function NotificationTable({ rows, opensUnsent }: Props): ReactElement {
