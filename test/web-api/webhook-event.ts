@@ -13,10 +13,7 @@ export const webhookEvent = z.object({
   data: z.object({
     id: described(z.string(), 'The ID of the approval or assignment, with which the API returns the rest.'),
     sequence: described(z.optional(z.number()), 'Orders the events of one ID.'),
-    hidden: described(
-      z.optional(z.literal(true)),
-      'The webhook’s owner can’t open the subject, so the rest is left out.',
-    ),
+    hidden: described(z.optional(z.literal(true)), 'The subject was deleted, so the rest is left out.'),
     subject: z.optional(
       z.object({ kind: z.enum(SUBJECT_KINDS), id: z.string(), key: z.optional(z.string()), space: z.string() }),
     ),
