@@ -17,7 +17,10 @@ import { createMechanismLog } from './mechanism-log';
 import { startPlan } from './panel';
 import { asksCrowd, usesChannels } from './plans';
 import * as answers from './routing/actions/answers';
+import * as drift from './routing/actions/drift';
 import * as tickets from './routing/actions/jira';
+import * as schedules from './routing/actions/schedules';
+import * as api from './routing/actions/scripts';
 import * as teams from './routing/actions/teams';
 import { createRoutingLog } from './routing/log';
 import { prepareRouting } from './routing/settings';
@@ -32,7 +35,7 @@ const ACTIONS = [access, panel, delegations, outsiders, products, replay, script
 const IN_CHANNELS = [...ACTIONS, ...Object.values(channels)];
 /** Routing takes several tasks for each step, and forms for most answers. */
 const OF_ROUTING = [
-  ...[answers, tickets, teams].flatMap((each) => Object.values(each)),
+  ...[answers, api, drift, schedules, tickets, teams].flatMap((each) => Object.values(each)),
   { ...world.deliver, weight: 900 },
   { ...slack.sendForm, weight: 25 },
   world.shortWhile,
@@ -46,8 +49,8 @@ const GOES_ON = 0.8;
 const IN_TWO_WORKSPACES = 0.25;
 const TIGHT = 0.15;
 /** The share of days on which people choose between Slack and email, and of days with a webhook. */
-const WITH_EMAIL = 0.25;
-const WITH_WEBHOOK = 0.25;
+const WITH_EMAIL = 0.35;
+const WITH_WEBHOOK = 0.3;
 
 /** Whether the day routes work, and which actions are far more frequent than usual. */
 export type Emphasis = { readonly routes: boolean; readonly often?: readonly Action[] };

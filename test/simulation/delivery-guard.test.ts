@@ -1,6 +1,7 @@
 import { chooseOwn } from './actions/mechanism';
+import { start } from './actions/panel';
 import { replay } from './actions/replay';
-import { forgetting, tampered } from './defects';
+import { forgetting, pretended, tampered } from './defects';
 import { testDefects } from './guarding';
 
 testDefects([
@@ -45,5 +46,12 @@ testDefects([
     from: 1,
     sign: /of a closed record is still there/,
     change: { calls: forgetting('"days":30', '"days":300') },
+  },
+  {
+    name: 'leaves the button on a question that has its answer',
+    often: [start],
+    from: 1,
+    sign: /needs no answer, and still has its button/,
+    change: { calls: pretended(/chat\.update$/, /asked a question/) },
   },
 ]);

@@ -3,8 +3,12 @@ import type { Attempt, Stage } from './stage';
 
 /** The link in a mail to an external approver. */
 export type SeenLink = { readonly who: string; readonly url: string; readonly about: string };
-/** `decision` is missing when the link was only opened. Answered with an HTTP status. */
-export type LinkUse = { readonly link: SeenLink; readonly decision: string | undefined } & Attempt<number>;
+/** Both are missing when the link was only opened. */
+type Input = { readonly decision?: string; readonly question?: string };
+export type LinkUse = { readonly link: SeenLink } & Input & Attempt<{ readonly status: number; readonly page: string }>;
+
+/** In the message that tells the requester of a question. */
+export const ANSWER_BUTTON = 'answer-question';
 
 export const linksIn = ({ sandbox }: Stage): readonly SeenLink[] =>
   sandbox.mail.all().flatMap(({ to, text, subject }) => {
@@ -14,39 +18,54 @@ export const linksIn = ({ sandbox }: Stage): readonly SeenLink[] =>
   });
 
 /** A mail scanner follows every link; a GET must change nothing. */
-export const look = (stage: Stage, link: SeenLink): Promise<LinkUse> =>
-  use(stage, link, { method: 'GET' }, { words: 'opens the link', decision: undefined });
+export const look = (stage: Stage, link: SeenLink): Promise<LinkUse> => use(stage, link, { method: 'GET' }, {});
 
 /** Opens the page and submits its form with one of the buttons, as a browser does. */
 export async function answer(stage: Stage, link: SeenLink, wish: { comment: string; option: number; button: number }) {
   const page = await read(stage, link);
-  const buttons = [...page.matchAll(/name="decision" value="([a-z-]+)"/g)].flatMap(([, value]) => value ?? []);
+  const buttons = [...page.matchAll(/name="decision" value="(?!ask")([a-z-]+)"/g)].flatMap(([, value]) => value ?? []);
   const decision = buttons[wish.button % Math.max(1, buttons.length)];
   if (decision === undefined) return undefined;
-  const hidden = [...page.matchAll(/type="hidden" name="([a-z]+)" value="([^"]*)"/g)];
-  const body = new URLSearchParams();
-  for (const [, name = '', value = ''] of hidden) body.set(name, value);
-  body.set('decision', decision);
-  body.set('comment', wish.comment);
-  if (page.includes('name="option"')) body.set('option', String(wish.option));
-  const init = {
-    method: 'POST',
-    headers: { 'Content-Type': 'application/x-www-form-urlencoded' },
-    body: body.toString(),
-  };
-  return use(stage, link, init, { words: decision, decision });
+  const fields = { decision, comment: wish.comment };
+  const form = toPost(page, page.includes('name="option"') ? { ...fields, option: String(wish.option) } : fields);
+  return use(stage, link, form, { decision });
+}
+
+/** Submits the form for questions, if the page has it. */
+export async function sendQuestion(
+  stage: Stage,
+  link: SeenLink,
+  { text: question, times }: { text: string; times: number },
+): Promise<readonly LinkUse[]> {
+  const page = await read(stage, link);
+  if (!page.includes('name="question"')) return [];
+  const sent: LinkUse[] = [];
+  while (sent.length < times)
+    sent.push(await use(stage, link, toPost(page, { decision: 'ask', question }), { question }));
+  return sent;
+}
+
+type PageRequest = { method: string; headers?: Record<string, string>; body?: string };
+
+function toPost(page: string, fields: Record<string, string>): PageRequest {
+  const body = new URLSearchParams(fields);
+  for (const [, name = '', value = ''] of page.matchAll(/type="hidden" name="([a-z]+)" value="([^"]*)"/g))
+    body.set(name, value);
+  return { method: 'POST', headers: { 'Content-Type': 'application/x-www-form-urlencoded' }, body: body.toString() };
 }
 
 const read = ({ scheduler, sandbox }: Stage, { url }: SeenLink): Promise<string> =>
   scheduler.aside(async () => (await sandbox.webTrigger(url, { method: 'GET' })).text());
 
-const use = (
-  stage: Stage,
-  link: SeenLink,
-  init: { method: string; headers?: Record<string, string>; body?: string },
-  { words, decision }: { words: string; decision: string | undefined },
-): Promise<LinkUse> =>
-  stage.attempt({ link, decision }, `${link.who}: ${words} (${link.about})`, {
-    call: async () => (await stage.sandbox.webTrigger(link.url, init)).status,
-    words: String,
-  });
+const use = (stage: Stage, link: SeenLink, request: PageRequest, input: Input): Promise<LinkUse> =>
+  stage.attempt(
+    { link, ...input },
+    `${link.who}: ${input.decision ?? input.question ?? 'opens the link'} (${link.about})`,
+    {
+      async call() {
+        const response = await stage.sandbox.webTrigger(link.url, request);
+        return { status: response.status, page: await response.text() };
+      },
+      words: ({ status }) => String(status),
+    },
+  );

@@ -112,7 +112,7 @@ function createAsks({ kind }: Place, random: Random): Asks {
     { weight: 6, asks: { type: 'user', people } as const },
     { weight: 1.5, asks: { type: 'group', group: random.int(0, GROUPS.length - 1) } as const },
     { weight: 1.5, asks: random.pick(looked) },
-    { weight: 1.5, asks: { type: 'external', people: random.some(OUTSIDERS, random.int(1, 2)) } as const },
+    { weight: 2, asks: { type: 'external', people: random.some(OUTSIDERS, random.int(1, 2)) } as const },
   ]).asks;
 }
 

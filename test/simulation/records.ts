@@ -62,6 +62,7 @@ const approval = z.object({
       validity: z.string().optional(),
       shelved: z.object({ as: z.string() }).optional(),
       notRenewed: z.string().optional(),
+      questions: z.array(z.object({ sequence: z.number() })).default([]),
       steps: z.array(step),
     }),
   }),

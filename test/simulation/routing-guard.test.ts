@@ -1,6 +1,10 @@
-import { forgetting, pretended, rewritten, showAllWorkItems, type Tamper, twice } from './defects';
+import { APP } from './cast';
+import { forgetting, misread, pretended, rewritten, showAllWorkItems, type Tamper, twice } from './defects';
 import { testDefects } from './guarding';
+import { closeWithoutSlack, writeLate } from './routing/actions/drift';
 import { assignByHand, rename, restrict, tamper } from './routing/actions/jira';
+import { addOverride, answerSwap, requestSwap } from './routing/actions/schedules';
+import { poolInShadow, spaceInShadow } from './routing/actions/teams';
 
 /** Confirms a call to Jira without sending it. */
 const dropped =
@@ -85,6 +89,56 @@ testDefects(
       from: 1,
       sign: /who may not see it, is told the title/,
       change: { calls: showAllWorkItems },
+    },
+    {
+      name: 'forgets idempotency keys',
+      from: 1,
+      sign: /scripts: .* took effect twice/,
+      change: { calls: forgetting(/"expiresAt":\d+,"leasedUntil"/g, '"expiresAt":0,"leasedUntil"') },
+    },
+    {
+      name: 'routes in a space in shadow mode',
+      often: [spaceInShadow],
+      from: 1,
+      sign: /although a switch is not on/,
+      change: { calls: forgetting('"isShadow":true', '"isShadow":false') },
+    },
+    {
+      name: 'routes to a pool in shadow mode',
+      often: [poolInShadow],
+      from: 1,
+      sign: /although a switch is not on/,
+      change: { calls: forgetting('"position":"shadow"', '"position":"on"') },
+    },
+    {
+      name: 'ignores overrides of a schedule',
+      often: [addOverride],
+      from: 1,
+      sign: /who is off shift/,
+      change: { calls: forgetting(/"overrides":\[[^\]]*\]/g, '"overrides":[]') },
+    },
+    {
+      name: 'leaves the buttons on a swap that ended',
+      often: [requestSwap, answerSwap],
+      from: 1,
+      sign: /schedules: .* still has buttons/,
+      change: { calls: pretended(/chat\.update$/, /Swap /) },
+    },
+    {
+      name: 'takes its own late write for a choice by hand',
+      often: [writeLate],
+      from: 1,
+      sign: /has no choice in Jira behind it/,
+      change: { calls: misread(/changelog/, APP, 'another-app') },
+    },
+    {
+      name: 'leaves messages stale after Slack is connected again',
+      often: [closeWithoutSlack],
+      from: 1,
+      sign: /is settled, and still has buttons/,
+      change: {
+        calls: (call) => (call.body.includes('updates-late') ? rewritten('asg-', 'asg-0')(call) : call.send()),
+      },
     },
   ],
   { routes: true },

@@ -4,6 +4,7 @@ import type { Day } from './day-log';
 import { newErrand } from './scheduler';
 import { askSettings } from './settings';
 import type { Stage } from './stage';
+import { disturbanceAt } from './weather';
 
 const granted = z.object({ access_token: z.string() });
 const SCOPES = 'chat:write,users:read,users:read.email,channels:read,groups:read,commands';
@@ -34,3 +35,18 @@ export async function connectOther({ stage, slackDeeds }: Day): Promise<void> {
   const errand = newErrand(`${team} is connected too`);
   slackDeeds.push({ type: 'connected', way: 'token', team, tokenAt, at: stage.now(), outcome: 'done', errand });
 }
+
+/** Slack's event may arrive twice, or after the app was connected again. */
+export function lose(day: Day, words: string, team: string, act: () => void): void {
+  const { stage, slackDeeds } = day;
+  const { faults } = stage.sandbox;
+  const disturbed = stage.random.chance(0.5);
+  if (disturbed) faults.add([disturbanceAt('slack-event:*', stage.random)]);
+  slackDeeds.push({ type: 'lost', team, at: stage.now(), disturbed });
+  act();
+  faults.clear();
+  stage.story.tell(`${words} in ${team}`);
+}
+
+export const revokeIn = (day: Day, team: string): void =>
+  lose(day, 'the token of the app is revoked', team, () => day.stage.sandbox.slack.revoke(team));

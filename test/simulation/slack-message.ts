@@ -36,7 +36,8 @@ export type Version = { readonly from: number; readonly text: string };
 const isOfApp = ({ ephemeralTo, botId }: SlackMessage) => ephemeralTo === undefined && botId !== undefined;
 const isInChannel = ({ channel }: Pick<SlackMessage, 'channel'>) => CHANNELS.some(({ id }) => id === channel);
 
-export const ABOUT_WORK = /^(Work offered|Assigne[de] |Reassigned|Taken over|(Still|Not) assigned|[^:.]*\bon.call)/i;
+export const ABOUT_WORK =
+  /^(Work offered|Assigne[de] |Reassigned|Taken over|Swap |(Still|Not) assigned|[^:.]*\bon.call)/i;
 const isAboutWork = ({ history, text }: SlackMessage): boolean => ABOUT_WORK.test(history[0]?.text ?? text);
 
 /** The direct messages about approvals. */

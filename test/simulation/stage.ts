@@ -49,7 +49,7 @@ export type StageOptions = { readonly seed: number; readonly database?: string; 
 /** The share of days on which many people are asked at once. */
 const CROWDED = 0.04;
 /** The share of days on which people are asked in channels. It has dice of its own, so that other days stay the same. */
-const IN_CHANNELS = 0.4;
+const IN_CHANNELS = 0.5;
 const OTHER_DICE = 0xc4a;
 
 function plansOf(seed: number, random: Random, { crowd }: { crowd: boolean }): readonly Plan[] {

@@ -7,6 +7,8 @@ import { refusedClicks } from './promises/refusals';
 import { isAutomatic } from './promises/starts';
 import { isPropertyOwed, type KeptEntry, type KeptRow } from './records';
 import type { WorkEvent, WorkEvidence } from './routing/evidence';
+import { type ApiCall, isRepeat, type Switched } from './routing/log';
+import { onCallAt, type ScheduleEvent } from './routing/schedules';
 import type { ScriptCall } from './scripts';
 import { isDone } from './slack-log';
 import type { Run } from './stage';
@@ -42,6 +44,8 @@ const OF_APPROVALS: readonly Kind[] = [
   ],
   ['decision by a delegate', 1, (evidence) => eventsOf(evidence, 'decision.made').filter(isInPlace).length],
   ['decision by a link in an email', 8, ({ day }) => day.links.filter(isDecision).length],
+  ['question of an external approver', 5, (evidence) => eventsOf(evidence, 'question.asked').length],
+  ['answer to it', 2, (evidence) => eventsOf(evidence, 'question.answered').length],
   ['refused click', 10, (evidence) => refusedClicks(evidence).length],
   ['lost workspace', 20, ({ day }) => lossesOn(day).length],
   ['late, repeated or reordered news of it', 10, ({ day }) => lossesOn(day).filter((each) => each.disturbed).length],
@@ -130,6 +134,32 @@ const OF_ROUTING: readonly Kind[] = [
   ],
   ['repair after a lost event', 1, logged({ type: 'repaired', cause: 'missed-event' })],
   ['repair of a property', 1, logged({ type: 'repaired', cause: 'property-changed' })],
+  ['repair after a late write', 1, logged({ type: 'repaired', cause: 'late-write' })],
+  ['repair of a stale message', 1, logged({ type: 'repaired', cause: 'stale-message' })],
+  ['change of an assignment by a script', 10, called((call) => call.answer?.status === 202 && !isRepeat(call))],
+  ['release by a script', 1, logged({ type: 'released' })],
+  ['repeated idempotency key', 8, called(isRepeat)],
+  ['idempotency key of another request', 1, called(({ answer }) => answer?.status === 422)],
+  [
+    'choice in a space in shadow mode',
+    1,
+    shadowed(({ routing }, { ruleName }) => routing.spaces.find(({ key }) => ruleName?.endsWith(key))),
+  ],
+  [
+    'choice in a pool in shadow mode',
+    1,
+    shadowed(({ routing }, { poolName }) => routing.pools.find(({ name }) => name === poolName)),
+  ],
+  ['work that a switch paused', 1, logged({ type: 'withdrawn', because: 'shadow' })],
+  ['override in a schedule', 4, scheduled(({ type }) => type === 'override.added')],
+  ['removed override', 1, scheduled(({ type }) => type === 'override.removed')],
+  ['requested swap', 4, scheduled(({ swap }) => swap?.status === 'open')],
+  ['accepted swap', 1, scheduled(({ swap }) => swap?.status === 'accepted')],
+  [
+    'choice of a person who covers a shift',
+    1,
+    ({ work }) => work.cases.flatMap(({ events }) => events).filter((event) => isCovering(event, work)).length,
+  ],
   [
     'reconciliation on demand',
     4,
@@ -166,7 +196,7 @@ export const missingIn = (tallies: readonly Tally[], days: number, kinds = ALL):
   });
 
 export const lacksRouting = (tallies: readonly Tally[], days: number): boolean =>
-  missingIn(tallies, days, OF_ROUTING).length > 0;
+  missingIn(tallies, days, [...OF_ROUTING, OF_RETENTION[1]]).length > 0;
 
 /** Counts the webhook's requests that got this answer. */
 function received(about: RegExp, answer: number): Kind[2] {
@@ -186,12 +216,37 @@ function logged(values: Partial<WorkEvent>): Kind[2] {
   return ({ work }) => work.cases.flatMap(({ events }) => events).filter(fits).length;
 }
 
+/** Counts the calls of scripts about assignments. */
+function called(fits: (call: ApiCall) => boolean): Kind[2] {
+  return ({ day }) => day.routing.calls.filter(fits).length;
+}
+
+/** Counts the audit entries of schedules. */
+function scheduled(fits: (event: ScheduleEvent) => boolean): Kind[2] {
+  return ({ work }) => [...work.schedules.values()].flat().filter(fits).length;
+}
+
+/** Counts the choices that were only recorded while this switch was in shadow mode. */
+function shadowed(switchOf: (day: Day, event: WorkEvent) => Switched | undefined): Kind[2] {
+  return ({ day, work }) =>
+    work.cases
+      .flatMap(({ events }) => events)
+      .filter((event) => event.outcome === 'shadow' && switchOf(day, event)?.position.at(event.at) === 'shadow').length;
+}
+
+const isCovering = ({ why, poolName, to = '', at }: WorkEvent, { schedules }: WorkEvidence): boolean =>
+  why === 'on-call' &&
+  [...schedules].some(
+    ([pool, log]) => pool.name === poolName && onCallAt(pool, log, at)[0] === to && onCallAt(pool, [], at)[0] !== to,
+  );
+
 function isStale({ click: { on, action }, sentAt, answer }: SentClick, { messages }: WorkEvidence): boolean {
   const versions = messages.find(({ channel, ts }) => channel === on.channel && ts === on.ts)?.versions();
   return answer === 200 && versions?.findLast(({ from }) => from <= sentAt)?.text.includes(`"${action}"`) === false;
 }
 
-const isAccepted = ({ errand }: SentClick): boolean => errand.replies.some((text) => text.startsWith('You accepted'));
+const isAccepted = ({ click, errand }: SentClick): boolean =>
+  click.action !== 'accept-swap' && errand.replies.some((text) => text.startsWith('You accepted'));
 const statesOf = <T>(timeline: Timeline<T> | undefined): readonly T[] =>
   timeline?.between(0, Number.POSITIVE_INFINITY) ?? [];
 const approvalsBy = (by: ScriptCall['way'], { calls }: Day): readonly string[] =>
@@ -203,7 +258,7 @@ const eventsOf = ({ cases }: Evidence, type: string) =>
   cases.flatMap(({ entries }) => entries.flatMap(({ event }) => (event.type === type ? [event] : [])));
 const isRemoved = ({ because }: KeptEntry['event']) => because !== undefined;
 const isInPlace = ({ inPlaceOf }: KeptEntry['event']) => inPlaceOf !== undefined;
-const isDecision = ({ decision, answer }: LinkUse) => decision !== undefined && answer === 200;
+const isDecision = ({ decision, answer }: LinkUse) => decision !== undefined && answer?.status === 200;
 const wasAway = ({ world, begunAt }: Day, handle: string) =>
   world.active.get(handle)?.between(begunAt, Number.POSITIVE_INFINITY).includes(false) === true;
 const lossesOn = ({ slackDeeds }: Day) => slackDeeds.flatMap((each) => (each.type === 'lost' ? [each] : []));

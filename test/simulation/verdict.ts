@@ -13,6 +13,7 @@ import { mechanismPromises } from './promises/mechanism';
 import { isCutOff, messagePromises, unconfirmedMessages } from './promises/messages';
 import { noticePromises } from './promises/notices';
 import { productPromises } from './promises/products';
+import { questionPromises } from './promises/questions';
 import { refusalPromises } from './promises/refusals';
 import { failedIn, replayAll } from './promises/replay';
 import { passRetention } from './promises/retention';
@@ -26,6 +27,9 @@ import { jiraPromises, needsDailyCheck, recordPromises } from './routing/promise
 import { choicePromises } from './routing/promises/choices';
 import { handPromises } from './routing/promises/hands';
 import { workMessagePromises } from './routing/promises/messages';
+import { schedulePromises } from './routing/promises/schedules';
+import { scriptPromises } from './routing/promises/scripts';
+import { switchPromises } from './routing/promises/switches';
 import { workRecordsIn } from './routing/records';
 import type { SeenMessage } from './slack-message';
 import { openStage, type Stage, type StageOptions } from './stage';
@@ -96,6 +100,7 @@ async function playAndHold(stage: Stage, { database, routes, often }: DayOptions
     ...auditPromises(evidence),
     ...startPromises(evidence),
     ...productPromises(evidence),
+    ...questionPromises(evidence),
     ...refusalPromises(evidence),
     ...(await connectionPromises(evidence)),
     ...noticePromises(evidence, new Set((await failedIn(day, 'notifications/search')).flat())),
@@ -118,9 +123,12 @@ async function playAndHold(stage: Stage, { database, routes, often }: DayOptions
 const workPromises = (work: WorkEvidence, when: { isFinal: boolean }): string[] => [
   ...choicePromises(work),
   ...handPromises(work),
+  ...scriptPromises(work),
+  ...switchPromises(work),
+  ...schedulePromises(work),
   ...recordPromises(work),
   ...jiraPromises(work, when),
-  ...workMessagePromises(work),
+  ...workMessagePromises(work, when),
 ];
 
 /** Adds plans, logs and rows to the story, to find out why a promise was broken. */

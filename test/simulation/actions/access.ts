@@ -1,4 +1,5 @@
 import { ADMIN, APP, accountOf, GROUPS, handleOf, isAdmin, nameOfPlace, PEOPLE, PLACES, type Place } from '../cast';
+import { catchUp } from '../catch-up';
 import { makeClick, send } from '../clicking';
 import { type Day, knownApprovals } from '../day-log';
 import { happens, here, limit, setActive, setMembers } from '../happening';
@@ -18,6 +19,9 @@ async function restrictTo(day: Day, place: Place, people: readonly string[]): Pr
   );
 }
 
+const openToAll = (day: Day, place: Place): Promise<void> =>
+  happens(day, `all may see ${nameOfPlace(place)} again`, () => limit(day, place, undefined));
+
 const somePeople = ({ stage: { random } }: Day) => [ADMIN, ...random.some(PEOPLE, random.int(1, 5)).map(accountOf)];
 
 export const restrict: Action = {
@@ -36,14 +40,17 @@ const awaitedHere = (day: Day) =>
     knownApprovals(day).map(({ plan }) => plan.place),
   );
 
-/** So long that the app notices that it may not see the subject of an approval any more. */
+/** So long that the app notices that it may not see the subject of an approval. Half of the time, it may again then. */
 export const restrictOverNight: Action = {
-  weight: 2.5,
+  weight: 3.5,
   isPossible: (day) => isIdle(day) && awaitedHere(day).length > 0,
   async run(day) {
     const place = day.stage.random.pick(awaitedHere(day));
     await restrictTo(day, place, somePeople(day));
     await day.stage.jump(day.stage.random.int(370, 600) * MINUTE);
+    if (day.stage.random.chance(0.5)) return;
+    await catchUp(day);
+    await openToAll(day, place);
   },
 };
 
@@ -52,10 +59,7 @@ const limitedHere = (day: Day) => here(day, PLACES).filter(({ id }) => day.world
 export const openAgain: Action = {
   weight: 3,
   isPossible: (day) => limitedHere(day).length > 0,
-  async run(day) {
-    const place = day.stage.random.pick(limitedHere(day));
-    await happens(day, `all may see ${nameOfPlace(place)} again`, () => limit(day, place, undefined));
-  },
+  run: (day) => openToAll(day, day.stage.random.pick(limitedHere(day))),
 };
 
 const CHECK = 'check-access';
@@ -107,7 +111,7 @@ function loseRight(day: Day, { plan, step, handle }: SeenMessage): number {
 
 /** Is left out when the subject is restricted, and uses an old message. Now and then the app is left out too. */
 export const decideWithoutAccess: Action = {
-  weight: 2.5,
+  weight: 3.5,
   isPossible: (day) => isIdle(day) && ofOthers(day).length > 0,
   async run(day) {
     const { stage } = day;

@@ -10,7 +10,7 @@ const requests = ({ stage }: Day) => clickable(inChannels(stage.sandbox).request
 
 /** Any member of the channel may click; approvers do so more often. */
 export const clickInChannel: Action = {
-  weight: 14,
+  weight: 18,
   isPossible: (day) => requests(day).length > 0,
   async run(day) {
     const { stage, clicks, kept } = day;
@@ -32,7 +32,9 @@ function clickerOf({ stage, world }: Day, { plan, step, channel }: SeenMessage, 
 }
 
 function isNamed(plans: readonly Plan[], of: { plan: string; step: string; handle: string }): boolean {
-  const asks = plans.find(({ name }) => name === of.plan)?.steps.find(({ name }) => name === of.step)?.asks;
+  const asks = plans
+    .find(({ name }) => name === of.plan)
+    ?.steps.find(({ name }) => of.step === '' || name === of.step)?.asks;
   return asks !== undefined && 'people' in asks && asks.people.includes(of.handle);
 }
 

@@ -1,7 +1,9 @@
 import { z } from 'zod';
-import { accountOf, OUTSIDERS, PEOPLE } from '../cast';
-import type { Day } from '../day-log';
+import { accountOf, handleOf, OUTSIDERS, PEOPLE } from '../cast';
+import { catchUp } from '../catch-up';
+import { type Day, knownApprovals, requestIdOf } from '../day-log';
 import { ask } from '../panel';
+import { recordsIn } from '../records';
 import type { Action } from './action';
 
 const HOUR_MS = 3_600_000;
@@ -49,5 +51,29 @@ export const comeBack: Action = {
     const { handle, id } = day.stage.random.pick(rulesKnown(day));
     const question = { words: 'ends a delegation', handle, functionKey: 'delegations/remove', payload: { id } };
     day.asked.push(await ask(day.stage, question));
+  },
+};
+
+/** An approver who is awaited delegates, and the delegate decides under My approvals. */
+export const decideAsDelegate: Action = {
+  weight: 1.5,
+  isPossible: (day) => knownApprovals(day).length > 0,
+  async run(day) {
+    const { stage, asked } = day;
+    const { id: approvalId, plan } = stage.random.pick(knownApprovals(day));
+    const steps = recordsIn(stage.sandbox).approvals.find(({ key }) => key === approvalId)?.approval.steps;
+    const approvers = steps?.find(({ status }) => status === 'open')?.approvers ?? [];
+    const handle = PEOPLE.find((each) => approvers.some(({ id, decision }) => handleOf(id) === each && !decision));
+    if (handle === undefined) return;
+    const to = stage.random.pick(PEOPLE.filter((each) => each !== handle));
+    const rule = { from: stage.now(), until: stage.now() + 6 * HOUR_MS, definitions: 'all', to: [accountOf(to)] };
+    asked.push(
+      await ask(stage, { words: `delegates to ${to}`, handle, functionKey: 'delegations/save', payload: rule }),
+    );
+    await catchUp(day);
+    const payload = { approvalId, decision: 'approve', comment: 'As agreed', requestId: requestIdOf(day) };
+    asked.push(
+      await ask(stage, { words: `approve ${plan.name}`, handle: to, functionKey: 'approvals/decide', payload }),
+    );
   },
 };

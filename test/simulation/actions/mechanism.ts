@@ -10,7 +10,7 @@ export const chooseForSite: Action = {
   isPossible: () => true,
   async run(day) {
     const { stage, mechanisms } = day;
-    const usual = stage.random.pick<Mechanism>([...MECHANISMS, 'both']);
+    const usual = stage.random.pick<Mechanism>([...MECHANISMS, 'both', 'both']);
     const allowed = MECHANISMS.filter((each) => each === usual || stage.random.chance(0.8));
     const words = `the site uses ${usual}, and allows ${allowed.join(', ')}`;
     if (await isSaved(day, words, () => askSettings(stage, 'mechanism/save', { usual, allowed })))

@@ -1,18 +1,28 @@
-import { OUTSIDERS } from '../cast';
-import { answer, linksIn, look } from '../outsiders';
+import { handleOf, OUTSIDERS, PEOPLE } from '../cast';
+import { catchUp } from '../catch-up';
+import { makeClick, send } from '../clicking';
+import { type Day, requestIdOf } from '../day-log';
+import { ANSWER_BUTTON, answer, linksIn, look, sendQuestion } from '../outsiders';
+import { ask } from '../panel';
+import { recordsIn } from '../records';
+import { messagesIn, type SeenMessage } from '../slack-message';
 import type { Action } from './action';
+import { sendForm } from './slack';
+
+const hasLinks = ({ stage }: Day): boolean => linksIn(stage).length > 0;
 
 export const scan: Action = {
   weight: 1.5,
-  isPossible: ({ stage }) => linksIn(stage).length > 0,
+  isPossible: hasLinks,
   async run({ stage, links }) {
     links.push(await look(stage, stage.random.pick(linksIn(stage))));
   },
 };
 
 export const decide: Action = {
-  weight: 4,
-  isPossible: ({ stage }) => linksIn(stage).length > 0,
+  weight: 14,
+  isFree: true,
+  isPossible: hasLinks,
   async run({ stage, links }) {
     const { random } = stage;
     const link = random.pick(linksIn(stage));
@@ -23,5 +33,58 @@ export const decide: Action = {
     };
     const used = await answer(stage, link, wish);
     if (used !== undefined) links.push(used);
+  },
+};
+
+/** Now and then with a double click. */
+export const askQuestion: Action = {
+  weight: 14,
+  isFree: true,
+  isPossible: hasLinks,
+  async run(day) {
+    const { stage, links } = day;
+    const { random } = stage;
+    const text = `What about clause ${links.length}?`;
+    const sent = await sendQuestion(stage, random.pick(linksIn(stage)), { text, times: random.pick([1, 1, 2]) });
+    links.push(...sent);
+    if (sent.length > 0 && random.chance(0.5)) await catchUp(day);
+  },
+};
+
+const hasQuestions = ({ links }: Day): boolean => links.some(({ question }) => question !== undefined);
+
+/** Mostly by the requester, and also if it has its answer. */
+export const answerOnPanel: Action = {
+  weight: 10,
+  isFree: true,
+  isPossible: hasQuestions,
+  async run(day) {
+    const { stage, asked } = day;
+    const all = recordsIn(stage.sandbox).approvals.filter(({ approval }) => approval.questions.length > 0);
+    if (all.length === 0) return;
+    const { id: approvalId, definition, requester, questions } = stage.random.pick(all).approval;
+    const action = { type: 'answer', question: stage.random.pick(questions).sequence, comment: 'It is included.' };
+    const question = {
+      words: `answer question ${action.question} on ${definition.name}`,
+      handle: stage.random.chance(0.8) ? handleOf(requester) : stage.random.pick(PEOPLE),
+      where: stage.plans.find(({ name }) => name === definition.name)?.place,
+      functionKey: 'approvals/act',
+      payload: { approvalId, action, requestId: requestIdOf(day) },
+    };
+    asked.push(await ask(stage, question));
+  },
+};
+
+const answerable = ({ stage }: Day): readonly SeenMessage[] =>
+  messagesIn(stage.sandbox).filter(({ buttons }) => buttons.includes(ANSWER_BUTTON));
+
+export const answerInSlack: Action = {
+  weight: 20,
+  isPossible: (day) => hasQuestions(day) && answerable(day).length > 0,
+  async run(day) {
+    const { stage } = day;
+    await send(stage, makeClick(stage, stage.random.pick(answerable(day)), ANSWER_BUTTON));
+    await catchUp(day);
+    if (sendForm.isPossible(day)) await sendForm.run(day);
   },
 };

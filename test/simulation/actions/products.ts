@@ -91,7 +91,7 @@ export const deactivate: Action = {
 };
 
 export const reactivate: Action = {
-  weight: 0.5,
+  weight: 1.2,
   isPossible: (day) => absent(day).length > 0,
   run: async (day) => setActive(day, day.stage.random.pick(absent(day)), true),
 };

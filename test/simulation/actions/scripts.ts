@@ -16,7 +16,9 @@ export const callApi: Action = {
   async run(day) {
     const { stage, api, calls } = day;
     const kind = stage.random.pick(['genuine', 'genuine', 'genuine', 'wrong token', 'no token'] as const);
-    calls.push(await startByApi(stage, planFor(day), api, kind));
+    const plan = planFor(day);
+    calls.push(await startByApi(stage, plan, api, kind));
+    if (stage.random.chance(0.3)) calls.push(await startByApi(stage, plan, api, kind));
   },
 };
 

@@ -3,10 +3,9 @@ import { OTHER_TEAM, slackOf, TEAM, TEAMS } from '../cast';
 import type { Day } from '../day-log';
 import type { Errand } from '../scheduler';
 import { askSettings, type Told } from '../settings';
-import { newToken } from '../slack-connect';
+import { lose, newToken, revokeIn } from '../slack-connect';
 import type { Consent } from '../slack-log';
 import type { Stage } from '../stage';
-import { disturbanceAt } from '../weather';
 import type { Action } from './action';
 
 const installedIn = ({ sandbox }: Stage) =>
@@ -16,29 +15,14 @@ const installedIn = ({ sandbox }: Stage) =>
 const toLose = ({ stage }: Day) =>
   installedIn(stage).includes(TEAM) ? [TEAM, ...installedIn(stage)] : installedIn(stage);
 
-/** Slack's event may arrive twice, or after the app was connected again. */
-function lose(day: Day, words: string, team: string, act: () => void): void {
-  const { stage, slackDeeds } = day;
-  const { faults } = stage.sandbox;
-  const disturbed = stage.random.chance(0.5);
-  if (disturbed) faults.add([disturbanceAt('slack-event:*', stage.random)]);
-  slackDeeds.push({ type: 'lost', team, at: stage.now(), disturbed });
-  act();
-  faults.clear();
-  stage.story.tell(`${words} in ${team}`);
-}
-
 export const revoke: Action = {
-  weight: 0.3,
+  weight: 0.4,
   isPossible: (day) => toLose(day).length > 0,
-  async run(day) {
-    const team = day.stage.random.pick(toLose(day));
-    lose(day, 'the token of the app is revoked', team, () => day.stage.sandbox.slack.revoke(team));
-  },
+  run: async (day) => revokeIn(day, day.stage.random.pick(toLose(day))),
 };
 
 export const uninstall: Action = {
-  weight: 0.3,
+  weight: 0.4,
   isPossible: (day) => toLose(day).length > 0,
   async run(day) {
     const { sandbox, random } = day.stage;

@@ -75,7 +75,7 @@ export const receiverChanges: Action = {
   isFree: true,
   isPossible: ({ webhook }) => webhook !== undefined,
   async run({ stage }) {
-    const answer = stage.random.pick([204, 204, 400, 429, 503, 'down'] as const);
+    const answer = stage.random.pick([204, 204, 400, 429, 503, 503, 503, 'down'] as const);
     stage.sandbox.receiver.answer(answer);
     stage.story.tell(`the receiver answers ${answer}`);
   },

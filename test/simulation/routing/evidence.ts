@@ -2,8 +2,9 @@ import type { WorkItemView } from '../../../sandbox/jira/jira';
 import type { Day } from '../day-log';
 import type { KeptEntry, KeptRow, Records } from '../records';
 import { type SeenMessage, workMessagesIn } from '../slack-message';
-import type { Ticket } from './log';
+import type { Pool, Ticket } from './log';
 import { type KeptAssignment, type WorkRecords, workEvent, workRecordsIn } from './records';
+import { type ScheduleEvent, scheduleLogOf } from './schedules';
 
 export type WorkEvent = ReturnType<typeof workEvent.parse> & Pick<KeptEntry, 'at' | 'sequence' | 'list'>;
 
@@ -18,6 +19,7 @@ export type WorkCase = Ticket & {
 export type WorkEvidence = WorkRecords & {
   readonly day: Day;
   readonly cases: readonly WorkCase[];
+  readonly schedules: ReadonlyMap<Pool, readonly ScheduleEvent[]>;
   readonly rows: readonly KeptRow[];
   readonly messages: readonly SeenMessage[];
 };
@@ -34,7 +36,8 @@ export function gatherWork(day: Day, { audit, rows }: Records): WorkEvidence {
     return { ...ticket, kept, events, shown: sandbox.jira.workItem(ticket.id) };
   });
   const own = rows.filter(({ approvalId }) => /^(asg|bdl|sch)-/.test(approvalId));
-  return { ...records, day, cases, rows: own, messages: workMessagesIn(sandbox) };
+  const schedules = new Map(day.routing.pools.map((pool) => [pool, scheduleLogOf(pool, audit)]));
+  return { ...records, day, cases, schedules, rows: own, messages: workMessagesIn(sandbox) };
 }
 
 /** An invocation acts on what it has read at most this long ago. */
@@ -75,7 +78,7 @@ export const sightsOf = (
     .map((people) => people.includes(handle));
 
 /** Adds records, logs and rows to the story, to find out why a promise was broken. */
-export function tellWork({ day: { stage }, cases, rows, bundles }: WorkEvidence): void {
+export function tellWork({ day: { stage }, cases, rows, bundles, schedules }: WorkEvidence): void {
   for (const { titles, kept, events } of cases) {
     stage.story.detail(`the record of ${titles[0]}: ${JSON.stringify(kept)}`);
     for (const { at, ...event } of events) {
@@ -84,5 +87,6 @@ export function tellWork({ day: { stage }, cases, rows, bundles }: WorkEvidence)
       );
     }
   }
-  for (const each of [...bundles, ...rows]) stage.story.detail(`stored for routing: ${JSON.stringify(each)}`);
+  for (const each of [...bundles, ...schedules.values(), ...rows])
+    stage.story.detail(`stored for routing: ${JSON.stringify(each)}`);
 }

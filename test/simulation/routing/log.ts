@@ -1,11 +1,11 @@
 import type { WorkItemView } from '../../../sandbox/jira/jira';
 import type { Click, SentClick } from '../clicking';
 import type { Asked } from '../panel';
-import type { Stage } from '../stage';
+import type { Attempt, Stage } from '../stage';
 import type { Timeline } from '../world-log';
 import type { PlannedPool, PlannedRule } from './plan';
 
-/** What a person did to a work item in Jira. */
+/** What happened to a work item in Jira. */
 export type Edit = {
   readonly type:
     | 'create'
@@ -18,10 +18,13 @@ export type Edit = {
     | 'rename'
     | 'restrict'
     | 'tamper'
+    | 'late-write'
     | 'delete';
   readonly at: number;
   /** Set if the edit chose an assignee, or removed them. */
   readonly choice?: { readonly to: string | undefined };
+  /** The assignee that a late write of the app has set. */
+  readonly stray?: string;
   /** Forge never delivers its event. */
   readonly isLost: boolean;
 };
@@ -35,8 +38,26 @@ export type Ticket = {
   readonly edits: Edit[];
 };
 
-export type Pool = PlannedPool & { readonly id: string; readonly members: Timeline<readonly string[]> };
-type Space = { readonly key: string; readonly rules: readonly PlannedRule[]; readonly isOn: Timeline<boolean> };
+export type Position = 'off' | 'shadow' | 'on';
+export type Switched = { readonly position: Timeline<Position> };
+export type Pool = PlannedPool & Switched & { readonly id: string; readonly members: Timeline<readonly string[]> };
+type Space = Switched & { readonly key: string; readonly rules: readonly PlannedRule[] };
+
+/** A request to the web API. Its repeats share this object. */
+export type ApiWrite = {
+  readonly key: string;
+  readonly verb: 'request' | 'accept' | 'decline' | 'reassign' | 'release';
+  readonly ticket: string;
+  readonly body: Readonly<Record<string, unknown>>;
+  readonly reusesKey?: boolean;
+};
+export type ApiCall = { readonly write: ApiWrite } & Attempt<{ readonly status: number; readonly text: string }>;
+
+/** Its answer does not ask the script to try again. */
+export const isFinal = ({ answer }: ApiCall): boolean =>
+  answer !== undefined && answer.status <= 422 && !answer.text.includes('still-running');
+
+export const isRepeat = ({ answer }: ApiCall): boolean => answer?.text.includes('"repeated":true') === true;
 
 /** Everything that people did about routing. On days without it, all lists are empty. */
 export type RoutingLog = {
@@ -48,6 +69,9 @@ export type RoutingLog = {
   readonly clicks: SentClick[];
   /** Clicks to send later, or again. */
   readonly kept: Click[];
+  readonly calls: ApiCall[];
+  /** For the web API. */
+  token?: string;
 };
 
 export const createRoutingLog = (): RoutingLog => ({
@@ -58,6 +82,7 @@ export const createRoutingLog = (): RoutingLog => ({
   asked: [],
   clicks: [],
   kept: [],
+  calls: [],
 });
 
 /** Where the app shows the state of an assignment in Jira. */
@@ -74,8 +99,9 @@ export const liveTickets = ({ routing, stage }: RoutingDay): readonly LiveTicket
     return item === undefined ? [] : [{ ...item, ...ticket }];
   });
 
-/** Whether routing was on in each space that the ticket was in, for each state of their switches. */
+/** Whether routing was on or in shadow mode in each space that the ticket was in, for each state of their switches. */
 export const switchesOf = ({ routing }: RoutingDay, { space }: Ticket, from: number, to: number): readonly boolean[] =>
   space
     .between(from, to)
-    .flatMap((key) => routing.spaces.find((each) => each.key === key)?.isOn.between(from, to) ?? [false]);
+    .flatMap((key) => routing.spaces.find((each) => each.key === key)?.position.between(from, to) ?? ['off'])
+    .map((position) => position !== 'off');

@@ -80,8 +80,8 @@ function planRule(space: string, priority: string, pools: readonly PlannedPool[]
     mode: random.chance(0.65) ? 'automatic' : random.pick(rareModes),
     skills: random.chance(0.25) ? [SKILL] : [],
     prefer: random.chance(0.3) ? ['reporter'] : [],
-    needsAcceptance: random.chance(0.75),
+    needsAcceptance: random.chance(0.65),
     acceptMinutes: random.pick([5, 30, 240]),
-    takesBack: random.chance(0.25),
+    takesBack: random.chance(0.35),
   };
 }

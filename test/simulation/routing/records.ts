@@ -17,9 +17,9 @@ const assignment = z.object({
       phase: z.object({ type: z.string(), to: person.optional(), round, obstacle: text }),
     })
     .optional(),
-  routing: z.object({ poolName: z.string(), ruleName: z.string() }).optional(),
+  routing: z.object({ poolName: z.string(), ruleName: z.string(), takesBack: z.boolean().optional() }).optional(),
   escalation: z.object({ round, to: person }).optional(),
-  write: z.object({ status: z.string() }).optional(),
+  write: z.object({ status: z.string(), replaces: z.array(person.nullable()) }).optional(),
   closed: z.object({}).optional(),
   wasRouted: z.boolean().optional(),
   withdrawn: text,
@@ -51,7 +51,10 @@ export const workEvent = z.object({
   why: text,
   reason: text,
   ruleName: text,
+  pool: text,
   poolName: text,
+  /** Of the web API. */
+  token: z.object({}).optional(),
   until: z.number().optional(),
 });
 
@@ -81,3 +84,6 @@ export function workRecordsIn({ kvs, world, clock }: Sandbox): WorkRecords {
     unfinished: records.filter(isUnfinished).map(({ key }) => key),
   };
 }
+
+export const assignmentOf = (sandbox: Sandbox, { id }: { readonly id: string }): KeptAssignment | undefined =>
+  workRecordsIn(sandbox).assignments.find(({ item }) => item.id === id);

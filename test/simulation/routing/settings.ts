@@ -3,6 +3,7 @@ import { accountOf, TEAM } from '../cast';
 import type { Day } from '../day-log';
 import { accepted } from '../settings';
 import { createTimeline } from '../world-log';
+import type { Position } from './log';
 import { HAND_OVER, type PlannedPool, PRIORITIES, planRouting, SKILL, WEEK_MS } from './plan';
 
 export const savedPool = z.object({ id: z.string(), version: z.number() });
@@ -27,7 +28,7 @@ function toRotationForm({ layers }: PlannedPool): object {
   return { timeZone: 'UTC', layers: all.map((people) => ({ people, start, handOver, current: people[0] })) };
 }
 
-/** Saves the pools, their rotations and the tables. */
+/** Saves the pools, their rotations and the tables, and creates a token. */
 export async function prepareRouting({ stage, routing }: Day): Promise<void> {
   const { pools, tables } = planRouting(stage.random);
   stage.story.detail(`the plan of routing: ${JSON.stringify([pools, ...tables])}`);
@@ -36,7 +37,7 @@ export async function prepareRouting({ stage, routing }: Day): Promise<void> {
   for (const pool of pools) {
     const { id } = savedPool.parse(await accepted(stage, 'pools/save', { pool: toPoolForm(pool) }));
     await accepted(stage, 'schedule/save', { poolId: id, rotation: toRotationForm(pool) });
-    routing.pools.push({ ...pool, id, members: createTimeline(pool.people) });
+    routing.pools.push({ ...pool, id, members: createTimeline(pool.people), position: createTimeline<Position>('on') });
   }
   const idOf = (name?: string): string | undefined => routing.pools.find((pool) => pool.name === name)?.id;
   for (const [key, planned] of tables) {
@@ -47,7 +48,9 @@ export async function prepareRouting({ stage, routing }: Day): Promise<void> {
       fallbackPool: idOf(rule.fallbackPool),
     }));
     await accepted(stage, 'routing/save', { space: key, version: 0, table: { rules } });
-    routing.spaces.push({ key, rules: planned, isOn: createTimeline(true) });
+    routing.spaces.push({ key, rules: planned, position: createTimeline<Position>('on') });
   }
+  const token = { name: 'Dispatch', scopes: ['assignments:write', 'assignments:answer'], days: 365 };
+  routing.token = z.object({ secret: z.string() }).parse(await accepted(stage, 'api/add-token', token)).secret;
   await stage.sandbox.travel(5_000);
 }

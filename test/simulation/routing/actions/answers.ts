@@ -3,10 +3,10 @@ import { accountOf, PEOPLE } from '../../cast';
 import { type Click, madeAgain, makeClick, send } from '../../clicking';
 import type { Day } from '../../day-log';
 import { present } from '../../happening';
-import { ask } from '../../panel';
 import { type SeenMessage, workMessagesIn } from '../../slack-message';
+import { actOn } from '../editing';
 import { liveTickets } from '../log';
-import { workRecordsIn } from '../records';
+import { assignmentOf } from '../records';
 
 /** In a channel, any member can press a button. */
 const pressable = ({ stage, world }: Day): readonly SeenMessage[] =>
@@ -20,7 +20,7 @@ const pressable = ({ stage, world }: Day): readonly SeenMessage[] =>
           .map((handle) => ({ ...seen, handle })) ?? seen,
     );
 
-const WEIGHTS: Readonly<Record<string, number>> = { open: 0, accept: 3, confirm: 3, 'accept-all': 4, choose: 6 };
+const WEIGHTS: Readonly<Record<string, number>> = { open: 0, accept: 5, confirm: 3, 'accept-all': 4, choose: 6 };
 
 function freshClick(day: Day): Click {
   const { random } = day.stage;
@@ -30,7 +30,7 @@ function freshClick(day: Day): Click {
 }
 
 export const press: Action = {
-  weight: 36,
+  weight: 48,
   isPossible: (day) => pressable(day).length > 0,
   async run(day) {
     const { stage, routing } = day;
@@ -42,7 +42,7 @@ export const press: Action = {
 
 /** On a screen that still shows the message as it was. */
 export const pressStale: Action = {
-  weight: 8,
+  weight: 11,
   isPossible: ({ routing }) => routing.kept.length > 0,
   async run({ stage, routing }) {
     const click = stage.random.pick(routing.kept);
@@ -57,8 +57,8 @@ export const actOnPanel: Action = {
   async run(day) {
     const { stage, routing } = day;
     const { random } = stage;
-    const { id, key, titles } = random.pick(liveTickets(day));
-    const kept = workRecordsIn(stage.sandbox).assignments.find(({ item }) => item.id === id);
+    const ticket = random.pick(liveTickets(day));
+    const kept = assignmentOf(stage.sandbox, ticket);
     const [nominee, holder] = [kept?.search?.phase.to, kept?.holder?.id];
     const lead = routing.pools.find(({ name }) => name === kept?.routing?.poolName)?.lead;
     const reason = random.chance(0.8) ? 'said on the panel' : undefined;
@@ -73,13 +73,6 @@ export const actOnPanel: Action = {
       { weight: 1, by: undefined, action: { type: 'route-again' } },
     ]);
     const handle = present(day).find((each) => each === by && random.chance(0.85)) ?? random.pick(present(day));
-    const question = {
-      words: `${JSON.stringify(action)} on ${titles[0]}`,
-      handle,
-      where: { kind: 'work-item', id, key, title: '' },
-      functionKey: 'assignments/act',
-      payload: { action, requestId: `request-${routing.asked.length}` },
-    } as const;
-    routing.asked.push(await ask(stage, question));
+    await actOn(day, ticket, handle, action);
   },
 };

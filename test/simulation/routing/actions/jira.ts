@@ -1,28 +1,16 @@
 import type { Action } from '../../actions/action';
 import { deliver } from '../../actions/world';
 import { ADMIN, APP, accountOf, handleOf, PEOPLE } from '../../cast';
+import { catchUp } from '../../catch-up';
 import type { Day } from '../../day-log';
-import { happens, present } from '../../happening';
-import { createTimeline, noteReaders } from '../../world-log';
-import { type Edit, type LiveTicket, liveTickets, PROPERTY, type Ticket } from '../log';
+import { present } from '../../happening';
+import { createTimeline } from '../../world-log';
+import { type Change, editing, inJira, isOpen, peopleOn, type Scene } from '../editing';
+import { type LiveTicket, PROPERTY, type Ticket } from '../log';
 import { PRIORITIES, SPACES } from '../plan';
+import { assignmentOf } from '../records';
 
 const MOST_TICKETS = 4;
-const LOST_EVENTS = 0.08;
-
-/** Returns what to log. Unlike others, the event of this change may be lost. */
-async function inJira(day: Day, words: string, act: () => unknown): Promise<Pick<Edit, 'at' | 'isLost'>> {
-  const { stage } = day;
-  const isLost = stage.random.chance(LOST_EVENTS);
-  if (isLost) stage.sandbox.faults.add([{ at: 'event:*', kind: 'lost' }]);
-  await happens(day, isLost ? `${words} ! the event is lost` : words, act);
-  noteReaders(
-    day.world,
-    stage,
-    day.routing.tickets.map(({ id }) => id),
-  );
-  return { at: stage.now(), isLost };
-}
 
 const nextTitle = ({ routing }: Day): string => `Ticket${101 + routing.tickets.flatMap(({ titles }) => titles).length}`;
 
@@ -65,14 +53,17 @@ async function createTickets(day: Day, count: number, [key, priority]: Target): 
 }
 
 export const create: Action = {
-  weight: 12,
+  weight: 24,
   isPossible: ({ routing }) => routing.tickets.length < MOST_TICKETS,
-  run: (day) => createTickets(day, 1, anyTarget(day)),
+  async run(day) {
+    await createTickets(day, 1, anyTarget(day));
+    if (day.stage.random.chance(0.5)) await catchUp(day);
+  },
 };
 
 /** Enough for one message that lists them. */
 export const createSeveral: Action = {
-  weight: 14,
+  weight: 28,
   isPossible: ({ routing }) => routing.tickets.length === 0,
   async run(day) {
     const { stage, routing } = day;
@@ -82,41 +73,10 @@ export const createSeveral: Action = {
     for (const _ of routing.tickets) await deliver.run(day);
     while (stage.scheduler.waiting() > 0) await stage.release();
     await stage.jump(2_000);
+    if (stage.random.chance(0.5)) await catchUp(day);
   },
 };
 
-type Scene = Pick<Day['stage'], 'random'> & {
-  readonly day: Day;
-  readonly jira: Day['stage']['sandbox']['jira'];
-  readonly ticket: LiveTicket;
-  /** The account of a person who may see the ticket. */
-  readonly by: string;
-};
-type Change = Pick<Edit, 'choice'> & { readonly detail?: string; act(): unknown };
-
-const peopleOn = ({ readers }: LiveTicket): readonly string[] =>
-  readers.filter((account) => PEOPLE.includes(handleOf(account)));
-
-const editing = (
-  type: Edit['type'],
-  weight: number,
-  fits: (ticket: LiveTicket, day: Day) => boolean,
-  plan: (scene: Scene) => Change,
-): Action => ({
-  weight,
-  isPossible: (day) => liveTickets(day).some((ticket) => fits(ticket, day)),
-  async run(day) {
-    const { random, sandbox } = day.stage;
-    const ticket = random.pick(liveTickets(day).filter((each) => fits(each, day)));
-    const by = random.pick(peopleOn(ticket));
-    const { detail = '', choice, act } = plan({ day, random, jira: sandbox.jira, ticket, by });
-    const words = `${handleOf(by)} in Jira: ${type} ${ticket.titles[0]} ${detail}`.trim();
-    const done = await inJira(day, choice ? `${words} to ${choice.to ?? 'no one'}` : words, act);
-    ticket.edits.push({ type, choice, ...done });
-  },
-});
-
-const isOpen = ({ statusCategory }: LiveTicket): boolean => statusCategory !== 'done';
 const isClosed = (ticket: LiveTicket): boolean => !isOpen(ticket);
 const isAssigned = (ticket: LiveTicket): boolean => isOpen(ticket) && ticket.assignee !== undefined;
 const isToDo = ({ statusCategory }: LiveTicket): boolean => statusCategory === 'new';
@@ -125,10 +85,18 @@ const isLimited = ({ id }: LiveTicket, { world, stage }: Day): boolean =>
 const othersOn = (ticket: LiveTicket): readonly string[] => peopleOn(ticket).filter((each) => each !== ticket.assignee);
 const hasOthers = (ticket: LiveTicket): boolean => isOpen(ticket) && othersOn(ticket).length > 0;
 
-export const assignByHand = editing('assign', 6, hasOthers, ({ random, jira, ticket, by }) => {
+function toAnother({ random, jira, ticket, by }: Scene): Change {
   const to = random.pick(othersOn(ticket));
   return { choice: { to: handleOf(to) }, act: () => jira.assign(ticket.id, to, by) };
-});
+}
+
+function mayBeTakenBack(ticket: LiveTicket, { stage }: Day): boolean {
+  const isUntouched = isToDo(ticket) && ticket.edits.every(({ choice }) => choice === undefined);
+  return isUntouched && hasOthers(ticket) && assignmentOf(stage.sandbox, ticket)?.routing?.takesBack === true;
+}
+
+export const assignByHand = editing('assign', 6, hasOthers, toAnother);
+export const assignAgainstRule = editing('assign', 10, mayBeTakenBack, toAnother);
 
 export const emptyAssignee = editing('assign', 3, isAssigned, ({ jira, ticket, by }) => ({
   choice: { to: undefined },
@@ -137,13 +105,13 @@ export const emptyAssignee = editing('assign', 3, isAssigned, ({ jira, ticket, b
 
 export const start = editing('start', 5, isToDo, ({ jira, ticket, by }) => ({ act: () => jira.start(ticket.id, by) }));
 
-export const flag = editing('flag', 2, isOpen, ({ jira, ticket, by }) => ({
+export const flag = editing('flag', 3, isOpen, ({ jira, ticket, by }) => ({
   act: () => jira.flag(ticket.id, !ticket.flagged, by),
 }));
 
 export const close = editing('close', 4, isOpen, ({ jira, ticket, by }) => ({ act: () => jira.close(ticket.id, by) }));
 
-export const reopen = editing('reopen', 6, isClosed, ({ jira, ticket, by }) => ({
+export const reopen = editing('reopen', 8, isClosed, ({ jira, ticket, by }) => ({
   act: () => jira.reopen(ticket.id, by),
 }));
 
@@ -165,7 +133,7 @@ export const rename = editing('rename', 4, isLimited, ({ day, jira, ticket, by }
   return { detail: `as ${summary}`, act: () => jira.edit(ticket.id, { fields: { summary } }, by) };
 });
 
-export const restrict = editing('restrict', 4, isOpen, ({ day, random, jira, ticket }) => {
+export const restrict = editing('restrict', 5, isOpen, ({ day, random, jira, ticket }) => {
   const users = [ADMIN, ...random.some(PEOPLE, random.int(1, 4)).map(accountOf), ...(random.chance(0.8) ? [APP] : [])];
   day.world.limited.get(ticket.id)?.set(day.stage.now(), true);
   return { detail: `to ${users.map(handleOf).join(', ')}`, act: () => jira.restrict(ticket.id, { users }, ADMIN) };

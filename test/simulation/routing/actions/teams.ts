@@ -1,9 +1,11 @@
 import type { Action } from '../../actions/action';
 import { PEOPLE } from '../../cast';
+import { catchUp } from '../../catch-up';
 import type { Day } from '../../day-log';
 import { present } from '../../happening';
 import { call } from '../../panel';
 import { accepted, askSettings, isSaved, type Told } from '../../settings';
+import type { Position, Switched } from '../log';
 import { workRecordsIn } from '../records';
 import { savedPool, toPoolForm } from '../settings';
 
@@ -50,24 +52,44 @@ export const leaveOrJoin: Action = {
   },
 };
 
-function switching(isOn: boolean, weight: number): Action {
-  const spacesOf = ({ routing, stage }: Day): Day['routing']['spaces'] =>
-    routing.spaces.filter((each) => each.isOn.at(stage.now()) !== isOn);
+type Switch = Switched & { readonly name: string; save(to: Position): Promise<Told> };
+
+const ofSpaces = ({ routing, stage }: Day): readonly Switch[] =>
+  routing.spaces.map(({ key, position }) => ({
+    name: key,
+    position,
+    save: (to) => askSettings(stage, 'routing/switch', { space: key, isOn: to !== 'off', isShadow: to === 'shadow' }),
+  }));
+
+const ofPools = ({ routing, stage }: Day): readonly Switch[] =>
+  routing.pools.map(({ id, name, position }) => ({
+    name,
+    position,
+    save: (to) => askSettings(stage, 'pools/switch', { id, position: to }),
+  }));
+
+function switching(switchesIn: (day: Day) => readonly Switch[], to: Position, weight: number): Action {
+  const others = (day: Day): readonly Switch[] =>
+    switchesIn(day).filter(({ position }) => position.at(day.stage.now()) !== to);
   return {
     weight,
-    isPossible: (day) => day.routing.tickets.length > 0 && spacesOf(day).length > 0,
+    isFree: true,
+    isPossible: (day) => day.routing.tickets.length > 0 && others(day).length > 0,
     async run(day) {
-      const { stage } = day;
-      const space = stage.random.pick(spacesOf(day));
-      const save = (): Promise<Told> => askSettings(stage, 'routing/switch', { space: space.key, isOn });
-      if (await isSaved(day, `routing is ${isOn ? 'on' : 'off'} in ${space.key}`, save))
-        space.isOn.set(stage.now(), isOn);
+      const { random, now } = day.stage;
+      const { name, position, save } = random.pick(others(day));
+      if (await isSaved(day, `the switch of ${name} is ${to}`, () => save(to))) position.set(now(), to);
+      if (to !== 'on' && random.chance(0.5)) await catchUp(day);
     },
   };
 }
 
-export const switchOff = switching(false, 0.8);
-export const switchOn = switching(true, 5);
+export const spaceOff = switching(ofSpaces, 'off', 1.5);
+export const spaceInShadow = switching(ofSpaces, 'shadow', 1.5);
+export const spaceOn = switching(ofSpaces, 'on', 12);
+export const poolOff = switching(ofPools, 'off', 0.8);
+export const poolInShadow = switching(ofPools, 'shadow', 1.5);
+export const poolOn = switching(ofPools, 'on', 12);
 
 export const reconcile: Action = {
   weight: 2,

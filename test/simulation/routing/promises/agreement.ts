@@ -19,6 +19,9 @@ export const recordPromises = (work: WorkEvidence): string[] => [
       'its property was repaired more often than changed':
         events.filter(({ cause }) => cause === 'property-changed').length >
         edits.filter(({ type }) => type === 'tamper').length,
+      'its assignee was restored more often than written late':
+        events.filter(({ cause }) => cause === 'late-write').length >
+        edits.filter(({ type }) => type === 'late-write').length,
       'its log tells of another offer': openOfferAfter(events)?.sequence !== kept?.search?.phase.round,
     }),
   ),
@@ -38,7 +41,7 @@ const isOpenWorkOf = (handle: string, kept: KeptAssignment): boolean =>
 /** Forge lost an event or a task, or sent none: for a property, or because the app could not see the work item. */
 export const needsDailyCheck = (day: Day, ticket: Ticket): boolean =>
   hasLostEvents({ day }) ||
-  ticket.edits.some(({ isLost, type }) => isLost || type === 'tamper') ||
+  ticket.edits.some(({ isLost, type }) => isLost || type === 'tamper' || type === 'late-write') ||
   sightsOf(day, ticket, APP, 0, day.stage.now()).includes(false);
 
 /** The records agree with Jira, with the pools and with the switches. */

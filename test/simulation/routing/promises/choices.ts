@@ -12,7 +12,8 @@ import {
   type WorkEvidence,
 } from '../evidence';
 import { type Pool, switchesOf } from '../log';
-import { HAND_OVER, type PlannedRule, PRIORITIES, WEEK_MS } from '../plan';
+import { type PlannedRule, PRIORITIES } from '../plan';
+import { onCallAt, overridesAfter, type ScheduleEvent } from '../schedules';
 
 /** Baton chooses by the first rule that matches, and only people who can take the work. */
 export const choicePromises = (work: WorkEvidence): string[] =>
@@ -32,7 +33,7 @@ export const choicePromises = (work: WorkEvidence): string[] =>
     }),
   );
 
-type Choice = WorkEvent & {
+type Choice = Omit<WorkEvent, 'pool'> & {
   readonly to: string;
   readonly each: WorkCase;
   readonly rule: PlannedRule;
@@ -41,13 +42,18 @@ type Choice = WorkEvent & {
   readonly round: readonly WorkEvent[];
 };
 
-function rulePromises({ each, rule, at }: Choice, { routing }: Day): string[] {
+function rulePromises({ each, rule, at, round }: Choice, { routing }: Day): string[] {
   const space = routing.spaces.find(({ rules }) => rules.includes(rule));
   const own = space?.rules.find(({ mode }, index) => PRIORITIES[index] === each.priority && mode !== 'off');
+  // A round keeps the rule that it got while the pool of its own was off.
+  const positions = routing.pools
+    .find(({ name }) => name === own?.pool)
+    ?.position.between((round[0]?.at ?? at) - LAG_MS, at);
+  const isLastDue = own === undefined || positions?.includes('off');
   return brokenOf({
-    [`by the rule ${rule.name}`]: rule !== (own ?? space?.rules.at(-1)),
+    [`by the rule ${rule.name}`]: rule !== own && !(isLastDue && rule === space?.rules.at(-1)),
     'by the rules of another space': !each.space.between(0, at).includes(space?.key ?? ''),
-    'while routing is off': !space?.isOn.between(at - LAG_MS, at).includes(true),
+    'while routing is off': space?.position.between(at - LAG_MS, at).every((position) => position === 'off'),
   });
 }
 
@@ -81,7 +87,7 @@ function isAway({ routing, asked }: Day, person: string, at: number): boolean {
   );
 }
 
-function memberPromises(choice: Choice, { day, cases }: WorkEvidence): string[] {
+function memberPromises(choice: Choice, { day, cases, schedules }: WorkEvidence): string[] {
   const { each, rule, pool, to, at } = choice;
   const needsSkill = rule.skills.length > 0 && [rule.pool, rule.fallbackPool].includes(pool.name);
   const load = cases.filter((other) => other !== each && isCarried(day, other, choice)).length;
@@ -91,21 +97,29 @@ function memberPromises(choice: Choice, { day, cases }: WorkEvidence): string[] 
       .flat()
       .includes(to),
     'who lacks the skill': needsSkill && !pool.skilled.includes(to),
-    'who is off shift': !isOnShift(choice, at) && !isOnShift(choice, at - LAG_MS),
+    'who is off shift': ![at, at - LAG_MS].some((time) => isOnShift(choice, schedules.get(pool) ?? [], time)),
     [`who has ${load} of ${pool.capacity} already`]: load >= pool.capacity,
   });
 }
 
-function isOnShift({ rule, pool, to, why }: Choice, at: number): boolean {
-  const { hours = { from: 0, to: 24 }, layers, members } = pool;
+function isOnShift(choice: Choice, log: readonly ScheduleEvent[], at: number): boolean {
+  const { rule, pool, why } = choice;
+  const { hours = { from: 0, to: 24 } } = pool;
   const hour = new Date(at).getUTCHours();
   const isWorking = hours.from <= hour && hour < hours.to;
   if (rule.strategy !== 'on-call') return isWorking;
-  const turn = Math.floor((at - HAND_OVER) / WEEK_MS) + 1;
-  // People who leave the pool give up their turns.
-  const isAsPlanned = members.between(0, at).length === 1;
-  const isOnCall = layers.some((people) => (isAsPlanned ? people[turn % people.length] === to : people.includes(to)));
-  return isOnCall || (why !== 'on-call' && isWorking);
+  return isOnCall(choice, log, at) || (why !== 'on-call' && isWorking);
+}
+
+/** By any state of the schedule that the router may have read. */
+function isOnCall({ pool, to, at: chosenAt }: Choice, log: readonly ScheduleEvent[], at: number): boolean {
+  const recent = log.map((event) => event.at).filter((time) => Math.abs(time - chosenAt) < LAG_MS);
+  return [chosenAt - LAG_MS, ...recent].some((readAt) => {
+    const edits = log.filter((event) => event.at <= readAt);
+    if (pool.members.between(0, chosenAt).length === 1) return onCallAt(pool, edits, at).includes(to);
+    // People who leave the pool give up their turns.
+    return pool.layers.flat().includes(to) || overridesAfter(edits).some(({ person }) => person === to);
+  });
 }
 
 /** Whether the log of another ticket shows that it was this person's open work. */
@@ -119,7 +133,7 @@ function isCarried(day: Day, other: WorkCase, { to, at, pool }: Choice): boolean
     return false;
   const last = events.findLast(
     ({ type, outcome, who, because }) =>
-      ['accepted', 'reassigned', 'overridden', 'closed'].includes(type) ||
+      ['accepted', 'reassigned', 'overridden', 'released', 'closed'].includes(type) ||
       outcome === 'assigned' ||
       who === to ||
       because === 'moved',

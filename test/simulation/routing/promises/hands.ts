@@ -1,4 +1,4 @@
-import { handleOf, isAdmin } from '../../cast';
+import { ADMIN, handleOf, isAdmin } from '../../cast';
 import type { Day } from '../../day-log';
 import { statusPromise } from '../../promises/clicks';
 import {
@@ -45,6 +45,7 @@ const isCommand = ({ type, because, cause, by }: WorkEvent): boolean =>
   by !== undefined &&
   (type === 'accepted' ||
     type === 'reassigned' ||
+    type === 'released' ||
     because === 'declined' ||
     cause === 'asked' ||
     cause === 'hand-over');
@@ -52,9 +53,17 @@ const isCommand = ({ type, because, cause, by }: WorkEvent): boolean =>
 const wasChosen = ({ edits }: WorkCase, { to }: WorkEvent): boolean =>
   edits.some(({ choice }) => choice !== undefined && choice.to === to);
 
-const hasAsked = ({ routing }: Day, { id }: WorkCase, { by, at }: WorkEvent): boolean =>
-  routing.asked.some(({ handle, where, sentAt }) => handle === by && where?.id === id && sentAt <= at) ||
-  routing.clicks.some(({ click, sentAt }) => click.handle === by && sentAt <= at);
+function hasAsked({ routing }: Day, { id }: WorkCase, { by, at, token }: WorkEvent): boolean {
+  if (token !== undefined) {
+    return routing.calls.some(
+      ({ write, sentAt }) => write.ticket === id && handleOf(String(write.body.person ?? ADMIN)) === by && sentAt <= at,
+    );
+  }
+  return (
+    routing.asked.some(({ handle, where, sentAt }) => handle === by && where?.id === id && sentAt <= at) ||
+    routing.clicks.some(({ click, sentAt }) => click.handle === by && sentAt <= at)
+  );
+}
 
 function commandPromises(event: WorkEvent, before: readonly WorkEvent[], { routing }: Day): string[] {
   const { type, how, from, by = '', reason, cause } = event;
@@ -83,16 +92,19 @@ function mayReplace(event: WorkEvent, { at, choice }: Edit, each: WorkCase, day:
   const { type, cause, ruleName } = event;
   if (cause === 'holder-gone') return sightsOf(day, each, choice?.to ?? '', at - LAG_MS, event.at).includes(false);
   const rule = day.routing.spaces.flatMap(({ rules }) => rules).find(({ name }) => name === ruleName);
-  return rule?.takesBack === true || (isCommand(event) && (type === 'requested' || type === 'reassigned'));
+  return rule?.takesBack === true || (isCommand(event) && ['requested', 'reassigned', 'released'].includes(type));
 }
 
-function replyPromises({ day, cases }: WorkEvidence): string[] {
+function replyPromises({ day, cases, schedules }: WorkEvidence): string[] {
   return day.routing.clicks.flatMap((sent) => {
     const { click, errand } = sent;
     const own = cases.filter(
       ({ kept }) => kept !== undefined && (click.on.token?.startsWith('bdl-') || click.on.token?.startsWith(kept.key)),
     );
-    const isTrue = own.some(({ events }) => events.some(({ type, by }) => type === 'accepted' && by === click.handle));
+    const isTrue =
+      click.action === 'accept-swap'
+        ? [...schedules.values()].flat().some(({ swap, by }) => swap?.status === 'accepted' && by === click.handle)
+        : own.some(({ events }) => events.some(({ type, by }) => type === 'accepted' && by === click.handle));
     const lies = errand.replies.filter((text) => text.startsWith('You accepted') && !isTrue);
     return [...statusPromise(sent), ...lies.map((text) => `told "${text}", which is not true`)].map(
       (text) => `hands: ${errand.name}: ${text}`,

@@ -3,6 +3,7 @@ import { isMailed, isReplaced, postsOf, rowAt } from '../../promises/evidence';
 import { isCutOff } from '../../promises/messages';
 import { countPromise, isUnsure } from '../../promises/notices';
 import type { KeptRow } from '../../records';
+import { linkOf } from '../../slack-log';
 import { ABOUT_WORK, type SeenMessage } from '../../slack-message';
 import {
   brokenOf,
@@ -17,22 +18,28 @@ import {
 import type { KeptAssignment } from '../records';
 
 /** Each ask reaches its person once, has buttons as long as it is open, and names only what its reader may see. */
-export const workMessagePromises = (work: WorkEvidence): string[] => [
+export const workMessagePromises = (work: WorkEvidence, { isFinal }: { isFinal: boolean }): string[] => [
   ...inEachCase(work, 'asks', (each) => [
     ...each.events
       .filter((event) => isChoice(event) || event.type === 'escalated')
       .flatMap((event) => askPromises(each, event, work)),
     ...work.messages.flatMap((seen) => titlePromises(each, seen, work)),
   ]),
-  ...work.messages.flatMap((seen) =>
-    buttonPromises(seen, work).map((text) => `asks: "${seen.headline}: ${seen.plan}" to ${seen.handle} ${text}`),
-  ),
+  ...work.messages
+    .filter((seen) => !isCutOff(work.day, seen) || (isFinal && isInReachAgain(seen, work)))
+    .flatMap((seen) =>
+      buttonPromises(seen, work).map((text) => `asks: "${seen.headline}: ${seen.plan}" to ${seen.handle} ${text}`),
+    ),
   ...PEOPLE.flatMap((handle) => [...countPromises(handle, work), ...mailPromises(handle, work)]),
   ...work.rows.flatMap((row) => {
     const copies = work.messages.filter((seen) => seen.versions()[0]?.text.includes(`"${row.key}"`)).length;
     return copies > Math.max(1, postsOf(row)) ? [`asks: ${row.key} is in Slack ${copies} times`] : [];
   }),
 ];
+
+/** The app repairs its direct messages once their workspace is connected again. */
+const isInReachAgain = ({ team, channel }: SeenMessage, { day }: WorkEvidence): boolean =>
+  !day.world.inChannel.has(channel) && linkOf(day.slackDeeds, team, { connected: true }) === 'alive';
 
 const isAwaited = (kept: KeptAssignment | undefined, round: number): boolean =>
   kept?.search?.phase.round === round || kept?.escalation?.round === round;
@@ -74,7 +81,7 @@ const ANSWERS = ['accept', 'accept-all', 'confirm', 'assign'];
 
 function buttonPromises(seen: SeenMessage, work: WorkEvidence): string[] {
   const row = rowAt({ records: work }, seen);
-  if (!row?.kind.endsWith('request') || isCutOff(work.day, seen) || isReplaced(row, seen)) return [];
+  if (!row?.kind.endsWith('request') || isReplaced(row, seen)) return [];
   const asks = asksOf(row, work);
   const isOpen = asks.some(({ kept, round }) => isAwaited(kept, round));
   const isOwn = asks.some(({ kept, round }) => isHeld(kept, round) && kept?.withdrawn !== 'turned-off');

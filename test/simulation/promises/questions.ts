@@ -1,0 +1,71 @@
+import { handleOf, OUTSIDERS } from '../cast';
+import { historyOf } from '../history';
+import { ANSWER_BUTTON, type LinkUse } from '../outsiders';
+import type { KeptEntry } from '../records';
+import { brokenOf } from '../routing/evidence';
+import { type Case, type Evidence, isReplaced, nameOf, rowAt } from './evidence';
+import { isAsking, isCutOff } from './messages';
+
+/** A question of an external approver is recorded once, reaches the requester, and gets at most one answer. */
+export const questionPromises = (evidence: Evidence): string[] =>
+  [
+    ...evidence.day.links.flatMap((use) => formPromises(use, evidence)),
+    ...evidence.cases.flatMap((each) =>
+      each.entries
+        .filter(({ event }) => event.type === 'question.asked')
+        .flatMap((entry) =>
+          [...answerPromises(entry, each), ...buttonPromises(entry, each, evidence)].map(
+            (text) => `${nameOf(each)}: entry ${entry.sequence} ${text}`,
+          ),
+        ),
+    ),
+  ].map((text) => `questions: ${text}`);
+
+function formPromises({ question, link, answer }: LinkUse, { records, day }: Evidence): string[] {
+  if (question === undefined) return [];
+  const logged = records.audit.filter(({ event }) => event.comment === question);
+  const others = OUTSIDERS.filter((who) => who !== link.who);
+  const mails = day.stage.sandbox.mail.all().filter(({ text }) => text.includes(question));
+  return brokenOf({
+    'was confirmed, and is not recorded': answer?.page.includes('question is on its way') && logged.length === 0,
+    'is recorded twice': logged.length > 1,
+    'is recorded for another person': logged.some(({ event }) => handleOf(String(event.by)) !== link.who),
+    'is shown to another external approver':
+      mails.some(({ to }) => others.some((who) => who === to.address)) ||
+      day.links.some((use) => others.includes(use.link.who) && use.answer?.page.includes(question)),
+  }).map((text) => `"${question}" ${text}`);
+}
+
+const answersTo = ({ sequence }: KeptEntry, { entries }: Case): readonly KeptEntry[] =>
+  entries.filter(({ event }) => event.type === 'question.answered' && event.question === sequence);
+
+function answerPromises(asked: KeptEntry, each: Case): string[] {
+  const { requester } = each.kept.approval;
+  const answers = answersTo(asked, each);
+  const readersOf = (topic: string): string =>
+    each.rows.flatMap((row) => (row.topic === topic && row.round === asked.sequence ? [row.recipient] : [])).join();
+  const { steps } = historyOf(each.plan, each.entries.slice(0, asked.sequence));
+  return brokenOf({
+    'is about a step that is not open': steps[Number(asked.event.step)]?.status !== 'open',
+    'does not go to the requester alone': readersOf('question') !== requester,
+    'has several answers': answers.length > 1,
+    'is not answered by the requester': answers.some(({ event }) => event.by !== requester),
+    'has an answer that does not go to its person alone': answers.length > 0 && readersOf('answer') !== asked.event.by,
+  });
+}
+
+function buttonPromises(asked: KeptEntry, each: Case, evidence: Evidence): string[] {
+  const { approval } = each.kept;
+  const row = each.rows.find(({ topic, round }) => topic === 'question' && round === asked.sequence);
+  const seen = row && evidence.messages.find((one) => rowAt(evidence, one) === row && !isReplaced(row, one));
+  if (seen === undefined || isCutOff(evidence.day, seen)) return [];
+  const step = approval.steps[Number(asked.event.step)];
+  // A delegate is not among the approvers.
+  const approver = step?.approvers.find(({ id, left }) => id === asked.event.by && left === undefined);
+  const isOpen = answersTo(asked, each).length === 0 && step?.status === 'open' && approver?.decision === undefined;
+  const hasButton = seen.buttons.includes(ANSWER_BUTTON);
+  return brokenOf({
+    'needs no answer, and still has its button': !isOpen && hasButton,
+    'has no button': isOpen && isAsking(approval) && approver !== undefined && !seen.isHidden && !hasButton,
+  });
+}

@@ -1,0 +1,68 @@
+import type { Action } from '../../actions/action';
+import { accountOf, PEOPLE } from '../../cast';
+import type { Day } from '../../day-log';
+import { type ApiCall, type ApiWrite, isFinal, liveTickets } from '../log';
+import { assignmentOf } from '../records';
+
+async function post({ stage, api, routing }: Day, write: ApiWrite): Promise<void> {
+  const { key, verb, ticket, body } = write;
+  const url = `${api.url}/v1/assignments${verb === 'request' ? '' : `/asg-${ticket}/${verb}`}`;
+  const headers = {
+    authorization: `Bearer ${routing.token}`,
+    'content-type': 'application/json',
+    'idempotency-key': key,
+  };
+  const sent = await stage.attempt({ write }, `a script: ${verb} ${ticket} ${JSON.stringify(body)} (${key})`, {
+    async call() {
+      const response = await stage.sandbox.webTrigger(url, { method: 'POST', headers, body: JSON.stringify(body) });
+      return { status: response.status, text: await response.text() };
+    },
+    words: ({ status, text }) => `${status} ${/"code":"([^"]+)/.exec(text)?.[1] ?? ''}`,
+  });
+  routing.calls.push(sent);
+}
+
+/** Its reason is its key, by which the promises find it in the log. */
+export const writeByApi: Action = {
+  weight: 12,
+  isFree: true,
+  isPossible: (day) => liveTickets(day).length > 0,
+  async run(day) {
+    const { random, sandbox } = day.stage;
+    const ticket = random.pick(liveTickets(day));
+    const { to: nominee, round } = assignmentOf(sandbox, ticket)?.search?.phase ?? {};
+    const anyone = random.pick(PEOPLE);
+    const answer = { person: accountOf(nominee !== undefined && random.chance(0.85) ? nominee : anyone), round };
+    const key = `key-${day.routing.calls.length}`;
+    const where = random.pick([{}, { to: accountOf(anyone) }, { pool: random.pick(day.routing.pools).name }]);
+    const { verb, body } = random.weighted<Pick<ApiWrite, 'verb' | 'body'> & { weight: number }>([
+      { weight: 2, verb: 'request', body: { workItem: ticket.key, again: random.chance(0.7) } },
+      { weight: nominee ? 8 : 0.2, verb: 'accept', body: answer },
+      { weight: nominee ? 8 : 0.2, verb: 'decline', body: { ...answer, reason: key } },
+      { weight: 3, verb: 'reassign', body: { ...where, reason: key } },
+      { weight: 1.5, verb: 'release', body: { reason: key } },
+    ]);
+    const write = { key, verb, body, ticket: ticket.id };
+    await post(day, write);
+    if (random.chance(0.25)) await post(day, write);
+  },
+};
+
+/** A key counts for seven days. */
+const REPEATED_MS = 6 * 86_400_000;
+
+const repeatable = ({ routing: { calls }, stage, begunAt }: Day): readonly ApiCall[] =>
+  stage.now() < begunAt + REPEATED_MS ? calls.filter(({ write }) => !write.reusesKey) : [];
+
+/** Mostly a request that has failed. Now and then, a script uses the key of a finished request for another. */
+export const repeatWrite: Action = {
+  weight: 8,
+  isFree: true,
+  isPossible: (day) => repeatable(day).length > 0,
+  run(day) {
+    const { random } = day.stage;
+    const call = random.weighted(repeatable(day).map((each) => ({ ...each, weight: isFinal(each) ? 1 : 5 })));
+    const other = { ...call.write, verb: 'release', body: { reason: 'Another request' }, reusesKey: true } as const;
+    return post(day, isFinal(call) && random.chance(0.3) ? other : call.write);
+  },
+};

@@ -1,0 +1,51 @@
+import { isDeepStrictEqual } from 'node:util';
+import { handleOf } from '../../cast';
+import { isStruck } from '../../scheduler';
+import { brokenOf, inEachCase, type WorkEvent, type WorkEvidence } from '../evidence';
+import { type ApiCall, type ApiWrite, isFinal, isRepeat } from '../log';
+
+/** A write through the web API takes effect once for each key, and a repeat gets the first answer. */
+export const scriptPromises = (work: WorkEvidence): string[] =>
+  inEachCase(work, 'scripts', ({ id, events }) => {
+    const calls = work.day.routing.calls.filter(({ write }) => write.ticket === id);
+    const byKey = new Map(calls.map(({ write }) => [write, calls.filter((call) => call.write === write)]));
+    const possible = [...byKey].flatMap(([write, own]) => (own.every(isRefused) ? [] : [write]));
+    return [...byKey].flatMap(([write, own]) => {
+      const effects = events.filter((event) => isEffectOf(write, event));
+      // Without a reason, the entries of several keys look the same.
+      const causes = possible.filter((other) => effects.some((event) => isEffectOf(other, event)));
+      const mayChangeNothing = write.verb === 'request' ? write.body.again !== true : write.verb === 'release';
+      return [
+        ...answerPromises(write, own),
+        ...brokenOf({
+          'took effect twice, or although it was refused': new Set(effects.map(({ at }) => at)).size > causes.length,
+          'was confirmed, and is not in the log': own.some(isConfirmed) && effects.length === 0 && !mayChangeNothing,
+        }),
+      ].map((text) => `${write.verb} (${write.key}) ${text}`);
+    });
+  });
+
+const isConfirmed = ({ answer }: ApiCall): boolean => answer !== undefined && answer.status < 300;
+const isRefused = (call: ApiCall): boolean => isFinal(call) && !isConfirmed(call);
+
+function isEffectOf({ verb, body }: ApiWrite, { token, type, by, reason }: WorkEvent): boolean {
+  if (token === undefined) return false;
+  if (verb === 'accept') return type === 'accepted' && by === handleOf(String(body.person));
+  if (verb === 'request') return type === 'requested' && reason === undefined;
+  // An acceptance repeats the reason of its hand-over.
+  return type !== 'reassigned' && reason === body.reason;
+}
+
+function answerPromises({ reusesKey }: ApiWrite, calls: readonly ApiCall[]): string[] {
+  // After a fault, the answer may not have been stored.
+  const unharmed = calls.filter(({ errand }) => !isStruck(errand));
+  const answers = unharmed
+    .filter(isFinal)
+    .map(({ answer }) => ({ ...JSON.parse(answer?.text ?? ''), repeated: undefined, code: answer?.status }));
+  return brokenOf({
+    'failed without a fault': unharmed.some(({ answer }) => answer === undefined || answer.status >= 500),
+    'got different answers': answers.some((each) => !isDeepStrictEqual(each, answers[0])),
+    'is not marked as a repeat': calls.filter((call) => isFinal(call) && !isRepeat(call)).length > 1,
+    'was not refused for its used key': reusesKey && answers.some(({ code }) => code !== 422),
+  });
+}

@@ -1,0 +1,42 @@
+import type { Day } from '../../day-log';
+import { brokenOf, inEachCase, isChoice, LAG_MS, type WorkCase, type WorkEvent, type WorkEvidence } from '../evidence';
+import type { Position } from '../log';
+
+/** Of the space's switch, the pool's and the rule's mode, the lowest holds. Work that they paused goes on after it. */
+export const switchPromises = (work: WorkEvidence): string[] =>
+  inEachCase(work, 'switches', (each) => [
+    ...each.events.flatMap((event) => entryPromises(event, each, work.day)),
+    ...pausePromises(each, work.day),
+  ]);
+
+type Route = Pick<WorkEvent, 'ruleName' | 'poolName'>;
+
+/** For the mode and each switch on this route, its positions in a period. */
+function positionsOn({ routing }: Day, { ruleName, poolName }: Route, from: number, to: number): readonly Position[][] {
+  const space = routing.spaces.find(({ rules }) => rules.some(({ name }) => name === ruleName));
+  const rule = space?.rules.find(({ name }) => name === ruleName);
+  const pools = routing.pools.filter(({ name }) => name === rule?.pool || name === poolName);
+  const switches = [space, ...pools].map((each) => each?.position.between(from, to) ?? []);
+  return [[rule?.mode === 'shadow' ? 'shadow' : 'on'], ...switches];
+}
+
+function entryPromises(event: WorkEvent, { events }: WorkCase, day: Day): string[] {
+  const { sequence, outcome, at } = event;
+  const positions = positionsOn(day, event, at - LAG_MS, at);
+  const request = events.slice(0, sequence).findLast(({ type }) => type === 'requested');
+  // A person who passes work on gets an offer in shadow mode too.
+  const isPassedOn = request?.cause === 'hand-over' || (request?.by && (request.to ?? request.pool)) !== undefined;
+  return brokenOf({
+    [`entry ${sequence} is ${outcome}, although a switch is not on`]:
+      isChoice(event) && !isPassedOn && positions.some((each) => !each.includes('on')),
+    [`entry ${sequence} is in shadow mode without a cause`]:
+      outcome === 'shadow' && !positions.flat().includes('shadow'),
+  });
+}
+
+function pausePromises({ kept }: WorkCase, day: Day): string[] {
+  if (kept?.routing === undefined || (kept.holder ?? kept.closed ?? kept.postponed) !== undefined) return [];
+  const now = day.stage.now();
+  const isOn = positionsOn(day, kept.routing, now, now).every((each) => each.includes('on'));
+  return brokenOf({ 'is still paused': isOn && (kept.withdrawn === 'shadow' || kept.withdrawn === 'no-rule') });
+}
