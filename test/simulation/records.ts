@@ -101,7 +101,7 @@ const auditEntry = z.object({
   at: z.number(),
   actor: z.string(),
   /** Changes of settings belong to no approval. */
-  list: z.enum(['none', 'settings', 'assignment', 'repair']),
+  list: z.enum(['none', 'settings', 'assignment', 'repair', 'replay']),
   data: z.object({ correlation: z.string(), event: z.looseObject({ type: z.string() }) }),
 });
 

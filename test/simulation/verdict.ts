@@ -72,9 +72,11 @@ async function playAndHold(stage: Stage, { database, routes, often }: DayOptions
   const rest = await comeToRest(day);
   const minutes = Math.round((stage.now() - calmAt) / 60_000);
   stage.story.detail(`at rest after ${minutes} minutes of calm`);
-  const late = minutes > LONGEST_REST_MINUTES ? [`rest: only after ${minutes} minutes of calm`] : [];
-  const stuck = rest ? late : ['rest: something is still owed after hours of calm'];
   const before = gather(day);
+  const hasKeptAsking = before.records.rows.some(({ progress }) => progress.reason === 'webhook-access-refused');
+  const longest = LONGEST_REST_MINUTES + (hasKeptAsking ? ASKING_MINUTES : 0);
+  const late = minutes > longest ? [`rest: only after ${minutes} minutes of calm`] : [];
+  const stuck = rest ? late : ['rest: something is still owed after hours of calm'];
   // Hours later, most offers have timed out.
   const early = workPromises(before.work, { isFinal: false });
   stage.sandbox.clock.advance(INDEX_LAG_MS);
@@ -148,6 +150,8 @@ function tellLogs({ story }: Stage, { cases }: Evidence): void {
 
 /** A few times the longest retry interval, the sweep interval and the longest rate limit together. */
 const LONGEST_REST_MINUTES = 60;
+/** For this long, a webhook's event waits to learn who may see its subject. */
+const ASKING_MINUTES = 60;
 /** More than the lag of any query. */
 const INDEX_LAG_MS = 10_000;
 const STEP_MS = 61_000;

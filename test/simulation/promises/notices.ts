@@ -169,6 +169,7 @@ function recipientPromises({ cases, records, messages, day }: Evidence): string[
     const posted = own.reduce((sum, row) => sum + postsOf(row), 0);
     const mailed = own.filter((row) => isMailed(row) && !isUnsure(row)).length;
     const unsure = own.filter(isUnsure).length;
+    const maybeMailed = own.filter(mayBeMailed).length;
     const seen = messages.filter((message) => message.plan === plan && message.handle === handle).length;
     const sent = mails.filter(
       ({ to, text }) =>
@@ -180,7 +181,7 @@ function recipientPromises({ cases, records, messages, day }: Evidence): string[
       // Jira sends nothing if the reader lost access after the app asked.
       ...countPromise(sent, {
         sure: sawAll(day, plan, handle) ? mailed : 0,
-        unsure: sawAll(day, plan, handle) ? unsure : mailed + unsure,
+        unsure: sawAll(day, plan, handle) ? maybeMailed : mailed + maybeMailed,
         what: `mails on ${plan} to ${handle}`,
       }),
     ];
@@ -190,6 +191,10 @@ function recipientPromises({ cases, records, messages, day }: Evidence): string[
 export const isUnsure = ({ status, progress, unanswered }: KeptRow): boolean =>
   (unanswered && (status === 'dead' || status === 'suppressed')) ||
   /answer-not-seen|while-sending/.test(JSON.stringify(progress));
+
+/** Slack takes over from an unconfirmed email. */
+export const mayBeMailed = (row: KeptRow): boolean =>
+  isUnsure(row) || (row.unanswered && row.mailRefused !== undefined);
 
 function sawAll({ world, begunAt, stage }: Evidence['day'], plan: string, handle: string): boolean {
   const id = stage.plans.find(({ name }) => name === plan)?.place.id ?? '';

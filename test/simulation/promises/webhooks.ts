@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { PLACES } from '../cast';
 import type { KeptEntry } from '../records';
 import { brokenOf } from '../routing/evidence';
+import { isOpenToApp } from '../world-log';
 import type { Evidence } from './evidence';
 
 const envelope = z.object({
@@ -11,7 +12,9 @@ const envelope = z.object({
 });
 
 /** The receiver gets each event of the audit log and no other: at least once, signed, under one id, without titles. */
-export function webhookPromises({ day, records: { audit, approvals } }: Evidence): string[] {
+export function webhookPromises(evidence: Evidence): string[] {
+  const { day, records } = evidence;
+  const { audit, approvals } = records;
   if (day.webhook === undefined) return [];
   const { secret, events } = day.webhook;
   const signer = new Webhook(secret);
@@ -34,12 +37,28 @@ export function webhookPromises({ day, records: { audit, approvals } }: Evidence
   });
   const arrived = new Set(posts.flatMap(({ status, entry }) => (status < 300 ? (entry ?? []) : [])));
   const lost = audit.filter(
-    (entry) => events.includes(typeOf(entry)) && !arrived.has(entry) && !isVoid(entry, audit, arrived),
+    (entry) =>
+      events.includes(typeOf(entry)) &&
+      !arrived.has(entry) &&
+      !isVoid(entry, audit, arrived) &&
+      !isWithheld(entry, evidence),
   );
   return [
     ...wrong,
     ...lost.map((entry) => `webhooks: ${typeOf(entry)} ${entry.record} ${entry.sequence} never arrived`),
   ];
+}
+
+/** The webhook's owner sees all subjects, but the app cannot ask about one that is deleted or hidden from it. */
+function isWithheld({ record, sequence, at }: KeptEntry, { day: { world }, records, work }: Evidence): boolean {
+  const row = records.rows.find(
+    ({ kind, approvalId, round }) => kind === 'webhook' && approvalId === record && round === sequence,
+  );
+  if (!['webhook-withheld', 'webhook-access-refused'].includes(row?.progress.reason ?? '')) return false;
+  const ticket = work.cases.find(({ kept }) => kept?.key === record);
+  const id = ticket?.id ?? records.approvals.find(({ key }) => key === record)?.approval.subject.id ?? '';
+  const isDeleted = ticket !== undefined && ticket.shown === undefined;
+  return isDeleted || !isOpenToApp(world, { id }, at, Number.POSITIVE_INFINITY);
 }
 
 const typeOf = ({ event: { type, meaning } }: KeptEntry): string =>

@@ -23,7 +23,8 @@ export const handPromises = (work: WorkEvidence): string[] => [
         ...commandPromises(event, before, work.day),
         ...brokenOf({
           'has no click or call behind it': isCommand(event) && !hasAsked(work.day, each, event),
-          'has no choice in Jira behind it': event.type === 'overridden' && !wasChosen(each, event),
+          'has no choice in Jira behind it':
+            event.type === 'overridden' && !wasChosen(each, event) && !isOvertaken(each, event, before),
         }),
       ].map((text) => `entry ${event.sequence} (${event.type}) ${text}`);
     }),
@@ -52,6 +53,16 @@ const isCommand = ({ type, because, cause, by }: WorkEvent): boolean =>
 
 const wasChosen = ({ edits }: WorkCase, { to }: WorkEvent): boolean =>
   edits.some(({ choice }) => choice !== undefined && choice.to === to);
+
+/** The app no longer knows a late write as its own if the work has changed hands, closed or moved before it looks. */
+function isOvertaken({ edits }: WorkCase, { to }: WorkEvent, before: readonly WorkEvent[]): boolean {
+  const late = edits.findLast(({ stray }) => stray !== undefined && stray === to);
+  if (late === undefined) return false;
+  return (
+    before.some(({ type, at }) => at >= late.at && ['reassigned', 'released'].includes(type)) ||
+    edits.some(({ type, at }) => at >= late.at && ['close', 'move'].includes(type))
+  );
+}
 
 function hasAsked({ routing }: Day, { id }: WorkCase, { by, at, token }: WorkEvent): boolean {
   if (token !== undefined) {

@@ -1,7 +1,7 @@
 import { accountOf, emailOf, handleOf, PEOPLE } from '../../cast';
 import { isMailed, isReplaced, postsOf, rowAt } from '../../promises/evidence';
 import { isCutOff } from '../../promises/messages';
-import { countPromise, isUnsure } from '../../promises/notices';
+import { countPromise, isUnsure, mayBeMailed } from '../../promises/notices';
 import type { KeptRow } from '../../records';
 import { linkOf } from '../../slack-log';
 import { ABOUT_WORK, type SeenMessage } from '../../slack-message';
@@ -134,6 +134,6 @@ function mailPromises(handle: string, { rows, cases, day }: WorkEvidence): strin
       !cases.some((each) => sightsOf(day, each, handle, at - LAG_MS, at).includes(false))
     );
   }).length;
-  const most = own.filter((row) => isMailed(row) || isUnsure(row)).length;
+  const most = own.filter((row) => isMailed(row) || mayBeMailed(row)).length;
   return countPromise(mails.length, { sure, unsure: most - sure, what: `mails about work to ${handle}` });
 }
