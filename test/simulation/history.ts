@@ -138,7 +138,7 @@ const CHANGES: Readonly<Record<string, (entry: Entry) => void>> = {
     Object.assign(step.approvers.get(inPlaceOf) ?? {}, { decision: { kind, by } });
   },
   'decision.withdrawn'({ step, event: { by = '', inPlaceOf, because } }) {
-    const isOut = because !== undefined && because !== 'no-access' && inPlaceOf === undefined;
+    const isOut = because !== undefined && !['no-access', 'earlier-step'].includes(because) && inPlaceOf === undefined;
     Object.assign(step.approvers.get(inPlaceOf ?? by) ?? {}, {
       decision: undefined,
       ...(isOut ? { isAsked: false } : {}),

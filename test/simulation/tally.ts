@@ -256,7 +256,7 @@ const isRefusedRule = ({ kind, answer }: ScriptCall) => kind === 'for another re
 const isRepeated = ({ kept }: Case) => kept.approval.follows !== undefined;
 const eventsOf = ({ cases }: Evidence, type: string) =>
   cases.flatMap(({ entries }) => entries.flatMap(({ event }) => (event.type === type ? [event] : [])));
-const isRemoved = ({ because }: KeptEntry['event']) => because !== undefined;
+const isRemoved = ({ because }: KeptEntry['event']) => because !== undefined && because !== 'earlier-step';
 const isInPlace = ({ inPlaceOf }: KeptEntry['event']) => inPlaceOf !== undefined;
 const isDecision = ({ decision, answer }: LinkUse) => decision !== undefined && answer?.status === 200;
 const wasAway = ({ world, begunAt }: Day, handle: string) =>
