@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { StepDefinition } from '../../src/approvals/core/definition';
+import { plan } from '../../src/approvals/notify/plan';
 import { TransientError } from '../../src/shared/errors';
 import { rule } from '../people/given-delegations';
 import { ADA, BEN, CLEO, decision, definition, groupStep, userStep } from '../support/builders';
@@ -65,6 +66,27 @@ describe('a new decision', () => {
     expect((await engine.stateOf(id)).status).toBe('pending');
     expect(engine.relayed.map(({ type }) => type)).toContain('approval.reopened');
   });
+
+  it.each([
+    ['stands, and is announced once', { gone: [ADA] }, ['skipped', 'rejected'], 1],
+    ['is held with it', { subject: undefined }, ['open', 'open'], 0],
+  ] as const)(
+    'fails its check, and a later rejection in a step beside it %s',
+    async (_what, change, statuses, notices) => {
+      const { engine, id } = await givenRunning([userStep([ADA]), { ...next, together: true }]);
+      await engine.do(id, decision(ADA));
+      await engine.do(id, decision(CLEO, 'reject'));
+      Object.assign(engine.world, change);
+      await engine.relay(id);
+
+      const { told } = plan(
+        await engine.stateOf(id),
+        engine.relayed.map((event, sequence) => ({ event, sequence })),
+      );
+      expect(await engine.statusesOf(id)).toEqual(statuses);
+      expect(told.filter(({ topic }) => topic === 'outcome')).toHaveLength(notices);
+    },
+  );
 
   it('stands if an earlier relay has announced its outcome', async () => {
     const { engine, id } = await givenRunning([userStep([ADA])]);

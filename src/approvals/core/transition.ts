@@ -32,6 +32,9 @@ export function andThen(first: Transition, next: (approval: PendingApproval) => 
 
 /** Reaches the first unfinished group, or approves the approval if there is none. */
 export function advance(approval: PendingApproval, at: Instant, by: Actor): Transition {
+  // Removing a decision reopens the approval, but not a step beside it that others have rejected since.
+  if (approval.steps.some(({ status }) => status === 'rejected'))
+    return closeApproval(approval, { outcome: 'rejected', by }, at);
   const group = groupsOf(approval.steps).find((indexes) => indexes.some((index) => !isPassed(approval.steps[index])));
   if (group === undefined) return closeApproval(approval, { outcome: 'approved', by }, at);
 

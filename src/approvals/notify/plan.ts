@@ -52,13 +52,15 @@ const areAfterOutcome = (approval: Approval, events: readonly NumberedEvent[]): 
       stepsChangedBy(approval, event).length === 0,
   );
 
-/** An outcome that did not pass the check of its decision is not announced. */
-const isOverruled = ({ sequence, event }: NumberedEvent, events: readonly NumberedEvent[]): boolean =>
-  event.type === 'approval.closed' &&
-  events.some(
-    (later) =>
-      later.sequence > sequence && later.event.type === 'approval.reopened' && later.event.because !== undefined,
-  );
+/** An outcome that did not pass the check of its decision is not announced. A new outcome replaces that news. */
+function isOverruled({ sequence, event }: NumberedEvent, events: readonly NumberedEvent[]): boolean {
+  const later = events.filter((each) => each.sequence > sequence).map((each) => each.event);
+  if (event.type === 'approval.closed') return later.some(isReopenedByCheck);
+  return isReopenedByCheck(event) && later.some(({ type }) => type === 'approval.closed');
+}
+
+const isReopenedByCheck = (event: NumberedEvent['event']): boolean =>
+  event.type === 'approval.reopened' && event.because !== undefined;
 
 /** One request for the channel and one per reader, for each round whose messages may change. */
 function requestsOf(approval: Approval, index: number, events: readonly NumberedEvent[]): readonly Planned[] {

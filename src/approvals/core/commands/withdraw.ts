@@ -77,7 +77,10 @@ export function hold(
   const found = checkedDecision(approval, command);
   if (!found.ok) return found;
   const { step, approver, decision } = found.value;
-  if (approval.unreadable !== undefined && approval.unreadable.since <= decision.at) return err('unchanged');
+  const since = Math.min(approval.unreadable?.since ?? decision.at, decision.at);
+  // Holding an earlier decision in a step beside this one has left its rejection in place.
+  const hasRejected = step.status === 'rejected' && step.closedAt === decision.at;
+  if (approval.unreadable?.since === since && !hasRejected) return err('unchanged');
 
   const isRunning = approval.status === 'pending' && !('closedAt' in step);
   const running = isRunning ? approval : reopen(approval, found.value, at);
@@ -86,7 +89,7 @@ export function hold(
     events.unshift({ type: 'approval.reopened', by: decision.by ?? approver.id, because: 'unreadable' });
   }
   if (approval.unreadable === undefined) events.push({ type: 'subject.unreadable' });
-  const next = { ...running, unreadable: { since: decision.at, checkedAt: at } };
+  const next = { ...running, unreadable: { since, checkedAt: at } };
   return ok(andThen({ next, events }, (current) => advance(current, at, SYSTEM)));
 }
 
