@@ -1,4 +1,5 @@
 import { APP, accountOf, emailOf, handleOf, membersOf, PEOPLE, PLACES, type Place, slackOf, TEAM } from '../cast';
+import { isStruck } from '../scheduler';
 import { HIDDEN, type SeenMessage, type Version } from '../slack-message';
 import type { WorldLog } from '../world-log';
 import { isOver } from './decisions';
@@ -11,7 +12,9 @@ export function accessPromises(evidence: Evidence): string[] {
     const versions = seen.versions();
     const leaks = PLACES.flatMap((place) => {
       const naming = versions.find(({ text }) => isNamedIn(text, place));
-      return naming === undefined || mayHaveSeen(day.world, { place, ...seen, at: naming.from })
+      return naming === undefined ||
+        mayHaveSeen(day.world, { place, ...seen, at: naming.from }) ||
+        isReplyOn(place, seen, evidence)
         ? []
         : [`access: ${seen.handle}, who may not see it, is told the name of ${place.title}`];
     });
@@ -28,6 +31,18 @@ export function accessPromises(evidence: Evidence): string[] {
     ...cases.flatMap((each) => blindDecisions(each, evidence)),
   ];
 }
+
+/** A reply to a click comes as a message if Slack fails to show it. It names what the clicked message has named. */
+const isReplyOn = (place: Place, seen: SeenMessage, evidence: Evidence): boolean =>
+  seen.buttons.length === 0 &&
+  rowAt(evidence, seen) === undefined &&
+  evidence.day.clicks.some(
+    ({ click: { handle, on }, errand, sentAt }) =>
+      handle === seen.handle &&
+      sentAt <= seen.postedAt &&
+      isStruck(errand) &&
+      on.versions().some(({ text }) => isNamedIn(text, place)),
+  );
 
 /** The mail service delivers whatever it is given. */
 const mailPromises = ({ day: { stage, world } }: Evidence): string[] =>

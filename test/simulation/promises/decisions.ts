@@ -17,6 +17,9 @@ export const decisionPromises = (each: Case, { day, cases }: Pick<Evidence, 'day
     return entry.event.because === 'expiry' ? whyTooEarly(entry, before()) : whyUnseen(entry, before());
   }),
   ...each.kept.approval.steps.flatMap((step, index) => closingPromises(step, index, mayClose(each.kept.approval))),
+  ...(each.history.status === 'pending' && each.history.steps.some(({ status }) => status === 'rejected')
+    ? ['is pending with a rejected step']
+    : []),
   ...(isOver(each, cases) ? [] : each.kept.approval.steps).flatMap((step, index) =>
     step.approvers.flatMap((approver) => lostRight(approver, index, { plan: each.plan, day })),
   ),
