@@ -111,8 +111,8 @@ function loseRight(day: Day, { plan, step, handle }: SeenMessage): number {
 
 /** Is left out when the subject is restricted, and uses an old message. Now and then the app is left out too. */
 export const decideWithoutAccess: Action = {
-  weight: 3.5,
-  isPossible: (day) => isIdle(day) && ofOthers(day).length > 0,
+  weight: 4,
+  isPossible: (day) => ofOthers(day).length > 0,
   async run(day) {
     const { stage } = day;
     const seen = stage.random.pick(ofOthers(day));

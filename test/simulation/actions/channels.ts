@@ -83,7 +83,7 @@ export const bringIn: Action = {
 };
 
 export const archive: Action = {
-  weight: 0.3,
+  weight: 0.45,
   isPossible: () => true,
   async run(day) {
     const { stage, world } = day;

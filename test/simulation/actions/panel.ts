@@ -9,7 +9,7 @@ const isKnown = (day: Day) => knownApprovals(day).length > 0;
 const WHO_IS_LOOKED_UP = ['ben', 'cleo', 'dev', 'eve', 'finn', 'gail', 'hugo'];
 
 export const start: Action = {
-  weight: 5,
+  weight: 6,
   isPossible: () => true,
   async run(day) {
     day.asked.push(await startPlan(day, day.stage.random.pick(day.stage.plans)));

@@ -6,7 +6,7 @@ import { labelKey } from '../world-log';
 import type { Action } from './action';
 
 export const editText: Action = {
-  weight: 4,
+  weight: 5.5,
   isPossible: (day) => here(day, PLACES).length > 0,
   async run(day) {
     const { stage, world } = day;
@@ -99,7 +99,7 @@ export const reactivate: Action = {
 const absent = (day: Day) => PEOPLE.filter((handle) => !present(day).includes(handle));
 
 export const remove: Action = {
-  weight: 0.4,
+  weight: 0.6,
   isPossible: ({ world }) => world.gone.size === 0,
   async run(day) {
     const { stage, world } = day;

@@ -11,7 +11,7 @@ function planFor({ stage: { random, plans }, calls }: Day): Plan {
 }
 
 export const callApi: Action = {
-  weight: 1.5,
+  weight: 2,
   isPossible: () => true,
   async run(day) {
     const { stage, api, calls } = day;

@@ -16,13 +16,13 @@ const toLose = ({ stage }: Day) =>
   installedIn(stage).includes(TEAM) ? [TEAM, ...installedIn(stage)] : installedIn(stage);
 
 export const revoke: Action = {
-  weight: 0.4,
+  weight: 0.45,
   isPossible: (day) => toLose(day).length > 0,
   run: async (day) => revokeIn(day, day.stage.random.pick(toLose(day))),
 };
 
 export const uninstall: Action = {
-  weight: 0.4,
+  weight: 0.45,
   isPossible: (day) => toLose(day).length > 0,
   async run(day) {
     const { sandbox, random } = day.stage;
@@ -95,7 +95,7 @@ const isBack = ({ cameBack, claimed }: Consent) => cameBack === true && claimed 
 
 /** The administrator allows or cancels it, and Slack redirects the browser to the app. */
 export const answerConsent: Action = {
-  weight: 10,
+  weight: 14,
   isPossible: (day) => waiting(day, isOpen).length > 0,
   async run(day) {
     const { stage } = day;
@@ -114,7 +114,7 @@ export const answerConsent: Action = {
 
 /** The administrator confirms the connection. */
 export const claim: Action = {
-  weight: 10,
+  weight: 14,
   isPossible: (day) => waiting(day, isBack).length > 0,
   async run(day) {
     const { stage } = day;

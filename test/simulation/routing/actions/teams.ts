@@ -1,11 +1,12 @@
 import type { Action } from '../../actions/action';
-import { PEOPLE } from '../../cast';
+import { ADMIN, handleOf, PEOPLE } from '../../cast';
 import { catchUp } from '../../catch-up';
 import type { Day } from '../../day-log';
 import { present } from '../../happening';
 import { call } from '../../panel';
 import { accepted, askSettings, isSaved, type Told } from '../../settings';
-import type { Position, Switched } from '../log';
+import { actOn } from '../editing';
+import { liveTickets, type Position, type Switched } from '../log';
 import { workRecordsIn } from '../records';
 import { savedPool, toPoolForm } from '../settings';
 
@@ -79,7 +80,11 @@ function switching(switchesIn: (day: Day) => readonly Switch[], to: Position, we
       const { random, now } = day.stage;
       const { name, position, save } = random.pick(others(day));
       if (await isSaved(day, `the switch of ${name} is ${to}`, () => save(to))) position.set(now(), to);
-      if (to !== 'on' && random.chance(0.5)) await catchUp(day);
+      if (to === 'on' || random.chance(0.3)) return;
+      // The admin tries what the switch does.
+      for (const ticket of random.some(liveTickets(day), 2))
+        await actOn(day, ticket, handleOf(ADMIN), { type: 'route-again' });
+      await catchUp(day);
     },
   };
 }
