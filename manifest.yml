@@ -526,6 +526,7 @@ modules:
       urlFormat: v2
       response:
         type: dynamic
+  # No filters: Baton's own events show whom a write replaced, and open work is finished without a license.
   trigger:
     - key: work-item-events
       function: product-events

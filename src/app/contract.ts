@@ -15,6 +15,7 @@ import type {
   OwnListsApi,
   SubjectView,
   TrialApi,
+  WithoutAccessApi,
 } from '../approvals/api/contract';
 import type { ApprovalScope } from '../approvals/automation/scopes';
 import type { RoutingSettingsApi } from '../assignments/api/contract';
@@ -90,6 +91,7 @@ export type UserApi = ApprovalsApi &
 export type AdminApi = DefinitionsApi &
   ChoicesApi &
   AttentionApi &
+  WithoutAccessApi &
   AuditApi &
   HistoryApi &
   NotificationsApi &

@@ -7,6 +7,7 @@ import { createApprovalSettings } from '../approvals/api/settings';
 import { createTrialCalls } from '../approvals/api/trial';
 import type { Viewer } from '../approvals/api/viewer';
 import { createDeliveryPreview } from '../approvals/api/views/delivery-preview';
+import { createWithoutAccess } from '../approvals/api/without-access';
 import type { DelegationChange } from '../approvals/delegation-change';
 import type { InboxOf } from '../approvals/notify/inbox';
 import { APPROVAL_EVENTS } from '../approvals/notify/webhook-events';
@@ -176,6 +177,7 @@ export function createDesk(ports: Ports, parts: Parts) {
     ...createActivityCalls({ ...ports, ...engine }),
     ...createTrialCalls({ ...ports, ...engine, jira, rows, words: WORDS }),
     ...createTemplateCalls({ ...ports, listed: TEMPLATES, templates, ways, subjects: engine.subjects }),
+    ...createWithoutAccess({ ...ports, ...engine, profiles: people.profiles, names: createViewerNames(parts) }),
     ...createAdminApi({ ...engine, ...parts, audit, templates, previewDelivery, names: createViewerNames(parts) }),
   });
 

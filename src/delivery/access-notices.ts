@@ -3,11 +3,12 @@ import { isExternal } from '../shared/brand';
 import type { SubjectAccess } from '../subjects/access';
 import type { Notification, Planned } from './core/model';
 import type { Snapshot } from './engine';
+import { noteHiddenRequests } from './hidden-requests';
 import { type NotificationStore, notificationKey } from './store';
 
-type Deps = { store: Pick<Store, 'getMany'>; rows: NotificationStore; access: SubjectAccess };
+type Deps = { store: Pick<Store, 'getMany' | 'setMany'>; rows: NotificationStore; access: SubjectAccess };
 
-/** The notices that are still to be written about people who were asked but cannot open the subject. */
+/** Notes the people who were asked but cannot open the subject, and returns the notices still to be written about them. */
 export async function missingAccessNotices(
   { store, rows, access }: Deps,
   snapshot: Snapshot,
@@ -16,9 +17,13 @@ export async function missingAccessNotices(
   const wanted = delivered.flatMap((row) => {
     if (!row?.hidden || !row.asks || row.recipient === undefined || isExternal(row.recipient)) return [];
     const notice = snapshot.accessNoticeFor?.(row);
-    return notice === undefined ? [] : [{ reader: row.recipient, notice }];
+    return notice === undefined ? [] : [{ row, reader: row.recipient, notice }];
   });
   if (wanted.length === 0 || snapshot.subject === undefined) return [];
+  await noteHiddenRequests(
+    store,
+    wanted.map(({ row }) => row),
+  );
 
   const written = await store.getMany(
     rows.refsTo(

@@ -42,7 +42,7 @@ import { WORDING, wordingIn } from './templates/store';
 
 export type Deps = RowDeps & {
   log: Log;
-  store: Pick<Store, 'getMany'>;
+  store: Pick<Store, 'getMany' | 'setMany'>;
   queue: TaskQueue;
   /** Where people are asked unless their step says otherwise. */
   site: () => Promise<Site>;

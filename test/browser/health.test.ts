@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { SHOP_2, step, storyOf } from '../support/story';
+import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
+import { PEOPLE, SHOP_2, step, storyOf } from '../support/story';
 import { activate, button, pressOn, typeInto } from './keys';
 import { addressOf, focusOn, pageForEach } from './page';
 
@@ -26,4 +27,21 @@ it('shows an outage with the messages of the day, and saves the retention by key
   await activate(page, 'Save');
   await page.getByText('90 days after its approval').waitFor();
   await focusOn(button(page, 'Edit retention'));
+});
+
+it('names an approver who can’t open the work item, until they can', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  const users = [PEOPLE.ada.accountId, APP_ACCOUNT.accountId];
+  await story.define('Launch', [step(['cleo'])]);
+  sandbox.jira.restrict('SHOP-1', { users }, PEOPLE.ada.accountId);
+  await story.start('Launch');
+
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/health`);
+  const finding = page.getByText('can’t open this work item');
+  expect(await finding.textContent()).toContain('Cleo');
+
+  sandbox.jira.restrict('SHOP-1', { users: [...users, PEOPLE.cleo.accountId] }, PEOPLE.ada.accountId);
+  await activate(page, 'Refresh');
+  await finding.waitFor({ state: 'detached' });
 });

@@ -149,6 +149,7 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'choices/spaces': true,
   'approvals/attention': true,
   'approvals/stuck': true,
+  'approvals/without-access': true,
   'approvals/history': true,
   'mail/get': true,
   'mail/save': true,

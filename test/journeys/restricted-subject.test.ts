@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
 import { buttonsOf, wordsOf } from '../support/slack-reading';
 import {
+  accepted,
   openStory,
   PEOPLE,
   RETURN_POLICY as place,
@@ -212,4 +213,21 @@ it.each([
 
   expect(await shown()).toContain('Own');
   expect(await shown()).not.toMatch(/Return.policy|Sixty/);
+});
+
+it('names approvers without access under Health, until they have it or the approval ends', async () => {
+  const story = await openStory();
+  const allow = (...people: readonly string[]) =>
+    story.sandbox.jira.restrict('SHOP-1', { users: [ada.accountId, BATON, ...people] }, ada.accountId);
+  const listed = async () => accepted(await story.admin('approvals/without-access', {})).rows.map((row) => row.problem);
+  await story.define('Review', [step(['ben', 'cleo'], { quorum: { type: 'any' } })]);
+  allow();
+  await story.start('Review');
+  expect(await listed()).toEqual([expect.stringMatching(/^Ben \S+ and Cleo \S+ can’t open this work item/)]);
+
+  allow(ben.accountId);
+  expect(await listed()).toEqual([expect.stringMatching(/^Cleo \S+ can’t open/)]);
+
+  await story.decide('ben', 'approve');
+  expect(await listed()).toEqual([]);
 });

@@ -19,7 +19,7 @@ export type Parts = {
   names: Pick<ViewerNames, 'of'>;
 };
 
-const pageInput = z.object({ cursor: z.optional(z.string()) });
+export const pageInput = z.object({ cursor: z.optional(z.string()) });
 const NO_APPROVAL = refused('Baton can’t find this approval.');
 
 /** Approvals that wait for an administrator, and the history of any approval, deleted ones included. */
@@ -47,12 +47,18 @@ export function createAttention({ approvals, queries, audit, names }: Parts): Se
   };
 }
 
+/** `isVisible`: the admin can open the subject. */
+export function headingOf(
+  { id, definition, subject }: Approval,
+  isVisible: boolean,
+): Pick<AttentionEntry, 'approvalId' | 'definitionName' | 'subject'> {
+  const { key, title, url } = isVisible ? subject : { ...hiddenSubject(subject), title: HIDDEN_SUBJECT[subject.kind] };
+  return { approvalId: id, definitionName: definition.name, subject: { key, title, url } };
+}
+
 function toEntries(approval: Approval, isVisible: boolean): readonly AttentionEntry[] {
-  const { subject } = approval;
-  const { key, title, url, kind } = isVisible
-    ? subject
-    : { ...hiddenSubject(subject), title: HIDDEN_SUBJECT[subject.kind] };
-  const entry = { approvalId: approval.id, definitionName: approval.definition.name, subject: { key, title, url } };
+  const { kind } = approval.subject;
+  const entry = headingOf(approval, isVisible);
   if (approval.unreadable !== undefined) {
     const waiting = approval.steps.find(({ status }) => status === 'open' || status === 'resolving');
     return [{ ...entry, step: waiting?.name ?? '', problem: UNREADABLE[kind], since: approval.unreadable.since }];

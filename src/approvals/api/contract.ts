@@ -367,6 +367,11 @@ export type AttentionEntry = {
   since: number;
 };
 
+export type WithoutAccessApi = {
+  /** Open steps with approvers who can't open the subject. */
+  'approvals/without-access': AttentionApi['approvals/stuck'];
+};
+
 export type AttentionApi = {
   /** Approvals that are stuck: the newest only. `approvals/stuck` has them all. */
   'approvals/attention': () => Answer<readonly AttentionEntry[]>;

@@ -160,7 +160,7 @@ function expiryItems({ id, name, expiresAt }: ApiView['tokens'][number], now: nu
 }
 
 const stuckItem = ({ approvalId, definitionName, subject, step, problem, since }: AttentionEntry): AttentionItem => ({
-  id: `${approvalId} ${step}`,
+  id: `${approvalId} ${step} ${problem}`,
   title: [subject.key, subject.title].filter((part) => part !== '').join(' '),
   context: texts.step(definitionName, step),
   since,

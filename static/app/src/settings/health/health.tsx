@@ -22,6 +22,9 @@ const texts = healthTexts.page;
 export function Health(): ReactElement {
   // Separate calls, so that one failure does not hide what the others return.
   const stuck = usePages(['approvals/stuck', 'pages'], (cursor) => ask('approvals/stuck', { cursor }));
+  const shutOut = usePages(['approvals/without-access', 'pages'], (cursor) =>
+    ask('approvals/without-access', { cursor }),
+  );
   const dead = useAnswer('notifications/list', { status: 'dead' });
   const [slack, mail, api] = [useAnswer('slack/get'), useAnswer('mail/get'), useAnswer('api/get')];
   const [inUse, contacts] = [useAnswer('slack/channels-in-use'), useAnswer('slack/contacts')];
@@ -31,8 +34,10 @@ export function Health(): ReactElement {
   const down = (answerOf(services) ?? []).filter(({ outage }) => outage !== undefined);
   const channels = answerOf(inUse) ?? [];
   const single = [dead, slack, mail, api, webhooks, inUse, contacts, retention, services, figures];
-  const queries = [stuck, ...single];
-  const pages = stuck.data?.pages ?? [];
+  const paged = [stuck, shutOut];
+  const queries = [...paged, ...single];
+  const pages = paged.flatMap(({ data }) => data?.pages ?? []);
+  const unfinished = paged.find(({ hasNextPage }) => hasNextPage);
   const now = useNow();
   const cache = useQueryClient();
   if (queries.some(({ isPending }) => isPending)) return <Loading what={texts.what} />;
@@ -66,15 +71,15 @@ export function Health(): ReactElement {
         ))}
         <AttentionList
           items={items}
-          isAllClear={items.length + down.length === 0 && !hasFailed && refused === undefined}
+          isAllClear={items.length + down.length === 0 && !hasFailed && !unfinished && refused === undefined}
         >
           <Button spacing="compact" isLoading={queries.some(({ isRefetching }) => isRefetching)} onClick={refetch}>
             {texts.refresh}
           </Button>
         </AttentionList>
-        {stuck.hasNextPage ? (
+        {unfinished ? (
           <div className="centered">
-            <Button isLoading={stuck.isFetchingNextPage} onClick={() => stuck.fetchNextPage()}>
+            <Button isLoading={unfinished.isFetchingNextPage} onClick={() => unfinished.fetchNextPage()}>
               {texts.loadMore}
             </Button>
           </div>

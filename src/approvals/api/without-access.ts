@@ -1,0 +1,74 @@
+import { joined } from '../../delivery/core/inbox';
+import type { Notification } from '../../delivery/core/model';
+import { hiddenRequests } from '../../delivery/hidden-requests';
+import type { Profiles } from '../../people/profiles';
+import type { Store } from '../../ports';
+import { answered, type Served } from '../../shared/answer';
+import { type AccountId, isExternal, toApprovalId } from '../../shared/brand';
+import { inParallel } from '../../shared/parallel';
+import { parseOrThrow } from '../../shared/parse';
+import type { SubjectAccess } from '../../subjects/access';
+import { type Subject, subjectRef } from '../../subjects/core/model';
+import type { ViewerNames } from '../../subjects/viewer-names';
+import type { Approval, OpenStep } from '../core/model';
+import { isUndecided } from '../core/steps';
+import type { ApprovalQueries } from '../store';
+import { headingOf, pageInput } from './attention';
+import type { WithoutAccessApi } from './contract';
+
+type Parts = {
+  store: Store;
+  queries: Pick<ApprovalQueries, 'byIds'>;
+  access: Pick<SubjectAccess, 'accessOf'>;
+  profiles: Pick<Profiles, 'load'>;
+  names: Pick<ViewerNames, 'of'>;
+};
+type Doubt = { readonly approval: Approval; readonly step: OpenStep; readonly people: readonly AccountId[] };
+
+const AT_ONCE = 4;
+const MOST_NAMED = 5;
+
+/** Open steps whose approvers can't open the subject. */
+export function createWithoutAccess({
+  store,
+  queries,
+  access,
+  profiles,
+  names,
+}: Parts): Served<WithoutAccessApi, unknown> {
+  /** The product is asked again, because it sends no event when a person gets access. */
+  async function problemOf(subject: Subject, people: readonly AccountId[]): Promise<string | undefined> {
+    const answers = await inParallel(AT_ONCE, people, (id) => access.accessOf(subject, id));
+    const shutOut = people.filter((_, index) => answers[index] === 'no');
+    if (shutOut.length === 0) return undefined;
+    const named = shutOut.slice(0, MOST_NAMED);
+    const found = await profiles.load(named);
+    const more = shutOut.length > MOST_NAMED ? [`${shutOut.length - MOST_NAMED} more`] : [];
+    const who = joined([...named.map((id) => found.get(id)?.name ?? 'An approver'), ...more]);
+    const item = subject.kind === 'page' ? 'page' : 'work item';
+    return `${who} can’t open this ${item}. Give them access, or choose another approver.`;
+  }
+
+  return {
+    async 'approvals/without-access'(_caller, payload) {
+      const { rows, cursor } = await hiddenRequests(store, parseOrThrow(pageInput, payload, 'query').cursor);
+      const stored = await queries.byIds([...new Set(rows.map(({ record }) => toApprovalId(record)))]);
+      const doubts = stored.flatMap(({ state }) => doubtsIn(state, rows));
+      const visible = await names.of(doubts.map(({ approval }) => approval.subject));
+      const entries = await inParallel(AT_ONCE, doubts, async ({ approval, step, people }) => {
+        const problem = await problemOf(approval.subject, people);
+        const heading = headingOf(approval, visible.has(subjectRef(approval.subject)));
+        return problem === undefined ? [] : [{ ...heading, step: step.name, problem, since: step.openedAt }];
+      });
+      return answered({ rows: entries.flat(), cursor });
+    },
+  };
+}
+
+const doubtsIn = (approval: Approval, rows: readonly Notification[]): readonly Doubt[] =>
+  approval.steps.flatMap((step, index) => {
+    if (step.status !== 'open') return [];
+    const readers = rows.filter((row) => row.record === approval.id && row.step === index).map((row) => row.recipient);
+    const undecided = step.approvers.filter(isUndecided).flatMap(({ id }) => (isExternal(id) ? [] : [id]));
+    return [{ approval, step, people: undecided.filter((id) => readers.includes(id)) }];
+  });
