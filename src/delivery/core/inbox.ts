@@ -106,5 +106,5 @@ export function countText(items: readonly OpenItem[]): string {
   return joined([...counts].map(([many, { one, count }]) => `${count} ${count === 1 ? one : many}`));
 }
 
-const joined = (parts: readonly string[]): string =>
+export const joined = (parts: readonly string[]): string =>
   parts.length > 1 ? `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}` : parts.join('');
