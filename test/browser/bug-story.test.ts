@@ -55,3 +55,37 @@ it('plays “A bug finds its owner” at night, from the report to a change by h
   await page.getByRole('button', { name: 'Show everyone' }).click();
   await slackOf('Lena Vogt').waitFor();
 });
+
+async function play(chapter: string, steps: readonly string[]): Promise<void> {
+  await opened.page.getByRole('tab', { name: chapter }).click();
+  for (const hasText of steps)
+    await opened.page.locator('[aria-current="step"]', { hasText }).getByRole('button').click();
+}
+
+it('plays “Nobody accepts”, from the person on call to the lead', async () => {
+  const { page, sandbox } = opened;
+  const ada = slackOf('Ada Brook');
+  await play('Nobody accepts', ['Report an urgent bug', 'Ignore the offer', 'Ignore the next one']);
+
+  for (const name of ['Sam Reyes', 'Priya Nair']) await slackOf(name).getByText('Offer ended').waitFor();
+  await ada.getByRole('button', { name: /^Assign/ }).click();
+  await ada.getByLabel('Or someone else').selectOption({ label: 'Sam Reyes' });
+  await ada.getByRole('dialog').getByRole('button', { name: 'Assign' }).click();
+
+  await page.getByText('That is the whole story.').waitFor();
+  expect(sandbox.jira.workItem('SHOP-3')?.assignee).toBe(accountId('sam'));
+});
+
+it('plays “A bad day” with one offer, by email', async () => {
+  const { page, sandbox } = opened;
+  await play('A bad day', ['Break three things', 'Report an urgent bug', 'Sit out the outage', 'Accept in Jira']);
+
+  await page
+    .frameLocator('.work-item iframe')
+    .getByRole('button', { name: /^Accept/ })
+    .click();
+
+  await page.getByText('That is the whole story.').waitFor();
+  expect(sandbox.mail.all().filter(({ subject }) => subject.includes('SHOP-3'))).toHaveLength(1);
+  expect(await slackOf('Sam Reyes').getByText('Work offered').count()).toBe(0);
+});

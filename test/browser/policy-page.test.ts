@@ -9,7 +9,6 @@ it('plays the policy story: changes requested, page edited, submitted again and 
   const byline = page.frameLocator('iframe[title="Approvals"]');
   const slackOf = (name: string) => page.getByRole('region', { name: `Slack of ${name}` });
   await page.getByRole('tab', { name: 'A policy page' }).click();
-  await page.getByRole('tab', { name: 'Confluence', exact: true }).click();
   await page.getByRole('button', { name: 'Approvals' }).click();
   await startApproval(byline, 'Policy page');
   await page.getByRole('button', { name: /^Waiting for \d approver/ }).waitFor();
@@ -69,4 +68,26 @@ it('lets people edit, label, restrict, delete and restore pages', async () => {
   await page.reload();
   await page.getByLabel('You are').selectOption(ben.accountId);
   await page.getByText('You can’t open this page.').waitFor();
+});
+
+it('shows an approver a restricted page only after they were added under Restrictions', async () => {
+  const { page, sandbox } = opened;
+  const ben = page.getByRole('region', { name: 'Slack of Ben Castle' });
+  async function letBenView(mayView: boolean): Promise<void> {
+    await page.getByRole('checkbox', { name: 'Ben Castle' }).setChecked(mayView);
+    await Promise.all([
+      page.waitForResponse(`${sandbox.url}/sandbox/confluence/restrict`),
+      page.getByRole('button', { name: 'Apply' }).click(),
+    ]);
+  }
+  await page.getByText('Restrictions').click();
+  await letBenView(false);
+  await page.getByRole('button', { name: 'Approvals' }).click();
+  await startApproval(page.frameLocator('iframe[title="Approvals"]'), 'Policy page');
+  await ben.getByText('a page you can’t open').waitFor();
+
+  await letBenView(true);
+  await ben.getByRole('button', { name: 'Check again' }).click();
+
+  await ben.getByText('Approval requested: Return policy').waitFor();
 });

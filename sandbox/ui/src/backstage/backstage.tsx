@@ -18,6 +18,15 @@ import { Failure, Tabs, toClock, toDay } from '../parts';
 import { toLocal } from '../places';
 import { PeopleAndAccess } from './people';
 
+const ID = 'backstage';
+
+/** The mailbox is the first tab. */
+export function showMailbox(): void {
+  const tab = document.querySelector<HTMLElement>(`#${ID} [role="tab"]`);
+  tab?.click();
+  tab?.focus();
+}
+
 /** What the people of the company do not see: mail, faults, and the cost of each invocation. */
 export function Backstage() {
   const [open, setOpen] = useState('mail');
@@ -51,7 +60,7 @@ export function Backstage() {
     },
   ];
   return (
-    <section className="window" aria-label="Behind the scenes">
+    <section id={ID} className="window" aria-label="Behind the scenes">
       <div className="window-body">
         <Tabs label="Behind the scenes" tabs={tabs} open={open} onOpen={setOpen} />
       </div>

@@ -186,7 +186,7 @@ type TicksProps = {
   onSave: (ids: string[]) => void;
 };
 
-function Ticks({ legend, options, ticked, action, onSave }: TicksProps) {
+export function Ticks({ legend, options, ticked, action, onSave }: TicksProps) {
   function save(event: FormEvent<HTMLFormElement>) {
     event.preventDefault();
     onSave(new FormData(event.currentTarget).getAll('id').map(String));

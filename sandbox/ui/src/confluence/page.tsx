@@ -3,6 +3,7 @@ import { type ConfluencePage, useAction, type World } from '../api';
 import { Frame } from '../jira/frame';
 import { Comments, Failure, numbered, Properties, toDay } from '../parts';
 import { addLabel, removeLabel, savePage, trashPage } from './requests';
+import { Restrictions } from './restrictions';
 
 type Props = {
   page: ConfluencePage;
@@ -51,6 +52,7 @@ export function PageView({ page, surfaces, viewerId, nameOf }: Props) {
       <Comments comments={page.comments} nameOf={nameOf}>
         {({ text }) => <Paragraphs text={text} />}
       </Comments>
+      <Restrictions page={page} />
       <details>
         <summary>Versions ({page.history.length})</summary>
         <ul>

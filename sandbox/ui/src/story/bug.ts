@@ -1,27 +1,19 @@
-import { z } from 'zod';
 import { CHECKOUT_TEAM, URGENT } from '../../../world/checkout';
 import { hrefOf, MY_APPROVALS } from '../places';
-import type { Screen } from '../slack/schema';
-import { type Chapter, messagesTo, type SandboxView, type Step, visiting } from './progress';
-
-const property = z.object({ state: z.string(), offeredTo: z.string().optional() });
+import { type Chapter, type SandboxView, type Step, visiting } from './progress';
+import { firstOf, routingOf } from './routed-work';
+import { SETBACK_BUGS } from './setbacks';
 
 const isInTeam = (name: string | undefined): boolean => CHECKOUT_TEAM.some((each) => each.name === name);
-const firstOf = (name: string): string => name.replace(/ .*/, '');
-
-export const isOutsideTeam = ({ user }: Screen): boolean => !isInTeam(user.name);
 
 /** Follows the latest urgent bug. It involves only people on call, so it works at any hour. */
 export function bugChapter(sandbox: SandboxView): Chapter | undefined {
   const { items, people } = sandbox;
   if (!people.some(({ name }) => isInTeam(name))) return undefined;
-  const bug = items.findLast(({ type, priority }) => type === 'Bug' && URGENT.includes(priority));
-  const textsTo = (name: string): readonly string[] =>
-    bug === undefined
-      ? []
-      : messagesTo(sandbox, firstOf(name), { definition: '', subject: bug.key }).map(({ text }) => text);
-  const nameOf = (id: string | undefined): string | undefined => people.find(({ accountId }) => accountId === id)?.name;
-  const { state, offeredTo } = property.safeParse(bug?.properties['baton-assignment']).data ?? {};
+  const bug = items
+    .filter(({ summary }) => !Object.values(SETBACK_BUGS).includes(summary))
+    .findLast(({ type, priority }) => type === 'Bug' && URGENT.includes(priority));
+  const { state, asked, assignee, textsTo } = routingOf(sandbox, bug);
 
   return {
     id: 'bug',
@@ -31,8 +23,8 @@ export function bugChapter(sandbox: SandboxView): Chapter | undefined {
     steps: [
       ...stepsOf({
         isReported: bug !== undefined,
-        asked: nameOf(offeredTo),
-        assignee: nameOf(bug?.assignee),
+        asked,
+        assignee,
         isPassedOn: state === 'reassigned',
         isHandedOver: CHECKOUT_TEAM.some(({ name }) => textsTo(name).some((text) => text.startsWith('Reassigned'))),
       }),
@@ -63,7 +55,7 @@ function stepsOf({ isReported, asked, assignee, isPassedOn, isHandedOver }: Prog
       title: 'Accept as the person on call',
       hint: offered
         ? `Read “Why ${asked}?” on the bug, then press “Accept” in ${offered}’s Slack.`
-        : 'Baton asks them in Slack within seconds, day or night.',
+        : 'Baton asks them in Slack within seconds, day or night. If their time has run out, report another bug.',
       done: holder !== undefined || isHandedOver,
     },
     {

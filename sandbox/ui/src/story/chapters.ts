@@ -1,4 +1,6 @@
-import { bugChapter, isOutsideTeam } from './bug';
+import { showMailbox } from '../backstage/backstage';
+import { hrefOf, hrefOfPage } from '../places';
+import { bugChapter } from './bug';
 import { outageChapter } from './outage';
 import {
   type ApprovalRef,
@@ -8,10 +10,14 @@ import {
   isReported,
   isStarted,
   messagesTo,
+  only,
   type SandboxView,
   type Step,
 } from './progress';
+import { faultsChapter, timeoutChapter } from './setbacks';
 import { setupChapter } from './setup';
+
+const POLICY = { definition: 'Policy page', subject: 'Return policy' };
 
 /** Stories to try, with the progress of each. */
 export function chaptersOf(sandbox: SandboxView): readonly Chapter[] {
@@ -22,17 +28,25 @@ export function chaptersOf(sandbox: SandboxView): readonly Chapter[] {
     role: 'Approver',
     title: 'A release',
     steps: release(sandbox),
-    involves: ({ user }) => /^(Ben|Cleo) /.test(user.name),
+    involves: only('Ben', 'Cleo'),
   };
-  const more = [
-    { id: 'policy', title: 'A policy page', steps: policy(sandbox) },
-    { id: 'vote', title: 'A vote', steps: vote(sandbox) },
-    { id: 'supplier', title: 'A supplier', steps: supplier(sandbox) },
-    { id: 'away', title: 'Someone is away', steps: away(sandbox) },
-  ].map((each) => ({ ...each, involves: isOutsideTeam }));
-  return [approver, bugChapter(sandbox), outageChapter(sandbox), setupChapter(sandbox), ...more].filter(
-    (each) => each !== undefined,
-  );
+  const page = sandbox.pages.find(({ title }) => title === POLICY.subject);
+  const involves = only('Ada', 'Ben', 'Cleo');
+  const more: readonly Chapter[] = [
+    { id: 'policy', title: 'A policy page', href: page && hrefOfPage(page.id), steps: policy(sandbox), involves },
+    { id: 'vote', title: 'A vote', steps: vote(sandbox), involves },
+    {
+      id: 'supplier',
+      title: 'A supplier',
+      href: hrefOf('SHOP-2'),
+      steps: supplier(sandbox),
+      involves: only('Ada', 'Cleo'),
+    },
+    { id: 'away', title: 'Someone is away', href: hrefOf('SHOP-2'), steps: away(sandbox), involves },
+  ];
+  const bug = bugChapter(sandbox);
+  const setbacks = bug === undefined ? [] : [timeoutChapter(sandbox), faultsChapter(sandbox)];
+  return [approver, bug ?? [], outageChapter(sandbox), setupChapter(sandbox), more, setbacks].flat();
 }
 
 function release(sandbox: SandboxView): Step[] {
@@ -49,7 +63,7 @@ function release(sandbox: SandboxView): Step[] {
 }
 
 function policy(sandbox: SandboxView): Step[] {
-  const approval = { definition: 'Policy page', subject: 'Return policy' };
+  const approval = POLICY;
   const page = sandbox.pages.find(({ title }) => title === approval.subject);
   const requests = messagesTo(sandbox, 'Ben', approval);
   const isAskedAgain = requests.length > 1;
@@ -82,7 +96,7 @@ function policy(sandbox: SandboxView): Step[] {
     },
     {
       title: 'Find the label on the page',
-      hint: 'Cleo can think again for five minutes. Press “+1 h” at the top, and the page gets its label.',
+      hint: 'Cleo can undo for five minutes. Press “+1\u00a0h” at the top, and the page gets its label.',
       done: page?.labels.includes('approved') === true,
     },
   ];
@@ -108,7 +122,8 @@ function supplier(sandbox: SandboxView): Step[] {
     decided(sandbox, approval, 'Cleo', 'Approve'),
     {
       title: 'Sign as the supplier',
-      hint: 'In the mailbox below, open the mail to signatory@supplier.example and follow its link.',
+      hint: 'Open the email to signatory@supplier.example, follow its link, and approve.',
+      action: { label: 'Show the mailbox', act: async () => showMailbox() },
       done: isApproved(sandbox, approval),
     },
     {

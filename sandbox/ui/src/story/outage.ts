@@ -1,6 +1,6 @@
 import { addFaults, clearFaults, SLACK_IS_DOWN } from '../api';
 import { hrefOfSettings } from '../places';
-import { type Chapter, isStarted, type SandboxView, visiting } from './progress';
+import { type Chapter, isStarted, only, type SandboxView, visiting } from './progress';
 
 const APPROVAL = { definition: 'Purchase', subject: 'SHOP-2' };
 
@@ -17,7 +17,7 @@ export function outageChapter(sandbox: SandboxView): Chapter {
     id: 'outage',
     role: 'Outage',
     title: 'Slack is down',
-    involves: ({ user }) => user.name.startsWith('Ben '),
+    involves: only('Ben'),
     steps: [
       {
         title: 'Break Slack',

@@ -13,9 +13,16 @@ export type Chapter = {
   id: string;
   role?: string;
   title: string;
+  /** Where it begins, if not on the first work item. */
+  href?: string;
   steps: readonly Step[];
   involves: (screen: Screen) => boolean;
 };
+
+export const only =
+  (...firstNames: readonly string[]): Chapter['involves'] =>
+  ({ user }) =>
+    firstNames.some((name) => user.name.startsWith(`${name} `));
 
 /** The stories derive their progress from what people see. */
 export type SandboxView = Pick<World, 'people' | 'workspaces' | 'isReinstalled'> & {

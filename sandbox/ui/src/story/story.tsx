@@ -16,7 +16,8 @@ export function Story({ sandbox, children }: Props): ReactNode {
   /** The last story may have ended in the settings, which push Slack out of view, or as another person. */
   function choose(id: string): void {
     setOpen(id);
-    if (!sandbox.isReinstalled) sandbox.visit(hrefOf(sandbox.items[0]?.key ?? ''), 'Ada');
+    const href = chapters.find((each) => each.id === id)?.href ?? hrefOf(sandbox.items[0]?.key ?? '');
+    if (!sandbox.isReinstalled) sandbox.visit(href, 'Ada');
   }
   const tabs = chapters.map((chapter) => ({
     id: chapter.id,
@@ -57,6 +58,7 @@ function NextStory({ next, choose }: { next: Chapter | undefined; choose: (id: s
 
 const isFinished = ({ steps }: Chapter): boolean => steps.every(({ done }) => done);
 
+/** The last hint stays: it says what to look at, and its step is often done before it is read. */
 function Steps({ steps }: { steps: readonly Step[] }) {
   const next = steps.findIndex(({ done }) => !done);
   return (
@@ -66,7 +68,7 @@ function Steps({ steps }: { steps: readonly Step[] }) {
           <span className="story-mark">{done ? '✓' : index + 1}</span>
           <span>
             <strong>{title}</strong>
-            <span>{done && action === undefined ? 'Done' : hint}</span>
+            <span>{done && action === undefined && index < steps.length - 1 ? 'Done' : hint}</span>
             {index === next && action ? <StepButton {...action} /> : null}
           </span>
         </li>

@@ -4,7 +4,7 @@ export const dryRunTexts = {
   stuck: 'This approval would get stuck',
   stuckHint: 'An admin can correct the definition first, or add an approver after the start.',
   step: (name: string) => `Step ${name}`,
-  asks: (asks: string, quorum: string, where: string) => `Asks ${asks}; ${quorum}. Where: ${where}.`,
+  asks: (asks: string, quorum: string, where: string) => `Asks ${asks} · ${quorum} · ${where}`,
   cannotOpen: 'Can’t open it yet. Give them access, or choose another approver.',
   delegates: (names: string) => `${names} can decide too`,
   reachedBy: {
