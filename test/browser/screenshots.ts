@@ -1,18 +1,21 @@
 /** Writes every screen to .sandbox/screenshots, or those whose name contains the argument, and the README's pictures. */
 
 import { chromium, type Page } from 'playwright-core';
+import { accountId } from '../../sandbox/world/world';
+import { asRecord } from '../../src/shared/parse';
 import { storyOf } from '../support/story';
 import { launchOptions } from './browser';
 import { openBusyCompany } from './screens';
 import { DISTINCT_SCREENS, openExternalPage, THEMES, viewsOf, WIDTHS } from './views';
 
-const IN_README: Record<string, string | undefined> = {
-  'administration/approvals/editor': 'editor',
-  'my-approvals/load': 'team-load',
-};
+const HALF_OF_README = { x: 0, y: 0, width: 1090, height: 765 };
 
 const [, , wanted = ''] = process.argv;
-const { sandbox } = await openBusyCompany();
+// The app's log would bury a failure.
+console.info = () => undefined;
+console.warn = () => undefined;
+const company = await openBusyCompany();
+const { sandbox } = company;
 const browser = await chromium.launch(await launchOptions());
 
 async function newPage(): Promise<Page> {
@@ -27,11 +30,44 @@ async function save(page: Page, view: string, theme: string): Promise<void> {
     await page.setViewportSize({ width, height: 800 });
     await page.screenshot({ path: `.sandbox/screenshots/${name}.${theme}.${width}.png`, fullPage: true });
   }
-  if (theme === 'light' && view in IN_README)
-    await page.screenshot({
-      path: `docs/images/${IN_README[view]}.png`,
-      clip: { x: 0, y: 0, width: 1090, height: 715 },
-    });
+  if (theme === 'light' && view === 'administration/approvals/editor')
+    await page.screenshot({ path: 'docs/images/editor.png', clip: HALF_OF_README });
+}
+
+/** A work item is accepted after some minutes. Most are started, and some get blocked. */
+async function workOn(n: number): Promise<void> {
+  const issueId = await company.createItem(accountId('ada'), { summary: `Request ${n}` });
+  await sandbox.travel((2 + ((n * 7) % 17)) * 60_000);
+  const asked = String(asRecord(sandbox.jira.workItem(issueId)?.properties['baton-assignment']).offeredTo);
+  const payload = { action: { type: 'accept' }, requestId: `request-${n}` };
+  await sandbox.invoke({
+    module: 'approval-panel',
+    functionKey: 'assignments/act',
+    payload,
+    accountId: asked,
+    context: { extension: { issue: { id: issueId } } },
+  });
+  await company.settle(12);
+  if (n % 3 > 0) await sandbox.jira.start(issueId, asked);
+  if (n % 9 === 4) await sandbox.jira.flag(issueId, true, asked);
+}
+
+/** After a week of work. */
+async function saveTeamLoad(page: Page): Promise<void> {
+  await sandbox.jira.delete('SHOP-3', accountId('ada'));
+  for (let n = 0; n < 20; n += 1) {
+    if (n > 0 && n % 4 === 0) await company.hours(23);
+    await workOn(n);
+  }
+  await company.createItem(accountId('ada'), { summary: 'Add gift cards to the cart' });
+  await company.settle(8);
+  await page.clock.setSystemTime(sandbox.clock.now());
+  await page.goto(`${sandbox.url}/apps/my-approvals/?accountId=${accountId('ada')}#/load`);
+  await page.getByRole('combobox', { name: 'Period' }).press('ArrowDown');
+  await page.getByRole('option', { name: 'Last 7 days' }).click();
+  await page.getByText('Oct 10').first().waitFor();
+  await page.getByRole('button', { name: /^To accept/ }).click();
+  await page.screenshot({ path: 'docs/images/team-load.png', clip: HALF_OF_README, animations: 'disabled' });
 }
 
 async function saveStage(page: Page): Promise<void> {
@@ -57,6 +93,7 @@ try {
     await page.emulateMedia({ colorScheme });
     await save(page, 'external page', colorScheme);
   }
+  await saveTeamLoad(page);
   await saveStage(page);
 } finally {
   await browser.close();
