@@ -53,9 +53,11 @@ export function createUserActions(site: JiraSite): UserActions {
       deleteItem(site, actor, item);
     },
     restrict(idOrKey, readers, by) {
-      const { security: _before, ...open } = itemOf(idOrKey);
+      const { security: before, ...open } = itemOf(idOrKey);
       const next = readers === undefined ? open : { ...open, security: toAudience(readers) };
-      commit(site, actorOf(by), itemOf(idOrKey), next);
+      // Other members of the same level are no change of the work item, so Jira sends no event.
+      if (before !== undefined && readers !== undefined) store.put(next);
+      else commit(site, actorOf(by), itemOf(idOrKey), next);
     },
     move(idOrKey, project, by, assignee) {
       const item = itemOf(idOrKey);

@@ -119,6 +119,15 @@ describe('GET user/viewissue/search', () => {
 });
 
 describe('a security level', () => {
+  it('gets other members without an event', async () => {
+    const { ask, events, jira } = openJira();
+    jira.restrict('SHOP-1', { users: [ADA] }, ADA);
+
+    jira.restrict('SHOP-1', { users: [ADA, APP_ID] }, ADA);
+
+    expect([(await ask(`GET ${SHOP_1}`)).status, events]).toEqual([200, []]);
+  });
+
   it('is in the fields and sends an event when the app can see the work item again', async () => {
     const { ask, events, jira } = openJira();
     const levelOf = async () =>
