@@ -118,6 +118,29 @@ it('warns before it starts a running approval again, and focuses the new one', a
   await focusOn(page.getByRole('article', { name: 'Release approval' }).nth(1));
 });
 
+it('says once why an approval can’t start, and starts it when the cause is gone', async () => {
+  const { jira } = opened.sandbox;
+  const ada = PEOPLE.ada.accountId;
+  await company.define('Legal', [step(['cleo'])]);
+  const page = await openPanel('ada');
+  const dialog = dialogOn(page);
+  const refusal = dialog.getByText(/^Baton can’t/);
+  jira.restrict('SHOP-1', { users: [ada] }, ada);
+
+  await press(page, 'Start approval');
+  await focusOn(dialog.getByRole('combobox'));
+  await page.keyboard.type('Legal');
+  await pressKeys(page, 'Enter');
+  const ofPreview = await refusal.elementHandle();
+  await press(dialog, 'Start');
+  await ofPreview?.waitForElementState('hidden');
+  expect(await refusal.count()).toBe(1);
+
+  jira.restrict('SHOP-1', undefined, ada);
+  await press(dialog, 'Start');
+  await focusOn(page.getByRole('article', { name: 'Legal' }));
+});
+
 it('reassigns, cancels, and shows both in the history', async () => {
   const page = await openPanel('ada');
   const dialog = dialogOn(page);

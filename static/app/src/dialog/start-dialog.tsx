@@ -27,6 +27,8 @@ export function StartDialog({ definitions, running, close }: DialogProps<'start'
   });
   const start = useChanging((change) => close({ approvalId: change.approval.id, change }));
   const run = preview.data?.ok ? preview.data.value : undefined;
+  // Start stays enabled after a refused preview, because the person may have removed the cause meanwhile.
+  const isRefusedTwice = preview.data?.ok === false && start.data?.ok === false;
 
   return (
     <DialogForm
@@ -48,7 +50,7 @@ export function StartDialog({ definitions, running, close }: DialogProps<'start'
           </div>
         </Message>
       ) : null}
-      {chosen === undefined || isBlocked ? null : (
+      {chosen === undefined || isBlocked || isRefusedTwice ? null : (
         <Answered query={preview} what={texts.start.loading}>
           {(run) => <DryRun run={run} />}
         </Answered>
