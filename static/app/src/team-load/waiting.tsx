@@ -64,7 +64,7 @@ function Row({ item: { key, title, url, ageMs, view }, people, assign }: RowProp
           <Words phrase={problem ?? status ?? headline} people={people} />
         </p>
       </div>
-      <span className="secondary">{texts.age(formatDuration(ageMs))}</span>
+      <span className="secondary">{texts.age(formatDuration(ageMs, Math.floor))}</span>
       {actions.some(({ type }) => type === 'assign') ? (
         <Button spacing="compact" aria-label={texts.assignItem(key)} onClick={assign}>
           {texts.assign}
