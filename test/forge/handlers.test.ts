@@ -191,7 +191,8 @@ describe('a product event', () => {
 
   it('that fails is repeated after the limits of a minute have passed, up to half an hour', async () => {
     await story.start('Release approval');
-    await sandbox.drain();
+    // Lets the hourly job pass, which would use up one of the faults.
+    await story.settle(10);
     sandbox.faults.add([{ at: 'kvs:batch/get', kind: 'server-error', times: 4 }]);
     sandbox.event('jira', deleted({ id: '10001', key: 'SHOP-1' }));
 

@@ -158,6 +158,6 @@ describe('the tasks of all engines', () => {
     expect(text).toBe('Waiting for you: 1 approval and 1 errand. Waiting for others: 1 errand that you started.');
     expect(textsOf(blocks)).toContain('Waiting for you: 1 approval and 1 errand');
     expect(mail.subject).toBe('Waiting for you: 1 approval and 1 errand');
-    expect(mail.text).toContain('- Travel policy: Water the plants, asked by rita');
+    expect(mail.text).toContain('- Travel policy: Water the plants, requested by rita');
   });
 });
