@@ -171,10 +171,15 @@ export function createUpkeep({
   }
 
   /** Before a decision: `digest` is of content that was just read, and the event of its edit may be late or lost. */
-  async function catchUp(stored: StoredApproval, digest: string): Promise<void> {
+  async function catchUp(stored: StoredApproval, digest: string, attempt = 1): Promise<void> {
     if (digest === currentContent(stored.state).digest) return;
-    const after = await checkContent(stored, () => readSubject(stored.state.subject));
-    if (after.version !== stored.version) await approvals.queueRelay(after.state.id);
+    try {
+      const after = await checkContent(stored, () => readSubject(stored.state.subject));
+      if (after.version !== stored.version) await approvals.queueRelay(after.state.id);
+    } catch (error) {
+      if (!(error instanceof ConflictError) || attempt === ATTEMPTS) throw error;
+      await catchUp((await approvals.load(stored.state.id)) ?? stored, digest, attempt + 1);
+    }
   }
 
   async function checkContent(stored: StoredApproval, read: Read): Promise<StoredApproval> {

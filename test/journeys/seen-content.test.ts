@@ -62,3 +62,11 @@ it('refuses a Slack form from before an edit, and shows its comment to copy', as
   await story.submit('ben', { comment: 'Still fair' });
   expect((await story.approval()).state).toBe('approved');
 });
+
+it('answers each of two decisions that notice an edit at the same time', async () => {
+  const story = await started('tell');
+  const [one, other] = [await loadRow(story), await loadRow(story)];
+  story.sandbox.jira.edit('SHOP-1', { fields: EDIT }, PEOPLE.ada.accountId);
+
+  expect(await Promise.all([one(), other()])).toMatchObject([{ field: 'seen' }, { field: 'seen' }]);
+});
