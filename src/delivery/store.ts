@@ -15,6 +15,8 @@ import type { Group } from './engine';
 
 const OPEN = 'open';
 const DONE = 'done';
+/** One row a day would crowd a person's decisions out of `DONE`. */
+const DIGESTS = 'digests';
 /** A webhook has two lists in the index of inboxes, so that new events never wait behind those that keep failing. */
 export const OUTBOXES = { fresh: 'unsent', tried: 'retried' } as const;
 /** Each list of what waits for a person counts this many requests. */
@@ -237,6 +239,7 @@ export function toWrite(notification: Notification): EntityWrite {
 
 function listOf(each: Notification): string {
   if (isInOutbox(each)) return each.attempts === 0 ? OUTBOXES.fresh : OUTBOXES.tried;
+  if (each.kind === 'digest') return DIGESTS;
   return each.asks ? OPEN : DONE;
 }
 

@@ -262,3 +262,12 @@ describe('the lists of notifications', () => {
     expect(due.rows).toEqual([{ key, record: 'apr-1' }]);
   });
 });
+
+it('leaves digests out of what a person has settled, which they would crowd', async () => {
+  const rows = createNotificationStore(createMemoryStore({ clock: fakeClock() }));
+  const done = { recipient: ADA, asks: false, progress: { status: 'sent' } } as const;
+  await rows.create(notification({ ...done, key: 'one', record: APPROVAL, createdAt: START }));
+  await rows.create(notification({ ...done, key: 'two', record: 'digest', kind: 'digest', createdAt: START + 1 }));
+
+  expect((await rows.settledOf(ADA, 1)).records).toEqual([APPROVAL]);
+});
