@@ -35,12 +35,13 @@ export function webhookSection(
       const checked = await api['webhooks/check'](caller, wanted);
       if (!checked.ok) return checked;
 
+      const lacksPath = wanted.url === new URL(url).origin;
       async function save(): Promise<Answer<unknown>> {
-        if (present === undefined) return api['webhooks/create'](caller, { ...wanted, isPaused: true });
+        if (present === undefined) return api['webhooks/create'](caller, { ...wanted, lacksPath, isPaused: true });
         const paused = await api['webhooks/pause'](caller, { id: wanted.id, isPaused: true });
-        return paused.ok ? api['webhooks/update'](caller, wanted) : paused;
+        return paused.ok ? api['webhooks/update'](caller, { ...wanted, lacksPath }) : paused;
       }
-      const steps = keepsUrl ? 'resume it' : 'enter its full URL, replace its secret, and resume it';
+      const steps = keepsUrl && !lacksPath ? 'resume it' : 'enter its full URL, replace its secret, and resume it';
       const note = `Arrives paused. To send to ${new URL(url).host}, ${steps} under API and webhooks.`;
       return answered({ present, wanted, notes: [note], save });
     },

@@ -23,8 +23,10 @@ const RECENT_MS = 7 * DAY_MS;
 const TOO_MANY = `A site can have ${MAX_WEBHOOKS} webhooks. Delete one first.`;
 const GONE = 'This webhook was deleted. Reload the page.';
 const EXISTS = 'This webhook was already added. If you didn’t get its secret, replace the secret.';
+const LACKS_PATH = 'The import brought only the host. Select Edit, save the full URL, then resume the webhook.';
 
-const createInput = z.object({ isPaused: z._default(z.boolean(), false) });
+const saveInput = z.object({ lacksPath: z._default(z.boolean(), false) });
+const createInput = z.extend(saveInput, { isPaused: z._default(z.boolean(), false) });
 const pauseInput = z.extend(named, { isPaused: z.boolean() });
 const inWords = (reason: string): string => webhookReason(reason) ?? reason;
 
@@ -33,7 +35,7 @@ export function createWebhookCalls(ports: Ports, groups: readonly EventGroup[]):
   const alarm = createAlarm(ports, 'webhooks');
   const known = groups.flatMap(({ events }) => Object.keys(events));
 
-  async function toView(webhook: Webhook): Promise<WebhookView> {
+  async function toView({ lacksPath: _, ...webhook }: Webhook): Promise<WebhookView> {
     const [{ sentAt, withheldAt = 0, failure }, { rows, isCut }] = await Promise.all([
       loadReceiver(store, webhook.id),
       outboxOf(store, webhook.id),
@@ -60,9 +62,11 @@ export function createWebhookCalls(ports: Ports, groups: readonly EventGroup[]):
   }
 
   async function update(id: string, by: AccountId, members: Partial<Webhook>): Promise<Answer<null>> {
-    const changed = await changeWebhook(ports, id, by, (before) =>
-      before ? ok({ ...before, ...members }) : err(GONE),
-    );
+    const changed = await changeWebhook(ports, id, by, (before) => {
+      if (before === undefined) return err(GONE);
+      const after = { ...before, ...members };
+      return after.lacksPath && !after.isPaused ? err(LACKS_PATH) : ok(after);
+    });
     if (!changed.ok) return refused(changed.error);
     await noteReceiver(store, id, { ...(await loadReceiver(store, id)), pausedUntil: 0 });
     await alarm.now([]);
@@ -97,7 +101,9 @@ export function createWebhookCalls(ports: Ports, groups: readonly EventGroup[]):
       }),
 
     'webhooks/update': ({ accountId }, payload) =>
-      withDraft(payload, (draft) => update(draft.id, accountId, { ...draft, owner: accountId })),
+      withDraft(payload, (draft) =>
+        update(draft.id, accountId, { ...draft, owner: accountId, ...parseOrThrow(saveInput, payload, 'webhook') }),
+      ),
 
     async 'webhooks/pause'({ accountId }, payload) {
       const { id, isPaused } = parseOrThrow(pauseInput, payload, 'webhook');

@@ -15,6 +15,7 @@ const webhook = z.object({
   url: z.string(),
   events: z.array(z.string()),
   isPaused: z.boolean(),
+  lacksPath: z.optional(z.boolean()),
   owner: z.pipe(z.string(), z.transform(toAccountId)),
 });
 export type Webhook = DeepReadonly<z.output<typeof webhook>>;

@@ -264,3 +264,14 @@ it('pauses a webhook that a file changes, and keeps its path', async () => {
 
   expect(accepted(await story.admin('webhooks/list')).webhooks).toMatchObject([{ ...WEBHOOK, events, isPaused: true }]);
 });
+
+it('resumes an imported webhook only after its URL was saved', async () => {
+  for (const events of [['decision.made'], WEBHOOK.events])
+    await imported({ kind: 'webhook', name: 'Deploy', value: { url: HOST, events } });
+  const [listed] = accepted(await story.admin('webhooks/list')).webhooks;
+  const resume = (): Promise<unknown> => story.admin('webhooks/pause', { id: listed?.id, isPaused: false });
+
+  expect(await resume()).toMatchObject({ error: expect.stringContaining('full URL') });
+  accepted(await story.admin('webhooks/update', { ...listed, url: WEBHOOK.url }));
+  expect(await resume()).toMatchObject({ ok: true });
+});
