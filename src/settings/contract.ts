@@ -148,15 +148,20 @@ export type PeopleApi = {
 };
 
 /** `isShared`: people from other companies are in it. */
-export type SlackChannelView = { id: string; name: string; kind: 'public' | 'private'; isShared?: true };
+export type SlackChannelView = {
+  id: string;
+  name: string;
+  kind: 'public' | 'private';
+  isShared?: true;
+  /** Not confirmed, and the history shows what would be posted. */
+  isShadow?: true;
+};
 
 /** `isConfirmed`: its members may read titles. Otherwise people get direct messages instead. */
 export type ChannelUseView = Omit<SlackChannelView, 'kind'> & {
   teamId: string;
   workspace: string;
   isConfirmed: boolean;
-  /** Not confirmed, and the history shows what would be posted. */
-  isShadow?: true;
   /** The names of the definitions and pools that post there. */
   usedBy: readonly string[];
   isDefault: boolean;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { accountId } from '../../sandbox/world/world';
 import type { TableView } from '../../src/app/contract';
 import { type Checkout, openCheckout } from '../support/checkout';
-import { accepted } from '../support/story';
+import { accepted, RELEASES, TEAM } from '../support/story';
 import { activate, button, confirm, pick, pickInMenu, pressOn, typeInto } from './keys';
 import { addressOf, choose, dialogOn, focusOn, pageForEach, press } from './page';
 
@@ -99,6 +99,22 @@ describe('My pools', () => {
 
     await tom.getByText('Not available').waitFor();
     expect(await page.getByRole('button').count()).toBe(0);
+  });
+
+  it('keeps a channel in shadow mode when an admin chooses it for a pool', async () => {
+    accepted(await checkout.admin('slack/shadow-channel', { teamId: TEAM, channel: RELEASES }));
+    const page = await open('my-approvals', 'ada', { route: `pools/${checkout.pool}` });
+    await activate(page, 'Edit pool');
+    await pressOn(page.locator('summary', { hasText: 'Slack' }));
+    await pick(page, 'Channel', 'releases');
+    await page.getByText('#releases is in shadow mode').waitFor();
+
+    await activate(page, 'Use it in shadow mode');
+    await activate(page, 'Save');
+
+    await expect
+      .poll(async () => accepted(await checkout.admin('slack/channels-in-use')))
+      .toContainEqual(expect.objectContaining({ name: 'releases', usedBy: ['Checkout'], isShadow: true }));
   });
 
   it('opens the schedule that a message links to', async () => {

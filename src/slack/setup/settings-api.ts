@@ -23,6 +23,7 @@ import {
   searchChannels,
   sharedText,
 } from '../connections/channels';
+import { isInShadow } from '../connections/confirmed-channels';
 import type { Connection, Connections } from '../connections/connections';
 import { type Contacts, MAX_CONTACTS } from '../connections/contacts';
 import * as credentials from '../connections/credentials';
@@ -272,9 +273,11 @@ export function createSlackSettings(deps: SlackSettingsDeps): SlackSettingsApi {
     'slack/check-back': async ({ check: name }) => answered(inboundLine(await inboundCheck.stateOf(name))),
 
     'slack/channels': ({ teamId: team, query }) =>
-      withConnection(team, async (found) =>
-        answered(await searchChannels({ store, clock, client: clientOf(found), team }, query)),
-      ),
+      withConnection(team, async (found) => {
+        const { channels, complete } = await searchChannels({ store, clock, client: clientOf(found), team }, query);
+        const marked = channels.map((each) => ({ ...each, isShadow: isInShadow(found, each.id) || undefined }));
+        return answered({ channels: marked, complete });
+      }),
     'slack/check-channel': ({ teamId: team, channel: id }) =>
       withConnection(team, async (found) => {
         const verdict = await checkChannel(clientOf(found), id);

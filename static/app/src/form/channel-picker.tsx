@@ -12,7 +12,7 @@ const texts = formTexts.channel;
 
 /** The calls for pools also work outside the admin pages. */
 type Api = 'slack' | 'pools';
-export type Channel = Pick<SlackChannelView, 'id' | 'name' | 'isShared'>;
+export type Channel = Pick<SlackChannelView, 'id' | 'name' | 'isShared' | 'isShadow'>;
 type Option = { value: string; label: string; channel: Channel };
 export type ChannelPickerProps = FieldProps & {
   api?: Api;
@@ -45,7 +45,7 @@ export function ChannelPicker({
     setFailure(answer.ok ? undefined : answer.error);
     if (!answer.ok) throw new Error(answer.error);
     setCut(!answer.value.complete);
-    return answer.value.channels.map(({ id, name, kind, isShared }) => toOption({ id, name, isShared }, kind));
+    return answer.value.channels.map(({ kind, ...channel }) => toOption(channel, kind));
   }
 
   const searchLater = (query: string) =>
@@ -102,7 +102,13 @@ export function ConfirmChannel({ api = 'slack', teamId, channel, choose, close }
     >
       {channel.isShared ? <p>{texts.shared}</p> : null}
       <p>{texts.warning(name)} </p>
-      {api === 'slack' && !channel.isShared ? (
+      {channel.isShadow ? <p className="field">{texts.endsShadow(name)}</p> : null}
+      {channel.isShadow && !channel.isShared ? (
+        <div className="actions">
+          <Button onClick={finish}>{texts.keepShadow}</Button>
+        </div>
+      ) : null}
+      {api === 'slack' && !channel.isShared && !channel.isShadow ? (
         <div className="actions">
           <Button onClick={() => shadow.mutate({ teamId, channel: id }, whenAccepted(finish))}>
             {texts.shadowFirst}

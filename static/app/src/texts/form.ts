@@ -50,6 +50,9 @@ export const formTexts = {
     cut: 'There are more channels. Type more of the name, or paste the channel’s link.',
     shadowFirst: 'Try shadow mode first',
     shadowHint: 'People get direct messages, and History shows what Baton would have posted.',
+    keepShadow: 'Use it in shadow mode',
+    endsShadow: (name: string) =>
+      `#${name} is in shadow mode. “Use this channel” ends that for all approvals and pools.`,
     inShadow: (name: string) => `#${name} is in shadow mode. Turn it on under Health, in Switches`,
     confirmed: (name: string) => `#${name} is confirmed`,
     question: (name: string) => `Use #${name}?`,

@@ -14,7 +14,8 @@ export function ChannelField({ teamId, onChange, ...picker }: ChannelPickerProps
 
   function choose(channel: Channel | undefined): void {
     const known = inUse?.ok ? inUse.value.find((each) => each.teamId === teamId && each.id === channel?.id) : undefined;
-    if (channel === undefined || ((known?.isConfirmed || known?.isShadow) && !channel.isShared)) onChange(channel);
+    if (channel === undefined || ((known?.isConfirmed || known?.isShadow) && !channel.isShared))
+      onChange(channel && { id: channel.id, name: channel.name });
     else setUnconfirmed(channel);
   }
 
