@@ -1,4 +1,4 @@
-import type { Notification } from '../delivery/core/model';
+import { type Notification, WITHHELD } from '../delivery/core/model';
 import { type Search, searchRows } from '../delivery/history/search';
 import { createNotificationStore } from '../delivery/store';
 import type { Profiles } from '../people/profiles';
@@ -17,8 +17,8 @@ export type Hindrance = 'no' | 'unknown' | 'owner-gone';
 export type BodyOf = (row: Notification, owner: AccountId) => Promise<Result<object, Hindrance>>;
 
 /**
- * What a receiver gets: only what the webhook's owner may see now. No one can see a deleted subject, so a receiver that
- * knows its record learns that something happened, and no more.
+ * What a receiver gets: only what the webhook's owner may see now. No one can see a deleted subject, so the receiver
+ * learns that something happened, and no more; and not even that if the owner is known to have lacked access.
  */
 export function createBodies(store: Store, { access, profiles }: Parts): BodyOf {
   const accessOf = lazilyFor(access.accessOf);
@@ -30,9 +30,10 @@ export function createBodies(store: Store, { access, profiles }: Parts): BodyOf 
     return answer === 'yes' || (await isActive(owner)) ? answer : 'owner-gone';
   }
 
-  async function isKnown({ record, topic }: Notification): Promise<boolean> {
-    const sent: Search = { records: [record], status: 'sent', narrow: (each) => each.topic === topic };
-    return (await searchRows({ store, rows: createNotificationStore(store) }, sent)).rows.length > 0;
+  /** The events of the same record for the same webhook. */
+  async function alongWith({ record, topic }: Notification): Promise<readonly Notification[]> {
+    const search: Search = { records: [record], narrow: (each) => each.topic === topic };
+    return (await searchRows({ store, rows: createNotificationStore(store) }, search)).rows;
   }
 
   return async (row, owner) => {
@@ -48,7 +49,11 @@ export function createBodies(store: Store, { access, profiles }: Parts): BodyOf 
 
     const sight = await sightOf({ ...webhook.subject, key, title: '', url: '' }, owner);
     if (sight === 'yes') return ok(bodyWith({ subject, ...webhook.data, correlation: cause.correlation }));
-    if (sight === 'owner-gone' || !webhook.isDeleted) return err(sight);
-    return (await isKnown(row)) ? ok(bodyWith({ hidden: true })) : err('no');
+    if (sight === 'owner-gone') return err(sight);
+    const all = [row, ...(await alongWith(row))];
+    if (!all.some((each) => each.webhook?.isDeleted)) return err(sight);
+    return all.some(isWithheld) ? err('no') : ok(bodyWith({ hidden: true }));
   };
 }
+
+const isWithheld = ({ progress }: Notification): boolean => 'reason' in progress && progress.reason === WITHHELD;

@@ -133,7 +133,7 @@ describe('events', () => {
   it.each([
     [[], [{ id: expect.any(String), sequence: expect.any(Number), hidden: true }]],
     [[ADA], []],
-  ])('tells of a deleted work item only if the receiver knows it: hidden from %j', async (hiddenFrom, expected) => {
+  ])('tells of a deleted work item unless its events were withheld: hidden from %j', async (hiddenFrom, expected) => {
     const story = await givenWebhook();
     await story.start('Go');
     story.sandbox.jira.hideProject('SHOP', hiddenFrom);
@@ -145,6 +145,24 @@ describe('events', () => {
     expect(settled.map(({ data }) => data)).toEqual(expected);
     expect((await view(story))?.waiting.count).toBe(0);
   });
+
+  it.each([[['approval.settled']], [['approval.started', 'approval.settled']]])(
+    'loses none of %j if the work item is deleted while the receiver is down',
+    async (events) => {
+      const story = await openStory();
+      await story.define('Go', [step(['ben'])]);
+      await addWebhook(story, { events });
+      story.sandbox.receiver.answer(503);
+      await start(story);
+      story.sandbox.jira.delete('SHOP-1', BEN);
+      await story.settle(1);
+
+      story.sandbox.receiver.answer(200);
+      await story.settle(20);
+
+      expect(types(story).toSorted()).toEqual(events.toSorted());
+    },
+  );
 
   it('holds them while the owner is deactivated, and sends them whole once another admin saves', async () => {
     const story = await givenWebhook();
