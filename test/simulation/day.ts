@@ -79,7 +79,11 @@ export async function playDay(
   };
   noteReaders(day.world, stage);
   if (stage.random.chance(IN_TWO_WORKSPACES)) await connectOther(day);
-  if (routes) await prepareRouting(day);
+  if (routes) {
+    await prepareRouting(day);
+    // Most people are chosen early in the day.
+    for (const edit of [schedules.requestSwap, schedules.addOverride]) await edit.run(day);
+  }
   if (stage.random.chance(TIGHT)) stage.sandbox.slack.configure({ rateShare: 0.1 });
   const choices = stage.random.chance(WITH_EMAIL) ? Object.values(mechanism) : [];
   for (const choice of [...choices, ...choices, ...choices]) await choice.run(day);

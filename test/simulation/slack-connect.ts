@@ -40,7 +40,7 @@ export async function connectOther({ stage, slackDeeds }: Day): Promise<void> {
 export function lose(day: Day, words: string, team: string, act: () => void): void {
   const { stage, slackDeeds } = day;
   const { faults } = stage.sandbox;
-  const disturbed = stage.random.chance(0.5);
+  const disturbed = stage.random.chance(0.6);
   if (disturbed) faults.add([disturbanceAt('slack-event:*', stage.random)]);
   slackDeeds.push({ type: 'lost', team, at: stage.now(), disturbed });
   act();

@@ -60,7 +60,7 @@ export const changeField: Action = {
 };
 
 export const label: Action = {
-  weight: 2,
+  weight: 2.5,
   isPossible: (day) => day.stage.plans.some((plan) => plan.label !== undefined) && here(day, PLACES).length > 0,
   async run(day) {
     const { stage } = day;
@@ -76,7 +76,7 @@ export const label: Action = {
 };
 
 export const regroup: Action = {
-  weight: 1,
+  weight: 1.3,
   isPossible: () => true,
   async run(day) {
     const { random } = day.stage;
@@ -85,7 +85,7 @@ export const regroup: Action = {
 };
 
 export const deactivate: Action = {
-  weight: 0.5,
+  weight: 0.6,
   isPossible: (day) => present(day).length > 6,
   run: async (day) => setActive(day, day.stage.random.pick(present(day).filter((each) => !isAdmin(each))), false),
 };

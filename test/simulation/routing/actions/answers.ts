@@ -20,7 +20,7 @@ const pressable = ({ stage, world }: Day): readonly SeenMessage[] =>
           .map((handle) => ({ ...seen, handle })) ?? seen,
     );
 
-const WEIGHTS: Readonly<Record<string, number>> = { open: 0, accept: 5, confirm: 3, 'accept-all': 4, choose: 6 };
+const WEIGHTS: Readonly<Record<string, number>> = { open: 0, accept: 9, confirm: 3, 'accept-all': 4, choose: 6 };
 
 function freshClick(day: Day): Click {
   const { random } = day.stage;
@@ -30,7 +30,7 @@ function freshClick(day: Day): Click {
 }
 
 export const press: Action = {
-  weight: 48,
+  weight: 60,
   isPossible: (day) => pressable(day).length > 0,
   async run(day) {
     const { stage, routing } = day;
@@ -65,11 +65,11 @@ export const actOnPanel: Action = {
     const to = accountOf(random.pick(PEOPLE));
     const where = random.pick([{}, {}, { to }, { pool: random.pick(routing.pools).id }]);
     const { by, action } = random.weighted([
-      { weight: nominee ? 5 : 0.2, by: nominee, action: { type: 'accept' } },
+      { weight: nominee ? 9 : 0.2, by: nominee, action: { type: 'accept' } },
       { weight: nominee ? 7 : 0.2, by: nominee, action: { type: 'reassign', ...where } },
       { weight: holder ? 2 : 0.2, by: holder, action: { type: 'reassign', reason, ...where } },
       { weight: 1, by: lead, action: { type: 'assign', to, reason } },
-      { weight: 1, by: undefined, action: { type: 'take-over', reason } },
+      { weight: 1.5, by: undefined, action: { type: 'take-over', reason } },
       { weight: 1, by: undefined, action: { type: 'route-again' } },
     ]);
     const handle = present(day).find((each) => each === by && random.chance(0.85)) ?? random.pick(present(day));

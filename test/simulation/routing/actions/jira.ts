@@ -57,7 +57,7 @@ export const create: Action = {
   isPossible: ({ routing }) => routing.tickets.length < MOST_TICKETS,
   async run(day) {
     await createTickets(day, 1, anyTarget(day));
-    if (day.stage.random.chance(0.5)) await catchUp(day);
+    if (day.stage.random.chance(0.8)) await catchUp(day);
   },
 };
 

@@ -49,20 +49,23 @@ const spanFrom = (at: number, minutes: number): object => ({
   until: toLocal(at + minutes * 60_000),
 });
 
-export const addOverride = editing('override', 4, ({ pool, now, random }) =>
-  pool.members.at(now).map((handle) => ({
-    by: pool.lead,
-    input: { ...spanFrom(now, random.pick([20, 180, 1_440])), person: accountOf(handle) },
-  })),
+export const addOverride = editing('override', 3, ({ pool, log, now, random }) =>
+  pool.members
+    .at(now)
+    .filter((handle) => handle !== onCallAt(pool, log, now)[0])
+    .map((handle) => ({
+      by: pool.lead,
+      input: { ...spanFrom(now, random.pick([20, 180, 1_440])), person: accountOf(handle) },
+    })),
 );
 
-export const removeOverride = editing('remove-override', 2.5, ({ pool, log }) =>
+export const removeOverride = editing('remove-override', 1.5, ({ pool, log }) =>
   overridesAfter(log).map(({ id }) => ({ by: pool.lead, input: { id } })),
 );
 
 const LATER_MS = 4 * 3_600_000;
 
-export const requestSwap = editing('request-swap', 3, ({ pool, log, now, random }) => {
+export const requestSwap = editing('request-swap', 2, ({ pool, log, now, random }) => {
   const by = random.pick(onCallAt(pool, log, now));
   const later = onCallAt(pool, log, now + LATER_MS);
   return pool.members

@@ -37,7 +37,7 @@ export const writeByApi: Action = {
     const where = random.pick([{}, { to: accountOf(anyone) }, { pool: random.pick(day.routing.pools).name }]);
     const { verb, body } = random.weighted<Pick<ApiWrite, 'verb' | 'body'> & { weight: number }>([
       { weight: 2, verb: 'request', body: { workItem: ticket.key, again: random.chance(0.7) } },
-      { weight: nominee ? 8 : 0.2, verb: 'accept', body: answer },
+      { weight: nominee ? 14 : 0.2, verb: 'accept', body: answer },
       { weight: nominee ? 8 : 0.2, verb: 'decline', body: { ...answer, reason: key } },
       { weight: 3, verb: 'reassign', body: { ...where, reason: key } },
       { weight: 1.5, verb: 'release', body: { reason: key } },

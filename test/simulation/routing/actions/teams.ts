@@ -97,7 +97,7 @@ export const poolInShadow = switching(ofPools, 'shadow', 1.5);
 export const poolOn = switching(ofPools, 'on', 12);
 
 export const reconcile: Action = {
-  weight: 2,
+  weight: 2.5,
   isPossible: ({ routing }) => routing.tickets.length > 0,
   run: ({ stage }) =>
     stage.begin('the administrator starts a reconciliation', async () =>

@@ -101,6 +101,8 @@ function manualPromise(each: WorkCase, day: Day): string[] {
 
 function mayReplace(event: WorkEvent, { at, choice }: Edit, each: WorkCase, day: Day): boolean {
   const { type, cause, ruleName } = event;
+  // Moves and workflows often empty the assignee. The app takes it for that if it learns of both at once.
+  if (cause === 'moved' || cause === 'reopened') return choice?.to === undefined;
   if (cause === 'holder-gone') return sightsOf(day, each, choice?.to ?? '', at - LAG_MS, event.at).includes(false);
   const rule = day.routing.spaces.flatMap(({ rules }) => rules).find(({ name }) => name === ruleName);
   return rule?.takesBack === true || (isCommand(event) && ['requested', 'reassigned', 'released'].includes(type));
