@@ -38,10 +38,14 @@ const isActive = ({ closed, postponed, withdrawn }: KeptAssignment): boolean =>
 const isOpenWorkOf = (handle: string, kept: KeptAssignment): boolean =>
   isActive(kept) && (kept.holder?.id === handle || kept.search?.phase.to === handle);
 
-/** Forge lost an event or a task, or sent none: for a property, or because the app could not see the work item. */
+/**
+ * Forge lost an event or a task, or sent none: for a property, for other members of a security level, or because the app
+ * could not see the work item. The event of a late write is the app's own.
+ */
 export const needsDailyCheck = (day: Day, ticket: Ticket): boolean =>
   hasLostEvents({ day }) ||
   ticket.edits.some(({ isLost, type }) => isLost || type === 'tamper' || type === 'late-write') ||
+  (day.world.limited.get(ticket.id)?.between(0, day.stage.now()) ?? []).some((is, n, all) => is && all[n - 1]) ||
   sightsOf(day, ticket, APP, 0, day.stage.now()).includes(false);
 
 /** The records agree with Jira, with the pools and with the switches. */
