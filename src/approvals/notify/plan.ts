@@ -59,7 +59,7 @@ function isOverruled({ sequence, event }: NumberedEvent, events: readonly Number
   return isReopenedByCheck(event) && later.some(({ type }) => type === 'approval.closed');
 }
 
-const isReopenedByCheck = (event: NumberedEvent['event']): boolean =>
+const isReopenedByCheck = (event: ApprovalEvent): boolean =>
   event.type === 'approval.reopened' && event.because !== undefined;
 
 /** One request for the channel and one per reader, for each round whose messages may change. */
@@ -197,7 +197,16 @@ function updatesOf(approval: Approval, { step, index }: At, events: readonly Num
     readers.map((recipient): Planned => ({ kind: 'reminder', step: index, recipient, round })),
   );
   const moderator = step.vote?.moderator;
-  if (moderator === undefined || !changing.some(({ event }) => opensOrCloses(event))) return reminded;
+  if (moderator === undefined || !changing.some(({ event }) => mayChangeTurn(event))) return reminded;
   const turn = { kind: 'notice', topic: 'vote-turn', isKept: true, step: index, round: lastAnswerIn(step) } as const;
   return [...reminded, { ...turn, recipient: moderator }];
 }
+
+const AWAIT_VOTES: readonly ApprovalEvent['type'][] = [
+  'decision.withdrawn',
+  'approver.added',
+  'step.staffed',
+  'step.escalated',
+];
+
+const mayChangeTurn = (event: ApprovalEvent): boolean => opensOrCloses(event) || AWAIT_VOTES.includes(event.type);

@@ -131,6 +131,12 @@ describe('a vote with a moderator', () => {
     expect(turns(...anew, voteFor(CLEO, 1))[0]?.round).not.toBe(first?.round);
   });
 
+  it('updates the moderator’s notice when an earlier vote is withdrawn', () => {
+    const { next, last } = lastOf(election, ...all, withdrawal(ADA));
+
+    expect(plan(next, last).updated).toEqual(turns(...all));
+  });
+
   it('does not notify the moderator of a vote that has closed', () => {
     const [turn] = turns(...all);
     if (turn === undefined) throw new Error('nobody is told');
