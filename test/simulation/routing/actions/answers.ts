@@ -1,12 +1,13 @@
 import type { Action } from '../../actions/action';
 import { accountOf, PEOPLE } from '../../cast';
+import { catchUp } from '../../catch-up';
 import { type Click, madeAgain, makeClick, send } from '../../clicking';
 import type { Day } from '../../day-log';
 import { present } from '../../happening';
 import { type SeenMessage, workMessagesIn } from '../../slack-message';
 import { actOn } from '../editing';
 import { liveTickets } from '../log';
-import { assignmentOf } from '../records';
+import { assignmentOf, type KeptAssignment, workRecordsIn } from '../records';
 
 /** In a channel, any member can press a button. */
 const pressable = ({ stage, world }: Day): readonly SeenMessage[] =>
@@ -30,13 +31,29 @@ function freshClick(day: Day): Click {
 }
 
 export const press: Action = {
-  weight: 60,
+  weight: 44,
   isPossible: (day) => pressable(day).length > 0,
   async run(day) {
     const { stage, routing } = day;
     const click = freshClick(day);
     if (stage.random.chance(0.4)) routing.kept.push(click);
     if (stage.random.chance(0.85)) routing.clicks.push(await send(stage, click));
+  },
+};
+
+const offersIn = ({ stage }: Day): readonly KeptAssignment[] =>
+  workRecordsIn(stage.sandbox).assignments.filter(({ search }) => search?.phase.type === 'offered');
+
+/** The person who is asked waits for the message, and accepts. */
+export const acceptAtOnce: Action = {
+  weight: 25,
+  isPossible: (day) => offersIn(day).length > 0,
+  async run(day) {
+    const { stage, routing } = day;
+    const { key, search } = stage.random.pick(offersIn(day));
+    await catchUp(day);
+    const seen = pressable(day).findLast(({ handle, token }) => handle === search?.phase.to && token?.startsWith(key));
+    if (seen?.buttons.includes('accept')) routing.clicks.push(await send(stage, makeClick(stage, seen, 'accept')));
   },
 };
 

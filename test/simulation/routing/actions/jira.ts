@@ -147,7 +147,7 @@ export const openToAll = editing('restrict', 2, isLimited, ({ day, jira, ticket 
 const hasProperty = (ticket: LiveTicket): boolean => isOpen(ticket) && PROPERTY in ticket.properties;
 
 /** Anyone who can edit a work item can change or delete its properties, and Forge sends no event for it. */
-export const tamper = editing('tamper', 4, hasProperty, ({ random, jira, ticket, by }) => {
+export const tamper = editing('tamper', 6, hasProperty, ({ random, jira, ticket, by }) => {
   const request = new Request(`https://lighthouse.atlassian.net/rest/api/3/issue/${ticket.id}/properties/${PROPERTY}`, {
     headers: { 'content-type': 'application/json' },
     ...random.pick([{ method: 'DELETE' }, { method: 'PUT', body: '{"state":"closed"}' }]),
