@@ -283,11 +283,13 @@ function isRenewing({ state, owed }: StoredApproval): boolean {
   return (notRenewed === undefined || notRenewed === 'succeeded') && owed.some(({ event }) => event.type === due);
 }
 
-/** A change may have come before the approval was stored, or still be on its way when effects are due. */
+/** A change may have come before the approval was stored or while it was rejected, or be on its way when effects are due. */
 const needsContentCheck = ({ state, owed }: StoredApproval) =>
   owed.some(
     ({ event: { type } }) =>
-      type === 'approval.started' || (type === 'approval.settled' && effectsOf(state).length > 0),
+      type === 'approval.started' ||
+      type === 'approval.reopened' ||
+      (type === 'approval.settled' && effectsOf(state).length > 0),
   );
 
 /** A decision is a reason to look earlier. */

@@ -220,6 +220,16 @@ describe('a content check', () => {
     expect(await engine.stateOf(id)).toHaveProperty('outdatedAt');
   });
 
+  it('detects a change made while the approval was rejected, once it reopens', async () => {
+    const { engine, id } = await givenRelayed(watched('mark'));
+    await engine.do(id, decision(ADA, 'reject'));
+    Object.assign(engine.world, { subject: changedState, access: { [ADA]: 'no' } });
+
+    await engine.relay(id);
+
+    expect(await engine.stateOf(id)).toMatchObject({ status: 'pending', outdatedAt: engine.clock.now() });
+  });
+
   it('emits no event if the content is the same', async () => {
     const { engine } = await givenRelayed(watched('mark'));
 
