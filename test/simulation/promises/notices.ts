@@ -194,7 +194,11 @@ export const isUnsure = ({ status, progress, unanswered }: KeptRow): boolean =>
 
 /** Slack takes over from an unconfirmed email. */
 export const mayBeMailed = (row: KeptRow): boolean =>
-  isUnsure(row) || (row.unanswered && row.mailRefused !== undefined);
+  isUnsure(row) || (row.unanswered && row.mailRefused !== undefined) || diedAfterEmail(row);
+
+/** An email followed its unconfirmed message. Then a click found that message, and its update failed. */
+const diedAfterEmail = ({ status, sent, slack }: KeptRow): boolean =>
+  status === 'dead' && sent !== undefined && sent.at / 1_000 > Number(slack?.posted?.ts) + 1;
 
 function sawAll({ world, begunAt, stage }: Evidence['day'], plan: string, handle: string): boolean {
   const id = stage.plans.find(({ name }) => name === plan)?.place.id ?? '';
