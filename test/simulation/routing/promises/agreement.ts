@@ -6,6 +6,7 @@ import { hasLostEvents } from '../../promises/evidence';
 import { brokenOf, inEachCase, openOfferAfter, sightsOf, type WorkCase, type WorkEvidence } from '../evidence';
 import { PROPERTY, switchesOf, type Ticket } from '../log';
 import type { KeptAssignment } from '../records';
+import { isRightlyPaused } from './switches';
 
 /** Nothing is left to do, and the audit log and each person's open work agree with the records. */
 export const recordPromises = (work: WorkEvidence): string[] => [
@@ -86,9 +87,10 @@ function itemPromises({ item, holder, search, write }: KeptAssignment, shown: Wo
 }
 
 /** Work that a person cannot keep goes to the next one, or to the lead. */
-function holderPromises(each: WorkCase, { holder, search, escalation, routing }: KeptAssignment, day: Day): string[] {
+function holderPromises(each: WorkCase, kept: KeptAssignment, day: Day): string[] {
+  const { holder, search, escalation, routing } = kept;
   const now = day.stage.now();
-  if (routing === undefined || escalation !== undefined) return [];
+  if (routing === undefined || escalation !== undefined || isRightlyPaused(kept, day)) return [];
   const { pools } = day.routing;
   if (holder === undefined || search !== undefined) {
     const isLeadAtWork = pools.some(({ name, hours }) => name === routing.poolName && hours === undefined);

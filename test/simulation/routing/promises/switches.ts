@@ -1,6 +1,7 @@
 import type { Day } from '../../day-log';
 import { brokenOf, inEachCase, isChoice, LAG_MS, type WorkCase, type WorkEvent, type WorkEvidence } from '../evidence';
 import type { Position } from '../log';
+import type { KeptAssignment } from '../records';
 
 /** Of the space's switch, the pool's and the rule's mode, the lowest holds. Work that they paused goes on after it. */
 export const switchPromises = (work: WorkEvidence): string[] =>
@@ -34,9 +35,15 @@ function entryPromises(event: WorkEvent, { events }: WorkCase, day: Day): string
   });
 }
 
+const isPaused = ({ withdrawn }: KeptAssignment): boolean => withdrawn === 'shadow' || withdrawn === 'no-rule';
+
+/** A switch or the rule's mode has paused the work, and still does. */
+export function isRightlyPaused(kept: KeptAssignment, day: Day): boolean {
+  const now = day.stage.now();
+  return isPaused(kept) && positionsOn(day, kept.routing ?? {}, now, now).some((each) => !each.includes('on'));
+}
+
 function pausePromises({ kept }: WorkCase, day: Day): string[] {
   if (kept?.routing === undefined || (kept.holder ?? kept.closed ?? kept.postponed) !== undefined) return [];
-  const now = day.stage.now();
-  const isOn = positionsOn(day, kept.routing, now, now).every((each) => each.includes('on'));
-  return brokenOf({ 'is still paused': isOn && (kept.withdrawn === 'shadow' || kept.withdrawn === 'no-rule') });
+  return brokenOf({ 'is still paused': isPaused(kept) && !isRightlyPaused(kept, day) });
 }
