@@ -148,8 +148,7 @@ export function createUpkeep({
       onRefusal: (error) => log.warn('decision-not-checked', { record: stored.id, ...describeError(error) }),
     });
     // A relay that died halfway had checked them already. What it announced must stay true.
-    const isFinal = stored.state.status !== 'pending' && stored.state.settled;
-    if (corrections.length > 0 && isFinal && (await isAnnounced(stored.state.id))) return stored;
+    if (corrections.length > 0 && isFinal(stored) && (await isAnnounced(stored.state.id))) return stored;
     let current = stored;
     for (const each of corrections) current = await apply(current, each);
     return current;
@@ -243,7 +242,9 @@ export function createUpkeep({
    */
   async function apply(stored: StoredApproval, what: Command): Promise<StoredApproval> {
     const command = { id: commandIdOf(what, stored.version), correlation: correlationAfter(stored, correlation) };
-    const tries = what.type === 'observe' || what.type === 'staff' ? { attempts: 1 } : {};
+    // Another relay may have announced the outcome since.
+    const undoesOutcome = (what.type === 'revoke' || what.type === 'hold') && isFinal(stored);
+    const tries = what.type === 'observe' || what.type === 'staff' || undoesOutcome ? { attempts: 1 } : {};
     const result = await approvals.apply(stored.state.id, what, command, { current: stored, ...tries });
     return result.ok ? result.value : stored;
   }
@@ -275,6 +276,8 @@ export function createUpkeep({
 }
 
 export type Upkeep = ReturnType<typeof createUpkeep>;
+
+const isFinal = ({ state }: StoredApproval): boolean => state.status !== 'pending' && state.settled;
 
 /** A renewal is due now, or at the end of the old approval if the one that replaced it may have been cancelled. */
 function isRenewing({ state, owed }: StoredApproval): boolean {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { StepDefinition } from '../../src/approvals/core/definition';
 import { plan } from '../../src/approvals/notify/plan';
-import { TransientError } from '../../src/shared/errors';
+import { ConflictError, TransientError } from '../../src/shared/errors';
 import { rule } from '../people/given-delegations';
 import { ADA, BEN, CLEO, decision, definition, groupStep, userStep } from '../support/builders';
 import { addition, asker } from '../support/commands';
@@ -94,6 +94,17 @@ describe('a new decision', () => {
     Object.assign(engine.world, { gone: [ADA], isAnnounced: true });
     await engine.relay(id);
 
+    expect((await engine.stateOf(id)).status).toBe('approved');
+  });
+
+  it('stands if another relay announces its outcome during the check', async () => {
+    const { engine, id } = await givenRunning([userStep([ADA])]);
+    await engine.do(id, decision(ADA));
+    const loaded = await engine.load(id);
+    await engine.relay(id);
+    engine.world.gone = [ADA];
+
+    await expect(engine.upkeep().prepare(loaded)).rejects.toThrow(ConflictError);
     expect((await engine.stateOf(id)).status).toBe('approved');
   });
 
