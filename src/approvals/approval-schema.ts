@@ -274,6 +274,8 @@ export const approvalEvent = z.lazy(() =>
     /** `because`: Baton removed the decision, because the person may no longer decide or an earlier step reopened. */
     z.object({
       type: z.literal('decision.withdrawn'),
+      /** The moderator's turn that this ends. */
+      turn: z.optional(z.number()),
       ...onStep,
       by: person,
       inPlaceOf: z.optional(person),

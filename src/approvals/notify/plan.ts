@@ -198,8 +198,9 @@ function updatesOf(approval: Approval, { step, index }: At, events: readonly Num
   );
   const moderator = step.vote?.moderator;
   if (moderator === undefined || !changing.some(({ event }) => mayChangeTurn(event))) return reminded;
-  const turn = { kind: 'notice', topic: 'vote-turn', isKept: true, step: index, round: lastAnswerIn(step) } as const;
-  return [...reminded, { ...turn, recipient: moderator }];
+  const ended = changing.flatMap(({ event }) => (event.type === 'decision.withdrawn' ? (event.turn ?? []) : []));
+  const turn = { kind: 'notice', topic: 'vote-turn', isKept: true, step: index, recipient: moderator } as const;
+  return [...reminded, ...[...new Set([...ended, lastAnswerIn(step)])].map((round) => ({ ...turn, round }))];
 }
 
 const AWAIT_VOTES: readonly ApprovalEvent['type'][] = [

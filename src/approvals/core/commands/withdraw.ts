@@ -6,6 +6,7 @@ import type { Actor, Approval, Approver, Decision, RevokedBecause, Step } from '
 import { stepRefusal } from '../seat';
 import { deciderOf, exclusionReason } from '../steps';
 import { advance, andThen, reevaluateStep, reevaluateSteps, SYSTEM, type Transition, withStep } from '../transition';
+import { awaitsModerator, lastAnswerIn } from '../vote';
 import { actorOf } from './cast';
 import { exclude, withFormerDelegates } from './merge-approvers';
 import { reopen, reopenEvents } from './reopen';
@@ -115,7 +116,8 @@ function removeDecision(
 ): Transition {
   const decider = decision.by ?? approver.id;
   const inPlaceOf = approver.id === decider ? undefined : approver.id;
-  const withdrawn: ApprovalEvent = { type: 'decision.withdrawn', step: index, by: decider, inPlaceOf, because };
+  const turn = awaitsModerator(approval, step) ? lastAnswerIn(step) : undefined;
+  const withdrawn: ApprovalEvent = { type: 'decision.withdrawn', step: index, by: decider, inPlaceOf, because, turn };
   const approvers = step.approvers.map((each) => (each === approver ? after : each));
   if (approval.status === 'pending' && step.status === 'open') {
     const evaluated = reevaluateStep(withStep(approval, index, { ...step, approvers }), index, { at, by });
