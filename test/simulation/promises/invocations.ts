@@ -1,3 +1,5 @@
+import type { Invocation } from '../../../sandbox/forge/meter';
+import { asksCrowd } from '../plans';
 import type { Run } from '../stage';
 import type { Evidence } from './evidence';
 
@@ -5,7 +7,9 @@ import type { Evidence } from './evidence';
 export function invocationPromises({ day }: Evidence): string[] {
   const { runs, sandbox } = day.stage;
   const seen = new Set(runs.map(({ invocation }) => invocation));
-  const others = sandbox.invocations().filter((each) => !seen.has(each) && each.outcome !== 'returned');
+  const others = sandbox
+    .invocations()
+    .filter((each) => !seen.has(each) && each.outcome !== 'returned' && !isCrowdedOut(each, day));
   const unexpected = runs.filter((run) => !isExpected(run));
   const dropped = sandbox.state().dropped.filter(({ module, failure, attempts }) => {
     const isOutlived = failure === OUTLIVED && attempts <= MOST_ATTEMPTS;
@@ -29,6 +33,10 @@ export function invocationPromises({ day }: Evidence): string[] {
  */
 const OUTLIVED = 'not delivered within 24 hours';
 const MOST_ATTEMPTS = 20;
+
+/** Calls take no time in the calm, so a crowd's messages can use up the store's limit at the instant of a schedule. */
+const isCrowdedOut = ({ function: name, error }: Invocation, { stage }: Evidence['day']): boolean =>
+  stage.plans.some(asksCrowd) && ['run-hourly', 'run-daily'].includes(name) && /RATE_LIMIT_EXCEEDED/.test(error ?? '');
 
 /** Half of the shortest time limit. */
 const HELD_TOO_LONG_MS = 12_500;
