@@ -46,5 +46,7 @@ export function linkOf(deeds: readonly SlackDeed[], team: string, from: { readon
   if (last !== undefined && isUnknown(last)) return 'unknown';
   const tokenAt = last?.tokenAt ?? (from.connected ? 0 : undefined);
   if (tokenAt === undefined) return 'never';
-  return tokenAt > lostAt ? 'alive' : 'dead';
+  if (tokenAt > lostAt) return 'alive';
+  // The app checks a new token once. If a fault strikes that, only its first use shows that it was already revoked.
+  return last !== undefined && lostAt < last.at && last.errand.faults.length > 0 ? 'unknown' : 'dead';
 }
