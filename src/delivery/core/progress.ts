@@ -295,7 +295,7 @@ const isKeptUpToDate = ({ kind, isKept }: Pick<Notification, 'kind' | 'isKept'>)
 export const mayNeedUpdate = (row: Notification): boolean =>
   row.asks ||
   row.lost !== undefined ||
-  (row.kind === 'request' && row.progress.status === 'fallen-back' && row.slack?.posted !== undefined) ||
+  (isKeptUpToDate(row) && row.progress.status === 'fallen-back' && row.slack?.posted !== undefined) ||
   (row.slack !== undefined && isKeptUpToDate(row) && ['pending', 'sent', 'updated'].includes(row.progress.status));
 
 function updateOf(row: Notification): Doing | undefined {

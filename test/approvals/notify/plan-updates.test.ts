@@ -89,7 +89,11 @@ describe('updates of a reminder', () => {
 
   it.each([
     ['is looked at where it stands in Slack', { kind: 'reminder', progress: { status: 'sent' } }, true],
-    ['does not change an email', { kind: 'reminder', progress: { status: 'fallen-back', reason: 'x' } }, false],
+    [
+      'is updated after its email only if a click found it in Slack',
+      { kind: 'reminder', progress: { status: 'fallen-back', reason: 'x' } },
+      true,
+    ],
     ['is nothing else', { kind: 'notice', topic: 'outcome', progress: { status: 'sent' } }, false],
   ] as const)('%s', (_claim, row, stands) => {
     const slack = { team: toSlackTeamId('T1'), user: toSlackUserId('U1'), posted: { channel: 'D1', ts: '1.2' } };
