@@ -55,8 +55,8 @@ const wasChosen = ({ edits }: WorkCase, { to }: WorkEvent): boolean =>
   edits.some(({ choice }) => choice !== undefined && choice.to === to);
 
 /** The app no longer knows a late write as its own if the work has changed hands, closed or moved before it looks. */
-function isOvertaken({ edits }: WorkCase, { to }: WorkEvent, before: readonly WorkEvent[]): boolean {
-  const late = edits.findLast(({ stray }) => stray !== undefined && stray === to);
+function isOvertaken({ edits }: WorkCase, { to, at: seenAt }: WorkEvent, before: readonly WorkEvent[]): boolean {
+  const late = edits.findLast(({ stray, at }) => stray !== undefined && stray === to && at <= seenAt);
   if (late === undefined) return false;
   return (
     before.some(({ type, at }) => at >= late.at && ['reassigned', 'released'].includes(type)) ||
