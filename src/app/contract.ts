@@ -27,6 +27,7 @@ export type * from '../features/linked-accounts/contract';
 export type * from '../features/mail-setup/contract';
 export type * from '../features/preferences/contract';
 export type * from '../features/retention/contract';
+export type * from '../features/site-check/contract';
 export type * from '../features/site-file/contract';
 export type * from '../features/slack-setup/contract';
 export type * from '../features/template-editor/contract';

@@ -11,6 +11,7 @@ import type { Module } from '../features/module';
 import { preferences } from '../features/preferences/module';
 import { privacy } from '../features/privacy/module';
 import { retention } from '../features/retention/module';
+import { siteCheck } from '../features/site-check/module';
 import { siteFile } from '../features/site-file/module';
 import { slackSetup } from '../features/slack-setup/module';
 import { templateEditor } from '../features/template-editor/module';
@@ -42,6 +43,7 @@ export function withFeatures<E extends Engine>(engines: readonly E[]) {
     history(engines),
     mailSetup(engines),
     privacy,
+    siteCheck,
     webApi(engines),
   ] as const satisfies readonly Module[];
 }
