@@ -3,8 +3,9 @@ import { runEach } from '../base/ledger/run-each';
 import { lazily } from '../base/shared/lazily';
 import { inParallel } from '../base/shared/parallel';
 import { parseOrThrow } from '../base/shared/parse';
-import type { Job, Services } from '../features/module';
+import type { Services } from '../features/module';
 import { byPrefix } from '../messaging/bridge/engine';
+import { createJobs } from './jobs';
 
 /**
  * A task queued by the sweep lists several records, and the next sweep picks up any that fail. A task for a single
@@ -23,6 +24,7 @@ export function withType(body: unknown): unknown {
 /** Hands background work to the modules: product events, queued tasks and scheduled jobs. */
 export function createDispatch(services: Services) {
   const { store, log, modules, recordTypes } = services;
+  const jobs = createJobs(services, (job) => job.run(services));
 
   return {
     async productEvent(payload: unknown): Promise<void> {
@@ -36,6 +38,8 @@ export function createDispatch(services: Services) {
 
     async runCommand(body: unknown): Promise<void> {
       const task = withType(body);
+      const job = jobs.handler(task);
+      if (job !== undefined) return job();
       for (const each of modules) {
         const work = (await each.tasks?.(services))?.map((handler) => handler(task)).find(Boolean);
         if (work !== undefined) return work();
@@ -59,10 +63,6 @@ export function createDispatch(services: Services) {
 
     runDelivery: async (task: unknown): Promise<void> => (await services.delivery()).runTask(task),
 
-    async runJobs(when: Job['when']): Promise<void> {
-      const due = modules.flatMap(({ jobs = [] }) => jobs.filter((job) => job.when === when));
-      // All start at once, so that no job is skipped because others fail or take long.
-      await inParallel(due.length, due, ({ run }) => run(services));
-    },
+    runJobs: jobs.start,
   };
 }

@@ -47,7 +47,9 @@ export const approvals = {
   },
 
   tasks: async (services) => (await import('./background')).handleTasks(await own(services)),
-  jobs: [{ when: 'daily', run: async (services) => (await own(services)).definitions.relist() }],
+  jobs: [
+    { name: 'relist-definitions', when: 'daily', run: async (services) => (await own(services)).definitions.relist() },
+  ],
   productEvents: async (services) => (await import('./background')).listenToProducts(await own(services)),
   onDelegationsChanged: async (services, whose) =>
     (await import('./delegation-change')).createDelegationChange(await own(services))(whose),

@@ -9,13 +9,6 @@ async function openCalls(services: Services) {
   return createAssignmentCalls(await openAssignments(services), (await openSlackSetup(services)).calls);
 }
 
-async function hourly(services: Services): Promise<void> {
-  const { upkeep, metrics } = await openAssignments(services);
-  await upkeep.hourly();
-  await (await openSummaries(services)).queueDue();
-  await metrics.update();
-}
-
 export const assignments = {
   records: RECORD_TYPES,
   calls: async (services) => Object.values(await services.once(openCalls)),
@@ -28,8 +21,22 @@ export const assignments = {
 
   tasks: async (services) => (await import('./background')).handleTasks(await openAssignments(services)),
   jobs: [
-    { when: 'hourly', run: hourly },
-    { when: 'daily', run: async (services) => (await openAssignments(services)).upkeep.daily() },
+    {
+      name: 'find-missed-work',
+      when: 'hourly',
+      run: async (services) => (await openAssignments(services)).upkeep.hourly(),
+    },
+    { name: 'team-summaries', when: 'hourly', run: async (services) => (await openSummaries(services)).queueDue() },
+    {
+      name: 'routing-metrics',
+      when: 'hourly',
+      run: async (services) => (await openAssignments(services)).metrics.update(),
+    },
+    {
+      name: 'reconcile-routing',
+      when: 'daily',
+      run: async (services) => (await openAssignments(services)).upkeep.daily(),
+    },
   ],
   productEvents: async (services) => (await import('./background')).listenToJira(() => openAssignments(services)),
   onDelegationsChanged: async (services, person) => (await openAssignments(services)).assignments.review({ person }),

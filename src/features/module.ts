@@ -78,7 +78,13 @@ export type RecordType = {
   readonly onStaleMessage: ((services: Services, row: Notification) => Promise<void>) | null;
 };
 
-export type Job = { readonly when: 'hourly' | 'daily' | 'uninstall'; readonly run: Lazy<void> };
+/** An hourly or daily job runs as a queued task. It is retried if it fails, and must be safe to run twice. */
+export type Job = {
+  /** Unique in the app. It must never change, because queued tasks refer to it. */
+  readonly name: string;
+  readonly when: 'hourly' | 'daily' | 'uninstall';
+  readonly run: Lazy<void>;
+};
 
 /**
  * Most events concern no module, and Jira can send thousands a minute. The `refs` of all modules are therefore read in

@@ -105,16 +105,17 @@ describe('queue consumers', () => {
     expect(gaps).toEqual([2, 4, 8, 16, 32, 64, 128, 256, 300, 300]);
   });
 
-  /** The delays in seconds before each retry. */
+  /** The delays in seconds before each retry of the relay. Scheduled jobs are retried in between. */
   async function gapsOf(count: number): Promise<number[]> {
-    const gaps: number[] = [];
-    while (gaps.length < count) {
+    const tries = () => sandbox.invocations().filter((each) => each.function === 'run-relay').length;
+    const times: number[] = [];
+    for (;;) {
+      const before = tries();
       const { nextDueAt = sandbox.clock.now() } = await sandbox.drain();
-      const gap = nextDueAt - sandbox.clock.now();
-      gaps.push(gap / 1_000);
-      sandbox.clock.advance(gap);
+      if (tries() > before) times.push(sandbox.clock.now());
+      if (times.length > count) return times.slice(1).map((at, index) => (at - (times[index] ?? 0)) / 1_000);
+      sandbox.clock.advance(nextDueAt - sandbox.clock.now());
     }
-    return gaps;
   }
 
   async function startInput() {

@@ -1,3 +1,4 @@
+import { jobTask } from '../../src/app/jobs';
 import { withType } from '../../src/app/tasks';
 import * as ofApprovals from '../../src/approvals/tasks';
 import * as ofAssignments from '../../src/assignments/tasks';
@@ -12,7 +13,7 @@ import { subjectTask } from '../../src/site/subjects/product-event';
 const FILES = [ofApprovals, ofAssignments, ofPrivacy, ofRetention, ofWebhooks, ofDigests, ofPeople];
 
 /** All task definitions. */
-export const TASKS = [slackTask, subjectTask, ...FILES.flatMap((each) => Object.values(each))];
+export const TASKS = [jobTask, slackTask, subjectTask, ...FILES.flatMap((each) => Object.values(each))];
 
 /** Parses a task body into the form that its handler receives. */
 export const readCommandTask = (body: unknown) =>

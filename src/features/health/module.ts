@@ -13,7 +13,7 @@ export const health = (engines: readonly EngineWithHealthChecks[]) =>
       return [createHealthCalls({ ...services, health: await openHealth(services), unmatchedNames })];
     },
     jobs: [
-      { when: 'hourly', run: async (services) => (await openHealth(services)).alert() },
-      { when: 'hourly', run: async (services) => (await openHealth(services)).update() },
+      { name: 'outage-alerts', when: 'hourly', run: async (services) => (await openHealth(services)).alert() },
+      { name: 'delivery-figures', when: 'hourly', run: async (services) => (await openHealth(services)).update() },
     ],
   }) satisfies Module;

@@ -12,5 +12,5 @@ export const privacy = {
     const { personalDataTask } = await import('./tasks');
     return [personalDataTask.handledBy(async ({ version }) => (await openPersonalData(services)).runStep(version))];
   },
-  jobs: [{ when: 'daily', run: async (services) => (await openPersonalData(services)).daily() }],
+  jobs: [{ name: 'personal-data', when: 'daily', run: async (services) => (await openPersonalData(services)).daily() }],
 } satisfies Module;

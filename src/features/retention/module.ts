@@ -17,5 +17,5 @@ export const retention = {
   tasks: async (services) => [
     (await import('./tasks')).retentionTask.handledBy(({ from }) => deleteFrom(services, from)),
   ],
-  jobs: [{ when: 'daily', run: (services) => deleteFrom(services, 0) }],
+  jobs: [{ name: 'retention', when: 'daily', run: (services) => deleteFrom(services, 0) }],
 } satisfies Module & ExportedModule;

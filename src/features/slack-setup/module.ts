@@ -14,9 +14,17 @@ export const slackSetup = {
     return [slackTask.handledBy(({ slack }) => bridge.runTask(slack))];
   },
   jobs: [
-    { when: 'hourly', run: ({ workspaceMaintenance }) => workspaceMaintenance.repairMessages() },
-    { when: 'daily', run: async (services) => (await openSlackSetup(services)).daily() },
-    { when: 'uninstall', run: async (services) => (await openSlackSetup(services)).uninstall() },
+    {
+      name: 'repair-messages',
+      when: 'hourly',
+      run: ({ workspaceMaintenance }) => workspaceMaintenance.repairMessages(),
+    },
+    { name: 'check-slack', when: 'daily', run: async (services) => (await openSlackSetup(services)).daily() },
+    {
+      name: 'disconnect-slack',
+      when: 'uninstall',
+      run: async (services) => (await openSlackSetup(services)).uninstall(),
+    },
   ],
   secrets: async ({ connections }) => [connections],
 } satisfies Module & ExportedModule;

@@ -18,7 +18,13 @@ export function webhooks(engines: readonly PublishingEngine[]) {
         webhooksTask.handledBy(async ({ ids }) => (await import('./sender')).createSender(services, services).run(ids)),
       ];
     },
-    jobs: [{ when: 'uninstall', run: async (services) => (await import('./secrets')).eraseAllSecrets(services) }],
+    jobs: [
+      {
+        name: 'erase-webhook-secrets',
+        when: 'uninstall',
+        run: async (services) => (await import('./secrets')).eraseAllSecrets(services),
+      },
+    ],
     grants: async (services) => (await import('./grants')).webhookGrants(services),
   } satisfies Module & ExportedModule;
 }

@@ -1,5 +1,3 @@
-import type { Invocation } from '../../../sandbox/forge/meter';
-import { asksCrowd } from '../plans';
 import type { Run } from '../stage';
 import type { Evidence } from './evidence';
 
@@ -7,9 +5,7 @@ import type { Evidence } from './evidence';
 export function invocationPromises({ day }: Evidence): string[] {
   const { runs, sandbox } = day.stage;
   const seen = new Set(runs.map(({ invocation }) => invocation));
-  const others = sandbox
-    .invocations()
-    .filter((each) => !seen.has(each) && each.outcome !== 'returned' && !isCrowdedOut(each, day));
+  const others = sandbox.invocations().filter((each) => !seen.has(each) && each.outcome !== 'returned');
   const unexpected = runs.filter((run) => !isExpected(run));
   const dropped = sandbox.state().dropped.filter(({ module, failure, attempts }) => {
     const isOutlived = failure === OUTLIVED && attempts <= MAX_ATTEMPTS;
@@ -33,13 +29,6 @@ export function invocationPromises({ day }: Evidence): string[] {
  */
 const OUTLIVED = 'not delivered within 24 hours';
 const MAX_ATTEMPTS = 20;
-
-/**
- * Whether a scheduled job hit the store's rate limit on a day with a crowd. Calls take no time after `calm()`, so the
- * crowd's messages can use up the limit just as the job runs.
- */
-const isCrowdedOut = ({ function: name, error }: Invocation, { stage }: Evidence['day']): boolean =>
-  stage.plans.some(asksCrowd) && ['run-hourly', 'run-daily'].includes(name) && /RATE_LIMIT_EXCEEDED/.test(error ?? '');
 
 /** Half of the shortest time limit. */
 const HELD_TOO_LONG_MS = 12_500;

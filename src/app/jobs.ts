@@ -1,0 +1,54 @@
+import * as z from 'zod/mini';
+import { defineTask } from '../base/ledger/task';
+import { DAY_MS, HOUR_MS } from '../base/shared/durations';
+import { describeError, PermanentError } from '../base/shared/errors';
+import { inParallel } from '../base/shared/parallel';
+import type { Job, Services } from '../features/module';
+
+export const jobTask = defineTask(z.object({ type: z.literal('job'), name: z.string(), queuedAt: z.number() }));
+
+const INTERVAL_MS: Record<Job['when'], number> = { hourly: HOUR_MS, daily: DAY_MS, uninstall: 0 };
+
+type Deps = Pick<Services, 'modules' | 'clock' | 'queue' | 'log'>;
+
+/** Runs the modules' jobs. Forge never retries a scheduled trigger, so the trigger only queues a task for each job. */
+export function createJobs({ modules, clock, queue, log }: Deps, run: (job: Job) => Promise<void>) {
+  const all = modules.flatMap(({ jobs = [] }) => jobs);
+
+  const push = (jobs: readonly Job[]): Promise<void> =>
+    queue.pushAll(
+      'commands',
+      jobs.map(({ name }) => ({ task: jobTask.of({ type: 'job', name, queuedAt: clock.now() }) })),
+    );
+
+  /** Without the queue, the jobs run in the trigger. One that fails there gets another chance to be queued. */
+  async function pushOrRun(jobs: readonly Job[]): Promise<void> {
+    try {
+      await push(jobs);
+    } catch (error) {
+      log.warn('jobs-not-queued', describeError(error));
+      await inParallel(jobs.length, jobs, (job) => run(job).catch(() => push([job])));
+    }
+  }
+
+  return {
+    async start(when: Job['when']): Promise<void> {
+      const due = all.filter((job) => job.when === when);
+      // Forge drops the tasks of an app that is uninstalled.
+      await (when === 'uninstall' ? inParallel(due.length, due, run) : pushOrRun(due));
+    },
+
+    handler: jobTask.handledBy(async ({ name, queuedAt }) => {
+      const job = all.find((each) => each.name === name);
+      if (job === undefined) return log.error('task-unknown');
+      try {
+        await run(job);
+      } catch (error) {
+        if (error instanceof PermanentError) return log.error('job-failed', { job: name, ...describeError(error) });
+        // The next run takes over, so that a long outage doesn't pile up copies of a job.
+        if (clock.now() - queuedAt < INTERVAL_MS[job.when]) throw error;
+        log.info('job-superseded', { job: name, ...describeError(error) });
+      }
+    }),
+  };
+}

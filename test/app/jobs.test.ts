@@ -1,0 +1,78 @@
+import { expect, it, vi } from 'vitest';
+import { createJobs, jobTask } from '../../src/app/jobs';
+import { HOUR_MS } from '../../src/base/shared/durations';
+import { PermanentError, TransientError } from '../../src/base/shared/errors';
+import type { Job } from '../../src/features/module';
+import { fakeClock, fakeLog } from '../support/fake-ports';
+import { givenApp } from '../support/given-app';
+
+const LIMITED = new TransientError('store: RATE_LIMIT_EXCEEDED');
+const job = (name: string, when: Job['when']): Job => ({ name, when, run: async () => {} });
+const modules = [
+  { jobs: [job('a', 'hourly'), job('b', 'daily')] },
+  { jobs: [job('c', 'hourly'), job('d', 'uninstall')] },
+];
+
+function givenJobs() {
+  const [clock, log] = [fakeClock(), fakeLog()];
+  const [pushAll, run] = [vi.fn(async () => {}), vi.fn(async (_name: string) => {})];
+  const jobs = createJobs({ modules, clock, log, queue: { push: vi.fn(), pushAll } }, ({ name }) => run(name));
+  const taskFor = (name: string, ageMs = 0) => jobTask.of({ type: 'job', name, queuedAt: clock.now() - ageMs });
+  return { jobs, log, pushAll, run, taskFor };
+}
+
+it('gives every job of the app its own name', async () => {
+  const services = await givenApp().app.services();
+
+  const names = services.modules.flatMap(({ jobs = [] }) => jobs.map(({ name }) => name));
+
+  expect(names).toEqual([...new Set(names)]);
+});
+
+it('queues a task for each job that is due', async () => {
+  const { jobs, pushAll, run, taskFor } = givenJobs();
+
+  await jobs.start('hourly');
+
+  expect(pushAll.mock.calls).toEqual([['commands', [{ task: taskFor('a') }, { task: taskFor('c') }]]]);
+  expect(run).not.toHaveBeenCalled();
+});
+
+it('runs the jobs at once if the queue refuses them, and queues one that fails', async () => {
+  const { jobs, pushAll, run, taskFor } = givenJobs();
+  pushAll.mockRejectedValueOnce(new Error('rate limited'));
+  run.mockRejectedValueOnce(LIMITED);
+
+  await jobs.start('hourly');
+
+  expect(run.mock.calls).toEqual([['a'], ['c']]);
+  expect(pushAll).toHaveBeenLastCalledWith('commands', [{ task: taskFor('a') }]);
+});
+
+it('runs the jobs for an uninstall without the queue', async () => {
+  const { jobs, pushAll, run } = givenJobs();
+
+  await jobs.start('uninstall');
+
+  expect(run.mock.calls).toEqual([['d']]);
+  expect(pushAll).not.toHaveBeenCalled();
+});
+
+it('has a failed job retried until its next run is due', async () => {
+  const { jobs, run, taskFor } = givenJobs();
+  run.mockRejectedValue(LIMITED);
+
+  await expect(jobs.handler(taskFor('a'))?.()).rejects.toBe(LIMITED);
+  await expect(jobs.handler(taskFor('b', HOUR_MS))?.()).rejects.toBe(LIMITED);
+  await expect(jobs.handler(taskFor('a', HOUR_MS))?.()).resolves.toBeUndefined();
+});
+
+it('logs a permanent failure and an unknown job instead of retrying them', async () => {
+  const { jobs, log, run, taskFor } = givenJobs();
+  run.mockRejectedValue(new PermanentError('jira 403'));
+
+  await jobs.handler(taskFor('a'))?.();
+  await jobs.handler(taskFor('from-a-later-version'))?.();
+
+  expect(log.events()).toEqual(['job-failed', 'task-unknown']);
+});
