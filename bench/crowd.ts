@@ -66,6 +66,8 @@ export async function crowd(
     log: () => {},
     ...(turnstile && { turnstile }),
   });
+  // The clock stands still, so a large run would use up the hour's points.
+  sandbox.quota.configure({ limit: null });
   const story = storyOf(sandbox);
   for (const [nth, some] of inChunks(inEach, handles(people)).entries()) {
     const asks = { type: 'user', people: some.map(accountOf) };

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { QUOTA_HEADERS, QUOTA_SCOPES } from './atlassian/quota';
 import { ACCESS_CLASSES, LICENSES } from './confluence/permissions';
 import type { Fault } from './faults';
 import { editBody } from './jira/fields/edit';
@@ -66,6 +67,14 @@ export const bodies = {
       .max(7 * 86_400_000),
   }),
   drain: z.unknown(),
+  quota: z
+    .strictObject({
+      remaining: z.number().int().min(0),
+      limit: z.number().int().min(1).nullable(),
+      scope: z.enum(QUOTA_SCOPES),
+      headers: z.enum(QUOTA_HEADERS),
+    })
+    .partial(),
   faults: z.preprocess((given) => (Array.isArray(given) ? given : [given]), z.array(fault)),
   invoke: z.strictObject({
     module: name,

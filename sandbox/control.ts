@@ -33,6 +33,11 @@ export function createControl({ sandbox, manifest, changes }: Deps): Hono {
       return { now: clock.now() };
     },
     drain: () => sandbox.drain(),
+    quota({ remaining, ...settings }) {
+      sandbox.quota.configure(settings);
+      if (remaining !== undefined) sandbox.quota.leave(remaining);
+      return sandbox.quota.state();
+    },
     faults(list) {
       faults.add(list);
       return faults.list();
@@ -130,6 +135,7 @@ export function createControl({ sandbox, manifest, changes }: Deps): Hono {
     return c.json([]);
   });
   app.get('/state', (c) => c.json(sandbox.state()));
+  app.get('/quota', (c) => c.json(sandbox.quota.state()));
   app.get('/jira', (c) => c.json(sandbox.jira.workItems()));
   app.get('/confluence', (c) => c.json(sandbox.confluence.pages()));
   app.get('/receiver', (c) => c.json(sandbox.receiver.all()));

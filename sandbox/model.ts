@@ -36,7 +36,7 @@ export type WebTriggerInit = { method?: string; headers?: Record<string, string 
 
 export type Sandbox = Pick<
   Parts,
-  'jira' | 'confluence' | 'slack' | 'mail' | 'egress' | 'receiver' | 'kvs' | 'world' | 'signingSecret'
+  'jira' | 'confluence' | 'slack' | 'mail' | 'egress' | 'receiver' | 'kvs' | 'quota' | 'world' | 'signingSecret'
 > & {
   url?: string;
   clock: PartsDeps['clock'];

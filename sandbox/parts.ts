@@ -1,3 +1,4 @@
+import { createQuota, type Quota } from './atlassian/quota';
 import type { StoredClock } from './clock';
 import { type ConfluenceTwin, createConfluenceTwin } from './confluence/confluence';
 import type { Documents } from './documents';
@@ -24,6 +25,7 @@ export type Parts = {
   signingSecret: string;
   host: Host;
   kvs: Kvs;
+  quota: Quota;
   jira: JiraTwin;
   confluence: ConfluenceTwin;
   slack: SlackTwin;
@@ -99,15 +101,16 @@ export function createParts(deps: PartsDeps, { world, seed }: { world: World; se
     entities: parseEntities(manifest.storage),
     indexLagMs: deps.indexLagMs,
   });
+  const quota = createQuota(deps);
   const products = { jira, confluence };
   const mailApi = createMailApi({ mailbox: mail, documents, clock });
   const site = toSite(world.site, manifest.appId);
   const egress = createEgressGrants(deps);
   const receiver = createReceiver(deps);
   const granted = { domains: egress.domains, fetch: receiver.fetch };
-  const host: Host = createHost({ ...deps, site, kvs, products, slack, mailApi, granted });
+  const host: Host = createHost({ ...deps, site, kvs, quota, products, slack, mailApi, granted });
 
-  return { world, seed, random, signingSecret, host, kvs, jira, confluence, slack, mail, egress, receiver };
+  return { world, seed, random, signingSecret, host, kvs, quota, jira, confluence, slack, mail, egress, receiver };
 }
 
 async function toCall(request: Request) {

@@ -124,6 +124,9 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
     get kvs() {
       return parts.kvs;
     },
+    get quota() {
+      return parts.quota;
+    },
     get world() {
       return parts.world;
     },

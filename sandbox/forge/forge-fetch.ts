@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Quota } from '../atlassian/quota';
 import { NotEmulatedError } from '../twin';
 import { toEmpty, toJson, toRefusal } from './answers';
 import type { Gate, RunningInvocation } from './gate';
@@ -21,6 +22,7 @@ type Deps = {
   site: Site;
   gate: Gate;
   kvs: KvsPort;
+  quota: Quota;
   products: Readonly<Record<'jira' | 'confluence', { fetch: ProductFetch }>>;
   stargate: Stargate;
 };
@@ -29,8 +31,8 @@ const target = z.discriminatedUnion('type', [productTarget, z.looseObject({ type
 const KVS_PREFIX = '/api/v1/';
 
 /** `__forge_fetch__`: routes each call from the @forge packages to the platform service that it targets. */
-export function createForgeFetch({ manifest, site, gate, kvs, products, stargate }: Deps) {
-  const callProduct = createProductCalls({ manifest, site, gate, products });
+export function createForgeFetch({ manifest, site, gate, kvs, quota, products, stargate }: Deps) {
+  const callProduct = createProductCalls({ manifest, site, gate, quota, products });
 
   async function callKvs(invocation: RunningInvocation, path: string, init: RequestInit): Promise<Response> {
     const headers = { 'x-b3-traceid': invocation.id };

@@ -1,3 +1,4 @@
+import type { Quota } from '../atlassian/quota';
 import type { SandboxClock } from '../clock';
 import type { Documents } from '../documents';
 import type { Faults } from '../faults';
@@ -32,6 +33,7 @@ export type HostDeps = {
   manualClock: boolean;
   faults: Faults;
   kvs: KvsPort;
+  quota: Quota;
   products: Readonly<Record<'jira' | 'confluence', { fetch: ProductFetch }>>;
   slack: { fetch(request: Request): Promise<Response> };
   /** The emulated mail services. */
@@ -87,7 +89,7 @@ function logMissingFeatures<Args extends unknown[]>(
 
 /** Emulates Forge for one installation: everything between the products and the app's functions. */
 export function createHost(deps: HostDeps): Host {
-  const { manifest, site, documents, clock, faults, kvs, products, turnstile = OPEN_TURNSTILE } = deps;
+  const { manifest, site, documents, clock, faults, kvs, quota, products, turnstile = OPEN_TURNSTILE } = deps;
   const meter = createMeter(manifest.memoryMB);
   const gate = createGate({ clock, manualClock: deps.manualClock, faults, turnstile });
   const deliveryStore = createDeliveryStore(documents);
@@ -115,7 +117,7 @@ export function createHost(deps: HostDeps): Host {
   const privacy = createPrivacy(deps);
   const stargate = createStargate({ gate, privacy, queues, webTriggers });
   const egress = createEgress({ ...deps, gate, slackApiUrl: deps.env.SLACK_API_URL });
-  const forgeFetch = createForgeFetch({ manifest, site, gate, kvs, products, stargate });
+  const forgeFetch = createForgeFetch({ manifest, site, gate, kvs, quota, products, stargate });
   const schedules = createSchedules({ manifest, site, functions, documents, clock });
   const deliveries = createDeliveries({ manifest, functions, store: deliveryStore, clock });
 

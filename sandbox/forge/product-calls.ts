@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Quota } from '../atlassian/quota';
 import { type Caller, NotEmulatedError, POINTS_HEADER } from '../twin';
 import { toProxyError, toRefusal } from './answers';
 import type { Gate, RunningInvocation } from './gate';
@@ -20,11 +21,12 @@ type Deps = {
   manifest: Manifest;
   site: Site;
   gate: Gate;
+  quota: Quota;
   products: Readonly<Record<'jira' | 'confluence', { fetch: ProductFetch }>>;
 };
 
 /** `requestJira` and `requestConfluence`, as the app, as a user, or anonymously. */
-export function createProductCalls({ manifest, site, gate, products }: Deps) {
+export function createProductCalls({ manifest, site, gate, quota, products }: Deps) {
   /** Without impersonation, the app can act only for the user who called it. */
   function callerOf(target: ProductTarget, invocation: RunningInvocation): Caller | undefined {
     const scopes = manifest.scopes;
@@ -55,7 +57,7 @@ export function createProductCalls({ manifest, site, gate, products }: Deps) {
         }),
       effect: async () => {
         if (caller === undefined) return toProxyError(401, 'NEEDS_AUTHENTICATION_ERR');
-        return countPoints(invocation, await products[product].fetch(request, caller));
+        return quota.refusal(product) ?? countPoints(invocation, quota, await products[product].fetch(request, caller));
       },
     });
   };
@@ -74,9 +76,15 @@ function toRequest(url: string, init: RequestInit): Request {
   return new Request(url, { ...init, headers });
 }
 
-function countPoints(invocation: RunningInvocation, response: Response): Response {
-  invocation.record.restPoints += Number(response.headers.get(POINTS_HEADER) ?? 0);
-  return withoutPoints(response);
+function countPoints(invocation: RunningInvocation, quota: Quota, response: Response): Response {
+  const points = Number(response.headers.get(POINTS_HEADER) ?? 0);
+  invocation.record.restPoints += points;
+  const answer = withoutPoints(response);
+  for (const [name, value] of Object.entries(quota.spend(points))) {
+    // A burst refusal has its own limit headers.
+    if (!answer.headers.has(name)) answer.headers.set(name, value);
+  }
+  return answer;
 }
 
 export function withoutPoints(response: Response): Response {
