@@ -8,6 +8,7 @@ import { history } from '../features/history/module';
 import { linkedAccounts } from '../features/linked-accounts/module';
 import { mailSetup } from '../features/mail-setup/module';
 import type { Module } from '../features/module';
+import { pause } from '../features/pause/module';
 import { preferences } from '../features/preferences/module';
 import { privacy } from '../features/privacy/module';
 import { retention } from '../features/retention/module';
@@ -42,6 +43,7 @@ export function withFeatures<E extends Engine>(engines: readonly E[]) {
     health(engines),
     history(engines),
     mailSetup(engines),
+    pause,
     privacy,
     siteCheck,
     webApi(engines),

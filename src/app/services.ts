@@ -18,9 +18,10 @@ export function createServices(ports: Ports, { engines, ...given }: Deps): Servi
   const { connections, clientOf, pacing } = given;
   const recordTypes = modules.flatMap(({ records = [] }) => records);
 
-  const jira = onDemand(async () => (await import('../site/subjects/language')).createPinnedJira(ports));
+  const products = lazily(async () => (await import('../site/subjects/products')).createProducts(ports));
+  const jira = onDemand(async () => (await products()).jira);
   const confluence = onDemand(async () =>
-    (await import('../clients/atlassian/confluence')).createConfluence(ports.confluence),
+    (await import('../clients/atlassian/confluence')).createConfluence((await products()).confluenceApi),
   );
   const mailSettings = onDemand(async () => (await import('../clients/mail/mail-settings')).createMailSettings(ports));
   const rows = createNotificationStore(ports.store);
@@ -46,6 +47,7 @@ export function createServices(ports: Ports, { engines, ...given }: Deps): Servi
     recordTypes,
     jira,
     confluence,
+    quota: onDemand(async () => (await products()).quota),
     mailSettings,
     rows,
     people,

@@ -48,6 +48,7 @@ type DocumentInLease =
   | 'retention'
   | 'setup'
   | 'jira-language'
+  | 'quota'
   | 'delivery-figures'
   | 'personal-data'
   | `outage:${'slack' | 'mail' | 'webhooks'}`;
@@ -170,6 +171,8 @@ export type ProductRequest = {
 export type ProductResponse = {
   readonly status: number;
   readonly retryAfterSeconds?: number;
+  /** The headers about rate limits, by lower-case name. */
+  readonly limits?: Readonly<Partial<Record<string, string>>>;
   readonly body: unknown;
 };
 

@@ -4,6 +4,7 @@ import type { TaskHandler } from '../base/ledger/task';
 import type { Host, RecordEntity, StoreRef } from '../base/ports';
 import type { AccountId, Instant, PersonId } from '../base/shared/brand';
 import type { Confluence } from '../clients/atlassian/confluence';
+import type { Quota } from '../clients/atlassian/quota';
 import type { MailApi } from '../clients/mail/mail-api';
 import type { MailSettingsStore } from '../clients/mail/mail-settings';
 import type { Bridge } from '../messaging/bridge/bridge';
@@ -109,6 +110,7 @@ export type Services = Host &
     readonly recordTypes: readonly RecordType[];
     readonly jira: PinnedJira;
     readonly confluence: Confluence;
+    readonly quota: Quota;
     readonly mail: MailApi;
     readonly mailSettings: MailSettingsStore;
     readonly people: PeopleServices;

@@ -27,11 +27,20 @@ async function call(send: Send, { method, path, query, body, language }: Product
       status: response.status,
       body: json === undefined && text !== '' ? text : json,
       retryAfterSeconds: Number.isFinite(retryAfter) ? retryAfter : undefined,
+      limits: limitsIn(response.headers),
     };
   } catch (error) {
     if (needsConsent(error)) throw error;
     throw new TransientError(`product ${method} was not answered`, { cause: error });
   }
+}
+
+function limitsIn(headers: Awaited<ReturnType<Send>>['headers']): ProductResponse['limits'] {
+  const limits: Record<string, string> = {};
+  headers.forEach((value, name) => {
+    if (name.includes('ratelimit')) limits[name] = value;
+  });
+  return Object.keys(limits).length === 0 ? undefined : limits;
 }
 
 /** Jira uses the account's language instead of `Accept-Language`, unless the force header is set. */

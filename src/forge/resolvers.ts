@@ -3,8 +3,9 @@ import * as z from 'zod/mini';
 import type { App } from '../app';
 import { toSentences } from '../base/shared/answer';
 import { toAccountId } from '../base/shared/brand';
-import { describeError, InvalidInputError, UnreadableError } from '../base/shared/errors';
+import { describeError, InvalidInputError, PausedError, UnreadableError } from '../base/shared/errors';
 import { parseOrThrow } from '../base/shared/parse';
+import { tryAfterPauseText } from '../base/shared/pause';
 import { type Invocation, openInvocation } from './invocation';
 import { needsConsent } from './product';
 
@@ -57,7 +58,7 @@ const createResolver =
       (call: Call<Caller>) =>
       async ({ context, payload }: Request<unknown>) => {
         try {
-          return await call(callerIn(context), payload);
+          return await withPause(await call(callerIn(context), payload), invocation.app);
         } catch (error) {
           if (needsConsent(error)) throw error;
           return toRefusal(error, invocation);
@@ -73,9 +74,19 @@ export const adminResolver = createResolver(
   (context) => parseOrThrow(person, context, 'context'),
 );
 
-type Refused = { ok: false; error: string; field?: string; failed?: true };
+type Refused = { ok: false; error: string; field?: string; failed?: true; pausedUntil?: number };
+
+const toPaused = (until: number): Refused => ({ ok: false, error: tryAfterPauseText(until), pausedUntil: until });
+
+/** A call may have caught the pause as an ordinary outage, and given another reason for its refusal. */
+async function withPause(answer: unknown, app: App): Promise<unknown> {
+  if (Object(answer).ok !== false) return answer;
+  const until = await (await app.services()).quota.stoppedUntil();
+  return until === undefined ? answer : toPaused(until);
+}
 
 function toRefusal(error: unknown, { log, correlation }: Invocation): Refused {
+  if (error instanceof PausedError) return toPaused(error.until);
   if (error instanceof InvalidInputError) {
     log.warn('input-refused', { fields: error.issues.map(({ field }) => field) });
     const [first] = error.issues;

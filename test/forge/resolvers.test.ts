@@ -91,6 +91,7 @@ const USER_CALLS: Record<keyof UserApi, true> = {
   'approvals/done': true,
   'assignments/accepted': true,
   'panel/get': true,
+  'site/pause': true,
   'inbox/get': true,
   'people/find': true,
   'delegations/list': true,
@@ -418,7 +419,7 @@ it('does not expose settings-only calls on the panel', async () => {
 }, 30_000);
 
 it('does not expose panel-only calls on the settings page', async () => {
-  for (const name of Object.keys(USER_CALLS).filter((each) => !(each in ADMIN_CALLS))) {
+  for (const name of Object.keys(USER_CALLS).filter((each) => each !== 'site/pause' && !(each in ADMIN_CALLS))) {
     await expect(administer(name), name).rejects.toThrow();
   }
 });

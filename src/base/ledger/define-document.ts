@@ -60,7 +60,13 @@ export function definePinnedDocument<T, Deps extends { readonly store: DocumentS
       return (await write(deps.store, { version: 0, data })) ? { version: 1, data } : undefined;
     });
 
-  return { load, ...updatesOf<T, Deps & ChangeLogPorts>(declared, load, write) };
+  return {
+    ref,
+    load,
+    /** Extracts the document from values that were loaded with `ref`. Returns undefined if it isn't stored yet. */
+    from: (values: ReadonlyMap<string, unknown>) => parse(values.get(ref.key)),
+    ...updatesOf<T, Deps & ChangeLogPorts>(declared, load, write),
+  };
 }
 
 /**

@@ -14,11 +14,12 @@ export type Fault = { field: string; problem: string };
 
 /**
  * A value, or an error message for the user. `field` names the first invalid input. `failed` marks an unexpected error
- * rather than a refusal, so the same call may succeed later.
+ * rather than a refusal, so the same call may succeed later. `pausedUntil` is set if the call needs Jira or Confluence
+ * while Atlassian's hourly quota is used up.
  */
 export type Answer<T> =
   | { ok: true; value: T }
-  | { ok: false; error: string; field?: string; faults?: readonly Fault[]; failed?: true };
+  | { ok: false; error: string; field?: string; faults?: readonly Fault[]; failed?: true; pausedUntil?: number };
 
 export type Refused = { ok: false; error: string; field?: string };
 

@@ -35,6 +35,18 @@ export class TransientError extends Error {
   }
 }
 
+/** The request had no effect, so even one that must not arrive twice can be repeated. */
+export class NotSentError extends TransientError {}
+
+/** Atlassian's hourly quota is used up, so Baton calls neither Jira nor Confluence before `until`. */
+export class PausedError extends NotSentError {
+  readonly until: number;
+  constructor(until: number, retryAfterMs: number) {
+    super('quota-rate-limited', { retryAfterMs });
+    this.until = until;
+  }
+}
+
 /** A failure that a retry cannot fix. `code` is the remote service's error code. */
 export class PermanentError extends Error {
   override readonly name = 'PermanentError';

@@ -1,5 +1,5 @@
 import type { ProductApi, ProductRequest, ProductResponse } from '../../base/ports';
-import { PermanentError, TransientError, UnknownOutcomeError } from '../../base/shared/errors';
+import { NotSentError, PermanentError, TransientError, UnknownOutcomeError } from '../../base/shared/errors';
 
 /** The statuses returned for resources that a person may not see. Baton treats those resources as missing. */
 const HIDDEN_STATUSES = [401, 403, 404];
@@ -46,7 +46,7 @@ export function createCalls(product: Product, api: ProductApi) {
     async sendOnce(request: ProductRequest): Promise<void> {
       const what = `${product} ${resourceOf(request)}`;
       const response = await api.asApp(request).catch((cause: unknown) => {
-        throw new UnknownOutcomeError(`${what} unanswered`, { cause });
+        throw cause instanceof NotSentError ? cause : new UnknownOutcomeError(`${what} unanswered`, { cause });
       });
       if (response.status >= 500) throw new UnknownOutcomeError(`${what} ${response.status}`);
       bodyOf(response, request);

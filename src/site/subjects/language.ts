@@ -4,7 +4,7 @@ import type { Ports, ProductRequest } from '../../base/ports';
 import { lazily } from '../../base/shared/lazily';
 import { createJira, type Jira } from '../../clients/atlassian/jira';
 
-const pinned = definePinnedDocument({
+export const languageDocument = definePinnedDocument({
   entity: 'lease',
   key: 'jira-language',
   schema: z.object({ v: z.literal(1), language: z.optional(z.string()) }),
@@ -21,10 +21,16 @@ export type PinnedJira = Jira & { pinnedLanguage(): Promise<string | undefined> 
 /**
  * Creates a Jira client whose responses are always in the same language, whoever the caller is: the language of Baton's
  * account at first use. Forcing English instead would break the names and fingerprints that non-English sites have
- * stored.
+ * stored. `readRows` returns rows that include `languageDocument`.
  */
-export function createPinnedJira({ store, jira: api }: Pick<Ports, 'store' | 'jira'>): PinnedJira {
-  const pinnedLanguage = lazily(async () => (await pinned.load({ store, jira })).data.language);
+export function createPinnedJira(
+  { store, jira: api }: Pick<Ports, 'store' | 'jira'>,
+  readRows: () => Promise<ReadonlyMap<string, unknown>>,
+): PinnedJira {
+  const pinnedLanguage = lazily(async () => {
+    const stored = languageDocument.from(await readRows()) ?? (await languageDocument.load({ store, jira }));
+    return stored.data.language;
+  });
 
   async function pin(request: ProductRequest): Promise<ProductRequest> {
     const { method, path, language } = request;

@@ -1,0 +1,52 @@
+import type { ProductResponse } from '../../base/ports';
+import type { Instant } from '../../base/shared/brand';
+import { HOUR_MS, MINUTE_MS } from '../../base/shared/durations';
+
+/** A response's word on the hourly quota. `until` is when the quota resets. */
+export type QuotaSignal = { readonly level: 'empty' | 'low'; readonly until: Instant };
+
+/** An entry of `RateLimit` or `RateLimit-Policy`: `q` is the quota, `r` what remains, and `t` the seconds until the reset. */
+type Entry = Readonly<Partial<Record<string, number>>>;
+
+const LOW_SHARE = 0.2;
+/** Waits are rounded up to seconds and counted from the response's arrival, so they end just after the reset. */
+const OVERSHOOT_MS = 5_000;
+
+/**
+ * Returns undefined while enough points are left, and for burst limits, which concern only one endpoint or work item.
+ * https://developer.atlassian.com/cloud/jira/platform/rate-limiting/
+ */
+export function quotaSignalOf(response: ProductResponse, now: Instant): QuotaSignal | undefined {
+  const { status, retryAfterSeconds, limits = {} } = response;
+  const enforced = quotaEntryIn(limits.ratelimit);
+  const usage = enforced ?? quotaEntryIn(limits['beta-ratelimit']);
+  const policy = quotaEntryIn(limits['ratelimit-policy']) ?? quotaEntryIn(limits['beta-ratelimit-policy']);
+  const reason = limits['ratelimit-reason'];
+  const after = (seconds = Number.NaN) => now + seconds * 1_000;
+  const resets = [Date.parse(limits['x-ratelimit-reset'] ?? ''), after(usage?.t)];
+
+  if (status === 429 && (reason ? /quota/i.test(reason) : enforced?.r === 0)) {
+    return { level: 'empty', until: resetAt([after(retryAfterSeconds), ...resets], now) };
+  }
+  // Atlassian omits `r` while the limit is far away.
+  const isLow = usage?.r !== undefined && usage.r < (policy?.q ?? Number.POSITIVE_INFINITY) * LOW_SHARE;
+  // On a burst refusal, the `X-RateLimit` headers describe the burst limit.
+  const isFlagged = status !== 429 && limits['x-ratelimit-nearlimit']?.toLowerCase() === 'true';
+  return isLow || isFlagged ? { level: 'low', until: resetAt([after(usage?.t)], now) } : undefined;
+}
+
+/** A header can list several limits, such as `"jira-burst-based";r=90;t=1, "global-app-quota";r=11000;t=600`. */
+function quotaEntryIn(header: string | undefined): Entry | undefined {
+  const entry = header?.split(',').find((each) => /^[^;]*quota/i.test(each));
+  if (entry === undefined) return undefined;
+  return Object.fromEntries([...entry.matchAll(/;\s*(\w+)=(\d+)/g)].map(([, name, value]) => [name, Number(value)]));
+}
+
+/** The latest plausible time, as a whole minute. Without one, the quota resets at the top of the UTC hour. */
+function resetAt(stated: readonly Instant[], now: Instant): Instant {
+  const next = (unitMs: number) => (Math.floor(now / unitMs) + 1) * unitMs;
+  const plausible = stated.filter((at) => at >= now && at <= now + HOUR_MS + OVERSHOOT_MS);
+  // A response in the first minute of an hour may still be about the hour before.
+  if (plausible.length === 0) return next(now % HOUR_MS < MINUTE_MS ? MINUTE_MS : HOUR_MS);
+  return Math.max(Math.ceil((Math.max(...plausible) - OVERSHOOT_MS) / MINUTE_MS) * MINUTE_MS, next(MINUTE_MS));
+}

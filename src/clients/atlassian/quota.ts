@@ -1,0 +1,105 @@
+import { createHash } from 'node:crypto';
+import * as z from 'zod/mini';
+import { defineDocument } from '../../base/ledger/define-document';
+import { untilWritten } from '../../base/ledger/document';
+import type { Ports, ProductApi, ProductResponse } from '../../base/ports';
+import type { Instant } from '../../base/shared/brand';
+import { MINUTE_MS } from '../../base/shared/durations';
+import { describeError, NotSentError, PausedError, TransientError } from '../../base/shared/errors';
+import { type QuotaSignal, quotaSignalOf } from './quota-headers';
+
+/** The state of Atlassian's hourly quota of REST points. Asking costs one store read at most, and no product call. */
+export type Quota = {
+  /** The end of the pause, if the quota is used up. Until then, every product call throws a `PausedError`. */
+  pausedUntil(): Promise<Instant | undefined>;
+  /**
+   * The time of the reset, if the quota is nearly or completely used up. Work that no one is waiting for should be put
+   * off until then, so that the remaining points go to decisions.
+   */
+  lowUntil(): Promise<Instant | undefined>;
+  /** The end of the pause, if it has stopped a call of this invocation, even one whose error was caught. */
+  stoppedUntil(): Promise<Instant | undefined>;
+};
+
+/** Each member is the time until which the quota is at that level or below. */
+export const quotaDocument = defineDocument({
+  entity: 'lease',
+  key: 'quota',
+  schema: z.object({ v: z.literal(1), emptyUntil: z.number(), lowUntil: z.number() }),
+  initial: { v: 1, emptyUntil: 0, lowUntil: 0 },
+});
+
+type Levels = ReturnType<typeof quotaDocument.from>['data'];
+type Deps = Pick<Ports, 'store' | 'clock' | 'log' | 'correlation'>;
+
+/** Retries are spread over this time after the reset, so that they don't all hit the store and the products at once. */
+const RESUME_MS = 2 * MINUTE_MS;
+
+const covers = (levels: Levels, { level, until }: QuotaSignal): boolean =>
+  until <= (level === 'empty' ? levels.emptyUntil : levels.lowUntil);
+
+const including = (levels: Levels, { level, until }: QuotaSignal): Levels => ({
+  v: 1,
+  emptyUntil: Math.max(levels.emptyUntil, level === 'empty' ? until : 0),
+  lowUntil: Math.max(levels.lowUntil, until),
+});
+
+/** `readRows` returns rows that include `quotaDocument`, and reads them only once. */
+export function createQuota(
+  { store, clock, log, correlation }: Deps,
+  readRows: () => Promise<ReadonlyMap<string, unknown>>,
+) {
+  let learned: Levels | undefined;
+  let stoppedUntil: Instant | undefined;
+
+  async function levels(): Promise<Levels> {
+    const rows = await readRows();
+    return learned ?? quotaDocument.from(rows).data;
+  }
+  const ifAhead = (at: Instant | undefined) => (at !== undefined && clock.now() < at ? at : undefined);
+
+  function stop(until: Instant): never {
+    stoppedUntil = until;
+    const share = createHash('sha256').update(correlation).digest().readUInt16BE() / 2 ** 16;
+    throw new PausedError(until, until - clock.now() + Math.round(share * RESUME_MS));
+  }
+
+  /** If the write fails, the next invocation gets the same signal from the product and tries again. */
+  async function remember(signal: QuotaSignal): Promise<void> {
+    const known = await levels();
+    if (covers(learned ?? known, signal)) return;
+    learned = including(learned ?? known, signal);
+    await untilWritten('quota', async () => {
+      const { version, data } = await quotaDocument.load(store);
+      if (covers(data, signal)) return true;
+      if (!(await quotaDocument.save(store, { version, data: including(data, signal) }))) return undefined;
+      if (signal.level === 'empty') log.warn('quota-empty', { until: signal.until });
+      else log.info('quota-low', { until: signal.until });
+      return true;
+    }).catch((error: unknown) => log.warn('quota-not-noted', describeError(error)));
+  }
+
+  async function send(call: () => Promise<ProductResponse>): Promise<ProductResponse> {
+    const { emptyUntil } = await levels().catch((cause: unknown) => {
+      if (!(cause instanceof TransientError)) throw cause;
+      throw new NotSentError(cause.message, { cause, retryAfterMs: cause.retryAfterMs });
+    });
+    if (clock.now() < emptyUntil) stop(emptyUntil);
+    const response = await call();
+    const signal = quotaSignalOf(response, clock.now());
+    if (signal !== undefined) await remember(signal);
+    return signal?.level === 'empty' ? stop(signal.until) : response;
+  }
+
+  const quota: Quota = {
+    pausedUntil: async () => ifAhead((await levels()).emptyUntil),
+    lowUntil: async () => ifAhead((await levels()).lowUntil),
+    stoppedUntil: async () => stoppedUntil,
+  };
+  /** Wraps a product's API, so that its responses update the quota and no request is sent during a pause. */
+  const guard = (api: ProductApi): ProductApi => ({
+    asApp: (request) => send(() => api.asApp(request)),
+    asUser: (request) => send(() => api.asUser(request)),
+  });
+  return { quota, guard };
+}
