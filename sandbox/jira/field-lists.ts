@@ -14,6 +14,12 @@ export function fieldHandlers(site: JiraSite) {
     'GET /rest/api/3/issuetype': () => ({ status: 200, body: ISSUE_TYPES.map(({ name }) => beans.issueType(name)) }),
     'GET /rest/api/3/status': () => ({ status: 200, body: STATUSES.map(({ name }) => beans.status(name)) }),
     'GET /rest/api/3/resolution': () => ({ status: 200, body: RESOLUTIONS.map(beans.resolution) }),
+    'GET /rest/api/3/resolution/search': (call) => {
+      const [startAt, maxResults] = [readNumber(call, 'startAt', 0), readNumber(call, 'maxResults', 50)];
+      const values = RESOLUTIONS.slice(startAt, startAt + maxResults).map(beans.resolution);
+      const total = RESOLUTIONS.length;
+      return { status: 200, body: { maxResults, startAt, total, isLast: startAt + values.length >= total, values } };
+    },
     'GET /rest/api/3/issue/{issueIdOrKey}/editmeta': (call) => {
       itemOf(site, call);
       const editable = fields.all().filter(({ operations }) => operations.length > 0);

@@ -57,6 +57,7 @@ export const JIRA_OPERATIONS = {
   'GET /rest/api/3/issuetype': read,
   'GET /rest/api/3/status': read,
   'GET /rest/api/3/resolution': read,
+  'GET /rest/api/3/resolution/search': read,
   'GET /rest/api/3/issue/{issueIdOrKey}/editmeta': read,
   'GET /rest/api/3/issue/{issueIdOrKey}/changelog': read,
   'POST /rest/api/3/search/jql': read,

@@ -144,8 +144,8 @@ const CASES: Case[] = [
   ['GET /rest/api/3/project/{projectIdOrKey}/statuses', `${API}/project/NOPE/statuses`, 404],
 ];
 
-/** Jira has this operation, but the trimmed document leaves it out. */
-const TRIMMED = 'GET /rest/api/3/resolution';
+/** Jira has these operations, but the trimmed document leaves them out. */
+const TRIMMED = ['GET /rest/api/3/resolution', 'GET /rest/api/3/resolution/search'];
 /** Operations that have been removed from the API description. */
 const REMOVED = ['GET /rest/api/3/search', 'POST /rest/api/3/search'];
 
@@ -191,7 +191,7 @@ describe.skipIf(document === undefined)('the emulated Jira', () => {
   it('has a test case for every operation', () => {
     const tried = new Set<string>(CASES.map(([operation]) => operation));
 
-    expect(Object.keys(JIRA_OPERATIONS).filter((name) => !tried.has(name))).toEqual([TRIMMED, ...REMOVED]);
+    expect(Object.keys(JIRA_OPERATIONS).filter((name) => !tried.has(name))).toEqual([...TRIMMED, ...REMOVED]);
   });
 
   it('requires the documented scopes', () => {
@@ -211,7 +211,7 @@ describe.skipIf(document === undefined)('the emulated Jira', () => {
       'GET /rest/api/3/user/email/bulk',
       // This operation's deprecation notice says that it will require read:jira-work.
       'POST /rest/api/3/permissions/check',
-      TRIMMED,
+      ...TRIMMED,
       ...REMOVED,
     ]);
   });

@@ -139,11 +139,6 @@ export function jiraRouting(calls: Calls) {
       return body === undefined ? undefined : readOrThrow(project, body, 'jira project');
     },
 
-    /** Returns priority names, most urgent first. The newer `priority/search` endpoint would need an admin scope. */
-    async priorities(): Promise<readonly string[]> {
-      return readOrThrow(named, await calls.asApp(getJira(['priority'])), 'jira priorities').map(({ name }) => name);
-    },
-
     /** Returns the id of the "Flagged" field. Sites without boards don't have that field. */
     async flagField(): Promise<string | undefined> {
       const fields = readOrThrow(named, await calls.asApp(getJira(['field'])), 'jira fields');

@@ -25,10 +25,10 @@ export function useVocabulary(space: string): Vocabulary {
 }
 
 async function readValues(space: string): Promise<Vocabulary['values']> {
-  const [project, priorities] = await Promise.all([
-    readJira(`/rest/api/3/project/${encodeURIComponent(space)}`),
-    readJira('/rest/api/3/priority'),
-  ]);
+  const project = await readJira(`/rest/api/3/project/${encodeURIComponent(space)}`);
+  // Jira has deprecated this list. The other suggestions must outlast it.
+  const [list] = await Promise.allSettled([readJira('/rest/api/3/priority')]);
+  const priorities = list.status === 'fulfilled' ? list.value : undefined;
   const { issueTypes, components } = Object(project);
   return { type: namesIn(issueTypes), priority: namesIn(priorities), [COMPONENTS]: namesIn(components) };
 }
