@@ -210,8 +210,14 @@
     return true;
   };
 
+  // Automation's button below an action's form. It stays disabled until the form has called `view.submit`.
+  const next = Object.assign(element('button', { padding: '6px 12px', font: 'inherit' }, 'Next'), { disabled: true });
+  const footer = element('footer', { padding: '12px' }, next);
+  next.addEventListener('click', () => dispatch({ event: 'AUTOMATION_ACTION_SUBMIT' }));
+
   const getContext = async () => {
     const context = await ask('getContext');
+    if (context.extension.type === 'action') document.body.append(footer);
     const extension = modal === undefined ? context.extension : { ...context.extension, modal: modal.context };
     return { ...context, extension, theme: { colorMode } };
   };
@@ -238,6 +244,7 @@
     close: (data) => (modal === undefined ? tell('close', data) : modal.close(data)),
     submit: async (data) => {
       await ask('submit', data);
+      next.disabled = false;
       tell('submit', data);
     },
     changeWindowTitle: (title) => tell('changeWindowTitle', title),

@@ -30,11 +30,30 @@ it('saves the values typed into an Automation action’s form', async () => {
   expect(await page.getByLabel('Request ID').inputValue()).toBe('');
 });
 
-it.each(['cancel-approval', 'read-approval'])('opens the form of the action %s', async (action) => {
+it('saves the prefilled form of “Read an approval” without an edit', async () => {
   const { page, sandbox } = opened;
-  await page.goto(addressOf(action, sandbox, 'ada'));
+  await page.goto(addressOf('read-approval', sandbox, 'ada'));
+  await page.getByRole('button', { name: 'Next', disabled: false }).waitFor();
 
-  await page.getByLabel('Approval ID').fill('apr-1');
+  const [submission] = await Promise.all([
+    page.waitForRequest((request) => request.postDataJSON()?.cmd === 'submit'),
+    activate(page, 'Next'),
+  ]);
+
+  expect(submission.postDataJSON().data).toEqual({ workItemKey: '{{issue.key}}' });
+});
+
+it.each([
+  ['start-approval', 'Approval definition'],
+  ['cancel-approval', 'Approval ID'],
+])('keeps Next disabled in the form of %s until “%s” is entered', async (action, label) => {
+  const { page, sandbox } = opened;
+  await page.goto(addressOf(action, sandbox, 'ada'), { waitUntil: 'networkidle' });
+  expect(await button(page, 'Next').isDisabled()).toBe(true);
+
+  await page.getByLabel(label).fill('x');
+
+  await page.getByRole('button', { name: 'Next', disabled: false }).waitFor();
 });
 
 it('creates a token by keyboard, which works for the example requests until it is revoked', async () => {

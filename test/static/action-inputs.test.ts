@@ -2,7 +2,15 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { errorOf, INPUTS, initialInputs, withInput } from '../../static/app/src/action/inputs';
+import { readManifest } from '../../sandbox/forge/manifest';
+import {
+  completeDefaults,
+  errorOf,
+  INPUTS,
+  initialInputs,
+  REQUIRED,
+  withInput,
+} from '../../static/app/src/action/inputs';
 
 it('offers exactly the inputs that the manifest declares', () => {
   const manifest = z
@@ -24,6 +32,19 @@ it.each([
   ['cancel-approval', null, {}],
 ])('initializes the %s form from the saved inputs %j to %j', (action, saved, inputs) => {
   expect(initialInputs(action, saved)).toEqual(inputs);
+});
+
+it.each(readManifest().actions)('knows the required inputs of $key', ({ key, inputs }) => {
+  expect(REQUIRED[key] ?? []).toEqual(Object.keys(inputs).filter((name) => inputs[name]?.required));
+});
+
+it.each([
+  ['read-approval', undefined, { workItemKey: '{{issue.key}}' }],
+  ['read-approval', { pageId: '7' }, undefined],
+  ['start-approval', {}, undefined],
+  ['cancel-approval', {}, undefined],
+])('opens the %s form with the saved inputs %j and submits %j', (action, saved, inputs) => {
+  expect(completeDefaults(action, saved)).toEqual(inputs);
 });
 
 it('removes an input that was cleared', () => {

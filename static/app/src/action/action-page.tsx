@@ -6,7 +6,7 @@ import gate from '../gate/gate.module.css';
 import { actionTexts } from '../texts/action';
 import { Loaded } from '../ui/feedback';
 import { TextField } from '../ui/text-field';
-import { errorOf, INPUTS, initialInputs, withInput } from './inputs';
+import { completeDefaults, errorOf, INPUTS, initialInputs, withInput } from './inputs';
 
 /** The configuration form of an Atlassian Automation action. Automation provides the buttons around it. */
 export function ActionPage() {
@@ -21,6 +21,12 @@ export function ActionPage() {
 function ActionForm({ module, action }: PageContext) {
   const [inputs, setInputs] = useState(() => initialInputs(module, action.inputs));
   const [edited, setEdited] = useState<readonly string[]>([]);
+
+  // Automation enables Next only after a submission, so defaults that need no edit are submitted at once.
+  useEffect(() => {
+    const defaults = completeDefaults(module, action.inputs);
+    if (defaults !== undefined) void view.submit(defaults);
+  }, [module, action.inputs]);
 
   useEffect(() => {
     const subscription = events.on('AUTOMATION_ACTION_SUBMIT', () => view.submit(inputs));

@@ -14,6 +14,12 @@ export const INPUTS: Readonly<Record<string, readonly Input[]>> = {
   'read-approval': describeInputs('approvalId', 'workItemKey', 'pageId', 'definition'),
 };
 
+/** The inputs that manifest.yml marks as required. */
+export const REQUIRED: Readonly<Record<string, readonly Name[]>> = {
+  'start-approval': ['definition'],
+  'cancel-approval': ['approvalId'],
+};
+
 /** A new action defaults to the work item that triggered the rule. */
 export function initialInputs(action: string, saved: unknown): Inputs {
   const known = Object.entries(Object(saved)).flatMap(([name, value]): [string, string][] =>
@@ -21,6 +27,13 @@ export function initialInputs(action: string, saved: unknown): Inputs {
   );
   if (known.length > 0) return Object.fromEntries(known);
   return INPUTS[action]?.some(({ name }) => name === 'workItemKey') ? { workItemKey: '{{issue.key}}' } : {};
+}
+
+/** Returns the defaults of a new action, if the action can run with them alone. */
+export function completeDefaults(action: string, saved: unknown): Inputs | undefined {
+  if (Object.keys(Object(saved)).length > 0) return undefined;
+  const defaults = initialInputs(action, saved);
+  return (REQUIRED[action] ?? []).every((name) => name in defaults) ? defaults : undefined;
 }
 
 /** Removes an empty input, because Automation would otherwise check the type of the empty string. */
