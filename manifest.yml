@@ -5,9 +5,9 @@ app:
     name: nodejs24.x
     memoryMB: 256
     architecture: arm64
-  # Without an active license no approval starts. Open ones can be finished.
+  # Only for the Marketplace: Forge refuses to install or share a licensed app directly. See docs/deployment.md.
   licensing:
-    enabled: true
+    enabled: false
   compatibility:
     jira:
       required: true
@@ -242,7 +242,7 @@ modules:
       icon: resource:app;icon.svg
       resolver:
         function: admin-resolver
-      layout: basic
+      layout: blank
       sections:
         - pages:
             - { title: Get started, route: get-started }
@@ -264,6 +264,7 @@ modules:
       resource: app
       icon: resource:app;icon.svg
       useAsGetStarted: true
+      layout: blank
       resolver:
         function: admin-resolver
     - key: settings
@@ -271,6 +272,7 @@ modules:
       resource: app
       icon: resource:app;icon.svg
       useAsConfig: true
+      layout: blank
       resolver:
         function: admin-resolver
   jira:globalPage:
@@ -278,7 +280,7 @@ modules:
       title: My approvals
       resource: app
       icon: resource:app;icon.svg
-      layout: basic
+      layout: blank
       resolver:
         function: user-resolver
       pages:
@@ -291,7 +293,7 @@ modules:
       title: Routing
       resource: app
       icon: resource:app;icon.svg
-      layout: basic
+      layout: blank
       resolver:
         function: user-resolver
   confluence:contentBylineItem:

@@ -27,6 +27,8 @@ export type SandboxOptions = {
   manifest?: string;
   turnstile?: Turnstile;
   indexLagMs?: number;
+  /** As in `forge install --license`. Default: active. */
+  license?: PartsDeps['license'];
   /** False leaves the app unconfigured after its installation. */
   prepare?: boolean;
   log?: (line: string) => void;

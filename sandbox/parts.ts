@@ -10,7 +10,7 @@ import { createHost, type Host } from './forge/host';
 import { createKvs, type Kvs, parseEntities } from './forge/kvs/kvs';
 import type { Manifest } from './forge/manifest';
 import { createRandom } from './forge/random';
-import { digest, toSite } from './forge/site';
+import { digest, type License, toSite } from './forge/site';
 import { createJiraTwin, type JiraTwin } from './jira/jira';
 import { createMailApi } from './mail/api';
 import { createMailbox, type Mailbox } from './mail/mailbox';
@@ -45,6 +45,7 @@ export type PartsDeps = {
   app?: AppModule;
   turnstile?: Turnstile;
   indexLagMs?: number;
+  license?: License;
   wake(): void;
   changed(): void;
   log(line: string): void;
@@ -104,7 +105,7 @@ export function createParts(deps: PartsDeps, { world, seed }: { world: World; se
   const quota = createQuota(deps);
   const products = { jira, confluence };
   const mailApi = createMailApi({ mailbox: mail, documents, clock });
-  const site = toSite(world.site, manifest.appId);
+  const site = { ...toSite(world.site, manifest.appId), license: deps.license };
   const egress = createEgressGrants(deps);
   const receiver = createReceiver(deps);
   const granted = { domains: egress.domains, fetch: receiver.fetch };

@@ -211,10 +211,12 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
   return sandbox;
 }
 
-type DefaultedOptions = Pick<PartsDeps, 'manifest' | 'env' | 'log' | 'app' | 'turnstile' | 'indexLagMs'>;
+type DefaultedOptions = Pick<PartsDeps, 'manifest' | 'env' | 'log' | 'app' | 'turnstile' | 'indexLagMs' | 'license'>;
 
-function withDefaults({ manifest, env = {}, log, app, turnstile, indexLagMs }: SandboxOptions): DefaultedOptions {
+function withDefaults(options: SandboxOptions): DefaultedOptions {
+  const { manifest, env = {}, log, app, turnstile, indexLagMs, license } = options;
   return {
+    license,
     manifest: manifest === undefined ? readManifest() : parseManifest(manifest),
     env,
     log: log ?? ((line) => console.error(line)),

@@ -225,6 +225,16 @@ describe('manifest.yml', () => {
     expect(raw.modules['jira:issueContext']).toHaveLength(1);
   });
 
+  it('leaves the title and margins of every full page to Baton', () => {
+    const pages = manifest.ui.filter(({ place }) => place === 'site' || place === 'project');
+
+    expect(pages.filter(({ layout }) => layout !== 'blank')).toEqual([]);
+  });
+
+  it('leaves licensing off, because Forge installs a licensed app only from the Marketplace', () => {
+    expect(manifest.hasLicensing).toBe(false);
+  });
+
   it('declares the outputs that Automation offers to later steps', () => {
     const action = { outputs: { approvalId: {}, state: {} }, outputContext: { entityName: 'approval' } };
 

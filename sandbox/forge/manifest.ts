@@ -111,6 +111,7 @@ const uiModule = z
     resolver: z.looseObject({ function: key }).optional(),
     dynamicProperties: z.strictObject({ function: key }).optional(),
     contentPropertyKey: z.string().optional(),
+    layout: z.enum(['native', 'blank'], 'must be native or blank; basic is deprecated for Custom UI').optional(),
     useAsConfig: z.boolean().optional(),
     useAsGetStarted: z.boolean().optional(),
     pages: subpages.optional(),
@@ -137,6 +138,7 @@ const document = z.looseObject({
   app: z.looseObject({
     id: z.string(),
     runtime: z.looseObject({ memoryMB: z.number().default(512) }),
+    licensing: z.looseObject({ enabled: z.boolean() }).optional(),
     storage: z.unknown().optional(),
   }),
   modules: z.record(z.string(), z.array(z.unknown())),
@@ -165,6 +167,8 @@ export type UiModule = {
   dynamicProperties?: { function: string };
   /** The page property that supplies the byline's title and tooltip. */
   contentPropertyKey?: string;
+  /** With `blank`, Jira adds no title or margin, and the frame fills the space beside the sidebar. */
+  layout?: 'native' | 'blank';
   /** The sections that Jira lists in its sidebar. */
   sections?: readonly z.infer<typeof section>[];
 };
@@ -172,6 +176,7 @@ export type UiModule = {
 export type Manifest = {
   appId: string;
   memoryMB: number;
+  hasLicensing: boolean;
   storage: unknown;
   functions: readonly FunctionModule[];
   webTriggers: readonly WebTriggerModule[];
@@ -209,6 +214,7 @@ export function parseManifest(text: string): Manifest {
   return {
     appId: app.id,
     memoryMB: app.runtime.memoryMB,
+    hasLicensing: app.licensing?.enabled ?? false,
     storage: app.storage,
     functions: of('function', functionModule),
     webTriggers: of('webtrigger', webTriggerModule),

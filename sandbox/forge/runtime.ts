@@ -31,6 +31,7 @@ export function toRuntime(site: Site, manifest: Manifest, call: RuntimeCall): ob
       moduleType: call.moduleType,
       moduleKey: call.moduleKey,
       installation: installationOf(site),
+      license: manifest.hasLicensing ? { active: site.license !== 'inactive' } : undefined,
       permissions: { scopes: [...manifest.scopes], external: manifest.external },
     },
     aaid: call.accountId,

@@ -1,5 +1,7 @@
 import { createHash } from 'node:crypto';
 
+export type License = 'active' | 'inactive';
+
 /** The sandbox's one installation of the app, in Forge's terms. */
 export type Site = {
   cloudId: string;
@@ -7,6 +9,8 @@ export type Site = {
   installationId: string;
   appId: string;
   environmentId: string;
+  /** Forge shows it only to an app whose manifest enables licensing. */
+  license?: License;
 };
 
 export const APP_VERSION = '1.0.0';

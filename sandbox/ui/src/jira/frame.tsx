@@ -1,19 +1,23 @@
 import { type ReactElement, type SyntheticEvent, useEffect, useState } from 'react';
 import type { WorkItem, World } from '../api';
 
-type Props = { title: string; surface: string; query: Record<string, string> };
+type Props = { title: string; surface: string; query: Record<string, string>; isFullPage?: boolean };
 type Routing = { route: string; onRoute: (route: string) => void };
 
 const MIN_HEIGHT_PX = 260;
 /** Content taller than this scrolls inside the frame, so that a centered dialog stays visible. */
 const MAX_HEIGHT_PX = 820;
 
-/** A Baton page in a frame, as in the product. */
-export function Frame({ title, surface, query, route, onRoute }: Props & Partial<Routing>) {
+/**
+ * A Baton page in a frame, as in the product. A full page has the layout `blank`: it gets no title or margin, and its
+ * frame has a fixed height. Other frames grow with their content.
+ */
+export function Frame({ title, surface, query, isFullPage = false, route, onRoute }: Props & Partial<Routing>) {
   const src = `/apps/${surface}/?${new URLSearchParams(query)}`;
 
   function follow(event: SyntheticEvent<HTMLIFrameElement>): void {
-    fitToContent(event);
+    if (!isFullPage) fitToContent(event.currentTarget);
+    revealDialogs(event.currentTarget);
     const page = event.currentTarget.contentWindow;
     page?.addEventListener('hashchange', () => onRoute?.(page.location.hash.slice('#/'.length)));
   }
@@ -22,7 +26,7 @@ export function Frame({ title, surface, query, route, onRoute }: Props & Partial
   return (
     <iframe
       key={src}
-      className="frame"
+      className={isFullPage ? 'frame full-page' : 'frame'}
       title={title}
       src={route === undefined ? src : `${src}#/${route}`}
       onLoad={follow}
@@ -68,23 +72,30 @@ export function FrameWithSidebar({
           </div>
         ))}
       </nav>
-      <Frame {...frame} route={route} onRoute={setRoute} />
+      <Frame {...frame} isFullPage route={route} onRoute={setRoute} />
     </div>
   );
 }
 
-function fitToContent({ currentTarget: frame }: SyntheticEvent<HTMLIFrameElement>): void {
+function fitToContent(frame: HTMLIFrameElement): void {
   const body = frame.contentDocument?.body;
   if (body === undefined) return;
-  let hadDialog = false;
   const fit = () => {
     const maxHeight = Math.min(MAX_HEIGHT_PX, innerHeight);
     frame.style.height = `${Math.min(maxHeight, Math.max(MIN_HEIGHT_PX, body.scrollHeight))}px`;
-    const hasDialog = body.querySelector('[role="dialog"]') !== null;
-    // Scroll when a dialog opens, because its buttons may be below the visible area.
-    if (hasDialog && !hadDialog) frame.scrollIntoView({ block: 'nearest' });
-    hadDialog = hasDialog;
   };
   new ResizeObserver(fit).observe(body);
   new MutationObserver(fit).observe(body, { childList: true, subtree: true });
+}
+
+/** Scrolls to the frame when a dialog opens in it, because the dialog's buttons may be below the visible area. */
+function revealDialogs(frame: HTMLIFrameElement): void {
+  const body = frame.contentDocument?.body;
+  if (body === undefined) return;
+  let hadDialog = false;
+  new MutationObserver(() => {
+    const hasDialog = body.querySelector('[role="dialog"]') !== null;
+    if (hasDialog && !hadDialog) frame.scrollIntoView({ block: 'nearest' });
+    hadDialog = hasDialog;
+  }).observe(body, { childList: true, subtree: true });
 }

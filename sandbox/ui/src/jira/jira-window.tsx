@@ -72,7 +72,7 @@ export function JiraWindow({ firstViewer, world, items }: Props) {
       label: 'Space settings',
       content: () => (
         <div className="wide">
-          <Frame title="Space settings" surface="space-routing" query={{ accountId: viewerId, project }} />
+          <Frame isFullPage title="Space settings" surface="space-routing" query={{ accountId: viewerId, project }} />
         </div>
       ),
     },
