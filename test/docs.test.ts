@@ -31,9 +31,16 @@ it('names exactly the Slack events that Baton subscribes to', () => {
 
 it('explains each scope in manifest.yml', () => {
   const { permissions }: { permissions: { scopes: string[] } } = parse(read('manifest.yml'));
-  const development = read('docs/development.md');
+  const deployment = read('docs/deployment.md');
 
-  expect(permissions.scopes.filter((scope) => !development.includes(`\`${scope}\``))).toEqual([]);
+  expect(permissions.scopes.filter((scope) => !deployment.includes(`\`${scope}\``))).toEqual([]);
+});
+
+it('explains each outside host in manifest.yml', () => {
+  const hosts = read('manifest.yml').match(/(?<=- address: '?)[\w*.-]+/g) ?? [];
+
+  expect(hosts).toContain('slack.com');
+  expect(hosts.filter((host) => !read('docs/deployment.md').includes(`\`${host}\``))).toEqual([]);
 });
 
 it('describes exactly the entities in manifest.yml', () => {
