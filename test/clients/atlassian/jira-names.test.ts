@@ -5,9 +5,11 @@ import { app, openJira } from '../../support/atlassian-twins';
 
 /** A Jira that no longer has its deprecated lists, and returns two values in each page. */
 function givenJira(status: number) {
-  const { ask } = openJira();
+  const { ask, clock } = openJira();
   async function send({ method, path, query = [], body }: ProductRequest): Promise<ProductResponse> {
     if (['priority', 'resolution'].includes(path.at(-1) ?? '')) return { status, body: undefined };
+    // Lets the search index catch up with earlier edits.
+    clock.advance(60_000);
     const search = new URLSearchParams({ ...Object.fromEntries(query), maxResults: '2' });
     const answer = await ask(`${method} /${path.join('/')}?${search}`, body, app);
     return { status: answer.status, body: answer.status === 204 ? undefined : await answer.json() };
