@@ -103,6 +103,7 @@ const jiraCalls = (jira: Jira): CallsOf<Jira> => ({
 const confluenceCalls = (confluence: Confluence): CallsOf<Confluence> => ({
   pageAsUser: () => confluence.pageAsUser('50001'),
   pageTitleAsUser: () => confluence.pageTitleAsUser('50001'),
+  pageLocationAsUser: () => confluence.pageLocationAsUser('50001'),
   pageAsApp: () => confluence.pageAsApp('50001'),
   pageVersions: () => confluence.pageVersions('50001'),
   addPageLabel: () => confluence.addPageLabel('50001', 'x'),

@@ -8,6 +8,7 @@ import type { InboxEntry, SubjectView } from '../approvals/api/contract';
 import type { AssignmentView, OfferView } from '../assignments/api/panel/contract';
 import type { Answer } from '../base/shared/answer';
 import type { Signatures } from '../features/call';
+import type { Watched } from '../features/first-views/contract';
 import type { ENGINES } from './engines';
 import type { withFeatures } from './modules';
 
@@ -20,6 +21,7 @@ export type * from '../assignments/schedule/api/contract';
 export type * from '../base/shared/answer';
 export type * from '../features/audit/contract';
 export type * from '../features/digest/contract';
+export type * from '../features/first-views/contract';
 export type * from '../features/get-started/contract';
 export type * from '../features/health/contract';
 export type * from '../features/history/contract';
@@ -54,8 +56,13 @@ export type PanelView = {
 /** `more` counts the offers that are not listed. */
 export type InboxView = { approvals: readonly InboxEntry[]; offers: readonly OfferView[]; more: number; names: Names };
 
-/** These two calls merge the views of all engines, so their types can't be inferred from their declarations. */
-type FirstViews = { 'panel/get': () => Answer<PanelView>; 'inbox/get': () => Answer<InboxView> };
+/** These calls merge the views of all engines, so their types can't be inferred from their declarations. */
+type FirstViews = {
+  'panel/get': () => Answer<PanelView>;
+  'inbox/get': () => Answer<InboxView>;
+  'panel/watch': (input: { version?: string }) => Answer<Watched<PanelView>>;
+  'inbox/watch': (input: { version?: string }) => Answer<Watched<InboxView>>;
+};
 
 /** The calls for the issue panel, the page byline, "My work" and the space settings. */
 export type UserApi = Omit<Signatures<AllCalls, 'user' | 'shared'>, keyof FirstViews> & FirstViews;

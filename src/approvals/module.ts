@@ -39,7 +39,8 @@ const approval: EngineRecordType = {
 export const approvals = {
   records: [approval],
   calls: async (services) => Object.values(await services.once(openCalls)),
-  firstViews: async (services) => (await import('./api/calls')).firstViewsOf(await services.once(openCalls)),
+  firstViews: async (services) =>
+    (await import('./api/calls')).firstViewsOf(await own(services), await services.once(openCalls)),
   webApi: {
     scopes: APPROVAL_SCOPES,
     routes: async (services) => (await (await services.once(openIntegrations)).webApi()).routes,

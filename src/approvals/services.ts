@@ -60,6 +60,7 @@ export function createApprovalServices(services: Services) {
     ...services,
     approvals,
     queries,
+    register,
     storedOn,
     definitions,
     answers,

@@ -150,14 +150,18 @@ export function createApprovalUpkeep(deps: Deps) {
   }
 
   /**
-   * Called when a person opens the panel. They may have just given Baton access or joined an approver group, or they
-   * may be viewing a newer page version.
+   * Called when a person uses the panel. They may have just given Baton access or joined an approver group, or they may
+   * be viewing a newer page version.
    */
-  async function visit(stored: StoredApproval, viewer: AccountId, pageVersion = 0): Promise<StoredApproval> {
+  const visit = (stored: StoredApproval, viewer: AccountId, pageVersion?: number): Promise<StoredApproval> =>
+    catchUp(stored, pageVersion, viewer);
+
+  /** Without a viewer, this skips the lookup of approver groups, which costs REST points for each member. */
+  async function catchUp(stored: StoredApproval, pageVersion = 0, viewer?: AccountId): Promise<StoredApproval> {
     const { state: approval } = stored;
     try {
       const reads = approval.unreadable !== undefined || hasNewerPageVersion(approval, pageVersion);
-      if (!reads && !(await approverLookup.isNewcomer(approval, viewer))) return stored;
+      if (!reads && !(viewer !== undefined && (await approverLookup.isNewcomer(approval, viewer)))) return stored;
       return (await processAndRelay(stored, { reads, looksUp: needsLookup })).stored;
     } catch (error) {
       log.warn('upkeep-failed', { record: stored.id, ...describeError(error) });
@@ -165,7 +169,7 @@ export function createApprovalUpkeep(deps: Deps) {
     }
   }
 
-  return { handle, run, prepare, refresh, refreshApprovers, visit };
+  return { handle, run, prepare, refresh, refreshApprovers, visit, catchUp };
 }
 
 export type Upkeep = ReturnType<typeof createApprovalUpkeep>;

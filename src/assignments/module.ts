@@ -12,7 +12,8 @@ async function openCalls(services: Services) {
 export const assignments = {
   records: RECORD_TYPES,
   calls: async (services) => Object.values(await services.once(openCalls)),
-  firstViews: async (services) => (await import('./api/calls')).firstViewsOf(await services.once(openCalls)),
+  firstViews: async (services) =>
+    (await import('./api/calls')).firstViewsOf(await openAssignments(services), await services.once(openCalls)),
   webApi: {
     scopes: ASSIGNMENT_SCOPES,
     routes: async (services) => (await import('./automation/routes')).createRoutes(await openAssignments(services)),

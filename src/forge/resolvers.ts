@@ -28,6 +28,7 @@ const viewer = z.object({
     z.object({
       issue: z.optional(z.object({ id })),
       content: z.optional(z.object({ id, type: z.optional(z.string()) })),
+      space: z.catch(z.optional(z.object({ id, key: z.string() })), undefined),
     }),
     {},
   ),
@@ -35,7 +36,7 @@ const viewer = z.object({
 
 function toViewer(context: unknown) {
   const { accountId, siteUrl, extension } = parseOrThrow(viewer, context, 'context');
-  return { accountId, siteUrl, place: placeOf(extension) };
+  return { accountId, siteUrl, place: placeOf(extension), space: extension.space };
 }
 
 function placeOf({ issue, content }: z.output<typeof viewer>['extension']) {

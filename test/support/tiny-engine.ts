@@ -344,7 +344,13 @@ export const errands = {
   inbox: (services, account) => own(services).inbox(account),
 
   // Errands add nothing to the other features.
-  firstViews: async () => ({ panel: async () => ({}), inbox: async () => answered({}) }),
+  firstViews: async () => ({
+    panel: async () => ({}),
+    openPanel: async () => ({ part: {}, content: null, rows: [] }),
+    panelSnapshot: async () => ({ content: null, rows: [] }),
+    inbox: async () => answered({}),
+    inboxSnapshot: async () => ({ content: null, size: 0 }),
+  }),
   webApi: { scopes: [], routes: none, unversioned: null },
   tasks: none,
   jobs: [],

@@ -19,17 +19,17 @@ import { createTrialCalls } from './admin/trial';
 import { createWithoutAccessCalls } from './admin/without-access';
 import { createActionCalls } from './panel/actions';
 import { createDelegationCalls } from './panel/delegations';
-import { createInboxCalls } from './panel/inbox';
+import { createInboxCalls, toInboxSnapshot } from './panel/inbox';
 import { createOwnListCalls } from './panel/own-lists';
 import { createPanelContext } from './panel/present';
 import { createSubjectCalls } from './panel/subject';
+import { createPanelWatch } from './panel/watch';
 import { createDeliveryPreview } from './views/delivery-preview';
 
-/** The calls for the panel, the byline, "My work" and the approval settings. */
-export function createApprovalCalls(services: ApprovalServices) {
+function depsOf(services: ApprovalServices) {
   const { jira, confluence, connections, directory, mail } = services;
   const deliveryTargets = createDeliveryTargets({ connections, clientOf: services.plainClientOf });
-  const deps = {
+  return {
     ...services,
     deliveryTargets,
     words: REASONS,
@@ -48,6 +48,11 @@ export function createApprovalCalls(services: ApprovalServices) {
       reachesExternals: mail.isConfigured,
     }),
   };
+}
+
+/** The calls for the panel, the byline, "My work" and the approval settings. */
+export function createApprovalCalls(services: ApprovalServices) {
+  const deps = depsOf(services);
   const panel = createPanelContext(deps);
 
   return {
@@ -65,7 +70,12 @@ export function createApprovalCalls(services: ApprovalServices) {
   };
 }
 
-export const firstViewsOf = (calls: ReturnType<typeof createApprovalCalls>): FirstViews => ({
+export const firstViewsOf = (
+  services: ApprovalServices,
+  calls: ReturnType<typeof createApprovalCalls>,
+): FirstViews => ({
+  ...createPanelWatch({ ...createPanelContext(depsOf(services)), ...services }),
+  inboxSnapshot: async ({ accountId }) => toInboxSnapshot(await services.inboxOf(accountId), accountId),
   panel: async (viewer) => ({ approvals: await calls.subject['approvals/list'](viewer, {}) }),
   async inbox(viewer) {
     const answer = await calls.inbox['approvals/inbox'](viewer, {});

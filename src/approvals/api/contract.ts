@@ -220,6 +220,8 @@ export type ApprovalView = {
   steps: readonly StepView[];
   questions?: readonly QuestionView[];
   may: MayView;
+  /** Set if an admin could do more than `may` says, and the viewer's rights weren't checked. `approvals/get` checks them. */
+  isUnchecked?: true;
 };
 
 export type SubjectView = {

@@ -88,10 +88,16 @@ export function createDefinitions(ports: ChangeLogPorts, vocabulary: Pick<Vocabu
   /** Sorted by name. */
   const forSubject = (place: SubjectLocation) => applicableTo(place, ['manual', 'automatic']);
 
+  const idsForSubject = (place: SubjectLocation) => idsFor(place, ['manual', 'automatic']);
+
+  async function idsFor(place: SubjectLocation, lists: readonly StartMode[]): Promise<readonly DefinitionId[]> {
+    const values = await store.getMany(scopes.refs(lists));
+    return (await Promise.all(lists.map((starts) => scopes.idsFor(place, starts, values)))).flat();
+  }
+
   /** Reads only the definitions that apply. */
   async function applicableTo(place: SubjectLocation, lists: readonly StartMode[]): Promise<readonly Definition[]> {
-    const values = await store.getMany(scopes.refs(lists));
-    const ids = (await Promise.all(lists.map((starts) => scopes.idsFor(place, starts, values)))).flat();
+    const ids = await idsFor(place, lists);
     const found = await store.getMany(ids.map((key) => ({ entity: 'definition', key })));
     return [...found.values()]
       .map(parseStored)
@@ -167,6 +173,7 @@ export function createDefinitions(ports: ChangeLogPorts, vocabulary: Pick<Vocabu
     relist,
     automaticFor,
     forSubject,
+    idsForSubject,
     archive: moveTo('archived'),
     restore: moveTo('active'),
   };

@@ -1,9 +1,7 @@
-import { createHash, createHmac, timingSafeEqual } from 'node:crypto';
-import * as z from 'zod/mini';
-import type { Ids, Store } from '../../base/ports';
+import { createHmac, timingSafeEqual } from 'node:crypto';
+import { createSigningKey } from '../../base/ledger/signing-key';
+import type { Ports } from '../../base/ports';
 import { type ApprovalId, type ExternalId, type Instant, type PersonId, toApprovalId } from '../../base/shared/brand';
-import { lazily } from '../../base/shared/lazily';
-import { readOrThrow } from '../../base/shared/parse';
 import type { Notification } from '../../messaging/core/model';
 import type { Approval } from '../core/model';
 import { seatOf } from '../core/seat';
@@ -55,37 +53,10 @@ export const toPersonMark = (key: string, person: PersonId): string =>
 const sign = (key: string, payload: string): string =>
   createHmac('sha256', key).update(`baton-link:1:${payload}`).digest('base64url');
 
-const KEY = 'links';
-const stored = z.object({ v: z.literal(1), key: z.string().check(z.minLength(32)) });
-
-/** The signing key, created on first use and read once per invocation. */
-export function createLinkKey({ store, ids }: { store: Store; ids: Ids }) {
-  async function find(): Promise<string | undefined> {
-    const value = await store.getSecret(KEY);
-    return value === undefined ? undefined : readOrThrow(stored, value, 'stored link key').key;
-  }
-
-  /** Secrets don't support conditional writes. If two calls create the key at once, the last write wins. */
-  async function make(): Promise<string> {
-    await store.setSecret(KEY, { v: 1, key: randomKey(ids) });
-    const current = await find();
-    if (current === undefined) throw new TypeError('the new link key cannot be read back');
-    return current;
-  }
-
-  /** Also called when a mail service is set up, so that the key exists before the first link is created. */
-  const load = lazily(async () => (await find()) ?? (await make()));
-
-  return { load };
-}
+/** `load` is also called when a mail service is set up, so that the key exists before the first link is created. */
+export const createLinkKey = (ports: Pick<Ports, 'store' | 'ids'>) => ({ load: createSigningKey(ports, 'links') });
 
 export type LinkKey = ReturnType<typeof createLinkKey>;
-
-/** Derives a key from two IDs with 122 random bits each. */
-const randomKey = (ids: Ids): string =>
-  createHash('sha256')
-    .update(ids.next('key') + ids.next('key'))
-    .digest('base64url');
 
 type Deps = {
   key: () => Promise<string>;

@@ -9,6 +9,7 @@ import { createScheduleCalls } from '../schedule/api/calls';
 import { scheduleSection } from '../schedule/api/site-file';
 import type { AssignmentServices } from '../services';
 import { createPanelCalls } from './panel/panel';
+import { createWatch } from './panel/watch';
 import { createRights } from './rights';
 import type { SettingsDeps } from './settings/deps';
 import { createPoolChannelCalls } from './settings/pool-channels';
@@ -52,7 +53,8 @@ export function createAssignmentCalls(services: AssignmentServices, slack: Slack
 
 type AssignmentCalls = ReturnType<typeof createAssignmentCalls>;
 
-export const firstViewsOf = ({ panel }: AssignmentCalls): FirstViews => ({
+export const firstViewsOf = (services: AssignmentServices, { panel }: AssignmentCalls): FirstViews => ({
+  ...createWatch(services),
   panel: async (viewer) => ({ assignment: await panel['assignments/view'](viewer, {}) }),
   inbox: (viewer) => panel['assignments/offers'](viewer, {}),
 });

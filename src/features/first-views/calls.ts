@@ -1,10 +1,11 @@
 import { type Answer, answered } from '../../base/shared/answer';
 import type { Profiles } from '../../site/people/profiles';
+import type { Viewer } from '../../site/subjects/viewer';
 import { call } from '../call';
 import { accountsIn } from '../privacy/core/accounts';
 import type { FirstViews } from './engine';
 
-/** Merges the engines' views of a screen and adds people's names, so that the screen needs only one call to load. */
+/** The calls with which older front ends load the panel and "My work". Current ones use those in `watch.ts`. */
 export function createFirstViewCalls(engines: readonly FirstViews[], profiles: Pick<Profiles, 'load'>) {
   async function joinWithNames(parts: readonly (object | undefined)[]): Promise<object> {
     const view: object = Object.assign({}, ...parts);
@@ -24,22 +25,27 @@ export function createFirstViewCalls(engines: readonly FirstViews[], profiles: P
     'inbox/get': call({
       access: 'user',
       async run(_input, viewer): Promise<Answer<object>> {
-        const parts: object[] = [];
-        for (const engine of engines) {
-          const part = await engine.inbox(viewer);
-          if (!part.ok) return part;
-          parts.push(part.value);
-        }
-        return answered(await joinWithNames(parts));
+        const joined = await joinInboxes(engines, viewer);
+        return joined.ok ? answered(await joinWithNames([joined.value])) : joined;
       },
     }),
   };
 }
 
+export async function joinInboxes(engines: readonly FirstViews[], viewer: Viewer): Promise<Answer<object>> {
+  const parts: object[] = [];
+  for (const engine of engines) {
+    const part = await engine.inbox(viewer);
+    if (!part.ok) return part;
+    parts.push(part.value);
+  }
+  return answered(Object.assign({}, ...parts));
+}
+
 /**
  * Returns undefined if the part fails to load. The page then requests it with a separate call, which reports the error.
  */
-async function ifAvailable<T>(part: Promise<T>): Promise<T | undefined> {
+export async function ifAvailable<T>(part: Promise<T>): Promise<T | undefined> {
   const [result] = await Promise.allSettled([part]);
   return result.status === 'fulfilled' ? result.value : undefined;
 }

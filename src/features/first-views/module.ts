@@ -1,12 +1,15 @@
 import type { Module } from '../module';
 import type { EngineWithFirstViews } from './engine';
 
-/** The calls that load the initial data for the panel and for "My work". */
+/** The calls that load the panel and "My work", and keep them up to date. */
 export const firstViews = (engines: readonly EngineWithFirstViews[]) =>
   ({
     async calls(services) {
-      const { createFirstViewCalls } = await import('./calls');
+      const [{ createFirstViewCalls }, { createWatchCalls }] = await Promise.all([
+        import('./calls'),
+        import('./watch'),
+      ]);
       const views = await Promise.all(engines.map((engine) => engine.firstViews(services)));
-      return [createFirstViewCalls(views, services.profiles)];
+      return [createFirstViewCalls(views, services.profiles), createWatchCalls(views, services)];
     },
   }) satisfies Module;

@@ -12,7 +12,7 @@ export type Profile = {
   readonly isCustomer?: boolean;
 };
 
-const cached = z.object({
+const cacheEntry = z.object({
   v: z.literal(1),
   accountId: z.pipe(z.string(), z.transform(toAccountId)),
   name: z.string(),
@@ -37,13 +37,18 @@ export function createProfiles({ store, clock, jira }: { store: Store; clock: Cl
     maxAgeMs = CACHE_SECONDS * 1_000,
   ): Promise<ReadonlyMap<AccountId, Profile>> {
     const wanted = [...new Set(ids)];
-    const found = await store.getMany(wanted.map(profileRef));
-    // A cached profile is fresh enough (at most `maxAgeMs` old) if it expires after this time.
-    const validFrom = clock.now() + CACHE_SECONDS * 1_000 - maxAgeMs;
-    const known = wanted.flatMap((id) => fromCache(found.get(keyOf(id)), validFrom));
+    const known = await cached(wanted, maxAgeMs);
     const knownIds = new Set(known.map(({ accountId }) => accountId));
     const asked = await fetchProfiles(wanted.filter((id) => !knownIds.has(id)));
     return new Map([...known, ...asked].map((each) => [each.accountId, each]));
+  }
+
+  /** Returns only the cached profiles, and never calls Jira. */
+  async function cached(ids: readonly AccountId[], maxAgeMs = CACHE_SECONDS * 1_000): Promise<readonly Profile[]> {
+    const found = await store.getMany(ids.map(profileRef));
+    // A cached profile is fresh enough (at most `maxAgeMs` old) if it expires after this time.
+    const validFrom = clock.now() + CACHE_SECONDS * 1_000 - maxAgeMs;
+    return ids.flatMap((id) => fromCache(found.get(keyOf(id)), validFrom));
   }
 
   async function fetchProfiles(ids: readonly AccountId[]): Promise<readonly Profile[]> {
@@ -65,14 +70,14 @@ export function createProfiles({ store, clock, jira }: { store: Store; clock: Cl
     return [...(await load(ids)).values()].flatMap(({ accountId, isCustomer }) => (isCustomer ? [accountId] : []));
   }
 
-  return { load, activeOf, customersAmong };
+  return { load, cached, activeOf, customersAmong };
 }
 
 export type Profiles = ReturnType<typeof createProfiles>;
 
 /** Entries written by an older version are treated as cache misses. */
 function fromCache(value: unknown, validFrom: number): readonly Profile[] {
-  const parsed = cached.safeParse(value);
+  const parsed = cacheEntry.safeParse(value);
   if (!parsed.success || parsed.data.expiresAt <= validFrom) return [];
   const { accountId, name, active, isCustomer } = parsed.data;
   return [{ accountId, name, active, isCustomer }];

@@ -7,4 +7,6 @@ export type Viewer = {
   readonly siteUrl?: string | undefined;
   /** The subject that the viewer is looking at, or `nowhere` on the "My approvals" page. */
   readonly place: SubjectKey | { readonly kind: 'nowhere' | 'blog-post' };
+  /** The Confluence space that the page was in when it was opened. */
+  readonly space?: { readonly id: string; readonly key: string };
 };

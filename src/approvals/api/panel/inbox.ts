@@ -1,12 +1,21 @@
 import { type Answer, answered } from '../../../base/shared/answer';
 import type { AccountId } from '../../../base/shared/brand';
 import { call } from '../../../features/call';
+import type { InboxSnapshot } from '../../../features/first-views/engine';
 import { type Subject, subjectRef } from '../../../site/subjects/core/model';
 import type { View } from '../../../site/subjects/core/view';
 import { isOffered, needsComment } from '../../core/commands/cast';
 import { isOwnRequest } from '../../core/seat';
 import { seenOf } from '../../core/seen';
-import { changesAskedBy, dueOf, inPlaceOf, type Waiting, waitingSince, waitingView } from '../../notify/inbox';
+import {
+  changesAskedBy,
+  dueOf,
+  type Inbox,
+  inPlaceOf,
+  type Waiting,
+  waitingSince,
+  waitingView,
+} from '../../notify/inbox';
 import type { InboxEntry, InboxTask } from '../contract';
 import { toFieldsView, toVoteView } from '../views/approval-view';
 import { KINDS, tiedOptions } from '../views/may-view';
@@ -39,6 +48,11 @@ export function createInboxCalls({
       },
     }),
   };
+}
+
+export function toInboxSnapshot({ waiting, started }: Inbox, viewer: AccountId): InboxSnapshot {
+  const content = waiting.map((each) => toEntry(waitingView(each, 'yes'), viewer));
+  return { content, size: waiting.length + started.length };
 }
 
 function toEntry(waiting: View<Waiting>, viewer: AccountId): InboxEntry {

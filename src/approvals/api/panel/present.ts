@@ -18,7 +18,16 @@ const AT_ONCE = 4;
 
 /** Builds approval views for the viewer, including notifications, comments and available actions. */
 function createPresentation({ clock, isAdminOf, rows, audit, words }: Deps) {
-  function present(stored: readonly StoredApproval[], viewer: AccountId): Promise<readonly ApprovalView[]> {
+  const present = (stored: readonly StoredApproval[], viewer: AccountId) => toViews(stored, viewer, true);
+
+  /** Makes no call to Jira or Confluence, and so offers only the actions that need no admin rights. */
+  const presentUnchecked = (stored: readonly StoredApproval[], viewer: AccountId) => toViews(stored, viewer, false);
+
+  function toViews(
+    stored: readonly StoredApproval[],
+    viewer: AccountId,
+    checksRights: boolean,
+  ): Promise<readonly ApprovalView[]> {
     const at = clock.now();
     return inParallel(AT_ONCE, stored, async (each) => {
       const { plain, asAdmin } = mayWithAdmin(each.state, viewer, at);
@@ -28,16 +37,17 @@ function createPresentation({ clock, isAdminOf, rows, audit, words }: Deps) {
           each.state.steps.map((step) => ({ readers: readersOf(step) })),
         ),
         readComments(each, audit.read),
-        asAdmin !== undefined && isAdminOf(each.state.subject),
+        checksRights && asAdmin !== undefined && isAdminOf(each.state.subject),
       ]);
       const may = admin && asAdmin !== undefined ? asAdmin : plain;
-      return toApprovalView(each.state, {
+      const view = toApprovalView(each.state, {
         at,
         may,
         words,
         noticeOf,
         commentOf: (sequence) => comments.get(sequence),
       });
+      return checksRights || asAdmin === undefined ? view : { ...view, isUnchecked: true };
     });
   }
 
@@ -47,15 +57,14 @@ function createPresentation({ clock, isAdminOf, rows, audit, words }: Deps) {
     return view === undefined ? refused(refusedText('not-found', kindOf(viewer))) : answered(view);
   }
 
-  return { present, showOne };
+  return { present, presentUnchecked, showOne };
 }
 
 /** The context shared by the calls for the panel, the byline and "My work". */
 export function createPanelContext(given: Deps) {
   // Admin checks are cached, because each one is a call to Jira or Confluence.
   const deps: Deps = { ...given, isAdminOf: lazilyFor(given.isAdminOf, subjectRef) };
-  const { present, showOne } = createPresentation(deps);
-  return { ...deps, access: createViewerAccess(deps), present, showOne };
+  return { ...deps, access: createViewerAccess(deps), ...createPresentation(deps) };
 }
 
 export type PanelContext = ReturnType<typeof createPanelContext>;

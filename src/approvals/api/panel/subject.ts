@@ -72,6 +72,20 @@ export function createSubjectCalls(deps: PanelContext) {
       },
     }),
 
+    /**
+     * Asks the viewer to decide if they have just joined an approver group. The answer is always the same, so it needs
+     * no access check. The panel's next poll shows any change.
+     */
+    'approvals/visit': call({
+      access: 'user',
+      async run(_input, { accountId, place }): Promise<Answer<null>> {
+        const stored = 'id' in place ? await deps.storedOn(place) : [];
+        const readable = stored.filter(({ state }) => state.unreadable === undefined);
+        await inParallel(1, readable, (each) => deps.upkeep.visit(each, accountId));
+        return answered(null);
+      },
+    }),
+
     /** `text` is the beginning of the current description or page. */
     'approvals/get': call({
       access: 'user',

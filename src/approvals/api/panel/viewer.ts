@@ -27,10 +27,10 @@ export type VisibleApproval = { readonly stored: StoredApproval; readonly state:
 
 /** Loads only what the viewer may see. Anything else is reported as not found. */
 export function createViewerAccess({ clock, subjects, approvals }: Pick<Deps, 'clock' | 'subjects' | 'approvals'>) {
-  async function subject({ place, siteUrl }: Viewer): Promise<Result<ShownSubject, Refused>> {
-    if (!('id' in place)) return err(refused(place.kind === 'blog-post' ? NO_BLOG_POSTS : NO_SUBJECT));
-    const state = await subjects.load(place, siteUrl);
-    return state === undefined ? err(refused(NOT_VISIBLE[place.kind])) : ok(state);
+  async function subject(viewer: Viewer): Promise<Result<ShownSubject, Refused>> {
+    const { place, siteUrl } = viewer;
+    const state = 'id' in place ? await subjects.load(place, siteUrl) : undefined;
+    return state === undefined ? err(noSubject(viewer)) : ok(state);
   }
 
   /**
@@ -59,6 +59,12 @@ export function createViewerAccess({ clock, subjects, approvals }: Pick<Deps, 'c
   }
 
   return { subject, approval };
+}
+
+/** The refusal for a viewer who isn't looking at a subject that they can open. */
+export function noSubject({ place }: Viewer): Refused {
+  if ('id' in place) return refused(NOT_VISIBLE[place.kind]);
+  return refused(place.kind === 'blog-post' ? NO_BLOG_POSTS : NO_SUBJECT);
 }
 
 const notFound = (viewer: Viewer): Refused => refused(refusedText('not-found', kindOf(viewer)));

@@ -36,6 +36,15 @@ export type AssignmentView = {
   problem?: Phrase;
   /** Baton is looking for a person or updating Jira, so the view will change within seconds. */
   isBusy: boolean;
+  /** The work item is offered, suggested, or waiting for an assignee. */
+  isSearching?: boolean;
+  /** Baton has no record of the work item yet, so the view describes it as Jira had it when the view was loaded. */
+  isUntracked?: boolean;
+  /**
+   * Set if rights in Jira would allow more actions or explanations, and the viewer's rights weren't checked.
+   * `assignments/view` checks them.
+   */
+  isUnchecked?: boolean;
   /** The actions that the viewer can take, the most likely one first. */
   actions: readonly { type: AssignmentAction['type']; needsReason: boolean }[];
   explanation?: Explanation;

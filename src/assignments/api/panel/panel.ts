@@ -15,18 +15,17 @@ import type { Viewer } from '../../../site/subjects/viewer';
 import type { Assignment } from '../../assignment-schema';
 import type { Assignments } from '../../assignments';
 import type { Commands } from '../../commands';
-import { assignmentId, offerOf, spaceKeyOf, subjectOf } from '../../core/assignment';
+import { assignmentId, spaceKeyOf, subjectOf } from '../../core/assignment';
 import type { Actor, Command, Refusal } from '../../core/command';
 import { refusalOf } from '../../core/decide';
-import { tracked } from '../../core/report';
 import type { Pools } from '../../definition/pools';
 import type { Tables } from '../../definition/tables';
-import { toItem } from '../../jira/item';
 import { poolNameOf, refusalText } from '../../notify/words';
 import type { AssignmentQueries, StoredAssignment } from '../../store';
 import type { AcceptedWork, AssignmentView, OfferView } from './contract';
 import { loadLatestChoice } from './explanation';
 import { toView } from './view';
+import { toOffer, untrackedAssignment } from './watch';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
   jira: Pick<Jira, 'workItemAsUser' | 'workItemsAsUser' | 'rightsOn' | 'isAssignable' | 'mayView'>;
@@ -81,10 +80,7 @@ export function createPanelCalls(deps: Deps) {
 
   async function assignmentFromJira(workItem: WorkItem): Promise<Assignment | undefined> {
     const space = await tables.space(idOf(workItem.fields.project) ?? 'none');
-    if (!space?.isOn) return undefined;
-    const at = clock.now();
-    const { next } = tracked(toItem(workItem, space), space, { at, sequence: 1 });
-    return { ...next, closed: next.item.progress === 'closed' ? { at } : undefined };
+    return space?.isOn ? untrackedAssignment(workItem, space, clock.now()) : undefined;
   }
 
   const viewOf = async ({ state, stored, actor }: VisibleAssignment): Promise<AssignmentView> =>
@@ -200,12 +196,4 @@ function toAccepted({ state }: StoredAssignment): readonly AcceptedWork[] {
   const { id: workItemId, key, title, url } = subjectOf(state);
   const { holder } = state;
   return holder?.how === 'accepted' ? [{ workItemId, key, title, url, pool: poolNameOf(state), at: holder.since }] : [];
-}
-
-function toOffer({ state }: StoredAssignment): readonly OfferView[] {
-  const offer = offerOf(state);
-  const { id: workItemId, key, title, url } = subjectOf(state);
-  return offer
-    ? [{ workItemId, key, title, url, pool: poolNameOf(state), round: offer.round, until: offer.until }]
-    : [];
 }

@@ -34,6 +34,7 @@ export function toView(state: Assignment, { actor, at, resolved }: ViewContext):
     ...(isShadow ? SHADOW : summaryOf(state, actor)),
     problem: problemOf(state),
     isBusy: postponed === undefined && (isNew || phase?.type === 'due' || write?.status === 'owed'),
+    isSearching: search !== undefined,
     actions: actionsOf(state, actor),
     explanation: resolved !== undefined && isCurrent(resolved, state) ? toExplanation(resolved, reader) : undefined,
   };
@@ -64,10 +65,15 @@ function summaryOf(state: Assignment, actor: Actor): Summary {
     return { headline, details: [originOf(holder), ...notes] };
   }
   const remover = released?.by === undefined ? 'Someone' : { person: released.by };
-  const next = released
-    ? phrase`${remover} ${releaseText(state)}. Select Route again to find an assignee.`
-    : ['Select Route again to find an assignee.'];
+  const advice = routeAgainAdvice(state, actor);
+  const next = released ? phrase`${remover} ${releaseText(state)}. ${advice}` : [advice];
   return { headline: ['No assignee'], details: notes.length > 0 ? notes : [next] };
+}
+
+/** Until the viewer's rights in Jira are checked, the actions that need them are in a menu. */
+function routeAgainAdvice(state: Assignment, actor: Actor): string {
+  const isInMenu = actor.mayAssign === undefined && !isInCharge(state, actor);
+  return `Select ${isInMenu ? 'Actions → ' : ''}Route again to find an assignee.`;
 }
 
 function searchSummary({ phase }: Search, state: Assignment, { by }: Actor): Summary {

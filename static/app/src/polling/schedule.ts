@@ -1,0 +1,51 @@
+/**
+ * When pages poll. Each function returns the wait until the next poll, or false to wait for the viewer. `idleMs` is the
+ * time since the page was opened, shown again, or used. A hidden page never polls.
+ */
+
+import type { PanelView } from '../../../../src/app/contract';
+import { MINUTE_MS } from '../../../../src/base/shared/durations';
+
+/** This is generous, because a frame can't see that the viewer is reading or typing elsewhere on the work item. */
+export const ACTIVE_MS = 10 * MINUTE_MS;
+export const STOP_MS = 30 * MINUTE_MS;
+const INACTIVE_POLL_MS = MINUTE_MS;
+
+/** Polls at the given interval for an active viewer, then slows down, and finally stops. */
+export function pollAfterMs(activeMs: number, idleMs: number): number | false {
+  if (idleMs >= STOP_MS) return false;
+  return idleMs < ACTIVE_MS ? activeMs : Math.max(INACTIVE_POLL_MS, 2 * activeMs);
+}
+
+/** Short enough that a decision made in Slack appears within five seconds. */
+const AWAITING_POLL_MS = 3_000;
+const QUIET_POLL_MS = 15_000;
+/** Creating or editing a work item can start an approval or an assignment a few seconds later. */
+const FOLLOW_UP_MS = 15_000;
+
+/** Whether the panel shows something that a person or Baton is expected to change. */
+export function isAwaiting({ approvals, assignment }: Pick<PanelView, 'approvals' | 'assignment'>): boolean {
+  const work = assignment?.ok ? assignment.value : null;
+  if (work !== null && (work.isBusy || work.isSearching)) return true;
+  return approvals?.ok === true && approvals.value.approvals.some(({ state, final }) => state === 'pending' || final);
+}
+
+/** For the work item panel and the byline. */
+export const panelPollAfterMs = (awaiting: boolean, idleMs: number): number | false =>
+  pollAfterMs(awaiting || idleMs < FOLLOW_UP_MS ? AWAITING_POLL_MS : QUIET_POLL_MS, idleMs);
+
+const MS_PER_RECORD = 10_000;
+const LONGEST_INBOX_POLL_MS = 10 * MINUTE_MS;
+
+/** Each poll of "My work" reads `size` records, so a long list polls less often. */
+export const inboxPollAfterMs = (size: number, idleMs: number): number | false =>
+  pollAfterMs(Math.min(LONGEST_INBOX_POLL_MS, Math.max(QUIET_POLL_MS, size * MS_PER_RECORD)), idleMs);
+
+/** Without a version, each try asks Jira or Confluence, so a refused page tries rarely. */
+export const refusedPollAfterMs = (idleMs: number): number | false => pollAfterMs(ACTIVE_MS, idleMs);
+
+/**
+ * Whether a page should poll at once when the viewer returns to it. `activeMs` is its interval for an active viewer.
+ * The limit keeps switching between windows from multiplying the polls.
+ */
+export const pollsOnReturn = (activeMs: number, sincePollMs: number): boolean => sincePollMs >= activeMs / 5;
