@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { ASSUMPTION_NAMES } from './assumptions';
 import { QUOTA_HEADERS, QUOTA_SCOPES } from './atlassian/quota';
 import { ACCESS_CLASSES, LICENSES } from './confluence/permissions';
 import type { Fault } from './faults';
@@ -91,6 +92,7 @@ export const bodies = {
   person: z.strictObject({ accountId: name, active: z.boolean() }),
   'close-account': z.strictObject({ accountId: name }),
   reinstall: z.strictObject({}),
+  assumptions: z.strictObject({ name: z.enum(ASSUMPTION_NAMES), broken: z.boolean() }),
   group: z.strictObject({ group: name, members: z.array(name) }),
   'jira/restrict': z.strictObject({ key: name, readers: readers.optional(), by: name.optional() }),
   'jira/hide': z.strictObject({ project: name, from: z.array(name) }),
@@ -123,7 +125,7 @@ export const bodies = {
     spaceId: name,
     title: name,
     text: z.string(),
-    kind: z.enum(['live', 'blogpost']).optional(),
+    kind: z.enum(['live', 'blogpost', 'folder']).optional(),
     parentId: name.optional(),
     by: name.optional(),
   }),

@@ -55,6 +55,10 @@ export function createControl({ sandbox, manifest, changes }: Deps): Hono {
       domain === undefined ? sandbox.egress.revoke(key) : sandbox.egress.allow(key, domain),
     receiver: ({ answer, host }) => sandbox.receiver.answer(answer, host),
     reinstall: () => sandbox.reinstall(),
+    assumptions({ name, broken }) {
+      sandbox.assumptions.set(name, broken);
+      return sandbox.assumptions.all();
+    },
     group({ group, members }) {
       sandbox.jira.setMembers(group, members);
       sandbox.confluence.setMembers(group, members);
@@ -136,6 +140,7 @@ export function createControl({ sandbox, manifest, changes }: Deps): Hono {
   });
   app.get('/state', (c) => c.json(sandbox.state()));
   app.get('/quota', (c) => c.json(sandbox.quota.state()));
+  app.get('/assumptions', (c) => c.json(sandbox.assumptions.all()));
   app.get('/jira', (c) => c.json(sandbox.jira.workItems()));
   app.get('/confluence', (c) => c.json(sandbox.confluence.pages()));
   app.get('/receiver', (c) => c.json(sandbox.receiver.all()));

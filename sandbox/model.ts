@@ -1,3 +1,4 @@
+import type { Assumptions } from './assumptions';
 import type { Faults } from './faults';
 import type { DrainReport } from './forge/agenda';
 import type { AutomationCall, AutomationResult } from './forge/automation';
@@ -43,6 +44,7 @@ export type Sandbox = Pick<
   url?: string;
   clock: PartsDeps['clock'];
   faults: Faults;
+  assumptions: Assumptions;
   /** The bridge's `invoke`. */
   invoke(call: ResolverCall): Promise<unknown>;
   webTrigger(url: string, init: WebTriggerInit): Promise<Response>;
@@ -63,6 +65,8 @@ export type Sandbox = Pick<
   closeAccount(accountId: string): void;
   /** The accounts in each of the app's personal data reports. */
   personalDataReports(): readonly (readonly string[])[];
+  /** Calls the pre-uninstall function in Confluence's context, as Forge might when only Confluence is disconnected. */
+  preUninstallConfluence(): Promise<void>;
   /** Uninstalls the app and installs it again, with an empty store. The products keep their state. */
   reinstall(): Promise<void>;
   /** Whether the app has been reinstalled since the last reset. */

@@ -1,3 +1,4 @@
+import { BROKEN_MS, openAssumptions } from './assumptions';
 import { createQuota, type Quota } from './atlassian/quota';
 import type { StoredClock } from './clock';
 import { type ConfluenceTwin, createConfluenceTwin } from './confluence/confluence';
@@ -94,13 +95,14 @@ export function createParts(deps: PartsDeps, { world, seed }: { world: World; se
     urls: () => ({ interactivity: host.webTriggers.urlOf(interactivity?.key ?? INTERACTIVITY), ...optionalUrls() }),
     deliver: async (request) => host.webTriggers.call(await toCall(request)),
   });
+  const assumptions = openAssumptions(documents);
   const kvs = createKvs({
     database: documents.database,
     clock,
     faults,
     random: createRandom(seed + 1),
     entities: parseEntities(manifest.storage),
-    indexLagMs: deps.indexLagMs,
+    indexLagMs: () => (assumptions.isBroken('index') ? BROKEN_MS.index : (deps.indexLagMs ?? 0)),
   });
   const quota = createQuota(deps);
   const products = { jira, confluence };

@@ -1,3 +1,4 @@
+import { openAssumptions } from './assumptions';
 import { createChanges } from './changes';
 import { createStoredClock } from './clock';
 import { openDocuments } from './documents';
@@ -100,6 +101,7 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
   const sandbox: Sandbox = {
     clock,
     faults,
+    assumptions: openAssumptions(documents),
     get url() {
       return server?.url;
     },
@@ -166,6 +168,7 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
       parts.host.privacy.close(accountId);
     },
     personalDataReports: () => parts.host.privacy.reports(),
+    preUninstallConfluence: () => parts.host.preUninstall('confluence'),
     async reinstall() {
       await parts.host.preUninstall();
       await stop();

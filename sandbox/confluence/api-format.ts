@@ -17,6 +17,7 @@ export function showPage(store: ConfluenceStore, page: PageRecord, format: strin
     id: page.id,
     status: page.status,
     title: page.title,
+    ...(page.kind === 'live' && { subtype: 'live' }),
     spaceId: page.spaceId,
     ...parentOf(store, page),
     position: 0,
@@ -42,9 +43,11 @@ export function showComment(store: ConfluenceStore, comment: CommentRecord, form
   };
 }
 
+export const parentTypeOf = ({ kind }: PageRecord) => (kind === 'folder' ? kind : 'page');
+
 function parentOf(store: ConfluenceStore, page: PageRecord) {
   const parent = store.ancestorsOf(page).at(-1);
-  return parent === undefined ? {} : { parentId: parent.id, parentType: 'page' };
+  return parent === undefined ? {} : { parentId: parent.id, parentType: parentTypeOf(parent) };
 }
 
 function pageLinks(store: ConfluenceStore, { id, spaceId }: PageRecord) {

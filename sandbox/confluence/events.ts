@@ -18,7 +18,7 @@ export type PageEvent =
   | 'deleted'
   | 'permissions_updated';
 
-const typeOf = ({ kind }: PageRecord) => (kind === 'blogpost' ? 'blogpost' : 'page');
+const typeOf = ({ kind }: PageRecord) => (kind === 'blogpost' || kind === 'folder' ? kind : 'page');
 
 /** Live docs have their own events for creation and updates. */
 function nameOf(what: PageEvent | 'updated', page: PageRecord): string {

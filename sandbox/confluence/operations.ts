@@ -12,6 +12,7 @@ const user = { scopes: ['read:confluence-user'] };
 
 /** All emulated operations. Version 2 has only granular scopes: https://developer.atlassian.com/cloud/confluence/rest/v2/ */
 export const CONFLUENCE_OPERATIONS = {
+  'GET /wiki/api/v2/pages': readPage,
   'GET /wiki/api/v2/pages/{id}': readPage,
   'PUT /wiki/api/v2/pages/{id}': writePage,
   'DELETE /wiki/api/v2/pages/{id}': { scopes: ['delete:page:confluence'] },

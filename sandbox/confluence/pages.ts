@@ -1,12 +1,13 @@
 import { z } from 'zod';
 import type { Call, Reply } from '../atlassian/rest';
 import { NotEmulatedError } from '../twin';
-import { showLabel, showPage } from './api-format';
+import { parentTypeOf, showLabel, showPage } from './api-format';
 import { parseBody } from './body';
 import { readJson, refuse, requireNextVersion } from './errors';
-import { limitOf } from './lists';
+import { limitOf, listOf } from './lists';
 import { type ConfluenceHandlers, type ConfluenceSite, currentPageOf, pageOf } from './site';
-import type { PageRecord } from './store';
+import { isPage, type PageRecord } from './store';
+import { isVisible } from './visibility';
 
 const version = z.looseObject({
   number: z.number().int(),
@@ -54,6 +55,20 @@ export function pageHandlers(site: ConfluenceSite) {
       ...(query.get('include-labels') === 'true' && { labels }),
     };
     return { status: 200, body, points: 2 };
+  }
+
+  function listNewest(call: Call): Reply {
+    const { query, actor } = call;
+    if (query.get('sort') !== '-modified-date' || query.get('status') !== 'current') {
+      throw new NotEmulatedError('confluence pages other than the current ones, newest first');
+    }
+    const found = store.pages
+      .all()
+      .filter((page) => isPage(page) && page.status === 'current' && isVisible(store, actor, page))
+      .sort((a, b) => b.version.at - a.version.at);
+    const { results, _links } = listOf(found, call, { path: '/wiki/api/v2/pages', base });
+    const body = { results: results.map((page) => showPage(store, page, null)), _links };
+    return { status: 200, body, points: 1 + results.length };
   }
 
   function versionOf(page: PageRecord, number: string | null): PageRecord {
@@ -118,6 +133,7 @@ export function pageHandlers(site: ConfluenceSite) {
   }
 
   return {
+    'GET /wiki/api/v2/pages': listNewest,
     'GET /wiki/api/v2/pages/{id}': read,
     'GET /wiki/api/v2/pages/{id}/ancestors': (call) => {
       const page = currentPageOf(site, call, call.param('id'));
@@ -125,7 +141,7 @@ export function pageHandlers(site: ConfluenceSite) {
       const results = store
         .ancestorsOf(page)
         .slice(-limit)
-        .map(({ id }) => ({ id, type: 'page' }));
+        .map((each) => ({ id: each.id, type: parentTypeOf(each) }));
       return { status: 200, body: { results, _links: { base } }, points: 1 + results.length };
     },
     'PUT /wiki/api/v2/pages/{id}': update,

@@ -22,7 +22,8 @@ export function restrictionHandlers({ store, people, siteUrl }: ConfluenceSite) 
 
   function pageOf({ actor, param }: Call): PageRecord {
     const page = store.pages.get(param('id'));
-    if (page !== undefined && page.status !== 'trashed' && isVisible(store, actor, page)) return page;
+    const isHidden = page?.status === 'trashed' || (page?.kind === 'folder' && store.hidesFolders());
+    if (page !== undefined && !isHidden && isVisible(store, actor, page)) return page;
     throw refuseV1(404, `No content found with id: ContentId{id=${param('id')}}`);
   }
 

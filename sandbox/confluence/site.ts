@@ -6,7 +6,7 @@ import { refuse } from './errors';
 import type { ConfluenceEvents } from './events';
 import type { ConfluenceOperation } from './operations';
 import { canSeeSpace } from './permissions';
-import type { ConfluenceStore, PageRecord, SpaceRecord } from './store';
+import { type ConfluenceStore, isPage, type PageRecord, type SpaceRecord } from './store';
 import { isVisible } from './visibility';
 
 export type ConfluenceSite = {
@@ -20,10 +20,10 @@ export type ConfluenceSite = {
 
 export type ConfluenceHandlers = Record<ConfluenceOperation, Handler>;
 
-/** Finds a page. Throws a 404 for content the caller can't see, and for blog posts, which have their own API. */
+/** Finds a page. Throws a 404 for content the caller can't see, and for other kinds of content. */
 export function pageOf({ store }: ConfluenceSite, { actor }: Call, id: string): PageRecord {
   const page = store.pages.get(id);
-  if (page === undefined || page.kind === 'blogpost' || !isVisible(store, actor, page)) throw refuse(404, 'Not Found');
+  if (page === undefined || !isPage(page) || !isVisible(store, actor, page)) throw refuse(404, 'Not Found');
   return page;
 }
 

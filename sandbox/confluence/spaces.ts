@@ -3,6 +3,7 @@ import { listOf } from './lists';
 import { canSeeSpace, operationsOf } from './permissions';
 import { type ConfluenceHandlers, type ConfluenceSite, spaceOf } from './site';
 import type { SpaceRecord } from './store';
+import { isPage } from './store';
 import { isVisible } from './visibility';
 
 export function spaceHandlers(site: ConfluenceSite) {
@@ -58,10 +59,7 @@ export function spaceHandlers(site: ConfluenceSite) {
         .all()
         .filter(
           (page) =>
-            page.spaceId === id &&
-            page.kind !== 'blogpost' &&
-            statuses.includes(page.status) &&
-            isVisible(store, call.actor, page),
+            page.spaceId === id && isPage(page) && statuses.includes(page.status) && isVisible(store, call.actor, page),
         )
         .filter((page) => title === null || page.title === title);
       const shown = found.map((page) => showPage(store, page, call.query.get('body-format')));

@@ -1,3 +1,4 @@
+import { openAssumptions } from '../assumptions';
 import { type Audience, createGroups } from '../atlassian/groups';
 import type { SandboxClock } from '../clock';
 import type { Documents } from '../documents';
@@ -9,7 +10,7 @@ export type Version = { number: number; at: number; by: string; message: string;
 export type Label = { id: string; prefix: string; name: string };
 /** The sandbox doesn't store the file's content. */
 export type Attachment = { id: string; name: string; version: Version };
-export type ContentKind = 'live' | 'blogpost';
+export type ContentKind = 'live' | 'blogpost' | 'folder';
 export type PageRecord = {
   id: string;
   spaceId: string;
@@ -39,6 +40,9 @@ export type SpaceRecord = {
   permissions: readonly Assignment[];
 };
 
+/** Blog posts and folders are stored like pages, but have their own APIs. */
+export const isPage = ({ kind }: PageRecord): boolean => kind !== 'blogpost' && kind !== 'folder';
+
 export type ConfluenceStore = ReturnType<typeof createConfluenceStore>;
 
 export function createConfluenceStore({ documents, clock }: { documents: Documents; clock: SandboxClock }) {
@@ -50,6 +54,7 @@ export function createConfluenceStore({ documents, clock }: { documents: Documen
   const spaces = documents.collection<SpaceRecord>('confluence:space');
   const licenses = documents.collection<License>('confluence:license');
   const refusals = documents.collection<boolean>('confluence:refusal');
+  const { isBroken } = openAssumptions(documents);
   const groups = createGroups(documents, 'confluence');
   const nextId = () => String(60_000 + documents.next('confluence:content'));
 
@@ -77,7 +82,8 @@ export function createConfluenceStore({ documents, clock }: { documents: Documen
     licenses,
     licenseOf: ({ accountId, type }: Reader): License =>
       type === 'customer' ? 'none' : (licenses.get(accountId) ?? 'member'),
-    refusesChecks: (): boolean => refusals.get('permission-check') === true,
+    refusesChecks: (): boolean => refusals.get('permission-check') === true || isBroken('page-access'),
+    hidesFolders: (): boolean => isBroken('folders'),
     refuseChecks: (isRefused: boolean): void => void refusals.put('permission-check', isRefused),
     nextId,
     labelOf,

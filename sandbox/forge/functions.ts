@@ -17,6 +17,8 @@ export type FunctionCall = {
   limitMs: number;
   accountId?: string;
   lineage?: string;
+  /** The product in whose context the function runs. Default: Jira. */
+  product?: 'jira' | 'confluence';
 };
 
 export type FunctionResult =
@@ -170,9 +172,9 @@ async function settle(handler: Handler, call: FunctionCall, context: unknown): P
   }
 }
 
-function contextOf(site: Site, { accountId }: FunctionCall): object {
+function contextOf(site: Site, { accountId, product }: FunctionCall): object {
   const principal = accountId === undefined ? {} : { principal: { accountId } };
-  return { installContext: contextAri(site), ...principal, installation: installationOf(site) };
+  return { installContext: contextAri(site, product), ...principal, installation: installationOf(site) };
 }
 
 function toScope({ site, manifest, clock, env, connect }: Deps, call: FunctionCall, running: RunningInvocation): Scope {

@@ -1,3 +1,4 @@
+import { openAssumptions } from '../assumptions';
 import type { Quota } from '../atlassian/quota';
 import type { SandboxClock } from '../clock';
 import type { Documents } from '../documents';
@@ -5,6 +6,7 @@ import type { Faults } from '../faults';
 import { NotEmulatedError } from '../twin';
 import { type Agenda, createAgenda } from './agenda';
 import { createAutomation } from './automation';
+import { createBrokenPlatform } from './broken-platform';
 import { createDeliveries } from './deliveries';
 import { createDeliveryStore, type DeliveryStore } from './delivery-store';
 import { createEgress } from './egress';
@@ -62,8 +64,8 @@ export type Host = Agenda & {
   deliveryStore: DeliveryStore;
   meter: Meter;
   privacy: Privacy;
-  /** Runs the app's pre-uninstall function. Forge ignores the result. */
-  preUninstall(): Promise<void>;
+  /** Runs the app's pre-uninstall function in a product's context, by default Jira's. Forge ignores the result. */
+  preUninstall(product?: 'jira' | 'confluence'): Promise<void>;
   checkDeadlines(): void;
   /** Kills all running invocations, as if the process died. */
   abort(): void;
@@ -93,6 +95,13 @@ export function createHost(deps: HostDeps): Host {
   const meter = createMeter(manifest.memoryMB);
   const gate = createGate({ clock, manualClock: deps.manualClock, faults, turnstile });
   const deliveryStore = createDeliveryStore(documents);
+  const broken = createBrokenPlatform({ ...deps, assumptions: openAssumptions(documents) });
+  const incoming: DeliveryStore = {
+    ...deliveryStore,
+    add(delivery) {
+      if (!broken.loses(delivery)) deliveryStore.add(delivery);
+    },
+  };
   const nextEventId = () => `event-${documents.next('event')}`;
 
   const functions = createFunctions({
@@ -104,16 +113,22 @@ export function createHost(deps: HostDeps): Host {
     env: { ...process.env, ...deps.env },
     app: deps.app,
     connect: (invocation) => ({
-      wait: (ms) => gate.wait(invocation, ms),
+      wait(ms) {
+        broken.beforeWait(ms);
+        return gate.wait(invocation, ms);
+      },
       fetch: logMissingFeatures(deps.log, egress(invocation)),
-      forgeFetch: logMissingFeatures(deps.log, forgeFetch(invocation)),
+      forgeFetch: logMissingFeatures(deps.log, (to: unknown, path: string, init?: RequestInit) => {
+        broken.beforeCall(invocation, init);
+        return forgeFetch(invocation)(to, path, init);
+      }),
     }),
     nextId: () => `invocation-${documents.next('invocation')}`,
     log: deps.log,
     ended: deps.changed,
   });
-  const webTriggers = createWebTriggers({ manifest, site, functions, documents, origin: deps.origin });
-  const queues = createQueues({ manifest, clock, faults, store: deliveryStore, nextEventId, wake: deps.wake });
+  const webTriggers = createWebTriggers({ manifest, site, functions, documents, broken, origin: deps.origin });
+  const queues = createQueues({ manifest, clock, faults, store: incoming, nextEventId, wake: deps.wake });
   const privacy = createPrivacy(deps);
   const stargate = createStargate({ gate, privacy, queues, webTriggers });
   const egress = createEgress({ ...deps, gate, slackApiUrl: deps.env.SLACK_API_URL });
@@ -130,7 +145,7 @@ export function createHost(deps: HostDeps): Host {
       manifest,
       clock,
       faults,
-      store: deliveryStore,
+      store: incoming,
       nextEventId,
       wake: deps.wake,
       log: deps.log,
@@ -141,10 +156,16 @@ export function createHost(deps: HostDeps): Host {
     deliveryStore,
     meter,
     privacy,
-    async preUninstall() {
+    async preUninstall(product) {
       for (const { key, function: name } of manifest.preUninstall) {
         const body = { context: { cloudId: site.cloudId, moduleKey: key }, contextToken: 'sandbox' };
-        await functions.run({ module: { type: 'preUninstall', key }, function: name, body, limitMs: UNINSTALL_MS });
+        await functions.run({
+          module: { type: 'preUninstall', key },
+          function: name,
+          body,
+          product,
+          limitMs: UNINSTALL_MS,
+        });
       }
     },
     checkDeadlines: functions.checkDeadlines,

@@ -22,8 +22,8 @@ export function toSite(world: { cloudId: string; url: string; installationId: st
   return { cloudId, url, installationId, appId, environmentId: digest(`environment ${appId}`).slice(0, 32) };
 }
 
-/** Jira is the required product, so its site is the context of every invocation. */
-export const contextAri = (site: Site): string => `ari:cloud:jira::site/${site.cloudId}`;
+/** Jira is the required product, so its site is the default context. */
+export const contextAri = (site: Site, product = 'jira'): string => `ari:cloud:${product}::site/${site.cloudId}`;
 
 export function installationOf(site: Site) {
   const ari = `ari:cloud:ecosystem::installation/${site.installationId}`;

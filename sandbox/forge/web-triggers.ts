@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { Documents } from '../documents';
 import { toJson } from './answers';
+import type { BrokenPlatform } from './broken-platform';
 import type { Functions } from './functions';
 import type { Manifest, WebTriggerModule } from './manifest';
 import { digest, type Site } from './site';
@@ -15,7 +16,14 @@ export type WebTriggerCall = {
 };
 
 type Address = { id: string; module: string };
-type Deps = { manifest: Manifest; site: Site; functions: Functions; documents: Documents; origin(): string };
+type Deps = {
+  manifest: Manifest;
+  site: Site;
+  functions: Functions;
+  documents: Documents;
+  broken: BrokenPlatform;
+  origin(): string;
+};
 
 const LIMIT_MS = 55_000;
 const MAX_BYTES = 5 * 1024 * 1024;
@@ -29,7 +37,7 @@ const response = z.looseObject({
 });
 
 /** Creates the URLs of web triggers, and handles calls to them. */
-export function createWebTriggers({ manifest, site, functions, documents, origin }: Deps) {
+export function createWebTriggers({ manifest, site, functions, documents, broken, origin }: Deps) {
   const addresses = documents.collection<Address>('forge-web-trigger');
 
   const moduleOf = (key: string) => manifest.webTriggers.find((each) => each.key === key);
@@ -79,7 +87,7 @@ export function createWebTriggers({ manifest, site, functions, documents, origin
       const module = address === undefined ? undefined : moduleOf(address.module);
       if (module === undefined) return toJson(404, { message: 'No web trigger has this address.' });
       if (Buffer.byteLength(call.body ?? '') > MAX_BYTES) return toJson(413, { message: 'The request is over 5 MB.' });
-      return await run(module, call, userPath);
+      return await run(module, broken.receive(call, module.key), userPath);
     },
   };
 }

@@ -1,3 +1,4 @@
+import { openAssumptions } from '../assumptions';
 import { APP_ACCOUNT } from '../atlassian/people';
 import type { Handler } from '../atlassian/rest';
 import type { Documents } from '../documents';
@@ -27,6 +28,7 @@ const TRANSLATIONS: Readonly<Record<string, Partial<Record<Language, string>>>> 
 const TRANSLATED_FIELDS = ['issuetype', 'status', 'priority', 'resolution'];
 const TRANSLATED_URL = new RegExp(`/rest/api/3/(${TRANSLATED_FIELDS.join('|')})/\\d+$`);
 
+const otherThan = (language: Language): Language => (language === 'de_DE' ? 'fr_FR' : 'de_DE');
 const nameIn = (language: Language, name: string): string => TRANSLATIONS[name]?.[language] ?? name;
 
 /** Translates every type, status, priority, and resolution in a body, at any depth. */
@@ -42,6 +44,7 @@ export type Languages = ReturnType<typeof createLanguages>;
 /** Jira responds in the caller's language, which defaults to the site's language. */
 export function createLanguages(documents: Documents) {
   const chosen = documents.collection<Language>('jira:language');
+  const { isBroken } = openAssumptions(documents);
   const ofSite = (): Language => chosen.get('site') ?? 'en_US';
   const of = (accountId: string): Language => chosen.get(accountId) ?? ofSite();
 
@@ -56,7 +59,9 @@ export function createLanguages(documents: Documents) {
     (handler: Handler): Handler =>
     async (call) => {
       const reply = await handler(call);
-      return { ...reply, body: translate(reply.body, forcedBy(call.headers) ?? of(call.actor.accountId)) };
+      const language = forcedBy(call.headers) ?? of(call.actor.accountId);
+      const isIgnored = call.actor.type !== 'app' && isBroken('names');
+      return { ...reply, body: translate(reply.body, isIgnored ? otherThan(language) : language) };
     };
 
   return {

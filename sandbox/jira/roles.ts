@@ -8,10 +8,14 @@ type ActorBean = { id: number; displayName: string; type: string; [more: string]
 export function roleHandlers(site: JiraSite) {
   const { store, groups, people, beans } = site;
 
-  /** Finds a project that the caller can administer. Apps always can, through the role they have in every project. */
+  /** Finds a project that the caller can administer. Apps normally can, through the role they have in every project. */
   function projectOf(call: Call) {
     const project = findProject(site, call.actor, call.param('projectIdOrKey'));
-    if (call.actor.admin || call.actor.type === 'app' || site.access.isProjectAdmin(call.actor, project.id))
+    if (
+      call.actor.admin ||
+      (call.actor.type === 'app' && store.appReadsRoles()) ||
+      site.access.isProjectAdmin(call.actor, project.id)
+    )
       return project;
     throw refuse(404, `No project could be found with key '${call.param('projectIdOrKey')}'.`);
   }

@@ -1,3 +1,4 @@
+import { openAssumptions } from '../assumptions';
 import { textToAdf } from '../atlassian/adf-text';
 import type { SandboxClock } from '../clock';
 import type { Documents } from '../documents';
@@ -42,6 +43,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
   const histories = documents.collection<History>('jira:history');
   const roles = documents.collection<Role>('jira:role');
   const rules = documents.collection<Rule[]>('jira:rule');
+  const { isBroken } = openAssumptions(documents);
   const settings = documents.collection<EmailRefusal>('jira:setting');
   /** Work items that show the app's panel. Only used if it isn't shown on all work items. */
   const panels = documents.collection<boolean>('jira:panel');
@@ -117,12 +119,14 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
     hasPanel: ({ id }: WorkItemRecord): boolean => panels.get(EVERYWHERE) !== false || panels.get(id) === true,
     showPanels: (everywhere: boolean) => panels.put(EVERYWHERE, everywhere),
     addPanel: ({ id }: WorkItemRecord) => panels.put(id, true),
-    emailRefusal: () => settings.get('emails'),
+    emailRefusal: () => (isBroken('addresses') ? 'not-approved' : settings.get('emails')),
     refuseEmails: (refusal: EmailRefusal | undefined) =>
       void (refusal === undefined ? settings.delete('emails') : settings.put('emails', refusal)),
-    editsPlace: (): EditsPlace => places.get('edits') ?? 'transition',
+    editsPlace: (): EditsPlace | undefined =>
+      isBroken('transition-edits') ? undefined : (places.get('edits') ?? 'transition'),
     reportEditsAt: (place: EditsPlace) => places.put('edits', place),
-    appBrowsesUsers: (): boolean => withheld.get('USER_PICKER') !== true,
+    appBrowsesUsers: (): boolean => withheld.get('USER_PICKER') !== true && !isBroken('users'),
+    appReadsRoles: (): boolean => !isBroken('roles'),
     letAppBrowseUsers: (isGranted: boolean): void => void withheld.put('USER_PICKER', !isGranted),
     putProject: (project: ProjectRecord) => projects.put(project.id, project),
     deleteProject: (project: ProjectRecord) => projects.delete(project.id),

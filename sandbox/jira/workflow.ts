@@ -19,7 +19,8 @@ export type ValidatorCall = {
   to: string;
   /** The edits made on the transition screen. */
   modifiedFields: Record<string, unknown>;
-  editsPlace: EditsPlace;
+  /** Undefined if the payload has no edits at all. */
+  editsPlace: EditsPlace | undefined;
   /** Whether a field was edited on the transition screen. Only Jira expressions can detect this for every field. */
   isEdited(field: string): boolean;
   accountId: string;

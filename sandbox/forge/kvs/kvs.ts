@@ -36,7 +36,7 @@ type Deps = {
   random: () => number;
   entities: EntitySchema[];
   /** How long a write stays invisible to queries, in sandbox time. */
-  indexLagMs?: number;
+  indexLagMs?: number | (() => number);
   rates?: RateLimits;
 };
 
@@ -59,7 +59,11 @@ export function createKvs({
 }: Deps): Kvs {
   const rows = openRows(database);
   const keySpaces = createKeySpaces(entities);
-  const writer = createWriter({ rows, random, indexLagMs });
+  const writer = createWriter({
+    rows,
+    random,
+    indexLagMs: typeof indexLagMs === 'number' ? () => indexLagMs : indexLagMs,
+  });
   const limiter = createRates(rates);
   const operations: Operations = {
     ...singleOperations({ keySpaces, writer }),

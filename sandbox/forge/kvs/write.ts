@@ -10,7 +10,7 @@ export type Writer = ReturnType<typeof createWriter>;
 
 export type Item = { key: string; value: unknown; options?: WriteOptions | undefined };
 
-export function createWriter(deps: { rows: Rows; random: () => number; indexLagMs: number }) {
+export function createWriter(deps: { rows: Rows; random: () => number; indexLagMs: () => number }) {
   const { rows, random, indexLagMs } = deps;
 
   const rowId = (call: Call, keySpace: KeySpace, key: string): RowId => ({
@@ -47,7 +47,7 @@ export function createWriter(deps: { rows: Rows; random: () => number; indexLagM
       ...(expiresAt !== undefined && { expiresAt }),
     };
     const removedAt = expiresAt === undefined ? undefined : Math.ceil(expiresAt + random() * MAX_REMOVAL_DELAY_MS);
-    rows.put(id, latest, { visibleFrom: call.now + indexLagMs, removedAt }, keySpace.entries(key, value));
+    rows.put(id, latest, { visibleFrom: call.now + indexLagMs(), removedAt }, keySpace.entries(key, value));
     return { previous, latest };
   }
 
@@ -56,6 +56,6 @@ export function createWriter(deps: { rows: Rows; random: () => number; indexLagM
     put,
     find: (call: Call, keySpace: KeySpace, key: string) => rows.find(rowId(call, keySpace, key)),
     remove: (call: Call, keySpace: KeySpace, key: string) =>
-      rows.remove(rowId(call, keySpace, key), call.now + indexLagMs),
+      rows.remove(rowId(call, keySpace, key), call.now + indexLagMs()),
   };
 }
