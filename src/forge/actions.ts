@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import type { App } from '../app';
 import { describeError } from '../base/shared/errors';
+import { failureText } from '../base/shared/known-states';
 import { openInvocation } from './invocation';
 
 /** The owner of the connection that the rule uses. */
@@ -19,8 +20,7 @@ const runAction = (name: Action) => async (payload: unknown, given: unknown) => 
     return await automation[name](payload, context.safeParse(given).data?.principal.accountId);
   } catch (error) {
     log.error('action-failed', describeError(error));
-    const message = `Something went wrong. Run the rule again. If it keeps happening, give an admin this reference: ${correlation}`;
-    return { errors: [{ message }] };
+    return { errors: [{ message: failureText(error, 'Run the rule again.', correlation) }] };
   }
 };
 

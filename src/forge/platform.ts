@@ -1,5 +1,5 @@
 import { getAppContext, privacy, webTrigger } from '@forge/api';
-import { Queue } from '@forge/events';
+import { InternalServerError, Queue, RateLimitError } from '@forge/events';
 import type { DelayedTask, Ports, QueueName, TaskQueue } from '../base/ports';
 import { TransientError } from '../base/shared/errors';
 import { retryAfterMs } from '../base/shared/http-answer';
@@ -26,10 +26,15 @@ async function pushBatch(queue: QueueName, tasks: readonly DelayedTask[]): Promi
     ...(delaySeconds > 0 ? { delayInSeconds: delaySeconds } : {}),
   }));
   if (events.length === 1 || Buffer.byteLength(JSON.stringify(events)) <= MAX_BYTES) {
-    await new Queue({ key: queue }).push(events);
+    await new Queue({ key: queue }).push(events).catch(throwFault);
     return;
   }
   for (const half of inChunks(Math.ceil(tasks.length / 2), tasks)) await pushBatch(queue, half);
+}
+
+function throwFault(cause: unknown): never {
+  if (cause instanceof RateLimitError) throw new TransientError('queue: RATE_LIMIT_EXCEEDED', { cause });
+  throw cause instanceof InternalServerError ? new TransientError('queue: SERVER_ERROR', { cause }) : cause;
 }
 
 /** Built at runtime, because the path contains IDs that differ between environments. */

@@ -3,10 +3,12 @@ import type { ProductApi, ProductRequest, ProductResponse } from '../base/ports'
 import { TransientError } from '../base/shared/errors';
 import { parseJson } from '../base/shared/http-answer';
 
+const PRODUCTS = { requestJira: 'jira', requestConfluence: 'confluence' };
+
 /** Calls a product's REST API through Forge. `send` names the Forge function that sends the requests. */
-export const createForgeProduct = (send: 'requestJira' | 'requestConfluence'): ProductApi => ({
-  asApp: (request) => call((path, init) => api.asApp()[send](path, init), request),
-  asUser: (request) => call((path, init) => api.asUser()[send](path, init), request),
+export const createForgeProduct = (send: keyof typeof PRODUCTS): ProductApi => ({
+  asApp: (request) => call(PRODUCTS[send], (path, init) => api.asApp()[send](path, init), request),
+  asUser: (request) => call(PRODUCTS[send], (path, init) => api.asUser()[send](path, init), request),
 });
 
 /** When this error is rethrown to Forge, Jira or Confluence asks the person to let Baton act on their behalf. */
@@ -14,7 +16,11 @@ export const needsConsent = (error: unknown): boolean => error instanceof NeedsA
 
 type Send = ReturnType<typeof api.asApp>['requestJira'];
 
-async function call(send: Send, { method, path, query, body, language }: ProductRequest): Promise<ProductResponse> {
+async function call(
+  product: string,
+  send: Send,
+  { method, path, query, body, language }: ProductRequest,
+): Promise<ProductResponse> {
   const contentType: Record<string, string> = body === undefined ? {} : { 'content-type': 'application/json' };
   const headers = { accept: 'application/json', ...contentType, ...languageHeaders(language) };
   const init = { method, headers, body: body === undefined ? undefined : JSON.stringify(body) };
@@ -31,7 +37,7 @@ async function call(send: Send, { method, path, query, body, language }: Product
     };
   } catch (error) {
     if (needsConsent(error)) throw error;
-    throw new TransientError(`product ${method} was not answered`, { cause: error });
+    throw new TransientError(`${product} ${method} was not answered`, { cause: error });
   }
 }
 

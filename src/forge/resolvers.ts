@@ -3,7 +3,14 @@ import * as z from 'zod/mini';
 import type { App } from '../app';
 import { toSentences } from '../base/shared/answer';
 import { toAccountId } from '../base/shared/brand';
-import { describeError, InvalidInputError, PausedError, UnreadableError } from '../base/shared/errors';
+import {
+  describeError,
+  InvalidInputError,
+  NotConnectedError,
+  PausedError,
+  UnreadableError,
+} from '../base/shared/errors';
+import { failureText, knownStateOf } from '../base/shared/known-states';
 import { parseOrThrow } from '../base/shared/parse';
 import { tryAfterPauseText } from '../base/shared/pause';
 import { type Invocation, openInvocation } from './invocation';
@@ -101,10 +108,9 @@ function toRefusal(error: unknown, { log, correlation }: Invocation): Refused {
       error: `Baton cannot read this ${error.what}. Nothing was changed. Give an admin this reference: ${correlation}`,
     };
   }
-  log.error('resolver-failed', describeError(error));
-  return {
-    ok: false,
-    error: `Something went wrong. Try again. If it keeps happening, give an admin this reference: ${correlation}`,
-    failed: true,
-  };
+  if (!(error instanceof NotConnectedError)) log.error('resolver-failed', describeError(error));
+  const text = failureText(error, 'Try again.', correlation);
+  return knownStateOf(error)?.isTemporary === false
+    ? { ok: false, error: text }
+    : { ok: false, error: text, failed: true };
 }

@@ -6,7 +6,7 @@ import { PEOPLE, storyOf } from '../support/story';
 
 const PANEL = 'approval-panel';
 const ON_SHOP_1 = { extension: { issue: { id: '10001' } } };
-const GENERAL = 'Something went wrong. Try again. If it keeps happening, give an admin this reference: ';
+const JIRA_DOWN = 'Jira isn’t responding. Try again. If it keeps happening, give an admin this reference: ';
 
 let sandbox: Sandbox;
 let written: ReturnType<typeof recordConsole>;
@@ -379,14 +379,14 @@ describe('an invalid payload', () => {
   });
 });
 
-it('returns a generic failure with the logged correlation id after an unexpected error', async () => {
+it('returns a failure with the logged correlation id after an error', async () => {
   sandbox.faults.add([{ at: 'jira:*', kind: 'server-error', status: 503 }]);
 
   const answer = await ask('approvals/list');
 
   const line = written.lines().at(-1);
   expect(line).toMatchObject({ level: 'error', event: 'resolver-failed', error: 'TransientError' });
-  expect(answer).toEqual({ ...refused(`${GENERAL}${line?.correlation}`), failed: true });
+  expect(answer).toEqual({ ...refused(`${JIRA_DOWN}${line?.correlation}`), failed: true });
 });
 
 it('refuses every admin call from a person who is not a Jira admin', async () => {

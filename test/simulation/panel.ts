@@ -19,7 +19,7 @@ export type Asked = Question & Attempt<CallResult>;
 
 /** Whether the call ended in a fault, so that the caller can't know whether it took effect. */
 export const isFault = (told: CallResult | undefined) =>
-  told === undefined || (!told.ok && told.error.startsWith('Something went wrong'));
+  told === undefined || (!told.ok && told.error.includes('If it keeps happening'));
 
 export const ask = (stage: Stage, question: Question): Promise<Asked> =>
   stage.attempt(question, `${question.handle}: ${question.words}`, {

@@ -57,6 +57,13 @@ export class PermanentError extends Error {
   }
 }
 
+/** Confluence is optional: the site doesn't have it, or no admin has connected Baton to it. */
+export class NotConnectedError extends PermanentError {
+  constructor() {
+    super('confluence-not-connected');
+  }
+}
+
 /** The request was sent but no response was received, so it may have taken effect. */
 export class UnknownOutcomeError extends Error {
   override readonly name = 'UnknownOutcomeError';

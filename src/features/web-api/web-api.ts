@@ -1,5 +1,6 @@
 import type { Ports } from '../../base/ports';
 import { describeError, TransientError } from '../../base/shared/errors';
+import { knownStateOf } from '../../base/shared/known-states';
 import { ok } from '../../base/shared/result';
 import { formatUtc } from '../../base/time/instant';
 import { parametersIn, type Route } from './endpoint';
@@ -85,7 +86,8 @@ export function createWebApi(
   function failed(error: unknown): Reply {
     log.error('api-failed', describeError(error));
     const waitMs = error instanceof TransientError ? error.retryAfterMs : undefined;
-    const message = `Something went wrong. Send the same request again. Reference: ${correlation}`;
+    const cause = knownStateOf(error)?.text ?? 'Something went wrong.';
+    const message = `${cause} Send the same request again. Reference: ${correlation}`;
     return toReply(fail(500, 'failed', message), { 'retry-after': String(Math.ceil((waitMs ?? 1_000) / 1_000)) });
   }
 
