@@ -688,6 +688,8 @@ permissions:
     - read:content.metadata:confluence
     # Names of people in the byline, which asks as the viewer, and who has a license.
     - read:confluence-user
+    # The search for people in the byline, whose viewer may have no access to Jira.
+    - read:content-details:confluence
     # Labels of pages.
     - write:confluence-content
   content:

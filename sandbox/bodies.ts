@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { ASSUMPTION_NAMES } from './assumptions';
 import { QUOTA_HEADERS, QUOTA_SCOPES } from './atlassian/quota';
+import { CONNECTIONS } from './confluence/confluence';
 import { ACCESS_CLASSES, LICENSES } from './confluence/permissions';
 import type { Fault } from './faults';
 import { editBody } from './jira/fields/edit';
@@ -138,6 +139,8 @@ export const bodies = {
   'confluence/restrict-space': z.strictObject({ space: name, readers: spaceReaders }),
   'confluence/move': z.strictObject({ id: name, spaceId: name, parentId: name.optional(), by: name.optional() }),
   'confluence/rename': z.strictObject({ id: name, title: name, by: name.optional() }),
+  'confluence/connection': z.strictObject({ state: z.enum(CONNECTIONS) }),
+  'jira/license': z.strictObject({ accountId: name, licensed: z.boolean() }),
   'confluence/license': z.strictObject({ accountId: name, license: z.enum(LICENSES) }),
   'confluence/permission-check': z.strictObject({ refused: z.boolean() }),
   workflow: z.strictObject({

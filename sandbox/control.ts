@@ -96,6 +96,8 @@ export function createControl({ sandbox, manifest, changes }: Deps): Hono {
     'confluence/restrict-space': ({ space, readers }) => sandbox.confluence.restrictSpace(space, readers),
     'confluence/move': ({ id, spaceId, parentId, by = admin() }) => sandbox.confluence.move(id, spaceId, by, parentId),
     'confluence/rename': ({ id, title, by = admin() }) => sandbox.confluence.rename(id, title, by),
+    'confluence/connection': ({ state }) => sandbox.confluence.setConnection(state),
+    'jira/license': ({ accountId, licensed }) => sandbox.jira.setLicense(accountId, licensed),
     'confluence/license': ({ accountId, license }) => sandbox.confluence.setLicense(accountId, license),
     'confluence/permission-check': ({ refused }) => sandbox.confluence.refusePermissionChecks(refused),
     workflow: ({ validators, ...where }) => sandbox.jira.setValidators(where, validators),

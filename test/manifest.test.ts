@@ -120,6 +120,8 @@ const confluenceCalls = (confluence: Confluence): CallsOf<Confluence> => ({
   readersOf: () => confluence.readersOf('40001'),
   viewRestrictions: () => confluence.viewRestrictions('50001'),
   spaces: () => confluence.spaces(),
+  isConnected: () => confluence.isConnected(),
+  findPeople: () => confluence.findPeople('be'),
   allowedIn: () => confluence.allowedIn('POL', 'administer-space'),
   isSpaceAdmin: () => confluence.isSpaceAdmin('POL'),
 });

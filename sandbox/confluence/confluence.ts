@@ -23,6 +23,10 @@ import { createUserActions, type UserActions } from './user-actions';
 import { userHandlers } from './users';
 import { versionHandlers } from './versions';
 
+/** `absent`: the site has no Confluence. `disconnected`: it has, but the app isn't connected to it. */
+export const CONNECTIONS = ['connected', 'disconnected', 'absent'] as const;
+type Connection = (typeof CONNECTIONS)[number];
+
 export type ConfluenceTwin = Twin &
   UserActions & {
     seed(world: World): void;
@@ -32,6 +36,8 @@ export type ConfluenceTwin = Twin &
     setActive(accountId: string, active: boolean): void;
     /** The specification lets only administrators check other people's permissions, but apps reportedly can too. */
     refusePermissionChecks(isRefused: boolean): void;
+    /** Without a connection, the app can't call Confluence and gets none of its events. */
+    setConnection(connection: Connection): void;
     /** Replaces a group's members, as an administrator would. Confluence sends no event for this change. */
     setMembers(group: string, members: readonly string[]): void;
   };
@@ -48,7 +54,14 @@ export function createConfluenceTwin({ documents, clock, mailbox, siteUrl, emit 
   const store = createConfluenceStore({ documents, clock });
   const people = createPeople(documents, 'confluence');
   const limits = createLimits({ documents, clock, product: 'confluence' });
-  const events = createConfluenceEvents({ store, people, clock, emit });
+  const connections = documents.collection<Connection>('confluence:connection');
+  const connection = (): Connection => connections.get('app') ?? 'connected';
+  const events = createConfluenceEvents({
+    store,
+    people,
+    clock,
+    emit: (event) => (connection() === 'connected' ? emit(event) : undefined),
+  });
   const site: ConfluenceSite = { siteUrl, clock, store, people, events, mailbox };
   const handlers: ConfluenceHandlers = {
     ...pageHandlers(site),
@@ -62,20 +75,29 @@ export function createConfluenceTwin({ documents, clock, mailbox, siteUrl, emit 
     ...userHandlers(site),
   };
 
+  const rest = createRest({
+    name: 'confluence',
+    operations: CONFLUENCE_OPERATIONS,
+    handlers,
+    actorOf: people.actorOf,
+    unauthenticated: (path) =>
+      path.startsWith('/wiki/rest/') ? refuseV1(403, 'Not permitted to use Confluence') : refuse(401, 'Unauthorized'),
+    admit(operation, perSecond) {
+      // Confluence's 429 response doesn't say which limit was exceeded.
+      const wait = limits.burst(operation, perSecond);
+      if (wait !== undefined) throw refuse(429, 'Too many requests', { 'Retry-After': String(wait) });
+    },
+  });
+
   return {
-    fetch: createRest({
-      name: 'confluence',
-      operations: CONFLUENCE_OPERATIONS,
-      handlers,
-      actorOf: people.actorOf,
-      unauthenticated: (path) =>
-        path.startsWith('/wiki/rest/') ? refuseV1(403, 'Not permitted to use Confluence') : refuse(401, 'Unauthorized'),
-      admit(operation, perSecond) {
-        // Confluence's 429 response doesn't say which limit was exceeded.
-        const wait = limits.burst(operation, perSecond);
-        if (wait !== undefined) throw refuse(429, 'Too many requests', { 'Retry-After': String(wait) });
-      },
-    }),
+    async fetch(request, caller) {
+      if (connection() === 'absent') return Response.json({ errorMessage: 'Site not found' }, { status: 404 });
+      const isThroughApp = caller.type !== 'anonymous' && caller.scopes !== undefined;
+      return connection() === 'disconnected' && isThroughApp
+        ? Response.json({ code: 403, message: 'The app is not installed on this instance' }, { status: 403 })
+        : rest(request, caller);
+    },
+    setConnection: (state) => void connections.put('app', state),
     seed(world) {
       people.seed(world.people);
       store.seed(world);
@@ -92,6 +114,7 @@ export function createConfluenceTwin({ documents, clock, mailbox, siteUrl, emit 
     reset() {
       store.clear();
       people.clear();
+      connections.clear();
       limits.clear();
     },
   };

@@ -6,7 +6,9 @@ import type { ConfluenceHandlers, ConfluenceSite } from './site';
 const MAX_IDS = 200;
 const accounts = z.looseObject({ accountIds: z.array(z.string()).min(1).max(250) });
 
-export function userHandlers({ people, store, siteUrl }: ConfluenceSite) {
+const NAME_QUERY = /^user\.fullname\s*~\s*"([^"\\]+)"$/;
+
+export function userHandlers({ people, store, siteUrl, clock }: ConfluenceSite) {
   const show = (account: Account) => showUserV1(account, siteUrl);
 
   function withOperations(account: Account) {
@@ -27,7 +29,34 @@ export function userHandlers({ people, store, siteUrl }: ConfluenceSite) {
     profilePicture: { path: `/wiki/aa-avatar/${accountId}`, isDefault: false },
   });
 
+  const toResult = (account: Account) => ({
+    user: show(account),
+    title: account.name,
+    excerpt: '',
+    url: `/people/${account.accountId}`,
+    breadcrumbs: [],
+    entityType: 'user',
+    iconCssClass: 'aui-icon content-type-profile',
+    lastModified: new Date(clock.now()).toISOString(),
+  });
+
   return {
+    /** Lists licensed accounts, including apps. Guests can't search, and are left out by default. */
+    'GET /wiki/rest/api/search/user': ({ actor, query }) => {
+      if (store.licenseOf(actor) !== 'member') throw refuseV1(403, 'Not permitted to use Confluence');
+      const cqlQuery = query.get('cql') ?? '';
+      const wanted = cqlQuery === 'type=user' ? '' : NAME_QUERY.exec(cqlQuery)?.[1]?.toLowerCase();
+      if (wanted === undefined) throw refuseV1(400, `Could not parse cql : ${cqlQuery}`);
+      const found = people
+        .all()
+        .filter((each) => each.active && store.licenseOf(each) === 'member')
+        .filter(({ name }) => ` ${name.toLowerCase()}`.includes(` ${wanted}`));
+      const limit = Number(query.get('limit') ?? 25);
+      const results = found.slice(0, limit).map(toResult);
+      const page = { results, start: 0, limit, size: results.length, totalSize: found.length };
+      const body = { ...page, cqlQuery, searchDuration: 1, _links: { base: `${siteUrl}/wiki` } };
+      return { status: 200, body, points: 1 + 2 * results.length };
+    },
     'GET /wiki/rest/api/user': (call) => {
       const accountId = call.query.get('accountId') ?? '';
       const account = people.find(accountId);

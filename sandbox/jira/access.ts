@@ -13,7 +13,12 @@ export function createJiraAccess({ store, groups }: { store: JiraStore; groups: 
   /** Customers of a help desk see only its portal. */
   function canBrowse({ accountId, type }: Reader, projectId: string): boolean {
     const project = store.findProject(projectId);
-    return project !== undefined && type !== 'customer' && !project.hiddenFrom?.includes(accountId);
+    return (
+      project !== undefined &&
+      type !== 'customer' &&
+      store.isLicensed(accountId) &&
+      !project.hiddenFrom?.includes(accountId)
+    );
   }
 
   function canSee(reader: Reader, { projectId, security }: Pick<WorkItemRecord, 'projectId' | 'security'>): boolean {
@@ -28,7 +33,10 @@ export function createJiraAccess({ store, groups }: { store: JiraStore; groups: 
 
   /** Jira doesn't check that an assignee can see the work item. */
   const isAssignable = (account: Account, projectId: string): boolean =>
-    account.active && account.type === 'atlassian' && !isDenied(account, 'ASSIGNABLE_USER', projectId);
+    account.active &&
+    account.type === 'atlassian' &&
+    store.isLicensed(account.accountId) &&
+    !isDenied(account, 'ASSIGNABLE_USER', projectId);
 
   /** The members of a project's Administrators role can administer it. */
   function isProjectAdmin({ accountId }: Reader, projectId: string): boolean {

@@ -73,6 +73,8 @@ export type JiraTwin = Twin &
     /** Deactivates or reactivates an account. */
     setActive(accountId: string, active: boolean): void;
     setAdmin(accountId: string, admin: boolean): void;
+    /** A person without a license keeps their account, but can't call Jira, see work items, or be assigned. */
+    setLicense(accountId: string, isLicensed: boolean): void;
     /** Replaces a group's members, as an administrator would. Jira sends no event for this change. */
     setMembers(group: string, members: readonly string[]): void;
     /** Gives the app the global permission "Browse users and groups", or takes it away. */
@@ -169,7 +171,11 @@ export function createJiraTwin({
     name: 'jira',
     operations: JIRA_OPERATIONS,
     handlers: languages.translateReplies(handlers),
-    actorOf: people.actorOf,
+    actorOf(caller) {
+      if (caller.type === 'user' && !store.isLicensed(caller.accountId))
+        throw refuse(403, 'You do not have access to Jira on this site.');
+      return people.actorOf(caller);
+    },
     unauthenticated: () => refuse(401, 'Client must be authenticated to access this resource.'),
     admit(operation, perSecond) {
       const wait = limits.burst(operation, perSecond);
@@ -198,6 +204,7 @@ export function createJiraTwin({
     ...createUserEdits(site, fetch),
     setActive: people.setActive,
     setAdmin: people.setAdmin,
+    setLicense: store.setLicense,
     setMembers: groups.setMembers,
     letAppBrowseUsers: store.letAppBrowseUsers,
     refuseEmails: store.refuseEmails,

@@ -44,6 +44,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
   const roles = documents.collection<Role>('jira:role');
   const rules = documents.collection<Rule[]>('jira:rule');
   const { isBroken } = openAssumptions(documents);
+  const unlicensed = documents.collection<true>('jira:unlicensed');
   const settings = documents.collection<EmailRefusal>('jira:setting');
   /** Work items that show the app's panel. Only used if it isn't shown on all work items. */
   const panels = documents.collection<boolean>('jira:panel');
@@ -120,6 +121,10 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
     showPanels: (everywhere: boolean) => panels.put(EVERYWHERE, everywhere),
     addPanel: ({ id }: WorkItemRecord) => panels.put(id, true),
     emailRefusal: () => (isBroken('addresses') ? 'not-approved' : settings.get('emails')),
+    isLicensed: (accountId: string): boolean => unlicensed.get(accountId) === undefined,
+    setLicense: (accountId: string, isLicensed: boolean): void =>
+      void (isLicensed ? unlicensed.delete(accountId) : unlicensed.put(accountId, true)),
+    emailRefusal: () => settings.get('emails'),
     refuseEmails: (refusal: EmailRefusal | undefined) =>
       void (refusal === undefined ? settings.delete('emails') : settings.put('emails', refusal)),
     editsPlace: (): EditsPlace | undefined =>
@@ -164,6 +169,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
         withheld,
         stale,
         settings,
+        unlicensed,
         panels,
         places,
       ]) {

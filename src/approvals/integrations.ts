@@ -23,7 +23,15 @@ export function createIntegrations(services: ApprovalServices) {
   const namesOf = async (ids: readonly AccountId[]) =>
     new Map([...(await profiles.load(ids))].map(([id, { name }]) => [id, name]));
 
-  const operations = createOperations({ definitions, approvals, upkeep, storedOn, isActive, correlation });
+  const operations = createOperations({
+    definitions,
+    approvals,
+    upkeep,
+    storedOn,
+    isActive,
+    hasConfluence: () => services.confluence.isConnected(),
+    correlation,
+  });
 
   return {
     externalPage: createExternalPage({

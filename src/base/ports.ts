@@ -214,7 +214,7 @@ export type Ports = {
   readonly queue: TaskQueue;
   readonly http: HttpFetch;
   readonly jira: ProductApi;
-  /** Returns 404 if Confluence is not installed. */
+  /** Returns 404 if the site has no Confluence, and 403 if Baton isn't connected to it. */
   readonly confluence: ProductApi;
   readonly log: Log;
   /** The public URL of one of the app's web triggers. */

@@ -44,6 +44,7 @@ const scopes = [
   'write:comment:confluence',
   'read:space:confluence',
   'read:confluence-user',
+  'read:content-details:confluence',
   'read:user:confluence',
   'write:confluence-content',
   'read:confluence-content.all',

@@ -1,5 +1,6 @@
 import type { TokenUse } from '../../base/ledger/owed';
 import { type AccountId, type ApprovalId, toDefinitionId } from '../../base/shared/brand';
+import { CONNECT_CONFLUENCE } from '../../base/shared/known-states';
 import { isSameName } from '../../base/shared/names';
 import { fail, invalid, type Outcome } from '../../features/web-api/outcome';
 import type { Subject, SubjectKey, SubjectState } from '../../site/subjects/core/model';
@@ -46,13 +47,21 @@ type Deps = {
   /** Oldest first. */
   storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   isActive: (accountId: AccountId) => Promise<boolean>;
+  hasConfluence: () => Promise<boolean>;
   correlation: string;
 };
 
 export type Operations = ReturnType<typeof createOperations>;
 
 /** The operations available to automation rules and scripts. Each one parses its own input. */
-export function createOperations({ definitions, approvals, upkeep, storedOn, isActive, correlation }: Deps) {
+export function createOperations(deps: Deps) {
+  const { definitions, approvals, upkeep, storedOn, isActive, hasConfluence, correlation } = deps;
+
+  async function noSubject({ kind }: SubjectInput): Promise<Outcome<never>> {
+    if (kind === 'work-item') return NO_WORK_ITEM;
+    return (await hasConfluence()) ? NO_PAGE : NO_CONFLUENCE;
+  }
+
   async function startFrom(given: unknown, caller: Caller): Promise<Outcome<ApprovalAnswer>> {
     const input = startInput.safeParse(given);
     if (!input.success) return invalid(input.error);
@@ -172,7 +181,6 @@ const OUT_OF_SCOPE = fail(
   'definition',
 );
 
-const noSubject = ({ kind }: SubjectInput): Outcome<never> =>
-  kind === 'page'
-    ? fail(404, 'no-subject', 'There is no such page, or it may not be read.', 'subject.id')
-    : fail(404, 'no-subject', 'There is no such work item, or it may not be read.', 'subject.key');
+const NO_WORK_ITEM = fail(404, 'no-subject', 'There is no such work item, or it may not be read.', 'subject.key');
+const NO_PAGE = fail(404, 'no-subject', 'There is no such page, or it may not be read.', 'subject.id');
+const NO_CONFLUENCE = fail(404, 'no-subject', CONNECT_CONFLUENCE, 'subject.id');

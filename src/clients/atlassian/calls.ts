@@ -1,8 +1,18 @@
 import type { ProductApi, ProductRequest, ProductResponse } from '../../base/ports';
-import { NotSentError, PermanentError, TransientError, UnknownOutcomeError } from '../../base/shared/errors';
+import {
+  NotConnectedError,
+  NotSentError,
+  PermanentError,
+  TransientError,
+  UnknownOutcomeError,
+} from '../../base/shared/errors';
 
 /** The statuses returned for resources that a person may not see. Baton treats those resources as missing. */
 const HIDDEN_STATUSES = [401, 403, 404];
+
+/** The gateway's answer for a product that the site has, but that Baton isn't connected to. */
+const isNotConnected = ({ status, body }: ProductResponse): boolean =>
+  status === 403 && /app is not installed/i.test(String(Object(body).message));
 
 export type Calls = ReturnType<typeof createCalls>;
 
@@ -24,8 +34,9 @@ export function createCalls(product: Product, api: ProductApi) {
     asApp: async (request: ProductRequest) => bodyOf(await api.asApp(request), request),
     asUser: async (request: ProductRequest) => bodyOf(await api.asUser(request), request),
 
-    /** Returns undefined if the resource does not exist. */
-    asAppIfFound: (request: ProductRequest) => asAppUnless(({ status }) => status === 404, request),
+    /** Returns undefined if the resource does not exist, or Baton isn't connected to its product. */
+    asAppIfFound: (request: ProductRequest) =>
+      asAppUnless((response) => response.status === 404 || isNotConnected(response), request),
     asAppUnless,
 
     /** Sends a write. Returns the entry in `refusals` for the response status, or undefined if the write succeeded. */
@@ -95,5 +106,6 @@ export function throwIfFailed(response: ProductResponse, product: Product, what:
   if (status >= 500 || status === 409) {
     throw new TransientError(code, retryAfterSeconds === undefined ? {} : { retryAfterMs: retryAfterSeconds * 1_000 });
   }
+  if (product === 'confluence' && isNotConnected(response)) throw new NotConnectedError();
   throw new PermanentError(`${product}-${status}`);
 }

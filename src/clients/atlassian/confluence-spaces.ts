@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import type { ProductRequest } from '../../base/ports';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
+import { NotConnectedError, PermanentError } from '../../base/shared/errors';
 import { readOrThrow } from '../../base/shared/parse';
 import { type Calls, getConfluence } from './calls';
 import { readAllPages } from './confluence-pages';
@@ -55,14 +56,22 @@ export function confluenceSpaces(calls: Calls) {
     };
   }
 
+  /** Every Confluence has a list of spaces, so a 404 means that the site has no Confluence. */
+  const isConnected = async (): Promise<boolean> =>
+    (await calls.asAppIfFound(getConfluence(['spaces'], { limit: 1 }))) !== undefined;
+
   return {
+    isConnected,
+
     /** The spaces that the current person can see. */
     spaces: (): Promise<readonly Space[]> =>
       readAllPages(
         calls.asUser,
         { path: ['wiki', 'api', 'v2', 'spaces'], query: [['status', 'current']] },
         { item: space, what: 'confluence spaces' },
-      ),
+      ).catch(async (error: unknown) => {
+        throw error instanceof PermanentError && !(await isConnected()) ? new NotConnectedError() : error;
+      }),
 
     /**
      * Returns empty lists if the space does not exist. Confluence does not list people who have the permission through

@@ -1,6 +1,7 @@
 import type { ProductApi } from '../../base/ports';
 import { createCalls } from './calls';
 import { confluenceComments, confluencePages, confluenceProperties } from './confluence-pages';
+import { confluencePeople } from './confluence-people';
 import { confluenceRestrictions } from './confluence-restrictions';
 import { confluenceSpaces } from './confluence-spaces';
 
@@ -13,6 +14,7 @@ export function createConfluence(api: ProductApi) {
     ...confluenceProperties(calls, api),
     ...confluenceRestrictions(calls),
     ...confluenceSpaces(calls),
+    ...confluencePeople(calls),
   };
 }
 

@@ -1,6 +1,7 @@
 import type { Ports } from '../../base/ports';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
-import { PermanentError } from '../../base/shared/errors';
+import { NotConnectedError, PermanentError } from '../../base/shared/errors';
+import { CONNECT_CONFLUENCE } from '../../base/shared/known-states';
 import { lazily } from '../../base/shared/lazily';
 import { isSameName } from '../../base/shared/names';
 import { inParallel } from '../../base/shared/parallel';
@@ -97,9 +98,10 @@ export function createReferences(deps: Deps, { names = {} }: Item): References {
     return channel && { id: channel.id, name: channel.name };
   }
 
-  /** Returns no spaces if Baton isn't installed in Confluence. */
+  /** Returns no spaces if Confluence refuses to list them. */
   const localSpaces = (): ReturnType<Confluence['spaces']> =>
     confluence.spaces().catch((error: unknown) => {
+      if (error instanceof NotConnectedError) notes.push(CONNECT_CONFLUENCE);
       if (error instanceof PermanentError) return [];
       throw error;
     });

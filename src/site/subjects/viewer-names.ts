@@ -1,9 +1,10 @@
+import { NotConnectedError } from '../../base/shared/errors';
 import { inChunks, inParallel } from '../../base/shared/parallel';
 import type { Confluence } from '../../clients/atlassian/confluence';
 import type { Jira } from '../../clients/atlassian/jira';
 import { type SubjectKey, type SubjectName, subjectRef } from './core/model';
 
-type Deps = { jira: Pick<Jira, 'workItemsAsUser'>; confluence: Pick<Confluence, 'pageTitleAsUser'> };
+type Deps = { jira: Pick<Jira, 'workItemsAsUser'>; confluence: Pick<Confluence, 'pageTitleAsUser' | 'isConnected'> };
 
 export type NamedSubject = SubjectKey & SubjectName;
 
@@ -56,7 +57,11 @@ export function createViewerNames({ jira, confluence }: Deps): ViewerNames {
 
     async find(text) {
       const pageId = /(?:^|\/pages\/)(\d{1,18})(?:$|[/?#])/.exec(text)?.[1];
-      if (pageId !== undefined) return page(pageId);
+      if (pageId !== undefined) {
+        const found = await page(pageId);
+        if (found === undefined && !(await confluence.isConnected())) throw new NotConnectedError();
+        return found;
+      }
       const key = /(?:^|\/browse\/|selectedIssue=)([a-z]\w*-\d+)\b/i.exec(text)?.[1];
       return key === undefined ? undefined : (await workItems([key.toUpperCase()]))[0];
     },

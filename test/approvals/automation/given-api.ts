@@ -44,6 +44,7 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE], f
   }
 
   const operations = createOperations({
+    hasConfluence: async () => true,
     definitions: {
       load: async (id) => definitions.find((each) => each.id === id),
       resolve: async (listed) => listed,

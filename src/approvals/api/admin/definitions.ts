@@ -2,10 +2,12 @@ import * as z from 'zod/mini';
 import { type Answer, answered, type Fault, refused, refusedFor } from '../../../base/shared/answer';
 import { type DefinitionId, toDefinitionId } from '../../../base/shared/brand';
 import { type InputIssue, TransientError, UnknownOutcomeError } from '../../../base/shared/errors';
+import { CONNECT_CONFLUENCE } from '../../../base/shared/known-states';
 import { isSameName, nameKey } from '../../../base/shared/names';
 import { cutIssues, parseJson } from '../../../base/shared/parse';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { loadWorkingTime } from '../../../base/time/calendar';
+import type { Confluence } from '../../../clients/atlassian/confluence';
 import { call } from '../../../features/call';
 import type { TemplateStore } from '../../../messaging/templates/store';
 import { SUBJECT_KINDS } from '../../../site/subjects/core/model';
@@ -31,6 +33,7 @@ import { createDeliveryCheck, type Deps as DeliveryCheckDeps } from './delivery-
 export type Deps = DeliveryCheckDeps & {
   definitions: Pick<Definitions, 'list' | 'find' | 'save' | 'archive' | 'restore'>;
   subjects: Pick<Subjects, 'readIfVisible'>;
+  confluence: Pick<Confluence, 'isConnected'>;
   vocabulary: Pick<Vocabulary, 'resolveDraft'>;
   templates: Pick<TemplateStore, 'load'>;
   dryRun: RunDry;
@@ -164,7 +167,10 @@ export function createDefinitionCalls(deps: Deps) {
         const read = await readDraft(definition);
         if (!read.ok) return refusedFor(read.error);
         const state = await subjects.readIfVisible(wanted, siteUrl);
-        if (state === undefined) return refused(NO_SUCH_SUBJECT[wanted.kind], 'subject.id');
+        if (state === undefined) {
+          const isReachable = wanted.kind === 'work-item' || (await deps.confluence.isConnected());
+          return refused(isReachable ? NO_SUCH_SUBJECT[wanted.kind] : CONNECT_CONFLUENCE, 'subject.id');
+        }
 
         const draft = await vocabulary.resolveDraft(read.value, mapDefinitionIds);
         const run = await dryRun({ ...draft, ...UNSAVED, owner: accountId }, state, accountId);

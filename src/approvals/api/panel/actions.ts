@@ -204,11 +204,12 @@ export function createActionCalls(deps: PanelContext) {
       },
     }),
 
-    /** Searches Jira for people by name, as the viewer. Also used on pages, because Confluence has no such search. */
+    /** Searches for people by name, as the viewer. The viewer of a page may have no access to Jira. */
     'people/find': call({
       access: 'user',
       input: findInput,
-      run: async ({ text }) => answered(await deps.jira.findPeople(text)),
+      run: async ({ text }, viewer) =>
+        answered(await deps[kindOf(viewer) === 'page' ? 'confluence' : 'jira'].findPeople(text)),
     }),
   };
 }

@@ -1,5 +1,6 @@
 import type { Audit } from '../../../base/ledger/audit';
 import type { Clock } from '../../../base/ports';
+import type { Confluence } from '../../../clients/atlassian/confluence';
 import type { Jira } from '../../../clients/atlassian/jira';
 import type { ReasonTexts } from '../../../features/history/view';
 import type { NotificationStore } from '../../../messaging/delivery/store';
@@ -41,6 +42,7 @@ export type Deps = {
   rows: Pick<NotificationStore, 'requestsOf'>;
   audit: Pick<Audit, 'read'>;
   jira: Pick<Jira, 'findPeople'>;
+  confluence: Pick<Confluence, 'findPeople'>;
   connections: Pick<Connections, 'current'>;
   previewDelivery: PreviewDelivery;
 };

@@ -14,7 +14,7 @@ type Props = FieldProps & {
   onChange: (people: Person[]) => void;
 };
 
-/** A picker for the people that the viewer can see in Jira. */
+/** A picker for the people that the viewer can see in Jira or Confluence. */
 export function PeopleField({ chosen, allowsAddresses = false, onChange, ...field }: Props) {
   const [hasFailed, setFailed] = useState(false);
 

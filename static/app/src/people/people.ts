@@ -71,7 +71,7 @@ const toQuery = (ids: readonly string[]) => ids.map((id) => `accountId=${encodeU
 const memberOf = (answer: unknown, name: string): unknown =>
   typeof answer === 'object' && answer !== null ? (answer as Record<string, unknown>)[name] : undefined;
 
-/** Only Jira can search for people by name. A Confluence page can't call Jira, so it searches through the app. */
+/** A Confluence page searches through the app, which builds Confluence's query. */
 export const searchPeople = (text: string): Promise<readonly Person[]> =>
   load(['people/search', text], () => findPeople(text));
 

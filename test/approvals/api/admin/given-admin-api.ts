@@ -81,6 +81,7 @@ export function givenAdmin(scenario: Scenario = {}) {
       findProjects: async () => [{ id: '10000', key: 'SHOP', name: 'Shop' }],
     },
     confluence: {
+      isConnected: async () => true,
       spaces: async () => [
         { id: '1', key: 'HR', name: 'People' },
         { id: '2', key: 'ENG', name: 'Engineering' },
