@@ -124,7 +124,6 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
     isLicensed: (accountId: string): boolean => unlicensed.get(accountId) === undefined,
     setLicense: (accountId: string, isLicensed: boolean): void =>
       void (isLicensed ? unlicensed.delete(accountId) : unlicensed.put(accountId, true)),
-    emailRefusal: () => settings.get('emails'),
     refuseEmails: (refusal: EmailRefusal | undefined) =>
       void (refusal === undefined ? settings.delete('emails') : settings.put('emails', refusal)),
     editsPlace: (): EditsPlace | undefined =>
