@@ -17,6 +17,7 @@ import {
 import { Failure, Tabs, toClock, toDay } from '../parts';
 import { toLocal } from '../places';
 import { PeopleAndAccess } from './people';
+import { Platform } from './platform';
 
 const ID = 'backstage';
 
@@ -51,6 +52,7 @@ export function Backstage() {
       count: faults.length,
       content: () => <Faults sandbox={sandbox} />,
     },
+    { id: 'platform', label: 'Quota and site check', content: () => <Platform now={sandbox.now} /> },
     { id: 'people', label: 'People and access', content: () => <PeopleAndAccess /> },
     {
       id: 'invocations',
