@@ -21,7 +21,12 @@ const PAGES: readonly [Page, ...Page[]] = [
     hasOwnHeading: true,
     load: async () => (await import('../routing/routing-page')).RoutingPage,
   },
-  { route: 'health', title: titles.health, load: async () => (await import('./health/health-page')).HealthPage },
+  {
+    route: 'health',
+    title: titles.health,
+    hasOwnHeading: true,
+    load: async () => (await import('./health/health-page')).HealthPage,
+  },
   { route: 'slack', alias: 'mail', title: titles.slack, load: async () => (await import('./slack-setup/slack')).Slack },
   {
     route: 'templates',

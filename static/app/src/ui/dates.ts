@@ -14,6 +14,9 @@ function withYearIfNeeded(options: Intl.DateTimeFormatOptions): (at: number) => 
 /** "Oct 12, 10:04 AM" */
 export const formatInstant = withYearIfNeeded({ ...DATE, ...TIME });
 
+/** "10:04 AM" */
+export const formatTime = dateFormat(TIME);
+
 /** "Oct 12" */
 export const formatDate = withYearIfNeeded(DATE);
 

@@ -10,6 +10,7 @@ import { slackTexts } from '../../texts/slack';
 import { Answered, Outcome } from '../../ui/feedback';
 import layout from '../../ui/layout.module.css';
 import { SwitchedToSlack } from '../preferences/mechanism';
+import { FirstCheck } from '../site-check/first-check';
 import styles from './get-started.module.css';
 import { isConnected, type Setup, stepsOf, usesSlack } from './progress';
 import { StepList } from './step-list';
@@ -45,6 +46,7 @@ export function GetStarted(): ReactElement {
           {done === steps.length && <SetupComplete setup={setup} />}
           {setup.choices.isEmailOnly && <SwitchedToSlack />}
           <Alternatives setup={setup} />
+          <FirstCheck />
         </div>
       )}
       {unanswered && (

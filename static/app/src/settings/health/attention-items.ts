@@ -5,12 +5,14 @@ import type {
   ListedNotification,
   MailView,
   RetentionView,
+  SiteCheckRow,
   SlackView,
   UnmatchedNamesView,
   WebhookView,
 } from '../../../../../src/app/contract';
 import { DAY_MS } from '../../../../../src/base/shared/durations';
 import { healthTexts } from '../../texts/health';
+import { siteCheckTexts } from '../../texts/site-check';
 import { webhooksTexts } from '../../texts/webhooks';
 import { formatDate } from '../../ui/dates';
 
@@ -37,6 +39,7 @@ export type Findings = {
   slack?: Pick<SlackView, 'connections' | 'warnings'>;
   channels?: readonly ChannelUseView[];
   mail?: MailView;
+  siteChecks?: readonly SiteCheckRow[];
   missingPermissions?: readonly string[];
   webhooks?: readonly WebhookView[];
   names?: readonly UnmatchedNamesView[];
@@ -53,6 +56,7 @@ const RECENT_MS = 7 * DAY_MS;
 /** Sorts the items with the widest impact first, and individual approvals last. */
 export const toItems = (
   {
+    siteChecks = [],
     missingPermissions = [],
     stuck = [],
     slack,
@@ -66,7 +70,8 @@ export const toItems = (
   }: Findings,
   now: number,
 ): AttentionItem[] => [
-  ...missingPermissions.map(permissionItem),
+  ...siteChecks.flatMap(failedCheckItems),
+  ...missingPermissions.filter((name) => !namesPermission(siteChecks, name)).map(permissionItem),
   ...(slack === undefined ? [] : slackItems(slack)),
   ...channels.filter(({ isConfirmed, isShadow }) => !isConfirmed && !isShadow).map(channelItem),
   ...(mail === undefined ? [] : mailItems(mail, now)),
@@ -78,6 +83,17 @@ export const toItems = (
   ...(retention === undefined ? [] : retentionItems(retention)),
   ...stuck.map(stuckItem),
 ];
+
+function failedCheckItems(check: SiteCheckRow): AttentionItem[] {
+  if (check.status !== 'failed') return [];
+  const { id, title, effect: text, remedy } = check;
+  const link = { route: 'health/site-check', label: siteCheckTexts.open };
+  return [{ id: `site check ${id}`, title: siteCheckTexts.failedNamed(title), text, remedy, link }];
+}
+
+/** One cause gets one row. */
+const namesPermission = (checks: readonly SiteCheckRow[], name: string): boolean =>
+  checks.some((check) => check.status === 'failed' && check.remedy.includes(name));
 
 const permissionItem = (name: string): AttentionItem => ({
   id: `permission ${name}`,

@@ -32,10 +32,25 @@ export function Health(): ReactElement {
   const names = useAnswer('health/names');
   const permissions = useAnswer('health/permissions');
   const retention = useAnswer('retention/get');
+  const siteCheck = useAnswer('site-check/get');
   const [services, figures] = [useAnswer('health/services'), useAnswer('health/figures')];
   const down = (answerOf(services) ?? []).filter(({ outage }) => outage !== undefined);
   const channels = answerOf(inUse) ?? [];
-  const single = [permissions, dead, slack, mail, api, webhooks, names, inUse, contacts, retention, services, figures];
+  const single = [
+    siteCheck,
+    permissions,
+    dead,
+    slack,
+    mail,
+    api,
+    webhooks,
+    names,
+    inUse,
+    contacts,
+    retention,
+    services,
+    figures,
+  ];
   const paged = [stuck, shutOut];
   const queries = [...paged, ...single];
   const pages = paged.flatMap(({ data }) => data?.pages ?? []);
@@ -47,6 +62,7 @@ export function Health(): ReactElement {
   const items = toItems(
     {
       stuck: pages.flatMap((page) => (page.ok ? page.value.rows : [])),
+      siteChecks: answerOf(siteCheck)?.checks,
       slack: answerOf(slack),
       channels,
       webhooks: answerOf(webhooks)?.webhooks,

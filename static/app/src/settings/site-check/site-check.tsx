@@ -1,0 +1,49 @@
+import Button from '@atlaskit/button/new';
+import type { ReactElement, ReactNode } from 'react';
+import { siteCheckTexts as texts } from '../../texts/site-check';
+import { Answered, Outcome } from '../../ui/feedback';
+import { CopyField } from '../copy-field';
+import { CheckList } from './check-list';
+import styles from './site-check.module.css';
+import { Summary } from './summary';
+import type { Report } from './use-report';
+import type { SiteCheckState } from './use-site-check';
+
+type Props = { check: SiteCheckState; report: Report };
+
+/** The buttons beside the page's heading. */
+export function SiteCheckActions({ check: { view, run, isRunning }, report }: Props): ReactNode {
+  if (view === undefined) return null;
+  function start(): void {
+    report.dismiss();
+    run.mutate();
+  }
+  return (
+    <>
+      <Button isLoading={report.request.isPending} onClick={report.copy}>
+        {texts.report.copy}
+      </Button>
+      <Button appearance="primary" isLoading={isRunning} onClick={start}>
+        {texts.run}
+      </Button>
+    </>
+  );
+}
+
+export const SiteCheck = ({ check: { results, run, isRunning }, report }: Props): ReactElement => (
+  <Answered query={results} what={texts.what}>
+    {(view) => (
+      <div className={styles.page}>
+        <Outcome change={run} what={texts.notRun} />
+        <Outcome change={{ ...report.request, mutate: report.copy }} what={texts.report.notCreated} />
+        {report.uncopied && <CopyField label={texts.report.label} value={report.uncopied} isMultiline />}
+        <div className={styles.columns}>
+          <section aria-label={texts.title}>
+            <Summary view={view} isRunning={isRunning} />
+            <CheckList checks={view.checks} />
+          </section>
+        </div>
+      </div>
+    )}
+  </Answered>
+);

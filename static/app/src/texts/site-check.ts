@@ -1,0 +1,53 @@
+import { plural } from './plural';
+
+const checks = (count: number): string => plural(count, 'check', 'checks');
+
+export const siteCheckTexts = {
+  title: 'Site check',
+  what: 'the site check',
+  run: 'Check this site',
+  running: 'Checking this site…',
+  notRun: 'Couldn’t check this site',
+  purpose: 'Baton checks every day that it can do its work on this site.',
+  open: 'Open site check',
+  failedNamed: (title: string): string => `Site check failed: ${title}`,
+
+  summary: {
+    never: 'This site hasn’t been checked yet',
+    failed: (failed: number, total: number): string => `${failed} of ${checks(total)} failed`,
+    allPassed: (total: number): string => `All ${checks(total)} passed`,
+    somePassed: (passed: number, total: number): string => `${passed} of ${checks(total)} passed, and none failed`,
+  },
+  harmless: 'The check changes no work item or page.',
+  checkedToday: (time: string): string => `Checked today, ${time}`,
+  checkedOn: (time: string): string => `Checked ${time}`,
+
+  states: { failed: 'Failed', 'not-checked': 'Not checked', works: 'Works' },
+  evidence: {
+    lastAt: (time: string): string => `Last at ${time}`,
+    lastOn: (date: string): string => `Last on ${date}`,
+    testedAt: (time: string): string => `Tested at ${time}`,
+    testedOn: (date: string): string => `Tested ${date}`,
+    seconds: (seconds: string): string => `${seconds} sec`,
+    under: (duration: string): string => `Under ${duration}`,
+  },
+
+  test: {
+    start: { link: 'Open test link', command: 'Show test call' },
+    again: 'Test again',
+    againNamed: (title: string): string => `Test again: ${title}`,
+    labels: { link: 'Test link', command: 'Test call' },
+    next: {
+      link: (time: string): string => `Select the button on the page that opened. The link works until ${time}.`,
+      command: (time: string): string => `Run this command in a terminal. It works until ${time}.`,
+    },
+    notCreated: 'Couldn’t start the test',
+  },
+
+  report: {
+    copy: 'Copy report',
+    copied: 'Report copied. It has no names, content, or secrets.',
+    label: 'Report',
+    notCreated: 'Couldn’t create the report',
+  },
+};
