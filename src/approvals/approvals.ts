@@ -9,10 +9,9 @@ import { err, ok, type Result } from '../base/shared/result';
 import { type SubjectKey, type SubjectState, subjectRef } from '../site/subjects/core/model';
 import type { Command, Refusal } from './core/command';
 import type { StartRefusal } from './core/commands/start';
-import { decide } from './core/decide';
 import type { Definition } from './core/definition';
 import type { Click } from './core/person-command';
-import { type Attempt, noteObjection } from './core/silence';
+import type { Attempt } from './core/silence';
 import { refusalEvent, submit } from './core/submit';
 import type { Register } from './register';
 import { approvalCodec, type StoredApproval } from './store';
@@ -43,7 +42,10 @@ type Submitted = { readonly approval: StoredApproval['state']; readonly refusal?
 
 const MAX_DELAY_SECONDS = 900;
 
-/** Starts approvals and stores clicks. Decisions are applied only by `process`. */
+/**
+ * Starts approvals and stores clicks. Decisions are applied only by `process`. A click loads this file while Slack is
+ * waiting, so code that a click doesn't need is imported where it is used.
+ */
 export function createApprovals(deps: Deps) {
   const { store, clock, queue, log, isLicensed, register } = deps;
   const records = createRecords({ store, clock, codec: approvalCodec });
@@ -53,7 +55,6 @@ export function createApprovals(deps: Deps) {
     { state, requester, requestId, automatic = false, changedBy, follows, token }: StartRequest,
     correlation: string,
   ): Promise<Result<StoredApproval, StartRefusal>> {
-    // Imported lazily: a click loads this file while Slack is waiting, and needs neither module.
     const { fingerprintOf } = await import('../site/subjects/fingerprint');
     const { start } = await import('./core/commands/start');
     const { subject, facts, content } = state;
@@ -123,6 +124,7 @@ export function createApprovals(deps: Deps) {
     what: Note,
     id = `${what.type}:${stored.version}`,
   ): Promise<StoredApproval> {
+    const { decide } = await import('./core/decide');
     const cause = { id, correlation: correlationAfter(stored, deps.correlation) };
     const applied = await records.change(stored.id, cause, (state, now) => decide(state, what, now), {
       current: stored,
@@ -134,6 +136,7 @@ export function createApprovals(deps: Deps) {
    * Records a decision that was refused before it was stored, so that the deadline doesn't treat the person as silent.
    */
   async function noteRefused(stored: StoredApproval, attempt: Attempt, receivedAt: Instant): Promise<void> {
+    const { noteObjection } = await import('./core/silence');
     await untilSaved(stored, async (current) => {
       const state = noteObjection(current.state, attempt, receivedAt);
       return state === current.state ? current : records.save({ ...current, state }, [], clock.now());

@@ -1,6 +1,7 @@
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Refusal } from './command';
-import { decide } from './decide';
+import { checkDecision, checkReminder, checkWithdrawal } from './commands/checks';
+import { answerQuestion } from './commands/questions';
 import { isOverdue } from './due';
 import type { ApprovalEvent } from './event';
 import type { Approval } from './model';
@@ -57,10 +58,23 @@ const isSame = (one: Click, other: Click): boolean => {
   return JSON.stringify(one.command, members) === JSON.stringify(other.command, members);
 };
 
-function certainRefusal(approval: Approval, { command, receivedAt }: Click): Refusal | undefined {
-  if (command.type === 'reassign-in-slack') return approval.status === 'pending' ? undefined : 'approval-closed';
-  const tried = decide(approval, command, { at: receivedAt, sequence: Number.MAX_SAFE_INTEGER });
-  return tried.ok || mayPassLater(approval, command.step, tried.error) ? undefined : tried.error;
+function certainRefusal(approval: Approval, click: Click): Refusal | undefined {
+  const checked = check(approval, click);
+  return checked.ok || mayPassLater(approval, click.command.step, checked.error) ? undefined : checked.error;
+}
+
+function check(approval: Approval, { command, receivedAt: at }: Click): Result<unknown, Refusal> {
+  if (command.type === 'withdraw') return checkWithdrawal(approval, command, at);
+  if (command.type === 'answer') return answerQuestion(approval, command, { at, sequence: Number.MAX_SAFE_INTEGER });
+  if (approval.status !== 'pending') return err('approval-closed');
+  switch (command.type) {
+    case 'decide':
+      return checkDecision(approval, command, { at });
+    case 'remind':
+      return checkReminder(approval, command, at);
+    case 'reassign-in-slack':
+      return ok(undefined);
+  }
 }
 
 /** Whether rereading the subject or a member list could lift the refusal. */

@@ -1,6 +1,6 @@
 import { type Instant, isExternal, type PersonId } from '../../base/shared/brand';
 import { isDeleted } from '../core/approval';
-import { isOffered } from '../core/commands/cast';
+import { isOffered } from '../core/commands/checks';
 import { decide } from '../core/decide';
 import { isUnnamedAddress } from '../core/eligibility';
 import type { Approval, Decision, DecisionKind, OpenStep, Outcome, Step } from '../core/model';

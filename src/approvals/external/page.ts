@@ -5,7 +5,7 @@ import { formatUtc } from '../../base/time/instant';
 import { changeText, partName } from '../../site/subjects/core/change-text';
 import { peopleIn, withNames } from '../../site/subjects/core/person-token';
 import { currentContent, hasChangedSinceDecision } from '../core/approval';
-import { needsComment } from '../core/commands/cast';
+import { needsComment } from '../core/commands/checks';
 import { DECISION_LABEL } from '../core/labels';
 import type { Approval, DecisionKind, Step } from '../core/model';
 import { deciderOf } from '../core/steps';

@@ -5,7 +5,7 @@ import type { ButtonType } from '../../messaging/bridge/engine';
 import { canDecideInSlack, type SlackBehavior } from '../../messaging/core/delivery';
 import { DEFAULT_BEHAVIOR } from '../../messaging/workspaces/model';
 import type { Subject } from '../../site/subjects/core/model';
-import { isOffered, needsComment } from '../core/commands/cast';
+import { isOffered, needsComment } from '../core/commands/checks';
 import { DECISION_LABEL } from '../core/labels';
 import type { DecisionKind, Step } from '../core/model';
 import { BUTTONS, type ButtonId } from './actions';

@@ -21,7 +21,7 @@ import type { SubjectAccess } from '../../site/subjects/access';
 import { unknownAccessText, type View } from '../../site/subjects/core/view';
 import { withoutWaiting } from '../../site/subjects/prompt-access';
 import { accessOfReader } from '../../site/subjects/reader-access';
-import { needsComment } from '../core/commands/cast';
+import { needsComment } from '../core/commands/checks';
 import { awaitsAnswer, questionAt } from '../core/commands/questions';
 import type { Vote } from '../core/definition';
 import { DECISION_LABEL } from '../core/labels';

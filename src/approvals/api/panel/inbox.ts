@@ -4,7 +4,7 @@ import { call } from '../../../features/call';
 import type { InboxSnapshot } from '../../../features/first-views/engine';
 import { type Subject, subjectRef } from '../../../site/subjects/core/model';
 import type { View } from '../../../site/subjects/core/view';
-import { isOffered, needsComment } from '../../core/commands/cast';
+import { isOffered, needsComment } from '../../core/commands/checks';
 import { isOwnRequest } from '../../core/seat';
 import { seenOf } from '../../core/seen';
 import {

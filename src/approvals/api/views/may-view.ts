@@ -1,6 +1,6 @@
 import { type Instant, toAccountId, toExternalId } from '../../../base/shared/brand';
 import type { Command } from '../../core/command';
-import { isOffered, needsComment } from '../../core/commands/cast';
+import { isOffered, needsComment } from '../../core/commands/checks';
 import { decide } from '../../core/decide';
 import type { Approval, Caller, DecisionKind, Step } from '../../core/model';
 import { isOwnRequest, seatOf } from '../../core/seat';

@@ -2,19 +2,12 @@ import { type Instant, isExternal, type PersonId } from '../../../base/shared/br
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { Command, Refusal } from '../command';
 import { MAX_PEOPLE, type Quorum, type Rule } from '../definition';
-import {
-  type Approver,
-  type Caller,
-  MAX_REASON_CHARS,
-  type OpenStep,
-  type PendingApproval,
-  REMINDER_INTERVAL_MS,
-} from '../model';
+import { type Approver, type Caller, MAX_REASON_CHARS, type OpenStep, type PendingApproval } from '../model';
 import { hasEmptyPlace } from '../quorum';
-import { exclusionRefusal, stepRefusal } from '../seat';
-import { countPeople, currentApprovers, deciderOf, isUndecided } from '../steps';
+import { exclusionRefusal } from '../seat';
+import { countPeople, currentApprovers, deciderOf } from '../steps';
 import { reevaluateStep, SYSTEM, type Transition, withStep } from '../transition';
-import { awaitsModerator } from '../vote';
+import { checkReminder, findOpenStep } from './checks';
 
 type CommandOf<T extends Command['type']> = Extract<Command, { type: T }>;
 
@@ -83,34 +76,21 @@ export function addApprover(
   });
 }
 
-/**
- * Reminds the undecided approvers, or the moderator if the vote is waiting only for them. Allowed at most once an hour.
- */
+/** Reminds the undecided approvers, or the moderator if the vote is waiting only for them. */
 export function remind(
   approval: PendingApproval,
   { by, step: index }: CommandOf<'remind'>,
   at: Instant,
 ): Result<Transition, Refusal> {
-  if (by.id !== approval.requester && !by.admin) return err('not-allowed');
-  const found = findOpenStep(approval, index, at);
+  const found = checkReminder(approval, { by, step: index }, at);
   if (!found.ok) return found;
-  const step = found.value;
-  if (approval.outdatedAt !== undefined) return err('outdated');
-  if (step.remindedAt !== undefined && at < step.remindedAt + REMINDER_INTERVAL_MS) return err('reminded-recently');
-  if (!step.approvers.some(isUndecided) && !awaitsModerator(approval, step)) return err('nobody-to-remind');
 
+  const step = found.value;
   const number = step.reminders + 1;
   return ok({
     next: withStep(approval, index, { ...step, reminders: number, remindedAt: at }),
     events: [{ type: 'step.reminded', step: index, number, by: { type: 'account', accountId: by.id } }],
   });
-}
-
-function findOpenStep(approval: PendingApproval, index: number, at: Instant): Result<OpenStep, Refusal> {
-  const step = approval.steps[index];
-  if (step === undefined) return err('step-not-open');
-  const refusal = stepRefusal(step, at);
-  return step.status === 'open' && refusal === undefined ? ok(step) : err(refusal ?? 'step-not-open');
 }
 
 function refusalFor(

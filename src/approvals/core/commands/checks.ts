@@ -1,0 +1,162 @@
+import type { Instant, PersonId } from '../../../base/shared/brand';
+import { err, ok, type Result } from '../../../base/shared/result';
+import type { Command, Refusal } from '../command';
+import {
+  type Approval,
+  type Approver,
+  type Decision,
+  type DecisionKind,
+  MAX_COMMENT_CHARS,
+  type OpenStep,
+  type PendingApproval,
+  REMINDER_INTERVAL_MS,
+  type Step,
+} from '../model';
+import { type Seat, seatOf, stepRefusal } from '../seat';
+import { deciderOf, isEscalatedTo, isUndecided, readersOf } from '../steps';
+import type { Now } from '../transition';
+import { awaitsModerator } from '../vote';
+
+/**
+ * The checks for deciding, undoing and reminding. They are kept apart from the commands' effects, because a click runs
+ * only the checks while Slack waits, and shouldn't have to load the rest of the engine.
+ */
+
+type CommandOf<T extends Command['type']> = Extract<Command, { type: T }>;
+type Cast = CommandOf<'decide'>;
+
+/** Returns the place in which the decision would count. */
+export function checkDecision(
+  approval: PendingApproval,
+  command: Cast,
+  { at, receivedAt }: Pick<Now, 'at' | 'receivedAt'>,
+): Result<Seat, Refusal> {
+  const found = seatOf(approval, command.by, { at, receivedAt, only: command.step, preferred: command.verified });
+  if (!found.ok) return found;
+  const { step, approver } = found.value;
+  const refusal = refuseStale(approval, step, command) ?? refuseInvalid(step, approver, command);
+  return refusal === undefined ? found : err(refusal);
+}
+
+function refuseStale(approval: PendingApproval, step: OpenStep, { by, round }: Cast): Refusal | undefined {
+  if (approval.outdatedAt !== undefined) return 'outdated';
+  return round !== undefined && readersOf(step).get(by) !== round ? 'asked-anew' : undefined;
+}
+
+function refuseInvalid(step: OpenStep, approver: Approver, { kind, comment, options }: Cast): Refusal | undefined {
+  if (!isOffered(step, kind)) return 'kind-not-offered';
+  if (comment !== undefined && comment.length > MAX_COMMENT_CHARS) return 'comment-too-long';
+  if (needsComment(step, kind) && isBlank(comment)) return 'comment-required';
+  return kind === 'vote' ? refuseOptions(step, approver, options ?? []) : undefined;
+}
+
+export const isBlank = (comment: string | undefined): boolean => comment === undefined || comment.trim() === '';
+
+export function isOffered({ vote, allow }: Pick<OpenStep, 'vote' | 'allow'>, kind: DecisionKind): boolean {
+  switch (kind) {
+    case 'approve':
+    case 'reject':
+      return vote === undefined;
+    case 'vote':
+      return vote !== undefined;
+    case 'request-changes':
+      return allow.requestChanges;
+    case 'abstain':
+      return allow.abstain;
+  }
+}
+
+/** Requesting changes counts as a rejection here, because it also needs an explanation. */
+export const needsComment = ({ comment }: Pick<OpenStep, 'comment'>, kind: DecisionKind): boolean =>
+  comment === 'always' || (comment === 'on-reject' && (kind === 'reject' || kind === 'request-changes'));
+
+/** An approver who decides alone must choose a single option. */
+function refuseOptions(step: OpenStep, approver: Approver, options: readonly number[]): Refusal | undefined {
+  const { vote } = step;
+  const known = options.every((option) => vote?.options[option] !== undefined);
+  if (!known || options.length === 0 || new Set(options).size < options.length) return 'unknown-option';
+  const one = vote?.choice === 'single' || isEscalatedTo(step, approver);
+  return one && options.length > 1 ? 'one-option-only' : undefined;
+}
+
+export type FoundDecision = {
+  readonly index: number;
+  readonly step: Step;
+  readonly approver: Approver;
+  readonly decision: Decision;
+};
+
+/**
+ * Returns the decision to withdraw, which is possible while its step is open. A decision that closed the step can be
+ * withdrawn during the undo window, unless another decision followed or the outcome is final.
+ */
+export function checkWithdrawal(
+  approval: Approval,
+  { by, step: only, succeeded = false }: CommandOf<'withdraw'>,
+  receivedAt: Instant,
+): Result<FoundDecision, Refusal> {
+  const found = latestDecision(approval, by, only);
+  if (found === undefined) return err('nothing-to-withdraw');
+
+  const { step, decision } = found;
+  if (approval.status === 'pending' && step.status === 'open') {
+    const refusal = stepRefusal(step, receivedAt);
+    if (refusal !== undefined) return err(refusal);
+  } else if (!isInUndoTime(approval, found, receivedAt) && !isPendingReturn(approval, step, decision)) {
+    return err('too-late-to-withdraw');
+  }
+  // Two approvals for the same definition must not run at the same time.
+  if (approval.status !== 'pending' && succeeded) return err('started-anew');
+  return ok(found);
+}
+
+function latestDecision(approval: Approval, by: PersonId, only: number | undefined): FoundDecision | undefined {
+  const all = approval.steps.flatMap((step, index) =>
+    only !== undefined && only !== index
+      ? []
+      : step.approvers.flatMap((approver): FoundDecision[] => {
+          const { decision } = approver;
+          return decision !== undefined && deciderOf(approver) === by ? [{ index, step, approver, decision }] : [];
+        }),
+  );
+  return all.sort((one, other) => other.decision.sequence - one.decision.sequence)[0];
+}
+
+/** A request for changes can be withdrawn until the requester has changed the content. */
+const isPendingReturn = ({ changed }: Approval, step: Step, decision: Decision) =>
+  step.status === 'returned' &&
+  decision.kind === 'request-changes' &&
+  (changed === undefined || changed.at < step.returnedAt);
+
+function isInUndoTime(approval: Approval, { step, decision }: FoundDecision, at: Instant): boolean {
+  const inTime = at < decision.at + approval.terms.undoMinutes * 60_000;
+  const closedStep = 'closedAt' in step && step.closedAt === decision.at;
+  const open = approval.status === 'pending' || (!approval.settled && approval.closedAt === decision.at);
+  const last = approval.steps.every(({ approvers }) =>
+    approvers.every((each) => each.decision === undefined || each.decision.sequence <= decision.sequence),
+  );
+  return inTime && closedStep && open && last && step.status !== 'skipped';
+}
+
+/** Returns the step to send a reminder for. The requester or an admin can send one at most once an hour. */
+export function checkReminder(
+  approval: PendingApproval,
+  { by, step: index }: Omit<CommandOf<'remind'>, 'type'>,
+  at: Instant,
+): Result<OpenStep, Refusal> {
+  if (by.id !== approval.requester && !by.admin) return err('not-allowed');
+  const found = findOpenStep(approval, index, at);
+  if (!found.ok) return found;
+  const step = found.value;
+  if (approval.outdatedAt !== undefined) return err('outdated');
+  if (step.remindedAt !== undefined && at < step.remindedAt + REMINDER_INTERVAL_MS) return err('reminded-recently');
+  if (!step.approvers.some(isUndecided) && !awaitsModerator(approval, step)) return err('nobody-to-remind');
+  return found;
+}
+
+export function findOpenStep(approval: PendingApproval, index: number, at: Instant): Result<OpenStep, Refusal> {
+  const step = approval.steps[index];
+  if (step === undefined) return err('step-not-open');
+  const refusal = stepRefusal(step, at);
+  return step.status === 'open' && refusal === undefined ? ok(step) : err(refusal ?? 'step-not-open');
+}
