@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { optionalLazy } from '../base/ledger/optional-lazy';
 import { owedShape } from '../base/ledger/owed';
 import type { Stored } from '../base/ledger/record';
 import { toAccountId, toApprovalId, toDefinitionId, toPersonId } from '../base/shared/brand';
@@ -71,7 +72,7 @@ const approver = z.object({
   /** Only in format 1 records. The front end still receives this field for those records. */
   wasCleared: z.optional(z.literal(true)),
   /** Set when the approver is no longer asked. Their messages still show the outcome. */
-  left: z.optional(
+  left: optionalLazy(() =>
     z.object({
       reason: z.enum(['reassigned', 'no-longer-named', 'inactive']),
       at: instant,
@@ -205,7 +206,7 @@ const fieldValues = z.lazy(() =>
     }),
   ),
 );
-const fields = z.lazy(() =>
+const fields = optionalLazy(() =>
   z.object({
     atStart: fieldValues,
     /** For a record created without fields, the first sequence whose messages show the fields. */
@@ -246,7 +247,7 @@ const terms = {
   follows: z.optional(z.pipe(z.string(), z.transform(toApprovalId))),
   basis: fingerprint,
   /** The differences from `basis` that Baton has seen. `digest` identifies the latest content. */
-  changed: z.optional(
+  changed: optionalLazy(() =>
     z.object({ at: instant, digest: z.string(), version: z.optional(z.number()), changes: z.array(change) }),
   ),
   /** The latest page version that was a major edit but left the watched content unchanged. */
@@ -265,7 +266,7 @@ const terms = {
   /** The project or space in which the approval started. Set only while the subject is in a different one. */
   movedFrom: z.optional(z.string()),
   /** The field values that the step conditions read. Missing if there are none. */
-  fields: z.optional(fields),
+  fields,
   /** Steps that were left out of an approved approval, but whose conditions are now true. Missing if there are none. */
   missingSteps: z.optional(z.array(index)),
   /** When the approval became outdated, because its content changed or steps are missing. */

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { optionalLazy } from '../../base/ledger/optional-lazy';
 import { toAccountId, toDefinitionId, toPersonId, toSlackTeamId } from '../../base/shared/brand';
 import type { DefinitionFault } from '../../base/shared/faults';
 import { normalizeText } from '../../base/shared/names';
@@ -57,7 +58,7 @@ const quorum = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('any-of'), rules: z.array(rule), ...fail }),
 ]);
 
-const vote = z.lazy(() =>
+const vote = optionalLazy(() =>
   z.strictObject({
     /** If an option with `rejects` wins, the step is rejected. */
     options: z.array(z.strictObject({ name: text, rejects: z._default(z.boolean(), false) })),
@@ -96,7 +97,7 @@ export const definedStep = z.strictObject({
   asks,
   quorum,
   /** Turns the step into a vote: approvers choose among options, and the quorum counts voters. */
-  vote: z.optional(vote),
+  vote,
   allow: z._default(
     z.strictObject({ requestChanges: z._default(z.boolean(), false), abstain: z._default(z.boolean(), false) }),
     { requestChanges: false, abstain: false },
@@ -104,7 +105,7 @@ export const definedStep = z.strictObject({
   comment: z._default(z.enum(['never', 'on-reject', 'always']), 'never'),
   exclude: z._default(z.array(exclusion), []),
   /** The step is left out until this condition is true. */
-  when: z.optional(condition),
+  when: optionalLazy(() => condition),
   deadline: z.optional(deadline),
   /** Overrides the approval's setting. */
   delivery: z.optional(delivery),
@@ -136,7 +137,7 @@ const changes = z.strictObject({
 });
 /** Settings for the whole approval. A running approval keeps the settings it started with. */
 export const definedTerms = z.strictObject({
-  calendar: z.optional(calendar),
+  calendar: optionalLazy(() => calendar),
   changes: z.prefault(changes, {}),
   /** For how many minutes (0 to 60) a decision that closed its step can be withdrawn. */
   undoMinutes: z._default(z.number(), 0),
@@ -154,7 +155,7 @@ export const definitionParts = {
   scope: z._default(scope, { type: 'global' }),
   steps: z.array(definedStep),
   /** An approval starts automatically when this condition becomes true for a subject in scope. */
-  startWhen: z.optional(condition),
+  startWhen: optionalLazy(() => condition),
   terms: z.prefault(definedTerms, {}),
 };
 

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
+import { optionalLazy } from '../../base/ledger/optional-lazy';
 import { pagesOf } from '../../base/ledger/paging';
 import type { EntityQuery, EntityWrite, Store } from '../../base/ports';
 import { type PersonId, toAccountId, toPersonId, toSlackTeamId, toSlackUserId } from '../../base/shared/brand';
@@ -83,8 +84,8 @@ const data = z.object({
   lost: z.optional(z.array(posted)),
   asking: z.optional(z.number()),
   replaced: z.optional(z.object({ ts: z.string(), by: z.string() })),
-  audience: z.optional(z.object({ members: accounts, others: accounts })),
-  webhook: z.optional(
+  audience: optionalLazy(() => z.object({ members: accounts, others: accounts })),
+  webhook: optionalLazy(() =>
     z.object({
       name: z.string(),
       type: z.string(),
