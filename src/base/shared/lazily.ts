@@ -24,7 +24,10 @@ export function lazilyFor<A extends readonly unknown[], T>(
   };
 }
 
-/** Returns a proxy that loads the real object on the first call. All of its methods must therefore be async. */
+/**
+ * Returns a proxy that loads the real object on the first call. All of its methods must therefore be async, and
+ * spreading it copies nothing.
+ */
 export function onDemand<T extends { readonly [K in keyof T]: (...args: never[]) => Promise<unknown> }>(
   load: () => Promise<T>,
 ): T {

@@ -12,6 +12,7 @@ import {
 } from '../../base/shared/http-answer';
 import { type Effect, toFault, unanswered } from './errors';
 import type { Pacing } from './rate-pacing';
+import { TIMEOUT_MS } from './timeouts';
 
 export type SlackWeb = {
   readonly http: HttpFetch;
@@ -20,12 +21,6 @@ export type SlackWeb = {
   /** Lets tests run without waiting. */
   readonly deadline?: (ms: number) => AbortSignal;
 };
-
-/**
- * The time limit for a call, including reading the response body. Modals get less time, because their trigger expires
- * after three seconds.
- */
-export const TIMEOUT_MS = { modal: 2_500, usual: 10_000 } as const;
 
 export type Call = (
   method: string,

@@ -2,9 +2,10 @@ import type { HomeView, KnownBlock, ModalView } from '@slack/types';
 import type { SlackTeamId, SlackUserId } from '../../base/shared/brand';
 import { PermanentError } from '../../base/shared/errors';
 import { readOrThrow } from '../../base/shared/parse';
-import { type Call, createCall, type SlackWeb, TIMEOUT_MS } from './call';
+import { type Call, createCall, type SlackWeb } from './call';
 import { unanswered } from './errors';
 import * as shapes from './shapes';
+import { TIMEOUT_MS } from './timeouts';
 
 export type Message = { readonly text: string; readonly blocks: readonly KnownBlock[] };
 export type SlackMessageRef = { readonly channel: string; readonly ts: string };

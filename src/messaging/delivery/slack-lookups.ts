@@ -2,9 +2,9 @@ import type { Ports } from '../../base/ports';
 import type { SlackUserId } from '../../base/shared/brand';
 import { describeError, PermanentError, TransientError } from '../../base/shared/errors';
 import { onDemand } from '../../base/shared/lazily';
-import { TIMEOUT_MS } from '../../clients/slack/call';
 import type { SlackClient } from '../../clients/slack/client';
 import type { Pacing } from '../../clients/slack/rate-pacing';
+import { TIMEOUT_MS } from '../../clients/slack/timeouts';
 import { linkMismatchOf } from '../../site/people/core/identity';
 import type { SlackPair } from '../../site/people/core/model';
 import type { Workspace } from '../../site/people/slack-members';
@@ -30,7 +30,8 @@ export function createSlackLookups(ports: Ports, { connections, clientOf, pacing
     const { connections: all } = await connections.all();
     const usable = all.filter(isUsable).sort((one, other) => Number(other.isDefault) - Number(one.isDefault));
     return usable.map((each) => ({
-      ...clientOf(each),
+      listUsers: clientOf(each).listUsers,
+      userById: clientOf(each).userById,
       // Baton never posts to a person it can't look up, so a failed lookup may be the only sign of an outage.
       personByEmail: (email: string) =>
         clientOf(each)

@@ -1,7 +1,8 @@
 import type { Config } from '../../base/config';
 import type { Ports } from '../../base/ports';
 import type { SlackTeamId } from '../../base/shared/brand';
-import { createSlackClient } from '../../clients/slack/client';
+import { onDemand } from '../../base/shared/lazily';
+import type { SlackClient } from '../../clients/slack/client';
 import { createPacing } from '../../clients/slack/rate-pacing';
 import { type Connection, createConnections } from './connections';
 import { createWatch } from './watch';
@@ -13,8 +14,10 @@ export function createSlackClients(ports: Ports, config: Config, check: Check) {
   const pacing = createPacing(ports);
   const web = { http: ports.http, apiUrl: config.slackApiUrl, pacing };
   const watch = createWatch({ log: ports.log, check });
-  const plainClientOf = ({ botToken, team, movedChannels }: Connection) =>
-    createSlackClient(web, botToken, team, movedChannels);
+  // Loaded on demand, because a click is answered through its response URL and needs no client.
+  const client = (token: string, team?: SlackTeamId, moved?: Connection['movedChannels']): SlackClient =>
+    onDemand(async () => (await import('../../clients/slack/client')).createSlackClient(web, token, team, moved));
+  const plainClientOf = ({ botToken, team, movedChannels }: Connection) => client(botToken, team, movedChannels);
 
   return {
     connections: createConnections(ports),
@@ -23,7 +26,7 @@ export function createSlackClients(ports: Ports, config: Config, check: Check) {
     /** A client that doesn't check for a lost connection when a call is refused. */
     plainClientOf,
     /** A client for a token that isn't part of a connection yet. */
-    client: (token: string, team?: SlackTeamId) => createSlackClient(web, token, team),
+    client,
   };
 }
 

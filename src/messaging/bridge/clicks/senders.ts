@@ -1,8 +1,8 @@
 import type { AccountId, SlackTeamId, SlackUserId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
-import { TIMEOUT_MS } from '../../../clients/slack/call';
 import type { SlackClient } from '../../../clients/slack/client';
 import type { SlackPerson } from '../../../clients/slack/shapes';
+import { TIMEOUT_MS } from '../../../clients/slack/timeouts';
 import { type Connection, isUsable } from '../../workspaces/model';
 import type { Sender } from '../requests/parse';
 

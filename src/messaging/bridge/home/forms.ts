@@ -1,8 +1,8 @@
 import type { ModalView } from '@slack/types';
 import { type AccountId, isExternal } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
-import { TIMEOUT_MS } from '../../../clients/slack/call';
 import type { SlackClient } from '../../../clients/slack/client';
+import { TIMEOUT_MS } from '../../../clients/slack/timeouts';
 import { DELEGATE_FORM, DELEGATE_HERE_FORM, DIGEST_FORM, OWN_FORMS, SETTINGS_FORM } from '../../blocks/actions';
 import type { DigestPlan } from '../../core/digest';
 import type { Preferences, QuietHours } from '../../core/quiet';
