@@ -49,7 +49,7 @@ export function restrictionHandlers({ store, people, siteUrl }: ConfluenceSite) 
     if (page === undefined) throw refuseV1(404, 'No content found');
     const hasPermission = isVisible(store, account, page);
     const errors = hasPermission ? [] : [{ translation: 'User does not have permission to the content', args: [] }];
-    return { status: 200, body: { hasPermission, errors, _links: {} } };
+    return { status: 200, body: { hasPermission, errors, _links: {} }, points: 3 };
   }
 
   return {

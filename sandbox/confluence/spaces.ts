@@ -48,6 +48,7 @@ export function spaceHandlers(site: ConfluenceSite) {
       return {
         status: 200,
         body: { operations: allowed.map(({ key, targetType }) => ({ operation: key, targetType })) },
+        points: 1 + 2 * allowed.length,
       };
     },
     'GET /wiki/api/v2/spaces/{id}/pages': (call) => {

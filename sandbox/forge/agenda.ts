@@ -82,9 +82,7 @@ export function createAgenda({ store, deliveries, schedules, clock }: Deps): Age
   }
 
   function remainingWork() {
-    const nextDueAt = store.nextDueAt();
-    const waiting = Object.values(store.counts()).reduce((sum, each) => sum + each.waiting, 0);
-    return { waiting, nextDueAt };
+    return { waiting: store.waiting(), nextDueAt: store.nextDueAt() };
   }
 
   return {

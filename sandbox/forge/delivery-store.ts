@@ -133,6 +133,7 @@ export function createDeliveryStore({ database }: Pick<Documents, 'database'>) {
       const rows = prepare('SELECT module, status, count(*) AS n FROM forge_work GROUP BY module, status').all();
       return countsByModule(rows);
     },
+    waiting: (): number => Number(queryNumber(`SELECT count(*) AS n FROM forge_work WHERE status = 'waiting'`)),
     failures: (): Failure[] =>
       prepare(`SELECT * FROM forge_work WHERE status = 'failed' ORDER BY position DESC LIMIT 100`)
         .all()

@@ -53,7 +53,7 @@ export type Functions = {
 };
 
 export function createFunctions(deps: Deps): Functions {
-  const { manifest, site, clock, faults, meter } = deps;
+  const { manifest, site, clock, meter } = deps;
   const files = new Map<string, Promise<AppModule>>();
   const active = new Set<RunningInvocation>();
   let aborted = false;
@@ -82,7 +82,8 @@ export function createFunctions(deps: Deps): Functions {
   async function run(call: FunctionCall): Promise<FunctionResult> {
     const handler = await handlerOf(call.function);
     const startedAt = performance.now();
-    const { running, interrupted } = start(call, clock, faults, meter, deps.nextId());
+    const memoryMB = find(call.function).runtime?.memoryMB ?? manifest.memoryMB;
+    const { running, interrupted } = start(deps, call, memoryMB);
     active.add(running);
     if (aborted) running.end('died');
     const timer = setTimeout(() => running.end('timed-out'), call.limitMs);
@@ -138,7 +139,9 @@ async function importFile(file: string): Promise<AppModule> {
   return module;
 }
 
-function start(call: FunctionCall, clock: SandboxClock, faults: Faults, meter: Meter, id: string) {
+function start({ clock, faults, meter, nextId }: Deps, call: FunctionCall, memoryMB: number) {
+  const id = nextId();
+  const lineage = call.lineage ?? id;
   const startedAt = clock.now();
   const death = faults.take(`function:${call.function}`, ['death']);
   let finish: (outcome: 'died' | 'timed-out') => void = () => {};
@@ -147,9 +150,9 @@ function start(call: FunctionCall, clock: SandboxClock, faults: Faults, meter: M
   });
   const running: RunningInvocation = {
     id,
-    record: meter.begin({ id, function: call.function, module: call.module.key, startedAt }),
+    record: meter.begin({ id, function: call.function, module: call.module.key, lineage, memoryMB, startedAt }),
     accountId: call.accountId,
-    lineage: call.lineage ?? id,
+    lineage,
     death: death?.kind === 'death' ? death : undefined,
     calls: 0,
     ended: false,

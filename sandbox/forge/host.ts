@@ -92,7 +92,7 @@ function logMissingFeatures<Args extends unknown[]>(
 /** Emulates Forge for one installation: everything between the products and the app's functions. */
 export function createHost(deps: HostDeps): Host {
   const { manifest, site, documents, clock, faults, kvs, quota, products, turnstile = OPEN_TURNSTILE } = deps;
-  const meter = createMeter(manifest.memoryMB);
+  const meter = createMeter();
   const gate = createGate({ clock, manualClock: deps.manualClock, faults, turnstile });
   const deliveryStore = createDeliveryStore(documents);
   const broken = createBrokenPlatform({ ...deps, assumptions: openAssumptions(documents) });

@@ -39,6 +39,7 @@ const functionModule = z.looseObject({
   key,
   handler: z.string().regex(/^[\w-]+\.\w+$/, 'must be file.export'),
   timeoutSeconds: z.number().int().min(1).max(900).optional(),
+  runtime: z.looseObject({ memoryMB: z.number().optional() }).optional(),
 });
 const webTriggerModule = z.looseObject({
   key,

@@ -6,11 +6,16 @@ export type Invocation = {
   id: string;
   function: string;
   module: string;
+  /** The ID of the invocation that this one stems from through queued tasks, or its own ID. */
+  lineage: string;
+  memoryMB: number;
   startedAt: number;
   ms: number;
   kvs: KvsUsage;
   queuePushes: number;
   restPoints: number;
+  /** Each call to Jira or Confluence, such as `jira:GET /rest/api/3/issue/{id}`. */
+  restCalls: { label: string; points: number }[];
   slackCalls: number;
   egress: number;
   outcome: Outcome;
@@ -21,7 +26,7 @@ export type Invocation = {
 export type KvsUsage = { reads: number; writes: number; readBytes: number; writeBytes: number };
 
 export type Meter = {
-  begin(call: { id: string; function: string; module: string; startedAt: number }): Invocation;
+  begin(call: Pick<Invocation, 'id' | 'function' | 'module' | 'lineage' | 'memoryMB' | 'startedAt'>): Invocation;
   /** Records the outcome, duration, and cost. */
   end(invocation: Invocation, ended: { outcome: Outcome; ms: number; error?: string }): void;
   all(): readonly Invocation[];
@@ -33,7 +38,7 @@ const GB = 1e9;
 /** 2026 prices: https://developer.atlassian.com/platform/forge/forge-platform-pricing/ */
 const USD = { gbSecond: 0.000025, readGb: 0.055, writtenGb: 1.09 };
 
-export function createMeter(memoryMB: number): Meter {
+export function createMeter(): Meter {
   const invocations: Invocation[] = [];
 
   return {
@@ -44,6 +49,7 @@ export function createMeter(memoryMB: number): Meter {
         kvs: { reads: 0, writes: 0, readBytes: 0, writeBytes: 0 },
         queuePushes: 0,
         restPoints: 0,
+        restCalls: [],
         slackCalls: 0,
         egress: 0,
         outcome: 'running',
@@ -57,7 +63,7 @@ export function createMeter(memoryMB: number): Meter {
       invocation.outcome = outcome;
       invocation.ms = ms;
       if (error !== undefined) invocation.error = error;
-      invocation.costUsd = costUsd(invocation, memoryMB);
+      invocation.costUsd = costUsd(invocation, invocation.memoryMB);
     },
     all: () => invocations,
     clear() {

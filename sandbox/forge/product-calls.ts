@@ -57,7 +57,10 @@ export function createProductCalls({ manifest, site, gate, quota, products }: De
         }),
       effect: async () => {
         if (caller === undefined) return toProxyError(401, 'NEEDS_AUTHENTICATION_ERR');
-        return quota.refusal(product) ?? countPoints(invocation, quota, await products[product].fetch(request, caller));
+        return (
+          quota.refusal(product) ??
+          countPoints(invocation, quota, label, await products[product].fetch(request, caller))
+        );
       },
     });
   };
@@ -76,9 +79,10 @@ function toRequest(url: string, init: RequestInit): Request {
   return new Request(url, { ...init, headers });
 }
 
-function countPoints(invocation: RunningInvocation, quota: Quota, response: Response): Response {
+function countPoints(invocation: RunningInvocation, quota: Quota, label: string, response: Response): Response {
   const points = Number(response.headers.get(POINTS_HEADER) ?? 0);
   invocation.record.restPoints += points;
+  invocation.record.restCalls.push({ label, points });
   const answer = withoutPoints(response);
   for (const [name, value] of Object.entries(quota.spend(points))) {
     // A burst refusal has its own limit headers.

@@ -11,7 +11,14 @@ const HOSTS = ['api.postmarkapp.com', 'api.sendgrid.com', 'api.resend.com'];
 function given(declared: readonly string[], { withMail = true } = {}) {
   const addresses = declared.map((host) => `{ address: ${host} }`).join(', ');
   const manifest = parseManifest(MANIFEST.replace('backend: [', `backend: [${addresses}${addresses && ', '}`));
-  const record = createMeter(256).begin({ id: 'i', function: 'f', module: 'm', startedAt: 0 });
+  const record = createMeter().begin({
+    id: 'i',
+    function: 'f',
+    module: 'm',
+    lineage: 'i',
+    memoryMB: 256,
+    startedAt: 0,
+  });
   const live: RunningInvocation = {
     ...{ id: 'i', record, accountId: undefined, lineage: 'i', death: undefined, calls: 0, ended: false },
     end: () => {},

@@ -3,6 +3,7 @@ import { Queue } from '@forge/events';
 import { kvs } from '@forge/kvs';
 import { expect, it } from 'vitest';
 import { costUsd } from '../../../sandbox/forge/meter';
+import { openStory } from '../../support/story';
 import { callHook, fakeSandbox, hookOf } from './fake-app';
 
 it('counts the usage of an invocation', async () => {
@@ -31,6 +32,17 @@ it('counts the usage of an invocation', async () => {
   expect(invocation?.restPoints).toBeGreaterThan(0);
   expect(invocation?.costUsd).toBeGreaterThan(0);
   expect(points).toBeNull();
+});
+
+it('bills each function at its own memory size, or else at the app’s', async () => {
+  const story = await openStory();
+  await story.start('Release approval');
+  await story.press('ben', 'approve');
+
+  const last = (name: string) => story.sandbox.invocations().findLast((each) => each.function === name);
+  const click = last('slack-interactivity');
+  expect([click?.memoryMB, last('run-relay')?.memoryMB]).toEqual([1024, 256]);
+  expect(click?.costUsd).toBe(click && costUsd(click, 1024));
 });
 
 it('prices compute time, reads and writes as Forge does', () => {
