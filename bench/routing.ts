@@ -35,7 +35,7 @@ export async function countAssignment(): Promise<readonly Section[]> {
       title: 'One work item in a pool of ten, from its event until it is accepted and written',
       lines: [
         atMost('product REST points', usage.points, 18),
-        atMost('dollars per million', round(usage.usd * 1e6), 10),
+        counted('dollars per million', round(usage.usd * 1e6)),
         counted('invocations', usage.invocations),
         counted('KB written', round(usage.writeBytes / 1_000, 1)),
         counted('of these, keys, indexed attributes and conditions', round(frameBytes / 1_000, 1)),

@@ -12,6 +12,8 @@ import { record } from './recording';
 import { countAssignment, countBurst } from './routing';
 import { raceRules } from './rules';
 import { countScreens } from './screens';
+import { countBulkEdit } from './site/bulk-edit';
+import { countSite } from './site/report';
 import { countTeamLoad } from './team-load';
 import { countThousand } from './thousand';
 import { countTraces } from './trace';
@@ -27,6 +29,9 @@ console.error = () => {};
 /** An optional argument limits the run to one key of `named`, or to `cold`, the first request of a cold process. */
 const [, , only] = process.argv;
 const named: Record<string, readonly (() => readonly Section[] | Promise<readonly Section[]>)[]> = {
+  site: [countSite, countBulkEdit],
+  hour: [countSite],
+  bulk: [countBulkEdit],
   clicks: [countClicks, raceDecide],
   crowd: [countHundred, countThousand],
   morning: [countMorning],
@@ -44,7 +49,7 @@ if (only !== undefined && only !== 'cold' && !Object.hasOwn(named, only)) {
 }
 
 const sections: Section[] = [];
-const parts = only === undefined ? Object.values(named).flat() : (named[only] ?? []);
+const parts = only === undefined ? new Set(Object.values(named).flat()) : (named[only] ?? []);
 for (const part of parts) sections.push(...(await part()));
 if (only === undefined || only === 'cold') {
   await withBundles(async (bundles) => {

@@ -9,7 +9,7 @@ import { accepted, openStory, RELEASES, TEAM } from './story';
 
 export const account = (name: string) => `712020:${name}-4f0b-4b51-9d2c-7c1e5a6b0000`;
 export const nameOf = (id: unknown) => /^712020:(\w+)-/.exec(String(id))?.[1];
-const slackUser = (name: string) => `U1${name.toUpperCase().padEnd(7, 'X')}`;
+export const slackUser = (name: string) => `U1${name.toUpperCase().padEnd(7, 'X')}`;
 
 /** A time in Berlin in December 2026. The 14th is a Monday. */
 export const berlin = (day: number, time: string) => Date.parse(`2026-12-${day}T${time}:00+01:00`);
@@ -20,7 +20,7 @@ export const OFFICE_HOURS = {
 /** A group with Ana and Bert. */
 export const SUPPORT_GROUP = { id: '5c0de0a1-6f35-4b2e-9d0c-1c6f9f2d7a77', name: 'support' };
 
-function worldWith(names: readonly string[]): World {
+export function worldWith(names: readonly string[]): World {
   const card = (name: string) => ({
     name: name.replace(/^./, (first) => first.toUpperCase()),
     email: `${name}@lighthouse.example`,

@@ -1,0 +1,97 @@
+import { costUsd, type Invocation } from '../../sandbox/forge/meter';
+import { atMost, counted, holds, type Line, type Section } from '../budget';
+import { printTable, round } from '../table';
+import { sum } from '../usage';
+import { BUSIEST_SHARE, HOUR_BUDGET, playBusiestHour } from './hour';
+import { CAUSES, type Charge } from './timeline';
+
+type Hour = Awaited<ReturnType<typeof playBusiestHour>>;
+
+/** The points that all sites share each hour: https://developer.atlassian.com/cloud/jira/platform/rate-limiting/ */
+const QUOTA = 65_000;
+/** Forge bills the time that a function waits, and the sandbox answers at once. No two calls are assumed to overlap. */
+const WAIT_MS = { forge: 30, outside: 200 };
+const DAYS_A_MONTH = 30;
+
+const invocationsOf = (charges: readonly Charge[], cause?: string): readonly Invocation[] =>
+  charges.flatMap((each) => (cause === undefined || each.cause === cause ? each.invocation : []));
+
+function usdWithWaiting({ ms, kvs, queuePushes, restCalls, egress, memoryMB }: Invocation): number {
+  const waitMs = (kvs.reads + kvs.writes + queuePushes) * WAIT_MS.forge + (restCalls.length + egress) * WAIT_MS.outside;
+  return costUsd({ ms: ms + waitMs, kvs }, memoryMB);
+}
+
+/** Schedules run around the clock. Everything else follows the day's activity, and every day is a working day. */
+const usdAMonth = (charges: readonly Charge[]): number =>
+  charges.reduce((usd, { cause, invocation }) => {
+    const hours = cause === 'background' ? 24 : 1 / BUSIEST_SHARE;
+    return usd + usdWithWaiting(invocation) * hours * DAYS_A_MONTH;
+  }, 0);
+
+function printCauses(charges: readonly Charge[]): void {
+  function rowOf(name: string, some: readonly Charge[]) {
+    const { points, invocations, readBytes, writes } = sum(invocationsOf(some));
+    return [name, points, invocations, round(readBytes / 1_000, 0), writes, round(usdAMonth(some))];
+  }
+  const rows = Object.entries(CAUSES).map(([cause, name]) =>
+    rowOf(
+      name,
+      charges.filter((each) => each.cause === cause),
+    ),
+  );
+  printTable(
+    'The busiest hour of a 500-person site, by cause',
+    ['cause', 'points', 'invocations', 'KB read', 'writes', 'dollars a month'],
+    [...rows, rowOf('All', charges)],
+  );
+}
+
+function printCalls(charges: readonly Charge[]): void {
+  const rows = Object.entries(CAUSES).flatMap(([cause, name]) => {
+    const calls = invocationsOf(charges, cause).flatMap(({ restCalls }) => restCalls);
+    return [...new Set(calls.map(({ label }) => label))].sort().map((label, nth) => {
+      const same = calls.filter((each) => each.label === label);
+      return [nth === 0 ? name : '', label, same.length, same.reduce((all, { points }) => all + points, 0)];
+    });
+  });
+  printTable('The same points, by call', ['cause', 'call', 'calls', 'points'], rows);
+}
+
+function worstOf(what: string, values: readonly number[], budget: number): Line {
+  const [worst, mean] = [Math.max(...values), values.reduce((all, each) => all + each, 0) / values.length];
+  return atMost(what, worst, budget, `${worst} (mean of ${values.length}: ${round(mean, 1)})`);
+}
+
+const allOf = (what: string, done: number, planned: number): Line => holds(what, done, `${planned}`, done === planned);
+
+export function linesOf({ charges, loads, edits, routed, approvals, decisions, unchanged }: Hour): readonly Line[] {
+  const pointsOf = (cause?: Charge['cause']) => sum(invocationsOf(charges, cause)).points;
+  const seconds = decisions.seenAfterMs.map((ms) => round(ms / 1_000, 1));
+  const failed = invocationsOf(charges).filter(({ outcome }) => outcome !== 'returned');
+  return [
+    atMost('the busiest hour: REST points', pointsOf(), HOUR_BUDGET),
+    counted(`sites that fit the quota of ${QUOTA} points`, Math.floor(QUOTA / pointsOf())),
+    counted(
+      `dollars a month, waiting ${WAIT_MS.forge} ms for the store and ${WAIT_MS.outside} ms for Jira or Slack`,
+      round(usdAMonth(charges)),
+    ),
+    ...Object.entries(unchanged).map(([view, points]) => atMost(`an unchanged ${view}: points an hour`, points, 10)),
+    worstOf('opening an empty panel: points', loads.empty, 3),
+    worstOf('opening any other panel: points', loads.filled, 6),
+    atMost(`${edits} edits that nothing concerns: points`, pointsOf('edits'), 0),
+    atMost('an assignment from creation to closed: points', round(pointsOf('routing') / routed.planned, 1), 18),
+    counted('an approval by two people: points', round(pointsOf('approvals') / approvals.planned, 1)),
+    worstOf('seconds until an active viewer sees a decision from Slack', seconds, 5),
+    allOf('decisions that their viewer saw', seconds.length, decisions.planned),
+    allOf('work items routed, assigned and closed', routed.done, routed.planned),
+    allOf('approvals approved', approvals.done, approvals.planned),
+    atMost('failed invocations', failed.length, 0),
+  ];
+}
+
+export async function countSite(): Promise<readonly Section[]> {
+  const hour = await playBusiestHour();
+  printCauses(hour.charges);
+  printCalls(hour.charges);
+  return [{ title: 'A site of 500 people, with five pools and ten automatic definitions', lines: linesOf(hour) }];
+}

@@ -1,0 +1,66 @@
+import { account, slackUser } from '../../test/support/help-desk';
+import { actionsOf, clickFor } from '../../test/support/slack-reading';
+import { accepted, TEAM } from '../../test/support/story';
+import { type Company, ROUTED_SPACES, type Subject } from './company';
+
+type Request = { readonly subject: Subject; readonly by: string; readonly approvers: readonly string[] };
+
+/** Presses a button in the person's Slack message about a subject. */
+export async function press({ sandbox }: Company, by: string, { name }: Subject, action: string): Promise<void> {
+  const user = slackUser(by);
+  const isAbout = new RegExp(`${name}\\b`);
+  const message = sandbox.slack
+    .open({ team: TEAM, user })
+    .conversations.flatMap(({ messages }) => messages)
+    .findLast((each) => isAbout.test(each.text) && actionsOf(each).includes(action));
+  if (message === undefined) throw new Error(`${by} has no button "${action}" for ${name}`);
+  await sandbox.slack.click({
+    team: TEAM,
+    channel: message.channel,
+    ts: message.ts,
+    user,
+    ...clickFor(message, action),
+  });
+}
+
+/** Creates a work item in a routed space. */
+export async function report({ sandbox, oneOf, anyone }: Company): Promise<Subject> {
+  const fields = {
+    project: { key: oneOf(ROUTED_SPACES) },
+    issuetype: { name: oneOf(['Bug', 'Task']) },
+    priority: { name: oneOf(['High', 'Medium', 'Medium', 'Low']) },
+    summary: 'Voucher is applied twice',
+  };
+  const { id, key } = await sandbox.jira.create(fields, account(anyone()));
+  return { kind: 'work-item', id, name: key };
+}
+
+/** Accepts the offer of a work item, and returns who did. */
+export async function accept(company: Company, item: Subject): Promise<string> {
+  const nominee = company.desk.asked(item.id);
+  if (nominee === undefined) throw new Error(`${item.name} was not offered`);
+  await press(company, nominee, item, 'accept');
+  return nominee;
+}
+
+/** Starts an approval: with a label if its definition starts on one, and otherwise in the panel. */
+export async function request(company: Company, kind: Subject['kind']): Promise<Request> {
+  const { story, call } = company;
+  const [subject, by] = [company.takeSubject(kind), company.anyone()];
+  const { id, label, approvers } = company.oneOf(company.definitions);
+  if (label === undefined) {
+    const input = { definitionId: id, requestId: `request-${subject.id}` };
+    accepted(await call(by, subject, 'approvals/preview', { definitionId: id }));
+    accepted(await call(by, subject, 'approvals/start', input));
+  } else if (kind === 'page') await story.labelPage(subject.id, account(by), label);
+  else await story.labelItem(subject.id, account(by), { add: label });
+  return { subject, by, approvers };
+}
+
+/** Changes a text that no rule or condition reads. */
+export async function editText({ sandbox, anyone, oneOf }: Company, { kind, id }: Subject): Promise<void> {
+  const [by, text] = [account(anyone()), `Reworded at ${sandbox.clock.now()}`];
+  if (kind === 'page') return sandbox.confluence.edit(id, text, by);
+  const description = { type: 'doc', version: 1, content: [{ type: 'paragraph', content: [{ type: 'text', text }] }] };
+  await sandbox.jira.edit(id, { fields: oneOf([{ summary: text }, { description }]) }, by);
+}
