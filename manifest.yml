@@ -364,6 +364,8 @@ modules:
       name: Start an approval
       function: action-start
       actionVerb: CREATE
+      resolver:
+        function: admin-resolver
       config:
         resource: app
       outputs:
@@ -422,6 +424,8 @@ modules:
       name: Cancel an approval
       function: action-cancel
       actionVerb: UPDATE
+      resolver:
+        function: admin-resolver
       config:
         resource: app
       outputs:
@@ -460,6 +464,8 @@ modules:
       name: Read an approval
       function: action-read
       actionVerb: GET
+      resolver:
+        function: admin-resolver
       config:
         resource: app
       outputs:

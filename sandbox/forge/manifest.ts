@@ -94,6 +94,7 @@ const actionModule = z.looseObject({
   key,
   function: key,
   config: z.looseObject({ resource: key }).optional(),
+  resolver: z.looseObject({ function: key }).optional(),
   outputs: z.record(z.string(), z.looseObject({ type: z.string(), nullable: z.boolean() })).default({}),
   inputs: z
     .record(
@@ -255,8 +256,10 @@ function validatorPages({ key: module, resolver, ...pages }: ValidatorModule): U
 }
 
 /** The form for entering an action's inputs. */
-function actionForm({ key, config }: ActionModule): UiModule[] {
-  return config === undefined ? [] : [{ type: 'action', place: 'automation', key, resource: config.resource }];
+function actionForm({ key, config, resolver }: ActionModule): UiModule[] {
+  return config === undefined
+    ? []
+    : [{ type: 'action', place: 'automation', key, resource: config.resource, resolver }];
 }
 
 function refuseUnknown(types: readonly string[]): void {

@@ -1,7 +1,10 @@
 import { makeInvoke, requestConfluence, requestJira, router, showFlag, view } from '@forge/bridge';
 import { QueryClient, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { AdminApi, Answer, HelpApi, UserApi } from '../../../src/app/contract';
-import { AppError, ProductError, pauseMs, shouldRetry } from './retries';
+import { createPause } from './pause';
+import { AppError, PausedError, ProductError, pauseMs, shouldRetry } from './retries';
+import { sharedTexts } from './texts/shared';
+import { formatTime } from './ui/dates';
 import { setLocale } from './ui/locale';
 
 /** All calls, typed by their `call()` declarations. Each page's resolver serves only some of these calls. */
@@ -10,11 +13,33 @@ export type Call = keyof Api;
 export type Input<C extends Call> = Parameters<Api[C]>[0];
 export type Value<C extends Call> = Api[C] extends (...input: never[]) => Answer<infer V> ? V : never;
 
-/** Calls the app. A refusal resolves normally; the promise rejects only if the connection or the app fails. */
+const invoke = <C extends Call>(call: C, ...input: unknown[]): Promise<Answer<Value<C>>> =>
+  (makeInvoke<Api>() as (call: C, ...input: unknown[]) => Promise<Answer<Value<C>>>)(call, ...input);
+
+export const pause = createPause({
+  async read() {
+    const answer = await invoke('site/pause');
+    if (!answer.ok) throw new AppError(answer.error);
+    return answer.value.until ?? undefined;
+  },
+  onEnd: () => void queries.refetchQueries({ type: 'active', predicate: ({ state }) => state.status === 'error' }),
+});
+
+function throwIfPaused(until: number | undefined): void {
+  if (until !== undefined) throw new PausedError(sharedTexts.tryAfterPause(formatTime(until)));
+}
+
+/**
+ * Calls the app. A refusal resolves normally. The promise rejects if the connection or the app fails, and during a
+ * pause, so that a page keeps the data that it has.
+ */
 export async function ask<C extends Call>(call: C, ...input: Parameters<Api[C]>): Promise<Answer<Value<C>>> {
-  const invoke = makeInvoke<Api>() as (call: C, ...input: unknown[]) => Promise<Answer<Value<C>>>;
+  throwIfPaused(pause.blocks(call));
   const answer = await invoke(call, ...input);
-  if (!answer.ok && answer.failed) throw new AppError(answer.error);
+  pause.note(call, answer);
+  if (answer.ok) return answer;
+  throwIfPaused(answer.pausedUntil);
+  if (answer.failed) throw new AppError(answer.error);
   return answer;
 }
 

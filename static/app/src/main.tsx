@@ -2,7 +2,7 @@ import './app.css';
 import { QueryClientProvider, useQuery } from '@tanstack/react-query';
 import type { ComponentType } from 'react';
 import { createRoot } from 'react-dom/client';
-import { followTheme, loadContext, type PageContext, queries, reload } from './api';
+import { followTheme, loadContext, type PageContext, pause, queries, reload } from './api';
 import { sharedTexts as texts } from './texts/shared';
 import { Loading, Problem } from './ui/feedback';
 import { ignoreStrayPresses, keepFocus } from './ui/page-guards';
@@ -38,6 +38,8 @@ async function loadPage(): Promise<{ Page: ComponentType }> {
   try {
     const context = await loadContext();
     const { type, module, colorMode, dialog } = context;
+    // The panel's first call needs Jira or Confluence, so it reveals a pause. Other pages may need only the store.
+    if (dialog !== undefined || PAGES[type] !== panelPage) void pause.check();
     // If the host can't switch themes, the page keeps the theme from the context.
     await Promise.allSettled([followTheme()]);
     setTheme(colorMode);

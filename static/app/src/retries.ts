@@ -1,6 +1,13 @@
 /** The app failed to handle a call. The message can be shown to the viewer. */
 export class AppError extends Error {}
 
+/** The call needs Jira or Confluence while Atlassian's hourly quota is used up. */
+export class PausedError extends AppError {}
+
+/** Returns the app's explanation of an error, or `otherwise` if the app didn't answer. */
+export const reasonOf = (error: unknown, otherwise: string): string =>
+  error instanceof AppError ? error.message : otherwise;
+
 /** A request from the page to Jira or Confluence was refused or failed. */
 export class ProductError extends Error {
   readonly status: number;
@@ -12,9 +19,11 @@ export class ProductError extends Error {
 
 const RETRY_DELAYS_MS = [500, 1_500, 4_000];
 
-/** `failures` is the number of earlier failures. Requests that Jira or Confluence refused are not retried. */
+/** `failures` is the number of earlier failures. A pause, or a refusal by Jira or Confluence, is not retried. */
 export const shouldRetry = (failures: number, error: Error): boolean =>
-  failures < RETRY_DELAYS_MS.length && !(error instanceof ProductError && isFinal(error.status));
+  failures < RETRY_DELAYS_MS.length &&
+  !(error instanceof PausedError) &&
+  !(error instanceof ProductError && isFinal(error.status));
 
 const isFinal = (status: number) => status >= 400 && status < 500 && status !== 408 && status !== 429;
 

@@ -5,6 +5,7 @@ import { loadContext, type PageContext } from '../api';
 import gate from '../gate/gate.module.css';
 import { actionTexts } from '../texts/action';
 import { Loaded } from '../ui/feedback';
+import { PauseNotice } from '../ui/pause-notice';
 import { TextField } from '../ui/text-field';
 import { completeDefaults, errorOf, INPUTS, initialInputs, withInput } from './inputs';
 
@@ -46,6 +47,7 @@ function ActionForm({ module, action }: PageContext) {
 
   return (
     <main className={gate.gate}>
+      <PauseNotice />
       {(INPUTS[module] ?? []).map(({ name, label, hint }) => (
         <TextField
           key={name}

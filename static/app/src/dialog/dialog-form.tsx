@@ -1,5 +1,6 @@
 import { type ReactElement, type ReactNode, useEffect, useRef } from 'react';
 import { dialogTexts } from '../texts/dialog';
+import { PauseNotice } from '../ui/pause-notice';
 import { PlainButton } from '../ui/plain-button';
 import { type DialogFormOptions, useDialogForm } from '../ui/use-dialog-form';
 import styles from './dialog.module.css';
@@ -41,7 +42,10 @@ export function DialogForm(props: Props): ReactElement {
     <main>
       <form ref={form} className={styles.dialog} tabIndex={-1} {...formProps}>
         <h1>{title}</h1>
-        <div>{props.children}</div>
+        <div>
+          <PauseNotice />
+          {props.children}
+        </div>
         <footer>
           <PlainButton appearance="subtle" isBusy={isSending} onClick={dismiss}>
             {cancel}

@@ -7,6 +7,7 @@ import type { Answer, Choice } from '../../../../src/app/contract';
 import { ask, load, query } from '../api';
 import { PeopleField as PeoplePicker } from '../people/people-picker';
 import type { Person } from '../people/person';
+import { reasonOf } from '../retries';
 import { formTexts } from '../texts/form';
 import { Field, type FieldProps, type Option, SelectField } from '../ui/field';
 import { PlainButton } from '../ui/plain-button';
@@ -313,7 +314,7 @@ export function SearchField({ part, search, ...field }: SearchProps): ReactEleme
   /** Rethrows errors, because the select would otherwise cache a failed search as a result. */
   async function find(text: string): Promise<Option[]> {
     const answer = await load([search, text], () => ask(search, { query: text })).catch((cause: unknown) => {
-      setFailure(texts.searchFailed);
+      setFailure(reasonOf(cause, texts.searchFailed));
       throw cause;
     });
     setFailure(answer.ok ? undefined : answer.error);
@@ -366,17 +367,17 @@ type Choices<C extends Choice> = { list: readonly C[]; isLoading: boolean; failu
 
 type ChoicesQuery<C> = {
   data: Answer<readonly C[]> | undefined;
-  isError: boolean;
+  error: Error | null;
   isFetching: boolean;
   refetch: () => void;
 };
 
-const failureOf = (hasFailed: boolean) => (hasFailed ? texts.searchFailed : undefined);
+const failureOf = (error: Error | null) => (error === null ? undefined : reasonOf(error, texts.searchFailed));
 
-const toChoices = <C extends Choice>({ data, isError, isFetching, refetch }: ChoicesQuery<C>): Choices<C> => ({
+const toChoices = <C extends Choice>({ data, error, isFetching, refetch }: ChoicesQuery<C>): Choices<C> => ({
   list: data?.ok ? data.value : [],
   isLoading: !data?.ok && isFetching,
-  failure: data?.ok === false ? data.error : failureOf(data === undefined && isError),
+  failure: data?.ok === false ? data.error : failureOf(data === undefined ? error : null),
   retry: refetch,
 });
 

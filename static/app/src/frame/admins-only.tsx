@@ -3,7 +3,9 @@ import type { ReactNode } from 'react';
 import { query, readJira } from '../api';
 import { usePeople } from '../people/people';
 import { frameTexts as texts } from '../texts/frame';
+import { PauseNotice, usePause } from '../ui/pause-notice';
 import styles from './frame.module.css';
+import { SettingsContext } from './page-heading';
 
 type Props = {
   /** The key of a space whose admins also have access. */
@@ -13,7 +15,7 @@ type Props = {
 
 /**
  * Shows non-admins one message instead of a page full of refusals. The app authorizes every call, so the page can
- * render before Jira confirms the permission.
+ * render before Jira confirms the permission. If a pause keeps the app from confirming it, only the banner shows.
  */
 export function AdminsOnly({ space, children }: Props): ReactNode {
   const { data: isAdmitted } = useQuery({
@@ -21,8 +23,24 @@ export function AdminsOnly({ space, children }: Props): ReactNode {
     queryFn: () => isAdmin(space),
     staleTime: Number.POSITIVE_INFINITY,
   });
-  return isAdmitted === false ? <NoPermission space={space} /> : children;
+  const { until, wasAdmitted } = usePause();
+  if (isAdmitted === false) return <NoPermission space={space} />;
+  const isUnconfirmed = until !== undefined && !wasAdmitted;
+  return (
+    <SettingsContext.Provider value={true}>
+      {isUnconfirmed ? <OnlyBanner /> : null}
+      {/* The hidden page stays mounted, so that it reloads when the pause ends. */}
+      <div hidden={isUnconfirmed}>{children}</div>
+    </SettingsContext.Provider>
+  );
 }
+
+const OnlyBanner = (): ReactNode => (
+  <main className={styles.frame}>
+    <h1 className="visually-hidden">{texts.app}</h1>
+    <PauseNotice details={texts.pause} />
+  </main>
+);
 
 const MAX_NAMED_ADMINS = 3;
 

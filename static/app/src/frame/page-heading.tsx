@@ -1,8 +1,13 @@
 import { createContext, type ReactElement, type ReactNode, useContext } from 'react';
+import { frameTexts } from '../texts/frame';
+import { PauseNotice } from '../ui/pause-notice';
 import styles from './frame.module.css';
 
 /** The notice that a module shows below the heading of each of its pages. */
 export const NoticeContext = createContext<ReactNode>(null);
+
+/** True on the pages for admins, which explain a pause in full. */
+export const SettingsContext = createContext(false);
 
 type Props = { title: string; lead?: string; children?: ReactNode };
 
@@ -15,6 +20,7 @@ export const PageHeading = ({ title, lead, children }: Props): ReactElement => (
       </hgroup>
       {children}
     </header>
+    <PauseNotice details={useContext(SettingsContext) ? frameTexts.pause : undefined} />
     {useContext(NoticeContext)}
   </>
 );

@@ -7,6 +7,7 @@ import { ask, loadContext } from '../api';
 import { gateTexts as texts } from '../texts/gate';
 import { DefinitionField } from '../ui/definition-field';
 import { Answered, Empty, Problem } from '../ui/feedback';
+import { PauseNotice } from '../ui/pause-notice';
 import styles from './gate.module.css';
 import { parseRule, serializeRule } from './rule';
 
@@ -19,13 +20,14 @@ export function GatePage() {
   // Loaded only once, so that a refetch does not overwrite an unsaved selection.
   const gate = useQuery({ queryKey: ['gate'], queryFn: loadGate, staleTime: Number.POSITIVE_INFINITY, gcTime: 0 });
   return (
-    <Answered query={gate} what={texts.what}>
-      {({ isReadOnly, chosen, definitions }) => (
-        <main className={styles.gate}>
-          {isReadOnly ? <GateSummary chosen={chosen} /> : <GateForm chosen={chosen} definitions={definitions} />}
-        </main>
-      )}
-    </Answered>
+    <main className={styles.gate}>
+      <PauseNotice />
+      <Answered query={gate} what={texts.what}>
+        {({ isReadOnly, chosen, definitions }) =>
+          isReadOnly ? <GateSummary chosen={chosen} /> : <GateForm chosen={chosen} definitions={definitions} />
+        }
+      </Answered>
+    </main>
   );
 }
 

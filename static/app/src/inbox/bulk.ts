@@ -4,6 +4,7 @@ import { sendCommand } from '../approval/change';
 import { isEdited } from '../approval/seen';
 import { titleOf } from '../approval/turns';
 import { openDialog } from '../dialog/open-dialog';
+import { PausedError } from '../retries';
 import { inboxTexts as texts } from '../texts/inbox';
 import { type ApprovalTask, resultOf, type Task } from './tasks';
 import type { Tasks } from './use-tasks';
@@ -44,7 +45,8 @@ export function useBulkApproval({ record, seen }: Tasks): BulkApproval {
       const { approvalId, step } = task.entry;
       const about = { approvalId, step, seen: seen.of(task.entry) };
       const answer = await sendCommand({ call: 'approvals/decide', ...about, decision: 'approve' }).catch(
-        () => ({ ok: false, error: texts.unconfirmed }) as const,
+        (error: unknown) =>
+          ({ ok: false, error: error instanceof PausedError ? error.message : texts.unconfirmed }) as const,
       );
       setFailure(task, answer.ok ? undefined : answer.error);
       if (isEdited(answer)) seen.renew(task.entry);

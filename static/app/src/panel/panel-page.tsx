@@ -6,6 +6,7 @@ import { AssignmentCard } from '../assignment/assignment-card';
 import { isOfferedToViewer } from '../assignment/view';
 import { panelTexts as texts } from '../texts/panel';
 import { Answered } from '../ui/feedback';
+import { PauseNotice } from '../ui/pause-notice';
 import { ApprovalList } from './approval-list';
 import styles from './panel.module.css';
 import { useApprovals, useAssignment } from './watch';
@@ -19,6 +20,7 @@ export function PanelPage(): ReactElement {
   return (
     <main className={styles.panel}>
       <h1 className="visually-hidden">{texts.title}</h1>
+      <PauseNotice />
       <Answered query={first} what={texts.loading.panel}>
         {(view) => <PanelSections first={view} />}
       </Answered>

@@ -1,5 +1,6 @@
 import { AsyncCreatableSelect, AsyncSelect } from '@atlaskit/select';
 import { useState } from 'react';
+import { reasonOf } from '../retries';
 import { peopleTexts as texts } from '../texts/people';
 import { Field, type FieldProps } from '../ui/field';
 import { searchPeople } from './people';
@@ -16,15 +17,15 @@ type Props = FieldProps & {
 
 /** A picker for the people that the viewer can see in Jira or Confluence. */
 export function PeopleField({ chosen, allowsAddresses = false, onChange, ...field }: Props) {
-  const [hasFailed, setFailed] = useState(false);
+  const [failure, setFailure] = useState<string>();
 
   /** Rethrows errors, because the select would otherwise cache a failed search as a result. */
   async function load(text: string): Promise<Option[]> {
     const found = await searchPeople(text).catch((error: unknown) => {
-      setFailed(true);
+      setFailure(reasonOf(error, texts.searchFailed));
       throw error;
     });
-    setFailed(false);
+    setFailure(undefined);
     return found.map(toOption);
   }
 
@@ -41,7 +42,7 @@ export function PeopleField({ chosen, allowsAddresses = false, onChange, ...fiel
     menuPosition: 'fixed',
     placeholder,
     noOptionsMessage: ({ inputValue }: { inputValue: string }) => {
-      if (hasFailed) return texts.searchFailed;
+      if (failure !== undefined) return failure;
       return inputValue === '' ? placeholder : texts.noMatch;
     },
   } as const;

@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import type { Names } from '../../../../src/app/contract';
 import { ask, load, loadContext, readConfluence, readJira } from '../api';
+import { AppError } from '../retries';
 import { peopleTexts } from '../texts/people';
 import { addressOf, isExternal, type Person, parsePeople } from './person';
 
@@ -79,7 +80,7 @@ async function findPeople(text: string): Promise<readonly Person[]> {
   const { product } = await loadContext();
   if (product === 'confluence') {
     const answer = await ask('people/find', { text });
-    if (!answer.ok) throw new Error(answer.error);
+    if (!answer.ok) throw new AppError(answer.error);
     return answer.value;
   }
   const found = await readJira(`/rest/api/3/user/search?query=${encodeURIComponent(text)}&maxResults=20`);

@@ -1,6 +1,9 @@
 import { list } from '../../../../src/base/shared/format';
 
 export const frameTexts = {
+  app: 'Baton',
+  pause:
+    'Atlassian’s hourly API limit, shared by all sites that use Baton, is used up. Decisions made in Slack are saved, and messages will follow. Until then, work items can’t pass a transition that needs an approval.',
   tabs: 'Baton’s settings',
   page: 'the page',
   notLoaded: 'Couldn’t load the page',

@@ -3,7 +3,7 @@ export const peopleTexts = {
   former: 'Former user',
   typeName: 'Type a name',
   typeNameOrAddress: 'Type a name or an email address',
-  searchFailed: 'Couldn’t search Jira for people. Try again in a moment.',
+  searchFailed: 'Couldn’t search for people. Try again in a moment.',
   noMatch: 'Nobody by that name',
   emailTo: (address: string) => `Email to ${address}`,
   addressHint: 'Someone without an account can be asked by email.',

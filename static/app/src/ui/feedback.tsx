@@ -2,8 +2,9 @@ import type { UseQueryResult } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useSyncExternalStore } from 'react';
 import type { Answer } from '../../../../src/app/contract';
 import { queries } from '../api';
-import { AppError } from '../retries';
+import { PausedError, reasonOf } from '../retries';
 import { sharedTexts as texts } from '../texts/shared';
+import { usePause } from './pause-notice';
 import { PlainButton } from './plain-button';
 import { hasFormLevelError } from './refusals';
 import { Message } from './status';
@@ -25,17 +26,24 @@ type ProblemProps = {
   retry: () => void;
 };
 
-/** Shows a failure that may be temporary, with a button to try again. */
-export const Problem = ({ what, error, isRetrying = false, retry }: ProblemProps) => (
-  <Message tone="bad" title={what}>
-    <p>{error instanceof AppError ? error.message : texts.checkConnection}</p>
-    <div className="actions">
-      <PlainButton isBusy={isRetrying} onClick={retry}>
-        {texts.tryAgain}
-      </PlainButton>
-    </div>
-  </Message>
-);
+/** Shows a failure that may be temporary, with a button to try again. After a pause, the button appears at its end. */
+export function Problem({ what, error, isRetrying = false, retry }: ProblemProps) {
+  const isPaused = usePause().until !== undefined;
+  const wasPaused = error instanceof PausedError;
+  const reason = reasonOf(error, texts.checkConnection);
+  return (
+    <Message tone={wasPaused ? 'warning' : 'bad'} title={what}>
+      <p>{wasPaused && !isPaused ? texts.pauseEnded : reason}</p>
+      {wasPaused && isPaused ? null : (
+        <div className="actions">
+          <PlainButton isBusy={isRetrying} onClick={retry}>
+            {texts.tryAgain}
+          </PlainButton>
+        </div>
+      )}
+    </Message>
+  );
+}
 
 /** Shows why the app refused a request. */
 export const Refusal = ({ reason }: { reason: string }) => (
@@ -65,17 +73,25 @@ type LoadedProps<T> = {
   children: (data: T) => ReactNode;
 };
 
-/** Renders a query's data, or its loading or error state. Stale data stays visible if a refetch fails. */
+/**
+ * Renders a query's data, or its loading or error state. Stale data stays visible if a refetch fails. The page's own
+ * notice explains a pause.
+ */
 export function Loaded<T>({ query, what, children }: LoadedProps<T>) {
   const { data, error, errorUpdateCount } = query;
+  // A query without data forgets its error while it is fetched again.
+  const wasPaused = useRef(false);
+  if (error !== null) wasPaused.current = error instanceof PausedError;
+  const hasFailed = error !== null && !wasPaused.current;
   if (data !== undefined) {
     return (
       <>
         {children(data)}
-        {error === null ? null : <FailedRead query={query} what={texts.notRefreshed(what)} />}
+        {hasFailed ? <FailedRead query={query} what={texts.notRefreshed(what)} /> : null}
       </>
     );
   }
+  if (wasPaused.current) return query.isFetching ? <Loading what={what} /> : null;
   return errorUpdateCount === 0 ? <Loading what={what} /> : <FailedRead query={query} what={texts.notLoaded(what)} />;
 }
 

@@ -3,6 +3,7 @@ import { type UseQueryResult, useQueryClient } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import type { Answer, FiguresView, ServiceView } from '../../../../../src/app/contract';
 import { ask, useAnswer } from '../../api';
+import { PausedError } from '../../retries';
 import { healthTexts } from '../../texts/health';
 import { Loading, Problem, Refusal } from '../../ui/feedback';
 import styles from '../../ui/layout.module.css';
@@ -76,6 +77,7 @@ export function Health(): ReactElement {
     now,
   );
   const hasFailed = queries.some(({ isError }) => isError);
+  const failure = queries.map(({ error }) => error).find((error) => error && !(error instanceof PausedError));
   const answers = [...pages, ...single.map(({ data }) => data)];
   const refused = answers.find((answer) => answer?.ok === false);
   // Skips the `page` query, because refetching it would remount the frame and return to its first tab.
@@ -83,7 +85,7 @@ export function Health(): ReactElement {
     void cache.refetchQueries({ type: 'active', predicate: ({ queryKey }) => queryKey[0] !== 'page' });
   return (
     <>
-      {hasFailed ? <Problem what={texts.notLoaded} retry={refetch} /> : null}
+      {failure ? <Problem what={texts.notLoaded} error={failure} retry={refetch} /> : null}
       {refused?.ok === false ? <Refusal reason={refused.error} /> : null}
       <div className={styles.stack}>
         {down.map((each) => (
