@@ -17,7 +17,7 @@ import { defaultWorld, type World } from './world/world';
 export type { Sandbox, SandboxOptions } from './model';
 
 /** Monday, 12 October 2026, 8:00 UTC. */
-const START = Date.UTC(2026, 9, 12, 8);
+export const START = Date.UTC(2026, 9, 12, 8);
 
 /** Runs Baton in this process, with an emulated Atlassian site and Slack. */
 export async function createSandbox(options: SandboxOptions = {}): Promise<Sandbox> {

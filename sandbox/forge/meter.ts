@@ -16,6 +16,8 @@ export type Invocation = {
   restPoints: number;
   /** Each call to Jira or Confluence, such as `jira:GET /rest/api/3/issue/{id}`. */
   restCalls: { label: string; points: number }[];
+  /** The time of the reset, if the hourly quota refused one of the calls. */
+  refusedUntil?: number;
   slackCalls: number;
   egress: number;
   outcome: Outcome;

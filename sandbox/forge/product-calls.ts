@@ -57,10 +57,11 @@ export function createProductCalls({ manifest, site, gate, quota, products }: De
         }),
       effect: async () => {
         if (caller === undefined) return toProxyError(401, 'NEEDS_AUTHENTICATION_ERR');
-        return (
-          quota.refusal(product) ??
-          countPoints(invocation, quota, label, await products[product].fetch(request, caller))
-        );
+        const refusal = quota.refusal(product);
+        if (refusal === undefined)
+          return countPoints(invocation, quota, label, await products[product].fetch(request, caller));
+        invocation.record.refusedUntil = quota.state().resetsAt;
+        return refusal;
       },
     });
   };

@@ -124,6 +124,7 @@ async function live(day: Day, possible: readonly Action[], actions: number): Pro
       await stage.release();
       continue;
     }
+    await stage.stirQuota();
     const action = random.weighted(possible);
     if (!action.isPossible(day)) continue;
     if (!action.isFree) left -= 1;

@@ -1,8 +1,9 @@
 import type { Invocation } from '../../sandbox/forge/meter';
-import { createSandbox, type Sandbox, type SandboxOptions } from '../../sandbox/sandbox';
+import { createSandbox, type Sandbox, type SandboxOptions, START } from '../../sandbox/sandbox';
 import { createWorld, TEAMS } from './cast';
 import type { Plan } from './plan';
 import { createPlans, inChannels } from './plans';
+import { createQuotaTrouble, type Pause } from './quota';
 import { createDayRandom, type Random } from './random';
 import { createScheduler, newOperation, type Operation, type Scheduler } from './scheduler';
 import { createStory, type Story } from './story';
@@ -32,6 +33,8 @@ export type Stage = {
   readonly scheduler: Scheduler;
   readonly plans: readonly Plan[];
   readonly runs: readonly Run[];
+  /** The pauses that Baton has stored because the quota was empty. */
+  readonly pauses: readonly Pause[];
   readonly sandbox: Sandbox;
   now(): number;
   /** Starts an operation, and resolves when it has reached its first call to the host or has finished. */
@@ -47,6 +50,8 @@ export type Stage = {
   /** The listener runs after each write to the store, before the app gets the response. */
   afterWrite(listener: WriteListener): void;
   jump(ms: number): Promise<void>;
+  /** On a day that exhausts the quota, this may use it up, or jump to its reset. */
+  stirQuota(): Promise<void>;
   /** Kills the process, even if operations are in progress, and restarts it with the same stored data. */
   restart(): Promise<void>;
   /** Stops injecting faults and holding calls. */
@@ -56,6 +61,7 @@ export type Stage = {
 export type StageOptions = {
   readonly seed: number;
   readonly database?: string;
+  readonly exhaustsQuota?: boolean;
   readonly app?: SandboxOptions['app'];
   /** Changes each definition of the day. */
   readonly replan?: (plan: Plan) => Plan;
@@ -76,13 +82,20 @@ function plansOf(seed: number, random: Random, { crowd }: { crowd: boolean }): r
   return others.chance(IN_CHANNELS) ? inChannels(plans, others) : plans;
 }
 
-export async function openStage({ seed, replan = (plan) => plan, ...rest }: StageOptions): Promise<Stage> {
+export async function openStage({
+  seed,
+  replan = (plan) => plan,
+  exhaustsQuota = false,
+  ...rest
+}: StageOptions): Promise<Stage> {
   const random = createDayRandom(seed);
   const scheduler = createScheduler();
   const runs: Run[] = [];
   const crowd = random.chance(CROWDED);
+  const quota = createQuotaTrouble(seed, exhaustsQuota);
   const options: SandboxOptions = {
     seed,
+    startAt: START + quota.startOffsetMs,
     clock: 'manual',
     world: createWorld({ crowd }),
     turnstile: scheduler.turnstile,
@@ -92,8 +105,11 @@ export async function openStage({ seed, replan = (plan) => plan, ...rest }: Stag
   };
   let listener: WriteListener | undefined;
   let released: Run | undefined;
-  const open = async () =>
-    withWriteListener(await createSandbox(options), async (request) => listener?.(request, released));
+  const open = async (): Promise<Sandbox> =>
+    withStoreListener(await createSandbox(options), async (request, isWrite) => {
+      quota.afterStoreCall(sandbox, request, released?.operation);
+      if (isWrite) await listener?.(request, released);
+    });
   let sandbox = await open();
   const now = () => sandbox.clock.now();
   const story = createStory(now);
@@ -128,6 +144,13 @@ export async function openStage({ seed, replan = (plan) => plan, ...rest }: Stag
     if (waiter.label === 'slack:response_url') recordReplies(waiter.operation);
   }
 
+  async function jump(ms: number): Promise<void> {
+    for (const operation of scheduler.underWay()) operation.mayTimeOut = true;
+    sandbox.clock.advance(ms);
+    await scheduler.quiet();
+    story.tell(`${Math.round(ms / 1_000)} s pass`);
+  }
+
   function recordReplies(operation: Operation | undefined): void {
     for (const text of newEphemerals()) {
       story.tell(`${operation?.name ?? 'a person'} is told: ${text}`);
@@ -141,6 +164,7 @@ export async function openStage({ seed, replan = (plan) => plan, ...rest }: Stag
     scheduler,
     plans: plansOf(seed, random, { crowd }).map(replan),
     runs,
+    pauses: quota.pauses,
     get sandbox() {
       return sandbox;
     },
@@ -160,11 +184,10 @@ export async function openStage({ seed, replan = (plan) => plan, ...rest }: Stag
     afterWrite(given) {
       listener = given;
     },
-    async jump(ms) {
-      for (const operation of scheduler.underWay()) operation.mayTimeOut = true;
-      sandbox.clock.advance(ms);
-      await scheduler.quiet();
-      story.tell(`${Math.round(ms / 1_000)} s pass`);
+    jump,
+    async stirQuota() {
+      const ms = quota.beforeAction(sandbox, story);
+      if (ms !== undefined && scheduler.underWay().length === 0) await jump(ms);
     },
     async restart() {
       for (const operation of scheduler.underWay()) operation.mayDie = true;
@@ -182,16 +205,17 @@ export async function openStage({ seed, replan = (plan) => plan, ...rest }: Stag
       while (scheduler.underWay().length > 0 && scheduler.waiting() > 0) await release();
       scheduler.letPass();
       await scheduler.quiet();
+      await quota.waitForReset(sandbox);
       story.tell('calm');
     },
   };
 }
 
-function withWriteListener(sandbox: Sandbox, listener: (request: unknown) => Promise<void>): Sandbox {
+function withStoreListener(sandbox: Sandbox, listener: (request: unknown, isWrite: boolean) => Promise<void>): Sandbox {
   const { handle } = sandbox.kvs;
   sandbox.kvs.handle = async (installation, path, request) => {
     const answer = await handle(installation, path, request);
-    if (answer.usage.writeBytes > 0) await listener(request);
+    await listener(request, answer.usage.writeBytes > 0);
     return answer;
   };
   return sandbox;

@@ -58,6 +58,7 @@ const APPROVAL_KINDS: readonly Kind[] = [
   ['late, repeated or reordered news of it', 10, ({ day }) => lossesOn(day).filter((each) => each.disturbed).length],
   ['workspace connected by a token', 15, ({ day }) => connectionsBy('token', day).length],
   ['workspace connected by consent', 8, ({ day }) => connectionsBy('consent', day).length],
+  ['pause because of an empty quota', 8, ({ day }) => day.stage.pauses.length],
   ['request in a channel', 30, ({ channels }) => channels.requests.length],
   ['approver notified in a channel', 20, ({ records }) => records.rows.filter(isInChannel).length],
   ['decision in a channel', 3, ({ day }) => clicksInChannels(day).filter(isDecidedOn(day)).length],

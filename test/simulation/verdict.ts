@@ -17,6 +17,7 @@ import { isCutOff, messagePromises, unconfirmedMessages } from './promises/messa
 import { noticePromises } from './promises/notices';
 import { productPromises } from './promises/products';
 import { questionPromises } from './promises/questions';
+import { quotaPromises } from './promises/quota';
 import { refusalPromises } from './promises/refusals';
 import { failedIn, replayAll } from './promises/replay';
 import { passRetention } from './promises/retention';
@@ -72,6 +73,7 @@ type DayResult = Pick<Verdict, 'broken' | 'tally'>;
 async function playAndCheck(stage: Stage, { database, routes, often }: DayOptions): Promise<DayResult> {
   const day = await playDay(stage, { mayRestart: database !== undefined, routes, often });
   const calmAt = stage.now();
+  const duringPauses = quotaPromises(stage);
   const rest = await waitUntilIdle(day);
   const minutes = Math.round((stage.now() - calmAt) / 60_000);
   stage.story.detail(`at rest after ${minutes} minutes of calm`);
@@ -104,6 +106,7 @@ async function playAndCheck(stage: Stage, { database, routes, often }: DayOption
   const broken = [
     ...(await invariantPromises(day)),
     ...stuck,
+    ...duringPauses,
     ...missed,
     ...ofWork,
     ...auditPromises(evidence),

@@ -4,7 +4,7 @@ import { catchUp } from '../../catch-up';
 import type { Day } from '../../day-log';
 import { present } from '../../happening';
 import { call } from '../../panel';
-import { accepted, askSettings, type CallResult, isSaved } from '../../settings';
+import { askSettings, type CallResult, isSaved } from '../../settings';
 import { actOn } from '../editing';
 import { liveTickets, type Position, type Switched } from '../log';
 import { workRecordsIn } from '../records';
@@ -46,7 +46,9 @@ export const leaveOrJoin: Action = {
     const handle = stage.random.chance(0.75) ? oneOf(day, before) : stage.random.pick(PEOPLE);
     const people = before.includes(handle) ? before.filter((each) => each !== handle) : [...before, handle];
     async function save(): Promise<CallResult> {
-      const { version } = savedPool.parse(await accepted(stage, 'pools/get', { id }));
+      const found = await askSettings(stage, 'pools/get', { id });
+      if (!found.ok && found.error.startsWith('Baton is paused')) return found;
+      const { version } = savedPool.parse(found.ok && found.value);
       return askSettings(stage, 'pools/save', { id, version, pool: toPoolForm({ ...pool, people }) });
     }
     if (await isSaved(day, `${pool.name} are ${people.join(', ')}`, save)) members.set(stage.now(), people);
