@@ -67,6 +67,7 @@ const handlingOnly: Readonly<Record<Recorded['handler'], ReturnType<typeof entry
       tell: noop,
       find: noop,
       finishCheck: noop,
+      pause: { refusal: noop },
     }),
   ),
   slackCommands: entry(
@@ -77,6 +78,7 @@ const handlingOnly: Readonly<Record<Recorded['handler'], ReturnType<typeof entry
       inboxOf: async () => ({ tasks: [], requests: [] }),
       away: { until: async () => '', back: async () => '' },
       followUp: noop,
+      pause: { refusal: noop },
       linkCode: async () => ({ code: '', url: '', expiresAt: 0 }),
     }),
   ),

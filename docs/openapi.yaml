@@ -446,6 +446,7 @@ components:
         - 413: `too-large`
         - 422: `key-reused`
         - 500: `failed`
+        - 503: `paused`
       content:
         application/json:
           schema: { $ref: "#/components/schemas/Failure" }

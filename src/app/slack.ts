@@ -58,6 +58,7 @@ export function createSlackBridge(ports: Ports, { services, connections, clientO
     rulesOf: delegations.rulesOf,
     delegations,
     delegationsChanged: async (whose) => (await services()).delegationsChanged(whose),
+    pause: onDemand(async () => (await import('../messaging/bridge/pause')).createPauseTexts((await services()).quota)),
     preferences: onDemand(async () => (await services()).ownSettings),
   });
 }

@@ -281,6 +281,8 @@ const terms = {
   startedClosed: z.optional(z.literal(true)),
   /** When Baton saw that the subject was closed after the start. Kept up to date until the outcome is final. */
   subjectClosedAt: z.optional(instant),
+  /** Routine lookups and reads aren't due before this time, because Atlassian's quota was nearly used up. */
+  routineAfter: z.optional(instant),
   /** Questions that external approvers have asked the requester. */
   questions: z.optional(z.array(question)),
   steps: z.array(step),

@@ -1,3 +1,4 @@
+import { taskDelaySeconds } from '../base/ledger/judge';
 import { runEach } from '../base/ledger/run-each';
 import type { TaskHandler } from '../base/ledger/task';
 import { describeError } from '../base/shared/errors';
@@ -33,7 +34,11 @@ export const listenToProducts =
         await handleEvent(changes, event, clock.now() + EVENT_MS);
       } catch (error) {
         log.warn('event-postponed', { eventType: event.type, ...describeError(error) });
-        await queue.push('commands', subjectTask.of(event), POSTPONED_SECONDS);
+        await queue.push(
+          'commands',
+          subjectTask.of(event),
+          taskDelaySeconds(error, POSTPONED_SECONDS, { isBackground: true }),
+        );
       }
     },
   });

@@ -17,7 +17,7 @@ export const openIntegrations = async (services: Services) =>
 
 /** The lozenge that Jira shows beside the approvals of a work item. Undefined if there are no approvals. */
 export const lozengeOf = async (services: Services, subject: SubjectKey) =>
-  (await import('./notify/state-property')).toLozenge(await approvalsOn(services, subject));
+  (await import('./notify/lozenge')).lozengeFor(await (await own(services)).storedOn(subject), services.quota);
 
 const approval: EngineRecordType = {
   prefix: approvalButtons.prefix,

@@ -1,16 +1,18 @@
+import { LOOK_AHEAD_MS } from '../base/ledger/alarm';
 import { retryAt } from '../base/ledger/judge';
 import type { CommandId } from '../base/ledger/record';
 import type { AccountId, ApprovalId, Instant } from '../base/shared/brand';
 import { DAY_MS } from '../base/shared/durations';
-import { ConflictError, describeError, PermanentError, TransientError } from '../base/shared/errors';
+import { ConflictError, describeError, PausedError, PermanentError, TransientError } from '../base/shared/errors';
 import { inParallel } from '../base/shared/parallel';
 import { err, ok, type Result } from '../base/shared/result';
 import { loadWorkingTime } from '../base/time/calendar';
+import type { Quota } from '../clients/atlassian/quota';
 import type { SubjectState } from '../site/subjects/core/model';
 import type { AccessProof } from '../site/subjects/rights';
 import type { Approvals } from './approvals';
 import type { ApproverLookup } from './approver-lookup';
-import { MAX_REQUESTER_REMINDERS } from './core/clock';
+import { isOnlyRoutineDue, MAX_REQUESTER_REMINDERS } from './core/clock';
 import type { Refusal } from './core/command';
 import { followsEdits, hasNewerPageVersion } from './core/due';
 import type { Approval } from './core/model';
@@ -26,6 +28,7 @@ type Deps = ProcessDeps &
     approvals: Pick<Approvals, 'load' | 'queueRelay'>;
     approverLookup: Pick<ApproverLookup, 'isNewcomer'>;
     answers: Pick<ClickAnswers, 'delayed'>;
+    quota: Pick<Quota, 'lowUntil'>;
   };
 
 /** `approval` is the approval's state when the call was refused. */
@@ -42,7 +45,7 @@ const LONGEST_WAIT_MS = 60_000;
 
 /** The entry points that process an approval: commands, the relay, deadlines, product events and panel visits. */
 export function createApprovalUpkeep(deps: Deps) {
-  const { clock, log, approvals, approverLookup, answers } = deps;
+  const { clock, log, approvals, approverLookup, answers, quota } = deps;
   const process = createProcess(deps);
 
   /**
@@ -68,7 +71,18 @@ export function createApprovalUpkeep(deps: Deps) {
   /** Called by the sweep when something is due. */
   async function run(id: ApprovalId): Promise<void> {
     const stored = await approvals.load(id);
-    if (stored !== undefined && (await advance(stored)).owed.length > 0) await approvals.queueRelay(id);
+    if (stored === undefined || (await putOffRoutine(stored))) return;
+    if ((await advance(stored)).owed.length > 0) await approvals.queueRelay(id);
+  }
+
+  /** While the quota is low, routine lookups wait for its reset. The time is stored, so that the sweep skips them. */
+  async function putOffRoutine(stored: StoredApproval): Promise<boolean> {
+    const { state, submitted = [] } = stored;
+    if (submitted.length > 0 || !isOnlyRoutineDue(state, clock.now())) return false;
+    const routineAfter = await quota.lowUntil();
+    if (routineAfter === undefined) return false;
+    await approvals.records.save({ ...stored, state: { ...state, routineAfter } }, [], clock.now());
+    return true;
   }
 
   /**
@@ -91,7 +105,8 @@ export function createApprovalUpkeep(deps: Deps) {
 
   /** If a product doesn't respond, clicks and deadlines wait, but owed events are still relayed. */
   async function advance(stored: StoredApproval, request: ProcessRequest = {}, runs = 1): Promise<StoredApproval> {
-    if (clock.now() < (stored.pausedUntil ?? 0)) return postpone(stored, stored.pausedUntil);
+    if (stored.pausedUntil !== undefined && clock.now() < stored.pausedUntil)
+      return keepWaiting(stored, stored.pausedUntil);
     const outcome = await process(stored, request).catch((error: unknown) => ({ error }));
     if ('error' in outcome) return afterFailure(stored, outcome.error);
     const { stored: after, state } = outcome;
@@ -100,16 +115,23 @@ export function createApprovalUpkeep(deps: Deps) {
     return advance(after, { state: after.submitted?.length ? undefined : state }, runs + 1);
   }
 
+  /** A task can't be delayed for a whole pause, so a run near its end queues the check of the waiting clicks. */
+  async function keepWaiting(stored: StoredApproval, until: Instant): Promise<StoredApproval> {
+    if (stored.submitted?.length && until - clock.now() <= LOOK_AHEAD_MS)
+      await approvals.queueRelay(stored.state.id, until);
+    return postpone(stored, until);
+  }
+
   async function afterFailure(before: StoredApproval, error: unknown): Promise<StoredApproval> {
     log.warn('upkeep-failed', { record: before.id, ...describeError(error) });
     const stored = (await approvals.load(before.state.id)) ?? before;
     const since = stored.submitted?.[0]?.receivedAt;
     const againAt = retryAt(since ?? clock.now(), clock.now(), { error, longestMs: LONGEST_WAIT_MS });
-    const isAskedToWait = error instanceof TransientError && error.retryAfterMs !== undefined;
+    const isAskedToWait = waitEndOf(error, againAt) !== undefined;
     // After the first few minutes, leave retries to the sweep, so that a long outage doesn't fill the queue.
     if (since !== undefined && (isAskedToWait || clock.now() - since < 5 * LONGEST_WAIT_MS))
       await approvals.queueRelay(stored.state.id, againAt);
-    return error instanceof ConflictError ? stored : postpone(stored, isAskedToWait ? againAt : undefined);
+    return error instanceof ConflictError ? stored : postpone(stored, waitEndOf(error, againAt));
   }
 
   /** Tells each person once that their click is delayed. */
@@ -170,6 +192,12 @@ export function createApprovalUpkeep(deps: Deps) {
   }
 
   return { handle, run, prepare, refresh, refreshApprovers, visit, catchUp };
+}
+
+/** The end of the wait that a product asked for, if any. A pause ends before `againAt`, which is spread out. */
+function waitEndOf(error: unknown, againAt: Instant): Instant | undefined {
+  if (error instanceof PausedError) return error.until;
+  return error instanceof TransientError && error.retryAfterMs !== undefined ? againAt : undefined;
 }
 
 export type Upkeep = ReturnType<typeof createApprovalUpkeep>;

@@ -63,12 +63,31 @@ const demand = z.object({
   alsoMatched: z.optional(z.array(z.number())),
 });
 
+/** The end of the last pause for which `until` was moved. */
+const extendedFor = z.optional(instant);
+
 /** `round` is the sequence of the event that began the phase. It also identifies the phase's message. */
 const phase = z.discriminatedUnion('type', [
   /** The router has not processed the search yet. */
   z.object({ type: z.literal('due') }),
-  z.object({ type: z.literal('offered'), round: z.number(), to: account, why, at: instant, until: instant }),
-  z.object({ type: z.literal('suggested'), round: z.number(), to: account, why, until: instant }),
+  z.object({
+    type: z.literal('offered'),
+    round: z.number(),
+    to: account,
+    why,
+    at: instant,
+    until: instant,
+    extendedFor,
+  }),
+  z.object({
+    type: z.literal('suggested'),
+    round: z.number(),
+    to: account,
+    why,
+    at: z.optional(instant),
+    until: instant,
+    extendedFor,
+  }),
   z.object({
     type: z.literal('waiting'),
     obstacle,
@@ -237,6 +256,8 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     gone: search.shape.gone,
   }),
   z.object({ type: z.literal('assignment.accepted'), by: account }),
+  /** An offer or suggestion got more time, because Baton was paused. */
+  z.object({ type: z.literal('assignment.extended'), until: instant }),
   /** An offer ended, or a holder lost the work item. */
   z.object({
     type: z.literal('assignment.rejected'),

@@ -2,15 +2,33 @@ import type { TaskHandler } from '../base/ledger/task';
 import type { ProductListener } from '../features/module';
 import { parseRoutingEvent, refsOf } from './jira/event';
 import type { AssignmentServices } from './services';
-import { metricsTask, routingTask } from './tasks';
+import { metricsTask, type RoutingTask, routingTask } from './tasks';
+
+/** Whether the task only looks for changes that Baton may have missed, so that no one is waiting for it. */
+function isRoutine(task: RoutingTask): boolean {
+  switch (task.type) {
+    case 'reconcile':
+    case 'refresh-routing':
+      return true;
+    case 'search-space':
+      return task.what !== 'assigned';
+    case 'review-assignments':
+      return task.page !== undefined;
+    case 'route':
+    case 'review-routing':
+      return false;
+  }
+}
 
 export const handleTasks = ({
   upkeep,
   metrics,
   changes,
+  quota,
   workspaceMaintenance,
 }: AssignmentServices): readonly TaskHandler[] => [
   routingTask.handledBy(async (task) => {
+    if (isRoutine(task)) await quota.yieldIfLow();
     if (task.type === 'reconcile') {
       await workspaceMaintenance.repairMessages();
       await changes.refreshAll();

@@ -15,7 +15,7 @@ import { type Facts, type FactsDeps, openFacts } from './fresh-facts';
 import { withAccount } from './slack/orders';
 import { type Processed, type ResultsDeps, reportResults } from './slack/results';
 import type { StoredAssignment } from './store';
-import { isCheckDue, pauseCheck, withoutSubmissions } from './submissions';
+import { isCheckDue, markDelayed, pauseCheck, withoutSubmissions } from './submissions';
 
 type Deps = FactsDeps &
   ResultsDeps &
@@ -80,6 +80,14 @@ export function createCommands(deps: Deps) {
       await inParallel(AT_ONCE, some, async (each) => processed.set(each.id, await checkClicks(each, facts)));
       if (isLate()) break;
     }
+    await inParallel(
+      AT_ONCE,
+      all.filter((each) => !due.includes(each)),
+      async (each) => {
+        const marked = await markDelayed({ records, clock }, each);
+        if (marked !== undefined) processed.set(each.id, marked);
+      },
+    );
     await reportResults(deps, [...processed.values()]);
     return all.map((each) => processed.get(each.id)?.stored ?? each);
   }

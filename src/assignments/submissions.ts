@@ -84,19 +84,39 @@ export function createSubmit<S, E, C>(records: Records<S, E, C>, rules: Rules<S,
   };
 }
 
+type DelayDeps<S, E, C> = Pick<Ports, 'clock'> & { records: Records<S, E, C> };
+/** `delayed` are the clicks that are postponed for the first time. */
+type Delayed<S, E, C> = { stored: Stored<S, E, C>; delayed: readonly Submission<C>[] };
+
 /**
- * Postpones checking a record's clicks, which also postpones the record's deadlines. `delayed` are the clicks that are
- * postponed for the first time. Returns undefined if another write came first.
+ * Postpones checking a record's clicks, which also postpones the record's deadlines. Returns undefined if another write
+ * came first.
  */
 export async function pauseCheck<S, E, C>(
-  { records, clock, log }: Pick<Ports, 'clock' | 'log'> & { records: Records<S, E, C> },
+  { records, clock, log }: DelayDeps<S, E, C> & Pick<Ports, 'log'>,
   before: Stored<S, E, C>,
   error: unknown,
-): Promise<{ stored: Stored<S, E, C>; until: Instant; delayed: readonly Submission<C>[] } | undefined> {
+): Promise<(Delayed<S, E, C> & { until: Instant }) | undefined> {
   log.warn('clicks-postponed', { record: before.id, ...describeError(error) });
   const [at, waiting] = [clock.now(), before.submitted ?? []];
   const until = retryAt(waiting[0]?.receivedAt ?? at, at, { error, longestMs: LONGEST_PAUSE_MS });
+  const saved = await saveDelayed({ records, clock }, { ...before, pausedUntil: until });
+  return saved && { ...saved, until };
+}
+
+/** Marks the clicks that arrived after the check was postponed. Returns undefined if it stored nothing. */
+export const markDelayed = async <S, E, C>(
+  deps: DelayDeps<S, E, C>,
+  before: Stored<S, E, C>,
+): Promise<Delayed<S, E, C> | undefined> =>
+  before.submitted?.some(({ isDelayed }) => !isDelayed) ? saveDelayed(deps, before) : undefined;
+
+async function saveDelayed<S, E, C>(
+  { records, clock }: DelayDeps<S, E, C>,
+  before: Stored<S, E, C>,
+): Promise<Delayed<S, E, C> | undefined> {
+  const { submitted: waiting = [] } = before;
   const submitted = waiting.map((each) => ({ ...each, isDelayed: true as const }));
-  const stored = await records.save({ ...before, submitted, pausedUntil: until }, [], at);
-  return stored && { stored, until, delayed: waiting.filter(({ isDelayed }) => !isDelayed) };
+  const stored = await records.save({ ...before, submitted }, [], clock.now());
+  return stored && { stored, delayed: waiting.filter(({ isDelayed }) => !isDelayed) };
 }

@@ -1,7 +1,8 @@
 import * as z from 'zod/mini';
 import type { App } from '../app';
-import { describeError } from '../base/shared/errors';
+import { describeError, PausedError } from '../base/shared/errors';
 import { failureText } from '../base/shared/known-states';
+import { clockTimeInUtc, pausedUntilText } from '../base/shared/pause';
 import { openInvocation } from './invocation';
 
 /** The owner of the connection that the rule uses. */
@@ -19,6 +20,8 @@ const runAction = (name: Action) => async (payload: unknown, given: unknown) => 
     const { automation } = await app.integrations();
     return await automation[name](payload, context.safeParse(given).data?.principal.accountId);
   } catch (error) {
+    if (error instanceof PausedError)
+      return { errors: [{ message: `${pausedUntilText(clockTimeInUtc(error.until))} Run the rule again then.` }] };
     log.error('action-failed', describeError(error));
     return { errors: [{ message: failureText(error, 'Run the rule again.', correlation) }] };
   }

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
-import { describeError } from '../base/shared/errors';
+import { describeError, PausedError } from '../base/shared/errors';
 import { parseOrThrow } from '../base/shared/parse';
+import { tryAfterPauseText } from '../base/shared/pause';
 import { openInvocation } from './invocation';
 
 const edits = z.nullish(z.record(z.string(), z.unknown()));
@@ -23,6 +24,11 @@ export async function approvalGate(payload: unknown) {
     const { gate } = await app.integrations();
     return await gate(issue.key, configuration, { ...transition?.modifiedFields, ...modifiedFields });
   } catch (error) {
+    if (error instanceof PausedError)
+      return {
+        result: false,
+        errorMessage: `This transition needs an approval check. ${tryAfterPauseText(error.until)}`,
+      };
     log.error('gate-failed', describeError(error));
     const errorMessage = `Baton could not check the approval. Try again. If it keeps happening, give an admin this reference: ${correlation}`;
     return { result: false, errorMessage };

@@ -1,11 +1,13 @@
 import { type AsyncEvent, InvocationError, InvocationErrorCode } from '@forge/events';
 import type { App } from '../app';
+import { taskDelaySeconds } from '../base/ledger/judge';
 import { describeError, InvalidInputError, UnreadableError } from '../base/shared/errors';
 import { openInvocation } from './invocation';
 
 export const productEvents = (event: { retryContext?: { retryCount: number } }) =>
   attempt((app) => app.tasks.productEvent(event), productEventRetrySeconds, event.retryContext?.retryCount);
-export const runCommand = (event: AsyncEvent) => consume(event, (app) => app.tasks.runCommand(event.body));
+export const runCommand = (event: AsyncEvent) =>
+  consume(event, (app) => app.tasks.runCommand(event.body), { isBackground: true });
 export const runRelay = (event: AsyncEvent) => consume(event, (app) => app.tasks.runRelay(event.body));
 export const runDelivery = (event: AsyncEvent) => consume(event, (app) => app.tasks.runDelivery(event.body));
 
@@ -18,8 +20,12 @@ async function runSchedule(when: 'hourly' | 'daily') {
   return { statusCode: 204 };
 }
 
-const consume = (event: AsyncEvent, work: (app: App) => Promise<void>) =>
-  attempt(work, taskRetrySeconds, event.retryContext?.retryCount);
+const consume = (event: AsyncEvent, work: (app: App) => Promise<void>, urgency?: { isBackground: boolean }) =>
+  attempt(
+    work,
+    (error, retryCount) => taskDelaySeconds(error, taskRetrySeconds(retryCount), urgency),
+    event.retryContext?.retryCount,
+  );
 
 const FIRST_RETRY_SECONDS = 2;
 const LONGEST_RETRY_SECONDS = 300;
@@ -29,7 +35,8 @@ const taskRetrySeconds = (retryCount: number) => Math.min(FIRST_RETRY_SECONDS * 
  * Forge retries a product event at most four times. A bulk change can use up the per-minute limits, so the first retry
  * waits a full minute. https://developer.atlassian.com/platform/forge/events-reference/product_events/
  */
-const productEventRetrySeconds = (retryCount: number) => [60, 300][retryCount] ?? 900;
+const productEventRetrySeconds = (error: unknown, retryCount: number) =>
+  taskDelaySeconds(error, [60, 300][retryCount] ?? 900, { isBackground: true });
 
 /**
  * Turns errors into retry requests for Forge. A permanently unreadable task is logged and dropped; the sweep later
@@ -37,7 +44,7 @@ const productEventRetrySeconds = (retryCount: number) => [60, 300][retryCount] ?
  */
 async function attempt(
   work: (app: App) => Promise<void>,
-  secondsAfter: (retryCount: number) => number,
+  secondsAfter: (error: unknown, retryCount: number) => number,
   retryCount = 0,
 ): Promise<InvocationError | undefined> {
   const { app, log } = openInvocation();
@@ -53,7 +60,7 @@ async function attempt(
     const report = error instanceof UnreadableError ? log.error : log.warn;
     report('task-retried', { ...describeError(error), retryCount });
     return new InvocationError({
-      retryAfter: secondsAfter(retryCount),
+      retryAfter: secondsAfter(error, retryCount),
       retryReason: InvocationErrorCode.FUNCTION_RETRY_REQUEST,
     });
   }

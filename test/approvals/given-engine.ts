@@ -107,6 +107,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
   const delivered: Notification[] = [];
   const told: string[] = [];
   const answers = createClickAnswers({
+    delayed: async (_click, text) => void told.push(text),
     confirm: async (_click, text) => void told.push(text(String, String)),
     refuse: async (_click, { text, written }) =>
       void told.push([text(String, String), written ?? []].flat().join('\n')),

@@ -46,9 +46,23 @@ export function nextTickAt(approval: Approval): Instant | undefined {
   return instants.length === 0 ? undefined : Math.min(...instants);
 }
 
+/** Whether all that is due can wait for a while: the regular lookups of approvers, and reads of a hidden subject. */
+export function isOnlyRoutineDue(approval: Approval, at: Instant): boolean {
+  const isDue = (each: Approval) => (nextTickAt(each) ?? Number.POSITIVE_INFINITY) <= at;
+  return isDue(approval) && !isDue({ ...approval, routineAfter: at + 1 });
+}
+
 /** Lookups are paused while the subject is unreadable. Reminders and escalations are paused while it is closed. */
-function dueTimesWhilePending({ steps, unreadable, subjectClosedAt }: PendingApproval): readonly Instant[] {
-  const lookups = unreadable === undefined ? steps.map(nextLookupOf) : [readAgainAt(unreadable)];
+function dueTimesWhilePending({
+  steps,
+  unreadable,
+  subjectClosedAt,
+  routineAfter = 0,
+}: PendingApproval): readonly Instant[] {
+  const lookups =
+    unreadable === undefined
+      ? steps.map((step) => nextLookupOf(step, routineAfter))
+      : [Math.max(readAgainAt(unreadable), routineAfter)];
   const deadlines = steps.map((step) => (step.status === 'open' ? step.clock?.dueAt : undefined));
   const nudges = subjectClosedAt === undefined ? steps.flatMap(nextNudgesOf) : [];
   return [...lookups, ...deadlines, ...nudges].filter((at) => at !== undefined);
@@ -60,17 +74,21 @@ function dueTimesWhilePending({ steps, unreadable, subjectClosedAt }: PendingApp
 export const readAgainAt = ({ since, checkedAt }: NonNullable<PendingApproval['unreadable']>): Instant =>
   checkedAt + Math.min(DAY_MS, Math.max(FIRST_READ_AGAIN_MS, checkedAt - since));
 
-function nextLookupOf(step: Step): Instant | undefined {
+function nextLookupOf(step: Step, routineAfter: Instant): Instant | undefined {
   // Approvers are looked up when the step is reached. If that failed, retry at once.
   if (step.status === 'resolving') return step.reachedAt;
-  return step.status === 'open' ? nextApproverLookupAt(step) : undefined;
+  return step.status === 'open' ? nextApproverLookupAt(step, routineAfter) : undefined;
 }
 
 /**
  * When an open step next looks up its approvers: after the regular interval, or sooner if a delegation starts or ends.
  */
-export const nextApproverLookupAt = (step: OpenStep): Instant =>
-  Math.min(step.staffedAt + lookupIntervalOf(step), ...delegationEnds(step), ...delegationStarts(step));
+export const nextApproverLookupAt = (step: OpenStep, routineAfter: Instant = 0): Instant =>
+  Math.min(
+    Math.max(step.staffedAt + lookupIntervalOf(step), routineAfter),
+    ...delegationEnds(step),
+    ...delegationStarts(step),
+  );
 
 /**
  * Retries sooner while the approvers are hidden, so that an administrator who grants the missing permission doesn't

@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
 import type { Log } from '../../base/ports';
 import type { Instant, PersonId } from '../../base/shared/brand';
-import { ConflictError, describeError, TransientError } from '../../base/shared/errors';
+import { ConflictError, describeError, PausedError, TransientError } from '../../base/shared/errors';
 import { NOTHING } from '../../base/shared/html';
 import type { PageAnswer } from '../../base/shared/html-page';
+import { clockTimeInUtc } from '../../base/shared/pause';
 import type { Approvals } from '../approvals';
 import { currentContent } from '../core/approval';
 import type { Refusal } from '../core/command';
@@ -50,11 +51,16 @@ export function createExternalPage(deps: Deps) {
       const given = await respond(request);
       return request.method === 'HEAD' ? { ...given, body: '' } : given;
     } catch (error) {
-      const isBusy = error instanceof TransientError || error instanceof ConflictError;
-      if (isBusy) log.warn('external-page-busy', describeError(error));
-      else log.error('external-page-failed', describeError(error));
-      return toNoticePage(isBusy ? BUSY : failed(correlation), retryForm(inputOf(request)));
+      return toNoticePage(noticeOf(error), retryForm(inputOf(request)));
     }
+  }
+
+  function noticeOf(error: unknown): typeof BUSY {
+    if (error instanceof PausedError) return paused(error.until);
+    const isBusy = error instanceof TransientError || error instanceof ConflictError;
+    if (isBusy) log.warn('external-page-busy', describeError(error));
+    else log.error('external-page-failed', describeError(error));
+    return isBusy ? BUSY : failed(correlation);
   }
 
   async function respond(request: PageRequest): Promise<PageAnswer> {
@@ -66,7 +72,13 @@ export function createExternalPage(deps: Deps) {
     const link = readToken(await key(), token);
     if (link === undefined) return toNoticePage(NOTICE.forged, NOTHING);
     if (body.length > MAX_BODY_CHARS) return toNoticePage(TOO_LARGE, NOTHING);
-    return respondTo(await visitOf(link, token), request);
+    const visit = await visitOf(link, token);
+    return respondTo(visit, request).catch(async (error: unknown) => {
+      // The deadline may pass during the pause, and a person who tried to object wasn't silent.
+      if (error instanceof PausedError && visit !== undefined && method === 'POST')
+        await noteRefused(visit, inputOf(request));
+      throw error;
+    });
   }
 
   async function respondTo(visit: Visit | undefined, request: PageRequest): Promise<PageAnswer> {
@@ -172,6 +184,13 @@ const BUSY = {
   title: 'Baton can’t check this request right now',
   sentences: ['Try again in a minute. Your decision can’t count twice.'],
 };
+const paused = (until: Instant): typeof BUSY => ({
+  status: 503,
+  title: `Baton is paused until ${clockTimeInUtc(until)}`,
+  sentences: [
+    'Atlassian’s hourly API limit is used up, so Baton can’t check this request or save a decision. Try again then.',
+  ],
+});
 const TOO_LARGE = {
   status: 413,
   title: 'The comment is too long',

@@ -27,8 +27,7 @@ export function createClickAnswers(slack: LateAnswers) {
       );
     },
 
-    delayed: (click: Click, { subject }: Approval): Promise<void> =>
-      slack.confirm(click, () => delayedText(subject), true),
+    delayed: (click: Click, { subject }: Approval): Promise<void> => slack.delayed(click, delayedText(subject)),
 
     async refusals(approval: Approval, owed: readonly Owed<ApprovalEvent>[]): Promise<void> {
       await inParallel(AT_ONCE, owed, async ({ event }) => {

@@ -173,7 +173,7 @@ function suggest(t: Transition, attempt: Attempt, choice: Choice, { id: to, why 
   const until =
     rule.strategy === 'on-call' ? t.at + rule.acceptMinutes * 60_000 : team.after(team.lead, CONFIRM_MINUTES);
   const asked = set(ask(t, 'suggestion', team.lead), { escalation: undefined });
-  const suggested = setSearch(asked, { phase: { type: 'suggested', round: t.sequence, to, why, until } });
+  const suggested = setSearch(asked, { phase: { type: 'suggested', round: t.sequence, to, why, at: t.at, until } });
   return explain(suggested, attempt, choice, { outcome: 'suggested', until });
 }
 

@@ -103,6 +103,8 @@ export function sentenceOf(event: AssignmentEvent): AuditText {
       return [named(event.by), event.isDeleted ? ' deleted the work item' : ' closed the work item'];
     case 'assignment.refused':
       return ['Baton refused a decision by ', named(event.by), `, because ${REFUSED[event.because]}`];
+    case 'assignment.extended':
+      return ['Baton extended the time to decide, because Atlassian’s hourly API limit had paused it'];
     case 'assignment.repaired':
       return [REPAIRED[event.cause]];
     case 'assignment.written':

@@ -60,6 +60,7 @@ function isChange({ asks }: Assignment, event: AssignmentEvent): boolean {
     // When a work item is reopened with a new assignee, the override is the only event.
     case 'assignment.overridden':
     case 'assignment.resolved':
+    case 'assignment.extended':
     case 'assignment.accepted':
     case 'assignment.rejected':
     case 'assignment.released':

@@ -1,6 +1,7 @@
 import { inParallel } from '../../base/shared/parallel';
 import type { Assignment } from '../assignment-schema';
 import { isPaused, nomineeOf, spaceKeyOf } from '../core/assignment';
+import { extendAfterPause } from '../core/extend';
 import type { Match } from '../core/match';
 import { isPassedOn } from '../core/resolve';
 import { followRules, followSwitch, type Roster, review } from '../core/review';
@@ -23,11 +24,18 @@ export const prepareJobs = (run: Run, all: readonly Synced[]): Promise<readonly 
   inParallel(AT_ONCE, all, async (synced) => {
     const { stored, transition } = synced;
     try {
-      return { stored, ...(await prepare(run, synced)) };
+      return { stored, ...(await prepare(run, { ...synced, transition: await withPauseAdded(run, synced) })) };
     } catch (error) {
       return { stored, ...settled(run.postpone(transition, error, stored.state.postponed?.since)) };
     }
   });
+
+/** No one loses an offer to a pause. An offer that is neither due nor postponed is checked when it is due. */
+async function withPauseAdded({ quota }: Run, { stored, transition: t }: Synced): Promise<Transition> {
+  const { search, postponed } = t.next;
+  if (search === undefined || !('to' in search.phase) || hasSubmissions(stored)) return t;
+  return postponed !== undefined || search.phase.until <= t.at ? extendAfterPause(t, await quota.lastPause()) : t;
+}
 
 const settled = (transition: Transition): Job => ({ transition, roster: NO_ROSTER });
 

@@ -5,6 +5,7 @@ import { DAY_MS } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';
 import { lazily, lazilyFor } from '../../base/shared/lazily';
 import type { Jira } from '../../clients/atlassian/jira';
+import type { Quota } from '../../clients/atlassian/quota';
 import type { AccessDiagnosis } from '../../site/subjects/access';
 import type { Assignment } from '../assignment-schema';
 import type { Assignments } from '../assignments';
@@ -24,6 +25,7 @@ import type { Teams } from './teams';
 
 export type RouterDeps = Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'ids' | 'correlation' | 'isLicensed'> & {
   jira: Pick<Jira, 'workItems' | 'workItemWithHistory' | 'ownAccount' | 'assign' | 'setProperty'>;
+  quota: Pick<Quota, 'lastPause'>;
   access: AccessDiagnosis;
   assignments: Pick<Assignments, 'records'>;
   queries: AssignmentQueries;

@@ -3,7 +3,7 @@ import type { Submission } from '../../base/ledger/submission';
 import type { Ports } from '../../base/ports';
 import { MAX_DELAY_SECONDS } from '../../base/shared/durations';
 import type { LateAnswers } from '../../messaging/bridge/clicks/late-answers';
-import { DELAYED, hasSubmissions, pauseCheck, withoutSubmissions } from '../submissions';
+import { DELAYED, hasSubmissions, markDelayed, pauseCheck, withoutSubmissions } from '../submissions';
 import type { Change, Command, Context, Decision, Refusal } from './core/command';
 import type { Schedule, ScheduleEvent, SwapAnswer } from './schedule-schema';
 import type { StoredSchedule } from './store';
@@ -48,9 +48,14 @@ export async function postponeClicks(deps: Deps, stored: StoredSchedule, error: 
   const { clock, queue, answers } = deps;
   const paused = await pauseCheck(deps, stored, error);
   if (paused === undefined) throw error;
-  for (const click of paused.delayed) await answers.confirm(click, () => DELAYED);
+  for (const click of paused.delayed) await answers.delayed(click, DELAYED);
   const seconds = Math.ceil((paused.until - clock.now()) / 1_000);
   await queue.push('relay', { id: stored.id }, Math.min(Math.max(seconds, 0), MAX_DELAY_SECONDS));
+}
+
+/** Tells the people whose clicks arrived after the check was postponed. */
+export async function reportNewDelays(deps: Deps, stored: StoredSchedule): Promise<void> {
+  for (const click of (await markDelayed(deps, stored))?.delayed ?? []) await deps.answers.delayed(click, DELAYED);
 }
 
 const refuse = (next: Schedule, submission: Click, because: Refusal): Change => ({

@@ -13,7 +13,7 @@ import type { Membership } from '../definition/membership';
 import type { Pool } from '../definition/pool-schema';
 import type { Pools } from '../definition/pools';
 import { hasSubmissions, isCheckDue } from '../submissions';
-import { type Judge, postponeClicks, processClicks } from './clicks';
+import { type Judge, postponeClicks, processClicks, reportNewDelays } from './clicks';
 import { carryOut, needsMembership } from './core/carry-out';
 import type { Command, Refusal } from './core/command';
 import type { Crew } from './core/coverage';
@@ -109,8 +109,9 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
   async function reviewIfDue(stored: StoredSchedule): Promise<void> {
     const { pool, reviewAt } = stored.state;
     const isDue = hasSubmissions(stored) ? isCheckDue(stored, clock.now()) : reviewAt <= clock.now();
+    if (!isDue) return reportNewDelays({ ...deps, records }, stored);
     try {
-      if (isDue) await apply(pool, { type: 'review' });
+      await apply(pool, { type: 'review' });
     } catch (error) {
       if (!hasSubmissions(stored)) throw error;
       await postponeClicks({ ...deps, records }, stored, error);

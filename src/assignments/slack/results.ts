@@ -20,7 +20,7 @@ export type Processed = {
 /** A click in a bundle gets one answer for all its work items. Refusals are owed events, so the relay reports them. */
 export async function reportResults(deps: ResultsDeps, all: readonly Processed[]): Promise<void> {
   const { answers, log } = deps;
-  for (const { click } of byClick(all, 'delayed')) await answers.confirm(click, () => DELAYED);
+  for (const { click } of byClick(all, 'delayed')) await answers.delayed(click, DELAYED);
   for (const { click, records } of byClick(all, 'applied')) {
     const { id, correlation, command } = click;
     const [{ id: record, state }] = records;

@@ -1,5 +1,6 @@
 import type { Instant } from '../shared/brand';
-import { PermanentError, TransientError, UnknownOutcomeError } from '../shared/errors';
+import { MAX_DELAY_SECONDS } from '../shared/durations';
+import { PausedError, PermanentError, TransientError, UnknownOutcomeError } from '../shared/errors';
 
 export type Verdict =
   /** Retry immediately, in this invocation. */
@@ -49,4 +50,14 @@ export function retryAt(
 ): Instant {
   const asked = error instanceof TransientError ? error.retryAfterMs : undefined;
   return now + Math.max(asked ?? Math.min(now - since, longestMs), FIRST_DELAY_MS);
+}
+
+/**
+ * The delay before a failed task or event runs again: `usualSeconds`, or longer if the remote service asked for that.
+ * Forge can't delay a task for a whole pause, so the task may wake up in between and ask for another delay.
+ */
+export function taskDelaySeconds(error: unknown, usualSeconds: number, { isBackground = false } = {}): number {
+  const asked = error instanceof TransientError ? error.retryAfterMs : undefined;
+  const waitMs = isBackground && error instanceof PausedError ? error.backgroundRetryAfterMs : (asked ?? 0);
+  return Math.min(Math.max(usualSeconds, Math.ceil(waitMs / 1_000)), MAX_DELAY_SECONDS);
 }

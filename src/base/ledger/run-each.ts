@@ -1,5 +1,5 @@
 import type { Log } from '../ports';
-import { describeError } from '../shared/errors';
+import { describeError, PausedError } from '../shared/errors';
 import { inParallel } from '../shared/parallel';
 import { PER_TASK } from './sweep';
 
@@ -17,7 +17,7 @@ export async function runEach<Id extends string>(
     try {
       await run(id);
     } catch (error) {
-      log.error('left-to-sweep', { what, id, ...describeError(error) });
+      (error instanceof PausedError ? log.warn : log.error)('left-to-sweep', { what, id, ...describeError(error) });
     }
   });
 }

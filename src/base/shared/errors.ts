@@ -41,9 +41,12 @@ export class NotSentError extends TransientError {}
 /** Atlassian's hourly quota is used up, so Baton calls neither Jira nor Confluence before `until`. */
 export class PausedError extends NotSentError {
   readonly until: number;
-  constructor(until: number, retryAfterMs: number) {
-    super('quota-rate-limited', { retryAfterMs });
+  /** A longer delay than `retryAfterMs`, for work that no one is waiting for. */
+  readonly backgroundRetryAfterMs: number;
+  constructor(until: number, delays: { retryAfterMs: number; backgroundRetryAfterMs: number }) {
+    super('quota-rate-limited', { retryAfterMs: delays.retryAfterMs });
     this.until = until;
+    this.backgroundRetryAfterMs = delays.backgroundRetryAfterMs;
   }
 }
 

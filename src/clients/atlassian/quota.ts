@@ -17,29 +17,35 @@ export type Quota = {
    * off until then, so that the remaining points go to decisions.
    */
   lowUntil(): Promise<Instant | undefined>;
+  /** Throws while the quota is low, so that the queue runs the calling task again after the reset. */
+  yieldIfLow(): Promise<void>;
+  /** The current or latest pause. `since` is when Baton learned of it. */
+  lastPause(): Promise<{ readonly since: Instant; readonly until: Instant } | undefined>;
   /** The end of the pause, if it has stopped a call of this invocation, even one whose error was caught. */
   stoppedUntil(): Promise<Instant | undefined>;
 };
 
-/** Each member is the time until which the quota is at that level or below. */
+/** An empty quota also counts as low. */
 export const quotaDocument = defineDocument({
   entity: 'lease',
   key: 'quota',
-  schema: z.object({ v: z.literal(1), emptyUntil: z.number(), lowUntil: z.number() }),
-  initial: { v: 1, emptyUntil: 0, lowUntil: 0 },
+  schema: z.object({ v: z.literal(1), emptySince: z.number(), emptyUntil: z.number(), lowUntil: z.number() }),
+  initial: { v: 1, emptySince: 0, emptyUntil: 0, lowUntil: 0 },
 });
 
 type Levels = ReturnType<typeof quotaDocument.from>['data'];
 type Deps = Pick<Ports, 'store' | 'clock' | 'log' | 'correlation'>;
 
-/** Retries are spread over this time after the reset, so that they don't all hit the store and the products at once. */
+/** Retries are spread over these times after the reset, so that they don't all hit the store and Jira at once. */
 const RESUME_MS = 2 * MINUTE_MS;
+const BACKGROUND_RESUME_MS = 10 * MINUTE_MS;
 
 const covers = (levels: Levels, { level, until }: QuotaSignal): boolean =>
   until <= (level === 'empty' ? levels.emptyUntil : levels.lowUntil);
 
-const including = (levels: Levels, { level, until }: QuotaSignal): Levels => ({
+const including = (levels: Levels, { level, until }: QuotaSignal, now: Instant): Levels => ({
   v: 1,
+  emptySince: level === 'empty' && levels.emptyUntil <= now ? now : levels.emptySince,
   emptyUntil: Math.max(levels.emptyUntil, level === 'empty' ? until : 0),
   lowUntil: Math.max(levels.lowUntil, until),
 });
@@ -58,21 +64,29 @@ export function createQuota(
   }
   const ifAhead = (at: Instant | undefined) => (at !== undefined && clock.now() < at ? at : undefined);
 
+  /** Each invocation gets its own moment within `spreadMs` after the reset. */
+  function delayAfter(reset: Instant, spreadMs: number): number {
+    const share = createHash('sha256').update(correlation).digest().readUInt16BE() / 2 ** 16;
+    return reset - clock.now() + Math.round(share * spreadMs);
+  }
+
   function stop(until: Instant): never {
     stoppedUntil = until;
-    const share = createHash('sha256').update(correlation).digest().readUInt16BE() / 2 ** 16;
-    throw new PausedError(until, until - clock.now() + Math.round(share * RESUME_MS));
+    throw new PausedError(until, {
+      retryAfterMs: delayAfter(until, RESUME_MS),
+      backgroundRetryAfterMs: delayAfter(until, BACKGROUND_RESUME_MS),
+    });
   }
 
   /** If the write fails, the next invocation gets the same signal from the product and tries again. */
   async function remember(signal: QuotaSignal): Promise<void> {
     const known = await levels();
     if (covers(learned ?? known, signal)) return;
-    learned = including(learned ?? known, signal);
+    learned = including(learned ?? known, signal, clock.now());
     await untilWritten('quota', async () => {
       const { version, data } = await quotaDocument.load(store);
       if (covers(data, signal)) return true;
-      if (!(await quotaDocument.save(store, { version, data: including(data, signal) }))) return undefined;
+      if (!(await quotaDocument.save(store, { version, data: including(data, signal, clock.now()) }))) return undefined;
       if (signal.level === 'empty') log.warn('quota-empty', { until: signal.until });
       else log.info('quota-low', { until: signal.until });
       return true;
@@ -94,6 +108,15 @@ export function createQuota(
   const quota: Quota = {
     pausedUntil: async () => ifAhead((await levels()).emptyUntil),
     lowUntil: async () => ifAhead((await levels()).lowUntil),
+    async yieldIfLow() {
+      const until = await quota.lowUntil();
+      if (until !== undefined)
+        throw new TransientError('quota-low', { retryAfterMs: delayAfter(until, BACKGROUND_RESUME_MS) });
+    },
+    async lastPause() {
+      const { emptySince: since, emptyUntil: until } = await levels();
+      return since === 0 ? undefined : { since, until };
+    },
     stoppedUntil: async () => stoppedUntil,
   };
   /** Wraps a product's API, so that its responses update the quota and no request is sent during a pause. */

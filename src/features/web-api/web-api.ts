@@ -1,6 +1,7 @@
 import type { Ports } from '../../base/ports';
-import { describeError, TransientError } from '../../base/shared/errors';
+import { describeError, PausedError, TransientError } from '../../base/shared/errors';
 import { knownStateOf } from '../../base/shared/known-states';
+import { clockTimeInUtc, pausedUntilText } from '../../base/shared/pause';
 import { ok } from '../../base/shared/result';
 import { formatUtc } from '../../base/time/instant';
 import { parametersIn, type Route } from './endpoint';
@@ -84,11 +85,16 @@ export function createWebApi(
   }
 
   function failed(error: unknown): Reply {
-    log.error('api-failed', describeError(error));
     const waitMs = error instanceof TransientError ? error.retryAfterMs : undefined;
+    const headers = { 'retry-after': String(Math.ceil((waitMs ?? 1_000) / 1_000)) };
+    if (error instanceof PausedError) {
+      const message = `${pausedUntilText(clockTimeInUtc(error.until))} Send the same request again then.`;
+      return toReply(fail(503, 'paused', message), headers);
+    }
+    log.error('api-failed', describeError(error));
     const cause = knownStateOf(error)?.text ?? 'Something went wrong.';
     const message = `${cause} Send the same request again. Reference: ${correlation}`;
-    return toReply(fail(500, 'failed', message), { 'retry-after': String(Math.ceil((waitMs ?? 1_000) / 1_000)) });
+    return toReply(fail(500, 'failed', message), headers);
   }
 
   return async (request) => {

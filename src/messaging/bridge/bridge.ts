@@ -21,6 +21,7 @@ import { byPrefix, type SlackEngine } from './engine';
 import { createForms } from './forms';
 import type { Deps as HomeDeps } from './home/home';
 import { createInteractions } from './interactions';
+import type { PauseTexts } from './pause';
 import { createFollowUp, type Enqueue } from './requests/enqueue';
 import type { Click, Sender } from './requests/parse';
 import { createAnswerSender, type Reply } from './requests/reply';
@@ -46,6 +47,7 @@ export type BridgeDeps = Pick<HomeDeps, 'delegations' | 'preferences' | 'rulesOf
   clientOf: (connection: Connection) => SlackClient;
   reply: Reply;
   enqueue: Enqueue;
+  pause: PauseTexts;
   /** Returns the account of a Slack user, and how the two were matched. */
   linkOf: (team: Sender['team'], user: Sender['user']) => Promise<LinkedAccount | undefined>;
   /** `among` lists the accounts to search if no link is stored. */
@@ -188,6 +190,7 @@ export function createBridge(deps: BridgeDeps) {
         home,
         tell,
         find: deps.find,
+        pause: deps.pause,
         finishCheck,
       }),
     ),

@@ -15,6 +15,7 @@ import { EMPTY_INBOX_TEXT, type InboxOf } from '../core/inbox';
 import type { Connection } from '../workspaces/model';
 import type { Senders } from './clicks/senders';
 import type { Away } from './home/away';
+import type { PauseTexts } from './pause';
 import type { FollowUp } from './requests/enqueue';
 import type { Sender } from './requests/parse';
 import { answer, jsonAnswer, type RequestContext, type Route, type SlackAnswer } from './requests/requests';
@@ -29,6 +30,7 @@ type Deps = {
   senders: Pick<Senders, 'check' | 'linkOf'>;
   away: Away;
   followUp: FollowUp;
+  pause: Pick<PauseTexts, 'refusal'>;
   inboxOf: InboxOf;
   linkCode: (team: SlackTeamId, user: SlackUserId) => Promise<LinkCode>;
 };
@@ -60,7 +62,7 @@ const MAX_WORD_CHARS = 40;
 const unknown = (word: string): string => `Baton does not know “${escapeMrkdwn(word, MAX_WORD_CHARS)}”.`;
 
 /** https://docs.slack.dev/interactivity/implementing-slash-commands */
-export function createCommands({ clock, log, senders, inboxOf, linkCode, away, followUp }: Deps): Route {
+export function createCommands({ clock, log, senders, inboxOf, linkCode, away, followUp, pause }: Deps): Route {
   return async function handle(body, context) {
     const { data } = form.safeParse(Object.fromEntries(new URLSearchParams(body)));
     if (data === undefined) {
@@ -91,9 +93,11 @@ export function createCommands({ clock, log, senders, inboxOf, linkCode, away, f
       return [await absenceText(word, rest.join(' '), sender, found.value)];
     } catch (error) {
       log.error('command-failed', { ...describeError(error) });
-      return [FAILED];
+      return [await failureText()];
     }
   }
+
+  const failureText = async (): Promise<string> => (await pause.refusal()) ?? FAILED;
 
   async function absenceText(word: string, rest: string, sender: Sender, connection: Connection): Promise<string> {
     const day = rest.replace(/^(until|till|on) /, '');

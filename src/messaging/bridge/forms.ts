@@ -8,6 +8,7 @@ import type { Connection } from '../workspaces/model';
 import type { ActionRunner } from './clicks/action-runner';
 import { type Form, formOf, type SlackEngine } from './engine';
 import type { OwnForms } from './home/forms';
+import type { PauseTexts } from './pause';
 import type { Enqueue, FollowUp } from './requests/enqueue';
 import type { Click, HomeClick, Sender, Submission } from './requests/parse';
 import { answer, jsonAnswer, type SlackAnswer } from './requests/requests';
@@ -42,6 +43,7 @@ type Deps = {
   ownForms: Pick<OwnForms, 'load' | 'submit'>;
   enqueue: Enqueue;
   followUp: FollowUp;
+  pause: Pick<PauseTexts, 'refusal'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'openView' | 'updateView'>;
 };
 
@@ -52,7 +54,8 @@ const AT_HOME = '@home';
  * Handles all modals. Slack allows three seconds to open one after a click, so a modal opens first and is filled
  * afterward.
  */
-export function createForms({ clock, log, engines, actionRunner, ownForms, enqueue, followUp, clientOf }: Deps) {
+export function createForms(deps: Deps) {
+  const { clock, log, engines, actionRunner, ownForms, enqueue, followUp, clientOf, pause } = deps;
   const engineForm = (callback: string, token: string): Form | undefined =>
     formOf(engines, callback.replace(AT_HOME, ''), token);
   const titleOf = (callback: string, token: string): string =>
@@ -132,7 +135,7 @@ export function createForms({ clock, log, engines, actionRunner, ownForms, enque
       return { ...view, callback_id: form, private_metadata: metadata };
     } catch (error) {
       log.error('modal-not-filled', { ...describeError(error) });
-      return textView(title, NO_FORM);
+      return textView(title, (await pause.refusal()) ?? NO_FORM);
     }
   }
 

@@ -10,6 +10,7 @@ import type { Targets } from './clicks/target';
 import { type Action, actionOf, type SlackEngine } from './engine';
 import type { Forms, ModalRequest } from './forms';
 import type { Home } from './home/home';
+import type { PauseTexts } from './pause';
 import { type Click, type HomeClick, parseInteraction, type Submission } from './requests/parse';
 import type { SendAnswer } from './requests/reply';
 import { answer, type RequestContext, type Route, type SlackAnswer } from './requests/requests';
@@ -18,6 +19,7 @@ import { CHECKING_ACCESS, FAILED, refusedText } from './words';
 
 type Deps = {
   log: Log;
+  pause: Pick<PauseTexts, 'refusal'>;
   engines: readonly Pick<SlackEngine, 'prefix' | 'actions'>[];
   senders: Pick<Senders, 'check'>;
   actionRunner: Pick<ActionRunner, 'act'>;
@@ -41,6 +43,7 @@ const OWN_ACTIONS: readonly string[] = [DELEGATE, FINISH_CHECK, CHECK_ACCESS];
 /** Handles clicks and form submissions. Interactions that Baton doesn't recognize are acknowledged and ignored. */
 export function createInteractions({
   log,
+  pause,
   engines,
   senders,
   actionRunner,
@@ -130,7 +133,7 @@ export function createInteractions({
       return refusedText(found.error);
     } catch (error) {
       log.error('interaction-failed', { ...describeError(error) });
-      return FAILED;
+      return (await pause.refusal()) ?? FAILED;
     }
   }
 }

@@ -5,6 +5,7 @@ import { escapeMrkdwn } from '../blocks/limits';
 import { countText } from '../core/count-text';
 import { EMPTY_INBOX_TEXT, type InboxOf, peopleIn, type Task } from '../core/inbox';
 import type { Senders } from './clicks/senders';
+import type { PauseTexts } from './pause';
 import type { Reply } from './requests/reply';
 import type { SlackTask } from './requests/tasks';
 import { refusedText } from './words';
@@ -14,6 +15,7 @@ type Deps = {
   inboxOf: InboxOf;
   knownIn: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
   reply: Reply;
+  pause: Pick<PauseTexts, 'hiddenItems'>;
 };
 type ListTask = Extract<SlackTask, { type: 'list' }>;
 
@@ -28,7 +30,7 @@ export async function sendTaskList(deps: Deps, task: ListTask): Promise<void> {
 }
 
 async function sectionsFor(
-  { senders, inboxOf, knownIn }: Deps,
+  { senders, inboxOf, knownIn, pause }: Deps,
   { team, user }: ListTask,
 ): Promise<[string, ...string[]]> {
   const linked = await senders.linkOf(team, user);
@@ -38,8 +40,10 @@ async function sectionsFor(
   const shown = tasks.slice(0, MAX_SHOWN_TASKS);
   const more = tasks.length - shown.length;
   const people = await knownIn(team, peopleIn(shown));
+  const paused = await pause.hiddenItems();
   return [
     `*Waiting for you: ${countText(tasks)}*`,
+    ...(paused === undefined ? [] : [paused]),
     ...shown.map((each) => lineOf(each, people)),
     ...(more > 0 ? [`… and ${more} more`] : []),
   ];

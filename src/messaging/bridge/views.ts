@@ -36,8 +36,10 @@ export function formWithError({ entries }: Pick<Submission, 'entries'>, text: st
   const [first] = entries.keys();
   return first === undefined
     ? jsonAnswer({ response_action: 'update', view: textView('Not recorded', text) })
-    : errorsAnswer({ [first]: text.replaceAll('`', '') });
+    : errorsAnswer({ [first]: withoutMarkup(text) });
 }
+
+const withoutMarkup = (text: string): string => text.replace(/`|<!date[^|]*\|([^>]*)>/g, '$1');
 
 /** The values entered in a form, by block id. */
 export type Entries = ReadonlyMap<string, Entry>;

@@ -34,6 +34,7 @@ const COMMON_ERRORS: Endpoint['errors'] = {
   413: ['too-large'],
   422: ['key-reused'],
   500: ['failed'],
+  503: ['paused'],
 };
 
 const ref = (path: string): { $ref: string } => ({ $ref: `#/components/${path}` });

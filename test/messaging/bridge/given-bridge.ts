@@ -29,6 +29,7 @@ import { type BridgeDeps, createBridge } from '../../../src/messaging/bridge/bri
 import type { LinkedAccount, Trust } from '../../../src/messaging/bridge/clicks/senders';
 import { createTargets, type Deps as TargetDeps } from '../../../src/messaging/bridge/clicks/target';
 import type { SlackEngine } from '../../../src/messaging/bridge/engine';
+import { createPauseTexts } from '../../../src/messaging/bridge/pause';
 import { type SlackTask, slackTask } from '../../../src/messaging/bridge/requests/tasks';
 import type { SlackBehavior } from '../../../src/messaging/core/delivery';
 import type { DigestPlan } from '../../../src/messaging/core/digest';
@@ -254,6 +255,7 @@ export function givenBridge(setting: Setting = {}) {
   };
   const deps: BridgeDeps = {
     inboxOf: createInboxOf(engines, EVERYONE_SEES),
+    pause: createPauseTexts({ pausedUntil: async () => undefined, stoppedUntil: async () => undefined }),
     clock,
     correlation: 'correlation-1',
     log,

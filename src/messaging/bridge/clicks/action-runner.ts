@@ -11,6 +11,7 @@ import type { SlackBehavior } from '../../core/delivery';
 import { canDecideInSlack } from '../../core/delivery';
 import { namedIn, type Sentence } from '../../core/inbox';
 import type { Command, Outcome, Refused, UserAction } from '../engine';
+import type { PauseTexts } from '../pause';
 import type { Enqueue } from '../requests/enqueue';
 import type { Entry, Sender } from '../requests/parse';
 import { textView } from '../views';
@@ -67,6 +68,7 @@ export type Deps = {
   /** Reads only what Baton has stored, because a click must not wait for Jira or Confluence. */
   knownIn: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
   enqueue: Enqueue;
+  pause: Pick<PauseTexts, 'refusal'>;
 };
 
 /** After two write conflicts, the command is queued so that the person isn't kept waiting. */
@@ -74,7 +76,7 @@ const INLINE_ATTEMPTS = 2;
 
 /** Checks who clicked and whether they may act, runs the engine's command, and returns the answer. */
 export function createActionRunner(deps: Deps) {
-  const { clock, correlation, log, find, senders, behavior, knownIn, enqueue } = deps;
+  const { clock, correlation, log, find, senders, behavior, knownIn, enqueue, pause } = deps;
   const actorOf = createActorOf(senders);
 
   async function act(given: Request): Promise<Answer> {
@@ -87,7 +89,10 @@ export function createActionRunner(deps: Deps) {
       return actor.ok ? await actAs(found, actor.value, request) : await refuse(refusedIn(found, actor.error), request);
     } catch (error) {
       log.error('click-failed', { click: commandId, ...describeError(error) });
-      return { outcome: 'failed', text: error instanceof UnreadableError ? UNREADABLE : FAILED };
+      return {
+        outcome: 'failed',
+        text: error instanceof UnreadableError ? UNREADABLE : ((await pause.refusal()) ?? FAILED),
+      };
     }
   }
 
@@ -145,7 +150,7 @@ export function createActionRunner(deps: Deps) {
     const found = await find(token);
     if (found === undefined) return textView(title, await inWords(refusedBy('message-unknown').text, sender));
     const actor = await actorOf(found, sender, message);
-    if (!actor.ok) return textView(title, await inWords(refusedIn(found, actor.error).text, sender));
+    if (!actor.ok) return textView(title, await reasonOf(refusedIn(found, actor.error), sender));
     if (actor.value.heal !== undefined) await found.heal(actor.value.heal);
     return formAs(found, actor.value.by, request);
   }
@@ -161,7 +166,7 @@ export function createActionRunner(deps: Deps) {
     await record.noteRefused?.(attempt);
     if (isUrgent && view.error.isTemporary) return undefined;
     if (!isReadOnly) await found.refresh(view.error);
-    return textView(title, await inWords(view.error.text, sender));
+    return textView(title, await reasonOf(view.error, sender));
   }
 
   /** Checks the setting on each click, because older messages keep their buttons after an admin turns them off. */
@@ -198,7 +203,13 @@ export function createActionRunner(deps: Deps) {
 
   async function refuse(refused: Refused, { commandId, sender }: Request): Promise<Answer> {
     log.warn('click-refused', { reason: refused.code, click: commandId });
-    return { outcome: refused.isTemporary ? 'failed' : 'refused', refused, text: await inWords(refused.text, sender) };
+    return { outcome: refused.isTemporary ? 'failed' : 'refused', refused, text: await reasonOf(refused, sender) };
+  }
+
+  /** These refusals only say that Baton couldn't find something out, so a pause is the better explanation. */
+  async function reasonOf({ code, text }: Refused, sender: Sender): Promise<string> {
+    const isUnanswered = code === 'still-looking' || code === 'access-unknown';
+    return (isUnanswered ? await pause.refusal() : undefined) ?? inWords(text, sender);
   }
 
   return { act, formFor, actorOf, refusalToAct, inWords };

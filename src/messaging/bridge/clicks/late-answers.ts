@@ -10,6 +10,7 @@ import type { Sentence } from '../../core/inbox';
 import type { Connections } from '../../workspaces/connections';
 import type { Connection } from '../../workspaces/model';
 import type { Refused } from '../engine';
+import type { PauseTexts } from '../pause';
 import type { Enqueue, FollowUp } from '../requests/enqueue';
 import type { Reply, SendAnswer } from '../requests/reply';
 import type { SlackTask } from '../requests/tasks';
@@ -29,6 +30,7 @@ type Deps = {
   post: (to: AnswerTo, text: string, refusal: RefusalTask) => Promise<void>;
   enqueue: Enqueue;
   followUp: FollowUp;
+  pause: Pick<PauseTexts, 'waitingClick'>;
 };
 
 type StoredClick = Pick<Submission<unknown>, 'id' | 'answerTo'>;
@@ -40,7 +42,7 @@ const claimRow = z.object({ version: z.number(), data: z.object({ until: z.numbe
 
 /** Sends the responses to clicks that were acknowledged before they were checked. */
 export function createLateAnswers(deps: Deps) {
-  const { clock, log, store, connections, clientOf, inWords, reply, tell, post, enqueue, followUp } = deps;
+  const { clock, log, store, connections, clientOf, inWords, reply, tell, post, enqueue, followUp, pause } = deps;
 
   /**
    * Never throws. A person who has closed their form sees the result in the message, and gets a separate answer only if
@@ -51,6 +53,12 @@ export function createLateAnswers(deps: Deps) {
     const text = await inWords(sentence, to);
     if (await showInPlace(to, text)) return;
     if (isNews || to.form === undefined) await tell({ team: to.team, user: to.user }, text);
+  }
+
+  /** Says that the click has to wait for its check. `outage` is the text for any cause other than a pause. */
+  async function delayed(click: StoredClick, outage: string): Promise<void> {
+    const text = (await pause.waitingClick()) ?? outage;
+    await confirm(click, () => text, true);
   }
 
   /** Returns once the person has been told or a task to tell them is queued. Calling it again sends no duplicate. */
@@ -109,7 +117,7 @@ export function createLateAnswers(deps: Deps) {
     }
   }
 
-  return { confirm, refuse, sendRefusal };
+  return { confirm, delayed, refuse, sendRefusal };
 }
 
-export type LateAnswers = Pick<ReturnType<typeof createLateAnswers>, 'confirm' | 'refuse'>;
+export type LateAnswers = Pick<ReturnType<typeof createLateAnswers>, 'confirm' | 'delayed' | 'refuse'>;

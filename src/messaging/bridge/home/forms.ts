@@ -9,6 +9,7 @@ import type { Preferences, QuietHours } from '../../core/quiet';
 import { quietNote } from '../../digest/words';
 import type { Connection } from '../../workspaces/model';
 import type { ActionRunner } from '../clicks/action-runner';
+import type { PauseTexts } from '../pause';
 import type { Senders } from '../clicks/senders';
 import type { Targets } from '../clicks/target';
 import type { Sender, Submission } from '../requests/parse';
@@ -23,6 +24,7 @@ export type Deps = DelegationDeps & {
   senders: Pick<Senders, 'linkOf' | 'trusted'>;
   find: Targets['find'];
   actionRunner: Pick<ActionRunner, 'actorOf' | 'refusalToAct'>;
+  pause: Pick<PauseTexts, 'refusal'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'userById'>;
   preferences: {
     load(account: AccountId): Promise<Preferences | undefined>;
@@ -54,7 +56,7 @@ const UTC = 'UTC';
 
 /** Forms for personal settings: absence, quiet hours and the digest. */
 export function createOwnForms(deps: Deps) {
-  const { senders, find, actionRunner, followUp, clientOf, preferences } = deps;
+  const { senders, find, actionRunner, followUp, clientOf, preferences, pause } = deps;
 
   async function trustedAccount(sender: Sender): Promise<Result<AccountId, SlackRefusal>> {
     const linked = await senders.linkOf(sender.team, sender.user);
@@ -121,7 +123,10 @@ export function createOwnForms(deps: Deps) {
 
     const timeZone = await timeZoneOf(submission, connection);
     const saved = await form.save(submission, { account: account.value, timeZone });
-    if (!saved.ok) return errorsAnswer(saved.error);
+    if (!saved.ok) {
+      const paused = await pause.refusal();
+      return paused === undefined ? errorsAnswer(saved.error) : formWithError(submission, paused);
+    }
     if (name === DELEGATE_HERE_FORM) {
       return jsonAnswer({ response_action: 'update', view: textView(OWN_FORMS[name], saved.value) });
     }

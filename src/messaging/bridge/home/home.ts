@@ -11,6 +11,7 @@ import type { Connections } from '../../workspaces/connections';
 import type { Connection } from '../../workspaces/model';
 import type { Senders } from '../clicks/senders';
 import type { Forms, ModalRequest } from '../forms';
+import type { PauseTexts } from '../pause';
 import type { FollowUp } from '../requests/enqueue';
 import type { HomeClick, Sender } from '../requests/parse';
 import type { Away } from './away';
@@ -32,6 +33,7 @@ export type Deps = Pick<FormDeps, 'delegations' | 'preferences' | 'knownIn' | 'r
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => Client;
   followUp: FollowUp;
+  pause: Pick<PauseTexts, 'hiddenItems'>;
   forms: Pick<Forms, 'openForm' | 'openFilled'>;
   ownForms: Pick<OwnForms, 'decidingAccount'>;
 };
@@ -39,7 +41,7 @@ export type Deps = Pick<FormDeps, 'delegations' | 'preferences' | 'knownIn' | 'r
 /** App Home is published when a person opens it, and again after each action in it. */
 export function createHome(deps: Deps) {
   const { clock, log, senders, behavior, knownIn, inboxOf, rulesOf, connections, clientOf, followUp, forms } = deps;
-  const { delegations, preferences, ownForms, away } = deps;
+  const { delegations, preferences, ownForms, away, pause } = deps;
 
   /** `said` reports the outcome of the last action. */
   async function publish(team: SlackTeamId, user: SlackUserId, said?: string): Promise<void> {
@@ -89,6 +91,7 @@ export function createHome(deps: Deps) {
       preferences: settings,
       people: await knownIn(team, namesIn(inbox, delegating)),
       behavior: how,
+      paused: await pause.hiddenItems(),
     };
   }
 

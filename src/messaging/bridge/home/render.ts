@@ -31,6 +31,8 @@ export type HomeContent =
       readonly linked: true;
       /** The outcome of the last action, in mrkdwn. */
       readonly said?: string;
+      /** Explains, in mrkdwn, that a pause hides the titles. */
+      readonly paused?: string;
       readonly account: AccountId;
       readonly trust: Trust;
       readonly at: Instant;
@@ -69,6 +71,7 @@ const linkPromptBlocks = (): KnownBlock[] => [
 function personBlocks(content: LinkedContent): KnownBlock[] {
   const { tasks } = content.inbox;
   return [
+    ...(content.paused === undefined ? [] : [text(content.paused)]),
     header('Waiting for you'),
     ...(tasks.length === 0 ? [section(EMPTY_INBOX_TEXT)] : []),
     ...tasks.slice(0, SHOWN_TASKS).flatMap((task) => taskBlocks(task, content)),

@@ -1,0 +1,30 @@
+import type { Instant } from '../../base/shared/brand';
+import { clockTimeInUtc, pausedUntilText, tryAfterPauseText } from '../../base/shared/pause';
+import type { Quota } from '../../clients/atlassian/quota';
+
+/** Slack shows the time in the reader's zone. */
+const localTime = (at: Instant): string => `<!date^${Math.floor(at / 1_000)}^{time}|${clockTimeInUtc(at)}>`;
+
+const textFor = (until: Instant | undefined, next: string): string | undefined =>
+  until === undefined ? undefined : `${pausedUntilText(localTime(until))} ${next}`;
+
+/** The texts for Slack while Atlassian's quota is used up, in mrkdwn. Each is undefined if the pause isn't the cause. */
+export function createPauseTexts(quota: Pick<Quota, 'pausedUntil' | 'stoppedUntil'>) {
+  return {
+    /** For a request that failed or was refused after the pause had stopped one of its calls. */
+    async refusal(): Promise<string | undefined> {
+      const until = await quota.stoppedUntil();
+      return until === undefined ? undefined : tryAfterPauseText(until, localTime);
+    },
+    /** For a list whose access checks the pause has stopped. */
+    hiddenItems: async () => textFor(await quota.stoppedUntil(), 'Until then, titles and details are hidden.'),
+    /** For a stored click that has to wait for its check. */
+    waitingClick: async () =>
+      textFor(
+        await quota.pausedUntil(),
+        'Your decision is saved. Baton checks it then, and any deadline waits for it.',
+      ),
+  };
+}
+
+export type PauseTexts = ReturnType<typeof createPauseTexts>;
