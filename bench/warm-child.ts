@@ -54,6 +54,7 @@ const entry = createRequests({
     all: async () => ({ ...NO_SECRETS, signingSecrets: [{ secret, since: 0 }], connections: [connection] }),
   },
   refused: noop,
+  late: noop,
 });
 const handlingOnly: Readonly<Record<Recorded['handler'], ReturnType<typeof entry>>> = {
   slackInteractions: entry(

@@ -70,6 +70,8 @@ const jiraCalls = (jira: Jira): CallsOf<Jira> => ({
   profiles: () => jira.profiles([someone]),
   searchAccounts: () => jira.searchAccounts('ada'),
   mayBrowseUsers: () => jira.mayBrowseUsers(),
+  mayReadGroups: () => jira.mayReadGroups(),
+  mayReadRoles: () => jira.mayReadRoles(),
   mayView: () => jira.mayView('SHOP-1', someone),
   groupsOf: () => jira.groupsOf(someone),
   findPeople: () => jira.findPeople('ada'),
@@ -124,6 +126,7 @@ const confluenceCalls = (confluence: Confluence): CallsOf<Confluence> => ({
   findPeople: () => confluence.findPeople('be'),
   allowedIn: () => confluence.allowedIn('POL', 'administer-space'),
   isSpaceAdmin: () => confluence.isSpaceAdmin('POL'),
+  recentPages: () => confluence.recentPages(1),
 });
 
 async function neededFor(

@@ -47,6 +47,7 @@ type DocumentInLease =
   | 'webhooks'
   | 'retention'
   | 'setup'
+  | 'site-check'
   | 'jira-language'
   | 'quota'
   | 'delivery-figures'

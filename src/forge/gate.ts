@@ -22,7 +22,13 @@ export async function approvalGate(payload: unknown) {
   try {
     const { issue, configuration, transition, modifiedFields } = parseOrThrow(request, payload, 'transition');
     const { gate } = await app.integrations();
-    return await gate(issue.key, configuration, { ...transition?.modifiedFields, ...modifiedFields });
+    const { observeTransition } = await import('../features/site-check/observers');
+    const services = await app.services();
+    const [verdict] = await Promise.all([
+      gate(issue.key, configuration, { ...transition?.modifiedFields, ...modifiedFields }),
+      observeTransition(services, payload),
+    ]);
+    return verdict;
   } catch (error) {
     if (error instanceof PausedError)
       return {

@@ -13,7 +13,16 @@ export const runDelivery = (event: AsyncEvent) => consume(event, (app) => app.ta
 
 export const runHourly = () => runSchedule('hourly');
 export const runDaily = () => runSchedule('daily');
-export const preUninstall = (): Promise<void> => openInvocation().app.tasks.runJobs('uninstall');
+
+/**
+ * Atlassian doesn't say whether disconnecting Confluence calls this too. Jira is the required product, so only a call
+ * in its context means that the app is uninstalled.
+ */
+export async function preUninstall(_event: unknown, context?: { installContext?: string }): Promise<void> {
+  const { app, log } = openInvocation();
+  if (context?.installContext?.startsWith('ari:cloud:jira:')) await app.tasks.runJobs('uninstall');
+  else log.info('uninstall-ignored');
+}
 
 async function runSchedule(when: 'hourly' | 'daily') {
   await openInvocation().app.tasks.runJobs(when);

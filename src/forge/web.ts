@@ -1,5 +1,16 @@
+import type { App } from '../app';
+import { WEB_TEST_PARAMETER } from '../features/site-check/web-test-address';
 import { handleWebRequest } from './web-answer';
 
+const webTest = async (app: App) =>
+  (await import('../features/site-check/web-test')).createWebTest(await app.services());
+
 export const slackOauth = handleWebRequest(async (app, request) => (await app.slackSetup()).callback(request));
-export const externalPage = handleWebRequest(async (app, request) => (await app.integrations()).externalPage(request));
-export const approvalsApi = handleWebRequest(async (app, request) => (await app.webApi())(request));
+export const externalPage = handleWebRequest(async (app, request) =>
+  WEB_TEST_PARAMETER in request.query
+    ? (await webTest(app)).answerLink(request)
+    : (await app.integrations()).externalPage(request),
+);
+export const approvalsApi = handleWebRequest(async (app, request) =>
+  WEB_TEST_PARAMETER in request.query ? (await webTest(app)).answerCall(request) : (await app.webApi())(request),
+);

@@ -52,10 +52,14 @@ it.skipIf(files.includes(undefined))('handles every official event sample with a
   const stored = () =>
     sandbox.kvs.dump(sandbox.world.site.installationId).filter(({ entity }) => entity === 'approval');
   const before = stored();
+  const observed = () =>
+    JSON.stringify(
+      sandbox.kvs.dump(sandbox.world.site.installationId).filter(({ key }) => key.startsWith('observed:')),
+    );
 
   for (const each of samples) {
     const variants = variantsOf(each);
-    const from = sandbox.invocations().length;
+    const [from, observedBefore] = [sandbox.invocations().length, observed()];
     // The store limits the number of reads per minute.
     sandbox.clock.advance(60_000);
     for (const variant of variants) sandbox.event('jira', variant);
@@ -66,7 +70,10 @@ it.skipIf(files.includes(undefined))('handles every official event sample with a
       .slice(from)
       .filter((invocation) => invocation.function === 'product-events');
     expect.soft(handled.length, each.eventType).toBe(variants.length);
-    expect.soft(handled.filter(({ outcome, kvs }) => outcome !== 'returned' || kvs.writes > 0)).toEqual([]);
+    expect.soft(handled.filter(({ outcome }) => outcome !== 'returned')).toEqual([]);
+    // The only write is the site check's record that events arrive, once in 15 minutes.
+    const writes = handled.reduce((sum, { kvs }) => sum + kvs.writes, 0);
+    expect.soft(writes, each.eventType).toBe(observed() === observedBefore ? 0 : 1);
   }
 
   expect(samples.length).toBeGreaterThan(25);

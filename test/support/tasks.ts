@@ -4,13 +4,14 @@ import * as ofApprovals from '../../src/approvals/tasks';
 import * as ofAssignments from '../../src/assignments/tasks';
 import * as ofPrivacy from '../../src/features/privacy/tasks';
 import * as ofRetention from '../../src/features/retention/tasks';
+import * as ofSiteCheck from '../../src/features/site-check/tasks';
 import * as ofWebhooks from '../../src/features/webhooks/tasks';
 import { slackTask } from '../../src/messaging/bridge/requests/tasks';
 import * as ofDigests from '../../src/messaging/digest/tasks';
 import * as ofPeople from '../../src/site/people/tasks';
 import { subjectTask } from '../../src/site/subjects/product-event';
 
-const FILES = [ofApprovals, ofAssignments, ofPrivacy, ofRetention, ofWebhooks, ofDigests, ofPeople];
+const FILES = [ofApprovals, ofAssignments, ofPrivacy, ofRetention, ofSiteCheck, ofWebhooks, ofDigests, ofPeople];
 
 /** All task definitions. */
 export const TASKS = [jobTask, slackTask, subjectTask, ...FILES.flatMap((each) => Object.values(each))];

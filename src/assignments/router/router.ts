@@ -1,5 +1,6 @@
 import { createAlarm, LOOK_AHEAD_MS } from '../../base/ledger/alarm';
-import { createLease } from '../../base/ledger/lease';
+import { createLease, LEASE_MS, ROUTER_LEASE } from '../../base/ledger/lease';
+import { observe } from '../../base/ledger/observations';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { ConflictError, describeError, UnreadableError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
@@ -41,6 +42,17 @@ export function createRouter(deps: RouterDeps & { commands: Pick<Commands, 'proc
   const hold = createLease(deps);
   const alarm = createAlarm(deps, routingTask, 'route');
 
+  /** Only a late run is recorded here. The lease itself keeps the duration of a timely one. */
+  async function holdTimed(run: () => Promise<Instant>): Promise<Instant> {
+    const startedAt = deps.clock.now();
+    try {
+      return await hold(ROUTER_LEASE, run);
+    } finally {
+      const at = deps.clock.now();
+      if (at - startedAt > LEASE_MS) await observe(deps, 'late-router', { at, ms: at - startedAt });
+    }
+  }
+
   async function work({ ids = [], reads = false }: RunRequest, done: Map<string, StoredStep>): Promise<Instant> {
     const run = openRun(deps);
     const sync = createSync(run);
@@ -63,7 +75,7 @@ export function createRouter(deps: RouterDeps & { commands: Pick<Commands, 'proc
       const { ids = [] } = request;
       const done = new Map<string, StoredStep>();
       try {
-        await alarm.at(await hold('route', () => work(request, done)));
+        await alarm.at(await holdTimed(() => work(request, done)));
       } catch (error) {
         if (!(error instanceof ConflictError)) throw error;
         await alarm.soon([]);

@@ -2,6 +2,7 @@ import type { ProductApi } from '../../base/ports';
 import { createCalls } from './calls';
 import { confluenceComments, confluencePages, confluenceProperties } from './confluence-pages';
 import { confluencePeople } from './confluence-people';
+import { confluenceProbes } from './confluence-probes';
 import { confluenceRestrictions } from './confluence-restrictions';
 import { confluenceSpaces } from './confluence-spaces';
 
@@ -12,6 +13,7 @@ export function createConfluence(api: ProductApi) {
     ...confluencePages(calls),
     ...confluenceComments(calls),
     ...confluenceProperties(calls, api),
+    ...confluenceProbes(calls),
     ...confluenceRestrictions(calls),
     ...confluenceSpaces(calls),
     ...confluencePeople(calls),

@@ -3,6 +3,7 @@ import { createCalls } from './calls';
 import { jiraNames } from './jira-names';
 import { jiraGroups, jiraPeople } from './jira-people';
 import { jiraPickers } from './jira-pickers';
+import { jiraProbes } from './jira-probes';
 import { jiraRouting } from './jira-routing';
 import { jiraComments, jiraWorkItemEdits } from './jira-work-item-edits';
 import { jiraWorkItems } from './jira-work-items';
@@ -18,6 +19,7 @@ export function createJira(api: ProductApi) {
     ...jiraGroups(calls),
     ...jiraPickers(calls),
     ...jiraNames(calls),
+    ...jiraProbes(calls),
     ...jiraRouting(calls),
   };
 }

@@ -2,5 +2,13 @@ import type { Module } from '../module';
 
 /** Tests what Baton assumes about the platform, on the site where it is installed. */
 export const siteCheck = {
-  calls: async () => [(await import('./calls')).createSiteCheckCalls()],
+  calls: async (services) => [(await import('./calls')).createSiteCheckCalls(services)],
+  async tasks(services) {
+    const { probeTask } = await import('./tasks');
+    return [probeTask.handledBy(async ({ queuedAt }) => (await import('./observers')).observeTask(services, queuedAt))];
+  },
+  jobs: [
+    { name: 'site-check', when: 'daily', run: async (services) => (await import('./run')).runSiteCheck(services) },
+  ],
+  productEvents: async (services) => (await import('./observers')).observeEvents(services),
 } satisfies Module;

@@ -39,7 +39,7 @@ export function createSlackSetup(services: Services) {
     return { interactions, events, commands, oauth: redirect };
   }
 
-  const inboundCheck = createInboundCheck({ store, clock });
+  const inboundCheck = createInboundCheck(services);
 
   const calls = createSlackCalls({
     store,

@@ -1,6 +1,6 @@
 import type { AnswerTo } from '../../base/ledger/submission';
 import type { Clock, Log, Store } from '../../base/ports';
-import type { AccountId, PersonId } from '../../base/shared/brand';
+import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
 import { describeError, TransientError, UnknownOutcomeError } from '../../base/shared/errors';
 import { lazily, onDemand } from '../../base/shared/lazily';
 import type { Result } from '../../base/shared/result';
@@ -107,11 +107,21 @@ export function createBridge(deps: BridgeDeps) {
   const events = lazily(async () => (await import('./events')).createEvents(deps));
 
   const inboundCheck = onDemand(async () => (await import('../workspaces/inbound-check')).createInboundCheck(deps));
-  const entry = createRequests({ clock, log, connections, refused: inboundCheck.noteRefused });
+  const entry = createRequests({
+    clock,
+    log,
+    connections,
+    refused: inboundCheck.noteRefused,
+    late: async (seen) =>
+      (await import('../../base/ledger/observations')).observe(deps, 'late-slack-answer', {
+        ...seen,
+        correlation: deps.correlation,
+      }),
+  });
 
   /** The click itself completes the check; updating the message is only cosmetic. */
-  async function finishCheck({ token, message }: Click, connection: Connection): Promise<void> {
-    await inboundCheck.arrived(token);
+  async function finishCheck({ token, message }: Click, connection: Connection, sentAt: Instant): Promise<void> {
+    await inboundCheck.arrived(token, sentAt);
     const { CHECK_FINISHED } = await import('../workspaces/inbound-check');
     try {
       await clientOf(connection).update(message, CHECK_FINISHED);

@@ -28,7 +28,7 @@ type Deps = {
   tell: SendAnswer;
   find: Targets['find'];
   /** Handles a click on the button in a test message. */
-  finishCheck: (click: Click, connection: Connection) => Promise<void>;
+  finishCheck: (click: Click, connection: Connection, sentAt: Instant) => Promise<void>;
 };
 
 /**
@@ -77,7 +77,7 @@ export function createInteractions({
       if (action !== undefined) return perform(action, { click, connection, deadline }, to);
       if (id === DELEGATE) return home.openDelegation({ click, connection, deadline });
       if (id === CHECK_ACCESS) return checkAccess(click.token);
-      await finishCheck(click, connection);
+      await finishCheck(click, connection, context.sentAt);
       return undefined;
     });
     if (text !== undefined) await tell(to, text);

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
-import type { Clock, Store } from '../../base/ports';
+import { type ObservationDeps, observeIf } from '../../base/ledger/observations';
+import type { Clock } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { readOrThrow } from '../../base/shared/parse';
 import type { Message } from '../../clients/slack/client';
@@ -30,6 +31,7 @@ export type CheckState =
 /** The failures worth reporting. Unsigned requests are left out, because Slack signs every request. */
 const REASONS = ['signature-wrong', 'timestamp-stale'] as const;
 const refusal = z.object({ reason: z.enum(REASONS), at: z.number() });
+const timing = z.object({ at: z.number(), ms: z.number() });
 const lastRefusal = z.object({ v: z.literal(1), refusal: z.optional(refusal) });
 
 const REFUSED = 'slack-refused';
@@ -43,7 +45,7 @@ const keyOf = (check: string): string => `slack-check:${check}`;
  * Checks whether clicks in Slack reach Baton. Anyone can send requests that fail verification, so all refusals share
  * one key, which is written at most once a minute and holds nothing from the request.
  */
-export function createInboundCheck({ store, clock }: { store: Pick<Store, 'getMany' | 'setMany'>; clock: Clock }) {
+export function createInboundCheck({ store, clock, log }: ObservationDeps & { clock: Clock }) {
   async function refused(): Promise<Refusal | undefined> {
     const value = (await store.getMany([{ key: REFUSED }])).get(REFUSED);
     const last = value === undefined ? undefined : readOrThrow(lastRefusal, value, 'last refused request').refusal;
@@ -63,13 +65,18 @@ export function createInboundCheck({ store, clock }: { store: Pick<Store, 'getMa
   /** Clears an earlier refusal, which would prevent a new one from being written. */
   const begin = (): Promise<void> => write(undefined);
 
-  async function arrived(check: string): Promise<void> {
-    await store.setMany([{ key: keyOf(check), value: { v: 1 } }], CHECK_TTL_SECONDS);
+  async function arrived(check: string, sentAt: Instant): Promise<void> {
+    const at = clock.now();
+    await store.setMany([{ key: keyOf(check), value: { v: 1, at, ms: at - sentAt } }], CHECK_TTL_SECONDS);
     if ((await refused()) !== undefined) await write(undefined);
   }
 
   async function stateOf(check: string): Promise<CheckState> {
-    if ((await store.getMany([{ key: keyOf(check) }])).has(keyOf(check))) return { type: 'arrived' };
+    const click = (await store.getMany([{ key: keyOf(check) }])).get(keyOf(check));
+    // The timing is passed to the site check here, because Slack was waiting when the click arrived.
+    const timed = timing.safeParse(click).data;
+    if (timed !== undefined) await observeIf({ store, log }, 'slack-click', timed, (last) => last.at < timed.at);
+    if (click !== undefined) return { type: 'arrived' };
     const last = await refused();
     return last === undefined ? { type: 'waiting' } : { type: 'refused', refusal: last };
   }

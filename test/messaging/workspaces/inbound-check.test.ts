@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { createInboundCheck } from '../../../src/messaging/workspaces/inbound-check';
-import { fakeClock, START } from '../../support/fake-ports';
+import { fakeClock, fakeLog, START } from '../../support/fake-ports';
 import { createMemoryStore } from '../../support/memory-store';
 
 const MINUTE_MS = 60_000;
@@ -17,7 +17,11 @@ function given() {
       return store.setMany(...given);
     },
   };
-  return { clock, inboundCheck: () => createInboundCheck({ store: counting, clock }), writes: () => writes };
+  return {
+    clock,
+    inboundCheck: () => createInboundCheck({ store: counting, clock, log: fakeLog() }),
+    writes: () => writes,
+  };
 }
 
 it('stores at most one refused request a minute', async () => {
@@ -56,7 +60,7 @@ it('reports whether a check is pending, was refused or has arrived', async () =>
   const waiting = await inboundCheck().stateOf('check-1');
   await inboundCheck().noteRefused('signature-wrong');
   const refused = await inboundCheck().stateOf('check-1');
-  await inboundCheck().arrived('check-1');
+  await inboundCheck().arrived('check-1', START);
 
   expect([waiting.type, refused.type]).toEqual(['waiting', 'refused']);
   expect(await inboundCheck().stateOf('check-1')).toEqual({ type: 'arrived' });

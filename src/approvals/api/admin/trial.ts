@@ -21,7 +21,7 @@ import type { TrialView } from '../contract';
 import { requestId } from '../inputs';
 import { NO_SUCH_SUBJECT, refusedText } from '../views/words';
 
-type Deps = Pick<Ports, 'store' | 'clock' | 'ids' | 'correlation'> & {
+type Deps = Pick<Ports, 'store' | 'clock' | 'ids' | 'correlation' | 'log'> & {
   approvals: Pick<Approvals, 'begin' | 'load'>;
   upkeep: Pick<Upkeep, 'handle'>;
   subjects: Pick<Subjects, 'readIfVisible'>;

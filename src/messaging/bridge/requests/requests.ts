@@ -19,6 +19,7 @@ export type SlackAnswer = {
 export type RequestContext = { readonly sentAt: Instant; readonly connections: readonly Connection[] };
 export type Route = (body: string, context: RequestContext) => Promise<SlackAnswer>;
 
+const SLACK_WAITS_MS = 3_000;
 const MAX_BODY_BYTES = 512 * 1_024;
 
 /**
@@ -48,12 +49,15 @@ export function createRequests({
   log,
   connections,
   refused,
+  late,
 }: {
   clock: Clock;
   log: Log;
   connections: Pick<Connections, 'all'>;
   /** Stores the reason for a failed verification. */
   refused: (reason: VerificationFailure) => Promise<void>;
+  /** Records an answer that Slack has stopped waiting for, so it delays no acknowledgement. */
+  late: (seen: { at: Instant; ms: number }) => Promise<void>;
 }) {
   async function verifyRequest(request: SlackRequest): Promise<Result<RequestContext, SlackAnswer>> {
     const startedAt = clock.now();
@@ -71,6 +75,10 @@ export function createRequests({
   return (route: Route) =>
     async (request: SlackRequest): Promise<SlackAnswer> => {
       const verified = await verifyRequest(request);
-      return verified.ok ? route(request.body, verified.value) : verified.error;
+      if (!verified.ok) return verified.error;
+      const given = await route(request.body, verified.value);
+      const ms = clock.now() - verified.value.sentAt;
+      if (ms > SLACK_WAITS_MS) await late({ at: clock.now(), ms });
+      return given;
     };
 }

@@ -1,0 +1,94 @@
+import type { Observation, Observations } from '../../../base/ledger/observations';
+import type { Instant } from '../../../base/shared/brand';
+import { HOUR_MS, MINUTE_MS } from '../../../base/shared/durations';
+import type { SiteCheckId } from '../contract';
+import type { CheckResult, CheckState, Fault, Gap, Product } from '../state';
+
+export type Facts = {
+  readonly now: Instant;
+  readonly state: CheckState;
+  readonly observed: Observations;
+  /** The router's last run that released its lease. */
+  readonly routerRun: Observation | undefined;
+  readonly hasSlack: boolean;
+};
+
+/** Atlassian allows itself this long to deliver an event. */
+const EVENT_MS = 3 * MINUTE_MS;
+const TASK_MS = 2 * MINUTE_MS;
+/** Two daily runs were missed. The daily run is itself a task, so it can't report that tasks are lost. */
+const OVERDUE_MS = 49 * HOUR_MS;
+
+export const works = (at: Instant, ms?: number): CheckResult => ({ status: 'works', at, ms });
+export const failed = (fault: Fault, at: Instant, ms?: number): CheckResult => ({ status: 'failed', fault, at, ms });
+export const notChecked = (gap: Gap): CheckResult => ({ status: 'not-checked', gap });
+
+/** Whether no event can have reported a change at this time. */
+export const isUnreported = (changedAt: Instant, last: Observation | undefined): boolean =>
+  last === undefined || changedAt > (last.quietUntil ?? last.at);
+
+/** Whether the task that was queued at this time, or a later one, has run. */
+export const hasRun = (queuedAt: Instant, task: Observation | undefined): boolean =>
+  task !== undefined && task.at - (task.ms ?? 0) >= queuedAt;
+
+const waitingSince = ({ state: { taskQueuedAt }, observed }: Facts): Instant | undefined =>
+  taskQueuedAt === undefined || hasRun(taskQueuedAt, observed.task) ? undefined : taskQueuedAt;
+
+export function isRunning(facts: Facts): boolean {
+  const since = waitingSince(facts);
+  return since !== undefined && facts.now - since <= TASK_MS;
+}
+
+function tasksResult(facts: Facts): CheckResult {
+  const { now, state, observed } = facts;
+  const [since, { task }] = [waitingSince(facts), observed];
+  if (since !== undefined) return isRunning(facts) ? notChecked('task-waiting') : failed('tasks-lost', since);
+  if (state.checkedAt !== undefined && now - state.checkedAt > OVERDUE_MS)
+    return failed('daily-check-missing', state.checkedAt);
+  if (task === undefined) return notChecked('not-run');
+  return (task.ms ?? 0) > TASK_MS ? failed('tasks-slow', task.at, task.ms) : works(task.at, task.ms);
+}
+
+function eventsResult(product: Product, { now, state, observed }: Facts): CheckResult {
+  const [last, changedAt] = [observed[`${product}-event`], state.unreportedAt[product]];
+  if (changedAt !== undefined && isUnreported(changedAt, last) && now - changedAt > EVENT_MS)
+    return failed(`${product}-events-missing`, changedAt);
+  return last === undefined ? notChecked(`no-${product}-event`) : works(last.at);
+}
+
+export const hasEdits = ({ members = [] }: Observation): boolean =>
+  members.some((name) => name.endsWith('modifiedFields'));
+
+function transitionResult(last: Observation | undefined): CheckResult {
+  if (last === undefined) return notChecked('no-transition');
+  return hasEdits(last) ? works(last.at) : failed('edits-missing', last.at);
+}
+
+/** The newer measurement decides. A late one wins a tie, because both may describe the same run. */
+function timingResult(timely: Observation | undefined, late: Observation | undefined, fault: Fault, gap: Gap) {
+  if (late !== undefined && late.at >= (timely?.at ?? 0)) return failed(fault, late.at, late.ms);
+  return timely === undefined ? notChecked(gap) : works(timely.at, timely.ms);
+}
+
+export function resultsOf(facts: Facts): Record<SiteCheckId, CheckResult> {
+  const { state, observed, routerRun, hasSlack } = facts;
+  const { results } = state;
+  const inConfluence = (result: CheckResult) => (state.hasConfluence === false ? notChecked('no-confluence') : result);
+  const needsAdmin = notChecked(state.checkedAt === undefined ? 'not-run' : 'needs-admin');
+  return {
+    people: results.people ?? notChecked('not-run'),
+    names: results.names ?? needsAdmin,
+    'page-access': inConfluence(results['page-access'] ?? needsAdmin),
+    'transition-edits': transitionResult(observed.transition),
+    'jira-events': eventsResult('jira', facts),
+    'confluence-events': inConfluence(eventsResult('confluence', facts)),
+    index: results.index ?? notChecked('not-run'),
+    tasks: tasksResult(facts),
+    router: timingResult(routerRun, observed['late-router'], 'router-slow', 'no-routing'),
+    slack: hasSlack
+      ? timingResult(observed['slack-click'], observed['late-slack-answer'], 'slack-slow', 'no-click')
+      : notChecked('no-slack'),
+    links: results.links ?? notChecked('no-test-link'),
+    api: results.api ?? notChecked('no-test-call'),
+  };
+}

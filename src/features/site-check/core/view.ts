@@ -1,0 +1,68 @@
+import type { SiteCheckEvidence, SiteCheckId, SiteCheckRow, SiteCheckView } from '../contract';
+import type { CheckResult } from '../state';
+import { type Facts, isRunning, resultsOf } from './results';
+import { FAULTS, GAPS, TITLES } from './words';
+
+const ORDER: readonly CheckResult['status'][] = ['failed', 'not-checked', 'works'];
+const PASSIVE: readonly SiteCheckId[] = ['transition-edits', 'jira-events', 'confluence-events', 'slack'];
+const TESTS: Partial<Record<SiteCheckId, SiteCheckRow['test']>> = { links: 'link', api: 'command' };
+
+function sortedResults(facts: Facts): readonly (readonly [SiteCheckId, CheckResult])[] {
+  const results = Object.entries(resultsOf(facts)) as [SiteCheckId, CheckResult][];
+  return results.toSorted(([, a], [, b]) => ORDER.indexOf(a.status) - ORDER.indexOf(b.status));
+}
+
+function evidenceOf(id: SiteCheckId, result: Extract<CheckResult, { status: 'works' }>): SiteCheckEvidence {
+  const { at, ms, isBelowFolder } = result;
+  if (isBelowFolder === false) return { type: 'text', text: 'Not tested in a folder' };
+  if (ms !== undefined) return { type: 'duration', ms };
+  return { type: PASSIVE.includes(id) ? 'last' : 'tested', at };
+}
+
+function toRow(id: SiteCheckId, result: CheckResult): SiteCheckRow {
+  const row = { id, title: TITLES[id], test: TESTS[id] };
+  switch (result.status) {
+    case 'works':
+      return { ...row, status: 'works', evidence: evidenceOf(id, result) };
+    case 'failed':
+      return { ...row, status: 'failed', ...FAULTS[result.fault] };
+    case 'not-checked':
+      return { ...row, status: 'not-checked', how: GAPS[result.gap] };
+  }
+}
+
+export const toView = (facts: Facts): SiteCheckView => ({
+  checkedAt: facts.state.checkedAt,
+  isRunning: isRunning(facts),
+  checks: sortedResults(facts).map(([id, result]) => toRow(id, result)),
+});
+
+const timeOf = (at: number): string => new Date(at).toISOString();
+const measured = ({ at, ms }: { at: number; ms?: number }): string =>
+  ms === undefined ? timeOf(at) : `${timeOf(at)}, ${ms} ms`;
+
+function describe(result: CheckResult): string {
+  switch (result.status) {
+    case 'works':
+      return `works (${measured(result)}${result.isBelowFolder ? ', also in a folder' : ''})`;
+    case 'failed':
+      return `FAILED (${result.fault}, ${measured(result)})`;
+    case 'not-checked':
+      return `not checked (${result.gap})`;
+  }
+}
+
+/** Built only from codes, times and member names, so that an admin can share it without reading it first. */
+export function toReport(facts: Facts): string {
+  const { now, state, observed } = facts;
+  const { transition, 'late-slack-answer': lateAnswer, 'late-router': lateRouter } = observed;
+  return [
+    `Baton site check, copied at ${timeOf(now)}`,
+    `Last run: ${state.checkedAt === undefined ? 'never' : timeOf(state.checkedAt)}`,
+    ...sortedResults(facts).map(([id, result]) => `${TITLES[id]}: ${describe(result)}`),
+    ...(transition ? [`Members of the last transition: ${transition.members?.join(', ')}`] : []),
+    ...(lateAnswer ? [`Last late answer to Slack: ${measured(lateAnswer)}`] : []),
+    ...(lateRouter ? [`Last late routing run: ${measured(lateRouter)}`] : []),
+    ...state.errors.map(({ probe, error, status = 'no status' }) => `Not finished: ${probe} (${error}, ${status})`),
+  ].join('\n');
+}

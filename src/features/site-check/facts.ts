@@ -1,0 +1,27 @@
+import { lastHoldIn, leaseRef, ROUTER_LEASE } from '../../base/ledger/lease';
+import { OBSERVED, type Observations, observationRef, observationsIn } from '../../base/ledger/observations';
+import { isUsable } from '../../messaging/workspaces/model';
+import type { Services } from '../module';
+import type { Facts } from './core/results';
+import { checkState } from './state';
+
+export type FactsDeps = Pick<Services, 'store' | 'clock' | 'connections'>;
+
+export const readObservations = async ({ store }: FactsDeps): Promise<Observations> =>
+  observationsIn(await store.getMany(OBSERVED.map(observationRef)));
+
+/** Reads only Baton's own store, so it costs no REST points. */
+export async function readFacts({ store, clock, connections }: FactsDeps): Promise<Facts> {
+  const router = leaseRef(ROUTER_LEASE);
+  const [rows, slack] = await Promise.all([
+    store.getMany([checkState.ref, router, ...OBSERVED.map(observationRef)]),
+    connections.all(),
+  ]);
+  return {
+    now: clock.now(),
+    state: checkState.from(rows).data,
+    observed: observationsIn(rows),
+    routerRun: lastHoldIn(rows.get(router.key)),
+    hasSlack: slack.connections.some(isUsable),
+  };
+}

@@ -1,0 +1,137 @@
+import * as z from 'zod/mini';
+import { INDEX_LAG_SECONDS } from '../../base/ledger/alarm';
+import { type AuditEntry, createAudit } from '../../base/ledger/audit';
+import { untilWritten, writeNext } from '../../base/ledger/document';
+import type { AccountId, Instant } from '../../base/shared/brand';
+import { DAY_MS } from '../../base/shared/durations';
+import { PermanentError } from '../../base/shared/errors';
+import { asRecord } from '../../base/shared/parse';
+import type { RecentPage } from '../../clients/atlassian/confluence-probes';
+import type { Services } from '../module';
+import { failed, notChecked, works } from './core/results';
+import type { CheckResult, Fault } from './state';
+
+export type ProbeDeps = Pick<Services, 'jira' | 'confluence' | 'store' | 'clock' | 'wait'>;
+
+/** Without an admin, asks about Baton's own account, which shows a refusal but not a withheld address. */
+export async function probePeople({ jira, clock }: ProbeDeps, admin: AccountId | undefined): Promise<CheckResult> {
+  const fail = (fault: Fault): CheckResult => failed(fault, clock.now());
+  if (!(await jira.mayBrowseUsers())) return fail('users-hidden');
+  const account = admin ?? (await jira.ownAccount());
+  const [profiles, groups, roles, emails] = await Promise.all([
+    jira.profiles([account]),
+    jira.mayReadGroups(),
+    jira.mayReadRoles(),
+    jira.emails([account]),
+  ]);
+  if (profiles.length === 0) return fail('users-hidden');
+  if (groups === false) return fail('groups-hidden');
+  if (roles === false) return fail('roles-hidden');
+  if (emails === undefined) return fail('addresses-refused');
+  if (admin !== undefined && !emails.has(admin)) return fail('address-missing');
+  return groups && roles ? works(clock.now()) : notChecked('no-space');
+}
+
+const NAMED_FIELDS = ['issuetype', 'status', 'priority'];
+const named = z.object({ id: z.string(), name: z.string() });
+
+/** Reads one work item as the app and as the current person. Baton asks for the same language both times. */
+export async function probeNames({ jira, clock }: ProbeDeps): Promise<CheckResult> {
+  // Jira refuses a search without a condition.
+  const search = { jql: 'created >= -10000d ORDER BY updated DESC', fields: NAMED_FIELDS, limit: 1 };
+  const [own] = (await jira.searchWorkItems(search)).items;
+  const [theirs] = own === undefined ? [] : await jira.workItemsAsUser([own.id], NAMED_FIELDS);
+  const matches = NAMED_FIELDS.flatMap((field) => {
+    const [a, b] = [own, theirs].map((item) => named.safeParse(item?.fields[field]).data);
+    return a !== undefined && a.id === b?.id ? [a.name === b.name] : [];
+  });
+  if (matches.length === 0) return notChecked('no-work-item');
+  return matches.includes(false) ? failed('names-differ', clock.now()) : works(clock.now());
+}
+
+const MAX_PAGES_TRIED = 3;
+
+/** Asks about a page that the current person can open, and about another one in a folder if there is one. */
+export async function probePageAccess(
+  { confluence, clock }: ProbeDeps,
+  admin: AccountId,
+  pages: readonly RecentPage[],
+): Promise<CheckResult> {
+  async function firstOpen(candidates: readonly RecentPage[]): Promise<string | undefined> {
+    for (const { id } of candidates.slice(0, MAX_PAGES_TRIED)) {
+      if ((await confluence.pageTitleAsUser(id)) !== undefined) return id;
+    }
+    return undefined;
+  }
+
+  const plain = await firstOpen(pages.filter(({ isInFolder }) => !isInFolder));
+  const inFolder = await firstOpen(pages.filter(({ isInFolder }) => isInFolder));
+  const ids = [plain, inFolder].filter((id) => id !== undefined);
+  if (ids.length === 0) return notChecked('no-page');
+
+  const answers = await Promise.all(ids.map((id) => confluence.mayRead(id, admin)));
+  if (answers[0] === undefined) return failed('checks-refused', clock.now());
+  if (answers.includes(false)) return failed('checks-wrong', clock.now());
+  const restrictions = inFolder === undefined ? [] : await confluence.viewRestrictions(inFolder).catch(ifRefused);
+  if (answers.includes(undefined) || restrictions === undefined) return failed('folders-hidden', clock.now());
+  return { status: 'works', at: clock.now(), isBelowFolder: inFolder !== undefined };
+}
+
+function ifRefused(error: unknown): undefined {
+  if (error instanceof PermanentError) return undefined;
+  throw error;
+}
+
+/** Other changes, such as comments and links, update a work item without the event that Baton listens to. */
+const REPORTED_FIELDS = ['summary', 'description', 'status', 'assignee', 'priority', 'labels'];
+
+/** The times of the latest changes that Jira should have reported, including Baton's own. */
+export async function recentJiraChanges({ jira }: ProbeDeps): Promise<readonly Instant[]> {
+  const search = { jql: 'updated >= -2d ORDER BY updated DESC', fields: ['created'], changelog: true, limit: 3 };
+  const { items } = await jira.searchWorkItems(search);
+  return items.flatMap(({ fields, history }) => [
+    Date.parse(String(fields.created)),
+    ...(history?.changes ?? [])
+      .filter((change) => change.items.some(({ field }) => REPORTED_FIELDS.includes(field)))
+      .map(({ at }) => at),
+  ]);
+}
+
+const RECENT_ENTRIES = 25;
+
+/** Looks for the last click in the audit log, because a click has no time or budget to leave other evidence. */
+export async function lastSlackClick({ store, clock }: ProbeDeps): Promise<AuditEntry | undefined> {
+  const range = { from: clock.now() - 7 * DAY_MS, to: clock.now() };
+  const query = { index: 'by-time', range, descending: true, limit: RECENT_ENTRIES } as const;
+  const { entries } = await createAudit({ store }).page(query);
+  return entries.find(({ event, context }) => (event.via ?? asRecord(context).via) === 'slack');
+}
+
+const PROBE_ROW = { entity: 'metric', key: 'site-check' } as const;
+const LAG_MS = INDEX_LAG_SECONDS * 1_000;
+const POLL_MS = 400;
+/** A wait lasts at least half of `POLL_MS`, so the last query starts after the allowed lag. */
+const MAX_POLLS = 2 + (2 * LAG_MS) / POLL_MS;
+
+const versionOf = (row: unknown): number => Number(asRecord(row).version ?? 0);
+
+/** Writes a row and queries an index until it appears. Returns undefined if the timing proves nothing. */
+export async function probeIndex({ store, clock, wait }: ProbeDeps): Promise<CheckResult | undefined> {
+  const { entity, key } = PROBE_ROW;
+  const before = await untilWritten(key, async () => {
+    const version = versionOf(await store.getEntity(entity, key));
+    const row = { list: key, at: clock.now(), data: { v: 1 } };
+    return (await writeNext(store, { entity, key, version }, row)) ? version : undefined;
+  });
+  const writtenAt = clock.now();
+
+  for (let polls = 0; polls < MAX_POLLS; polls += 1) {
+    const lagMs = clock.now() - writtenAt;
+    const { rows } = await store.query({ entity, index: 'by-list', partition: [key], limit: 1 });
+    const isListed = rows.some(({ value }) => versionOf(value) > before);
+    if (isListed) return lagMs <= LAG_MS + POLL_MS ? works(clock.now(), clock.now() - writtenAt) : undefined;
+    if (lagMs >= LAG_MS) return failed('index-slow', clock.now(), lagMs);
+    await wait(POLL_MS);
+  }
+  return undefined;
+}

@@ -1,0 +1,136 @@
+import type { AuditEntry } from '../../base/ledger/audit';
+import { type Observation, type Observations, observe } from '../../base/ledger/observations';
+import type { AccountId, Instant } from '../../base/shared/brand';
+import { describeError, PermanentError, TransientError } from '../../base/shared/errors';
+import type { Services } from '../module';
+import { hasRun, isUnreported, notChecked } from './core/results';
+import { type FactsDeps, readObservations } from './facts';
+import {
+  lastSlackClick,
+  type ProbeDeps,
+  probeIndex,
+  probeNames,
+  probePageAccess,
+  probePeople,
+  recentJiraChanges,
+} from './probes';
+import { type CheckResult, type CheckState, checkState, type Product, type Tested } from './state';
+import { probeTask } from './tasks';
+
+export type RunDeps = ProbeDeps & FactsDeps & Pick<Services, 'queue' | 'log' | 'ids' | 'correlation'>;
+
+const RECENT_PAGES = 10;
+
+/**
+ * Runs the probes and stores their results. Without an admin, the checks that act as a person keep their last result.
+ * Reads Jira and Confluence, but never writes to them.
+ */
+export async function runSiteCheck(deps: RunDeps, admin?: AccountId): Promise<void> {
+  const { clock, queue, confluence } = deps;
+  const startedAt = clock.now();
+  const { attempt, errors, gapOf } = createAttempts(deps);
+
+  const listing = confluence.recentPages(RECENT_PAGES);
+  const [people, names, pageAccess, index, jiraChanges, listed, click, taskQueuedAt] = await Promise.all([
+    attempt('people', () => probePeople(deps, admin)),
+    admin && attempt('names', () => probeNames(deps)),
+    admin && attempt('page-access', async () => probePageAccess(deps, admin, (await listing) ?? [])),
+    attempt('index', () => probeIndex(deps)),
+    attempt('jira-events', () => recentJiraChanges(deps)),
+    attempt('confluence-events', async () => ({ pages: await listing })),
+    attempt('slack', () => lastSlackClick(deps)),
+    attempt('tasks', async () => {
+      await queue.push('commands', probeTask.of({ type: 'site-check', queuedAt: startedAt }));
+      return startedAt;
+    }),
+  ]);
+  // A live doc is saved all the time, but reported only when an editing session ends.
+  const pageChanges = listed?.pages?.flatMap(({ isLiveDoc, editedAt }) => (isLiveDoc ? [] : [editedAt]));
+  const observed = await readObservations(deps);
+
+  await checkState.update(deps, 'system', (state) => {
+    const since = state.since ?? startedAt;
+    const connectedAt = state.hasConfluence === false ? startedAt : state.connectedAt;
+    const merged = (id: Tested, found: CheckResult | undefined) => found ?? fallBack(state.results[id], gapOf(id));
+    const unreported = (product: Product, after: Instant, changes: readonly Instant[] = []) =>
+      firstUnreported([state.unreportedAt[product] ?? 0, ...changes], after, observed[`${product}-event`]);
+    const isWaiting = state.taskQueuedAt !== undefined && !hasRun(state.taskQueuedAt, observed.task);
+    const keepsPeople = admin === undefined && people?.status === 'works' && lacksAddress(state);
+    return {
+      v: 1,
+      since,
+      checkedAt: startedAt,
+      results: defined({
+        ...state.results,
+        people: merged('people', keepsPeople ? undefined : people),
+        names: merged('names', names),
+        'page-access': merged('page-access', pageAccess),
+        index: merged('index', index),
+      }),
+      unreportedAt: defined({
+        jira: unreported('jira', since, jiraChanges),
+        confluence: unreported('confluence', connectedAt ?? since, pageChanges),
+      }),
+      hasConfluence: listed === undefined ? state.hasConfluence : listed.pages !== undefined,
+      connectedAt,
+      taskQueuedAt: isWaiting ? state.taskQueuedAt : taskQueuedAt,
+      errors,
+    };
+  });
+  await expectEvents(deps, observed);
+  if (click !== undefined && isNewAndTimely(click, observed)) await observe(deps, 'slack-click', { at: click.at });
+}
+
+/** Catches each probe's error, so that it can't stop the others. */
+function createAttempts({ log }: Pick<RunDeps, 'log'>) {
+  const errors: CheckState['errors'] = [];
+  const gaps = new Map<string, 'no-answer' | 'error'>();
+  return {
+    errors,
+    gapOf: (probe: Tested) => gaps.get(probe),
+    async attempt<T>(probe: string, work: () => Promise<T>): Promise<T | undefined> {
+      try {
+        return await work();
+      } catch (error) {
+        log.warn('site-check-unfinished', { probe, ...describeError(error) });
+        errors.push({ probe, error: describeError(error).error, status: statusOf(error) });
+        gaps.set(probe, error instanceof TransientError ? 'no-answer' : 'error');
+        return undefined;
+      }
+    },
+  };
+}
+
+/** Takes only the status from the error's code, because the rest can name a work item or page. */
+function statusOf(error: unknown): number | undefined {
+  if (!(error instanceof TransientError || error instanceof PermanentError)) return undefined;
+  const status = /[ -]([45]\d\d)$/.exec(error.message)?.[1];
+  return status === undefined ? undefined : Number(status);
+}
+
+/** An outage says nothing about an assumption. Any other error casts doubt on an earlier success. */
+function fallBack(last: CheckResult | undefined, gap: 'no-answer' | 'error' | undefined): CheckResult | undefined {
+  if (gap === undefined || last?.status === 'failed' || (gap === 'no-answer' && last !== undefined)) return last;
+  return notChecked(gap);
+}
+
+const lacksAddress = ({ results: { people } }: CheckState): boolean =>
+  people?.status === 'failed' && people.fault === 'address-missing';
+
+const firstUnreported = (changes: readonly Instant[], since: Instant, last: Observation | undefined) =>
+  changes.filter((at) => at > since && isUnreported(at, last)).sort((a, b) => a - b)[0];
+
+const defined = <T extends object>(members: T): T =>
+  Object.fromEntries(Object.entries(members).filter(([, value]) => value !== undefined)) as T;
+
+/** Every late answer is recorded, so any other click was answered in time. */
+const isNewAndTimely = ({ at, correlation }: AuditEntry, observed: Observations): boolean =>
+  at > (observed['slack-click']?.at ?? 0) && correlation !== observed['late-slack-answer']?.correlation;
+
+/** Has the next event recorded, so that the next run can tell whether a change from now on was reported. */
+async function expectEvents(deps: RunDeps, observed: Observations): Promise<void> {
+  for (const name of ['jira-event', 'confluence-event'] as const) {
+    const [last, now] = [observed[name], deps.clock.now()];
+    if (last !== undefined && now < (last.quietUntil ?? 0)) await observe(deps, name, { ...last, quietUntil: now });
+  }
+}

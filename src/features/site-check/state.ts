@@ -1,0 +1,94 @@
+import * as z from 'zod/mini';
+import { defineDocument } from '../../base/ledger/define-document';
+
+const fault = z.enum([
+  'users-hidden',
+  'groups-hidden',
+  'roles-hidden',
+  'addresses-refused',
+  'address-missing',
+  'names-differ',
+  'checks-refused',
+  'checks-wrong',
+  'folders-hidden',
+  'edits-missing',
+  'jira-events-missing',
+  'confluence-events-missing',
+  'index-slow',
+  'tasks-lost',
+  'tasks-slow',
+  'daily-check-missing',
+  'router-slow',
+  'slack-slow',
+  'form-changed',
+  'authorization-dropped',
+  'body-changed',
+]);
+
+/** Why a check has no result. */
+const gap = z.enum([
+  'not-run',
+  'needs-admin',
+  'no-answer',
+  'error',
+  'no-space',
+  'no-work-item',
+  'no-confluence',
+  'no-page',
+  'no-transition',
+  'no-jira-event',
+  'no-confluence-event',
+  'task-waiting',
+  'no-routing',
+  'no-slack',
+  'no-click',
+  'no-test-link',
+  'no-test-call',
+]);
+
+const result = z.discriminatedUnion('status', [
+  z.object({
+    status: z.literal('works'),
+    at: z.number(),
+    ms: z.optional(z.number()),
+    isBelowFolder: z.optional(z.boolean()),
+  }),
+  z.object({ status: z.literal('failed'), at: z.number(), fault, ms: z.optional(z.number()) }),
+  z.object({ status: z.literal('not-checked'), gap }),
+]);
+
+/** The checks whose results are stored. The others are worked out from observations whenever they are read. */
+const tested = z.enum(['people', 'names', 'page-access', 'index', 'links', 'api']);
+const product = z.enum(['jira', 'confluence']);
+
+const schema = z.object({
+  v: z.literal(1),
+  /** The first run. Earlier changes may predate the installation, so no event is expected for them. */
+  since: z.optional(z.number()),
+  checkedAt: z.optional(z.number()),
+  results: z.partialRecord(tested, result),
+  /** The earliest change in each product for which a run found no event. */
+  unreportedAt: z.partialRecord(product, z.number()),
+  hasConfluence: z.optional(z.boolean()),
+  /** The run that first found Confluence connected after it wasn't. No event is expected for earlier edits. */
+  connectedAt: z.optional(z.number()),
+  /** When the oldest test task that hasn't reported back was queued. */
+  taskQueuedAt: z.optional(z.number()),
+  /** The probes that the last run couldn't finish, with the error's class and HTTP status. */
+  errors: z.array(z.object({ probe: z.string(), error: z.string(), status: z.optional(z.number()) })),
+});
+
+export type Fault = z.output<typeof fault>;
+export type Gap = z.output<typeof gap>;
+export type CheckResult = z.output<typeof result>;
+export type Tested = z.output<typeof tested>;
+export type Product = z.output<typeof product>;
+export type CheckState = z.output<typeof schema>;
+
+/** Holds only codes, times and durations, so that nothing personal can reach the report. */
+export const checkState = defineDocument({
+  entity: 'lease',
+  key: 'site-check',
+  schema,
+  initial: { v: 1, results: {}, unreportedAt: {}, errors: [] },
+});
