@@ -173,7 +173,7 @@ it('skips edited work items in a bulk approval, even if the list has reloaded si
   const page = await openInbox('ben');
   for (const key of ['SHOP-1', 'SHOP-2']) await row(key).locator('[data-title]').press('Space');
   await company.editItem('SHOP-2', PEOPLE.ada.accountId, { summary: 'Twice the price' });
-  await page.clock.fastForward(15_000);
+  await page.clock.fastForward(30_000);
   await row('Twice the price').waitFor();
 
   await press(page, 'Approve 2…');

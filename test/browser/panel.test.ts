@@ -36,7 +36,7 @@ it.each(SCREENS.filter(({ name }) => name === 'approval-context'))(
 
     const { calls, scriptBytes } = await measureScreen(page, sandbox, screen);
 
-    expect(calls).toEqual(['panel/get']);
+    expect(calls).toEqual(['panel/watch']);
     expect(scriptBytes).toBeLessThanOrEqual(110_000);
     expect(await headings()).toEqual(['Release approval', 'Waiting for Sam Reyes to accept']);
     await page.getByText('Requested by Ada Brook').waitFor();
@@ -44,9 +44,9 @@ it.each(SCREENS.filter(({ name }) => name === 'approval-context'))(
 );
 
 it('automatically loads the missing data if the first response is incomplete', async () => {
-  const result = { ok: true, value: { viewer: PEOPLE.ben.accountId, names: {} } };
+  const result = { ok: true, value: { view: { viewer: PEOPLE.ben.accountId, names: {} } } };
   await opened.page.route('**/__bridge*', (route) =>
-    route.request().postData()?.includes('panel/get') ? route.fulfill({ json: { result } }) : route.continue(),
+    route.request().postData()?.includes('panel/watch') ? route.fulfill({ json: { result } }) : route.continue(),
   );
 
   const page = await openPanel('ben', 'SHOP-3');

@@ -4,7 +4,6 @@ import {
   badgeOf,
   peopleIn,
   peopleInDryRun,
-  refreshAfterMs,
   sortApprovals,
   withApproval,
   withoutApproval,
@@ -40,15 +39,6 @@ describe('the cached list of approvals', () => {
 
     expect(withApproval(refusal, approval('a'))).toEqual(refusal);
     expect(withoutApproval(refusal, 'a')).toEqual(refusal);
-  });
-
-  it.each([
-    ['refreshes while an approval is pending', {}, 0, 3_000],
-    ['refreshes less often after an hour without changes', {}, 3_600_000, 15_000],
-    ['refreshes while a decision can be undone', { state: 'approved', final: { at: NOW, following: '' } }, 0, 3_000],
-    ['stops refreshing once the outcome is final', { state: 'approved' }, 0, false],
-  ] as const)('%s', (_title, more, unchangedMs, expected) => {
-    expect(refreshAfterMs([approval('a', more)], unchangedMs)).toBe(expected);
   });
 });
 

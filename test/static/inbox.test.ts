@@ -5,7 +5,6 @@ import {
   groupOf,
   isSelectable,
   outcomeOf,
-  reloadAfterMs,
   type Task,
   type TimedResult,
   tasksIn,
@@ -92,8 +91,4 @@ it.each<[string, boolean, TimedResult | undefined, number, string | undefined]>(
   ],
 ])('a task %s', (_name, isListed, result, askedAt, label) => {
   expect(outcomeOf(isListed, result, askedAt)?.badge?.label).toBe(label);
-});
-
-it('reloads a long list less often', () => {
-  expect([30, 500].map(reloadAfterMs)).toEqual([15_000, 250_000]);
 });

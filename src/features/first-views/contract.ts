@@ -4,6 +4,8 @@ export type Watched<View> = {
   view?: View;
   /** The page sends this with its next poll. Missing if the viewer can't open the subject. */
   version?: string;
+  /** The page may be out of date, but Baton saves its last REST points for people's actions until this time. */
+  heldUntil?: number;
   /** The number of records that each poll of "My work" reads. */
   size?: number;
 };

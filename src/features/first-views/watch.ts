@@ -11,7 +11,7 @@ import type { Watched } from './contract';
 import type { FirstViews, PanelSnapshot, WatchedRow } from './engine';
 import { createVersions, type Version } from './versions';
 
-type Deps = Pick<Services, 'store' | 'clock' | 'ids' | 'jira' | 'confluence' | 'profiles'>;
+type Deps = Pick<Services, 'store' | 'clock' | 'ids' | 'jira' | 'confluence' | 'profiles' | 'quota'>;
 
 /**
  * While the watched rows are unchanged, the whole snapshot is compared this often. That finds the changes that come
@@ -26,7 +26,7 @@ const input = z.object({ version: z.optional(z.string().check(z.maxLength(50_000
  * if the stored data has changed does Baton check the viewer's access and return a new view.
  */
 export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
-  const { store, clock, profiles } = deps;
+  const { store, clock, profiles, quota } = deps;
   const versions = createVersions(deps);
 
   /** Adds only cached names, because each lookup costs REST points. The page looks up the others. */
@@ -69,6 +69,13 @@ export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
     return rows.every(({ key, version }) => (asRecord(values.get(key)).version ?? 0) === version);
   }
 
+  /** Near the end of the quota, a poll doesn't load the new view. During a pause, loading it reports the pause. */
+  async function holdOf(version: string | undefined): Promise<Watched<never> | undefined> {
+    if (version === undefined || (await quota.pausedUntil()) !== undefined) return undefined;
+    const heldUntil = await quota.lowUntil();
+    return heldUntil === undefined ? undefined : { version, heldUntil };
+  }
+
   return {
     'panel/watch': call({
       access: 'user',
@@ -76,7 +83,8 @@ export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
       async run({ version }, viewer): Promise<Answer<Watched<object>>> {
         const shown = await versions.read(viewer, version);
         const confirmed = shown && (await confirmPanel(viewer, shown));
-        return answered(confirmed ? { version: await versions.write(viewer, confirmed) } : await openPanel(viewer));
+        if (confirmed !== undefined) return answered({ version: await versions.write(viewer, confirmed) });
+        return answered((await holdOf(version)) ?? (await openPanel(viewer)));
       },
     }),
 
@@ -93,6 +101,8 @@ export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
         const hash = await hashOf(snapshots);
         const size = snapshots.reduce((sum, each) => sum + each.size, 0);
         if (shown?.hash === hash) return answered({ version, size });
+        const held = await holdOf(version);
+        if (held !== undefined) return answered({ ...held, size });
         const joined = await joinInboxes(engines, viewer);
         if (!joined.ok) return joined;
         const view = await withNames(joined.value);

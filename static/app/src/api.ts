@@ -2,6 +2,8 @@ import { makeInvoke, requestConfluence, requestJira, router, showFlag, view } fr
 import { QueryClient, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { AdminApi, Answer, HelpApi, UserApi } from '../../../src/app/contract';
 import { createPause } from './pause';
+import { idleMs } from './polling/activity';
+import { pollAfterMs, RECOVERY_MS } from './polling/schedule';
 import { AppError, PausedError, ProductError, pauseMs, shouldRetry } from './retries';
 import { sharedTexts } from './texts/shared';
 import { formatTime } from './ui/dates';
@@ -44,7 +46,6 @@ export async function ask<C extends Call>(call: C, ...input: Parameters<Api[C]>)
 }
 
 const RETRIED = { retry: shouldRetry, retryDelay: pauseMs };
-const RECOVERY_MS = 30_000;
 
 /** Retries failed reads automatically. A write is retried only when the viewer repeats it. */
 export const queries = new QueryClient({
@@ -54,7 +55,8 @@ export const queries = new QueryClient({
       ...RETRIED,
       networkMode: 'always',
       refetchOnReconnect: true,
-      refetchInterval: ({ state: { error } }) => error !== null && shouldRetry(0, error) && RECOVERY_MS,
+      refetchInterval: ({ state: { error } }) =>
+        error !== null && shouldRetry(0, error) && pollAfterMs(RECOVERY_MS, idleMs()),
     },
     mutations: { networkMode: 'always' },
   },

@@ -3,6 +3,8 @@ import { QueryClientProvider, useQuery } from '@tanstack/react-query';
 import type { ComponentType } from 'react';
 import { createRoot } from 'react-dom/client';
 import { followTheme, loadContext, type PageContext, pause, queries, reload } from './api';
+import { watchActivity } from './polling/activity';
+import { resumePolling } from './polling/polled';
 import { sharedTexts as texts } from './texts/shared';
 import { Loading, Problem } from './ui/feedback';
 import { ignoreStrayPresses, keepFocus } from './ui/page-guards';
@@ -72,6 +74,7 @@ if (root === null) throw new Error('index.html has no element with the id root')
 
 ignoreStrayPresses();
 keepFocus();
+watchActivity(resumePolling);
 createRoot(root).render(
   <QueryClientProvider client={queries}>
     <App />

@@ -21,6 +21,8 @@ export type Explanation = {
   candidates: readonly { person: string; note: string; isEligible: boolean }[];
   /** A text such as "Rule 1, version 14. Rules 2 and 3 match too, but come later." */
   source: string;
+  /** Set if an admin would see more reasons, and the viewer's rights weren't checked. */
+  isUnchecked?: boolean;
 };
 
 export type AssignmentView = {
@@ -40,10 +42,7 @@ export type AssignmentView = {
   isSearching?: boolean;
   /** Baton has no record of the work item yet, so the view describes it as Jira had it when the view was loaded. */
   isUntracked?: boolean;
-  /**
-   * Set if rights in Jira would allow more actions or explanations, and the viewer's rights weren't checked.
-   * `assignments/view` checks them.
-   */
+  /** Set if rights in Jira would allow more actions, and the viewer's weren't checked. `assignments/view` checks them. */
   isUnchecked?: boolean;
   /** The actions that the viewer can take, the most likely one first. */
   actions: readonly { type: AssignmentAction['type']; needsReason: boolean }[];

@@ -52,7 +52,9 @@ export function createWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'panelSn
     const context = { at: clock.now(), resolved };
     const plain = toView(state, { ...context, actor: { by } });
     const asAdmin = toView(state, { ...context, actor: { by, isAdmin: true, mayAssign: true } });
-    return { ...plain, isUnchecked: JSON.stringify(plain) !== JSON.stringify(asAdmin) };
+    const differsIn = (part: keyof AssignmentView) => JSON.stringify(plain[part]) !== JSON.stringify(asAdmin[part]);
+    const explanation = plain.explanation && { ...plain.explanation, isUnchecked: differsIn('explanation') };
+    return { ...plain, explanation, isUnchecked: differsIn('actions') };
   }
 
   return {

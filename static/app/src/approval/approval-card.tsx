@@ -1,5 +1,7 @@
 import { lazy, type ReactElement, Suspense } from 'react';
 import type { ApprovalView } from '../../../../src/app/contract';
+import { query } from '../api';
+import { useCheckedRights } from '../panel/checked-rights';
 import type { People } from '../people/people';
 import { approvalTexts as texts } from '../texts/approval';
 import { formatInstant } from '../ui/dates';
@@ -34,6 +36,7 @@ type Props = {
 export function ApprovalCard({ approval, people, viewer, isNext }: Props): ReactElement {
   const { id, definitionName, steps } = approval;
   const { mutation, forTurn, forApproval } = useControls(people, showChange);
+  const checked = useCheckedRights(query('approvals/get', { approvalId: id }), approval);
   const turn = findTurn(approval);
   const seen = useSeenContent(turn === undefined ? [] : [turn]);
   const answers = turn === undefined ? [] : forTurn(turn, seen);
@@ -51,7 +54,11 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
       <header>
         <h2>{definitionName}</h2>
         {badge.tone === 'waiting' ? null : <Status {...badge} />}
-        <Menu name={definitionName} items={[...answers.filter((each) => !isButton(each)), ...forApproval(approval)]} />
+        <Menu
+          name={definitionName}
+          items={[...answers.filter((each) => !isButton(each)), ...forApproval(approval, checked.value?.approval.may)]}
+          loadItems={approval.isUnchecked && checked.check}
+        />
       </header>
       <Facts items={requestFacts(approval, people)} />
       <div className={styles.turn}>

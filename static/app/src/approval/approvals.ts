@@ -83,11 +83,3 @@ export const withApproval = (cached: CachedAnswer, approval: ApprovalView): Cach
 
 export const withoutApproval = (cached: CachedAnswer, deletedId: string): CachedAnswer =>
   withApprovals(cached, (approvals) => approvals.filter(({ id }) => id !== deletedId));
-
-/**
- * Each poll costs REST points, so the panel polls less often while nothing changes, and stops once all approvals are
- * final.
- */
-export const refreshAfterMs = (approvals: readonly ApprovalView[], unchangedMs: number): number | false =>
-  approvals.some(({ state, final }) => state === 'pending' || final !== undefined) &&
-  Math.min(15_000, Math.max(3_000, unchangedMs / 10));

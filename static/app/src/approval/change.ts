@@ -1,6 +1,7 @@
 import { type UseMutationResult, useMutation } from '@tanstack/react-query';
-import type { Answer, ApprovalView, SubjectView } from '../../../../src/app/contract';
-import { announce, ask, type Call, type Input, outdate, queries, query } from '../api';
+import type { Answer, ApprovalView } from '../../../../src/app/contract';
+import { announce, ask, type Call, type Input, outdate } from '../api';
+import { reloadWatched } from '../polling/watch';
 import { withRequestId } from '../request-id';
 import { approvalTexts } from '../texts/approval';
 import { withApproval, withoutApproval } from './approvals';
@@ -39,7 +40,8 @@ const APPROVAL_QUERIES: readonly Call[] = [
   'approvals/get',
   'approvals/requested',
   'approvals/done',
-  'inbox/get',
+  'panel/watch',
+  'inbox/watch',
 ];
 
 /** Reloads the approvals after a refusal, which usually means that the page is out of date. */
@@ -54,12 +56,13 @@ export const useApprovalMutation = (onChange: (change: Change) => void): Approva
  * have refused the viewer's action.
  */
 export function showChange(change: Change | undefined): void {
-  if (change !== undefined) {
-    const { type, approval } = change;
-    announce(approvalTexts.done[type](approval.definitionName));
-    queries.setQueryData<Answer<SubjectView>>(query('approvals/list').queryKey, (cached) =>
-      type === 'delete' ? withoutApproval(cached, approval.id) : withApproval(cached, approval),
-    );
-  }
-  void outdate(APPROVAL_QUERIES);
+  void outdate(APPROVAL_QUERIES.filter((call) => change === undefined || call !== 'panel/watch'));
+  if (change === undefined) return;
+  const { type, approval } = change;
+  announce(approvalTexts.done[type](approval.definitionName));
+  void reloadWatched('panel/watch', (view) => ({
+    ...view,
+    approvals:
+      type === 'delete' ? withoutApproval(view.approvals, approval.id) : withApproval(view.approvals, approval),
+  }));
 }

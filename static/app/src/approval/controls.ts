@@ -16,8 +16,8 @@ type Controls = {
   mutation: ApprovalMutation;
   /** The controls for the viewer's turn, with the most common decisions first. */
   forTurn: (turn: Turn, seen: SeenContent) => readonly Control[];
-  /** All other actions that the viewer may take. */
-  forApproval: (approval: ApprovalView) => readonly Control[];
+  /** All other actions that the viewer may take. `may` replaces the approval's own list once admin rights are known. */
+  forApproval: (approval: ApprovalView, may?: ApprovalView['may']) => readonly Control[];
 };
 
 const control = (name: Control['name'], choose: () => void): Control => ({ name, label: texts.buttons[name], choose });
@@ -81,8 +81,8 @@ export function useControls(people: People, onChange: (change: Change | undefine
     }
   }
 
-  function forApproval(approval: ApprovalView): readonly Control[] {
-    const { id: approvalId, definitionName, steps, may } = approval;
+  function forApproval(approval: ApprovalView, may = approval.may): readonly Control[] {
+    const { id: approvalId, definitionName, steps } = approval;
     const { closeVote } = may;
     const nameOf = (step: number): string => steps[step]?.name ?? '';
     const confirmed = (action: ConfirmableAction): Control =>
@@ -90,7 +90,7 @@ export function useControls(people: People, onChange: (change: Change | undefine
     const direct = (type: 'archive' | 'unarchive'): Control =>
       control(type, () => mutation.mutate({ call: 'approvals/act', approvalId, action: { type } }));
     const withPerson = (type: 'reassign' | 'add-approver'): Control =>
-      control(type, () => openDialog('approver', { type, approval }, finish));
+      control(type, () => openDialog('approver', { type, approval: { ...approval, may } }, finish));
     const reminder = (step: number): Control => ({
       ...confirmed({ type: 'remind', step }),
       label: may.remind.length > 1 ? texts.remindIn(nameOf(step)) : texts.buttons.remind,

@@ -6,6 +6,7 @@ import { formatInstant } from '../ui/dates';
 import { Facts } from '../ui/facts';
 import { Fold } from '../ui/fold';
 import { Message } from '../ui/status';
+import { useRenderAt } from '../ui/time';
 import styles from './approval.module.css';
 import { ApproverRow } from './approver-row';
 import { ExcludedPeople, FoldedList, StepGroups } from './step-lists';
@@ -46,6 +47,7 @@ function Step({ step, people, viewer }: Props & { step: StepView }): ReactElemen
       isViewer={approver.id === viewer}
     />
   );
+  useRenderAt(dueAt);
   return (
     <div aria-current={state === 'open' ? 'step' : undefined}>
       <div className={styles.stepTitle}>

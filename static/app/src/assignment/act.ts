@@ -1,7 +1,8 @@
 import { type UseMutationResult, useMutation } from '@tanstack/react-query';
 import type { Answer } from '../../../../src/app/contract';
 import type { AssignmentView } from '../../../../src/assignments/api/panel/contract';
-import { ask, type Input, outdate, queries, query } from '../api';
+import { ask, type Input, outdate } from '../api';
+import { reloadWatched } from '../polling/watch';
 import { withRequestId } from '../request-id';
 
 type Request = Omit<Input<'assignments/act'>, 'requestId'>;
@@ -18,8 +19,8 @@ export const useAssignmentMutation = (onChange: (view: AssignmentView) => void):
 
 /** Shows the new state immediately, or reloads the assignment if `view` is undefined. */
 export function showAssignment(view: AssignmentView | undefined): void {
-  if (view === undefined) return void outdate(['assignments/view', 'inbox/get']);
-  const { queryKey } = query('assignments/view');
-  // Cancel running queries first, because their stale results would bring back the old buttons.
-  void queries.cancelQueries({ queryKey }).then(() => queries.setQueryData(queryKey, { ok: true, value: view }));
+  if (view === undefined) return void outdate(['assignments/view', 'panel/watch', 'inbox/watch']);
+  // The answer to an action lists the actions that need rights too. As buttons, they would vanish with the reload.
+  const value = { ...view, actions: [], isUnchecked: true };
+  void reloadWatched('panel/watch', (panel) => ({ ...panel, assignment: { ok: true, value } }));
 }

@@ -1,6 +1,7 @@
 import type { ReactElement } from 'react';
 import type { AssignmentView } from '../../../../src/assignments/api/panel/contract';
 import { openDialog } from '../dialog/open-dialog';
+import type { Checked } from '../panel/checked-rights';
 import { assignmentTexts as texts } from '../texts/assignment';
 import { Outcome } from '../ui/feedback';
 import { Menu, type MenuItem } from '../ui/menu';
@@ -12,10 +13,13 @@ const MAX_BUTTONS = 2;
 /** The actions that accept an offer or a suggestion get the primary button. */
 const PRIMARY_LABELS = [texts.actions.accept, texts.actions.assign];
 
-/** Shows the most likely actions as buttons and the others in a menu. */
-export function AssignmentActions({ view }: { view: AssignmentView }): ReactElement {
+type Props = { view: AssignmentView; checked: Checked<AssignmentView | null> };
+
+/** Shows the most likely actions as buttons. The others are in a menu, including all that need rights in Jira. */
+export function AssignmentActions({ view, checked }: Props): ReactElement {
   const mutation = useAssignmentMutation(showAssignment);
-  const { round, suggested } = view;
+  const { round, suggested, isUnchecked } = view;
+  const actions = checked.value?.actions ?? view.actions;
 
   const direct = (type: ActionType): MenuItem => ({
     label: texts.actions[type],
@@ -25,7 +29,7 @@ export function AssignmentActions({ view }: { view: AssignmentView }): ReactElem
     label: `${label}…`,
     choose: () => {
       mutation.reset();
-      openDialog('assignment', dialogInput(type, view), showAssignment);
+      openDialog('assignment', dialogInput(type, { ...view, actions }), showAssignment);
     },
   });
 
@@ -44,12 +48,13 @@ export function AssignmentActions({ view }: { view: AssignmentView }): ReactElem
     }
   }
 
-  const controls = view.actions.flatMap(controlsOf);
+  const buttons = view.actions.flatMap(controlsOf).slice(0, MAX_BUTTONS);
+  const others = actions.flatMap(controlsOf).filter(({ label }) => !buttons.some((each) => each.label === label));
   return (
     <>
-      {controls.length === 0 ? null : (
+      {buttons.length === 0 && !isUnchecked ? null : (
         <div className="actions">
-          {controls.slice(0, MAX_BUTTONS).map(({ label, choose }) => (
+          {buttons.map(({ label, choose }) => (
             <PlainButton
               key={label}
               appearance={PRIMARY_LABELS.includes(label) ? 'primary' : 'default'}
@@ -59,7 +64,12 @@ export function AssignmentActions({ view }: { view: AssignmentView }): ReactElem
               {label}
             </PlainButton>
           ))}
-          <Menu name={texts.menu} items={controls.slice(MAX_BUTTONS)} />
+          <Menu
+            name={texts.menu}
+            items={others}
+            label={buttons.length === 0 ? texts.onlyMenu : undefined}
+            loadItems={isUnchecked ? checked.check : undefined}
+          />
         </div>
       )}
       <Outcome change={mutation} what={texts.failed} />

@@ -1,6 +1,8 @@
 import CheckIcon from '@atlaskit/icon/core/check-circle';
 import type { ReactElement } from 'react';
 import type { AssignmentView, Explanation, Names } from '../../../../src/app/contract';
+import { query } from '../api';
+import { useCheckedRights } from '../panel/checked-rights';
 import { Avatar } from '../people/avatar';
 import { type People, usePeople } from '../people/people';
 import { PersonLine } from '../people/person-line';
@@ -13,7 +15,9 @@ import { isOfferedToViewer, peopleNamedIn } from './view';
 
 /** Shows who an open work item is assigned or offered to, and why. */
 export function AssignmentCard({ view, names }: { view: AssignmentView; names: Names }): ReactElement {
-  const { headline, details, problem, explanation } = view;
+  const { headline, details, problem } = view;
+  const checked = useCheckedRights(query('assignments/view'), view);
+  const explanation = view.explanation && (checked.value?.explanation ?? view.explanation);
   const people = usePeople(peopleNamedIn(view), names);
   const person = view.offeredTo ?? view.suggested ?? view.holder;
   return (
@@ -36,8 +40,14 @@ export function AssignmentCard({ view, names }: { view: AssignmentView; names: N
           <PhraseText phrase={problem} people={people} />
         </p>
       )}
-      <AssignmentActions view={view} />
-      {explanation === undefined ? null : <ExplanationSection explanation={explanation} people={people} />}
+      <AssignmentActions view={view} checked={checked} />
+      {explanation === undefined ? null : (
+        <ExplanationSection
+          explanation={explanation}
+          people={people}
+          onOpen={explanation.isUnchecked ? checked.check : undefined}
+        />
+      )}
     </article>
   );
 }
@@ -45,12 +55,14 @@ export function AssignmentCard({ view, names }: { view: AssignmentView; names: N
 function ExplanationSection({
   explanation: { chosen, summary, candidates, source },
   people,
+  onOpen,
 }: {
   explanation: Explanation;
   people: People;
+  onOpen?: () => void;
 }): ReactElement {
   return (
-    <Fold title={chosen === undefined ? texts.whyWaiting : texts.why(people.nameOf(chosen))}>
+    <Fold title={chosen === undefined ? texts.whyWaiting : texts.why(people.nameOf(chosen))} onOpen={onOpen}>
       <p>
         <PhraseText phrase={summary} people={people} />
       </p>

@@ -32,14 +32,3 @@ export function peopleNamedIn({
   const named = parts.flatMap((part) => (typeof part === 'object' && 'person' in part ? [part.person] : []));
   return [holder, offeredTo, suggested, explanation?.chosen, ...named];
 }
-
-const MAX_POLL_INTERVAL_MS = 5 * 60_000;
-
-/** Each poll costs Jira REST points, so the panel polls less often the longer nothing changes. */
-export function pollIntervalMs(view: AssignmentView | null, unchangedMs: number): number | false {
-  if (view === null) return false;
-  const atLeast = (ms: number): number => Math.min(MAX_POLL_INTERVAL_MS, Math.max(ms, unchangedMs / 10));
-  if (view.isBusy) return atLeast(2_000);
-  if (view.state === 'closed') return false;
-  return atLeast(view.offeredTo === undefined && view.suggested === undefined ? 30_000 : 5_000);
-}

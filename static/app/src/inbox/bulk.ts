@@ -55,7 +55,7 @@ export function useBulkApproval({ record, seen }: Tasks): BulkApproval {
       record(task, resultOf(answer.value));
     }
     setRun({ all: tasks.length, approved, left: [] });
-    await outdate(['inbox/get', 'approvals/get']);
+    await outdate(['inbox/watch', 'approvals/get']);
   }
 
   return {

@@ -1,5 +1,6 @@
+import { useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
-import { useAnswer, type Value } from '../api';
+import { query, type Value } from '../api';
 import { peopleIn } from '../approval/approvals';
 import { showChange } from '../approval/change';
 import { Changes } from '../approval/changes';
@@ -8,6 +9,7 @@ import { useControls } from '../approval/controls';
 import { Timeline } from '../approval/timeline';
 import { UndoButton } from '../approval/undo-button';
 import { usePeople } from '../people/people';
+import { RARELY_RELOADED } from '../polling/polled';
 import { approvalTexts } from '../texts/approval';
 import { inboxTexts as texts } from '../texts/inbox';
 import { Answered, Outcome } from '../ui/feedback';
@@ -21,13 +23,16 @@ const MAX_BUTTONS = 2;
  * Shows the content to approve and the approval's progress, so that the viewer doesn't have to open the work item or
  * page.
  */
-export const Details = ({ approvalId, hasUndo }: { approvalId: string; hasUndo?: boolean }): ReactElement => (
-  <div className={styles.details}>
-    <Answered query={useAnswer('approvals/get', { approvalId })} what={texts.details}>
-      {(value) => <Content {...value} hasUndo={hasUndo} />}
-    </Answered>
-  </div>
-);
+export function Details({ approvalId, hasUndo }: { approvalId: string; hasUndo?: boolean }): ReactElement {
+  const details = useQuery({ ...query('approvals/get', { approvalId }), ...RARELY_RELOADED });
+  return (
+    <div className={styles.details}>
+      <Answered query={details} what={texts.details}>
+        {(value) => <Content {...value} hasUndo={hasUndo} />}
+      </Answered>
+    </div>
+  );
+}
 
 function Content({ approval, text, hasUndo }: Value<'approvals/get'> & { hasUndo?: boolean }): ReactElement {
   const people = usePeople(peopleIn([approval]));

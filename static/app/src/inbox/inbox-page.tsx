@@ -3,6 +3,8 @@ import { type ReactElement, useState } from 'react';
 import { outdate } from '../api';
 import { useNavigation } from '../frame/navigation';
 import { PageHeading } from '../frame/page-heading';
+import { HeldNote } from '../polling/held-note';
+import { reloadWatched } from '../polling/watch';
 import { inboxTexts as texts } from '../texts/inbox';
 import { Answered } from '../ui/feedback';
 import { PlainButton } from '../ui/plain-button';
@@ -28,7 +30,7 @@ export function InboxPage(): ReactElement {
   // Rows keep their order until the viewer refreshes.
   const [refreshes, setRefreshes] = useState(0);
   const refresh = useMutation({
-    mutationFn: () => outdate(['inbox/get', 'approvals/requested', 'approvals/done']),
+    mutationFn: () => Promise.all([reloadWatched('inbox/watch'), outdate(['approvals/requested', 'approvals/done'])]),
     onSuccess: () => setRefreshes((count) => count + 1),
   });
   useShortcuts();
@@ -52,14 +54,17 @@ export function InboxPage(): ReactElement {
         <FilterBar {...filtering} hasKinds={tab !== 'requested'} />
         {tab === 'to-do' ? (
           <Answered query={tasks.query} what={texts.loading}>
-            {({ more }) => (
-              <ToDo
-                key={`${refreshes} ${filter.kind} ${filter.text}`}
-                {...filtering}
-                tasks={tasks}
-                bulk={bulk}
-                moreOffers={more}
-              />
+            {({ view: { more }, heldUntil }) => (
+              <>
+                <ToDo
+                  key={`${refreshes} ${filter.kind} ${filter.text}`}
+                  {...filtering}
+                  tasks={tasks}
+                  bulk={bulk}
+                  moreOffers={more}
+                />
+                <HeldNote until={heldUntil} refresh={() => refresh.mutate()} />
+              </>
             )}
           </Answered>
         ) : (

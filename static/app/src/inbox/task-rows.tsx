@@ -15,6 +15,7 @@ import { Outcome, Refusal } from '../ui/feedback';
 import { Menu, type MenuItem } from '../ui/menu';
 import { PlainButton } from '../ui/plain-button';
 import { Status } from '../ui/status';
+import { useRenderAt } from '../ui/time';
 import type { BulkApproval } from './bulk';
 import { Details } from './details';
 import { nameOf } from './item';
@@ -34,8 +35,9 @@ export function ApprovalRow(
   const { mutation, forTurn } = useControls(people, (change) => {
     if (change !== undefined) record(resultOf(change));
     bulk.forget(task);
-    void outdate(change === undefined ? ['inbox/get', 'approvals/get'] : ['approvals/get']);
+    void outdate(change === undefined ? ['inbox/watch', 'approvals/get'] : ['approvals/get']);
   });
+  useRenderAt(entry.dueAt);
   const controls = forTurn(entry, seen);
   const failure = bulk.failures[task.key];
   const { badge, approval } = outcome ?? {};
@@ -77,6 +79,7 @@ export function WorkRow({ task, outcome, record }: Props<WorkTask>): ReactElemen
     openDialog('assignment', { type: 'reassign', round, workItem: { id: workItemId, key } }, (view) =>
       view === undefined ? showAssignment(view) : record({ badge: { tone: 'quiet', label: texts.outcomes.reassign } }),
     );
+  useRenderAt(task.dueAt);
   const shared = { task, isBusy: mutation.isPending };
   return (
     <Row

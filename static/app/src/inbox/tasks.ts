@@ -71,9 +71,6 @@ export function groupOf({ dueAt }: Pick<Task, 'dueAt'>, now: number): Group {
   return dueAt <= new Date(now).setHours(24, 0, 0, 0) ? 'today' : 'later';
 }
 
-/** Each entry costs store reads, so a long list reloads less often. */
-export const reloadAfterMs = (entries: number): number => Math.max(15_000, entries * 500);
-
 /** The result of the viewer's action on a task, with the updated approval. `badge` is undefined after an undo. */
 export type Result = { badge?: Badge; approval?: ApprovalView };
 export type TimedResult = Result & { at: number };

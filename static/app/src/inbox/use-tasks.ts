@@ -1,14 +1,15 @@
-import { type UseQueryResult, useQuery } from '@tanstack/react-query';
+import type { UseQueryResult } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { Answer, InboxView } from '../../../../src/app/contract';
-import { ask } from '../api';
 import { type SeenContent, useSeenContent } from '../approval/seen';
 import { type People, usePeople } from '../people/people';
+import { inboxPollAfterMs } from '../polling/schedule';
+import { type Shown, useWatched } from '../polling/watch';
 import type { Row } from '../ui/stable-order';
-import { outcomeOf, peopleIn, type Result, reloadAfterMs, type Task, type TimedResult, tasksIn } from './tasks';
+import { outcomeOf, peopleIn, type Result, type Task, type TimedResult, tasksIn } from './tasks';
 
 export type Tasks = {
-  query: UseQueryResult<Answer<InboxView>>;
+  query: UseQueryResult<Answer<Shown<InboxView>>>;
   latest: readonly Task[];
   people: People;
   seen: SeenContent;
@@ -20,13 +21,8 @@ const EMPTY_INBOX: InboxView = { approvals: [], offers: [], more: 0, names: {} }
 
 /** Loads the viewer's open tasks, and tracks the results of their actions on this page. */
 export function useTasks(): Tasks {
-  const query = useQuery({
-    queryKey: ['inbox/get'],
-    queryFn: async () => ({ askedAt: performance.now(), ...(await ask('inbox/get')) }),
-    refetchInterval: ({ state: { data } }) =>
-      reloadAfterMs(data?.ok ? data.value.approvals.length + data.value.offers.length : 0),
-  });
-  const view = query.data?.ok ? query.data.value : EMPTY_INBOX;
+  const query = useWatched('inbox/watch', ({ size = 0 }, idleMs) => inboxPollAfterMs(size, idleMs));
+  const { view, askedAt } = query.data?.ok ? query.data.value : { view: EMPTY_INBOX, askedAt: 0 };
   const people = usePeople(peopleIn(view), view.names);
   const [results, setResults] = useState<Readonly<Record<string, TimedResult>>>({});
   return {
@@ -34,7 +30,7 @@ export function useTasks(): Tasks {
     latest: tasksIn(view, people.nameOf),
     people,
     seen: useSeenContent(view.approvals),
-    outcomeOf: ({ item, isListed }) => outcomeOf(isListed, results[item.key], query.data?.askedAt ?? 0),
+    outcomeOf: ({ item, isListed }) => outcomeOf(isListed, results[item.key], askedAt),
     record: ({ key }, result) => setResults((known) => ({ ...known, [key]: { ...result, at: performance.now() } })),
   };
 }

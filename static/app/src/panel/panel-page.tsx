@@ -1,49 +1,73 @@
 import { useQuery } from '@tanstack/react-query';
-import type { ReactElement } from 'react';
-import type { PanelView } from '../../../../src/app/contract';
+import { type ReactElement, useState } from 'react';
+import type { Answer, PanelView } from '../../../../src/app/contract';
 import { query } from '../api';
 import { AssignmentCard } from '../assignment/assignment-card';
 import { isOfferedToViewer } from '../assignment/view';
+import { HeldNote } from '../polling/held-note';
+import { RARELY_RELOADED } from '../polling/polled';
+import { isAwaiting, panelPollAfterMs } from '../polling/schedule';
+import { reloadWatched, useWatched } from '../polling/watch';
 import { panelTexts as texts } from '../texts/panel';
 import { Answered } from '../ui/feedback';
 import { PauseNotice } from '../ui/pause-notice';
 import { ApprovalList } from './approval-list';
 import styles from './panel.module.css';
-import { useApprovals, useAssignment } from './watch';
+import { useFirstVisit, useRefreshedAssignee, useWorkItemEdits } from './watch';
 
-/**
- * The panel on a work item, also used for the byline of a Confluence page. After the first call, each section refreshes
- * independently.
- */
+/** The panel on a work item, also used for the byline of a Confluence page. */
 export function PanelPage(): ReactElement {
-  const first = useQuery({ ...query('panel/get'), staleTime: Number.POSITIVE_INFINITY });
+  const panel = useWatched('panel/watch', ({ view }, idleMs) => panelPollAfterMs(isAwaiting(view), idleMs));
+  const approvals = panel.data?.ok ? panel.data.value.view.approvals : undefined;
+  const visit = useFirstVisit(
+    approvals?.ok === true && approvals.value.approvals.some(({ state }) => state === 'pending'),
+  );
   return (
-    <main className={styles.panel}>
+    <main className={styles.panel} onPointerMove={visit} onPointerDown={visit} onFocus={visit}>
       <h1 className="visually-hidden">{texts.title}</h1>
       <PauseNotice />
-      <Answered query={first} what={texts.loading.panel}>
-        {(view) => <PanelSections first={view} />}
+      <Answered query={panel} what={texts.loading.panel}>
+        {({ view, heldUntil }) => (
+          <>
+            <PanelSections view={view} />
+            <HeldNote until={heldUntil} refresh={() => reloadWatched('panel/watch')} />
+          </>
+        )}
       </Answered>
     </main>
   );
 }
 
-/** Keeps the section order from the first response, so that nothing moves when the viewer accepts an offer. */
-function PanelSections({ first }: { first: PanelView }): ReactElement {
-  const { names, viewer } = first;
-  const isWorkFirst = first.assignment?.ok === true && isOfferedToViewer(first.assignment.value);
+function PanelSections({ view }: { view: PanelView }): ReactElement {
+  const { names, viewer } = view;
+  const approvals = usePart(query('approvals/list'), view.approvals);
+  const assignment = usePart(query('assignments/view'), view.assignment);
+  const assigned = assignment.data?.ok ? assignment.data.value : null;
+  // The sections keep their first order, so that nothing moves when the viewer accepts an offer.
+  const [isWorkFirst] = useState(isOfferedToViewer(assigned));
+  useRefreshedAssignee(assigned);
+  useWorkItemEdits(assigned?.isUntracked === true);
   const work = (
-    <Answered query={useAssignment(first.assignment)} what={texts.loading.assignment}>
-      {(view) => view && <AssignmentCard view={view} names={names} />}
+    <Answered query={assignment} what={texts.loading.assignment}>
+      {(part) => part && <AssignmentCard view={part} names={names} />}
     </Answered>
   );
   return (
     <>
       {isWorkFirst ? work : null}
-      <Answered query={useApprovals(first.approvals)} what={texts.loading.approvals}>
-        {(view) => <ApprovalList view={view} names={names} viewer={viewer} />}
+      <Answered query={approvals} what={texts.loading.approvals}>
+        {(part) => <ApprovalList view={part} names={names} viewer={viewer} />}
       </Answered>
       {isWorkFirst ? null : work}
     </>
   );
+}
+
+/** A part that failed to load is requested with its own call, which reports the error. */
+function usePart<T>(
+  read: { queryKey: readonly unknown[]; queryFn: () => Promise<Answer<T>> },
+  given: Answer<T> | undefined,
+) {
+  const own = useQuery({ ...read, ...RARELY_RELOADED, enabled: given === undefined });
+  return given === undefined ? own : { ...own, data: given, error: null };
 }

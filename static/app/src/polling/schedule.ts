@@ -44,8 +44,12 @@ export const inboxPollAfterMs = (size: number, idleMs: number): number | false =
 /** Without a version, each try asks Jira or Confluence, so a refused page tries rarely. */
 export const refusedPollAfterMs = (idleMs: number): number | false => pollAfterMs(ACTIVE_MS, idleMs);
 
+/** For a read that failed, or that waits for REST points. */
+export const RECOVERY_MS = 30_000;
+
 /**
- * Whether a page should poll at once when the viewer returns to it. `activeMs` is its interval for an active viewer.
- * The limit keeps switching between windows from multiplying the polls.
+ * How old the panel or "My work" must be to poll as soon as the viewer returns. `activeMs` is the interval for an
+ * active viewer. Switching windows adds polls only if the page has a version, because those cost no REST points.
  */
-export const pollsOnReturn = (activeMs: number, sincePollMs: number): boolean => sincePollMs >= activeMs / 5;
+export const watchReturnAfterMs = (activeMs: number, hasVersion: boolean): number =>
+  hasVersion ? activeMs / 20 : activeMs;

@@ -6,6 +6,7 @@ import type { PoolSummary } from '../../../../src/assignments/api/contract';
 import { query, useAnswer } from '../api';
 import { useNavigation } from '../frame/navigation';
 import { PageHeading } from '../frame/page-heading';
+import { polledEvery, RARELY_RELOADED } from '../polling/polled';
 import { teamLoadTexts as texts } from '../texts/team-load';
 import { Answered, Empty } from '../ui/feedback';
 import type { Option } from '../ui/field';
@@ -73,8 +74,12 @@ const Filter = <T,>({ label, options, value, onChange }: FilterProps<T>): ReactE
 );
 
 function PoolLoad({ pool: { id: pool, name }, days }: { pool: PoolSummary; days: number }): ReactElement {
-  const now = useQuery({ ...query('load/now', { pool }), refetchInterval: REFRESH_MS });
-  const figures = useQuery({ ...query('load/figures', { pool, days }), placeholderData: keepPreviousData });
+  const now = useQuery({ ...query('load/now', { pool }), ...polledEvery(REFRESH_MS) });
+  const figures = useQuery({
+    ...query('load/figures', { pool, days }),
+    ...RARELY_RELOADED,
+    placeholderData: keepPreviousData,
+  });
   return (
     <div className={styles.page}>
       <Answered query={now} what={texts.what.now}>

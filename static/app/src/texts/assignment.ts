@@ -1,6 +1,7 @@
 export const assignmentTexts = {
   title: 'Assignment',
   menu: 'the assignment',
+  onlyMenu: 'Actions',
   actions: {
     accept: 'Accept',
     reassign: 'Reassign',

@@ -10,14 +10,27 @@ type Props = {
   /** The name that completes “More actions for …”. */
   name: string;
   items: readonly (MenuItem | false)[];
+  /** Replaces the ⋯, for a menu with no buttons beside it. */
+  label?: string;
+  /** Loads more items before the menu opens, so that they never move under the pointer. Resolves to false if it fails. */
+  loadItems?: () => Promise<boolean>;
 };
 
 /** The ⋯ button and its menu. Keyboard handling follows the ARIA menu pattern. */
-export function Menu({ name, items }: Props): ReactNode {
+export function Menu({ name, items, label, loadItems }: Props): ReactNode {
   const [isOpen, setOpen] = useState(false);
+  const [loading, setLoading] = useState<'running' | 'failed'>();
   const trigger = useRef<HTMLButtonElement>(null);
   const offered = items.filter((item) => item !== false);
-  if (offered.length === 0) return null;
+  if (offered.length === 0 && loadItems === undefined) return null;
+  const note = loading === 'failed' ? texts.notChecked : offered.length === 0 && texts.noMoreActions;
+
+  async function open(): Promise<void> {
+    if (loading === 'running') return;
+    setLoading(loadItems && 'running');
+    if (loadItems !== undefined) setLoading((await loadItems()) ? undefined : 'failed');
+    setOpen(true);
+  }
 
   function close(): void {
     trigger.current?.focus();
@@ -43,13 +56,15 @@ export function Menu({ name, items }: Props): ReactNode {
       <button
         ref={trigger}
         type="button"
-        aria-label={texts.moreActions(name)}
+        aria-label={label === undefined ? texts.moreActions(name) : undefined}
+        aria-busy={loading === 'running'}
+        data-labeled={label !== undefined}
         aria-haspopup="menu"
         aria-expanded={isOpen}
         onMouseDown={preventFocusChange}
-        onClick={() => (isOpen ? close() : setOpen(true))}
+        onClick={() => (isOpen ? close() : void open())}
       >
-        <MoreIcon label="" />
+        {label ?? <MoreIcon label="" />}
       </button>
       {isOpen ? (
         <div
@@ -74,6 +89,11 @@ export function Menu({ name, items }: Props): ReactNode {
               {label}
             </button>
           ))}
+          {note && (
+            <button type="button" role="menuitem" tabIndex={-1} aria-disabled onClick={close}>
+              {note}
+            </button>
+          )}
         </div>
       ) : null}
     </div>

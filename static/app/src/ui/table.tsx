@@ -1,6 +1,7 @@
 import { type InfiniteData, type QueryKey, type UseInfiniteQueryResult, useInfiniteQuery } from '@tanstack/react-query';
 import { Fragment, type ReactNode } from 'react';
 import type { Answer } from '../../../../src/app/contract';
+import { RARELY_RELOADED } from '../polling/polled';
 import { sharedTexts as texts } from '../texts/shared';
 import { Loaded, Refusal } from './feedback';
 import styles from './layout.module.css';
@@ -67,6 +68,7 @@ export const usePages = <T extends { cursor?: string }>(
   useInfiniteQuery({
     queryKey,
     queryFn: ({ pageParam }) => load(pageParam),
+    ...RARELY_RELOADED,
     initialPageParam: undefined as string | undefined,
     getNextPageParam: (page: Answer<T>) => (page.ok ? page.value.cursor : undefined),
   });

@@ -6,6 +6,7 @@ import type { ScheduleView, Span } from '../../../../../src/app/contract';
 import { DAY_MS } from '../../../../../src/base/shared/durations';
 import { query } from '../../api';
 import { usePeople } from '../../people/people';
+import { polledEvery } from '../../polling/polled';
 import { onCallTexts as texts } from '../../texts/on-call';
 import { Answered, Empty } from '../../ui/feedback';
 import layout from '../../ui/layout.module.css';
@@ -26,7 +27,7 @@ type Dialog = (props: DialogProps & { span: Span }) => ReactElement;
 type Props = ScheduleProps & { open: (dialog: Dialog, span?: Span) => void };
 
 export function OnCall({ poolId }: { poolId: string }): ReactElement {
-  const schedule = useQuery({ ...query('schedule/get', { poolId }), refetchInterval: RELOAD_MS });
+  const schedule = useQuery({ ...query('schedule/get', { poolId }), ...polledEvery(RELOAD_MS) });
   return (
     <Answered query={schedule} what={texts.what}>
       {(view) => <Schedule key={poolId} view={view} />}

@@ -6,6 +6,7 @@ import { query, useAnswer, useChange } from '../../api';
 import { useNavigation } from '../../frame/navigation';
 import { PeopleField } from '../../people/people-picker';
 import type { Person } from '../../people/person';
+import { polledEvery } from '../../polling/polled';
 import { setupTexts } from '../../texts/get-started';
 import { Answered, Outcome } from '../../ui/feedback';
 import { refusalAt } from '../../ui/refusals';
@@ -60,7 +61,7 @@ function Approvers({
   const save = useChange('definitions/save', { outdates: ['definitions/list'] });
   // Poll after saving: this step is complete only once the definition is listed, and the list takes a moment to update.
   const isSaved = save.data?.ok === true;
-  useQuery({ ...query('definitions/list', {}), enabled: isSaved, refetchInterval: 1_000 });
+  useQuery({ ...query('definitions/list', {}), enabled: isSaved, ...polledEvery(1_000) });
 
   function send(): void {
     const steps = form.steps.map((step, index) => {

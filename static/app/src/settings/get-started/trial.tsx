@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import type { TrialView } from '../../../../../src/app/contract';
 import { openTab, query, useAnswer, useChange, whenAccepted } from '../../api';
+import { polled } from '../../polling/polled';
 import { setupTexts } from '../../texts/get-started';
 import { Outcome, Refusal } from '../../ui/feedback';
 import { refusalAt } from '../../ui/refusals';
@@ -61,12 +62,11 @@ type OpenTrial = Extract<TrialView, { state: 'waiting' }>;
 const FAST_POLL_COUNT = 60;
 
 /** Each call costs REST points, so a page that is left open polls less often. */
-const refetchInterval = ({ state }: { state: { dataUpdateCount: number } }): number =>
-  state.dataUpdateCount < FAST_POLL_COUNT ? 2_000 : 30_000;
+const POLLED = polled<unknown>(({ dataUpdateCount }) => (dataUpdateCount < FAST_POLL_COUNT ? 2_000 : 30_000));
 
 function Waiting({ setup, trial, children }: { setup: Setup; trial: OpenTrial; children: ReactElement }): ReactElement {
-  useQuery({ ...query('trial/get'), refetchInterval });
-  useQuery({ ...query('slack/get'), refetchInterval });
+  useQuery({ ...query('trial/get'), ...POLLED });
+  useQuery({ ...query('slack/get'), ...POLLED });
   const way = deliveryStateOf(trial);
   if (way === 'inSlack' && setup.slack.warnings.some(({ isAboutClicks }) => isAboutClicks)) {
     return (

@@ -1,9 +1,11 @@
 import Button from '@atlaskit/button/new';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
-import type { CheckView, ReconciliationView } from '../../../../../src/app/contract';
+import type { Answer, CheckView, ReconciliationView } from '../../../../../src/app/contract';
+import type { Value } from '../../api';
 import { query, useChange } from '../../api';
 import { useNavigation } from '../../frame/navigation';
+import { polled } from '../../polling/polled';
 import { reconciliationTexts as texts } from '../../texts/reconciliation';
 import { formatDay, formatInstant } from '../../ui/dates';
 import { Answered, Outcome } from '../../ui/feedback';
@@ -20,10 +22,11 @@ export function Reconciliation(): ReactElement {
   const start = useChange('reconciliation/start', { updates: 'reconciliation/get' });
   const view = useQuery({
     ...query('reconciliation/get'),
-    refetchInterval: ({ state: { data } }) =>
+    ...polled<Answer<Value<'reconciliation/get'>>>(({ data }) =>
       (data?.ok && data.value.check?.state === 'running') || Date.now() - start.submittedAt < POLL_DURATION_MS
         ? POLL_MS
         : false,
+    ),
   });
   return (
     <Answered query={view} what={texts.what}>

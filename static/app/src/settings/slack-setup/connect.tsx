@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { type ReactElement, useEffect, useState } from 'react';
 import type { Answer, SlackAttemptView } from '../../../../../src/app/contract';
 import { openTab, query, useChange, type Value, whenAccepted } from '../../api';
+import { polledEvery } from '../../polling/polled';
 import { slackTexts } from '../../texts/slack';
 import { Loaded, Outcome, Refusal } from '../../ui/feedback';
 import { Message } from '../../ui/status';
@@ -59,7 +60,7 @@ function PendingAuthorization({
   url,
   end,
 }: Attempt & { end: (reason?: string) => void }): ReactElement {
-  const progress = useQuery({ ...query('slack/attempt', { attempt, token }), refetchInterval: REFRESH_MS });
+  const progress = useQuery({ ...query('slack/attempt', { attempt, token }), ...polledEvery(REFRESH_MS) });
   const answer = progress.data;
   const allowed = answer?.ok && 'teamName' in answer.value ? answer.value.teamName : undefined;
   const claim = useChange('slack/claim', {

@@ -1,8 +1,9 @@
 import Button from '@atlaskit/button/new';
 import { useQuery } from '@tanstack/react-query';
 import { type ReactElement, useRef, useState } from 'react';
-import type { WebhooksView } from '../../../../../src/app/contract';
+import type { Answer, WebhooksView } from '../../../../../src/app/contract';
 import { query } from '../../api';
+import { polled } from '../../polling/polled';
 import { webhooksTexts as texts } from '../../texts/webhooks';
 import { Answered, Empty } from '../../ui/feedback';
 import layout from '../../ui/layout.module.css';
@@ -17,7 +18,7 @@ const isSending = ({ webhooks }: WebhooksView): boolean =>
 export function Webhooks(): ReactElement {
   const list = useQuery({
     ...query('webhooks/list'),
-    refetchInterval: ({ state: { data } }) => (data?.ok && isSending(data.value) ? REFRESH_MS : false),
+    ...polled<Answer<WebhooksView>>(({ data }) => (data?.ok && isSending(data.value) ? REFRESH_MS : false)),
   });
   return (
     <Answered query={list} what={texts.what}>

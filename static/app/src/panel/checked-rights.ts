@@ -1,0 +1,29 @@
+import { useQuery } from '@tanstack/react-query';
+import type { Answer } from '../../../../src/app/contract';
+import { MINUTE_MS } from '../../../../src/base/shared/durations';
+import { queries } from '../api';
+
+export type Checked<T> = {
+  /** The view with everything that the viewer's rights allow, once they have been checked. */
+  value: T | undefined;
+  /** Resolves to false if the rights couldn't be checked. */
+  check: () => Promise<boolean>;
+};
+
+/**
+ * Asking for a viewer's rights costs REST points, so the panel asks only when they open a part that depends on them.
+ * The answer is dropped when `shown` changes.
+ */
+export function useCheckedRights<T>(
+  read: { queryKey: readonly unknown[]; queryFn: () => Promise<Answer<T>> },
+  shown: object,
+): Checked<T> {
+  const options = { ...read, queryKey: [...read.queryKey, shown], retry: false };
+  const { data } = useQuery({ ...options, enabled: false });
+  async function check(): Promise<boolean> {
+    const staleTime = data?.ok ? 5 * MINUTE_MS : 0;
+    const [result] = await Promise.allSettled([queries.fetchQuery({ ...options, staleTime })]);
+    return result.status === 'fulfilled' && result.value.ok;
+  }
+  return { value: data?.ok ? data.value : undefined, check };
+}

@@ -1,0 +1,55 @@
+import { type UseQueryResult, useQuery } from '@tanstack/react-query';
+import type { Answer, InboxView, PanelView, Watched } from '../../../../src/app/contract';
+import { ask, outdate, queries } from '../api';
+import { polledOn } from './polled';
+import { pollAfterMs, RECOVERY_MS, refusedPollAfterMs, watchReturnAfterMs } from './schedule';
+
+type Views = { 'panel/watch': PanelView; 'inbox/watch': InboxView };
+type WatchCall = keyof Views;
+
+/** `askedAt` is when the request that last confirmed the view was sent, as a time of `performance.now()`. */
+export type Shown<View> = Watched<View> & { view: View; askedAt: number };
+
+const lastAnswer = <C extends WatchCall>(call: C) => queries.getQueryData<Answer<Shown<Views[C]>>>([call]);
+
+async function poll<C extends WatchCall>(call: C): Promise<Answer<Shown<Views[C]>>> {
+  const [last, askedAt] = [lastAnswer(call), performance.now()];
+  const shown = last?.ok ? last.value : undefined;
+  const answer = (await ask<WatchCall>(call, { version: shown?.version })) as Answer<Watched<Views[C]>>;
+  if (!answer.ok) return answer;
+  const { view = shown?.view, heldUntil } = answer.value;
+  if (view === undefined) throw new TypeError(`${call} returned no view`);
+  return { ok: true, value: { ...answer.value, view, askedAt: heldUntil && shown ? shown.askedAt : askedAt } };
+}
+
+/** Loads a view, then polls its version, which costs no REST points while nothing changes. */
+export function useWatched<C extends WatchCall>(
+  call: C,
+  afterMs: (shown: Shown<Views[C]>, idleMs: number) => number | false,
+): UseQueryResult<Answer<Shown<Views[C]>>> {
+  function waitMs({ data }: { data?: Answer<Shown<Views[C]>> }, idleMs: number): number | false {
+    if (data?.ok && data.value.heldUntil !== undefined) return pollAfterMs(RECOVERY_MS, idleMs);
+    return data?.ok && data.value.version !== undefined ? afterMs(data.value, idleMs) : refusedPollAfterMs(idleMs);
+  }
+  return useQuery({
+    queryKey: [call],
+    queryFn: () => poll(call),
+    ...polledOn<Answer<Shown<Views[C]>>>({
+      waitMs,
+      returnAfterMs: (state) =>
+        watchReturnAfterMs(waitMs(state, 0) || 0, state.data?.ok === true && state.data.value.version !== undefined),
+    }),
+  });
+}
+
+/** Loads the view again even if its version is current. Until then, the page shows the result of `change`. */
+export async function reloadWatched<C extends WatchCall>(call: C, change = (view: Views[C]) => view): Promise<void> {
+  const last = lastAnswer(call);
+  if (last?.ok)
+    queries.setQueryData([call], {
+      ok: true,
+      value: { ...last.value, view: change(last.value.view), version: undefined },
+    });
+  // This also cancels a running poll, whose answer would bring back the old buttons.
+  await outdate([call]);
+}

@@ -1,0 +1,110 @@
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { MINUTE_MS } from '../../src/base/shared/durations';
+import type { Checkout } from '../support/checkout';
+import { addressOf, pageForEach, press } from './page';
+import { openBusyCompany } from './screens';
+
+let company: Checkout;
+const opened = pageForEach({
+  path: '/mail',
+  async open() {
+    company = await openBusyCompany();
+    return company.sandbox;
+  },
+});
+
+/** Returns the page, and a growing list of its calls to the app. */
+async function openPanel(by: string, issueKey = 'SHOP-1'): Promise<{ page: Page; calls: string[] }> {
+  const { page, sandbox } = opened;
+  const calls: string[] = [];
+  page.on('request', (request) => {
+    const { cmd, data } = request.postDataJSON() ?? {};
+    if (cmd === 'invoke' && data.functionKey !== 'site/pause') calls.push(data.functionKey);
+  });
+  await page.goto(addressOf('approval-context', sandbox, by, { issueKey }));
+  await page.getByRole('article').first().waitFor();
+  return { page, calls };
+}
+
+const pointsSpent = (): number => opened.sandbox.quota.state().usedByThisSite;
+
+it('shows a decision from Slack within five seconds', async () => {
+  await company.start('Release approval', { place: { kind: 'work-item', id: '10002' } });
+  await opened.page.clock.install();
+  const { page } = await openPanel('ada', 'SHOP-2');
+  await page.clock.pauseAt(Date.now() + MINUTE_MS);
+  await company.press('cleo', 'approve');
+
+  await page.clock.runFor(4_000);
+  await page.clock.resume();
+
+  await page
+    .getByRole('listitem')
+    .filter({ hasText: 'Cleo Dale' })
+    .getByText('in Slack')
+    .first()
+    .waitFor({ timeout: 2_500 });
+});
+
+it('stops polling for an inactive viewer, and catches up when they return', async () => {
+  await opened.page.clock.install();
+  const { page, calls } = await openPanel('ada');
+  const lastPoll = page.waitForResponse((response) => response.request().postData()?.includes('panel/watch') === true);
+  await page.clock.fastForward(31 * MINUTE_MS);
+  await lastPoll;
+  await company.decide('ben', 'reject', 'Not this week');
+  calls.length = 0;
+
+  await page.clock.fastForward(60 * MINUTE_MS);
+  await page.waitForTimeout(500);
+  expect(calls).toEqual([]);
+
+  await page.mouse.move(50, 50);
+  await page.getByText('Not this week').waitFor();
+});
+
+it('spends no REST points when the viewer switches windows', async () => {
+  const { page, calls } = await openPanel('ada', 'SHOP-3');
+  const before = pointsSpent();
+
+  for (let count = 0; count < 4; count += 1) {
+    await page.waitForTimeout(300);
+    await page.evaluate(`document.dispatchEvent(new Event('visibilitychange', { bubbles: true }))`);
+  }
+
+  await expect.poll(() => calls.length).toBeGreaterThan(1);
+  expect(pointsSpent()).toBe(before);
+});
+
+it('asks for the viewer’s rights only when the assignment’s menu opens', async () => {
+  const { page, calls } = await openPanel('ben', 'SHOP-3');
+  expect(calls).not.toContain('assignments/view');
+
+  await press(page, 'Actions');
+  await page.getByRole('menuitem', { name: 'Take over' }).press('Enter');
+
+  await page.getByText('You’re the assignee').waitFor();
+  await page.getByRole('button', { name: 'Reassign…' }).waitFor();
+});
+
+it('offers an admin’s actions in the menu of another person’s approval', async () => {
+  await company.cancel('ada');
+  await company.start('Purchase', { by: 'dev' });
+  const { page } = await openPanel('ada');
+
+  await press(page, 'More actions for Purchase');
+
+  await page.getByRole('menuitem', { name: 'Cancel approval' }).waitFor();
+});
+
+it('says that it is out of date while the quota is low, and refreshes on request', async () => {
+  const { page } = await openPanel('ada');
+  opened.sandbox.quota.leave(1_000);
+  await company.decide('ben', 'reject', 'Not this week');
+
+  await page.getByText('This may be out of date').waitFor();
+  await press(page, 'Refresh');
+
+  await page.getByText('Not this week').waitFor();
+});

@@ -1,0 +1,34 @@
+import { accountId } from '../../sandbox/world/world';
+import type { Answer, InboxView, PanelView, Watched } from '../../src/app/contract';
+import { accepted, type Place, type Story } from './story';
+
+type Views = { 'panel/watch': PanelView; 'inbox/watch': InboxView };
+
+/** The module and context with which Forge calls the app from a place, or from "My work". */
+function frameOf({ sandbox }: Story, place: Place | undefined) {
+  if (place === undefined) return { module: 'my-approvals', context: { extension: {} } };
+  if (place.kind === 'work-item')
+    return { module: 'approval-panel', context: { extension: { issue: { id: place.id } } } };
+  const space = sandbox.world.spaces.find(({ id }) => id === sandbox.confluence.page(place.id)?.spaceId);
+  const extension = { content: { id: place.id, type: 'page' }, space: { id: space?.id, key: space?.key } };
+  return { module: 'approval-byline', context: { extension } };
+}
+
+/** Makes the calls of an open page. Each `poll` returns the answer with its REST points and the bytes that it read. */
+function watch<C extends keyof Views>(story: Story, functionKey: C, by: string, place?: Place) {
+  const { sandbox } = story;
+  let latest: string | undefined;
+  return async function poll(version = latest) {
+    const call = { ...frameOf(story, place), functionKey, payload: { version }, accountId: accountId(by) };
+    const answer = accepted((await sandbox.invoke(call)) as Answer<Watched<Views[C]>>);
+    latest = answer.version;
+    const cost = sandbox.invocations().findLast((each) => each.function === 'user-resolver');
+    return { ...answer, points: cost?.restPoints ?? Number.NaN, bytes: cost?.kvs.readBytes ?? Number.NaN };
+  };
+}
+
+export const watchPanel = (story: Story, by: string, place: Place) => watch(story, 'panel/watch', by, place);
+export const watchInbox = (story: Story, by: string) => watch(story, 'inbox/watch', by);
+
+export const approvalsIn = ({ view }: Watched<PanelView>) => view?.approvals && accepted(view.approvals).approvals;
+export const assignmentIn = ({ view }: Watched<PanelView>) => view?.assignment && accepted(view.assignment);
