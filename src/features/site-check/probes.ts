@@ -1,7 +1,5 @@
 import * as z from 'zod/mini';
-import { INDEX_LAG_SECONDS } from '../../base/ledger/alarm';
 import { type AuditEntry, createAudit } from '../../base/ledger/audit';
-import { untilWritten, writeNext } from '../../base/ledger/document';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import { PermanentError } from '../../base/shared/errors';
@@ -11,7 +9,7 @@ import type { Services } from '../module';
 import { failed, notChecked, works } from './core/results';
 import type { CheckResult, Fault } from './state';
 
-export type ProbeDeps = Pick<Services, 'jira' | 'confluence' | 'store' | 'clock' | 'wait'>;
+export type ProbeDeps = Pick<Services, 'jira' | 'confluence' | 'store' | 'clock'>;
 
 /** Without an admin, asks about Baton's own account, which shows a refusal but not a withheld address. */
 export async function probePeople({ jira, clock }: ProbeDeps, admin: AccountId | undefined): Promise<CheckResult> {
@@ -105,33 +103,4 @@ export async function lastSlackClick({ store, clock }: ProbeDeps): Promise<Audit
   const query = { index: 'by-time', range, descending: true, limit: RECENT_ENTRIES } as const;
   const { entries } = await createAudit({ store }).page(query);
   return entries.find(({ event, context }) => (event.via ?? asRecord(context).via) === 'slack');
-}
-
-const PROBE_ROW = { entity: 'metric', key: 'site-check' } as const;
-const LAG_MS = INDEX_LAG_SECONDS * 1_000;
-const POLL_MS = 400;
-/** A wait lasts at least half of `POLL_MS`, so the last query starts after the allowed lag. */
-const MAX_POLLS = 2 + (2 * LAG_MS) / POLL_MS;
-
-const versionOf = (row: unknown): number => Number(asRecord(row).version ?? 0);
-
-/** Writes a row and queries an index until it appears. Returns undefined if the timing proves nothing. */
-export async function probeIndex({ store, clock, wait }: ProbeDeps): Promise<CheckResult | undefined> {
-  const { entity, key } = PROBE_ROW;
-  const before = await untilWritten(key, async () => {
-    const version = versionOf(await store.getEntity(entity, key));
-    const row = { list: key, at: clock.now(), data: { v: 1 } };
-    return (await writeNext(store, { entity, key, version }, row)) ? version : undefined;
-  });
-  const writtenAt = clock.now();
-
-  for (let polls = 0; polls < MAX_POLLS; polls += 1) {
-    const lagMs = clock.now() - writtenAt;
-    const { rows } = await store.query({ entity, index: 'by-list', partition: [key], limit: 1 });
-    const isListed = rows.some(({ value }) => versionOf(value) > before);
-    if (isListed) return lagMs <= LAG_MS + POLL_MS ? works(clock.now(), clock.now() - writtenAt) : undefined;
-    if (lagMs >= LAG_MS) return failed('index-slow', clock.now(), lagMs);
-    await wait(POLL_MS);
-  }
-  return undefined;
 }

@@ -5,19 +5,12 @@ import { describeError, PermanentError, TransientError } from '../../base/shared
 import type { Services } from '../module';
 import { hasRun, isUnreported, notChecked } from './core/results';
 import { type FactsDeps, readObservations } from './facts';
-import {
-  lastSlackClick,
-  type ProbeDeps,
-  probeIndex,
-  probeNames,
-  probePageAccess,
-  probePeople,
-  recentJiraChanges,
-} from './probes';
+import { probeIndex } from './index-probe';
+import { lastSlackClick, type ProbeDeps, probeNames, probePageAccess, probePeople, recentJiraChanges } from './probes';
 import { type CheckResult, type CheckState, checkState, type Product, type Tested } from './state';
 import { probeTask } from './tasks';
 
-export type RunDeps = ProbeDeps & FactsDeps & Pick<Services, 'queue' | 'log' | 'ids' | 'correlation'>;
+export type RunDeps = ProbeDeps & FactsDeps & Pick<Services, 'queue' | 'wait' | 'log' | 'ids' | 'correlation'>;
 
 const RECENT_PAGES = 10;
 
