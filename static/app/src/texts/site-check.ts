@@ -38,7 +38,7 @@ export const siteCheckTexts = {
     againNamed: (title: string): string => `Test again: ${title}`,
     labels: { link: 'Test link', command: 'Test call' },
     next: {
-      link: (time: string): string => `Select the button on the page that opened. The link works until ${time}.`,
+      link: (time: string): string => `Send the form on the page that opened. The link works until ${time}.`,
       command: (time: string): string => `Run this command in a terminal. It works until ${time}.`,
     },
     notCreated: 'Couldn’t start the test',
