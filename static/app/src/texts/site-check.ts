@@ -1,6 +1,6 @@
 import { plural } from './plural';
 
-const checks = (count: number): string => plural(count, 'check', 'checks');
+const checks = (count: number): string => plural(count, '# check', '# checks');
 
 export const siteCheckTexts = {
   title: 'Site check',
