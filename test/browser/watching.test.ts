@@ -108,3 +108,20 @@ it('says that it is out of date while the quota is low, and refreshes on request
 
   await page.getByText('Not this week').waitFor();
 });
+
+it('keeps its content during a pause, and shows what has changed once the pause ends', async () => {
+  const { sandbox } = opened;
+  await opened.page.clock.install();
+  const { page } = await openPanel('ada');
+  await page.clock.pauseAt(Date.now() + MINUTE_MS);
+  await company.decide('ben', 'reject', 'Not this week');
+  sandbox.quota.leave(0);
+  await page.clock.resume();
+
+  await page.getByText('Baton is paused until').waitFor();
+  await page.getByRole('article', { name: 'Release approval' }).waitFor();
+  sandbox.clock.advance(sandbox.quota.state().resetsAt - sandbox.clock.now());
+  await page.clock.fastForward(30_000);
+
+  await page.getByText('Not this week').waitFor();
+});

@@ -24,7 +24,7 @@ export function createPause({ read, onEnd }: Deps) {
   const listeners = new Set<() => void>();
   const refusedCalls = new Set<string>();
   let state: State = {};
-  let checkedAt = Date.now();
+  let checkedAt = performance.now();
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   function set(change: State): void {
@@ -38,7 +38,7 @@ export function createPause({ read, onEnd }: Deps) {
 
   async function check(): Promise<void> {
     const before = state.until;
-    checkedAt = Date.now();
+    checkedAt = performance.now();
     const until = await read().catch(() => before);
     // A refusal that arrived in the meantime is newer than this answer.
     if (state.until !== before) return;
@@ -67,7 +67,7 @@ export function createPause({ read, onEnd }: Deps) {
         return;
       }
       if (answer.ok && !state.wasAdmitted) set({ wasAdmitted: true });
-      if (Date.now() - checkedAt >= CHECK_MS) void check();
+      if (performance.now() - checkedAt >= CHECK_MS) void check();
     },
   };
 }
