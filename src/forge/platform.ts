@@ -1,7 +1,7 @@
 import { getAppContext, privacy, webTrigger } from '@forge/api';
 import { InternalServerError, Queue, RateLimitError } from '@forge/events';
 import type { DelayedTask, Ports, QueueName, TaskQueue } from '../base/ports';
-import { TransientError } from '../base/shared/errors';
+import { PermanentError, TransientError } from '../base/shared/errors';
 import { retryAfterMs } from '../base/shared/http-answer';
 import { inChunks } from '../base/shared/parallel';
 import { createForgeProduct } from './product';
@@ -56,7 +56,9 @@ const reportAccounts: Ports['reportAccounts'] = async (accounts, readAt) => {
     if (error instanceof Error) throw error;
     // The SDK rejects with the HTTP response rather than an error.
     const response = error as Response;
-    throw new TransientError(`report-accounts-${response.status}`, { retryAfterMs: retryAfterMs(response) });
+    const code = `report-accounts-${response.status}`;
+    if (response.status < 500 && response.status !== 429) throw new PermanentError(code);
+    throw new TransientError(code, { retryAfterMs: retryAfterMs(response) });
   }
 };
 

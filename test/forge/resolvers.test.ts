@@ -221,6 +221,7 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'mechanism/save': true,
   'reconciliation/get': true,
   'reconciliation/start': true,
+  'privacy/report': true,
   'retention/get': true,
   'retention/save': true,
 };

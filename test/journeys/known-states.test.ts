@@ -116,3 +116,15 @@ it.each<[Fault, string, boolean]>([
   expect(answer).toMatchObject({ ok: false, error: expect.stringContaining(text) });
   expect('failed' in answer).toBe(isFailed);
 });
+
+it('finishes the personal data report although Atlassian answers 400 to a batch', async () => {
+  const story = await openStory();
+  await story.start('Release approval');
+  story.sandbox.faults.add([{ at: 'privacy:report', kind: 'server-error', status: 400, times: 1_000 }]);
+
+  await story.hours(26);
+
+  const { last } = accepted(await story.admin('privacy/report'));
+  expect(last?.refused).toBeGreaterThan(1);
+  expect(last?.reported).toBe(0);
+});

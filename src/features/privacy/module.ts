@@ -8,6 +8,9 @@ async function openPersonalData(services: Services) {
 
 /** Reports stored accounts to Atlassian, and erases those that were closed. */
 export const privacy = {
+  calls: async (services) => [
+    (await import('./calls')).createPrivacyCalls(async () => (await openPersonalData(services)).view()),
+  ],
   async tasks(services) {
     const { personalDataTask } = await import('./tasks');
     return [personalDataTask.handledBy(async ({ version }) => (await openPersonalData(services)).runStep(version))];

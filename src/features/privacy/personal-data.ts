@@ -4,14 +4,18 @@ import { defineDocument } from '../../base/ledger/define-document';
 import type { Ports } from '../../base/ports';
 import { type AccountId, toFormerId } from '../../base/shared/brand';
 import { DAY_MS, MAX_DELAY_SECONDS } from '../../base/shared/durations';
-import { TransientError } from '../../base/shared/errors';
-import { inChunks } from '../../base/shared/parallel';
+import { describeError, PermanentError, TransientError } from '../../base/shared/errors';
 import { forgetMatches } from '../../site/people/person-cache';
 import type { Secret } from '../module';
+import type { PersonalDataView } from './contract';
 import { accountsIn, mentionsClosedAccount } from './core/accounts';
 import { eraseRow, eraseSecrets } from './erase';
+import { PER_REPORT, reportInBatches } from './report';
 import { personalDataTask } from './tasks';
 import { type Position, position, type Row, rowsAfter } from './walk';
+
+const counts = z.object({ reported: z.number(), refused: z.number(), closed: z.number() });
+const NO_COUNTS = { reported: 0, refused: 0, closed: 0 };
 
 const cycle = z.object({
   v: z.literal(1),
@@ -21,6 +25,9 @@ const cycle = z.object({
   after: z.optional(position),
   /** Emptied at the end of the cycle, so that a code can no longer be traced to its account. */
   codes: z.record(z.string(), z.string()),
+  counts: z.optional(counts),
+  /** The last cycle that finished. */
+  last: z.optional(z.object({ finishedAt: z.number(), ...z.partial(counts).shape })),
 });
 type Cycle = z.output<typeof cycle>;
 
@@ -41,12 +48,13 @@ export type PersonalData = {
   daily(): Promise<void>;
   /** Runs one step, unless the cycle is already past `version`. */
   runStep(version: number): Promise<void>;
+  view(): Promise<PersonalDataView>;
 };
 
 /** Slightly under a week, so that every seventh daily run starts a cycle even if it comes a little early. */
 const CYCLE_MS = 6.5 * DAY_MS;
-/** Atlassian's limit on accounts per report. */
-const PER_REPORT = 90;
+/** A cycle takes hours at most, and the daily job resumes one that was interrupted. */
+const OVERDUE_MS = 2 * DAY_MS;
 /** The most closed accounts that fit in the stored cycle. Any others are erased a week later. */
 const MAX_CLOSED = 1_500;
 /**
@@ -60,7 +68,7 @@ const PAUSE_SECONDS = 30;
  * https://developer.atlassian.com/platform/forge/user-privacy-guidelines/
  */
 export function createPersonalData(deps: Deps): PersonalData {
-  const { store, clock, ids, log, queue, secrets, reportAccounts } = deps;
+  const { store, clock, ids, log, queue, secrets } = deps;
 
   const queueStep = (version: number, seconds = PAUSE_SECONDS): Promise<void> =>
     queue.push(
@@ -71,7 +79,8 @@ export function createPersonalData(deps: Deps): PersonalData {
 
   /** Saves the cycle and queues its next step. Returns false if another invocation completed this step first. */
   async function advance(version: number, data: Cycle): Promise<boolean> {
-    if (!(await storedCycle.save(store, { version, data }))) return false;
+    const last = data.phase === 'done' ? { finishedAt: clock.now(), ...data.counts } : data.last;
+    if (!(await storedCycle.save(store, { version, data: { ...data, last } }))) return false;
     if (data.phase !== 'done') await queueStep(version + 1);
     return true;
   }
@@ -80,18 +89,21 @@ export function createPersonalData(deps: Deps): PersonalData {
     const { version, data } = await storedCycle.load(store);
     if (data.phase !== 'done') return queueStep(version);
     if (version > 0 && clock.now() - data.startedAt < CYCLE_MS) return;
-    await advance(version, { v: 1, startedAt: clock.now(), phase: 'report', codes: {} });
+    await advance(version, { v: 1, startedAt: clock.now(), phase: 'report', codes: {}, last: lastOf(data) });
   }
 
   async function runStep(version: number): Promise<void> {
     const current = await storedCycle.load(store);
     if (current.version !== version) return;
-    try {
-      await (current.data.phase === 'report' ? report : erase)(version, current.data);
-    } catch (error) {
-      if (!(error instanceof TransientError) || error.retryAfterMs === undefined) throw error;
-      await queueStep(version, Math.ceil(error.retryAfterMs / 1_000));
-    }
+    const step = current.data.phase === 'report' ? report : erase;
+    await step(version, current.data).catch((error: unknown) => postpone(version, error));
+  }
+
+  async function postpone(version: number, error: unknown): Promise<void> {
+    // A retry would be refused too, so the next daily job resumes the cycle.
+    if (error instanceof PermanentError) return log.error('personal-data-stopped', describeError(error));
+    if (!(error instanceof TransientError) || error.retryAfterMs === undefined) throw error;
+    await queueStep(version, Math.ceil(error.retryAfterMs / 1_000));
   }
 
   /**
@@ -122,16 +134,21 @@ export function createPersonalData(deps: Deps): PersonalData {
 
     const marks = await store.getMany([...found].map((account) => ({ key: reportedKeyOf(account) })));
     const unreported = [...found].filter((account) => marks.get(reportedKeyOf(account)) !== current.startedAt);
-    const closed: AccountId[] = [];
-    // Names are cached for a day, so report that Baton's data about these accounts is at most a day old.
-    for (const some of inChunks(PER_REPORT, unreported))
-      closed.push(...(await reportAccounts(some, clock.now() - DAY_MS)));
+    const { closed, refused } = await reportInBatches(deps, unreported);
+    const before = current.counts ?? NO_COUNTS;
+    const counted = {
+      reported: before.reported + unreported.length - refused,
+      refused: before.refused + refused,
+      closed: before.closed + closed.length,
+    };
 
     const added = closed.map((account) => [account, toFormerId(ids.next('user'))] as const);
     const codes = [...Object.entries(current.codes), ...added].slice(0, MAX_CLOSED);
     const next = codes.length === 0 ? 'done' : 'erase';
     const phase = after === undefined ? next : 'report';
-    if (!(await advance(version, { ...current, phase, after, codes: Object.fromEntries(codes) }))) return;
+    if (!(await advance(version, { ...current, phase, after, codes: Object.fromEntries(codes), counts: counted })))
+      return;
+    if (refused > 0) log.warn('personal-data-refused', { accounts: refused });
     log.info('personal-data-reported', { accounts: unreported.length, closed: closed.length });
     if (after === undefined) return;
     // Mark the accounts as reported last: reporting an account twice is better than missing its closure.
@@ -160,7 +177,16 @@ export function createPersonalData(deps: Deps): PersonalData {
     await advance(version, { ...current, after, ...(after === undefined && next) });
   }
 
-  return { daily, runStep };
+  async function view(): Promise<PersonalDataView> {
+    const { data } = await storedCycle.load(store);
+    return { last: lastOf(data), isOverdue: data.phase !== 'done' && clock.now() - data.startedAt > OVERDUE_MS };
+  }
+
+  return { daily, runStep, view };
 }
+
+/** Earlier versions stored only when a cycle started. */
+const lastOf = ({ last, phase, startedAt }: Cycle): Cycle['last'] =>
+  last ?? (phase === 'done' && startedAt > 0 ? { finishedAt: startedAt } : undefined);
 
 const reportedKeyOf = (account: AccountId): string => `reported:${createHash('sha256').update(account).digest('hex')}`;

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ENTITIES } from '../../../src/base/ports';
+import { DAY_MS } from '../../../src/base/shared/durations';
+import { PermanentError } from '../../../src/base/shared/errors';
 import { accountsIn, withCodes } from '../../../src/features/privacy/core/accounts';
 import { createPersonalData } from '../../../src/features/privacy/personal-data';
 import { fakeClock, fakeIds, fakeLog, fakeQueue } from '../../support/fake-ports';
@@ -13,6 +15,7 @@ function given(interceptor: StoreInterceptor = async (_call, effect) => effect()
   const [clock, queue] = [fakeClock(), fakeQueue()];
   const store = createMemoryStore({ clock });
   const reports: (readonly string[])[] = [];
+  const atlassian = { refuses: (_account: string) => false, status: 400 };
   const privacy = createPersonalData({
     store: store.through(interceptor),
     clock,
@@ -21,6 +24,8 @@ function given(interceptor: StoreInterceptor = async (_call, effect) => effect()
     log: fakeLog(),
     secrets: [{ key: 'slack', exclusively: (work) => work() }],
     async reportAccounts(accounts) {
+      clock.advance(200);
+      if (accounts.some(atlassian.refuses)) throw new PermanentError(`report-accounts-${atlassian.status}`);
       reports.push(accounts);
       return accounts.filter((each) => each === CLOSED);
     },
@@ -41,7 +46,7 @@ function given(interceptor: StoreInterceptor = async (_call, effect) => effect()
 
   const put = (key: string, data: unknown) => store.createEntity('subject', key, { version: 1, data });
   const everything = () => JSON.stringify(ENTITIES.map((entity) => [...store.all(entity)]));
-  return { clock, store, reports, runDay, put, everything };
+  return { clock, store, reports, atlassian, privacy, runDay, put, everything };
 }
 
 describe('the personal data report', () => {
@@ -62,6 +67,46 @@ describe('the personal data report', () => {
 
     expect(reports.flat().toSorted()).toEqual(accounts);
     expect(Math.max(...reports.map(({ length }) => length))).toBe(90);
+  });
+
+  const many = [CLOSED, ACTIVE, ...Array.from({ length: 398 }, (_, nth) => accountOf(nth + 0x1000))];
+
+  it('reports and erases the other accounts if Atlassian refuses one ID', async () => {
+    const { put, runDay, atlassian, privacy, everything } = given();
+    await put('row', many);
+    atlassian.refuses = (account) => account === ACTIVE;
+
+    await runDay();
+
+    expect(await privacy.view()).toMatchObject({ last: { reported: 399, refused: 1, closed: 1 }, isOverdue: false });
+    expect(everything()).not.toContain(CLOSED);
+  });
+
+  it('finishes in time if Atlassian refuses every ID', async () => {
+    const { put, runDay, atlassian, privacy } = given();
+    await put('row', many);
+    atlassian.refuses = () => true;
+
+    expect(await runDay()).toBeLessThan(25_000);
+    expect(await privacy.view()).toMatchObject({ last: { reported: 0, refused: 400 } });
+  });
+
+  it('keeps the last finished report while the next is refused, and tries again daily', async () => {
+    const { put, runDay, atlassian, privacy, clock } = given();
+    await put('row', [ACTIVE]);
+    expect(await privacy.view()).toEqual({ isOverdue: false });
+    await runDay();
+    const { last } = await privacy.view();
+
+    Object.assign(atlassian, { refuses: () => true, status: 403 });
+    clock.advance(7 * DAY_MS);
+    await runDay();
+    clock.advance(3 * DAY_MS);
+    expect(await privacy.view()).toEqual({ last, isOverdue: true });
+
+    atlassian.refuses = () => false;
+    await runDay();
+    expect(await privacy.view()).toMatchObject({ last: { finishedAt: clock.now() }, isOverdue: false });
   });
 });
 

@@ -121,6 +121,19 @@ export const healthTexts = {
     lead: 'If Slack or your email service stops working, Baton tells these people once a day through the other one.',
   },
 
+  personalData: {
+    title: 'Personal data',
+    rule: 'Once a week, Baton reports the accounts that it stores to Atlassian, and erases those that were closed.',
+    none: 'No report has finished yet.',
+    finished: (day: string): string => `The last report finished on ${day}.`,
+    counts: (reported: number, closed: number): string =>
+      `Baton reported ${plural(reported, '# account', '# accounts')} and erased ${closed || 'none'}.`,
+    refused: (count: number): string =>
+      `Atlassian didn’t accept ${plural(count, '# account ID', '# account IDs')}. Baton tries again in the next report.`,
+    overdue:
+      'The current report has been unfinished for more than two days. Baton tries again daily. If this stays, contact the developer who runs Baton.',
+  },
+
   retention: {
     title: 'Retention',
     edit: 'Edit retention',

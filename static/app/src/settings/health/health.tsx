@@ -14,6 +14,7 @@ import { AttentionList } from './attention-list';
 import { Contacts } from './contacts';
 import { Figures } from './figures';
 import own from './health.module.css';
+import { PersonalData } from './personal-data';
 import { Reconciliation } from './reconciliation';
 import { Retention } from './retention';
 import { Outage, Services } from './services';
@@ -32,6 +33,7 @@ export function Health(): ReactElement {
   const webhooks = useAnswer('webhooks/list');
   const names = useAnswer('health/names');
   const permissions = useAnswer('health/permissions');
+  const personalData = useAnswer('privacy/report');
   const retention = useAnswer('retention/get');
   const siteCheck = useAnswer('site-check/get');
   const [services, figures] = [useAnswer('health/services'), useAnswer('health/figures')];
@@ -49,6 +51,7 @@ export function Health(): ReactElement {
     inUse,
     contacts,
     retention,
+    personalData,
     services,
     figures,
   ];
@@ -110,6 +113,7 @@ export function Health(): ReactElement {
         <Reconciliation />
         {contacts.data?.ok ? <Contacts contacts={contacts.data.value} /> : null}
         {retention.data?.ok ? <Retention retention={retention.data.value} /> : null}
+        {personalData.data?.ok ? <PersonalData report={personalData.data.value} /> : null}
       </div>
     </>
   );

@@ -1,0 +1,5 @@
+/** The last weekly report that finished. Reports by earlier versions have no counts. */
+export type FinishedReport = { finishedAt: number; reported?: number; refused?: number; closed?: number };
+
+/** `isOverdue` is true if the current report has been running for so long that it is probably stuck. */
+export type PersonalDataView = { last?: FinishedReport; isOverdue: boolean };
