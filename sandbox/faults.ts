@@ -1,7 +1,7 @@
 /**
  * Faults to inject. `at` names the call to fail; a trailing `*` matches any suffix
  *   `slack:chat.postMessage`, `slack:response_url`, `jira:POST /rest/api/3/issue/{id}/comment`, `confluence:*`,
- *   `kvs:get`, `kvs:set`, `kvs:transaction`, `kvs:entity/set`, …, `queue:push`, `privacy:report`,
+ *   `kvs:get`, `kvs:set`, `kvs:transaction`, `kvs:entity/set`, …, `queue:push`, `privacy:report`, `egress:set`,
  *   `queue:deliver:<queue key>` and `event:<eventType>` (duplicate, reorder, delay, lost),
  *   `slack-event:<event type>` (duplicate, reorder, delay), `function:<function key>` (death).
  */

@@ -71,6 +71,7 @@ export async function serve({ port, sandbox, host, deps: { manifest }, changes }
       world,
       submitted,
       egress: sandbox.egress,
+      faults: sandbox.faults,
     });
     const viewer = viewerOf(c);
     const result = await bridge(c.req.param('module'), viewer, bridgeCall.parse(await c.req.json()));

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { ConfluenceTwin } from '../confluence/confluence';
+import type { Faults } from '../faults';
 import type { JiraTwin } from '../jira/jira';
 import { NotEmulatedError } from '../twin';
 import type { World } from '../world/world';
@@ -24,6 +25,7 @@ type Deps = {
   products: { jira: JiraTwin; confluence: ConfluenceTwin };
   world: World;
   egress: EgressGrants;
+  faults: Pick<Faults, 'take'>;
   /** The inputs submitted in each automation action's form, by action key. */
   submitted: Map<string, unknown>;
 };
@@ -54,13 +56,19 @@ function transitionOf({ project, transition }: Viewer) {
 }
 
 /** The @forge/bridge commands that need the host. `bridge-client.js` handles the others in the frame. */
-export function createBridge({ manifest, resolvers, products, world, submitted, egress }: Deps) {
+export function createBridge({ manifest, resolvers, products, world, submitted, egress, faults }: Deps) {
   const isAdmin = (viewer: Viewer): boolean =>
     world.people.some(({ accountId, admin }) => accountId === viewer.accountId && admin);
 
   function egressFor(viewer: Viewer): EgressGrants {
     if (!isAdmin(viewer)) throw new Error('Only administrators can manage egress.');
     return egress;
+  }
+
+  function setEgress(viewer: Viewer, data: unknown) {
+    const fault = faults.take('egress:set', ['server-error']);
+    if (fault?.kind === 'server-error') throw new Error(`Request failed with status ${fault.status ?? 500}`);
+    return egressFor(viewer).set(data);
   }
 
   function extensionOf(module: UiModule, viewer: Viewer): Record<string, unknown> {
@@ -173,7 +181,7 @@ export function createBridge({ manifest, resolvers, products, world, submitted, 
         z.strictObject({}).parse(data);
         return { results: egressFor(viewer).all() };
       case '__permission__egressSet':
-        return { results: egressFor(viewer).set(data) };
+        return { results: setEgress(viewer, data) };
       case '__permission__egressDeleteGroup':
         return egressFor(viewer).revoke(z.strictObject({ key: z.string() }).parse(data).key);
       case 'fetchProduct':

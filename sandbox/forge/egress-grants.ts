@@ -43,7 +43,7 @@ export function createEgressGrants({
       throw new Error('manifest.yml does not enable permissions.external.configurable.');
     const { egresses } = groups.parse(payload);
     const keys = new Set([...stored.all(), ...egresses].map(({ key }) => key));
-    if (keys.size > MAX_GROUPS) throw new Error(`An installation can have ${MAX_GROUPS} egress groups.`);
+    if (keys.size > MAX_GROUPS) throw new Error(`Status 400: an installation can have ${MAX_GROUPS} egress groups.`);
     for (const each of egresses) stored.put(each.key, each);
     return egresses;
   }

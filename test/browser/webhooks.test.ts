@@ -4,7 +4,7 @@ import { addWebhook, DEPLOYS, eventsAt } from '../support/webhooks';
 import { activate, button, confirm, pickInMenu, pressOn, typeInto } from './keys';
 import { addressOf, focusOn, pageForEach, press } from './page';
 
-const opened = pageForEach({ path: '/mail' });
+const opened = pageForEach({ path: '/mail', allowed: /status of 400/ });
 const open = () => opened.page.goto(`${addressOf('administration', opened.sandbox, 'ada')}#/automation/webhooks`);
 
 it('adds a webhook only with consent, shows its secret once, tests it, and removes its allowed host on deletion', async () => {
@@ -36,6 +36,23 @@ it('adds a webhook only with consent, shows its secret once, tests it, and remov
   await page.getByText('No webhooks yet').waitFor();
   await focusOn(button(page, 'Add webhook'));
   expect(sandbox.egress.all()).toEqual([]);
+});
+
+it('says why Atlassian failed to allow a host', async () => {
+  const { page, sandbox } = opened;
+  await addWebhook(storyOf(sandbox), { events: ['approval.started'] });
+  sandbox.egress.revoke(DEPLOYS.id);
+  await open();
+
+  for (const [status, reason] of [
+    [422, 'invalid or already listed'],
+    [503, 'Try again in a few minutes'],
+  ] as const) {
+    sandbox.faults.add([{ at: 'egress:set', kind: 'server-error', status }]);
+    await press(page, 'Allow and test');
+    await press(page, 'Allow');
+    await page.getByText(reason).waitFor();
+  }
 });
 
 it('edits, pauses and resumes a webhook, and replaces its secret, by keyboard', async () => {

@@ -11,7 +11,17 @@ export const webhooksTexts = {
   empty: 'No webhooks yet',
   emptyHint: 'Add one to start a deployment when a release is approved, or to report who accepted which work item.',
   grant: (name: string) => `Events for the webhook “${name}”`,
-  notAllowed: (host: string) => `Baton may not send to ${host} yet. Try again, and allow it when Jira asks.`,
+  notGranted: {
+    declined: (host: string) => `Baton may not send to ${host} yet. Try again, and allow it when Jira asks.`,
+    invalid: (host: string) =>
+      `Atlassian refused ${host} (error 400). Check the URL. If it’s right, Baton has reached the limit of 10 allowed groups of hosts: delete a webhook first.`,
+    unusable: (host: string) =>
+      `Atlassian says that ${host} is invalid or already listed (error 422). Use a public host name, or remove its entry under Connected apps in Atlassian Administration.`,
+    forbidden: (host: string) =>
+      `Atlassian didn’t let you allow ${host}. Try again in a minute. If it fails again, ask a site admin: it takes admin rights, and the feature may be off for Baton.`,
+    down: (host: string) => `Atlassian couldn’t save the permission for ${host}. Try again in a few minutes.`,
+    unknown: (host: string, detail: string) => `Jira didn’t allow ${host}: “${detail}”. Try again.`,
+  },
 
   form: {
     edit: (name: string) => `Edit ${name}`,

@@ -1,7 +1,9 @@
 import { permissions } from '@forge/bridge';
 import type { Answer, WebhookDraft } from '../../../../../src/app/contract';
 import { ask, queries } from '../../api';
+import { AppError } from '../../retries';
 import { webhooksTexts as texts } from '../../texts/webhooks';
+import { explainGrantFailure } from './grant-failure';
 
 /** Forge stores allowed hosts in groups. Each webhook has one group, keyed by the webhook's ID. */
 type EgressGroup = Parameters<typeof permissions.egress.set>[0]['egresses'][number];
@@ -18,29 +20,26 @@ export const isAllowed = (groups: readonly EgressGroup[], url: string): boolean 
   groups.some(({ configured }) => configured.some(({ domain }) => domain === new URL(url).origin));
 
 /** Opens Jira's prompt for the admin to allow the webhook's host, unless it is already allowed for this webhook. */
-export async function allowHost({ id, name, url }: WebhookDraft): Promise<Answer<null>> {
-  const { origin, host } = new URL(url);
-  const groups = await EGRESS_QUERY.queryFn();
-  if (
-    isAllowed(
-      groups.filter(({ key }) => key === id),
-      url,
-    )
-  )
+export async function allowHost(webhook: WebhookDraft): Promise<Answer<null>> {
+  try {
+    await grant(webhook);
     return { ok: true, value: null };
+  } catch (error) {
+    if (error instanceof AppError) throw error;
+    return { ok: false, error: explainGrantFailure(error, new URL(webhook.url).host), field: 'url' };
+  }
+}
+
+async function grant({ id, name, url }: WebhookDraft): Promise<void> {
+  const own = (await EGRESS_QUERY.queryFn()).filter(({ key }) => key === id);
+  if (isAllowed(own, url)) return;
   await releaseUnusedHosts();
   const group: EgressGroup = {
     key: id,
     description: texts.grant(name),
-    configured: [{ domain: origin, type: [BACKEND] }],
+    configured: [{ domain: new URL(url).origin, type: [BACKEND] }],
   };
-  // The bridge rejects the promise both when the admin declines and when the request fails.
-  const isGranted = await permissions.egress.set({ egresses: [group] }).then(
-    () => true,
-    () => false,
-  );
-  await queries.invalidateQueries(EGRESS_QUERY);
-  return isGranted ? { ok: true, value: null } : { ok: false, error: texts.notAllowed(host), field: 'url' };
+  await permissions.egress.set({ egresses: [group] }).finally(() => queries.invalidateQueries(EGRESS_QUERY));
 }
 
 /** Also releases hosts that were allowed for a webhook that was never saved. */
