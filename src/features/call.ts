@@ -2,6 +2,8 @@ import * as z from 'zod/mini';
 import type { Administrator } from '../base/shared/administrator';
 import { type Answer, type Refused, refused } from '../base/shared/answer';
 import { type DeepReadonly, parseOrThrow } from '../base/shared/parse';
+import type { ListLimits } from '../base/shared/size';
+import { throwIfOversized } from '../base/shared/size';
 import type { Viewer } from '../site/subjects/viewer';
 
 /** The caller's identity, as the platform reports it, for each access level. */
@@ -24,6 +26,8 @@ type Declaration<A extends Access, Schema extends z.ZodMiniType, Value> = {
   readonly input?: Schema;
   /** The refusal to return for any invalid input. The default refusal names each invalid field. */
   readonly ifInvalid?: Refused;
+  /** Every payload's size is checked before its schema. These limits are named if a list is far too long. */
+  readonly limits?: ListLimits;
   readonly run: (input: z.output<Schema>, caller: Callers[A]) => Promise<Answer<Value>>;
 };
 
@@ -42,9 +46,11 @@ export function call<A extends Access, Value, Schema extends z.ZodMiniType = z.Z
   access,
   input,
   ifInvalid,
+  limits,
   run,
 }: Declaration<A, Schema, Value>): Call<A, Schema, Value> {
   async function invoke(caller: Callers[A], payload: unknown): Promise<Answer<Value>> {
+    if (input !== undefined) throwIfOversized(payload, 'input', { limits });
     if (ifInvalid !== undefined && input?.safeParse(payload).success === false) return ifInvalid;
     // The cast is safe: without a schema, `Schema` defaults to a type whose output is undefined.
     return run((input && parseOrThrow(input, payload, 'input')) as z.output<Schema>, caller);

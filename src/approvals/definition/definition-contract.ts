@@ -3,8 +3,9 @@ import { optionalLazy } from '../../base/ledger/optional-lazy';
 import { toAccountId, toDefinitionId, toPersonId, toSlackTeamId } from '../../base/shared/brand';
 import type { DefinitionFault } from '../../base/shared/faults';
 import { normalizeText } from '../../base/shared/names';
-import { type DeepReadonly, MAX_ISSUES, parseJson, toIssues } from '../../base/shared/parse';
+import { type DeepReadonly, MAX_ISSUES, toIssues } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
+import { parseJson } from '../../base/shared/size';
 import { calendar } from '../../base/time/calendar-schema';
 import { DELIVERY_MODES } from '../../messaging/core/delivery';
 import { condition, ids } from '../../site/subjects/condition-schema';
@@ -202,7 +203,7 @@ export function parseDraft(written: unknown): Result<Draft, DefinitionFault[]> {
 
 /** Parses a draft from a file's text. */
 export function parseDraftFile(text: string): Result<Draft, DefinitionFault[]> {
-  const json = parseJson(text);
+  const json = parseJson(text, { limits: { steps: MAX_STEPS } });
   const parsed = json.ok ? parseDraft(json.value) : err([{ field: '', problem: `The file ${json.error}` }]);
   return parsed.ok ? ok(withoutIds(parsed.value, mapDefinitionIds)) : parsed;
 }

@@ -1,5 +1,4 @@
 import { type InputIssue, InvalidInputError, UnreadableError } from './errors';
-import { err, ok, type Result } from './result';
 
 type Issue = {
   code?: string | undefined;
@@ -55,10 +54,10 @@ export const cutIssues = (issues: readonly InputIssue[]): InputIssue[] =>
     : [...issues.slice(0, MAX_ISSUES), { field: 'value', problem: 'has more problems than these' }];
 
 /** Keys come from the sender and can be any length, so long ones are truncated. */
-const truncateKey = (key: string) => (key.length > MAX_KEY_CHARS ? `${key.slice(0, MAX_KEY_CHARS)}…` : key);
+export const truncateKey = (key: string) => (key.length > MAX_KEY_CHARS ? `${key.slice(0, MAX_KEY_CHARS)}…` : key);
 const MAX_KEY_CHARS = 50;
 
-const toPath = (path: readonly PropertyKey[]) =>
+export const toPath = (path: readonly PropertyKey[]) =>
   path.reduce<string>(
     (text, part) => (typeof part === 'number' ? `${text}[${part}]` : `${text}${text === '' ? '' : '.'}${String(part)}`),
     '',
@@ -88,20 +87,6 @@ export type DeepReadonly<T> = unknown extends T
   : T extends string | number | boolean
     ? T
     : { readonly [K in keyof T]: DeepReadonly<T[K]> };
-
-/** Parses JSON from files and scripts. The error completes a sentence about the input, as in "… must be JSON". */
-export function parseJson(text: string): Result<unknown, string> {
-  if (text.includes('\uFFFD')) {
-    return err('must be UTF-8, but characters were lost. Save or send it again with the encoding UTF-8');
-  }
-  try {
-    // Windows PowerShell and Notepad write a byte order mark.
-    return ok(JSON.parse(text.replace(/^\uFEFF/, '')));
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-    return err(`must be JSON: ${error.message}`);
-  }
-}
 
 type Json = Readonly<Record<string, unknown>>;
 

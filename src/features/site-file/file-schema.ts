@@ -1,8 +1,9 @@
 import * as z from 'zod/mini';
 import { toSentences } from '../../base/shared/answer';
 import { nameKey } from '../../base/shared/names';
-import { parseJson, toIssues } from '../../base/shared/parse';
+import { toIssues } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
+import { parseJson } from '../../base/shared/size';
 
 export const FILE_MARK = { baton: 'site', format: 1 } as const;
 export const MAX_ITEMS = 2_000;
@@ -32,7 +33,8 @@ const complete = z.object({ items: z.array(item) });
 
 /** Parses a site file. On failure, the error is a message to show to the admin. */
 export function parseSiteFile(text: string): Result<readonly Item[], string> {
-  const json = parseJson(text);
+  // Each item is measured again when it is sent.
+  const json = parseJson(text, { limits: { items: MAX_ITEMS }, maxValues: MAX_FILE_BYTES });
   if (!json.ok) return err(`The file ${json.error}.`);
   const { data: file } = marked.safeParse(json.value);
   if (file === undefined)

@@ -4,7 +4,7 @@ import type { Clock } from '../../base/ports';
 import type { Administrator } from '../../base/shared/administrator';
 import { type Answer, answered, refused, refusedFor, toSentences } from '../../base/shared/answer';
 import type { Instant } from '../../base/shared/brand';
-import { parseJson } from '../../base/shared/parse';
+import { parseJson } from '../../base/shared/size';
 import { clip } from '../../messaging/blocks/limits';
 import type { CustomText } from '../../messaging/core/wording';
 import type { OneOffSenders } from '../../messaging/delivery/alerts';

@@ -1,5 +1,5 @@
-import { parseJson } from '../../base/shared/parse';
 import { ok } from '../../base/shared/result';
+import { parseJson } from '../../base/shared/size';
 import { fail, type Json, type Outcome } from './outcome';
 
 /** Header names are lowercase. `path` is the part of the URL after the base URL. */

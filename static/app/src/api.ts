@@ -27,6 +27,9 @@ export const pause = createPause({
   onEnd: () => void queries.refetchQueries({ type: 'active', predicate: ({ state }) => state.status === 'error' }),
 });
 
+/** The bridge rejects a larger request with an error that looks like a lost connection. */
+const MAX_REQUEST_BYTES = 500_000;
+
 function throwIfPaused(until: number | undefined): void {
   if (until !== undefined) throw new PausedError(sharedTexts.tryAfterPause(formatTime(until)));
 }
@@ -36,6 +39,7 @@ function throwIfPaused(until: number | undefined): void {
  * pause, so that a page keeps the data that it has.
  */
 export async function ask<C extends Call>(call: C, ...input: Parameters<Api[C]>): Promise<Answer<Value<C>>> {
+  if (new Blob([JSON.stringify(input)]).size > MAX_REQUEST_BYTES) return { ok: false, error: sharedTexts.tooLarge };
   throwIfPaused(pause.blocks(call));
   const answer = await invoke(call, ...input);
   pause.note(call, answer);

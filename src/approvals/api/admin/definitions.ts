@@ -4,8 +4,9 @@ import { type DefinitionId, toDefinitionId } from '../../../base/shared/brand';
 import { type InputIssue, TransientError, UnknownOutcomeError } from '../../../base/shared/errors';
 import { CONNECT_CONFLUENCE } from '../../../base/shared/known-states';
 import { isSameName, nameKey } from '../../../base/shared/names';
-import { cutIssues, parseJson } from '../../../base/shared/parse';
+import { cutIssues } from '../../../base/shared/parse';
 import { err, ok, type Result } from '../../../base/shared/result';
+import { parseJson } from '../../../base/shared/size';
 import { loadWorkingTime } from '../../../base/time/calendar';
 import type { Confluence } from '../../../clients/atlassian/confluence';
 import { call } from '../../../features/call';
@@ -18,7 +19,7 @@ import type { Definition, Draft } from '../../core/definition';
 import { mapDefinitionIds } from '../../core/naming';
 import { checkDefinition, checkParts } from '../../definition/check-definition';
 import { exportDefinition } from '../../definition/definition-codec';
-import { parseDraft, readableParts } from '../../definition/definition-contract';
+import { MAX_STEPS, parseDraft, readableParts } from '../../definition/definition-contract';
 import type { Definitions } from '../../definition/definitions';
 import { GALLERY } from '../../definition/gallery';
 import type { RunDry } from '../../dry-run';
@@ -42,6 +43,8 @@ export type Deps = DeliveryCheckDeps & {
 
 /** Either the form's values or the text of an exported file. */
 const draftInput = z.unknown().check(z.refine((value) => value !== undefined, 'must be a definition'));
+
+const limits = { steps: MAX_STEPS };
 
 const listInput = z.object({ archived: z.optional(z.boolean()) });
 const idInput = z.object({ id: definitionId });
@@ -103,6 +106,7 @@ export function createDefinitionCalls(deps: Deps) {
     'definitions/save': call({
       access: 'admin',
       input: saveInput,
+      limits,
       async run({ id, version, definition, confirmsChannels }, { accountId }): Promise<Answer<DefinitionView>> {
         const read = await undefinedIfUnanswered(async () => {
           const inspected = await readDraft(definition, confirmsChannels ? inspect : inspectConfirmed);
@@ -163,6 +167,7 @@ export function createDefinitionCalls(deps: Deps) {
     'definitions/dry-run': call({
       access: 'admin',
       input: dryRunInput,
+      limits,
       async run({ definition, subject: wanted }, { accountId, siteUrl }): Promise<Answer<DryRunView>> {
         const read = await readDraft(definition);
         if (!read.ok) return refusedFor(read.error);
@@ -231,7 +236,7 @@ async function readDraft(
   written: unknown,
   inspect: (draft: Omit<Draft, 'id'>) => Promise<Checked> = async (draft) => ok(draft),
 ): Promise<Checked> {
-  const json = typeof written === 'string' ? parseJson(written) : ok(written);
+  const json = typeof written === 'string' ? parseJson(written, { limits }) : ok(written);
   if (!json.ok) return err([{ field: 'definition', problem: json.error }]);
   const { value } = json;
   const zones = await loadWorkingTime();

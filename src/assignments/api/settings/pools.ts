@@ -124,6 +124,7 @@ export function createPoolCalls(deps: SettingsDeps) {
     'pools/check': call({
       access: 'shared',
       input: draftInput,
+      limits: { people: MAX_MEMBERS },
       async run({ id, pool }, caller): Promise<Answer<RoutingCheck>> {
         const present = await editableOrNew(caller, id);
         if (!present.ok) return present.error;
@@ -137,6 +138,7 @@ export function createPoolCalls(deps: SettingsDeps) {
     'pools/save': call({
       access: 'shared',
       input: draftInput,
+      limits: { people: MAX_MEMBERS },
       async run({ id, version, pool }, caller): Promise<Answer<PoolView & Pick<RoutingCheck, 'warnings'>>> {
         const present = await editableOrNew(caller, id);
         if (!present.ok) return present.error;

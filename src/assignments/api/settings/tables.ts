@@ -5,6 +5,7 @@ import type { Project } from '../../../clients/atlassian/jira-routing';
 import { call, parsedLater } from '../../../features/call';
 import { mapRuleIds } from '../../core/match';
 import { readTable } from '../../definition/check/drafts';
+import { MAX_RULES } from '../../definition/limits';
 import type { StoredSpace } from '../../definition/space-row';
 import type { TableVersion } from '../../definition/tables';
 import type { BackTestView, RoutingCheck, SpaceSummary, TableInput, TableVersionView, TableView } from '../contract';
@@ -21,6 +22,8 @@ const draftInput = z.object({ space: spaceName, table: parsedLater<TableInput>()
 const shadow = { isShadow: z.optional(z.boolean()) };
 const saveInput = z.object({ ...draftInput.shape, ...shadow, version });
 const switchInput = z.object({ space: spaceName, isOn: z.boolean(), ...shadow });
+
+const limits = { rules: MAX_RULES };
 
 const PAGE_SIZE = 20;
 const AT_ONCE = 4;
@@ -111,6 +114,7 @@ export function createTableCalls(deps: SettingsDeps) {
     'routing/check': call({
       access: 'shared',
       input: draftInput,
+      limits,
       run: inSpace(async (space, input): Promise<Answer<RoutingCheck>> => {
         if (space.isHidden) return answered({ faults: [], warnings: [{ field: 'space', text: HIDDEN.error }] });
         const table = await read(space, input.table);
@@ -125,6 +129,7 @@ export function createTableCalls(deps: SettingsDeps) {
     'routing/save': call({
       access: 'shared',
       input: saveInput,
+      limits,
       run: inSpace(
         async (project, input, { accountId: by }): Promise<Answer<TableView & Pick<RoutingCheck, 'warnings'>>> => {
           if (project.isHidden) return HIDDEN;
@@ -175,6 +180,7 @@ export function createTableCalls(deps: SettingsDeps) {
     'routing/test': call({
       access: 'shared',
       input: draftInput,
+      limits,
       run: inSpace(async (space, input): Promise<Answer<BackTestView>> => {
         if (space.isHidden) return HIDDEN;
         const table = await read(space, input.table);

@@ -9,7 +9,7 @@ import {
   faultIf,
 } from '../../../base/shared/faults';
 import { nameKey, normalizeText } from '../../../base/shared/names';
-import { cutIssues, toIssues } from '../../../base/shared/parse';
+import { asRecord, cutIssues, toIssues } from '../../../base/shared/parse';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { checkAccount, checkSlackChannel, checkSlackTeam } from '../../../base/shared/shapes';
 import type { Calendar, WorkingTime } from '../../../base/time/calendar';
@@ -38,12 +38,13 @@ export function readPool(input: unknown, { isTimeZone }: WorkingTime): Result<Po
       `must fit into ${MAX_POOL_KIB} KiB. Use the pool’s working hours for more people, or split the pool`,
     );
 
+  const tooMany = checkPoolSize('people', lengthOf(input, 'people'));
+  if (tooMany.length > 0) return err(tooMany);
   return read<PoolDraft>(poolDraft, input, checkSize, ({ name, lead, people, groups, capacity, hours, channel }) => [
     ...checkName('name', name),
     ...checkAccount('lead', lead),
     ...checkInteger('capacity', capacity, 1, MAX_CAPACITY),
     ...checkHours('hours', hours),
-    ...checkPoolSize('people', people.length),
     ...checkUnique('people', idsOf(people)),
     ...checkEach('people', people, (field, person) => [
       ...checkAccount(field, person.id),
@@ -76,8 +77,13 @@ export function readTable(input: unknown, pools: readonly string[]): Result<Tabl
       `must fit into ${MAX_TABLE_KIB} KiB. Remove rules, or shorten their conditions`,
     );
 
+  const tooMany = faultIf(
+    lengthOf(input, 'rules') > MAX_RULES,
+    'rules',
+    `must be at most ${MAX_RULES}. Combine or remove some`,
+  );
+  if (tooMany.length > 0) return err(tooMany);
   return read<TableDraft>(tableDraft, input, checkSize, ({ rules, statusMap }) => [
-    ...faultIf(rules.length > MAX_RULES, 'rules', `must be at most ${MAX_RULES}. Combine or remove some`),
     ...faultIf(
       rules.length === 0 || rules.at(-1)?.when !== undefined,
       'rules',
@@ -138,5 +144,6 @@ const checkSkills = (field: string, skills: readonly string[]): Faults => [
   ...checkUnique(field, skills.map(nameKey)),
 ];
 
+const lengthOf = (input: unknown, list: string): number => [asRecord(input)[list]].flat().length;
 const idsOf = (list: readonly { readonly id: string }[]): readonly string[] => list.map(({ id }) => id);
 const kibOf = (value: unknown): number => Buffer.byteLength(JSON.stringify(value)) / 1_024;

@@ -1,6 +1,7 @@
 import type { Clock, Log } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
 import { describeError } from '../../../base/shared/errors';
+import { parseJson } from '../../../base/shared/http-answer';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { Connections } from '../../workspaces/connections';
 import type { Connection } from '../../workspaces/model';
@@ -21,6 +22,15 @@ export type Route = (body: string, context: RequestContext) => Promise<SlackAnsw
 
 const SLACK_WAITS_MS = 3_000;
 const MAX_BODY_BYTES = 512 * 1_024;
+/** A shorter body can't overwhelm a schema, so an ordinary request doesn't load the code that measures one. */
+const MEASURED_FROM_CHARS = 32 * 1_024;
+
+async function refuseIfOversized(body: string): Promise<SlackAnswer | undefined> {
+  if (body.length < MEASURED_FROM_CHARS) return undefined;
+  const { findOversize } = await import('../../../base/shared/size');
+  const found = findOversize(parseJson(body) ?? parseJson(new URLSearchParams(body).get('payload') ?? ''));
+  return found && answer(413, `body: ${found.problem}`);
+}
 
 /**
  * Returns the latest time at which Slack could have sent the request, since its timestamp is in whole seconds. The time
@@ -76,7 +86,7 @@ export function createRequests({
     async (request: SlackRequest): Promise<SlackAnswer> => {
       const verified = await verifyRequest(request);
       if (!verified.ok) return verified.error;
-      const given = await route(request.body, verified.value);
+      const given = (await refuseIfOversized(request.body)) ?? (await route(request.body, verified.value));
       const ms = clock.now() - verified.value.sentAt;
       if (ms > SLACK_WAITS_MS) await late({ at: clock.now(), ms });
       return given;

@@ -7,6 +7,7 @@ export const sharedTexts = {
   pausedUntil: (time: string) => `Baton is paused until ${time}`,
   tryAfterPause: (time: string) => `Baton is paused until ${time}. Try again then.`,
   pauseEnded: 'Baton was paused, and is running again.',
+  tooLarge: 'Baton can receive at most 500 KB at once. Shorten this, or split it.',
   tryAgain: 'Try again',
   refresh: 'Refresh',
   held: (until: string) => `This may be out of date. Baton limits its requests to Atlassian until ${until}.`,
