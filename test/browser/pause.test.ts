@@ -99,6 +99,7 @@ it('keeps the approvals in an open panel, and says so in its dialogs too', async
   await page.getByRole('article').first().waitFor();
 
   await pause();
+  sandbox.clock.advance(60_000);
   await page.clock.fastForward(60_000);
   await page.getByText(PAUSED).waitFor();
   expect(await page.getByRole('article').count()).toBeGreaterThan(0);
