@@ -145,6 +145,20 @@ describe('the assignment property', () => {
     expect([property(desk, id), await drift(desk)]).toEqual([before, { 'property-changed': 1 }]);
   });
 
+  it('is restored when a work item is closed again after a reopening that Baton missed', async () => {
+    const desk = await givenDesk();
+    const id = await desk.held();
+    await desk.after(desk.jira.close(id, ANA));
+    const before = property(desk, id);
+    lose(desk, 'updated');
+    await desk.after(desk.jira.reopen(id, ANA));
+    await write(desk, 'eva', `${id}/properties/baton-assignment`);
+
+    await desk.after(desk.jira.close(id, ANA));
+
+    expect([property(desk, id), await drift(desk)]).toEqual([before, { 'missed-event': 1 }]);
+  });
+
   it('does not count as repaired while Jira refuses the write', async () => {
     const desk = await givenDesk();
     await write(desk, 'eva', `${await desk.held()}/properties/baton-assignment`);

@@ -3,7 +3,7 @@ import type { Assignment, Item } from '../assignment-schema';
 import type { RoutedSpace } from '../definition/table-schema';
 import { isUnwritten } from './assignment';
 import { observe, override } from './observe';
-import { noteMissed } from './repair';
+import { noteMissed, noteRepair } from './repair';
 import { begin, followJira, type Now, set, setSearch, startSearch, type Transition } from './transition';
 
 /** A work item as an event or a search reported it. The report may be outdated by the time it arrives. */
@@ -17,6 +17,8 @@ export type Report = {
   /** Set if the change replaced the assignee. */
   readonly replaced?: { readonly assignee?: AccountId };
   readonly arrival?: 'moved' | 'reopened';
+  /** The status changed, and the former one wasn't a closed status. */
+  readonly wasOpen?: boolean;
   /** The flag or the security level changed. Events don't include their values. */
   readonly isIncomplete?: boolean;
 };
@@ -53,7 +55,7 @@ export function applyReport(t: Transition, report: Report): Transition | undefin
   const { item, by, replaced, isOwn } = report;
   if (closed?.isDeleted) return undefined;
   if (isOwn && replaced !== undefined) return giveBack(t, report);
-  if (!isNews(t.next, report)) return undefined;
+  if (!isNews(t.next, report)) return noteMissedReopening(t, report);
 
   if (report.isFound) return wakeIfHidden(set(t, { unread: unread ?? { isFound: true } }));
 
@@ -61,6 +63,16 @@ export function applyReport(t: Transition, report: Report): Transition | undefin
   const assigned = isLatest ? { at: item.updatedAt, to: item.assignee, by } : unread?.assigned;
   const noted = set(t, { unread: { by: item.updatedAt < known.updatedAt ? unread?.by : by, assigned } });
   return continues(t.next, report) ? observe(noted, { ...known, ...item }) : wakeIfHidden(noted);
+}
+
+/**
+ * A closed work item that is closed again was reopened without Baton's knowledge. No comparison with Jira covers closed
+ * work, so this is the last chance to write its property.
+ */
+function noteMissedReopening(t: Transition, { item, wasOpen }: Report): Transition | undefined {
+  const { closed, item: known } = t.next;
+  if (closed === undefined || !wasOpen || item.updatedAt <= known.updatedAt) return undefined;
+  return noteRepair(set(t, { item: { ...known, updatedAt: item.updatedAt } }), 'missed-event');
 }
 
 function wakeIfHidden(t: Transition): Transition {

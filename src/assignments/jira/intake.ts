@@ -108,6 +108,7 @@ function toReport(
     isOwn: selfGenerated,
     replaced: assignee && { assignee: assignee.from ? toAccountId(assignee.from) : undefined },
     arrival: changeOf('Key', 'project') === undefined ? reopened : 'moved',
+    wasOpen: space !== undefined && formerStatus !== '' && !wasClosed,
     isIncomplete: changeOf('Flagged', space?.flagField, 'security') !== undefined,
   };
 }

@@ -41,7 +41,7 @@ export function hasProperty({ routing, wasRouted, closed, postponed, withdrawn }
 export const changesProperty = (assignment: Assignment, events: Events): boolean =>
   hasProperty(assignment) && events.some(({ event }) => isChange(assignment, event));
 
-function isChange({ asks }: Assignment, event: AssignmentEvent): boolean {
+function isChange({ asks, closed }: Assignment, event: AssignmentEvent): boolean {
   switch (event.type) {
     case 'assignment.escalated':
     case 'assignment.written':
@@ -49,7 +49,7 @@ function isChange({ asks }: Assignment, event: AssignmentEvent): boolean {
     case 'assignment.refused':
       return false;
     case 'assignment.repaired':
-      return event.cause === 'property-changed';
+      return event.cause === 'property-changed' || closed !== undefined;
     case 'assignment.requested':
       return event.cause === 'reopened';
     case 'assignment.reassigned': {
