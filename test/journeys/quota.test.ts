@@ -200,6 +200,19 @@ describe('an offer', () => {
   });
 });
 
+it('does not report a write that a pause held up as a repair', async () => {
+  const work = await openWorkStory();
+  story = work;
+  story.sandbox.faults.add([{ at: 'jira:PUT *', kind: 'rate-limited', retryAfterSeconds: 4_400, times: 2 }]);
+  await work.report();
+  accepted(await story.admin('reconciliation/start'));
+  exhaust();
+
+  await story.settle(100);
+
+  expect(accepted(await story.admin('reconciliation/get'))).toMatchObject({ drift: [], check: { state: 'done' } });
+});
+
 describe('near the limit', () => {
   /** Baton learns from the next response that 1,000 points are left. */
   async function runLow(): Promise<void> {

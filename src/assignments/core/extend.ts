@@ -1,12 +1,10 @@
 import type { Instant } from '../../base/shared/brand';
-import { HOUR_MS, MINUTE_MS } from '../../base/shared/durations';
+import { HOUR_MS } from '../../base/shared/durations';
+import { CATCH_UP_MS } from '../../base/shared/pause';
 import { emit, setSearch, type Transition } from './transition';
 
 /** A time in which Atlassian's quota was used up, so that Baton could send no message and accept nothing in Jira. */
 type Pause = { readonly since: Instant; readonly until: Instant };
-
-/** Messages that were held up by a pause go out within this time after it. */
-const CATCH_UP_MS = 15 * MINUTE_MS;
 
 /** Gives an offer or suggestion, after the pause, the time that it had left when the pause began, up to an hour. */
 export function extendAfterPause(t: Transition, pause: Pause | undefined): Transition {

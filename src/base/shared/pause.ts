@@ -1,4 +1,8 @@
 import type { Instant } from './brand';
+import { MINUTE_MS } from './durations';
+
+/** The messages and writes that a pause has held up go out within this time after it. */
+export const CATCH_UP_MS = 15 * MINUTE_MS;
 
 /** "11:00 AM UTC", for readers whose time zone is unknown. */
 export const clockTimeInUtc = (at: Instant): string =>

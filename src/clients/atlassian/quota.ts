@@ -6,6 +6,7 @@ import type { Ports, ProductApi, ProductResponse } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { MINUTE_MS } from '../../base/shared/durations';
 import { describeError, NotSentError, PausedError, TransientError } from '../../base/shared/errors';
+import { CATCH_UP_MS } from '../../base/shared/pause';
 import { type QuotaSignal, quotaSignalOf } from './quota-headers';
 
 /** The state of Atlassian's hourly quota of REST points. Asking costs one store read at most, and no product call. */
@@ -17,7 +18,10 @@ export type Quota = {
    * off until then, so that the remaining points go to decisions.
    */
   lowUntil(): Promise<Instant | undefined>;
-  /** Throws while the quota is low, so that the queue runs the calling task again after the reset. */
+  /**
+   * Throws while the quota is low, so that the queue runs the calling task again after the reset. After a pause, the
+   * task also waits for the work that was held up, which a comparison with Jira would mistake for lost work.
+   */
   yieldIfLow(): Promise<void>;
   /** The current or latest pause. `since` is when Baton learned of it. */
   lastPause(): Promise<{ readonly since: Instant; readonly until: Instant } | undefined>;
@@ -109,7 +113,8 @@ export function createQuota(
     pausedUntil: async () => ifAhead((await levels()).emptyUntil),
     lowUntil: async () => ifAhead((await levels()).lowUntil),
     async yieldIfLow() {
-      const until = await quota.lowUntil();
+      const { lowUntil, emptyUntil } = await levels();
+      const until = ifAhead(Math.max(lowUntil, emptyUntil + CATCH_UP_MS));
       if (until !== undefined)
         throw new TransientError('quota-low', { retryAfterMs: delayAfter(until, BACKGROUND_RESUME_MS) });
     },

@@ -54,7 +54,7 @@ export const inEachCase = ({ cases }: WorkEvidence, topic: string, check: (each:
 export const isChoice = ({ outcome = '' }: WorkEvent): boolean =>
   ['offered', 'assigned', 'suggested'].includes(outcome);
 
-const KEEPS_OFFER = ['started', 'blocked', 'stopped', 'written', 'forbidden', 'repaired', 'refused'];
+const KEEPS_OFFER = ['started', 'blocked', 'stopped', 'written', 'forbidden', 'repaired', 'refused', 'extended'];
 
 /** The offer or suggestion that is open after these events. */
 export function openOfferAfter(events: readonly WorkEvent[]): WorkEvent | undefined {

@@ -40,9 +40,10 @@ export const handPromises = (work: WorkEvidence): string[] => [
 function answerPromises({ type, because, by, who, at }: WorkEvent, before: readonly WorkEvent[]): string[] {
   if (type !== 'accepted' && because !== 'declined' && because !== 'timed-out') return [];
   const offer = openOfferAfter(before);
+  const extended = before.findLast((each) => each.type === 'extended' && each.sequence > (offer?.sequence ?? 0));
   return brokenOf({
     'is of a person who is not asked': offer?.outcome !== 'offered' || offer.to !== (by ?? who),
-    'ends an offer early': because === 'timed-out' && at < (offer?.until ?? 0),
+    'ends an offer early': because === 'timed-out' && at < ((extended ?? offer)?.until ?? 0),
   });
 }
 
