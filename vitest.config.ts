@@ -83,6 +83,7 @@ function projectsOf(set: TestSet): TestProjectInlineConfiguration[] {
     project('simulation', {
       ...(set === 'main' ? { include: DAY_FILES } : { ...LAST, include: ['test/simulation/**/*.test.ts'] }),
       provide: { days: DAYS[set] },
+      env: { COUNT_API_USE: 'on' },
       testTimeout: 900_000,
     }),
     project('package', { ...LAST, ...filesOf('package', []), testTimeout: 1_800_000, hookTimeout: 600_000 }),
@@ -92,6 +93,8 @@ function projectsOf(set: TestSet): TestProjectInlineConfiguration[] {
 export default defineConfig(({ mode }) => ({
   test: {
     restoreMocks: true,
+    // Samples of the API use would add a write now and then, and many tests count writes exactly.
+    env: { COUNT_API_USE: 'off' },
     silent: 'passed-only',
     // By default, one core stays free, which is half of a small machine.
     maxWorkers: '100%',

@@ -6,20 +6,25 @@ import { measured } from './usage';
 
 const agentsOf = (count: number): readonly string[] => Array.from({ length: count }, (_, n) => `agent${n + 10}`);
 
-/** Measures one work item from its event until it is accepted in Slack and assigned in Jira, then an idle week. */
+/** Measures one work item from its event until it is accepted in Slack, started and closed, then an idle week. */
 export async function countAssignment(): Promise<readonly Section[]> {
   const desk = await openHelpDesk({ agents: agentsOf(10) });
   await desk.rules([{ pool: await desk.pool({ capacity: 50 }), strategy: 'least-loaded' }]);
-  async function routeOne(): Promise<void> {
+  async function routeOne(): Promise<{ id: string; holder: string }> {
     const id = await desk.report();
     const asked = desk.asked(id) ?? '';
     await desk.press(asked, 'accept');
     if (desk.assignee(id) !== asked) throw new Error('the work item was not assigned');
+    return { id, holder: account(asked) };
   }
   // People's Slack users are looked up once.
   for (let n = 0; n < 10; n += 1) await routeOne();
   const store = watchStore(desk.story);
-  const { usage } = await measured(desk.sandbox, routeOne);
+  const { usage } = await measured(desk.sandbox, async () => {
+    const { id, holder } = await routeOne();
+    await desk.after(desk.story.startItem(id, holder));
+    await desk.after(desk.story.closeItem(id, holder));
+  });
   const { frameBytes } = store;
 
   async function idlePoints(): Promise<number> {
@@ -32,7 +37,7 @@ export async function countAssignment(): Promise<readonly Section[]> {
   await desk.sandbox.close();
   return [
     {
-      title: 'One work item in a pool of ten, from its event until it is accepted and written',
+      title: 'One work item in a pool of ten, from its creation until it is closed',
       lines: [
         atMost('product REST points', usage.points, 18),
         counted('dollars per million', round(usage.usd * 1e6)),
@@ -41,7 +46,7 @@ export async function countAssignment(): Promise<readonly Section[]> {
         counted('of these, keys, indexed attributes and conditions', round(frameBytes / 1_000, 1)),
         counted('KB read', round(usage.readBytes / 1_000, 1)),
         atMost('REST points a day for each further open assignment', round((many - few) / 100), 1.1),
-        counted('REST points a day for the space, its pool and 12 open assignments', round(few, 0)),
+        counted('REST points a day for the space, its pool and 10 open assignments', round(few, 0)),
       ],
     },
   ];

@@ -1,6 +1,6 @@
 import { ENGINES } from './app/engines';
 import { createSlackBridge } from './app/slack';
-import { lozengeOf, openIntegrations } from './approvals/module';
+import { lozengeOf } from './approvals/module';
 import type { Config } from './base/config';
 import type { Ports } from './base/ports';
 import { lazily, onDemand } from './base/shared/lazily';
@@ -30,9 +30,9 @@ export function createApp(ports: Ports, config: Config, engines: readonly Engine
     services,
     resolvers: async () => (await import('./app/resolvers')).createResolvers(await services()),
     tasks: onDemand(async () => (await import('./app/tasks')).createDispatch(await services())),
-    webApi: async () => (await import('./features/web-api/module')).openWebApi(await services(), engines),
+    webApi: async () => (await import('./app/usage')).openChargedWebApi(await services(), engines),
     slackSetup: async () => (await import('./features/slack-setup/module')).openSlackSetup(await services()),
-    integrations: async () => openIntegrations(await services()),
+    integrations: async () => (await import('./app/usage')).openChargedIntegrations(await services()),
     statusOf: async (subject: SubjectKey) => lozengeOf(await services(), subject),
   };
 }

@@ -7,13 +7,14 @@ import { CONFLUENCE_OPERATIONS } from '../sandbox/confluence/operations';
 import { HOSTED_MODULES, NOT_HOSTED, readManifest } from '../sandbox/forge/manifest';
 import { scopesFor } from '../sandbox/forge/product-events';
 import { JIRA_OPERATIONS } from '../sandbox/jira/operations';
-import type { Caller, Twin } from '../sandbox/twin';
+import { type Caller, POINTS_HEADER, type Twin } from '../sandbox/twin';
 import { readConfig } from '../src/base/config';
 import { ENTITIES, type ProductApi, type ProductRequest } from '../src/base/ports';
 import { toAccountId } from '../src/base/shared/brand';
 import { document, paragraph, text } from '../src/clients/atlassian/adf';
 import { type Confluence, createConfluence } from '../src/clients/atlassian/confluence';
 import { createJira, type Jira } from '../src/clients/atlassian/jira';
+import { pointsOf } from '../src/clients/atlassian/points';
 import { providerOf } from '../src/clients/mail/mail-api';
 import { MAIL_PROVIDERS } from '../src/clients/mail/mail-settings';
 import { ADA, app, BEN, openConfluence, openJira, person } from './support/atlassian-twins';
@@ -23,9 +24,12 @@ const raw = z
   .object({ modules: z.record(z.string(), z.array(z.looseObject({ key: z.string() }))) })
   .parse(parse(readFileSync('manifest.yml', 'utf8')));
 
+type Price = { call: string; estimated: number; counted: number };
+
 /** Records requests and forwards them to the twin, so that calls that make several requests can finish. */
-function recordingApi(twin: Twin): { api: ProductApi; made: ProductRequest[] } {
+function recordingApi(twin: Twin): { api: ProductApi; made: ProductRequest[]; prices: Price[] } {
   const made: ProductRequest[] = [];
+  const prices: Price[] = [];
   const send = (caller: Caller) => async (request: ProductRequest) => {
     made.push(request);
     const { method, path, query = [], body } = request;
@@ -34,12 +38,29 @@ function recordingApi(twin: Twin): { api: ProductApi; made: ProductRequest[] } {
     const sent = body === undefined ? {} : { body: JSON.stringify(body) };
     const response = await twin.fetch(new Request(url, { method, ...sent }), caller);
     const text = await response.text();
-    return {
+    const answer = {
       status: response.status,
       body: text.startsWith('{') || text.startsWith('[') ? JSON.parse(text) : undefined,
     };
+    const counted = Number(response.headers.get(POINTS_HEADER));
+    prices.push({ call: `${method} ${url.pathname}`, estimated: pointsOf(request, answer), counted });
+    return answer;
   };
-  return { api: { asApp: send(app), asUser: send(person(ADA)) }, made };
+  return { api: { asApp: send(app), asUser: send(person(ADA)) }, made, prices };
+}
+
+async function recordingApis() {
+  const wiki = openConfluence();
+  // Attachments are read only for a page that embeds one.
+  const body = { representation: 'storage', value: '<ac:image><ri:attachment ri:filename="a.png" /></ac:image>' };
+  await wiki.ask('PUT /wiki/api/v2/pages/50001', {
+    id: '50001',
+    status: 'current',
+    title: 'Returns',
+    body,
+    version: { number: 2 },
+  });
+  return [recordingApi(openJira().jira), recordingApi(wiki.confluence)] as const;
 }
 
 /** One call for each function of the client. A missing one is a compile error. */
@@ -185,17 +206,7 @@ describe('manifest.yml', () => {
   });
 
   it('requests exactly the scopes that Baton’s calls and event subscriptions need', async () => {
-    const wiki = openConfluence();
-    // Attachments are read only for a page that embeds one.
-    const body = { representation: 'storage', value: '<ac:image><ri:attachment ri:filename="a.png" /></ac:image>' };
-    await wiki.ask('PUT /wiki/api/v2/pages/50001', {
-      id: '50001',
-      status: 'current',
-      title: 'Returns',
-      body,
-      version: { number: 2 },
-    });
-    const [jira, confluence] = [recordingApi(openJira().jira), recordingApi(wiki.confluence)];
+    const [jira, confluence] = await recordingApis();
 
     const needed = new Set([
       'storage:app',
@@ -269,4 +280,15 @@ describe('manifest.yml', () => {
     expect(ENTITIES.toSorted()).toEqual(storage.entities.map(({ name }) => name).toSorted());
     expect([...new Set(asked)].toSorted()).toEqual(declared.toSorted());
   });
+});
+
+it('estimates the points of every call to Jira and Confluence as the sandbox counts them', async () => {
+  const [jira, confluence] = await recordingApis();
+
+  for (const call of Object.values(jiraCalls(createJira(jira.api)))) await call();
+  for (const call of Object.values(confluenceCalls(createConfluence(confluence.api)))) await call();
+
+  const prices = [...jira.prices, ...confluence.prices];
+  expect(prices.filter(({ estimated, counted }) => estimated !== counted)).toEqual([]);
+  expect(prices.some(({ counted }) => counted > 3)).toBe(true);
 });

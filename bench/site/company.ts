@@ -54,7 +54,7 @@ function worldOf(items: number): World {
 /** Opens a site of 500 people with five pools and automatic definitions for all spaces. Every run makes the same choices. */
 export async function openCompany({ definitions: count, items }: { definitions: number; items: number }) {
   const world = worldOf(items);
-  const desk = await openHelpDesk({ world, indexLagMs: 2_000 });
+  const desk = await openHelpDesk({ world, indexLagMs: 2_000, env: { COUNT_API_USE: 'on' } });
   const { story, sandbox } = desk;
   const random = createRandom(1);
   for (const { id } of world.spaces) sandbox.confluence.restrictSpace(id, { classes: ['ALL_LICENSED_USERS'] });

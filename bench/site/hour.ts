@@ -2,6 +2,7 @@ import type { PanelView } from '../../src/app/contract';
 import { approvalCodec } from '../../src/approvals/store';
 import { HOUR_MS, MINUTE_MS } from '../../src/base/shared/durations';
 import { account } from '../../test/support/help-desk';
+import { accepted } from '../../test/support/story';
 import { type Company, openCompany, type Subject } from './company';
 import { type Cause, createTimeline } from './timeline';
 import { openPanel, type PanelVisit, type Stage, watchMyWork, watchPanel } from './viewers';
@@ -49,6 +50,7 @@ export async function playBusiestHour() {
   planHour({ company, timeline, tally }, backlog);
   await timeline.play(HOUR_MS - 1);
 
+  const estimate = accepted(await story.admin('site/usage'));
   const states = new Map(story.stored('assignment').map(({ key, value }) => [key, value.state]));
   const closed = tally.routed.filter(
     ({ item, holder }) => desk.assignee(item.id) === holder && states.get(`asg-${item.id}`) === 'closed',
@@ -58,6 +60,7 @@ export async function playBusiestHour() {
     .filter(({ value }) => approvalCodec.parse(value).state.status === 'approved');
   const hour = {
     charges: timeline.charges,
+    estimate,
     loads: tally.loads,
     edits: inHour(DAY.edits),
     routed: { planned: inHour(DAY.routed), done: closed.length },

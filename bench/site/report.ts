@@ -1,4 +1,5 @@
 import { costUsd, type Invocation } from '../../sandbox/forge/meter';
+import { SHARED_QUOTA } from '../../src/clients/atlassian/points';
 import { atMost, counted, holds, type Line, type Section } from '../budget';
 import { printTable, round } from '../table';
 import { sum } from '../usage';
@@ -7,8 +8,6 @@ import { CAUSES, type Charge } from './timeline';
 
 type Hour = Awaited<ReturnType<typeof playBusiestHour>>;
 
-/** The points that all sites share each hour: https://developer.atlassian.com/cloud/jira/platform/rate-limiting/ */
-const QUOTA = 65_000;
 /** Forge bills the time that a function waits, and the sandbox answers at once. No two calls are assumed to overlap. */
 const WAIT_MS = { forge: 30, outside: 200 };
 const DAYS_A_MONTH = 30;
@@ -64,13 +63,23 @@ function worstOf(what: string, values: readonly number[], budget: number): Line 
 
 const allOf = (what: string, done: number, planned: number): Line => holds(what, done, `${planned}`, done === planned);
 
-export function linesOf({ charges, loads, edits, routed, approvals, decisions, unchanged }: Hour): readonly Line[] {
+export function linesOf({
+  charges,
+  estimate,
+  loads,
+  edits,
+  routed,
+  approvals,
+  decisions,
+  unchanged,
+}: Hour): readonly Line[] {
   const pointsOf = (cause?: Charge['cause']) => sum(invocationsOf(charges, cause)).points;
   const seconds = decisions.seenAfterMs.map((ms) => round(ms / 1_000, 1));
   const failed = invocationsOf(charges).filter(({ outcome }) => outcome !== 'returned');
   return [
     atMost('the busiest hour: REST points', pointsOf(), HOUR_BUDGET),
-    counted(`sites that fit the quota of ${QUOTA} points`, Math.floor(QUOTA / pointsOf())),
+    counted('the same, as Health estimates it', estimate.points),
+    counted(`sites that fit the quota of ${SHARED_QUOTA} points`, Math.floor(SHARED_QUOTA / pointsOf())),
     counted(
       `dollars a month, waiting ${WAIT_MS.forge} ms for the store and ${WAIT_MS.outside} ms for Jira or Slack`,
       round(usdAMonth(charges)),

@@ -1,6 +1,9 @@
 import type { Administrator } from '../base/shared/administrator';
-import { toResolvers } from '../features/call';
-import { gather, type Services } from '../features/module';
+import { asRecord } from '../base/shared/parse';
+import { chargeTo } from '../clients/atlassian/usage';
+import { type Handler, toResolvers } from '../features/call';
+import type { Services } from '../features/module';
+import { causeOf } from './usage';
 
 /** Groups the calls of all modules by the resolver that serves them. */
 export async function createResolvers(services: Services) {
@@ -10,5 +13,27 @@ export async function createResolvers(services: Services) {
     return false;
   }
 
-  return toResolvers(await gather(services.modules, (each) => each.calls?.(services)), isAdmin);
+  const declared = await Promise.all(
+    services.modules.map(async (module) => ({ module, groups: (await module.calls?.(services)) ?? [] })),
+  );
+
+  /** Only an action, such as a decision, has a request ID. All other calls show something. */
+  function causeOfCall(name: string, payload: unknown) {
+    if (asRecord(payload).requestId === undefined) return 'panels';
+    return causeOf(declared.find(({ groups }) => groups.some((group) => name in group))?.module);
+  }
+
+  const charging = <Caller>(handlers: Readonly<Record<string, Handler<Caller>>>): Record<string, Handler<Caller>> =>
+    Object.fromEntries(
+      Object.entries(handlers).map(([name, handler]): [string, Handler<Caller>] => [
+        name,
+        (caller, payload) => chargeTo(causeOfCall(name, payload), () => handler(caller, payload)),
+      ]),
+    );
+
+  const { user, admin } = toResolvers(
+    declared.flatMap(({ groups }) => groups),
+    isAdmin,
+  );
+  return { user: charging(user), admin: charging(admin) };
 }

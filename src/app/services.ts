@@ -18,7 +18,7 @@ export function createServices(ports: Ports, { engines, ...given }: Deps): Servi
   const { connections, clientOf, pacing } = given;
   const recordTypes = modules.flatMap(({ records = [] }) => records);
 
-  const products = lazily(async () => (await import('../site/subjects/products')).createProducts(ports));
+  const products = lazily(async () => (await import('../site/subjects/products')).createProducts(ports, given.config));
   const jira = onDemand(async () => (await products()).jira);
   const confluence = onDemand(async () =>
     (await import('../clients/atlassian/confluence')).createConfluence((await products()).confluenceApi),

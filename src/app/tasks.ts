@@ -2,10 +2,12 @@ import * as z from 'zod/mini';
 import { runEach } from '../base/ledger/run-each';
 import { lazily } from '../base/shared/lazily';
 import { inParallel } from '../base/shared/parallel';
-import { parseOrThrow } from '../base/shared/parse';
-import type { Services } from '../features/module';
+import { asRecord, parseOrThrow } from '../base/shared/parse';
+import { chargeTo } from '../clients/atlassian/usage';
+import { gather, type Services } from '../features/module';
 import { byPrefix } from '../messaging/bridge/engine';
 import { createJobs } from './jobs';
+import { causeOf, causeOfRecord } from './usage';
 
 /**
  * A task queued by the sweep lists several records, and the next sweep picks up any that fail. A task for a single
@@ -24,16 +26,18 @@ export function withType(body: unknown): unknown {
 /** Hands background work to the modules: product events, queued tasks and scheduled jobs. */
 export function createDispatch(services: Services) {
   const { store, log, modules, recordTypes } = services;
-  const jobs = createJobs(services, (job) => job.run(services));
+  const jobs = createJobs(services, (job) => chargeTo('background', () => job.run(services)));
 
   return {
     async productEvent(payload: unknown): Promise<void> {
       const event = (await import('../site/subjects/product-event')).parseSubjectEvent(payload);
       if (event.type === 'unsupported') return log.info('event-ignored', { eventType: event.eventType });
-      const listeners = await Promise.all(modules.flatMap((each) => each.productEvents?.(services) ?? []));
-      const plans = await Promise.all(listeners.map((listener) => listener(event, payload)));
+      const plans = await gather(modules, async (each) => {
+        const listener = await each.productEvents?.(services);
+        return listener ? [{ ...(await listener(event, payload)), cause: causeOf(each) }] : [];
+      });
       const rows = await store.getMany(plans.flatMap(({ refs }) => refs));
-      await inParallel(plans.length, plans, ({ handle }) => handle(rows));
+      await inParallel(plans.length, plans, ({ handle, cause }) => chargeTo(cause, () => handle(rows)));
     },
 
     async runCommand(body: unknown): Promise<void> {
@@ -42,7 +46,7 @@ export function createDispatch(services: Services) {
       if (job !== undefined) return job();
       for (const each of modules) {
         const work = (await each.tasks?.(services))?.map((handler) => handler(task)).find(Boolean);
-        if (work !== undefined) return work();
+        if (work !== undefined) return chargeTo(causeOf(each), work);
       }
       log.error('task-unknown');
     },
@@ -56,12 +60,16 @@ export function createDispatch(services: Services) {
       });
       async function relay(record: string): Promise<void> {
         const run = await byPrefix(relays, record)?.load();
-        return run === undefined ? log.error('relay-without-engine', { record }) : run(record);
+        if (run === undefined) return log.error('relay-without-engine', { record });
+        await chargeTo(causeOfRecord(modules, record), () => run(record));
       }
       await (typeof id === 'string' ? relay(id) : runEach(log, 'relay', id, relay));
     },
 
-    runDelivery: async (task: unknown): Promise<void> => (await services.delivery()).runTask(task),
+    async runDelivery(task: unknown): Promise<void> {
+      const { runTask } = await services.delivery();
+      await chargeTo(causeOfRecord(modules, String(asRecord(task).record)), () => runTask(task));
+    },
 
     runJobs: jobs.start,
   };

@@ -38,6 +38,7 @@ const approval: EngineRecordType = {
 
 export const approvals = {
   records: [approval],
+  usageCause: 'approvals',
   calls: async (services) => Object.values(await services.once(openCalls)),
   firstViews: async (services) =>
     (await import('./api/calls')).firstViewsOf(await own(services), await services.once(openCalls)),

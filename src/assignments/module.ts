@@ -11,6 +11,7 @@ async function openCalls(services: Services) {
 
 export const assignments = {
   records: RECORD_TYPES,
+  usageCause: 'routing',
   calls: async (services) => Object.values(await services.once(openCalls)),
   firstViews: async (services) =>
     (await import('./api/calls')).firstViewsOf(await openAssignments(services), await services.once(openCalls)),

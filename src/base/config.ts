@@ -9,6 +9,8 @@ export type Config = {
   readonly slackAuthorizeUrl: string;
   /** Allowed origins of an interaction's `response_url`. */
   readonly slackResponseOrigins: readonly string[];
+  /** Whether Baton stores samples of its REST points, for the estimate in Health. */
+  readonly countsApiUse: boolean;
 };
 
 const SLACK_API_URL = 'https://slack.com/api/';
@@ -27,6 +29,7 @@ export function readConfig(env: Readonly<Record<string, string | undefined>> = p
     slackApiUrl,
     slackAuthorizeUrl: new URL('../oauth/v2/authorize', slackApiUrl).href,
     slackResponseOrigins: [SLACK_RESPONSE_ORIGIN, ...(other === undefined ? [] : [new URL(other).origin])],
+    countsApiUse: env.COUNT_API_USE !== 'off',
   };
 }
 

@@ -61,7 +61,7 @@ export function call<A extends Access, Value, Schema extends z.ZodMiniType = z.Z
 /** Declares input that the front end sends as a `T`, but that `run` receives as `unknown` and parses or passes on. */
 export const parsedLater = <T>() => z.unknown() as z.ZodMiniType<unknown, T>;
 
-type Handler<Caller> = (caller: Caller, payload: unknown) => Promise<unknown>;
+export type Handler<Caller> = (caller: Caller, payload: unknown) => Promise<unknown>;
 
 const NOT_ADMIN = refused('Only a Jira admin can do this. Ask one, or sign in as one.');
 

@@ -5,6 +5,7 @@ import type { Host, RecordEntity, StoreRef } from '../base/ports';
 import type { AccountId, Instant, PersonId } from '../base/shared/brand';
 import type { Confluence } from '../clients/atlassian/confluence';
 import type { Quota } from '../clients/atlassian/quota';
+import type { UsageCause } from '../clients/atlassian/usage';
 import type { MailApi } from '../clients/mail/mail-api';
 import type { MailSettingsStore } from '../clients/mail/mail-settings';
 import type { Bridge } from '../messaging/bridge/bridge';
@@ -38,6 +39,8 @@ export type Module = {
   readonly calls?: Lazy<readonly Calls[]>;
   readonly tasks?: Lazy<readonly TaskHandler[]>;
   readonly jobs?: readonly Job[];
+  /** The cause under which Health lists the REST points of the module's actions, tasks, events and messages. */
+  readonly usageCause?: UsageCause;
   readonly productEvents?: Lazy<ProductListener>;
   /** The texts that admins can edit, grouped by their heading on the "Templates" page. */
   readonly templates?: Lazy<Readonly<Record<string, { readonly templates: readonly Template[] }>>>;

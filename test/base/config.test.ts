@@ -7,11 +7,13 @@ const slack = {
   slackApiUrl: 'https://slack.com/api/',
   slackAuthorizeUrl: 'https://slack.com/oauth/v2/authorize',
   slackResponseOrigins: [HOOKS],
+  countsApiUse: true,
 };
 const other = {
   slackApiUrl: 'http://127.0.0.1:4700/api/',
   slackAuthorizeUrl: 'http://127.0.0.1:4700/oauth/v2/authorize',
   slackResponseOrigins: [HOOKS, 'http://127.0.0.1:4700'],
+  countsApiUse: true,
 };
 
 it.each<[string, string | undefined, object]>([
@@ -26,6 +28,7 @@ it.each<[string, string | undefined, object]>([
       slackApiUrl: 'https://slack-gov.com/api/',
       slackAuthorizeUrl: 'https://slack-gov.com/oauth/v2/authorize',
       slackResponseOrigins: [HOOKS, 'https://slack-gov.com'],
+      countsApiUse: true,
     },
   ],
 ])('the Slack URL setting %s', (_claim, SLACK_API_URL, config) => {

@@ -215,6 +215,7 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'templates/import': true,
   'health/services': true,
   'health/names': true,
+  'site/usage': true,
   'health/permissions': true,
   'health/figures': true,
   'mechanism/get': true,

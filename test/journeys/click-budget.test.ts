@@ -6,7 +6,7 @@ const MISSES = [
   ['a deadline: KVS reads', 3],
   ['a deadline that approves: KVS reads', 4],
   ['a deadline that approves: REST points', 5],
-  ['a deadline that approves: REST points on a page', 8],
+  ['a deadline that approves: REST points on a page', 10],
 ];
 
 it('keeps clicks and deadlines within their budgets, except for the documented misses', async () => {

@@ -1,18 +1,21 @@
+import type { Host } from '../../base/ports';
 import { type Answer, answered } from '../../base/shared/answer';
 import type { Jira } from '../../clients/atlassian/jira';
+import { SHARED_QUOTA } from '../../clients/atlassian/points';
+import { readUsage } from '../../clients/atlassian/usage';
 import type { CheckOwners } from '../../site/people/former-admins';
 import { call } from '../call';
-import type { FiguresView, ServiceView, UnmatchedNamesView } from './contract';
+import type { FiguresView, ServiceView, UnmatchedNamesView, UsageView } from './contract';
 import type { DeliveryHealth } from './delivery-health';
 
-type Deps = {
+type Deps = Pick<Host, 'clock' | 'store'> & {
   health: DeliveryHealth;
   checkOwners: CheckOwners;
   jira: Pick<Jira, 'mayBrowseUsers'>;
   unmatchedNames: () => Promise<readonly UnmatchedNamesView[]>;
 };
 
-export const createHealthCalls = ({ health, checkOwners, jira, unmatchedNames }: Deps) => ({
+export const createHealthCalls = ({ clock, store, health, checkOwners, jira, unmatchedNames }: Deps) => ({
   /**
    * Also checks that owners are still admins: every settings page makes this call, and only an admin's call can ask
    * Jira about other admins.
@@ -35,6 +38,12 @@ export const createHealthCalls = ({ health, checkOwners, jira, unmatchedNames }:
   'health/figures': call({
     access: 'admin',
     run: async (): Promise<Answer<FiguresView>> => answered(await health.view()),
+  }),
+
+  'site/usage': call({
+    access: 'admin',
+    run: async (): Promise<Answer<UsageView>> =>
+      answered({ ...(await readUsage({ clock, store })), quota: SHARED_QUOTA }),
   }),
 
   'health/names': call({

@@ -1,3 +1,4 @@
+import type { UsageCause } from '../../clients/atlassian/usage';
 import type { UnmatchedName } from '../../site/subjects/core/naming';
 
 /** The title is worded so that "since" and a time can follow it. */
@@ -21,6 +22,9 @@ export type PeriodView = {
   /** True if there were too many messages to read them all. */
   isCut: boolean;
 };
+
+/** An estimate of this site's REST points `since` the top of the UTC hour. All sites share `quota` points an hour. */
+export type UsageView = { since: number; points: number; causes: Record<UsageCause, number>; quota: number };
 
 export type FiguresView = { day: PeriodView; week: PeriodView };
 

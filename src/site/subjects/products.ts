@@ -1,16 +1,19 @@
-import type { Ports } from '../../base/ports';
+import type { Config } from '../../base/config';
+import type { Ports, ProductApi } from '../../base/ports';
 import { lazily } from '../../base/shared/lazily';
 import { createQuota, quotaDocument } from '../../clients/atlassian/quota';
+import { createCounter } from '../../clients/atlassian/usage';
 import { createPinnedJira, languageDocument } from './language';
 
 /** Every call to Jira or Confluence goes through these. The quota and the language are read together, on first use. */
-export function createProducts(ports: Ports) {
+export function createProducts(ports: Ports, { countsApiUse }: Config) {
   const { store } = ports;
   const readRows = lazily(() => store.getMany([quotaDocument.ref, languageDocument.ref]));
   const { quota, guard } = createQuota(ports, readRows);
+  const count = countsApiUse ? createCounter(ports) : (api: ProductApi) => api;
   return {
     quota,
-    jira: createPinnedJira({ store, jira: guard(ports.jira) }, readRows),
-    confluenceApi: guard(ports.confluence),
+    jira: createPinnedJira({ store, jira: guard(count(ports.jira)) }, readRows),
+    confluenceApi: guard(count(ports.confluence)),
   };
 }

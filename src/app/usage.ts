@@ -1,0 +1,34 @@
+import { openIntegrations } from '../approvals/module';
+import { chargeTo, type UsageCause } from '../clients/atlassian/usage';
+import type { Engine } from '../features/engine';
+import type { Module, Services } from '../features/module';
+import { openWebApi } from '../features/web-api/module';
+import { byPrefix } from '../messaging/bridge/engine';
+
+/** Makes a function count its REST points under a cause. */
+const charged =
+  <Input extends readonly unknown[], Output>(cause: UsageCause, run: (...input: Input) => Promise<Output>) =>
+  (...input: Input): Promise<Output> =>
+    chargeTo(cause, () => run(...input));
+
+export const causeOf = (module: Module | undefined): UsageCause => module?.usageCause ?? 'background';
+
+export const causeOfRecord = (modules: readonly Module[], record: string): UsageCause =>
+  causeOf(modules.find(({ records = [] }) => byPrefix(records, record) !== undefined));
+
+export const openChargedWebApi = async (services: Services, engines: readonly Engine[]) =>
+  charged('background', await openWebApi(services, engines));
+
+export async function openChargedIntegrations(services: Services) {
+  const { externalPage, gate, automation, ...others } = await openIntegrations(services);
+  return {
+    ...others,
+    externalPage: charged('approvals', externalPage),
+    gate: charged('approvals', gate),
+    automation: {
+      start: charged('approvals', automation.start),
+      cancel: charged('approvals', automation.cancel),
+      read: charged('approvals', automation.read),
+    },
+  };
+}

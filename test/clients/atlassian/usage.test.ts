@@ -1,0 +1,85 @@
+import { expect, it } from 'vitest';
+import type { ProductRequest, ProductResponse, Store } from '../../../src/base/ports';
+import { HOUR_MS } from '../../../src/base/shared/durations';
+import { getJira } from '../../../src/clients/atlassian/calls';
+import { chargeTo, createCounter, readUsage, SAMPLE_POINTS } from '../../../src/clients/atlassian/usage';
+import { fakeClock, fakeIds, fakeLog } from '../../support/fake-ports';
+import { createMemoryStore } from '../../support/memory-store';
+
+/** 2 points. */
+const ITEM = getJira(['issue', '10001']);
+/** 101 points, so it is always stored. */
+const MEMBERS = getJira(['group', 'member']);
+
+function open(overrides: Partial<Store> = {}) {
+  const clock = fakeClock();
+  const ports = { clock, ids: fakeIds(), log: fakeLog(), store: createMemoryStore({ clock }) };
+  const send = async (_request: ProductRequest): Promise<ProductResponse> => ({
+    status: 200,
+    body: { values: Array.from({ length: 50 }) },
+  });
+  const jira = createCounter({ ...ports, store: { ...ports.store, ...overrides } })({ asApp: send, asUser: send });
+  return { ports, jira, usage: () => readUsage(ports) };
+}
+
+it('estimates many cheap calls without bias, and stores only a few of them', async () => {
+  const { jira, usage } = open();
+
+  for (let n = 0; n < 10_000; n += 1) await chargeTo('panels', () => jira.asUser(ITEM));
+
+  const { points } = await usage();
+  expect(Math.abs(points - 20_000)).toBeLessThan(2_000);
+  expect(points % SAMPLE_POINTS).toBe(0);
+});
+
+it('counts an expensive call exactly, under the cause of its own work', async () => {
+  const { jira, usage } = open();
+
+  await Promise.all([
+    chargeTo('routing', () => jira.asApp(MEMBERS)),
+    chargeTo('approvals', async () => [await jira.asApp(MEMBERS), await jira.asApp(MEMBERS)]),
+  ]);
+
+  expect(await usage()).toMatchObject({ points: 303, causes: { routing: 101, approvals: 202, panels: 0 } });
+});
+
+it('starts from zero at the top of the hour', async () => {
+  const { ports, jira, usage } = open();
+  await chargeTo('routing', () => jira.asApp(MEMBERS));
+  const next = (await usage()).since + HOUR_MS;
+
+  const at = (now: number) => readUsage({ ...ports, clock: { now: () => now } });
+  expect(await at(next - 1)).toMatchObject({ points: 101 });
+  expect(await at(next)).toMatchObject({ since: next, points: 0 });
+});
+
+it('stores nothing for a call without a cause', async () => {
+  const { jira, usage } = open();
+
+  await jira.asApp(MEMBERS);
+
+  expect((await usage()).points).toBe(0);
+});
+
+it('finishes the work if the store refuses the sample', async () => {
+  const { jira } = open({ setMany: () => Promise.reject(new Error('down')) });
+
+  expect(await chargeTo('panels', () => jira.asUser(MEMBERS))).toMatchObject({ status: 200 });
+});
+
+it('lets the work go on while the sample is stored, and waits for it at the end', async () => {
+  const order: string[] = [];
+  const { jira } = open({
+    async setMany() {
+      await new Promise((resolve) => setImmediate(resolve));
+      order.push('stored');
+    },
+  });
+
+  await chargeTo('panels', async () => {
+    await jira.asUser(MEMBERS);
+    order.push('worked');
+  });
+
+  expect(order).toEqual(['worked', 'stored']);
+});
