@@ -5,6 +5,7 @@ import { raceCold } from './cold-start';
 import { raceDecide } from './decide';
 import { countHundred } from './hundred';
 import { countIdle } from './idle';
+import { cacheImports } from './import-cache';
 import { countMorning } from './morning';
 import { countNotifications } from './notifications';
 import { countPages } from './pages';
@@ -25,6 +26,9 @@ import { countWebhooks } from './webhooks';
 console.info = () => {};
 console.warn = () => {};
 console.error = () => {};
+// Samples of the API use would add a write to exact counts now and then. The part `site` turns them on.
+process.env.COUNT_API_USE = 'off';
+cacheImports();
 
 /** An optional argument limits the run to one key of `named`, or to `cold`, the first request of a cold process. */
 const [, , only] = process.argv;
