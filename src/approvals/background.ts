@@ -1,55 +1,86 @@
 import { taskDelaySeconds } from '../base/ledger/judge';
 import { runEach } from '../base/ledger/run-each';
 import type { TaskHandler } from '../base/ledger/task';
-import { describeError } from '../base/shared/errors';
+import { describeError, PausedError } from '../base/shared/errors';
 import type { ProductListener } from '../features/module';
 import type { KnownSubjectEvent } from '../site/subjects/core/model';
 import { subjectTask } from '../site/subjects/product-event';
+import { PACE_REF } from './event-backlog';
 import type { ApprovalServices } from './services';
-import { approversTask, upkeepTask } from './tasks';
+import { approversTask, backlogTask, upkeepTask } from './tasks';
 
 /** The time budget for handling an event, well within Forge's 25-second limit. */
 const EVENT_MS = 8_000;
 /** Long enough for the per-minute rate limits to reset. */
 const POSTPONED_SECONDS = 60;
 
-export const handleTasks = ({ log, upkeep, changes }: ApprovalServices): readonly TaskHandler[] => [
-  subjectTask.handledBy((event) => handleEvent(changes, event)),
-  upkeepTask.handledBy((task) => runEach(log, 'upkeep', [task.upkeep].flat(), upkeep.run)),
-  approversTask.handledBy(({ approvers }) => upkeep.refreshApprovers(approvers)),
-];
+export function handleTasks(services: ApprovalServices): readonly TaskHandler[] {
+  const { log, upkeep, changes, backlog } = services;
+  return [
+    subjectTask.handledBy(async (event) => void (await handleEvent(changes, event))),
+    backlogTask.handledBy(() => backlog.run((event) => handleWaiting(services, event))),
+    upkeepTask.handledBy((task) => runEach(log, 'upkeep', [task.upkeep].flat(), upkeep.run)),
+    approversTask.handledBy(({ approvers }) => upkeep.refreshApprovers(approvers)),
+  ];
+}
 
 /**
  * Handles an event inline, because queuing every event of a bulk change would fill the queue and block people's
  * decisions. An event that fails or takes too long is queued, since Forge gives tasks more time than events.
  */
 export const listenToProducts =
-  ({ clock, queue, log, changes }: ApprovalServices): ProductListener =>
+  (services: ApprovalServices): ProductListener =>
   async (event) => ({
-    refs: await changes.refsOf(event),
+    refs: [...(await services.changes.refsOf(event)), PACE_REF],
     async handle(rows) {
+      const { clock, queue, changes, backlog } = services;
       if (!(await changes.isConcerned(event, rows))) return;
       if (event.type === 'project-deleted') return queue.push('commands', subjectTask.of(event));
       try {
-        await handleEvent(changes, event, clock.now() + EVENT_MS);
+        if (await backlog.admit(event, rows)) await handleEvent(changes, event, clock.now() + EVENT_MS);
       } catch (error) {
-        log.warn('event-postponed', { eventType: event.type, ...describeError(error) });
-        await queue.push(
-          'commands',
-          subjectTask.of(event),
-          taskDelaySeconds(error, POSTPONED_SECONDS, { isBackground: true }),
-        );
+        await postpone(services, event, error);
       }
     },
   });
 
-function handleEvent(changes: ApprovalServices['changes'], event: KnownSubjectEvent, until?: number): Promise<void> {
+/** An event that fails gets a task of its own, so that it can't hold up the backlog. A pause holds up all events. */
+async function handleWaiting(services: ApprovalServices, event: KnownSubjectEvent): Promise<boolean> {
+  try {
+    return await handleEvent(services.changes, event, services.clock.now() + EVENT_MS);
+  } catch (error) {
+    if (error instanceof PausedError) throw error;
+    await postpone(services, event, error);
+    return true;
+  }
+}
+
+async function postpone({ log, queue }: ApprovalServices, event: KnownSubjectEvent, error: unknown): Promise<void> {
+  log.warn('event-postponed', { eventType: event.type, ...describeError(error) });
+  const delaySeconds = taskDelaySeconds(error, POSTPONED_SECONDS, { isBackground: true });
+  await queue.push('commands', subjectTask.of(event), delaySeconds);
+}
+
+/** Makes up for product events and backlog tasks that were lost. */
+export async function catchUp(services: ApprovalServices): Promise<void> {
+  await services.backlog.resume();
+  await (await import('./missed-events')).createMissedEventSearch(services)();
+}
+
+/** Returns false if the event turned out to concern nothing. */
+async function handleEvent(
+  changes: ApprovalServices['changes'],
+  event: KnownSubjectEvent,
+  until?: number,
+): Promise<boolean> {
   switch (event.type) {
     case 'subject-changed':
       return changes.onSubjectChanged(event, until);
     case 'subject-deleted':
-      return changes.onSubjectDeleted(event.subject, event.dedupeKey);
+      await changes.onSubjectDeleted(event.subject, event.dedupeKey);
+      return true;
     case 'project-deleted':
-      return changes.onProjectDeleted(event.project);
+      await changes.onProjectDeleted(event.project);
+      return true;
   }
 }

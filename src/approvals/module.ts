@@ -51,6 +51,11 @@ export const approvals = {
   tasks: async (services) => (await import('./background')).handleTasks(await own(services)),
   jobs: [
     { name: 'relist-definitions', when: 'daily', run: async (services) => (await own(services)).definitions.relist() },
+    {
+      name: 'missed-events',
+      when: 'hourly',
+      run: async (services) => (await import('./background')).catchUp(await own(services)),
+    },
   ],
   productEvents: async (services) => (await import('./background')).listenToProducts(await own(services)),
   onDelegationsChanged: async (services, whose) =>

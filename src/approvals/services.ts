@@ -45,6 +45,7 @@ export function createApprovalServices(services: Services) {
       putProperty: subjects.putProperty,
     });
   });
+  const backlog = onDemand(async () => (await import('./event-backlog')).createEventBacklog(services));
   const dryRun: RunDry = async (...about) =>
     (await import('./dry-run')).createDryRun({ clock, approverLookup, access })(...about);
 
@@ -66,6 +67,7 @@ export function createApprovalServices(services: Services) {
     answers,
     upkeep,
     changes,
+    backlog,
     dryRun,
     remarks,
     inboxOf,

@@ -89,6 +89,15 @@ export function createApprovalQueries(store: Store) {
       return [...new Map(lists.flat().map((each) => [each.id, each])).values()].sort(newestFirst);
     },
 
+    /** Whether any approval is pending or closed. The index can lag. */
+    async hasAny(): Promise<boolean> {
+      for (const list of ['closed', ...PENDING] satisfies readonly List[]) {
+        const { rows } = await store.query({ entity: 'approval', index: 'by-state', partition: [list], limit: 1 });
+        if (rows.length > 0) return true;
+      }
+      return false;
+    },
+
     /** All pending approvals, page by page. */
     async *pending(): AsyncGenerator<readonly Approval[]> {
       for (const list of PENDING) {

@@ -2,7 +2,9 @@ import type { Clock, Log, StoreRef } from '../base/ports';
 import type { AccountId, ApprovalId, Instant } from '../base/shared/brand';
 import { DAY_MS } from '../base/shared/durations';
 import { TransientError } from '../base/shared/errors';
+import { lazilyFor } from '../base/shared/lazily';
 import { inParallel } from '../base/shared/parallel';
+import { mayChange, mayHold } from '../site/subjects/core/edit';
 import {
   type KnownSubjectEvent,
   type ReportedChange,
@@ -12,12 +14,13 @@ import {
 } from '../site/subjects/core/model';
 import type { Subjects } from '../site/subjects/subjects';
 import type { Approvals } from './approvals';
+import { isConcernedBy, mayStart } from './core/concern';
 import type { Definition } from './core/definition';
 import { labeledSince } from './core/label-state';
 import type { Approval } from './core/model';
 import { isChangedOnlyByBaton, type Trigger, triggerOf } from './core/trigger';
 import type { Definitions } from './definition/definitions';
-import type { ScopeLists } from './definition/scope-lists';
+import { mayApply, type ScopeLists } from './definition/scope-lists';
 import { PROPERTY, toSubjectProperty } from './notify/state-property';
 import { entryRef, isHandled, parseEntry, type Register, type SubjectEntry } from './register';
 import type { StoredApproval } from './store';
@@ -32,8 +35,8 @@ type Deps = {
   byIds: (ids: SubjectEntry['approvals']) => Promise<readonly StoredApproval[]>;
   /** All pending approvals, page by page. */
   pending: () => AsyncIterable<readonly Approval[]>;
-  definitions: Pick<Definitions, 'automaticFor'>;
-  scopes: Pick<ScopeLists, 'refs' | 'idsFor'>;
+  definitions: Pick<Definitions, 'loadAll'>;
+  scopes: Pick<ScopeLists, 'summaryRef' | 'mayConcern' | 'listedFor'>;
   upkeep: Pick<Upkeep, 'refresh'>;
   /** Apps count as inactive, as do accounts missing from the result. */
   activeOf: (ids: readonly AccountId[]) => Promise<ReadonlyMap<AccountId, boolean>>;
@@ -44,15 +47,7 @@ type Deps = {
   putProperty: Subjects['putProperty'];
 };
 
-export type SubjectChange = {
-  readonly subject: SubjectKey;
-  /** The key of the subject's project or space, if the event includes it. */
-  readonly container?: string | undefined;
-  /** The ID of the work item or page that the subject was copied from. */
-  readonly copyOf?: string | undefined;
-  readonly properties?: Readonly<Record<string, unknown>> | undefined;
-  readonly told?: ReportedChange;
-};
+type SubjectChange = Omit<Extract<KnownSubjectEvent, { type: 'subject-changed' }>, 'type'>;
 
 type SubjectContext = {
   readonly story: SubjectWithHistory;
@@ -60,6 +55,7 @@ type SubjectContext = {
   /** The subject's approvals, oldest first. */
   readonly known: readonly StoredApproval[];
   readonly lookedAt: Instant;
+  readonly missedSince: Instant | undefined;
 };
 
 const AT_ONCE = 4;
@@ -69,10 +65,13 @@ export function createSubjectChanges(deps: Deps) {
   const { clock, log, correlation, register, approvals, byIds, pending, definitions, scopes, upkeep } = deps;
   const { readStory, activeOf, ownAccount, putProperty } = deps;
 
+  // Read once, because a run of the backlog handles many events.
+  const listedFor = lazilyFor((kind: SubjectKey['kind']) => scopes.listedFor({ kind }, 'automatic'));
+
   /** The rows needed to determine whether an event affects an approval or a definition. */
   const refsOf = async (event: KnownSubjectEvent): Promise<readonly StoreRef[]> => [
     ...entriesOf(event),
-    ...scopes.refs(['automatic']),
+    scopes.summaryRef,
   ];
 
   async function isConcerned(event: KnownSubjectEvent, values: ReadonlyMap<string, unknown>): Promise<boolean> {
@@ -82,40 +81,50 @@ export function createSubjectChanges(deps: Deps) {
     if (entriesOf(event).some(({ key }) => parseEntry(values.get(key)).approvals.length > 0)) return true;
     if (event.type === 'subject-deleted') return false;
     const place = { kind: subject.kind, container: event.container };
-    return (await scopes.idsFor(place, 'automatic', values)).length > 0;
+    return scopes.mayConcern(place, event.edit ?? {}, values);
   }
 
   /**
    * Events can arrive twice, late, out of order or not at all, so this works from the subject's current state and
-   * history. Throws once `until` has passed, so that the rest runs in a queued task, which has more time.
+   * history. Throws once `until` has passed, so that the rest runs in a queued task, which has more time. Returns
+   * whether the subject had to be read.
    */
   async function onSubjectChanged(
-    { subject, container, copyOf, properties, told }: SubjectChange,
+    { subject, container, copyOf, properties, told, edit = {}, missedSince }: SubjectChange,
     until = Number.POSITIVE_INFINITY,
-  ): Promise<void> {
+  ): Promise<boolean> {
     const refuseLate = () => {
       if (clock.now() > until) throw new TransientError('event takes long');
     };
-    const place = { kind: subject.kind, container };
-    const [entry, automatic] = await Promise.all([register.load(subject), definitions.automaticFor(place)]);
+    const [entry, listed] = await Promise.all([register.load(subject), listedFor(subject.kind)]);
     if (copyOf !== undefined || namesOtherApproval(properties, entry)) await correctCopy(subject);
     const known = await byIds(entry.approvals);
     if (told !== undefined) await notePageChange(subject, told, known);
-    const affected = known.filter(({ state }) => isAffected(state));
-    if (affected.length === 0 && automatic.length === 0) return;
+    const affected = known.filter(({ state }) => isConcernedBy(state, edit));
+    const candidates = listed.filter(
+      ({ scope, startWhen, fields }) =>
+        mayApply(scope, { kind: subject.kind, container }) &&
+        (startWhen ? mayStart(startWhen, subject.kind, edit) : fields === undefined || mayChange(edit, fields)),
+    );
+    if (affected.length === 0 && candidates.length === 0) return false;
 
     const lookedAt = clock.now();
     refuseLate();
     const story = await readStory(subject, told);
-    if (story === undefined) return;
+    if (story === undefined) return true;
     await inParallel(AT_ONCE, affected, async (stored) => {
       refuseLate();
       await upkeep.refresh(stored, story.state);
     });
-    await inParallel(1, automatic, async (definition) => {
+    const { facts } = story.state;
+    const matching = candidates.filter(
+      ({ startWhen }) => !startWhen || mayHold(startWhen, (fact) => facts[fact] ?? []),
+    );
+    await inParallel(1, await definitions.loadAll(matching.map(({ id }) => id)), async (definition) => {
       refuseLate();
-      await startIfDue(definition, { story, entry, known, lookedAt });
+      await startIfDue(definition, { story, entry, known, lookedAt, missedSince });
     });
+    return true;
   }
 
   /**
@@ -165,15 +174,16 @@ export function createSubjectChanges(deps: Deps) {
 
   /** Starts at most one approval per triggering change, and none while another is pending. */
   async function startIfDue(definition: Definition, about: SubjectContext): Promise<void> {
-    const { story, entry, known, lookedAt } = about;
-    const cause = triggerOf(definition, story);
-    const since = definition.startsSince ?? lookedAt - DAY_MS;
-    const before = entry.starts.find((each) => each.definition === definition.id);
-    if (cause === undefined || cause.at < since || isHandled(cause, before)) return;
+    const { story, entry, known, lookedAt, missedSince } = about;
+    const cause = unhandledTrigger(definition, about);
+    if (cause === undefined) return;
 
-    const times = (before?.times ?? 0) + 1;
+    const times = (lastHandled(entry, definition)?.times ?? 0) + 1;
     const own = known.filter(({ state }) => state.definition.id === definition.id);
-    if (own.every(({ state }) => state.status !== 'pending')) {
+    // The lost event would have started nothing if an approval was pending then, even if it has closed since.
+    const wasOver = ({ state }: StoredApproval) =>
+      state.status !== 'pending' && (missedSince === undefined || state.closedAt <= cause.at);
+    if (own.every(wasOver)) {
       const last = own.at(-1);
       if (last !== undefined && (await isLoop(last, cause, about))) await stopLoop(last, cause);
       else await start(definition, { cause, story, times });
@@ -254,9 +264,20 @@ function namesOtherApproval(properties: SubjectChange['properties'], { approvals
   return named !== undefined && !approvals.some((id) => id === named);
 }
 
-/** Archived approvals still count at the gate. */
-const isAffected = (approval: StoredApproval['state']) =>
-  approval.status === 'pending' || (approval.status === 'approved' && approval.shelved?.as !== 'deleted');
+/** The change that made the definition apply, unless it is too old or has been handled. */
+export function unhandledTrigger(
+  definition: Definition,
+  { story, entry, lookedAt, missedSince = 0 }: Omit<SubjectContext, 'known'>,
+): Trigger | undefined {
+  const cause = triggerOf(definition, story);
+  const since = Math.max(definition.startsSince ?? lookedAt - DAY_MS, missedSince);
+  return cause === undefined || cause.at < since || isHandled(cause, lastHandled(entry, definition))
+    ? undefined
+    : cause;
+}
+
+const lastHandled = ({ starts }: SubjectEntry, { id }: Definition) =>
+  starts.find(({ definition }) => definition === id);
 
 /** The register entries for the subject and, if it is a copy, for the original. */
 function entriesOf(event: KnownSubjectEvent): readonly StoreRef[] {

@@ -11,3 +11,6 @@ export const upkeepTask = defineTask(
 
 /** Lists approvals with an approver whose delegations have changed. */
 export const approversTask = defineTask(z.object({ type: z.literal('approvers'), approvers: z.array(approval) }));
+
+/** Continues with the product events that were put off during a bulk change. */
+export const backlogTask = defineTask(z.object({ type: z.literal('event-backlog') }));

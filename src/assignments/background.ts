@@ -42,13 +42,14 @@ export const handleTasks = ({
 /** Loads the engine only for an event in a routed space, or about a work item that has an assignment. */
 export const listenToJira =
   (open: () => Promise<AssignmentServices>): ProductListener =>
-  async (_event, payload) => {
+  async (change, payload) => {
     const event = parseRoutingEvent(payload);
+    const edit = (change.type === 'subject-changed' && change.edit) || {};
     const refs = event === undefined ? [] : refsOf(event);
     return {
       refs,
       async handle(rows) {
-        if (event && refs.some(({ key }) => rows.has(key))) await (await open()).intake.event(event, rows);
+        if (event && refs.some(({ key }) => rows.has(key))) await (await open()).intake.event(event, rows, edit);
       },
     };
   };

@@ -4,6 +4,7 @@ import type { Ports } from '../base/ports';
 import type { AccountId, Instant } from '../base/shared/brand';
 import { inChunks, inParallel } from '../base/shared/parallel';
 import { err, ok, type Result } from '../base/shared/result';
+import type { WorkItem } from '../clients/atlassian/jira-work-items';
 import type { SlackIdentity } from '../site/people/trust';
 import type { VerifiedActor } from '../site/subjects/core/rights';
 import type { Assignment, Click } from './assignment-schema';
@@ -28,6 +29,13 @@ type Deps = FactsDeps &
 type Call = { readonly caller: VerifiedActor<AccountId>; readonly command: Command; readonly cause: CommandId };
 type Handled = Result<StoredAssignment, Refusal | 'not-found'>;
 type Change = Transition & { readonly cause: Cause };
+
+/** A work item as it was read to check clicks, which showed no change that Baton didn't know of. */
+type ClickRead = { readonly workItem: WorkItem; readonly at: Instant };
+export type CheckedClicks = {
+  readonly all: readonly StoredAssignment[];
+  readonly reads: ReadonlyMap<string, ClickRead>;
+};
 
 /** How many work items are read from Jira in one call. */
 const AT_ONCE = 20;
@@ -69,15 +77,19 @@ export function createCommands(deps: Deps) {
   }
 
   /** Applies or refuses the pending clicks of these records until time runs out. Returns the updated records. */
-  async function processClicks(
-    all: readonly StoredAssignment[],
-    isLate: () => boolean,
-  ): Promise<readonly StoredAssignment[]> {
+  async function processClicks(all: readonly StoredAssignment[], isLate: () => boolean): Promise<CheckedClicks> {
+    const reads = new Map<string, ClickRead>();
     const due = all.filter((stored) => isCheckDue(stored, clock.now()));
     const processed = new Map<string, Processed>();
     for (const some of inChunks(AT_ONCE, due)) {
-      const facts = openFacts(deps, some);
-      await inParallel(AT_ONCE, some, async (each) => processed.set(each.id, await checkClicks(each, facts)));
+      const [facts, at] = [openFacts(deps, some), clock.now()];
+      await inParallel(AT_ONCE, some, async (each) => {
+        const checked = await checkClicks(each, facts);
+        processed.set(each.id, checked);
+        if (checked.applied === undefined || checked.stored.state.unread !== undefined) return;
+        const workItem = await facts.workItemOf(each.state);
+        if (workItem !== undefined) reads.set(each.id, { workItem, at });
+      });
       if (isLate()) break;
     }
     await inParallel(
@@ -89,7 +101,7 @@ export function createCommands(deps: Deps) {
       },
     );
     await reportResults(deps, [...processed.values()]);
-    return all.map((each) => processed.get(each.id)?.stored ?? each);
+    return { all: all.map((each) => processed.get(each.id)?.stored ?? each), reads };
   }
 
   /** Returns undefined if another write came first. */

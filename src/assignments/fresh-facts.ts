@@ -90,7 +90,7 @@ export function openFacts({ jira, actors, membership, pools, tables }: FactsDeps
     });
   }
 
-  return { takeIn, actorOf };
+  return { takeIn, actorOf, workItemOf };
 }
 
 export type Facts = ReturnType<typeof openFacts>;

@@ -93,8 +93,9 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
   const readSubject = () => ask('subject', () => world.subject);
   const definitions = {
     load: async (id: Definition['id']) => world.definitions.find((each) => each.id === id),
-    automaticFor: async () => world.definitions.filter(({ startWhen }) => startWhen !== undefined),
+    loadAll: async (ids: readonly Definition['id'][]) => world.definitions.filter(({ id }) => ids.includes(id)),
   };
+  const automatic = async () => world.definitions.filter(({ startWhen }) => startWhen !== undefined);
   /** Lookups are cached per invocation, so each use gets a new instance. */
   const accounts = {
     customersAmong: async () => [],
@@ -142,7 +143,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
   };
   const changes = () =>
     createSubjectChanges({
-      scopes: createScopeLists({ store, startedBy: definitions.automaticFor }),
+      scopes: createScopeLists({ store, startedBy: automatic }),
       log,
       correlation,
       register,

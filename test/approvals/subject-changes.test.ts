@@ -204,6 +204,15 @@ describe('a product event', () => {
     expect(await isConcerned(engine, event)).toBe(true);
   });
 
+  it('is filtered by its fields if an earlier version of Baton listed the definitions', async () => {
+    const engine = givenEngine({ definitions: [inShop] });
+    const entries = [{ id: inShop.id, scope: inShop.scope }];
+    await engine.store.createEntity('subject', 'definitions:automatic', { version: 3, data: { v: 1, entries } });
+
+    expect(await isConcerned(engine, { ...changed, edit: { fields: ['labels'] } })).toBe(false);
+    expect(await isConcerned(engine, { ...changed, edit: { fields: ['status'] } })).toBe(true);
+  });
+
   it('is checked for relevance with one store read', async () => {
     const calls: string[] = [];
     const engine = givenEngine({}, async ({ operation }, effect) => {

@@ -46,12 +46,19 @@ function subscribedToAll(): string {
 }
 
 it.skipIf(files.includes(undefined))('handles every official event sample with any part missing', async () => {
-  const { sandbox, start } = await openStory({ manifest: subscribedToAll() });
+  const { sandbox, start, editItem } = await openStory({ manifest: subscribedToAll() });
+  // The first event on a site stores the summary of its definitions.
+  await editItem('SHOP-2', PEOPLE.ada.accountId, { summary: 'Edited' });
   await start('Release approval');
   // The hourly job writes its own rows meanwhile.
   const stored = () =>
     sandbox.kvs.dump(sandbox.world.site.installationId).filter(({ entity }) => entity === 'approval');
   const before = stored();
+  function countedThisMinute(): number {
+    const pace = sandbox.kvs.dump(sandbox.world.site.installationId).find(({ key }) => key === 'events:pace');
+    const { minute, count } = Object(pace?.value);
+    return minute === Math.floor(sandbox.clock.now() / 60_000) ? count : 0;
+  }
   const observed = () =>
     JSON.stringify(
       sandbox.kvs.dump(sandbox.world.site.installationId).filter(({ key }) => key.startsWith('observed:')),
@@ -71,9 +78,9 @@ it.skipIf(files.includes(undefined))('handles every official event sample with a
       .filter((invocation) => invocation.function === 'product-events');
     expect.soft(handled.length, each.eventType).toBe(variants.length);
     expect.soft(handled.filter(({ outcome }) => outcome !== 'returned')).toEqual([]);
-    // The only write is the site check's record that events arrive, once in 15 minutes.
+    // The only writes are the count of events, and the site check's record that events arrive, once in 15 minutes.
     const writes = handled.reduce((sum, { kvs }) => sum + kvs.writes, 0);
-    expect.soft(writes, each.eventType).toBe(observed() === observedBefore ? 0 : 1);
+    expect.soft(writes - countedThisMinute(), each.eventType).toBe(observed() === observedBefore ? 0 : 1);
   }
 
   expect(samples.length).toBeGreaterThan(25);

@@ -1,10 +1,10 @@
 import type { Reader } from '../access';
 import { refuse } from '../errors';
-import { CUSTOM_FIELDS, ISSUE_TYPES, PRIORITIES } from '../fields/catalog';
+import { COMPONENTS, CUSTOM_FIELDS, ISSUE_TYPES, PRIORITIES, RESOLUTIONS } from '../fields/catalog';
 import type { Choice } from '../fields/kinds';
 import type { WorkItemRecord } from '../records';
 import type { JiraSite } from '../site';
-import { CATEGORIES, STATUSES, statusNamed } from '../workflow';
+import { CATEGORIES, resolutionOf, STATUSES, statusNamed } from '../workflow';
 import { EQUALITY, fold, parseMoment, RANGE, type Term, WORDS } from './term';
 import { valueTerm } from './value-term';
 
@@ -93,6 +93,16 @@ export function createFieldTerms({ store, people, groups, access, clock }: JiraS
       ),
       parse: fold,
     },
+    component: named(
+      'component',
+      (item) => choices(COMPONENTS.filter(({ id }) => item.components?.includes(id))),
+      () => choices(COMPONENTS),
+    ),
+    resolution: named(
+      'resolution',
+      (item) => choices(RESOLUTIONS.filter(({ id }) => id === resolutionOf(item))),
+      () => choices(RESOLUTIONS),
+    ),
     assignee: person('assignee', (item) => [item.assignee]),
     reporter: person('reporter', (item) => [item.reporter]),
     creator: person('creator', (item) => [item.creator]),

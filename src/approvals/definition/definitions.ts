@@ -13,7 +13,7 @@ import { mapDefinitionIds } from '../core/naming';
 import { changesBetween } from './changes';
 import { checkDefinition, type DefinitionFault } from './check-definition';
 import { type DefinitionState, parseStored, type StoredDefinition, toStored } from './definition-codec';
-import { createScopeLists, type StartMode, type SubjectLocation } from './scope-lists';
+import { createScopeLists, START_MODES, type StartMode, type SubjectLocation } from './scope-lists';
 
 export type SaveRefusal =
   | { readonly type: 'faults'; readonly faults: readonly DefinitionFault[] }
@@ -81,24 +81,24 @@ export function createDefinitions(ports: ChangeLogPorts, vocabulary: Pick<Vocabu
       return true;
     };
 
+  /** Returns the active ones among these definitions, ready to start and sorted by name. */
+  const loadAll = async (wanted: readonly DefinitionId[]) => inParallel(1, await findAllActive(wanted), resolve);
+
   /** The definitions that start automatically in this project or space, ready to start. */
   const automaticFor = async (place: SubjectLocation) =>
-    inParallel(1, await applicableTo(place, ['automatic']), resolve);
+    loadAll((await scopes.listedFor(place, 'automatic')).map(({ id }) => id));
 
-  /** Sorted by name. */
-  const forSubject = (place: SubjectLocation) => applicableTo(place, ['manual', 'automatic']);
+  /** Reads only the definitions that apply. Sorted by name. */
+  const forSubject = async (place: SubjectLocation) => findAllActive(await idsForSubject(place));
 
-  const idsForSubject = (place: SubjectLocation) => idsFor(place, ['manual', 'automatic']);
-
-  async function idsFor(place: SubjectLocation, lists: readonly StartMode[]): Promise<readonly DefinitionId[]> {
-    const values = await store.getMany(scopes.refs(lists));
-    return (await Promise.all(lists.map((starts) => scopes.idsFor(place, starts, values)))).flat();
+  async function idsForSubject(place: SubjectLocation): Promise<readonly DefinitionId[]> {
+    const values = await store.getMany(scopes.refs(START_MODES));
+    const listed = await Promise.all(START_MODES.map((starts) => scopes.listedFor(place, starts, values)));
+    return listed.flat().map(({ id }) => id);
   }
 
-  /** Reads only the definitions that apply. */
-  async function applicableTo(place: SubjectLocation, lists: readonly StartMode[]): Promise<readonly Definition[]> {
-    const ids = await idsFor(place, lists);
-    const found = await store.getMany(ids.map((key) => ({ entity: 'definition', key })));
+  async function findAllActive(wanted: readonly DefinitionId[]): Promise<readonly Definition[]> {
+    const found = await store.getMany(wanted.map((key) => ({ entity: 'definition', key })));
     return [...found.values()]
       .map(parseStored)
       .flatMap(({ definition, state }) => (state === 'active' ? [definition] : []))
@@ -123,7 +123,7 @@ export function createDefinitions(ports: ChangeLogPorts, vocabulary: Pick<Vocabu
     const entries = changeWrites(ports, by, lines, { record: next.id, sequence: next.version });
     const write = { entity: 'definition', key: next.id, value: toStored(next, state), ifVersion: version } as const;
     await untilWritten(`definition ${next.id}`, async () => {
-      const lists = await scopes.changesFor(next.id, state === 'active' ? next : undefined);
+      const lists = await scopes.changesFor([next.id], async () => (state === 'active' ? [next] : []));
       if ((await store.commit([write, ...lists, ...entries])) === 'committed') return true;
       const present = await find(next.id);
       if (present?.definition.version === version) return undefined;
@@ -144,14 +144,19 @@ export function createDefinitions(ports: ChangeLogPorts, vocabulary: Pick<Vocabu
   }
 
   /**
-   * Updates the scope lists with definitions that the previous version of Baton saved while the current version was
-   * being deployed.
+   * Updates the scope lists with the current IDs of the names in start conditions, and with definitions that an earlier
+   * version of Baton saved.
    */
   async function relist(): Promise<void> {
-    for (const id of await scopes.mismatchedIds()) {
-      const present = await find(id);
-      const lists = await scopes.changesFor(id, present?.state === 'active' ? present.definition : undefined);
-      if (lists.length > 0) await store.commit(lists);
+    const asListed = (found: readonly Definition[]) =>
+      inParallel(1, found, async (each) => (each.startWhen === undefined ? each : resolve(each)));
+    for (const starts of START_MODES) {
+      const stale = await scopes.mismatchedIds(starts, await asListed(await startedBy(starts)));
+      if (stale.length === 0) continue;
+      await untilWritten('scope lists', async () => {
+        const lists = await scopes.changesFor(stale, async () => asListed(await findAllActive(stale)));
+        return lists.length === 0 || (await store.commit(lists)) === 'committed' || undefined;
+      });
     }
   }
 
@@ -171,6 +176,7 @@ export function createDefinitions(ports: ChangeLogPorts, vocabulary: Pick<Vocabu
     list,
     startedBy,
     relist,
+    loadAll,
     automaticFor,
     forSubject,
     idsForSubject,

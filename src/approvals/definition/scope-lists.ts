@@ -1,43 +1,64 @@
 import * as z from 'zod/mini';
+import { defineDocument } from '../../base/ledger/define-document';
 import type { EntityWrite, Store, StoreRef } from '../../base/ports';
 import { type DefinitionId, toDefinitionId } from '../../base/shared/brand';
-import { readOrThrow } from '../../base/shared/parse';
-import type { Subject } from '../../site/subjects/core/model';
-import type { Definition } from '../core/definition';
+import { type DeepReadonly, readOrThrow } from '../../base/shared/parse';
+import { condition } from '../../site/subjects/condition-schema';
+import { fieldsReadBy, mayChange } from '../../site/subjects/core/edit';
+import type { Edit, Subject } from '../../site/subjects/core/model';
+import type { Definition, Scope } from '../core/definition';
 import { inScope, kindsOf } from '../core/scope';
 import { definitionParts } from './definition-contract';
 
-const START_MODES = ['automatic', 'manual'] as const;
+export const START_MODES = ['manual', 'automatic'] as const;
 export type StartMode = (typeof START_MODES)[number];
 
 /** A subject whose project or space may be unknown. */
 export type SubjectLocation = Pick<Subject, 'kind'> & { readonly container?: string | undefined };
 
-type Entry = Pick<Definition, 'id' | 'scope'>;
-type ScopeList = { readonly version: number; readonly entries: readonly Entry[] };
-
-const row = z.object({
-  version: z.number(),
-  data: z.object({
-    v: z.literal(1),
-    entries: z.array(z.object({ id: z.pipe(z.string(), z.transform(toDefinitionId)), scope: definitionParts.scope })),
-  }),
+/** The fields that start conditions read. Missing if they aren't known, so that any field may matter. */
+const fields = z.optional(z.array(z.string()));
+const entry = z.object({
+  id: z.pipe(z.string(), z.transform(toDefinitionId)),
+  scope: definitionParts.scope,
+  fields,
+  /** Missing if the condition is long, or if an earlier version of Baton wrote the list. */
+  startWhen: z.optional(condition),
 });
+const row = z.object({ version: z.number(), data: z.object({ v: z.literal(1), entries: z.array(entry) }) });
+
+/** The scopes and fields of all automatic definitions together. Every product event reads this row. */
+const summary = defineDocument({
+  entity: 'subject',
+  key: 'definitions:summary',
+  schema: z.object({ v: z.literal(1), scope: z.optional(definitionParts.scope), fields }),
+  initial: { v: 1 },
+});
+
+export type ListedDefinition = DeepReadonly<z.output<typeof entry>>;
+type ScopeList = { readonly version: number; readonly entries: readonly ListedDefinition[] };
+type Summary = Partial<Pick<ListedDefinition, 'scope' | 'fields'>>;
+
+/** Keeps a list of several hundred definitions within the size of a row. */
+const MAX_CONDITION_CHARS = 500;
+/** The store counts reads in units of 10 KB. These limits keep the summary well below one unit. */
+const MAX_SUMMARY_KEYS = 200;
+const MAX_SUMMARY_FIELDS = 150;
 
 const refOf = (starts: StartMode) => ({ entity: 'subject', key: `definitions:${starts}` }) as const;
 const startModeOf = ({ startWhen }: Pick<Definition, 'startWhen'>): StartMode =>
   startWhen === undefined ? 'manual' : 'automatic';
 
 /**
- * Lists the active definitions with their scopes, so that one small read by key finds the definitions that apply to a
- * subject. The lists are written together with the definitions. Earlier versions of Baton had no such lists, so the
- * first read creates them.
+ * Lists the active definitions with their scopes and start conditions, so that a read by key finds the definitions that
+ * apply to a subject. The lists and their summary are written together with the definitions. Earlier versions of Baton
+ * had neither, so the first read creates them.
  */
 export function createScopeLists({
   store,
   startedBy,
 }: {
-  store: Pick<Store, 'getEntity' | 'getMany' | 'createEntity'>;
+  store: Pick<Store, 'getEntity' | 'getMany' | 'createEntity' | 'commit'>;
   /** Returns all active definitions with the given start mode. */
   startedBy: (starts: StartMode) => Promise<readonly Definition[]>;
 }) {
@@ -50,50 +71,67 @@ export function createScopeLists({
     const { entity, key } = refOf(starts);
     const value = await store.getEntity(entity, key);
     if (value !== undefined) return parse(value);
-    const entries = (await startedBy(starts)).map(({ id, scope }) => ({ id, scope }));
-    const first = { version: 1, entries };
+    const first = { version: 1, entries: (await startedBy(starts)).map(toEntry) };
     await store.createEntity(entity, key, toValue(first));
     return parse((await store.getEntity(entity, key)) ?? toValue(first));
   }
 
+  /**
+   * Also adds the conditions to a list that an earlier version of Baton wrote. If the commit fails, a concurrent write has
+   * stored a newer summary.
+   */
+  async function createSummary(): Promise<Summary> {
+    const { version, entries: stored } = await load('automatic');
+    const isComplete = stored.every((each) => each.fields !== undefined);
+    const current = isComplete ? [] : (await startedBy('automatic')).map(toEntry);
+    const entries = stored.map((old) => (old.fields ? old : (current.find(({ id }) => id === old.id) ?? old)));
+    await store.commit(writesFor('automatic', { version, entries }));
+    return summaryOf(entries);
+  }
+
   return {
     refs: (lists: readonly StartMode[]): readonly StoreRef[] => lists.map(refOf),
+    summaryRef: summary.ref,
 
-    /** The definitions that may apply to a subject. `values` must have been read with `refs`. */
-    async idsFor(
+    /** Whether any automatic definition may care about this edit. `values` must have been read with `summaryRef`. */
+    async mayConcern(place: SubjectLocation, edit: Edit, values: ReadonlyMap<string, unknown>): Promise<boolean> {
+      const { scope, fields: read } = values.has(summary.ref.key) ? summary.from(values).data : await createSummary();
+      return scope !== undefined && mayApply(scope, place) && (read === undefined || mayChange(edit, read));
+    },
+
+    /** The definitions that may apply to a subject. `values` can hold a list that was read with `refs`. */
+    async listedFor(
       place: SubjectLocation,
       starts: StartMode,
-      values: ReadonlyMap<string, unknown>,
-    ): Promise<readonly DefinitionId[]> {
-      const value = values.get(refOf(starts).key);
+      values?: ReadonlyMap<string, unknown>,
+    ): Promise<readonly ListedDefinition[]> {
+      const value = values?.get(refOf(starts).key);
       const { entries } = value === undefined ? await load(starts) : parse(value);
-      return entries.filter(({ scope }) => mayApply(scope, place)).map(({ id }) => id);
+      return entries.filter(({ scope }) => mayApply(scope, place));
+    },
+
+    /** The definitions that are missing from their list, or listed with another scope or condition. */
+    async mismatchedIds(starts: StartMode, active: readonly Definition[]): Promise<readonly DefinitionId[]> {
+      const { entries } = await load(starts);
+      const listed = new Map(entries.map((each) => [each.id, each]));
+      return active.filter((each) => !isSame(listed.get(each.id), toEntry(each))).map(({ id }) => id);
     },
 
     /**
-     * The definitions that are in the index, but missing from the lists or listed with another scope. The index may
-     * lag.
+     * The writes that list these definitions as `read` returns them, and remove those that it leaves out. The lists
+     * are loaded first, so that the commit fails if one of the definitions is saved in the meantime.
      */
-    async mismatchedIds(): Promise<readonly DefinitionId[]> {
-      const found = await Promise.all(
-        START_MODES.map(async (starts) => {
-          const { entries } = await load(starts);
-          const listed = new Map(entries.map(({ id, scope }) => [id, JSON.stringify(scope)]));
-          return (await startedBy(starts)).filter(({ id, scope }) => listed.get(id) !== JSON.stringify(scope));
-        }),
-      );
-      return [...new Set(found.flat().map(({ id }) => id))];
-    },
-
-    /** The list updates to commit together with a definition. `active` is undefined if the definition is archived. */
-    async changesFor(id: DefinitionId, active: Definition | undefined): Promise<readonly EntityWrite[]> {
+    async changesFor(
+      ids: readonly DefinitionId[],
+      read: () => Promise<readonly Definition[]>,
+    ): Promise<readonly EntityWrite[]> {
       const lists = await Promise.all(START_MODES.map(async (starts) => ({ starts, list: await load(starts) })));
+      const active = await read();
       return lists.flatMap(({ starts, list: { version, entries } }): readonly EntityWrite[] => {
-        const before = entries.find((each) => each.id === id);
-        const after = active !== undefined && startModeOf(active) === starts ? { id, scope: active.scope } : undefined;
-        if (JSON.stringify(before) === JSON.stringify(after)) return [];
-        const next = [...entries.filter((each) => each.id !== id), ...(after === undefined ? [] : [after])];
-        return [{ ...refOf(starts), value: toValue({ version: version + 1, entries: next }), ifVersion: version }];
+        const before = entries.filter(({ id }) => ids.includes(id));
+        const after = active.filter((each) => startModeOf(each) === starts).map(toEntry);
+        if (isSame(before, after)) return [];
+        return writesFor(starts, { version, entries: [...entries.filter(({ id }) => !ids.includes(id)), ...after] });
       });
     },
   };
@@ -101,7 +139,38 @@ export function createScopeLists({
 
 export type ScopeLists = ReturnType<typeof createScopeLists>;
 
+/** The list's version guards the summary too. */
+function writesFor(starts: StartMode, { version, entries }: ScopeList): readonly EntityWrite[] {
+  const list = { ...refOf(starts), value: toValue({ version: version + 1, entries }), ifVersion: version };
+  if (starts === 'manual') return [list];
+  return [list, { ...summary.ref, value: { version: version + 1, data: { v: 1, ...summaryOf(entries) } } }];
+}
+
 const toValue = ({ version, entries }: ScopeList) => ({ version, data: { v: 1, entries } });
 
-const mayApply = (scope: Definition['scope'], { kind, container }: SubjectLocation): boolean =>
+function toEntry({ id, scope, startWhen }: Definition): ListedDefinition {
+  if (startWhen === undefined) return { id, scope };
+  const isShort = JSON.stringify(startWhen).length <= MAX_CONDITION_CHARS;
+  // Parsing puts the members in the order in which a stored entry has them, so that the two can be compared.
+  return entry.parse({ id, scope, fields: fieldsReadBy(startWhen), startWhen: isShort ? startWhen : undefined });
+}
+
+const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
+
+function summaryOf(entries: readonly ListedDefinition[]): Summary {
+  if (entries.length === 0) return {};
+  const all = [...new Set(entries.flatMap((each) => each.fields ?? []))];
+  const isListable = all.length <= MAX_SUMMARY_FIELDS && entries.every((each) => each.fields !== undefined);
+  return { scope: unionOf(entries.map(({ scope }) => scope)), fields: isListable ? all : undefined };
+}
+
+function unionOf(scopes: readonly Scope[]): Scope {
+  const chosen = scopes.filter((scope) => scope.type === 'chosen');
+  const projects = [...new Set(chosen.flatMap((scope) => scope.projects))];
+  const spaces = [...new Set(chosen.flatMap((scope) => scope.spaces))];
+  const isListable = chosen.length === scopes.length && projects.length + spaces.length <= MAX_SUMMARY_KEYS;
+  return isListable ? { type: 'chosen', projects, spaces } : { type: 'global' };
+}
+
+export const mayApply = (scope: Scope, { kind, container }: SubjectLocation): boolean =>
   container === undefined ? kindsOf(scope).includes(kind) : inScope(scope, { kind, container });

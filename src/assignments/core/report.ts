@@ -21,6 +21,8 @@ export type Report = {
   readonly wasOpen?: boolean;
   /** The flag or the security level changed. Events don't include their values. */
   readonly isIncomplete?: boolean;
+  /** The event proves that no field that routing reads has changed. */
+  readonly isUnrelated?: boolean;
 };
 
 /** Creates an assignment that only mirrors the work item in Jira. */
@@ -83,12 +85,12 @@ function wakeIfHidden(t: Transition): Transition {
 const COMPARED = ['key', 'title', 'space', 'assignee', 'progress'] as const;
 
 function isNews({ item: known, search, postponed, unread }: Assignment, report: Report): boolean {
-  const { item, replaced, arrival, isIncomplete } = report;
+  const { item, replaced, arrival, isIncomplete, isUnrelated } = report;
   if (isIncomplete || arrival !== undefined || postponed?.isHidden) return true;
   if (COMPARED.some((name) => item[name] !== known[name])) return true;
   // An edit can change which rule matches waiting work, and can make the router's current read outdated.
   const isSensitive = replaced !== undefined || search?.phase.type === 'waiting' || unread !== undefined;
-  return isSensitive && item.updatedAt > known.updatedAt;
+  return isSensitive && !isUnrelated && item.updatedAt > known.updatedAt;
 }
 
 function continues(assignment: Assignment, { item, replaced, isIncomplete }: Report): boolean {

@@ -5,6 +5,8 @@ import { toAccountId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
 import { NEVER } from '../../base/time/instant';
 import type { WorkItem } from '../../clients/atlassian/jira-work-items';
+import { mayChange, RECORD_FIELDS } from '../../site/subjects/core/edit';
+import type { Edit } from '../../site/subjects/core/model';
 import type { Assignments } from '../assignments';
 import { assignmentId, dueAt } from '../core/assignment';
 import { close } from '../core/observe';
@@ -12,16 +14,20 @@ import { applyReport, open, type Report } from '../core/report';
 import { begin, type Now, type Transition } from '../core/transition';
 import { parseSpace, spaceRef } from '../definition/space-row';
 import type { RoutedSpace } from '../definition/table-schema';
+import type { Tables } from '../definition/tables';
 import { createAssignmentQueries, type StoredAssignment } from '../store';
 import { routingTask } from '../tasks';
 import type { RoutingEvent, WorkItemEvent } from './event';
-import { toReportedItem } from './item';
+import { editableFieldsFor, toReportedItem } from './item';
 
-type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'correlation'> & { assignments: Pick<Assignments, 'records'> };
+type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'correlation'> & {
+  assignments: Pick<Assignments, 'records'>;
+  tables: Pick<Tables, 'version'>;
+};
 
 export type Intake = {
   /** `rows` holds the stored rows that `refsOf` lists for the event. */
-  event(event: RoutingEvent, rows: ReadonlyMap<string, unknown>): Promise<void>;
+  event(event: RoutingEvent, rows: ReadonlyMap<string, unknown>, edit: Edit): Promise<void>;
   /** Processes work items that a search has found. */
   found(space: RoutedSpace, items: readonly WorkItem[]): Promise<void>;
 };
@@ -55,8 +61,17 @@ export function createIntake(deps: Deps): Intake {
       ? !(await records.create(id, { correlation }, t)).repeated
       : (await store.commit([records.stage(stored, t, correlation)])) === 'committed';
 
+  /** The rules are read only for waiting or unread work, because other assignments ignore such edits anyway. */
+  async function isUnrelated(edit: Edit, stored: StoredAssignment | undefined, space: RoutedSpace | undefined) {
+    const { search, unread } = stored?.state ?? {};
+    if (space === undefined || (search?.phase.type !== 'waiting' && unread === undefined)) return false;
+    if (mayChange(edit, RECORD_FIELDS)) return false;
+    const { table } = await deps.tables.version(space.id, space.tableVersion);
+    return !mayChange(edit, editableFieldsFor(space, table.rules));
+  }
+
   return {
-    async event(event, rows) {
+    async event(event, rows, edit) {
       if (!('issue' in event)) {
         return queue.push(
           'commands',
@@ -65,11 +80,12 @@ export function createIntake(deps: Deps): Intake {
       }
       const id = assignmentId(event.issue.id);
       const space = parseSpace(rows.get(spaceRef(event.issue.fields.project.id).key));
+      const stored = rows.has(id) ? records.parse(rows.get(id)) : undefined;
       const how: Update =
         event.eventType === 'avi:jira:deleted:issue'
           ? { change: (t) => close(t, { by: event.atlassianId ?? undefined, isDeleted: true }) }
-          : reporting(toReport(event, space), space);
-      const t = await update(id, rows.has(id) ? records.parse(rows.get(id)) : undefined, how);
+          : reporting({ ...toReport(event, space), isUnrelated: await isUnrelated(edit, stored, space) }, space);
+      const t = await update(id, stored, how);
       // During a burst, if a change gives the router nothing to do, its events are left for the sweep to relay.
       if (t && (t.events.length > 0 || (dueAt(t.next) ?? NEVER) <= t.at)) await alarm.soon([id]);
     },

@@ -29,6 +29,10 @@ export function fieldsFor(
   return [...new Set([...REPORTED_FIELDS, 'security', 'priority', 'reporter', 'parent', 'components', ...own])];
 }
 
+/** The fields whose change can affect routing. */
+export const editableFieldsFor = (...about: Parameters<typeof fieldsFor>): readonly string[] =>
+  fieldsFor(...about).filter((field) => field !== 'updated');
+
 const instantOf = (value: unknown): Instant => Date.parse(String(value)) || 0;
 
 export function toReportedItem(

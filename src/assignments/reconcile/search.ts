@@ -13,8 +13,26 @@ export type Deps = Pick<Ports, 'store' | 'clock'> & {
 };
 type Task = Extract<RoutingTask, { type: 'search-space' }>;
 
-const searches = (minutes: number): Record<Task['what'], string> => ({
-  changed: `(created >= "-${minutes}m" OR assignee CHANGED AFTER "-${minutes}m" OR status CHANGED AFTER "-${minutes}m")`,
+const changesSince = (time: string): readonly string[] => [
+  `(created >= ${time} AND batonWork is EMPTY)`,
+  `assignee CHANGED AFTER ${time}`,
+  `status CHANGED AFTER ${time}`,
+  // Other edits can let waiting work match another rule, and JQL can't search the history of most fields.
+  `(batonWork = unassigned AND updated >= ${time})`,
+];
+
+/** Each result costs a REST point. The state in the property shows which work items Baton already knows to be closed. */
+const NOT_KNOWN_CLOSED = '(batonWork is EMPTY OR batonWork != closed OR statusCategory != Done)';
+
+/** A status map can keep work open in a status of the Done category. */
+const closesWhenDone = ({ doneStatuses, statusMap }: RoutedSpace): boolean =>
+  doneStatuses.every((status) => (statusMap[status] ?? 'closed') === 'closed');
+
+const searches = (space: RoutedSpace, minutes: number): Record<Task['what'], string> => ({
+  changed: [
+    `(${changesSince(`"-${minutes}m"`).join(' OR ')})`,
+    ...(closesWhenDone(space) ? [NOT_KNOWN_CLOSED] : []),
+  ].join(' AND '),
   missed: 'created >= "-26h" AND assignee is EMPTY AND statusCategory != Done',
   assigned: 'assignee is not EMPTY AND statusCategory != Done',
 });
@@ -39,7 +57,7 @@ export function createSearch({ store, clock, jira, tables, intake }: Deps): (tas
     const space = await tables.space(task.space);
     if (!space?.isOn) return undefined;
     const period = task.period ?? (await periodOf(space));
-    const jql = `project = ${space.id} AND ${searches(period.minutes)[task.what]} ORDER BY created ASC`;
+    const jql = `project = ${space.id} AND ${searches(space, period.minutes)[task.what]} ORDER BY created ASC`;
     const { items, cursor } = await jira.searchWorkItems({
       jql,
       fields: REPORTED_FIELDS,

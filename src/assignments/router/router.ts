@@ -5,7 +5,7 @@ import type { AccountId, Instant } from '../../base/shared/brand';
 import { ConflictError, describeError, UnreadableError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import { NEVER } from '../../base/time/instant';
-import type { Commands } from '../commands';
+import type { CheckedClicks, Commands } from '../commands';
 import { peopleCountedFor } from '../core/assignment';
 import { peopleToUncount } from '../core/step';
 import { nextLookAt, type StoredAssignment } from '../store';
@@ -61,8 +61,8 @@ export function createRouter(deps: RouterDeps & { commands: Pick<Commands, 'proc
     let left: ReadonlySet<string> = new Set([...ids, ...(await withMostUrgent(run, due.ids))]);
 
     for (let passes = 0; passes < PASSES && left.size > 0; passes += 1) {
-      const loaded = await deps.commands.processClicks(await loadReadable(run, [...left]), run.isLate);
-      left = await pass(run, sync, loaded, { ids: left, reread, done });
+      const checked = await deps.commands.processClicks(await loadReadable(run, [...left]), run.isLate);
+      left = await pass(run, sync, checked, { ids: left, reread, done });
       if (run.isLate()) break;
     }
     const next = [...done.values()].map(dueAfter);
@@ -99,10 +99,10 @@ type Pass = { readonly ids: ReadonlySet<string>; readonly reread: Set<string>; r
 async function pass(
   run: Run,
   sync: Sync,
-  loaded: readonly StoredAssignment[],
+  { all: loaded, reads }: CheckedClicks,
   { ids, reread, done }: Pass,
 ): Promise<ReadonlySet<string>> {
-  const own = await prepareJobs(run, await sync(loaded, reread));
+  const own = await prepareJobs(run, await sync(loaded, reread, reads));
   const relieved = new Set(own.flatMap(({ transition }) => peopleToUncount(transition.next)));
   const woken = await loadReadable(
     run,

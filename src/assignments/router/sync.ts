@@ -6,6 +6,7 @@ import { inParallel } from '../../base/shared/parallel';
 import type { WorkItem } from '../../clients/atlassian/jira-work-items';
 import { idOf } from '../../site/subjects/field-value';
 import type { Assignment, Item } from '../assignment-schema';
+import type { CheckedClicks } from '../commands';
 import { isUnwritten, peopleCountedFor, spaceKeyOf } from '../core/assignment';
 import { confirmWrite, forbidWrite } from '../core/observe';
 import { refuseHolder } from '../core/review';
@@ -29,7 +30,12 @@ export type Synced = {
 };
 
 /** `reread` lists assignments to compare with Jira even though no change is known. */
-export type Sync = (all: readonly StoredAssignment[], reread: ReadonlySet<string>) => Promise<readonly Synced[]>;
+export type Sync = (
+  all: readonly StoredAssignment[],
+  reread: ReadonlySet<string>,
+  clickReads?: ClickReads,
+) => Promise<readonly Synced[]>;
+type ClickReads = CheckedClicks['reads'];
 
 /** Jira accepts 50 writes a second. Writes over this limit are scheduled for later, so no run loads them needlessly. */
 const WRITES_PER_RUN = 40;
@@ -37,6 +43,9 @@ const WRITE_PAUSE_MS = 15_000;
 const AT_ONCE = 8;
 /** How long Jira may keep returning stale data after it sends an event. */
 const READ_LAG_MS = 60_000;
+
+/** The read that checked a click also serves as the read before the write, if it is at most this old. */
+const FRESH_READ_MS = 2_000;
 
 /** Reads work items and writes their assignees. If time runs out, the remaining ones are left out of the result. */
 export function createSync(run: Run): Sync {
@@ -84,16 +93,23 @@ export function createSync(run: Run): Sync {
       const before = reread.has(stored.id) ? withAccessRecheck(unchanged(stored)) : unchanged(stored);
       // While events are waiting to be relayed, the property hasn't been written yet.
       const checksProperty = reread.has(stored.id) && stored.owed.length === 0;
-      try {
-        const synced = await syncOne(before, (await fetched).get(stored.state.item.id), checksProperty);
-        done.set(keyOf(stored), synced);
-      } catch (error) {
-        done.set(keyOf(stored), {
-          stored,
-          transition: run.postpone(before.transition, error, stored.state.postponed?.since),
-        });
-      }
+      await finish(before, async () => syncOne(before, (await fetched).get(stored.state.item.id), checksProperty));
     });
+  }
+
+  async function finish({ stored, transition }: Synced, sync: () => Promise<Synced>): Promise<void> {
+    try {
+      done.set(keyOf(stored), await sync());
+    } catch (error) {
+      done.set(keyOf(stored), { stored, transition: run.postpone(transition, error, stored.state.postponed?.since) });
+    }
+  }
+
+  /** Writes the assignee of accepted work. The read lacks the fields that rules need, so it isn't passed on. */
+  async function writeAfterClick(stored: StoredAssignment, read: ReturnType<ClickReads['get']>): Promise<void> {
+    if (read === undefined || !isUnwritten(stored.state) || run.clock.now() - read.at > FRESH_READ_MS) return;
+    const before = unchanged(stored);
+    await finish(before, async () => ({ ...(await syncOne(before, read.workItem, false)), workItem: undefined }));
   }
 
   const lagsBehind = (read: Item, known: Item): boolean =>
@@ -173,14 +189,17 @@ export function createSync(run: Run): Sync {
     });
   }
 
-  return async (all, reread) => {
+  return async (all, reread, clickReads) => {
     const toRead: StoredAssignment[] = [];
     for (const stored of all.filter((each) => !done.has(keyOf(each)))) {
       if (!(await needsRead(stored, reread))) done.set(keyOf(stored), unchanged(stored));
       else if (!isUnwritten(stored.state) || mayWrite()) toRead.push(stored);
       else deferWrite(stored);
     }
-    if (toRead.length > 0) await readAll(toRead, reread);
+    const due = toRead.filter(({ id }) => !reread.has(id));
+    await inParallel(AT_ONCE, due, (stored) => writeAfterClick(stored, clickReads?.get(stored.id)));
+    const left = toRead.filter((stored) => !done.has(keyOf(stored)));
+    if (left.length > 0) await readAll(left, reread);
     return all.flatMap((stored) => done.get(keyOf(stored)) ?? []);
   };
 }

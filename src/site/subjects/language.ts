@@ -1,8 +1,10 @@
 import * as z from 'zod/mini';
 import { definePinnedDocument } from '../../base/ledger/define-document';
 import type { Ports, ProductRequest } from '../../base/ports';
+import { toAccountId } from '../../base/shared/brand';
 import { lazily } from '../../base/shared/lazily';
 import { createJira, type Jira } from '../../clients/atlassian/jira';
+import { createDailyCache } from './daily-cache';
 
 export const languageDocument = definePinnedDocument({
   entity: 'lease',
@@ -24,7 +26,7 @@ export type PinnedJira = Jira & { pinnedLanguage(): Promise<string | undefined> 
  * stored. `readRows` returns rows that include `languageDocument`.
  */
 export function createPinnedJira(
-  { store, jira: api }: Pick<Ports, 'store' | 'jira'>,
+  { store, clock, jira: api }: Pick<Ports, 'store' | 'clock' | 'jira'>,
   readRows: () => Promise<ReadonlyMap<string, unknown>>,
 ): PinnedJira {
   const pinnedLanguage = lazily(async () => {
@@ -42,5 +44,11 @@ export function createPinnedJira(
     asApp: async (request) => api.asApp(await pin(request)),
     asUser: async (request) => api.asUser(await pin(request)),
   });
-  return { ...jira, pinnedLanguage };
+  const cached = createDailyCache({ store, clock });
+  return {
+    ...jira,
+    pinnedLanguage,
+    siteUrl: lazily(() => cached('site:url', z.string(), jira.siteUrl)),
+    ownAccount: lazily(async () => toAccountId(await cached('site:own-account', z.string(), jira.ownAccount))),
+  };
 }

@@ -1,7 +1,9 @@
 import * as z from 'zod/mini';
 import { defineTask } from '../../base/ledger/task';
 import { toAccountId } from '../../base/shared/brand';
-import { type KnownSubjectEvent, type ReportedChange, SUBJECT_KINDS, type SubjectEvent } from './core/model';
+import { PAGE_BODY } from './core/edit';
+import { type Edit, type KnownSubjectEvent, type ReportedChange, SUBJECT_KINDS, type SubjectEvent } from './core/model';
+import { toWorkItemEdit } from './work-item-edit';
 
 const anyEvent = z.looseObject({ eventType: z.string() });
 const subject = z.object({ kind: z.enum(SUBJECT_KINDS), id: z.string() });
@@ -14,6 +16,12 @@ const told = z.object({
   added: facts,
   removed: facts,
 });
+const edit = z.object({
+  fields: z.optional(z.array(z.string())),
+  facts: z.optional(facts),
+  toggled: z.optional(facts),
+  title: z.optional(z.string()),
+});
 /** A product event in the queue. */
 export const subjectTask = defineTask(
   z.discriminatedUnion('type', [
@@ -24,6 +32,8 @@ export const subjectTask = defineTask(
       copyOf: z.optional(z.string()),
       properties: z.optional(properties),
       told: z.optional(told),
+      edit: z.optional(edit),
+      missedSince: z.optional(z.number()),
     }),
     z.object({ type: z.literal('subject-deleted'), subject, dedupeKey: z.string() }),
     z.object({ type: z.literal('project-deleted'), project: z.string() }),
@@ -47,6 +57,7 @@ const about = {
     id: z.pipe(z.union([z.string(), z.number()]), z.transform(String)),
     type: z.literal('page'),
     status: z.optional(z.string()),
+    title: z.catch(z.optional(z.string()), undefined),
     version: z.optional(z.looseObject({ number: z.number() })),
     space: z.optional(z.looseObject({ key: z.string() })),
   }),
@@ -81,6 +92,7 @@ const labelEvent = z.looseObject({
 type PageEvent = z.infer<typeof pageEvent>;
 type LabelEvent = z.infer<typeof labelEvent>;
 
+const EDITS = new Set(['avi:confluence:updated:page', 'avi:confluence:snapshotted:page']);
 const DELETIONS = new Set(['avi:confluence:trashed:page', 'avi:confluence:deleted:page']);
 
 /** https://developer.atlassian.com/platform/forge/events-reference/confluence/ */
@@ -108,8 +120,15 @@ function toPageChange(event: PageEvent): KnownSubjectEvent | undefined {
     container: to,
     copyOf: event.originContentId,
   } as const;
-  if (from === undefined || to === undefined || from === to) return changed;
+  if (from === undefined || to === undefined || from === to) return { ...changed, edit: toPageEdit(event) };
   return { ...changed, told: { ...changeOf(event), added: { space: [to] }, removed: { space: [from] } } };
+}
+
+/** Other events can make a page new to Baton, so only an edit of a later version rules anything out. */
+function toPageEdit({ eventType, content: { title, version, space } }: PageEvent): Edit {
+  const known = space && { space: [space.key] };
+  const isEdit = EDITS.has(eventType) && title !== undefined && (version?.number ?? 0) > 1;
+  return isEdit ? { fields: [PAGE_BODY], facts: known, title } : { facts: known };
 }
 
 /** Adding or removing a label doesn't change the content, but it can make a condition true. */
@@ -122,6 +141,7 @@ function toLabelChange(event: LabelEvent): KnownSubjectEvent {
     subject: { kind: 'page', id: content.id },
     container: content.space?.key,
     told: { ...changeOf(event, label.name), added, removed },
+    edit: { fields: ['labels'], toggled: named },
   };
 }
 
@@ -154,7 +174,7 @@ function parseAttachmentEvent(event: unknown): KnownSubjectEvent | undefined {
   const attachment = attachmentEvent.safeParse(event).data?.attachment;
   if (attachment === undefined || attachment.container.status === 'draft') return undefined;
   const subject = { kind: 'page', id: attachment.container.id } as const;
-  return { type: 'subject-changed', subject, container: attachment.space?.key };
+  return { type: 'subject-changed', subject, container: attachment.space?.key, edit: { fields: [PAGE_BODY] } };
 }
 
 const issueEvent = z.looseObject({
@@ -168,8 +188,9 @@ const issueEvent = z.looseObject({
 });
 
 /**
- * Jira also reports assignments as updates. The changes themselves are read from the work item's history, because
- * events can be lost or out of order. https://developer.atlassian.com/platform/forge/events-reference/jira/
+ * Jira also reports assignments as updates. The changelog only tells whether an edit matters. The changes themselves are
+ * read from the work item's history, because events can be lost or out of order.
+ * https://developer.atlassian.com/platform/forge/events-reference/jira/
  */
 function parseWorkItemEvent(event: unknown): KnownSubjectEvent | undefined {
   const parsed = issueEvent.safeParse(event);
@@ -185,6 +206,7 @@ function parseWorkItemEvent(event: unknown): KnownSubjectEvent | undefined {
         container: issue.key?.replace(/-\d+$/, ''),
         copyOf: clonedFrom?.id,
         properties: parsed.data.payloadIncludeProperties ?? undefined,
+        edit: toWorkItemEdit(event),
       };
 }
 

@@ -13,7 +13,7 @@ export function createProducts(ports: Ports, { countsApiUse }: Config) {
   const count = countsApiUse ? createCounter(ports) : (api: ProductApi) => api;
   return {
     quota,
-    jira: createPinnedJira({ store, jira: guard(count(ports.jira)) }, readRows),
+    jira: createPinnedJira({ ...ports, jira: guard(count(ports.jira)) }, readRows),
     confluenceApi: guard(count(ports.confluence)),
   };
 }

@@ -2,7 +2,6 @@ import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
 import type { Clock, Store } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
-import { DAY_MS } from '../../base/shared/durations';
 import { lazily, lazilyFor } from '../../base/shared/lazily';
 import { nameKey } from '../../base/shared/names';
 import { inParallel } from '../../base/shared/parallel';
@@ -17,6 +16,7 @@ import {
   type UnmatchedName,
   unmatchedNames,
 } from './core/naming';
+import { createDailyCache } from './daily-cache';
 import type { PinnedJira } from './language';
 
 type Deps = {
@@ -40,26 +40,15 @@ export type Vocabulary = {
 
 const ENGLISH = 'en-US';
 const AT_ONCE = 4;
-/** The store accepts values up to 240 KiB. A longer list is read from Jira each time. */
-const MAX_CACHED_BYTES = 200_000;
 
 const languageList = z.array(z.string());
 const valueList = z.array(z.tuple([z.string(), z.string()]));
 type ReadList = (field: TranslatedField, language: string) => Promise<Readonly<z.output<typeof valueList>>>;
 
 export function createVocabulary({ store, clock, jira }: Deps): Vocabulary {
-  async function cachedForADay<T>(about: string, schema: z.ZodMiniType<T>, read: () => Promise<T>): Promise<T> {
-    const key = `vocabulary:${createHash('sha256').update(about).digest('hex')}`;
-    const entry = z.object({ v: z.literal(1), expiresAt: z.number(), list: z.unknown() });
-    const known = entry.safeParse((await store.getMany([{ key }])).get(key)).data;
-    const cached = schema.safeParse(known?.list);
-    if (known !== undefined && known.expiresAt > clock.now() && cached.success) return cached.data;
-
-    const value = { v: 1, expiresAt: clock.now() + DAY_MS, list: await read() };
-    const fits = Buffer.byteLength(JSON.stringify(value)) <= MAX_CACHED_BYTES;
-    if (fits) await store.setMany([{ key, value }], DAY_MS / 1_000);
-    return value.list;
-  }
+  const cached = createDailyCache({ store, clock });
+  const cachedForADay: typeof cached = (about, schema, read) =>
+    cached(`vocabulary:${createHash('sha256').update(about).digest('hex')}`, schema, read);
 
   const siteLanguages = lazily(() =>
     Promise.all([jira.pinnedLanguage(), jira.ownLanguage('asApp'), jira.siteLanguage()]),

@@ -5,7 +5,7 @@ import type { Jira } from '../../clients/atlassian/jira';
 import type { ChangedField, WorkItem, WorkItemHistory } from '../../clients/atlassian/jira-work-items';
 import { workItemContent } from './content/work-item-content';
 import { CLOSED_SINCE, type Closure, isClosedAfter } from './core/closure';
-import { FACT_OF } from './core/fact-fields';
+import { factNamesOf } from './core/fact-fields';
 import type { Facts, PastState, PeopleField, SubjectState } from './core/model';
 import { isTranslated, TRANSLATED_FIELDS } from './core/naming';
 import { idOf, peopleOf, personOf, textsOf } from './field-value';
@@ -94,17 +94,7 @@ export function toWorkItemState({ id, key, fields, names }: WorkItem, url: strin
 }
 
 const factsOf = (values: ReadonlyMap<string, readonly string[]>): Facts =>
-  Object.fromEntries(
-    [...values].flatMap(([field, found]) => {
-      const name = FACT_OF.get(field);
-      return name === undefined
-        ? [[`field:${field}`, found]]
-        : [
-            [`field:${field}`, found],
-            [name, found],
-          ];
-    }),
-  );
+  Object.fromEntries([...values].flatMap(([field, found]) => factNamesOf(field).map((fact) => [fact, found])));
 
 function idFactsOf(fields: WorkItem['fields']): Facts {
   const ids = TRANSLATED_FIELDS.map((field) => [field, textsOf(idOf(fields[field]))] as const);

@@ -53,6 +53,9 @@ const expectedOf = ({ eventType, content }: Payload) => {
   return KNOWN[eventType] ?? 'unsupported';
 };
 
+/** The edit has tests of its own. */
+const withoutEdit = (event: unknown) => ({ ...parseSubjectEvent(event), edit: undefined });
+
 describe.skipIf(SAMPLES.length === 0)('documented Atlassian events', () => {
   it('include every event that Baton handles except moves, copies, live docs and deleted projects', () => {
     const types = new Set([...SAMPLES.map(([, { eventType }]) => eventType), 'avi:jira:softdeleted:project']);
@@ -125,7 +128,7 @@ describe('a work item event', () => {
       unsupported('avi:jira:deleted:issue'),
     ],
   ])('%s', (_what, event, expected) => {
-    expect(parseSubjectEvent(event)).toEqual(expected);
+    expect(withoutEdit(event)).toEqual(expected);
   });
 });
 
@@ -195,7 +198,7 @@ describe('a page event', () => {
     ['is ignored for a blog post', onPage('updated:page', { content: { id: '1', type: 'blogpost' } }), undefined],
     ['is ignored if the page was only viewed', onPage('viewed:page'), undefined],
   ])('%s', (_what, event, expected) => {
-    expect(parseSubjectEvent(event)).toEqual(expected ?? unsupported(event.eventType));
+    expect(withoutEdit(event)).toEqual(expected ?? unsupported(event.eventType));
   });
 
   it('has a new deduplication key each time the page is trashed', () => {
@@ -222,4 +225,18 @@ it.each([
   ['undefined', undefined],
 ])('rejects %s as a queued subject task', (_what, task) => {
   expect(subjectTask.schema.safeParse(task).data).toBeUndefined();
+});
+
+it.each([
+  ['updated:page', 2, ['body']],
+  ['snapshotted:page', 2, ['body']],
+  ['updated:page', 1, undefined],
+  ['restored:page', 2, undefined],
+  ['permissions_updated:page', 2, undefined],
+])('reads %s of version %i as a change of %j', (name, number, fields) => {
+  const content = { id: '50001', type: 'page', title: 'Policy', version: { number } };
+
+  const event = parseSubjectEvent({ eventType: `avi:confluence:${name}`, eventCreatedDate: '2026-10-12', content });
+
+  expect(event.type === 'subject-changed' && event.edit?.fields).toEqual(fields);
 });

@@ -9,3 +9,6 @@ export const FACT_OF = new Map([
 /** The field that a fact comes from. Undefined for the project and the space. */
 export const fieldOf = (fact: string): string | undefined =>
   fact.startsWith('field:') ? fact.slice('field:'.length) : [...FACT_OF].find(([, name]) => name === fact)?.[0];
+
+/** The names by which conditions can refer to a field. */
+export const factNamesOf = (field: string): readonly string[] => [`field:${field}`, FACT_OF.get(field) ?? []].flat();

@@ -158,6 +158,18 @@ export type Effect =
   /** If `public` is set, customers of a service project can read the comment too. */
   | { readonly type: 'comment'; readonly text: string; readonly public?: boolean };
 
+/** What an event proves about a change. Anything that is missing here may have changed, and may have any value. */
+export type Edit = {
+  /** The IDs of all fields that changed. A page has `body` and `labels`. */
+  readonly fields?: readonly string[] | undefined;
+  /** Some of the facts after the change. A fact without a value has an empty list. */
+  readonly facts?: Facts | undefined;
+  /** For some of the facts that changed, all values that were added or removed. */
+  readonly toggled?: Facts | undefined;
+  /** The title of a page after the change. */
+  readonly title?: string | undefined;
+};
+
 export type KnownSubjectEvent =
   | {
       readonly type: 'subject-changed';
@@ -170,6 +182,9 @@ export type KnownSubjectEvent =
       readonly properties?: Readonly<Record<string, unknown>> | undefined;
       /** Set only for pages. For work items, Baton reads the history instead. */
       readonly told?: ReportedChange;
+      readonly edit?: Edit | undefined;
+      /** Set if a search stands in for an event that may have been lost. It covers the changes since this time. */
+      readonly missedSince?: Instant | undefined;
     }
   | { readonly type: 'subject-deleted'; readonly subject: SubjectKey; readonly dedupeKey: string }
   /** Jira sends no events for the work items of a deleted project. */

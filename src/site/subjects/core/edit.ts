@@ -1,0 +1,80 @@
+import { FLAG, isLogged } from './changelog';
+import { type Condition, factsOf, holds } from './condition';
+import { fieldOf } from './fact-fields';
+import type { Edit } from './model';
+import { isTranslated } from './naming';
+
+/** Returns undefined for a fact whose values aren't known. */
+export type KnownFacts = (fact: string) => readonly string[] | undefined;
+
+type FactCondition = Extract<Condition, { readonly fact: string }>;
+
+/** A change of these fields concerns every approval and assignment. The summary is the title that messages show. */
+export const RECORD_FIELDS: readonly string[] = ['summary', 'assignee', 'status', FLAG];
+
+/** The part of a page that stands for its text and the files that it embeds. */
+export const PAGE_BODY = 'body';
+
+/** The filter for product events. It returns false only if the event proves that none of the fields has changed. */
+export function mayChange({ fields: changed }: Edit, fields: readonly string[]): boolean {
+  const isRuledOut = (field: string) => (isLogged(field) || field === PAGE_BODY) && changed?.includes(field) === false;
+  return changed === undefined || !fields.every(isRuledOut);
+}
+
+export const fieldsReadBy = (condition: Condition): readonly string[] => [
+  ...new Set(factsOf(condition).map((fact) => fieldOf(fact) ?? fact)),
+];
+
+/** Whether the edit may have changed the result of any part of the condition. */
+export function mayAffect(edit: Edit, condition: Condition): boolean {
+  switch (condition.op) {
+    case 'all':
+    case 'any':
+      return edit.fields === undefined || condition.of.some((each) => mayAffect(edit, each));
+    case 'not':
+      return mayAffect(edit, condition.of);
+    case 'is':
+      return mayChange(edit, fieldsReadBy(condition)) && mayHold(condition, (fact) => edit.toggled?.[fact]);
+    case 'exists':
+    case 'at-least':
+    case 'below':
+      return mayChange(edit, fieldsReadBy(condition));
+  }
+}
+
+/** False only if the known facts make the condition false, whatever the other facts are. */
+export const mayHold = (condition: Condition, known: KnownFacts): boolean => resultOf(condition, known) !== false;
+
+function resultOf(condition: Condition, known: KnownFacts): boolean | undefined {
+  switch (condition.op) {
+    case 'all':
+    case 'any': {
+      const decisive = condition.op === 'any';
+      const parts = condition.of.map((each) => resultOf(each, known));
+      if (parts.includes(decisive)) return decisive;
+      return parts.includes(undefined) ? undefined : !decisive;
+    }
+    case 'not': {
+      const part = resultOf(condition.of, known);
+      return part === undefined ? undefined : !part;
+    }
+    case 'is':
+    case 'exists':
+    case 'at-least':
+    case 'below':
+      return resultOfFact(condition, known);
+  }
+}
+
+function resultOfFact(condition: FactCondition, known: KnownFacts): boolean | undefined {
+  const { fact } = condition;
+  const values = known(fact);
+  if (values === undefined) return undefined;
+  const isMatch = holds(condition, { [fact]: values });
+  if (condition.op !== 'is' || !isTranslated(fieldOf(fact)) || values.length === 0) return isMatch;
+
+  // Events name these values in their author's language, so a name alone settles nothing.
+  const [wanted = [], ids = []] = [condition.ids, known(`id:${fact}`)];
+  if (ids.some((id) => wanted.includes(id))) return true;
+  return isMatch || wanted.length === 0 || ids.length === 0 ? undefined : false;
+}
