@@ -63,6 +63,23 @@ describe('a pause', () => {
   });
 });
 
+it.each([429, 503])('retries a task no earlier than a %i response asks', async (status) => {
+  story = await openStory();
+  await story.define('Sign-off', [step(['ben'])]);
+  await story.start('Sign-off');
+  const { jira, clock } = story.sandbox;
+  const [from, calledAt] = [clock.now(), new Set<number>()];
+  await story.sandbox.jira.edit('SHOP-1', { fields: { summary: 'Release something else' } }, PEOPLE.ada.accountId);
+  jira.fetch = async () => {
+    calledAt.add((clock.now() - from) / 1_000);
+    return new Response(null, { status, headers: { 'retry-after': '200' } });
+  };
+
+  await story.settle(8);
+
+  expect([...calledAt]).toEqual([0, 200, 400]);
+});
+
 describe('during a pause', () => {
   it('a click is answered once, outlasts its deadline, and counts right after the reset', async () => {
     await pausedWithApproval({ deadline: { dueInMinutes: 15, onExpiry: 'reject' } });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { CLAIM_MS, isHeld, takeClaim } from '../../../src/base/ledger/claim';
-import { judge, type Verdict } from '../../../src/base/ledger/judge';
-import { PermanentError, TransientError, UnknownOutcomeError } from '../../../src/base/shared/errors';
+import { judge, taskDelaySeconds, type Verdict } from '../../../src/base/ledger/judge';
+import { PausedError, PermanentError, TransientError, UnknownOutcomeError } from '../../../src/base/shared/errors';
 
 const NOW = 1_000_000;
 const transient = new TransientError('502');
@@ -71,3 +71,18 @@ describe('a claim', () => {
 function giveUp(reason: string): Verdict {
   return { type: 'give-up', reason };
 }
+
+describe('the delay of a failed task', () => {
+  const paused = new PausedError(NOW, { retryAfterMs: 70_000, backgroundRetryAfterMs: 400_000 });
+
+  it.each<[string, Error, boolean, number]>([
+    ['is the usual one if no wait was asked for', transient, false, 4],
+    ['is the usual one if a shorter wait was asked for', rateLimited(1_000), false, 4],
+    ['is the wait that was asked for, rounded up', rateLimited(120_100), true, 121],
+    ['is at most what Forge allows', rateLimited(3_540_000), false, 900],
+    ['ends soon after a pause', paused, false, 70],
+    ['ends later after a pause for background work', paused, true, 400],
+  ])('%s', (_title, error, isBackground, seconds) => {
+    expect(taskDelaySeconds(error, 4, { isBackground })).toBe(seconds);
+  });
+});
