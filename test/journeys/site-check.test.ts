@@ -193,6 +193,42 @@ describe('results', () => {
     expect(await rowOf('page-access')).toMatchObject({ status: 'works' });
   });
 
+  /** Replaces a product's answer to the requests whose URL contains `path`. */
+  function answerWith(product: 'jira' | 'confluence', path: string, body: object, status = 200): void {
+    const twin = story.sandbox[product];
+    const { fetch } = twin;
+    twin.fetch = async (request, caller) =>
+      request.url.includes(path) ? Response.json(body, { status }) : fetch(request, caller);
+  }
+
+  it.each([
+    ['groups-hidden', 'jira', '/group/member', {}, 403],
+    ['address-missing', 'jira', '/email/bulk', [], 200],
+    ['checks-wrong', 'confluence', '/permission/check', { hasPermission: false }, 200],
+  ] as const)('reports %s, also after the daily run', async (fault, product, path, body, status) => {
+    answerWith(product, path, body, status);
+    await run();
+    await story.hours(25);
+
+    expect(await report()).toContain(`FAILED (${fault},`);
+  });
+
+  it('drops an earlier success if it can’t read the answer', async () => {
+    await run();
+    answerWith('jira', '/user/bulk', { unexpected: true });
+    await run();
+
+    expect(await rowOf('people')).toMatchObject({ status: 'not-checked' });
+  });
+
+  it('fails a task that runs after more than two minutes', async () => {
+    story.sandbox.faults.add([{ at: 'queue:deliver:commands', kind: 'delay', delayMs: 150_000 }]);
+    await run();
+    await story.settle(3);
+
+    expect(await report()).toContain('FAILED (tasks-slow,');
+  });
+
   it('keeps waiting from the first lost task when the check is run again', async () => {
     story.sandbox.assumptions.set('tasks', true);
     await run();
