@@ -26,6 +26,7 @@ const LABEL = '/wiki/rest/api/content/{id}/label';
  * and the label `policy`.
  */
 const CASES: Case[] = [
+  [`GET ${API}/pages`, `${API}/pages?status=current&sort=-modified-date&limit=10`, 200],
   [`GET ${API}/pages/{id}`, `${API}/pages/50001?body-format=storage`, 200],
   [`GET ${API}/pages/{id}`, `${API}/pages/50001?body-format=atlas_doc_format`, 200],
   [`GET ${API}/pages/{id}`, `${API}/pages/1`, 404],
