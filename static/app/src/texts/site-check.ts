@@ -51,3 +51,22 @@ export const siteCheckTexts = {
     notCreated: 'Couldn’t create the report',
   },
 };
+
+export const usageTexts = {
+  title: 'Jira API use this hour',
+  what: 'the API use',
+  total: (points: number): string =>
+    points === 0 ? 'Almost no points' : `About ${plural(points, '# point', '# points')}`,
+  since: (time: string): string => `by this site since ${time}`,
+  causes: { panels: 'Panels and lists', approvals: 'Approvals', routing: 'Routing', background: 'Background tasks' },
+  shared: (quota: string): string => `All sites that use Baton share ${quota} points an hour.`,
+  share: (percent: number): string =>
+    `This site used ${percent < 1 ? 'less than 1' : `about ${Math.round(percent)}`}% of them.`,
+  about: 'About the limit',
+  explanation: [
+    'Atlassian counts points for each of Baton’s requests to Jira and Confluence, such as 2 for reading a work item. The count restarts every hour.',
+    'When few points are left, background tasks wait. When none are left, Baton pauses until the next hour, and then catches up. Decisions made in Slack are saved in the meantime.',
+    'These figures are estimated from a sample of requests. Baton can’t see how many points each of the other sites uses.',
+  ],
+  atlassian: 'Read Atlassian’s rules',
+};

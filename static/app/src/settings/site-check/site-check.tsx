@@ -6,6 +6,7 @@ import { CopyField } from '../copy-field';
 import { CheckList } from './check-list';
 import styles from './site-check.module.css';
 import { Summary } from './summary';
+import { Usage } from './usage';
 import type { Report } from './use-report';
 import type { SiteCheckState } from './use-site-check';
 
@@ -42,6 +43,7 @@ export const SiteCheck = ({ check: { results, run, isRunning }, report }: Props)
             <Summary view={view} isRunning={isRunning} />
             <CheckList checks={view.checks} />
           </section>
+          <Usage />
         </div>
       </div>
     )}

@@ -18,7 +18,7 @@ export function useSiteCheck(): SiteCheckState {
     ...query('site-check/get'),
     refetchInterval: ({ state: { data } }) => data?.ok === true && data.value.isRunning && POLL_MS,
   });
-  const run = useChange('site-check/run', { updates: 'site-check/get' });
+  const run = useChange('site-check/run', { updates: 'site-check/get', outdates: ['site/usage'] });
   const view = results.data?.ok ? results.data.value : undefined;
   return { results, view, run, isRunning: run.isPending || view?.isRunning === true };
 }
