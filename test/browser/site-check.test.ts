@@ -1,12 +1,16 @@
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
+import { createSandbox } from '../../sandbox/sandbox';
 import { storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { activate, button } from './keys';
 import { addressOf, pageForEach, press } from './page';
 import { THEMES, WIDTHS } from './views';
 
-const opened = pageForEach({ path: '/mail' });
+const opened = pageForEach({
+  path: '/mail',
+  open: () => createSandbox({ clock: 'running', port: 0, env: { COUNT_API_USE: 'on' }, log: () => undefined }),
+});
 
 const PEOPLE_CHECK = 'Looking up people in Jira';
 
@@ -71,7 +75,7 @@ describe('the tab', () => {
     async function runCommand(): Promise<void> {
       const command = await page.getByLabel('Test call', { exact: true }).inputValue();
       const [url = '', body, ...headers] = (command.match(/'[^']*'/g) ?? []).map((part) => part.slice(1, -1)).reverse();
-      await fetch(url, { method: 'POST', body, headers: headers.map((header) => header.split(': ')) });
+      await fetch(url, { method: 'POST', body, headers: Object.fromEntries(headers.map((each) => each.split(': '))) });
     }
 
     await activate(page, 'Show test call');
@@ -88,14 +92,16 @@ describe('the tab', () => {
     const story = storyOf(opened.sandbox);
     // Starts in a new hour, so that the count can't restart during the test.
     opened.sandbox.clock.advance(opened.sandbox.quota.state().resetsAt - opened.sandbox.clock.now());
-    for (let loads = 0; loads < 60; loads += 1) {
+    for (let loads = 0; loads < 120; loads += 1) {
       await story.panel();
       opened.sandbox.clock.advance(100);
     }
+    // The samples are read through an index, which lags.
+    opened.sandbox.clock.advance(10_000);
     const page = await open('health/site-check');
     const card = page.getByRole('region', { name: 'Jira API use this hour' });
 
-    await card.getByText(/^About \d+ points$/).waitFor();
+    await card.getByText(/^About [\d,]+ points$/).waitFor();
     expect(await card.textContent()).toMatch(/Panels and lists[1-9].*share 65,000 points an hour/);
     await activate(card, 'About the limit');
     await card.getByText('Baton pauses until the next hour').waitFor();

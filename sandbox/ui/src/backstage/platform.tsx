@@ -86,7 +86,7 @@ function Assumptions(): ReactElement {
                 type="checkbox"
                 checked={set.isPending && set.variables.name === name ? set.variables.broken : broken}
                 onChange={({ target }) => set.mutate({ name, broken: target.checked })}
-              />{' '}
+              />
               {label}
             </label>
           </li>

@@ -9,9 +9,15 @@ export const NoticeContext = createContext<ReactNode>(null);
 /** True on the pages for admins, which explain a pause in full. */
 export const SettingsContext = createContext(false);
 
-type Props = { title: string; lead?: string; children?: ReactNode };
+type Props = {
+  title: string;
+  lead?: string;
+  /** True if the page renders `PageNotices` itself, below its tabs. */
+  hasOwnNotices?: boolean;
+  children?: ReactNode;
+};
 
-export const PageHeading = ({ title, lead, children }: Props): ReactElement => (
+export const PageHeading = ({ title, lead, hasOwnNotices, children }: Props): ReactElement => (
   <>
     <header className={styles.heading}>
       <hgroup>
@@ -20,6 +26,12 @@ export const PageHeading = ({ title, lead, children }: Props): ReactElement => (
       </hgroup>
       {children}
     </header>
+    {hasOwnNotices ? null : <PageNotices />}
+  </>
+);
+
+export const PageNotices = (): ReactElement => (
+  <>
     <PauseNotice details={useContext(SettingsContext) ? frameTexts.pause : undefined} />
     {useContext(NoticeContext)}
   </>

@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import { useNavigation } from '../../frame/navigation';
-import { PageHeading } from '../../frame/page-heading';
+import { PageHeading, PageNotices } from '../../frame/page-heading';
 import { Sections } from '../../frame/sections';
 import { settingsTexts } from '../../texts/settings';
 import { siteCheckTexts } from '../../texts/site-check';
@@ -18,7 +18,7 @@ export function HealthPage(): ReactElement {
   const siteCheck = { check: useSiteCheck(), report: useReport() };
   return (
     <>
-      <PageHeading title={settingsTexts.titles.health}>
+      <PageHeading title={settingsTexts.titles.health} hasOwnNotices>
         {below[0] === 'site-check' && <SiteCheckActions {...siteCheck} />}
       </PageHeading>
       <Sections
@@ -29,7 +29,9 @@ export function HealthPage(): ReactElement {
           { id: 'site-check', label: siteCheckTexts.title, content: <SiteCheck {...siteCheck} /> },
           { id: 'switches', label: switches, content: <Switches /> },
         ]}
-      />
+      >
+        <PageNotices />
+      </Sections>
     </>
   );
 }

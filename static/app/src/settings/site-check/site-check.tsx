@@ -13,7 +13,7 @@ import type { SiteCheckState } from './use-site-check';
 type Props = { check: SiteCheckState; report: Report };
 
 /** The buttons beside the page's heading. */
-export function SiteCheckActions({ check: { view, run, isRunning }, report }: Props): ReactNode {
+export function SiteCheckActions({ check: { view, run }, report }: Props): ReactNode {
   if (view === undefined) return null;
   function start(): void {
     report.dismiss();
@@ -24,7 +24,7 @@ export function SiteCheckActions({ check: { view, run, isRunning }, report }: Pr
       <Button isLoading={report.request.isPending} onClick={report.copy}>
         {texts.report.copy}
       </Button>
-      <Button appearance="primary" isLoading={isRunning} onClick={start}>
+      <Button appearance="primary" isLoading={run.isPending} onClick={start}>
         {texts.run}
       </Button>
     </>
