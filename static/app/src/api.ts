@@ -2,7 +2,7 @@ import { makeInvoke, requestConfluence, requestJira, router, showFlag, view } fr
 import { QueryClient, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { AdminApi, Answer, HelpApi, UserApi } from '../../../src/app/contract';
 import { createPause } from './pause';
-import { idleMs } from './polling/activity';
+import { idleMs } from './polling/idle';
 import { pollAfterMs, RECOVERY_MS } from './polling/schedule';
 import { AppError, PausedError, ProductError, pauseMs, shouldRetry } from './retries';
 import { sharedTexts } from './texts/shared';

@@ -2,7 +2,7 @@ import { events, view } from '@forge/bridge';
 import { useEffect, useRef } from 'react';
 import type { AssignmentView } from '../../../../src/app/contract';
 import { ask, outdate } from '../api';
-import { noteActivity } from '../polling/activity';
+import { noteActivity } from '../polling/idle';
 import { reloadWatched } from '../polling/watch';
 
 /**

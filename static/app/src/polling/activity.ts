@@ -1,13 +1,5 @@
+import { idleMs, noteActivity } from './idle';
 import { ACTIVE_MS } from './schedule';
-
-let activeAt = performance.now();
-
-/** The time since the page was opened, shown again, or used. */
-export const idleMs = (): number => performance.now() - activeAt;
-
-export function noteActivity(): void {
-  activeAt = performance.now();
-}
 
 /** Calls `onReturn` when the viewer switches back to the page, or uses it after a long break. */
 export function watchActivity(onReturn: () => void): void {

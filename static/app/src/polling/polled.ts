@@ -1,7 +1,7 @@
 import type { QueryState } from '@tanstack/react-query';
 import { MINUTE_MS } from '../../../../src/base/shared/durations';
 import { queries } from '../api';
-import { idleMs } from './activity';
+import { idleMs } from './idle';
 import { pollAfterMs, RECOVERY_MS } from './schedule';
 
 type State<T> = Pick<QueryState<T>, 'data' | 'error' | 'dataUpdateCount'>;
