@@ -21,7 +21,7 @@ import type { ApprovalQueries } from './store';
 import { unhandledTrigger } from './subject-changes';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'log'> & {
-  quota: Pick<Quota, 'lowUntil'>;
+  quota: Pick<Quota, 'yieldIfLow'>;
   jira: Pick<Jira, 'searchWorkItems'>;
   definitions: Pick<Definitions, 'automaticFor'>;
   queries: Pick<ApprovalQueries, 'byIds' | 'hasAny'>;
@@ -53,8 +53,8 @@ const WITH_APPROVAL = 'batonStates in (pending, approved)';
  */
 export function createMissedEventSearch({ store, clock, log, quota, jira, definitions, queries, backlog }: Deps) {
   return async function searchForMissedEvents(): Promise<void> {
-    // The next run covers this hour too.
-    if ((await quota.lowUntil()) !== undefined) return;
+    // Skipping isn't enough: the job runs at the same minute of each hour, when the quota may always be low.
+    await quota.yieldIfLow();
     const automatic = await definitions.automaticFor({ kind: 'work-item' });
     const clauses = [
       ...((await queries.hasAny()) ? [{ strict: WITH_APPROVAL, lenient: WITH_APPROVAL }] : []),

@@ -26,6 +26,8 @@ const routing = z.discriminatedUnion('type', [
     cursor: maybeText,
     /** When the first page was read, and how far it looked back. */
     period: z.optional(z.object({ at: z.number(), minutes: z.number() })),
+    /** When the previous page was read. */
+    readAt: z.optional(z.number()),
   }),
   z.object({ type: z.literal('refresh-routing'), scope: z.object({ pool: maybeText, space: maybeText }) }),
 ]);

@@ -263,17 +263,56 @@ describe('near the limit', () => {
     expect(dueAt()).toBeGreaterThan(story.sandbox.clock.now());
   });
 
-  it('the search for lost events waits for the reset', async () => {
-    const work = await openWorkStory({ options: { startAt: Date.UTC(2026, 9, 12, 10, 30) } });
+  const nextHourlyJob = () =>
+    story.sandbox.state().schedules.find(({ module }) => module.includes('hour'))?.nextRunAt ?? 0;
+  const loseEvents = () => story.sandbox.faults.add([{ at: 'event:*', kind: 'lost', times: 1_000 }]);
+  const SEARCHED_MS = 11 * MINUTE_MS;
+  /** The hourly job then runs in the middle of the hour, long after the reset. */
+  const options = { startAt: Date.UTC(2026, 9, 12, 10, 30) };
+
+  it('the search for unrouted work waits for the reset, and no longer', async () => {
+    const work = await openWorkStory({ options });
     story = work;
-    await travelTo(Date.UTC(2026, 9, 12, 11, 1));
-    story.sandbox.faults.add([{ at: 'event:*', kind: 'lost' }]);
+    await travelTo(nextHourlyJob() - MINUTE_MS);
+    loseEvents();
     await work.report();
     await runLow();
+    const { resetsAt } = story.sandbox.quota.state();
 
-    await travelTo(Date.UTC(2026, 9, 12, 11, 59));
+    await travelTo(resetsAt - 1);
     expect(work.read('ben')).toEqual([]);
-    await story.settle(12);
+    await travelTo(resetsAt + SEARCHED_MS);
     expect(work.read('ben')).toHaveLength(1);
+  });
+
+  it('the search for missed starts waits for the reset, and no longer', async () => {
+    story = await openStory(options);
+    await story.define('Legal', [step(['ben'])], { startWhen: { op: 'is', fact: 'label', values: ['legal'] } });
+    await travelTo(nextHourlyJob() - MINUTE_MS);
+    loseEvents();
+    await story.editItem('SHOP-1', PEOPLE.dev.accountId, { labels: ['legal'] });
+    await runLow();
+    const { resetsAt } = story.sandbox.quota.state();
+
+    await travelTo(resetsAt - 1);
+    expect(story.stored('approval')).toEqual([]);
+    await travelTo(resetsAt + SEARCHED_MS);
+    expect(story.stored('approval')).toHaveLength(1);
+  });
+
+  it('a search that has to wait between two pages misses nothing', async () => {
+    const work = await openWorkStory({ rule: { mode: 'shadow' }, options });
+    story = work;
+    await travelTo(nextHourlyJob() + MINUTE_MS);
+    loseEvents();
+    for (const count of [50, 51]) await work.report(count);
+    const before = story.stored('assignment').length;
+    await travelTo(nextHourlyJob() + 5_000);
+    expect(story.stored('assignment').length - before).toSatisfy((found: number) => found > 0 && found < 101);
+    await runLow();
+
+    await travelTo(story.sandbox.quota.state().resetsAt + SEARCHED_MS + MINUTE_MS);
+
+    expect(story.stored('assignment')).toHaveLength(before + 101);
   });
 });

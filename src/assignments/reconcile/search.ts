@@ -53,7 +53,14 @@ export function createSearch({ store, clock, jira, tables, intake }: Deps): (tas
     return { at, minutes: Math.ceil((at - from) / 60_000) + OVERLAP_MINUTES };
   }
 
-  return async (task) => {
+  /** The query counts back from the present, so a page that has waited, as for a pause, would skip the oldest changes. */
+  function restartIfLate(task: Task): Task {
+    const isLate = task.what === 'changed' && clock.now() - (task.readAt ?? clock.now()) > OVERLAP_MINUTES * 60_000;
+    return isLate ? { type: task.type, space: task.space, what: task.what } : task;
+  }
+
+  return async (queued) => {
+    const task = restartIfLate(queued);
     const space = await tables.space(task.space);
     if (!space?.isOn) return undefined;
     const period = task.period ?? (await periodOf(space));
@@ -65,7 +72,7 @@ export function createSearch({ store, clock, jira, tables, intake }: Deps): (tas
       cursor: task.cursor,
     });
     await intake.found(space, items);
-    if (cursor !== undefined) return { ...task, cursor, period };
+    if (cursor !== undefined) return { ...task, cursor, period, readAt: clock.now() };
     if (task.what === 'changed')
       await store.setMany([{ key: searchedKey(space.id), value: period.at }], LONGEST_GAP_SECONDS);
     return undefined;
