@@ -46,9 +46,7 @@ function subscribedToAll(): string {
 }
 
 it.skipIf(files.includes(undefined))('handles every official event sample with any part missing', async () => {
-  const { sandbox, start, editItem } = await openStory({ manifest: subscribedToAll() });
-  // The first event on a site stores the summary of its definitions.
-  await editItem('SHOP-2', PEOPLE.ada.accountId, { summary: 'Edited' });
+  const { sandbox, start } = await openStory({ manifest: subscribedToAll() });
   await start('Release approval');
   // The hourly job writes its own rows meanwhile.
   const stored = () =>

@@ -73,7 +73,10 @@ export function createScopeLists({
     if (value !== undefined) return parse(value);
     const first = { version: 1, entries: (await startedBy(starts)).map(toEntry) };
     await store.createEntity(entity, key, toValue(first));
-    return parse((await store.getEntity(entity, key)) ?? toValue(first));
+    const list = parse((await store.getEntity(entity, key)) ?? toValue(first));
+    // Otherwise each event of the site's first bulk change would try to create the summary.
+    if (starts === 'automatic') await store.createEntity(entity, summary.ref.key, toSummaryValue(list));
+    return list;
   }
 
   /**
@@ -143,10 +146,12 @@ export type ScopeLists = ReturnType<typeof createScopeLists>;
 function writesFor(starts: StartMode, { version, entries }: ScopeList): readonly EntityWrite[] {
   const list = { ...refOf(starts), value: toValue({ version: version + 1, entries }), ifVersion: version };
   if (starts === 'manual') return [list];
-  return [list, { ...summary.ref, value: { version: version + 1, data: { v: 1, ...summaryOf(entries) } } }];
+  return [list, { ...summary.ref, value: toSummaryValue({ version: version + 1, entries }) }];
 }
 
 const toValue = ({ version, entries }: ScopeList) => ({ version, data: { v: 1, entries } });
+
+const toSummaryValue = ({ version, entries }: ScopeList) => ({ version, data: { v: 1, ...summaryOf(entries) } });
 
 function toEntry({ id, scope, startWhen }: Definition): ListedDefinition {
   if (startWhen === undefined) return { id, scope };

@@ -9,9 +9,12 @@ const entry = z.object({ v: z.literal(1), expiresAt: z.number(), list: z.unknown
 
 /** Keeps facts about the site that rarely change, so that reading them costs REST points only once a day. */
 export const createDailyCache =
-  ({ store, clock }: { store: Pick<Store, 'getMany' | 'setMany'>; clock: Clock }) =>
+  (
+    { store, clock }: { store: Pick<Store, 'getMany' | 'setMany'>; clock: Clock },
+    readRows = (key: string) => store.getMany([{ key }]),
+  ) =>
   async <T>(key: string, schema: z.ZodMiniType<T>, read: () => Promise<T>): Promise<T> => {
-    const known = entry.safeParse((await store.getMany([{ key }])).get(key)).data;
+    const known = entry.safeParse((await readRows(key)).get(key)).data;
     const cached = schema.safeParse(known?.list);
     if (known !== undefined && known.expiresAt > clock.now() && cached.success) return cached.data;
 

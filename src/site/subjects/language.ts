@@ -14,6 +14,10 @@ export const languageDocument = definePinnedDocument({
     ({ v: 1, language: await jira.ownLanguage('asApp') }) as const,
 });
 
+const SITE_URL = { key: 'site:url' };
+const OWN_ACCOUNT = { key: 'site:own-account' };
+export const JIRA_REFS = [languageDocument.ref, SITE_URL, OWN_ACCOUNT];
+
 /** Paths whose responses contain names of types, statuses, priorities or resolutions. */
 const TRANSLATED =
   /^rest\/api\/3\/(issue\/[^/]+(\/transitions|\/editmeta)?|search\/jql|priority|project\/.+\/statuses)$/;
@@ -23,7 +27,7 @@ export type PinnedJira = Jira & { pinnedLanguage(): Promise<string | undefined> 
 /**
  * Creates a Jira client whose responses are always in the same language, whoever the caller is: the language of Baton's
  * account at first use. Forcing English instead would break the names and fingerprints that non-English sites have
- * stored. `readRows` returns rows that include `languageDocument`.
+ * stored. `readRows` returns rows that include `JIRA_REFS`.
  */
 export function createPinnedJira(
   { store, clock, jira: api }: Pick<Ports, 'store' | 'clock' | 'jira'>,
@@ -44,11 +48,11 @@ export function createPinnedJira(
     asApp: async (request) => api.asApp(await pin(request)),
     asUser: async (request) => api.asUser(await pin(request)),
   });
-  const cached = createDailyCache({ store, clock });
+  const cached = createDailyCache({ store, clock }, readRows);
   return {
     ...jira,
     pinnedLanguage,
-    siteUrl: lazily(() => cached('site:url', z.string(), jira.siteUrl)),
-    ownAccount: lazily(async () => toAccountId(await cached('site:own-account', z.string(), jira.ownAccount))),
+    siteUrl: lazily(() => cached(SITE_URL.key, z.string(), jira.siteUrl)),
+    ownAccount: lazily(async () => toAccountId(await cached(OWN_ACCOUNT.key, z.string(), jira.ownAccount))),
   };
 }

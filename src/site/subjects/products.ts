@@ -3,12 +3,12 @@ import type { Ports, ProductApi } from '../../base/ports';
 import { lazily } from '../../base/shared/lazily';
 import { createQuota, quotaDocument } from '../../clients/atlassian/quota';
 import { createCounter } from '../../clients/atlassian/usage';
-import { createPinnedJira, languageDocument } from './language';
+import { createPinnedJira, JIRA_REFS } from './language';
 
-/** Every call to Jira or Confluence goes through these. The quota and the language are read together, on first use. */
+/** Every call to Jira or Confluence goes through these. The quota and the site's facts are read together, on first use. */
 export function createProducts(ports: Ports, { countsApiUse }: Config) {
   const { store } = ports;
-  const readRows = lazily(() => store.getMany([quotaDocument.ref, languageDocument.ref]));
+  const readRows = lazily(() => store.getMany([quotaDocument.ref, ...JIRA_REFS]));
   const { quota, guard } = createQuota(ports, readRows);
   const count = countsApiUse ? createCounter(ports) : (api: ProductApi) => api;
   return {
