@@ -30,7 +30,10 @@ console.error = () => {};
 process.env.COUNT_API_USE = 'off';
 cacheImports();
 
-/** An optional argument limits the run to one key of `named`, or to `cold`, the first request of a cold process. */
+/**
+ * An optional argument limits the run to one key of `named`, or to `cold`, the first request of a cold process. `hour`
+ * and `bulk` are the two halves of `site`.
+ */
 const [, , only] = process.argv;
 const named: Record<string, readonly (() => readonly Section[] | Promise<readonly Section[]>)[]> = {
   site: [countSite, countBulkEdit],
