@@ -194,7 +194,10 @@ describe('a product event', () => {
       false,
     ],
   ])('for a subject without approvals %s', async (_what, definitions, event, expected) => {
-    expect(await isConcerned(givenEngine({ definitions }), event)).toBe(expected);
+    const engine = givenEngine({ definitions });
+
+    // The first event stores the summary of the definitions, and the second reads it.
+    expect([await isConcerned(engine, event), await isConcerned(engine, event)]).toEqual([expected, expected]);
   });
 
   it.each([changed, deleted])('is handled if the subject has an approval: $type', async (event) => {

@@ -31,13 +31,13 @@ const row = z.object({ version: z.number(), data: z.object({ v: z.literal(1), en
 const summary = defineDocument({
   entity: 'subject',
   key: 'definitions:summary',
-  schema: z.object({ v: z.literal(1), scope: z.optional(definitionParts.scope), fields }),
-  initial: { v: 1 },
+  schema: z.object({ v: z.literal(1), scope: definitionParts.scope, fields }),
+  initial: { v: 1, scope: { type: 'global' } },
 });
 
 export type ListedDefinition = DeepReadonly<z.output<typeof entry>>;
 type ScopeList = { readonly version: number; readonly entries: readonly ListedDefinition[] };
-type Summary = Partial<Pick<ListedDefinition, 'scope' | 'fields'>>;
+type Summary = Pick<ListedDefinition, 'scope' | 'fields'>;
 
 /** Keeps a list of several hundred definitions within the size of a row. */
 const MAX_CONDITION_CHARS = 500;
@@ -99,7 +99,7 @@ export function createScopeLists({
     /** Whether any automatic definition may care about this edit. `values` must have been read with `summaryRef`. */
     async mayConcern(place: SubjectLocation, edit: Edit, values: ReadonlyMap<string, unknown>): Promise<boolean> {
       const { scope, fields: read } = values.has(summary.ref.key) ? summary.from(values).data : await createSummary();
-      return scope !== undefined && mayApply(scope, place) && (read === undefined || mayChange(edit, read));
+      return mayApply(scope, place) && (read === undefined || mayChange(edit, read));
     },
 
     /** The definitions that may apply to a subject. `values` can hold a list that was read with `refs`. */
@@ -163,7 +163,6 @@ function toEntry({ id, scope, startWhen }: Definition): ListedDefinition {
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
 
 function summaryOf(entries: readonly ListedDefinition[]): Summary {
-  if (entries.length === 0) return {};
   const all = [...new Set(entries.flatMap((each) => each.fields ?? []))];
   const isListable = all.length <= MAX_SUMMARY_FIELDS && entries.every((each) => each.fields !== undefined);
   return { scope: unionOf(entries.map(({ scope }) => scope)), fields: isListable ? all : undefined };
