@@ -1,12 +1,13 @@
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import type { Answer, SiteCheckView } from '../../../../../src/app/contract';
 import { query, useChange } from '../../api';
+import { polled } from '../../polling/polled';
 
 const QUICK_POLL_MS = 2_000;
 const SLOW_POLL_MS = 15_000;
 
 /** The test task usually reports within seconds. Each poll costs API points, so a longer wait polls less often. */
-function pollAfterMs({ isRunning, checkedAt = 0 }: SiteCheckView): number | false {
+function intervalOf({ isRunning, checkedAt = 0 }: SiteCheckView): number | false {
   if (!isRunning) return false;
   return Date.now() - checkedAt < SLOW_POLL_MS ? QUICK_POLL_MS : SLOW_POLL_MS;
 }
@@ -23,7 +24,7 @@ export type SiteCheckState = {
 export function useSiteCheck(): SiteCheckState {
   const results = useQuery({
     ...query('site-check/get'),
-    refetchInterval: ({ state: { data } }) => data?.ok === true && pollAfterMs(data.value),
+    ...polled<Answer<SiteCheckView>>(({ data }) => data?.ok === true && intervalOf(data.value)),
   });
   const run = useChange('site-check/run', { updates: 'site-check/get', outdates: ['site/usage'] });
   const view = results.data?.ok ? results.data.value : undefined;
