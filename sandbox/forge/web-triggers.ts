@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import type { Documents } from '../documents';
 import { toJson } from './answers';
-import type { BrokenPlatform } from './broken-platform';
 import type { Functions } from './functions';
 import type { Manifest, WebTriggerModule } from './manifest';
 import { digest, type Site } from './site';
@@ -21,7 +20,7 @@ type Deps = {
   site: Site;
   functions: Functions;
   documents: Documents;
-  broken: BrokenPlatform;
+  broken: { receive(call: WebTriggerCall, module: string): WebTriggerCall };
   origin(): string;
 };
 
