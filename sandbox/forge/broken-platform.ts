@@ -7,8 +7,6 @@ import type { WebTriggerCall } from './web-triggers';
 
 type Deps = { assumptions: Assumptions; clock: SandboxClock; manualClock: boolean };
 
-export type BrokenPlatform = ReturnType<typeof createBrokenPlatform>;
-
 /** How Forge misbehaves while an assumption about it is broken. Otherwise these functions have no effect. */
 export function createBrokenPlatform({ assumptions: { isBroken }, clock, manualClock }: Deps) {
   function bodyOf({ headers, body }: WebTriggerCall): string | undefined {
