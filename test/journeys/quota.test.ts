@@ -94,6 +94,24 @@ describe('during a pause', () => {
     expect((await story.approval()).state).toBe('approved');
   });
 
+  it.each([
+    ['reject', 'expired'],
+    ['approve', 'approved'],
+  ])('a refused "%s" in the panel leaves the step %s at a deadline that approves', async (decision, state) => {
+    story = await openStory();
+    await story.define('Sign-off', [step(['ben'], { deadline: { dueInMinutes: 15, onExpiry: 'approve' } })]);
+    await story.start('Sign-off');
+    await story.settle(1);
+    const { id: approvalId } = await story.approval();
+    exhaust();
+
+    const answer = await story.onItem('approvals/decide', 'ben', { approvalId, decision, requestId: 'request-2' });
+    expect(answer).toMatchObject({ ok: false, pausedUntil: RESET });
+
+    await travelTo(RESET + 15 * MINUTE_MS);
+    expect((await story.approval()).state).toBe(state);
+  });
+
   it('a request waits, and then arrives with its title', async () => {
     story = await openStory();
     const definitionId = await story.define('Sign-off', [step(['ben', 'dev'])]);

@@ -172,8 +172,20 @@ export function createActionCalls(deps: PanelContext) {
           comment: comment?.trim() || undefined,
           options,
         };
-        // Older front ends don't send `seen`. They always showed the stored content, so that is the default.
-        return apply(viewer, input, (approval) => ({ type: 'decide', ...decided, seen: seen ?? seenOf(approval) }));
+        const receivedAt = clock.now();
+        try {
+          // Older front ends don't send `seen`. They always showed the stored content, so that is the default.
+          return await apply(viewer, input, (approval) => ({
+            type: 'decide',
+            ...decided,
+            seen: seen ?? seenOf(approval),
+          }));
+        } catch (error) {
+          // A rejection that fails because of an outage or a pause must not count as consent at the deadline.
+          const stored = await deps.approvals.load(input.approvalId);
+          if (stored !== undefined) await deps.approvals.noteRefused(stored, decided, receivedAt);
+          throw error;
+        }
       },
     }),
 

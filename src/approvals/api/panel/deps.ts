@@ -25,7 +25,7 @@ export type Deps = {
   clock: Clock;
   correlation: string;
   words: ReasonTexts;
-  approvals: Pick<Approvals, 'load' | 'begin'>;
+  approvals: Pick<Approvals, 'load' | 'begin' | 'noteRefused'>;
   storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   definitions: Pick<Definitions, 'load' | 'list' | 'forSubject'>;
   dryRun: RunDry;
