@@ -58,6 +58,15 @@ const CALLS: readonly [name: string, as: 'app' | 'person', routes: readonly stri
   ['spaces', 'person', ['GET /spaces'], (confluence) => confluence.spaces()],
   ['mayRead', 'app', ['POST v1'], (confluence) => confluence.mayRead('50001', toAccountId(ADA))],
   ['licenseOf', 'app', ['GET v1'], (confluence) => confluence.licenseOf(toAccountId(ADA))],
+  ['findPeople', 'person', ['GET v1'], (confluence) => confluence.findPeople('Ben')],
+  ['isConnected', 'app', ['GET /spaces'], (confluence) => confluence.isConnected()],
+  [
+    'pageLocationAsUser',
+    'person',
+    ['GET /pages/{id}', 'GET /spaces/{id}'],
+    (confluence) => confluence.pageLocationAsUser('50001'),
+  ],
+  ['recentPages', 'app', ['GET /pages'], (confluence) => confluence.recentPages(10)],
   ['spaceIdOf', 'app', ['GET /pages/{id}'], (confluence) => confluence.spaceIdOf('50001')],
   ['readersOf', 'app', ['GET /spaces/{id}/permissions'], (confluence) => confluence.readersOf(SPACE.id)],
   [

@@ -94,8 +94,20 @@ const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: A
   ],
 ];
 
-it('lists every client method in the CALLS table', () => {
-  expect(CALLS.map(([name]) => name).toSorted()).toEqual(Object.keys(jiraOverTwin().jira).toSorted());
+/** Each of these finds a group or project first, and then reads from it. */
+const PROBES = ['mayReadGroups', 'mayReadRoles'] as const;
+
+it('lists every client method in the CALLS or PROBES table', () => {
+  const named = [...CALLS.map(([name]) => name), ...PROBES];
+
+  expect(named.toSorted()).toEqual(Object.keys(jiraOverTwin().jira).toSorted());
+});
+
+it.each(PROBES)('%s sends two reads as the app', async (name) => {
+  const { jira, calls } = jiraOverTwin();
+
+  expect(await jira[name]()).toBe(true);
+  expect(calls.map(({ as, request }) => `${as} ${request.method}`)).toEqual(['app GET', 'app GET']);
 });
 
 describe('the client method', () => {
