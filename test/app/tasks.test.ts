@@ -1,7 +1,6 @@
 import { globSync, readFileSync } from 'node:fs';
 import { expect, it, vi } from 'vitest';
 import { createDispatch } from '../../src/app/tasks';
-import { gather } from '../../src/features/module';
 import { givenApp } from '../support/given-app';
 import { TASKS } from '../support/tasks';
 
@@ -10,8 +9,7 @@ it('has exactly one handler for every task that the source defines', async () =>
   const handled = TASKS.map((task) => vi.spyOn(task, 'handledBy'));
   const services = await givenApp().app.services();
 
-  createDispatch(services);
-  await gather(services.modules, (each) => each.tasks?.(services));
+  await createDispatch(services).runCommand({ type: 'from-a-later-version' });
 
   expect(source.join('').match(/= defineTask\(/g)).toHaveLength(TASKS.length);
   expect(handled.map(({ mock }) => mock.calls.length)).toEqual(TASKS.map(() => 1));

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import { FAILED } from '../../src/messaging/bridge/words';
 import { openApi } from '../support/api-client';
 import { wordsOf } from '../support/slack-reading';
 import { accepted, openStory, PEOPLE, RETURN_POLICY, type Story, step } from '../support/story';
@@ -61,6 +62,13 @@ describe('a pause', () => {
     expect(await story.admin('definitions/list')).not.toHaveProperty('pausedUntil');
     expect((await story.admin('definitions/list')).ok).toBe(true);
   });
+});
+
+it('does not blame the quota if /baton fails for another reason', async () => {
+  story = await openStory();
+  story.sandbox.faults.add([{ at: 'kvs:batch/get', kind: 'server-error' }]);
+
+  expect(await story.command('ben', 'list')).toContain(FAILED);
 });
 
 it.each([429, 503])('retries a task no earlier than a %i response asks', async (status) => {

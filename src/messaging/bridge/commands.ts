@@ -63,6 +63,8 @@ const unknown = (word: string): string => `Baton does not know “${escapeMrkdwn
 
 /** https://docs.slack.dev/interactivity/implementing-slash-commands */
 export function createCommands({ clock, log, senders, inboxOf, linkCode, away, followUp, pause }: Deps): Route {
+  const failureText = async (): Promise<string> => (await pause.refusal()) ?? FAILED;
+
   return async function handle(body, context) {
     const { data } = form.safeParse(Object.fromEntries(new URLSearchParams(body)));
     if (data === undefined) {
@@ -96,8 +98,6 @@ export function createCommands({ clock, log, senders, inboxOf, linkCode, away, f
       return [await failureText()];
     }
   }
-
-  const failureText = async (): Promise<string> => (await pause.refusal()) ?? FAILED;
 
   async function absenceText(word: string, rest: string, sender: Sender, connection: Connection): Promise<string> {
     const day = rest.replace(/^(until|till|on) /, '');
