@@ -13,6 +13,8 @@ const ORDER = {
 
 /** Without this fault, Baton would update Ben's message within a second, before the visitor could click. */
 const EDIT_IS_LOST = { at: 'event:avi:jira:updated:issue', kind: 'lost' };
+/** The hourly search for lost events would do the same, so the next one is skipped. */
+const NO_SEARCH = { at: 'function:run-hourly', kind: 'death', atCall: 1, effect: 'before' };
 
 /** An approver clicks on a message that is outdated after an edit. */
 export function amountChapter(sandbox: SandboxView): Chapter {
@@ -50,7 +52,7 @@ export function amountChapter(sandbox: SandboxView): Chapter {
       {
         title: 'Hide the next edit',
         hint: 'Don’t approve yet. Jira sometimes fails to tell Baton about an edit.',
-        action: { label: 'Lose the next event', act: () => addFaults([EDIT_IS_LOST]) },
+        action: { label: 'Lose the next event', act: () => addFaults([EDIT_IS_LOST, NO_SEARCH]) },
         done: isRefused || isOvertaken || sandbox.faults.some(({ at }) => at === EDIT_IS_LOST.at),
       },
       {
