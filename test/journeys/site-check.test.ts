@@ -143,7 +143,7 @@ describe('results', () => {
     expect(await idsWith('works')).toEqual(['people', 'names', 'page-access', 'index', 'tasks']);
     expect(await idsWith('failed')).toEqual([]);
     expect(await rowOf('slack')).toMatchObject({ how: expect.stringContaining('Slack isn’t connected') });
-    expect(await rowOf('page-access')).toMatchObject({ evidence: { text: 'Not tested in a folder' } });
+    expect(await rowOf('page-access')).toMatchObject({ evidence: { text: 'Tested, but not in a folder' } });
   });
 
   it('passes every check on a healthy site, and the sandbox can break each', async () => {

@@ -14,7 +14,7 @@ function sortedResults(facts: Facts): readonly (readonly [SiteCheckId, CheckResu
 
 function evidenceOf(id: SiteCheckId, result: Extract<CheckResult, { status: 'works' }>): SiteCheckEvidence {
   const { at, ms, isBelowFolder } = result;
-  if (isBelowFolder === false) return { type: 'text', text: 'Not tested in a folder' };
+  if (isBelowFolder === false) return { type: 'text', text: 'Tested, but not in a folder' };
   if (ms !== undefined) return { type: 'duration', ms };
   return { type: PASSIVE.includes(id) ? 'last' : 'tested', at };
 }
