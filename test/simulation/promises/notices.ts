@@ -205,8 +205,8 @@ export const mayBeMailed = (row: StoredRow): boolean =>
  * Whether the app sent an email after an unconfirmed message, later found the message through a click, and then failed
  * to update it.
  */
-const diedAfterEmail = ({ status, sent, slack }: StoredRow): boolean =>
-  status === 'dead' && sent !== undefined && sent.at / 1_000 > Number(slack?.posted?.ts) + 1;
+const diedAfterEmail = ({ status, sent, slack, lost }: StoredRow): boolean =>
+  status === 'dead' && sent !== undefined && sent.at / 1_000 > Number((slack?.posted ?? lost.at(-1))?.ts) + 1;
 
 function sawAll({ world, begunAt, stage }: Evidence['day'], plan: string, handle: string): boolean {
   const id = stage.plans.find(({ name }) => name === plan)?.place.id ?? '';
