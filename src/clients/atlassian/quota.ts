@@ -61,6 +61,8 @@ export function createQuota(
 ) {
   let learned: Levels | undefined;
   let stoppedUntil: Instant | undefined;
+  /** Every stopped call waits for this, because a function that returns is frozen with its write unfinished. */
+  let storing: Promise<unknown> | undefined;
 
   async function levels(): Promise<Levels> {
     const rows = await readRows();
@@ -74,7 +76,8 @@ export function createQuota(
     return reset - clock.now() + Math.round(share * spreadMs);
   }
 
-  function stop(until: Instant): never {
+  async function stop(until: Instant): Promise<never> {
+    await storing;
     stoppedUntil = until;
     throw new PausedError(until, {
       retryAfterMs: delayAfter(until, RESUME_MS),
@@ -87,7 +90,7 @@ export function createQuota(
     const known = await levels();
     if (covers(learned ?? known, signal)) return;
     learned = including(learned ?? known, signal, clock.now());
-    await untilWritten('quota', async () => {
+    storing = untilWritten('quota', async () => {
       const { version, data } = await quotaDocument.load(store);
       if (covers(data, signal)) return true;
       if (!(await quotaDocument.save(store, { version, data: including(data, signal, clock.now()) }))) return undefined;
@@ -95,6 +98,7 @@ export function createQuota(
       else log.info('quota-low', { until: signal.until });
       return true;
     }).catch((error: unknown) => log.warn('quota-not-noted', describeError(error)));
+    await storing;
   }
 
   async function send(call: () => Promise<ProductResponse>): Promise<ProductResponse> {
@@ -102,7 +106,7 @@ export function createQuota(
       if (!(cause instanceof TransientError)) throw cause;
       throw new NotSentError(cause.message, { cause, retryAfterMs: cause.retryAfterMs });
     });
-    if (clock.now() < emptyUntil) stop(emptyUntil);
+    if (clock.now() < emptyUntil) return stop(emptyUntil);
     const response = await call();
     const signal = quotaSignalOf(response, clock.now());
     if (signal !== undefined) await remember(signal);
