@@ -12,6 +12,7 @@ import type { PauseTexts } from './pause';
 import type { Enqueue, FollowUp } from './requests/enqueue';
 import type { Click, HomeClick, Sender, Submission } from './requests/parse';
 import { answer, jsonAnswer, type SlackAnswer } from './requests/requests';
+import type { SlackTask } from './requests/tasks';
 import { errorsAnswer, formWithError, isGone, loadingView, textView } from './views';
 import { CLICK_AGAIN, NO_FORM } from './words';
 
@@ -163,8 +164,19 @@ export function createForms(deps: Deps) {
     if (outcome === 'failed') return formWithError(submission, text);
     const input = refused?.input;
     if (input !== undefined && entries.has(input)) return errorsAnswer({ [input]: text });
-    const written = outcome === 'refused' ? [...entries.values()].flatMap((each) => each.text ?? []) : [];
-    return jsonAnswer({ response_action: 'update', view: textView(title, text, written.join('\n\n')) });
+    const typed = outcome === 'refused' ? [...entries.values()].flatMap((each) => each.text ?? []) : [];
+    const written = typed.join('\n\n');
+    await returnText({ type: 'refusal', id: commandId, to: { team, user }, text, written });
+    return jsonAnswer({ response_action: 'update', view: textView(title, text, written) });
+  }
+
+  /** The form shows the typed text too, but the late answer to an earlier submission of it can replace that view. */
+  async function returnText(task: Extract<SlackTask, { type: 'refusal' }>): Promise<void> {
+    try {
+      if (task.written?.trim()) await enqueue(task);
+    } catch (error) {
+      log.warn('follow-up-not-queued', { task: task.type, ...describeError(error) });
+    }
   }
 
   return { openForm, openFilled, fill, submitted };
