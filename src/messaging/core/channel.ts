@@ -64,6 +64,10 @@ export function openChannelRequests(
 /** The request that a reply is posted under. */
 export const parentRequestOf = ({ step, round }: Planned): Planned => ({ kind: 'channel-request', step, round });
 
+/** The requests that `openChannelOutcomes` looks up for these rows. */
+export const parentRequestsOf = (all: readonly Planned[]): readonly Planned[] =>
+  all.filter(({ kind }) => kind === 'channel-outcome').map(parentRequestOf);
+
 /**
  * The channel replies that exist or have to be created. If several steps asked in one channel, the outcome is posted
  * under the last request. Progress is posted under its own step's request.

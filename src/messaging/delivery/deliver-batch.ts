@@ -22,6 +22,7 @@ import {
   openChannelOutcomes,
   openChannelRequests,
   parentRequestOf,
+  parentRequestsOf,
   unknownMembers,
   withAudience,
   withChannel,
@@ -159,10 +160,9 @@ export function createBatchDelivery(deps: Deps) {
       prefer,
       ids: snapshot.accountsIn(all.filter((each) => preferOf(each) === prefer)),
     }));
-    const related = all.flatMap((each): Planned[] => (each.kind === 'channel-outcome' ? [parentRequestOf(each)] : []));
     const values = await store.getMany(
       distinctRefs([
-        ...rows.refsTo(record, [...all, ...channelRequestsFor(snapshot, all), ...related]),
+        ...rows.refsTo(record, [...all, ...channelRequestsFor(snapshot, all), ...parentRequestsOf(all)]),
         ...reach.flatMap(({ ids, prefer }) => people.refs(ids, prefer)),
         ...preferences.refs(accountsIn(all.map(({ recipient }) => recipient))),
         ...pauses.refs(teams),

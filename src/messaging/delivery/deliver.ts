@@ -1,7 +1,14 @@
 import { isFormer } from '../../base/shared/brand';
 import { inChunks, inParallel } from '../../base/shared/parallel';
 import { parseOrThrow } from '../../base/shared/parse';
-import { destinationOf, isInChannel, openChannelOutcomes, openChannelRequests, withChannel } from '../core/channel';
+import {
+  destinationOf,
+  isInChannel,
+  openChannelOutcomes,
+  openChannelRequests,
+  parentRequestsOf,
+  withChannel,
+} from '../core/channel';
 import type { Site } from '../core/delivery';
 import type { Planned } from '../core/model';
 import type { Plan, Snapshot } from '../core/notifier';
@@ -52,7 +59,10 @@ export function createDelivery(deps: Deps) {
   /** Writes the rows before their tasks are queued, so that the sweep finds them even if a task is lost. */
   async function writeRows(snapshot: Snapshot, all: readonly Planned[], site: Site): Promise<readonly Planned[]> {
     const { record } = snapshot;
-    const existing = rows.existing(record, await store.getMany(rows.refsTo(record, all)));
+    const existing = rows.existing(
+      record,
+      await store.getMany(rows.refsTo(record, [...all, ...parentRequestsOf(all)])),
+    );
     const requests = openChannelRequests(snapshot, all, { site, existing });
     const others = [...openChannelOutcomes(all, existing), ...all.filter((each) => !isInChannel(each))];
 

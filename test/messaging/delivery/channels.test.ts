@@ -550,6 +550,19 @@ describe('the outcome in a channel', () => {
     expect(await outcome()).toMatchObject({ progress: { status: 'sent' }, slack: { team: 'T1', channel, thread } });
   });
 
+  it('is posted below the first request, if the many rounds after it never reached the channel', async () => {
+    const returned = [decision(ADA, 'request-changes'), resubmission(asker(RITA), alone.approval.basis)];
+    const approved = snapshotOf([ADA], ...Array(15).fill(returned).flat(), decision(ADA));
+    const { notify, moveTo, outcome, runQueue } = given({ snapshot: alone });
+    await notify(alone, [MADE]);
+    moveTo(approved);
+
+    await notify(approved, [OVER]);
+    await runQueue();
+
+    expect((await outcome())?.progress.status).toBe('sent');
+  });
+
   it('is posted below the last request if several steps used the channel', async () => {
     const steps = [userStep([ADA]), userStep([BEN])];
     const both = snapshotAfter(steps, decision(ADA), decision(BEN));
