@@ -229,18 +229,7 @@ export const home = z.strictObject({
 
 /** Valid blocks and elements that the sandbox can't show, and therefore refuses. */
 export const NOT_EMULATED: ReadonlySet<string> = new Set([
-  ...[
-    'rich_text_preformatted',
-    'table',
-    'video',
-    'file',
-    'call',
-    'context_actions',
-    'task_card',
-    'plan',
-    'card',
-    'carousel',
-  ],
+  ...['table', 'video', 'file', 'call', 'context_actions', 'task_card', 'plan', 'card', 'carousel'],
   ...['data_visualization', 'data_table', 'container'],
   ...['multi_external_select', 'multi_users_select', 'multi_conversations_select'],
   ...['multi_channels_select', 'datetimepicker', 'email_text_input', 'url_text_input', 'number_input'],

@@ -51,6 +51,14 @@ function codeOf(element: RichTextInline): string {
       return `<${element.url}|${element.text}>`;
     case 'user':
       return `<@${element.user_id}>`;
+    case 'usergroup':
+      return `<!subteam^${element.usergroup_id}>`;
+    case 'channel':
+      return `<#${element.channel_id}>`;
+    case 'broadcast':
+      return `<!${element.range}>`;
+    case 'emoji':
+      return `:${element.name}:`;
     case 'date':
       return `<!date^${element.timestamp}^${element.format}|${element.fallback}>`;
   }

@@ -5,10 +5,13 @@ export type AdfMark =
 /** The subset of the Atlassian Document Format that Baton writes. https://go.atlassian.com/adf-json-schema */
 export type AdfInline =
   | { readonly type: 'text'; readonly text: string; readonly marks?: readonly AdfMark[] }
+  | { readonly type: 'hardBreak' }
   | { readonly type: 'mention'; readonly attrs: { readonly id: string } };
 
-type AdfBlock =
+export type AdfBlock =
   | { readonly type: 'paragraph'; readonly content: readonly AdfInline[] }
+  | { readonly type: 'blockquote'; readonly content: readonly AdfBlock[] }
+  | { readonly type: 'codeBlock'; readonly content: readonly AdfInline[] }
   | { readonly type: 'bulletList'; readonly content: readonly AdfListItem[] };
 
 type AdfListItem = { readonly type: 'listItem'; readonly content: readonly AdfBlock[] };
@@ -29,6 +32,10 @@ export const link = (label: string, href: string): AdfInline => ({
 });
 export const mention = (accountId: string): AdfInline => ({ type: 'mention', attrs: { id: accountId } });
 export const paragraph = (...content: readonly AdfInline[]): AdfBlock => ({ type: 'paragraph', content });
+export const codeBlock = (code: readonly string[]): AdfBlock => ({
+  type: 'codeBlock',
+  content: [{ type: 'text', text: code.map((line) => line.replace(/[^\P{Cc}\t]/gu, ' ')).join('\n') }],
+});
 export const document = (...content: readonly AdfBlock[]): AdfDocument => ({ type: 'doc', version: 1, content });
 
 /** One paragraph per line of plain text, without blank lines. */

@@ -1,7 +1,4 @@
-/**
- * Label and body use Mustache syntax. The body may use `*bold*`, `_italic_`, `~struck~`, `` `code` `` and
- * `<https://…|links>`.
- */
+/** Label and body use Mustache syntax. The body is Slack's mrkdwn, and the label is shown as plain text. */
 export type TemplateText = { readonly label: string; readonly body: string };
 
 /** A site's replacement for a default text. Email uses the Slack text unless `email` is set. */

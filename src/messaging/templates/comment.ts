@@ -1,21 +1,24 @@
 import { type AccountId, isExternal } from '../../base/shared/brand';
 import { formatUtc } from '../../base/time/instant';
 import {
+  type AdfBlock,
   type AdfDocument,
   type AdfInline,
   type AdfMark,
   bulletList,
+  codeBlock,
   document,
   mention,
   paragraph,
   text,
 } from '../../clients/atlassian/adf';
 import { type Content, compose, type ReaderContext } from './content';
-import type { Span } from './fill';
-import { toText } from './mail';
-import { formatPart, nameIn, plainFormat } from './phrase';
+import { type Paragraph, paragraphsOf, partsOf, type Span } from './fill';
+import { toText } from './mail-body';
+import { formatPart, formatPhrase, nameIn, plainFormat } from './phrase';
 
 const MARKS = { bold: 'strong', italic: 'em', strike: 'strike', code: 'code' } as const;
+const LINE_BREAK: AdfInline = { type: 'hardBreak' };
 
 /**
  * Renders a comment. Jira and Confluence email everyone who is mentioned, so people appear as plain names. Only people
@@ -44,8 +47,16 @@ export function drawComment(
     });
   }
 
+  function blockOf({ block, lines }: Paragraph): AdfBlock {
+    if (block === 'code')
+      return codeBlock(lines.map((line) => formatPhrase(partsOf(line), plainFormat(people, formatUtc))));
+    const nodes = lines.flatMap((line, index) => [...(index === 0 ? [] : [LINE_BREAK]), ...line.flatMap(inlineOf)]);
+    const content = paragraph(...mergeTextNodes(nodes));
+    return block ? { type: 'blockquote', content: [content] } : content;
+  }
+
   return document(
-    ...body.map((line) => paragraph(...mergeTextNodes(line.flatMap(inlineOf)))),
+    ...paragraphsOf(body).map(blockOf),
     ...bulletList([...facts, ...details].map((parts) => mergeTextNodes(parts.flatMap((part) => inlineOf({ part }))))),
   );
 }
@@ -66,5 +77,6 @@ function mergeTextNodes(nodes: readonly AdfInline[]): readonly AdfInline[] {
 /** The body in one line, for a comment that stands in for an email. */
 export const drawMention = (content: Content, reading: ReaderContext): string =>
   compose(content, reading, 'comment')
-    .body.map((line) => toText(line, plainFormat(reading.people, formatUtc)))
+    .body.filter((line) => line.length > 0)
+    .map((line) => toText(line, plainFormat(reading.people, formatUtc)))
     .join(' ');

@@ -1,9 +1,10 @@
 import Mustache, { type TemplateSpans } from 'mustache';
-import { type Formatting, PLACEHOLDER, runsOf } from './markup';
+import { BLANK, decodeEntities, type Formatting, OWN_URL, PLACEHOLDER, parseMarkup, type Run, runsOf } from './markup';
 import type { Part, Phrase } from './phrase';
 import type { Value } from './variables';
 
 export type Span = Formatting & { readonly part: Part };
+/** A line without spans is a blank line between paragraphs. */
 export type Line = readonly Span[];
 
 type Values = ReadonlyMap<string, Value>;
@@ -15,35 +16,59 @@ export const tokensOf = (source: string): TemplateSpans => new Mustache.Writer()
 
 /** The template's own text as strings, and the values of its variables as phrases. */
 function expand(tokens: TemplateSpans, values: Values): readonly (string | Phrase)[] {
-  return tokens.flatMap(([type, name, , , inner]) => {
+  return tokens.flatMap(([type, name, , , inner]): readonly (string | Phrase)[] => {
     const value = values.get(name) ?? [];
-    if (type === 'text') return [name.replaceAll(PLACEHOLDER, '')];
-    if (type === 'name' || type === '&') return [value];
+    if (type === 'text') return [name.replaceAll(PLACEHOLDER, '').replaceAll(OWN_URL, '')];
+    if (type === 'name' || type === '&') return [pieceOf(name, value)];
     const isShown = type === (value.length > 0 ? '#' : '^');
     return isShown && Array.isArray(inner) ? expand(inner, values) : [];
   });
 }
 
-export const fillLabel = (source: string, values: Values): Phrase => expand(tokensOf(source), values).flat();
+const pieceOf = (name: string, value: Phrase): string | Phrase => (name === 'url' ? OWN_URL : value);
 
-/** Leaves out lines that turn out empty. */
-export function fillBody(source: string, values: Values): readonly Line[] {
-  const pieces = expand(tokensOf(source), values);
+type Outline = {
+  /** The text with its optional parts resolved, and with a placeholder for each variable. */
+  readonly markup: string;
+  /** Replaces the placeholders. Must get all runs of the markup, in order. */
+  fill(run: Run): Line;
+};
+
+export function outlineOf(source: string, values: Values): Outline {
+  const lines = source.split(/\r\n|[\r\n\u2028\u2029]/).map((line) => (line.trim() === '' ? BLANK : line));
+  const pieces = expand(tokensOf(lines.join('\n')), values);
   const variables = pieces.filter((piece) => typeof piece !== 'string').values();
-  const filled = (text: string): Phrase =>
-    text
-      .split(PLACEHOLDER)
-      .flatMap((literal, index) => [...(index === 0 ? [] : (variables.next().value ?? [])), literal]);
-  return pieces
-    .map((piece) => (typeof piece === 'string' ? piece : PLACEHOLDER))
-    .join('')
-    .split('\n')
-    .map((line) =>
-      runsOf(line).flatMap(({ text, ...formatting }) => filled(text).map((part) => ({ ...formatting, part }))),
-    )
-    .flatMap(splitAtNewlines)
-    .map(trimLine)
-    .filter((line) => line.length > 0);
+  const ownUrl = (values.get('url') ?? []).filter((part) => typeof part === 'string').join('');
+  const resolve = (text: string): string => decodeEntities(text).split(OWN_URL).join(ownUrl);
+  return {
+    markup: pieces.map((piece) => (typeof piece === 'string' ? piece : PLACEHOLDER)).join(''),
+    fill({ text, url = '', ...formatting }) {
+      const address = url !== OWN_URL || /^https?:\/\/\S+$/.test(ownUrl) ? resolve(url) : '';
+      return text
+        .split(PLACEHOLDER)
+        .flatMap((literal, index) => [...(index === 0 ? [] : (variables.next().value ?? [])), resolve(literal)])
+        .map((part) => ({ ...formatting, url: address || undefined, part }));
+    },
+  };
+}
+
+/** A title is plain text everywhere, so its markup is reduced to the words and emoji. */
+export function fillLabel(source: string, values: Values): Phrase {
+  const { markup, fill } = outlineOf(source, values);
+  return partsOf(runsOf(markup.replaceAll(BLANK, '')).flatMap(fill)).filter((part) => part !== '');
+}
+
+/** Leaves out lines that turn out empty, and keeps one blank line between paragraphs. */
+export function fillBody(source: string, values: Values): readonly Line[] {
+  const { markup, fill } = outlineOf(source, values);
+  const lines = parseMarkup(markup).flatMap((runs) => {
+    const line = runs.flatMap(fill);
+    const isBlank = runs.every(({ text }) => text === '');
+    return isBlank ? [line] : splitAtNewlines(line).filter(hasText).map(tidyLine);
+  });
+  return lines
+    .slice(lines.findIndex(hasText), lines.findLastIndex(hasText) + 1)
+    .filter((line, index, all) => line.length > 0 || all[index - 1]?.length !== 0);
 }
 
 /** Splits a line wherever an engine put a newline as a separate part. Line breaks typed by people don't split it. */
@@ -52,14 +77,36 @@ function splitAtNewlines(line: Line): readonly Line[] {
   return at < 0 ? [line] : [line.slice(0, at), ...splitAtNewlines(line.slice(at + 1))];
 }
 
-function trimLine(line: Line): Line {
-  const isVisible = line.map(({ part }) => typeof part !== 'string' || part.trim() !== '');
-  const kept = line.slice(isVisible.indexOf(true), isVisible.lastIndexOf(true) + 1).filter(({ part }) => part !== '');
+const isVisible = ({ part }: Span): boolean => typeof part !== 'string' || part.trim() !== '';
+const hasText = (line: Line): boolean => line.some(isVisible);
+
+/** Removes line breaks from values, and the spaces around the line. Code and list items keep their indentation. */
+function tidyLine(line: Line): Line {
+  const isCode = line[0]?.block === 'code';
+  const kept = line
+    .slice(isCode ? 0 : line.findIndex(isVisible), line.findLastIndex(isVisible) + 1)
+    .filter(({ part }) => part !== '');
   return kept.map(({ part, ...formatting }, index) => {
     if (typeof part !== 'string') return { ...formatting, part };
-    const text = (index === 0 ? part.trimStart() : part).replace(/[\r\n\u2028\u2029]+/g, ' ');
+    const flat = part.replace(/[\r\n\u2028\u2029]+/g, ' ');
+    const text = index === 0 && !isCode ? flat.replace(/^[ \t]+/, '') : flat;
     return { ...formatting, part: index === kept.length - 1 ? text.trimEnd() : text };
   });
 }
 
 export const partsOf = (line: Line): Phrase => line.map(({ part }) => part);
+
+export type Paragraph = { readonly block: Formatting['block']; readonly lines: readonly Line[] };
+
+/** Groups lines into paragraphs, quotes and code blocks. */
+export function paragraphsOf(lines: readonly Line[]): readonly Paragraph[] {
+  const paragraphs: { block: Formatting['block']; lines: Line[] }[] = [];
+  for (const [index, line] of lines.entries()) {
+    const [first] = line;
+    const before = lines[index - 1]?.[0];
+    if (first === undefined) continue;
+    if (before === undefined || before.block !== first.block) paragraphs.push({ block: first.block, lines: [] });
+    paragraphs.at(-1)?.lines.push(line);
+  }
+  return paragraphs.filter((paragraph) => paragraph.lines.some(hasText));
+}

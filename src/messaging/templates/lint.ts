@@ -2,7 +2,8 @@ import type { TemplateSpans } from 'mustache';
 import { checkLength, checkText, type Faults, faultIf } from '../../base/shared/faults';
 import type { CustomText, TemplateText } from '../core/wording';
 import { hasLabel, type Template, variablesOf } from './catalog';
-import { fillBody, tokensOf } from './fill';
+import { outlineOf, tokensOf } from './fill';
+import { labelMarkupProblem, markupProblem } from './markup-problems';
 import type { Value } from './variables';
 
 /** A Slack header is limited to 150 characters, and the label must leave room for the subject. */
@@ -32,8 +33,8 @@ function lintText(template: Template, { label, body }: TemplateText): Faults {
     return problem === undefined ? [] : [{ field, problem }];
   };
   return [
-    ...check('label', label, hasLabel(template), () => labelProblem(label)),
-    ...check('body', body, template.body !== '', () => markupProblem(body, names)),
+    ...check('label', label, hasLabel(template), () => labelProblem(label, names)),
+    ...check('body', body, template.body !== '', () => firstProblem(body, names, markupProblem)),
   ];
 }
 
@@ -66,32 +67,23 @@ function tokenProblem([type, value]: TemplateSpans[number], names: readonly stri
   return single && `needs two braces on each side: {{${single}}}`;
 }
 
-function labelProblem(label: string): string | undefined {
+function labelProblem(label: string, names: readonly string[]): string | undefined {
   if (/[\r\n]/.test(label)) return 'must be one line';
-  return checkLength('', label.replace(/\{\{.*?\}\}/g, ''), MAX_LABEL_CHARS)[0]?.problem;
+  const [tooLong] = checkLength('', label.replace(/\{\{.*?\}\}/g, ''), MAX_LABEL_CHARS);
+  return tooLong?.problem ?? firstProblem(label, names, labelMarkupProblem);
 }
 
-/** Patterns for markup that remains in the text because it could not be parsed. */
-const BROKEN_MARKUP: readonly (readonly [RegExp, (found: string) => string])[] = [
-  [/<[!@#]\w/, () => 'can’t mention channels or people by their Slack code'],
-  [/<\/?[a-z]|<$|\]\($/i, () => 'has HTML or a broken link. Write links as <https://example.com|text>'],
-  [
-    /(?<![\p{L}\p{N}])[*_`](?=[\p{L}\p{N}]|$)/u,
-    (mark) => `has a ${mark} without a matching one. Write ${mark}text${mark} within one line`,
-  ],
-];
-
 /** Checks the text with all variables set, with all conditions empty, and with each condition empty in turn. */
-function markupProblem(body: string, names: readonly string[]): string | undefined {
-  if (/https?:\/\/[^\s|>{]*\{\{(?![#^/!])/.test(body)) return 'can’t have a variable in the address of a link';
-  const conditions = conditionsIn(body);
-  const texts = [[], conditions, ...conditions.map((name) => [name])].flatMap((missing: readonly string[]) => {
-    const values = new Map(names.map((name): [string, Value] => [name, missing.includes(name) ? [] : [{ at: 0 }]]));
-    return fillBody(body, values)
-      .flat()
-      .flatMap(({ part, styles, url }) => (typeof part !== 'string' || url || styles?.includes('code') ? [] : [part]));
-  });
-  return BROKEN_MARKUP.flatMap(([pattern, problem]) =>
-    texts.flatMap((text) => pattern.exec(text)?.[0] ?? []).map(problem),
-  )[0];
+function firstProblem(
+  source: string,
+  names: readonly string[],
+  problemOf: (markup: string) => string | undefined,
+): string | undefined {
+  const conditions = conditionsIn(source);
+  return [[], conditions, ...conditions.map((name) => [name])]
+    .map((missing: readonly string[]) => {
+      const values = new Map(names.map((name): [string, Value] => [name, missing.includes(name) ? [] : ['']]));
+      return problemOf(outlineOf(source, values).markup);
+    })
+    .find(Boolean);
 }

@@ -1,14 +1,11 @@
-import { type Html, html } from '../../base/shared/html';
+import { html } from '../../base/shared/html';
 import { formatIn } from '../../base/time/instant';
 import type { Mail } from '../../clients/mail/mail-api';
 import { oneLine, subjectLine } from '../../clients/mail/text';
 import { type Content, compose, type ReaderContext } from './content';
-import type { Line } from './fill';
-import type { Style } from './markup';
-import { type Format, formatPart, formatPhrase, type Phrase, plainFormat } from './phrase';
+import { bodyAsHtml, bodyAsText } from './mail-body';
+import { formatPhrase, type Phrase, plainFormat } from './phrase';
 import { fullNameOf } from './variables';
-
-const TAGS: Record<Style, string> = { bold: 'strong', italic: 'em', strike: 's', code: 'code' };
 
 /** Renders the same lines as in Slack, with a link instead of buttons. */
 export function drawMail(
@@ -27,7 +24,7 @@ export function drawMail(
   }));
   const small = [...facts, ...details].map(lineOf);
   const paragraphs = [
-    body.map((line) => toText(line, format)),
+    bodyAsText(body, format),
     quoted.map((each) => `> ${each}`),
     items.flatMap(({ name, url, note }) => [`- ${name}`, ...(note === '' ? [] : [`  ${note}`]), `  ${url}`]),
     small,
@@ -38,7 +35,7 @@ export function drawMail(
     subject: subjectLine(lineOf(headline) || content.template.name),
     text: paragraphs.flatMap((lines) => (lines.length === 0 ? [] : [...lines, ''])).join('\n'),
     html: html`${[
-      ...body.map((line) => html`<p>${toHtml(line, format)}</p>`),
+      ...bodyAsHtml(body, format),
       ...(quoted.length === 0 ? [] : [html`<blockquote>${quoted.map((each) => html`<p>${each}</p>`)}</blockquote>`]),
       ...(items.length === 0 ? [] : [html`<ul>${bullets}</ul>`]),
       ...small.map((each) => html`<p>${each}</p>`),
@@ -46,19 +43,3 @@ export function drawMail(
     ]}`.markup,
   };
 }
-
-/** Renders a line as plain text, with each link's URL after its label. */
-export function toText(line: Line, format: Format): string {
-  const texts = line.map(({ part, url }, index) => {
-    const endsLink = url !== undefined && url !== part && url !== line[index + 1]?.url;
-    return `${formatPart(part, format)}${endsLink ? ` (${url})` : ''}`;
-  });
-  return oneLine(texts.join(''));
-}
-
-const toHtml = (line: Line, format: Format): readonly Html[] =>
-  line.map(({ part, styles = [], url }) => {
-    const text = html`${formatPart(part, format)}`;
-    const styled = styles.reduce((inner, style) => html`<${TAGS[style]}>${inner}</${TAGS[style]}>`, text);
-    return url === undefined ? styled : html`<a href="${url}">${styled}</a>`;
-  });

@@ -1,32 +1,162 @@
+import { readCode, readEmoji, type SlackCode } from './slack-codes';
+
 export type Style = 'bold' | 'italic' | 'strike' | 'code';
 
-export type Formatting = { readonly styles?: readonly Style[]; readonly url?: string };
+export type Formatting = {
+  readonly styles?: readonly Style[];
+  readonly url?: string;
+  /** Slack shows this element instead of the text. */
+  readonly slack?: SlackCode;
+  /** The same for all runs of a line. */
+  readonly block?: 'quote' | 'code';
+};
+
+/** The text still has its entities and placeholders. */
 export type Run = Formatting & { readonly text: string };
 
-/** Replaces a variable while markup is parsed, so that its value can neither open nor close a style. */
+/** Replaces a variable while markup is parsed, so that its value can't open, close or complete any markup. */
 export const PLACEHOLDER = '\uFFFC';
+/** Replaces `{{url}}`, the only variable that can be a link, because its value comes from Baton. */
+export const OWN_URL = '\uFFFB';
+/** Marks a line that the admin left blank, as opposed to one that is empty because an optional part is left out. */
+export const BLANK = '\u2029';
+/** Indents an item of a list. Unlike a space, it survives in HTML. */
+export const INDENT = '\u00A0';
 
-const STYLES: Readonly<Record<string, Style>> = { '*': 'bold', _: 'italic', '~': 'strike', '`': 'code' };
+const QUOTE = /^\s*(?:>|&gt;)/;
+const LONG_QUOTE = /^\s*(?:>>>|&gt;&gt;&gt;)/;
+const BEFORE_ITEM = /^[ \t]+(?=(?:[-*•◦▪]|\d+[.)]) )/;
 
-const LINK = /<(?<url>https?:\/\/[^\s<>|\uFFFC]+)(?:\|(?<label>[^<>]+))?>/u;
-const ADDRESS = /(?<address>https?:\/\/[^\s<>|\uFFFC]*[\p{L}\p{N}/=])/u;
-/** As in Slack, a mark inside a word is an ordinary character. */
-const STYLED = /(?<![\p{L}\p{N}])(?<mark>[*_~`])(?!\k<mark>)(?<inner>\S(?:.*?\S)??)\k<mark>(?![\p{L}\p{N}])/u;
+/** Parses Slack's mrkdwn into lines, in linear time. A blank line has no runs. Malformed markup stays plain text. */
+export function parseMarkup(source: string): readonly (readonly Run[])[] {
+  let isRestQuoted = false;
 
-/** Parses one line of Slack's mrkdwn: styles and links, but no mentions. Malformed markup stays plain text. */
-export function runsOf(line: string, styles: readonly Style[] = []): readonly Run[] {
-  const runs: Run[] = [];
-  let end = 0;
-  for (const match of line.matchAll(new RegExp(`${LINK.source}|${ADDRESS.source}|${STYLED.source}`, 'gu'))) {
-    runs.push({ text: line.slice(end, match.index), styles }, ...runsOfMatch(match.groups ?? {}, styles));
-    end = match.index + match[0].length;
+  function textLine(line: string): readonly Run[] {
+    const marker = LONG_QUOTE.test(line) ? LONG_QUOTE : QUOTE;
+    isRestQuoted ||= marker === LONG_QUOTE;
+    const text = line.replace(marker, '').replace(BEFORE_ITEM, (spaces) => INDENT.repeat(spaces.length));
+    const runs = text.trim() === '' ? [] : runsOf(text);
+    return isRestQuoted || marker.test(line) ? runs.map((run) => ({ ...run, block: 'quote' })) : runs;
   }
-  return [...runs, { text: line.slice(end), styles }].filter(({ text }) => text !== '');
+
+  const codeLine = (line: string): readonly Run[] => [{ text: line.replaceAll(BLANK, ''), block: 'code' }];
+
+  return source.split(/```(.+?)```/s).flatMap((piece, index) =>
+    piece
+      .split('\n')
+      .filter((line) => line === BLANK || line.trim() !== '')
+      .map(index % 2 === 0 ? textLine : codeLine),
+  );
 }
 
-function runsOfMatch(groups: Partial<Record<string, string>>, outer: readonly Style[]): readonly Run[] {
-  const { address = '', url = address, label = url, mark = '', inner = '' } = groups;
-  const style = STYLES[mark];
-  if (style === undefined) return [{ text: label, styles: outer, url }];
-  return style === 'code' ? [{ text: inner, styles: [style] }] : runsOf(inner, [...new Set([...outer, style])]);
+const IN_URL = String.raw`[^\s\p{C}<>|()"“”«»、。，（）\x60\uFFFC]`;
+
+/** No pattern scans past the start of its own next match, which keeps the cost linear. */
+const TOKEN = new RegExp(
+  [
+    /(?<![\p{L}\p{N}`])`(?<code>[^`]+)`(?![\p{L}\p{N}])/u.source,
+    /<(?<target>(?:[Hh]ttps?:|mailto:|[@#!\uFFFB])[^<>|]*)(?:\|(?<label>[^<>]*))?>/u.source,
+    String.raw`(?<web>\uFFFB|(?:[Hh]ttps?://|(?<![\p{L}\p{N}.@\uFFFC])www\.)(?:${IN_URL}|\(${IN_URL}*\))*(?:[\p{L}\p{N}/=]|\(${IN_URL}*\)))`,
+    /(?<![\p{L}\p{N}.+'\uFFFC-])(?<mail>[A-Za-z\d][\w.+'-]{0,63}@(?:[A-Za-z\d-]{1,63}\.){1,8}[A-Za-z]{2,24})/u.source,
+    /(?<![\p{L}\p{N}\uFFFC])@(?<range>here|channel|everyone)(?![._-]?[\p{L}\p{N}]|\uFFFC)/u.source,
+    /(?<![A-Za-z\d]):(?<emoji>[a-z\d_+-]{1,100}(?:::skin-tone-[2-6])?):/u.source,
+    /(?<marks>\*+|_+|~+)/u.source,
+  ].join('|'),
+  'gu',
+);
+
+const STYLES: Readonly<Record<string, Style>> = { '*': 'bold', _: 'italic', '~': 'strike' };
+const WORD = /[\p{L}\p{N}]/u;
+
+/** A `*`, `_` or `~`. It is ordinary text unless it has a partner. */
+type Mark = { readonly text: string; readonly style: Style; readonly canOpen: boolean; readonly canClose: boolean };
+
+/** Parses the styles, links, mentions and emoji of one line. */
+export function runsOf(line: string): readonly Run[] {
+  const tokens: (Run | Mark)[] = [];
+  let end = 0;
+  for (const { 0: text, index, groups = {} } of line.matchAll(TOKEN)) {
+    tokens.push({ text: line.slice(end, index) });
+    end = index + text.length;
+    const style = groups.marks === undefined ? undefined : STYLES[text];
+    if (style) tokens.push({ text, style, ...rolesBetween(line[index - 1], line[end]) });
+    else tokens.push(...(runsOfToken(groups) ?? [{ text }]));
+  }
+  return mergeTexts(applyStyles([...tokens, { text: line.slice(end) }].filter(({ text }) => text !== '')));
 }
+
+/** As in Slack, a mark inside a word or between spaces is an ordinary character. */
+const rolesBetween = (before = ' ', after = ' '): Pick<Mark, 'canOpen' | 'canClose'> => ({
+  canOpen: !WORD.test(before) && after.trim() !== '',
+  canClose: !WORD.test(after) && before.trim() !== '',
+});
+
+function runsOfToken(groups: Partial<Record<string, string>>): readonly Run[] | undefined {
+  const { code, target, label, web, mail, range, emoji } = groups;
+  if (code) return [{ text: code, styles: ['code'] }];
+  if (web) return linkTo(web.replace(/^www\./, 'https://www.'), [{ text: web }]);
+  if (mail) return linkTo(`mailto:${mail}`, [{ text: mail }]);
+  if (target && !/^[@#!]/.test(target))
+    return linkTo(target, label?.trim() ? runsOf(label) : [{ text: target.replace(/^mailto:/, '') }]);
+  if (/[\uFFFB\uFFFC]/.test(`${target}${label}`)) return undefined;
+  const coded = emoji ? readEmoji(emoji) : readCode(target ?? `!${range}`, label);
+  return coded && [coded];
+}
+
+/** A label keeps its styles, but can't hold a mention or another link. */
+function linkTo(url: string, label: readonly Run[]): readonly Run[] | undefined {
+  const isValid = /^(?:https?:\/\/|mailto:)[^\s\p{C}\uFFFB\uFFFC]+$/iu.test(url) && URL.canParse(url);
+  return isValid || url === OWN_URL ? label.map(({ text, styles }) => ({ text, styles, url })) : undefined;
+}
+
+/** The marks that open or close a style. If two styles overlap, the one that closes first wins. */
+function pairedMarks(tokens: readonly (Run | Mark)[]): ReadonlySet<Run | Mark> {
+  const paired = new Set<Mark>();
+  const open: Mark[] = [];
+  for (const mark of tokens.filter((token) => 'style' in token)) {
+    const opener = open.find(({ style }) => style === mark.style);
+    if (opener === undefined && mark.canOpen) open.push(mark);
+    if (opener === undefined || !mark.canClose) continue;
+    paired.add(opener).add(mark);
+    open.length = open.indexOf(opener);
+  }
+  return paired;
+}
+
+function applyStyles(tokens: readonly (Run | Mark)[]): readonly Run[] {
+  const paired = pairedMarks(tokens);
+  const active = new Set<Style>();
+  return tokens.flatMap((token) => {
+    if (!('style' in token)) return [withStyles(token, active)];
+    if (!paired.has(token)) return [withStyles({ text: token.text }, active)];
+    if (!active.delete(token.style)) active.add(token.style);
+    return [];
+  });
+}
+
+/** Code takes no other style, because comments can't combine them. */
+const withStyles = ({ styles = [], ...run }: Run, outer: ReadonlySet<Style>): Run => ({
+  ...run,
+  styles: styles.includes('code') ? styles : [...new Set([...outer, ...styles])],
+});
+
+function mergeTexts(all: readonly Run[]): readonly Run[] {
+  const runs: Run[] = [];
+  for (const run of all) {
+    const last = runs.at(-1);
+    if (last && isText(last) && isText(run) && String(last.styles) === String(run.styles))
+      runs[runs.length - 1] = { ...last, text: `${last.text}${run.text}` };
+    else runs.push(run);
+  }
+  return runs;
+}
+
+const isText = ({ url, slack }: Run): boolean => url === undefined && slack === undefined;
+
+/** Whether a link's text is its address. */
+export const isBareLink = (text: string, url: string): boolean =>
+  ['', 'https://', 'mailto:'].some((scheme) => url === `${scheme}${text}`);
+
+/** Slack has only these three entities. */
+export const decodeEntities = (text: string): string =>
+  text.replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&amp;', '&');

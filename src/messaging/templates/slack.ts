@@ -1,14 +1,14 @@
-import type { KnownBlock, RichTextBlock, RichTextElement, RichTextSection } from '@slack/types';
-import { isExternal } from '../../base/shared/brand';
+import type { KnownBlock, RichTextBlock } from '@slack/types';
 import { formatUtc } from '../../base/time/instant';
 import { oneLine } from '../../clients/mail/text';
 import type { Message } from '../../clients/slack/client';
 import type { People } from '../../site/people/core/model';
-import { context, dateElement, header, mrkdwn, nameOfSubject, personIn, plain, when } from '../blocks/elements';
+import { context, header, mrkdwn, nameOfSubject, personIn, plain, when } from '../blocks/elements';
 import { clip, escapeMrkdwn, LIMITS } from '../blocks/limits';
 import { type Composed, type Content, compose, type ReaderContext } from './content';
-import { type Line, partsOf, type Span } from './fill';
-import { formatPart, formatPhrase, joined, nameIn, type Phrase, plainFormat } from './phrase';
+import { type Line, partsOf } from './fill';
+import { formatPhrase, joined, type Phrase, plainFormat } from './phrase';
+import { richTextOf, sectionOf } from './rich-text';
 
 /** Slack refuses messages of more than about 12,000 characters. A message has a list or details, not both. */
 const MAX_CHARS = { body: 3_000, excerpt: 1_000, item: 100, note: 150, facts: 1_000, details: 5_000 };
@@ -48,58 +48,27 @@ const richText = (elements: RichTextBlock['elements']): KnownBlock[] =>
 const unstyled = (parts: Phrase): Line => parts.map((part) => ({ part }));
 
 function bodyElements({ body, excerpt, list, details }: Composed, people: People): RichTextBlock['elements'] {
-  const sectionOf = (lines: readonly Line[], maxChars: number): RichTextSection => {
-    const spans = lines.flatMap((line, index) => (index === 0 ? line : [{ part: '\n' }, ...line]));
-    return {
-      type: 'rich_text_section',
-      elements: clipElements(
-        maxChars,
-        spans.map((span) => elementOf(span, people)),
-      ),
-    };
-  };
   const items = list.map(({ subject, note }) => {
     const link = { part: clip(nameOfSubject(subject), MAX_CHARS.item), url: subject.url };
-    return sectionOf([[link, ...unstyled(note.length === 0 ? [] : [' · ', ...note])]], MAX_CHARS.item + MAX_CHARS.note);
+    return sectionOf(
+      [link, ...unstyled(note.length === 0 ? [] : [' · ', ...note])],
+      people,
+      MAX_CHARS.item + MAX_CHARS.note,
+    );
   });
   const all: RichTextBlock['elements'] = [
-    sectionOf(body, MAX_CHARS.body),
-    { ...sectionOf([unstyled([excerpt])], MAX_CHARS.excerpt), type: 'rich_text_quote' },
+    ...richTextOf(body, people, MAX_CHARS.body),
+    { ...sectionOf(unstyled([excerpt]), people, MAX_CHARS.excerpt), type: 'rich_text_quote' },
     {
       type: 'rich_text_list',
       style: 'bullet',
-      elements: [...items, ...details.map((each) => sectionOf([unstyled(each)], MAX_CHARS.details / details.length))],
+      elements: [
+        ...items,
+        ...details.map((each) => sectionOf(unstyled(each), people, MAX_CHARS.details / details.length)),
+      ],
     },
   ];
   return all.filter(({ elements }) => elements.length > 0);
-}
-
-function elementOf({ part, styles = [], url }: Span, people: People): RichTextElement {
-  const style = styles.length === 0 ? undefined : Object.fromEntries(styles.map((each) => [each, true]));
-  if (url !== undefined)
-    return { type: 'link', url, text: formatPhrase([part], plainFormat(people, formatUtc)), style };
-  return formatPart<RichTextElement>(part, {
-    text: (text) => ({ type: 'text', text, style }),
-    time: dateElement,
-    person(id) {
-      const slack = isExternal(id) ? undefined : people.get(id)?.slack;
-      return slack?.type === 'user'
-        ? { type: 'user', user_id: slack.user }
-        : { type: 'text', text: nameIn(people, id), style };
-    },
-  });
-}
-
-/** Shortens the elements to `maxChars` in total, and drops empty texts, which Slack refuses. */
-function clipElements(maxChars: number, elements: readonly RichTextElement[]): RichTextElement[] {
-  let left = maxChars;
-  return elements.flatMap((element): RichTextElement[] => {
-    if (left <= 0) return [];
-    if (element.type !== 'text' && element.type !== 'link') return [element];
-    const text = clip(element.text ?? '', left);
-    left -= element.text?.length ?? 0;
-    return text === '' ? [] : [{ ...element, text }];
-  });
 }
 
 /** Small print cannot be rich text, so it is plain text unless it contains a person or a time. */

@@ -74,7 +74,7 @@ describe('rendering for Slack', () => {
 
 it('escapes values in an email, and keeps each value on one line', () => {
   const mail = drawMail(request({ task: '<b>\nOpen' }), reading('*{{task}}*\n{{due}}\n<https://a.example|Guide>'));
-  expect(mail.html).toBe('<p><strong>&lt;b&gt; Open</strong></p><p><a href="https://a.example">Guide</a></p>');
+  expect(mail.html).toBe('<p><strong>&lt;b&gt; Open</strong><br><a href="https://a.example">Guide</a></p>');
   expect(mail.text).toBe('<b> Open\nGuide (https://a.example)\n');
 });
 

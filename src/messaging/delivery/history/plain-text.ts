@@ -22,6 +22,16 @@ function textOf(node: Readonly<Record<string, unknown>>, nameOf: NameOf): string
     case 'user':
     case 'mention':
       return `@${nameOf(String(node.user_id ?? asRecord(node.attrs).id))}`;
+    case 'emoji':
+      return `:${node.name}:`;
+    case 'broadcast':
+      return `@${node.range}`;
+    case 'usergroup':
+      return `@${node.usergroup_id}`;
+    case 'channel':
+      return `#${node.channel_id}`;
+    case 'hardBreak':
+      return '\n';
     case 'date':
       return String(node.fallback);
     case 'button':

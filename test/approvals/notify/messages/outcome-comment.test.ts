@@ -63,7 +63,8 @@ describe.skipIf(schema === undefined)('the comment on a work item', () => {
 const wordsOf = (value: unknown): string => {
   if (Array.isArray(value)) return value.map(wordsOf).join('');
   if (typeof value !== 'object' || value === null) return '';
-  const { text, attrs, content } = node.parse(value);
+  const { type, text, attrs, content } = node.parse(value);
+  if (type === 'hardBreak') return ' ';
   return text ?? (attrs === undefined ? wordsOf(content) : `@${attrs.id}`);
 };
 const node = z.looseObject({ text: z.string().optional(), attrs: z.looseObject({ id: z.string() }).optional() });

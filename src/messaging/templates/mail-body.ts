@@ -1,0 +1,50 @@
+import { type Html, html } from '../../base/shared/html';
+import { oneLine } from '../../clients/mail/text';
+import { type Line, paragraphsOf, partsOf } from './fill';
+import { INDENT, isBareLink, type Style } from './markup';
+import { type Format, formatPart, formatPhrase } from './phrase';
+
+const TAGS: Record<Style, string> = { bold: 'strong', italic: 'em', strike: 's', code: 'code' };
+
+/** Inline, because email clients drop style sheets. */
+const QUOTE_STYLE = 'margin:16px 0;padding-left:12px;border-left:4px solid #dcdfe4';
+const CODE_STYLE = 'padding:12px;border:1px solid #dcdfe4;white-space:pre-wrap;overflow-wrap:anywhere';
+
+/** The lines of a plain-text email. Quotes start with `>`, and code is indented. */
+export const bodyAsText = (body: readonly Line[], format: Format): string[] =>
+  paragraphsOf(body).flatMap(({ block, lines }, index) => [
+    ...(index === 0 ? [] : ['']),
+    ...lines.map((line) =>
+      block === 'code'
+        ? `    ${formatPhrase(partsOf(line), format).replace(/[^\P{Cc}\t]/gu, ' ')}`.trimEnd()
+        : `${block ? '> ' : ''}${indentOf(line)}${toText(line, format)}`,
+    ),
+  ]);
+
+const indentOf = ([first]: Line): string =>
+  typeof first?.part === 'string' && first.part.startsWith(INDENT) ? ' '.repeat(first.part.search(/\S|$/)) : '';
+
+export const bodyAsHtml = (body: readonly Line[], format: Format): Html[] =>
+  paragraphsOf(body).map(({ block, lines }) => {
+    const lineBreak = block === 'code' ? html`\n` : html`<br>`;
+    const inner = lines.flatMap((line, index) => [...(index === 0 ? [] : [lineBreak]), ...toHtml(line, format)]);
+    if (block === 'code') return html`<pre style="${CODE_STYLE}">${inner}</pre>`;
+    return block ? html`<blockquote style="${QUOTE_STYLE}">${inner}</blockquote>` : html`<p>${inner}</p>`;
+  });
+
+/** Renders a line as plain text, with each link's address after its label, unless the label is the address. */
+export function toText(line: Line, format: Format): string {
+  const texts = line.map(({ part, url }, index) => {
+    const text = formatPart(part, format);
+    const endsLink = url !== undefined && !isBareLink(text, url) && url !== line[index + 1]?.url;
+    return endsLink ? `${text} (${url.replace(/^mailto:/, '')})` : text;
+  });
+  return oneLine(texts.join(''));
+}
+
+const toHtml = (line: Line, format: Format): readonly Html[] =>
+  line.map(({ part, styles = [], url }) => {
+    const text = html`${formatPart(part, format)}`;
+    const styled = styles.reduce((inner, style) => html`<${TAGS[style]}>${inner}</${TAGS[style]}>`, text);
+    return url === undefined ? styled : html`<a href="${url}">${styled}</a>`;
+  });

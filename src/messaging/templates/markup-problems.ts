@@ -1,0 +1,54 @@
+import { emojiNamed } from './emoji';
+import { isBareLink, parseMarkup, type Run, runsOf } from './markup';
+
+/** Patterns for markup that remains in the text because it could not be parsed. `\uFFFC` is a variable. */
+const BROKEN: readonly (readonly [RegExp, (found: string) => string])[] = [
+  [/(?:https?:\/\/|mailto:)[^\s|>]*\uFFFC|<\uFFFC\|/, () => 'can’t have a variable in the address of a link'],
+  [/<[@#!][^<>]*\uFFFC/, () => 'can’t have a variable in a mention. A variable for a person is already a mention'],
+  [/<#\w/, () => 'has a channel link that Slack can’t read. Use the channel’s ID, as in <#C0123ABCD|releases>'],
+  [/<!date/, () => 'has a date that Slack can’t read. Write it as <!date^1798761600^{date}|January 1>'],
+  [
+    /<[@!]\w/,
+    () => 'has a mention that Slack can’t read. Write @here, <@U0123ABCD|Ben> or <!subteam^S0123ABCD|support>',
+  ],
+  [/\]\((?:https?|mailto):/, () => 'has a Markdown link. Write links as <https://example.com|text>'],
+  [/<(?:https?:|mailto:|[^\s<>|]*\|)/i, () => 'has a broken link. Write links as <https://example.com|text>'],
+  [/<\/?[a-z]/i, () => 'has HTML, which Slack can’t show. Write *bold* or _italic_, and &lt; for a < sign'],
+  [/&(?!amp;|lt;|gt;)(?:[a-z]{2,8}|#x?[\da-f]+);/, (code) => `has ${code}, which Slack can’t show. Type the character`],
+  [/```/, () => 'has ``` without a second ``` to end the code block'],
+  [/^#{2,6} /m, () => 'has a Markdown heading. Write it as *Heading*'],
+  [
+    /(?<![\p{L}\p{N}*_~])(?:\*\*|__|~~)(?=[\p{L}\p{N}\uFFFC].*(?:\*\*|__|~~))/u,
+    ([mark]) => `has a double ${mark}${mark}. Write ${mark}text${mark} with one ${mark} on each side`,
+  ],
+  [
+    /(?<![\p{L}\p{N}\uFFFC*_])[*_`](?=[\p{L}\p{N}\uFFFC])/u,
+    (mark) => `has a ${mark} without a matching one. Write ${mark}text${mark} within one line`,
+  ],
+];
+
+/** Replaces parsed markup with a digit. A web address leaves its scheme, so that a variable right after it is found. */
+function unparsed({ text, url, slack, styles, block }: Run): string {
+  if (block === 'code' || styles?.includes('code') || slack) return '0';
+  if (url === undefined) return text;
+  return url.startsWith('http') && isBareLink(text, url) ? 'https://' : '0';
+}
+
+/** The first reason why the text wouldn't look as its author meant. */
+export function markupProblem(markup: string): string | undefined {
+  const rest = parseMarkup(markup)
+    .map((runs) => runs.map(unparsed).join(''))
+    .join('\n');
+  return BROKEN.flatMap(([pattern, problem]) => pattern.exec(rest)?.slice(0, 1).map(problem) ?? [])[0];
+}
+
+/** A title is plain text, in Slack's header as in an email's subject. */
+export const labelMarkupProblem = (markup: string): string | undefined =>
+  runsOf(markup)
+    .map(({ text, url, slack }) => {
+      if (slack?.type === 'emoji')
+        return emojiNamed(slack.name) ? undefined : `can’t show ${text}. Paste the emoji itself`;
+      const isLink = url !== undefined && !isBareLink(text, url);
+      return slack || isLink ? 'can’t have links or mentions. Put them in the message' : undefined;
+    })
+    .find(Boolean);

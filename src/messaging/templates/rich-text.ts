@@ -1,0 +1,87 @@
+import type { RichTextBlock, RichTextElement, RichTextSection } from '@slack/types';
+import { isExternal } from '../../base/shared/brand';
+import { formatUtc } from '../../base/time/instant';
+import type { People } from '../../site/people/core/model';
+import { dateElement } from '../blocks/elements';
+import { clip } from '../blocks/limits';
+import { type Line, paragraphsOf, type Span } from './fill';
+import { formatPart, nameIn, plainFormat } from './phrase';
+
+/** The length that a mention, emoji or date is assumed to add to a message. */
+const ELEMENT_CHARS = 25;
+
+/**
+ * Renders lines as rich text of at most `maxChars`. Slack doesn't parse rich text, so values need no escaping and can't
+ * format, link or mention.
+ */
+export function richTextOf(lines: readonly Line[], people: People, maxChars: number): RichTextBlock['elements'] {
+  const shorten = fitInto(maxChars);
+  const all: RichTextBlock['elements'] = [];
+  for (const { block, lines: own } of paragraphsOf(lines)) {
+    const spans = own.flatMap((line, index) => (index === 0 ? line : [{ part: '\n' }, ...line]));
+    const last = all.at(-1);
+    if (block === 'code') {
+      const elements = shorten([{ type: 'text', text: spans.map((span) => wordsOf(span, people)).join('') }]);
+      all.push({ type: 'rich_text_preformatted', elements: elements.filter((each) => each.type === 'text') });
+    } else if (block === undefined && last?.type === 'rich_text_section') {
+      // Slack puts no space between two sections.
+      last.elements.push(...shorten(elementsOf([{ part: '\n\n' }, ...spans], people)));
+    } else {
+      all.push({ type: block ? 'rich_text_quote' : 'rich_text_section', elements: shorten(elementsOf(spans, people)) });
+    }
+  }
+  return all.filter(({ elements }) => elements.length > 0);
+}
+
+/** Renders one line, such as an item of a list. */
+export const sectionOf = (line: Line, people: People, maxChars: number): RichTextSection => ({
+  type: 'rich_text_section',
+  elements: fitInto(maxChars)(elementsOf(line, people)),
+});
+
+const wordsOf = ({ part }: Span, people: People): string => formatPart(part, plainFormat(people, formatUtc));
+
+/** Joins the parts of a link's label, which would otherwise each repeat the address. */
+function elementsOf(spans: Line, people: People): readonly RichTextElement[] {
+  const all: RichTextElement[] = [];
+  for (const element of spans.map((span) => elementOf(span, people))) {
+    const last = all.at(-1);
+    const isSameLink = last?.type === 'link' && element.type === 'link' && last.url === element.url;
+    if (isSameLink && JSON.stringify(last.style) === JSON.stringify(element.style)) last.text += element.text ?? '';
+    else all.push(element);
+  }
+  return all;
+}
+
+function elementOf(span: Span, people: People): RichTextElement {
+  const { part, styles = [], url } = span;
+  if (span.slack !== undefined) return span.slack;
+  const style = styles.length === 0 ? undefined : Object.fromEntries(styles.map((each) => [each, true]));
+  if (url !== undefined) return { type: 'link', url, text: wordsOf(span, people), style };
+  return formatPart<RichTextElement>(part, {
+    text: (text) => ({ type: 'text', text, style }),
+    time: dateElement,
+    person(id) {
+      const slack = isExternal(id) ? undefined : people.get(id)?.slack;
+      return slack?.type === 'user'
+        ? { type: 'user', user_id: slack.user }
+        : { type: 'text', text: nameIn(people, id), style };
+    },
+  });
+}
+
+/** Shortens the elements of all calls to `maxChars` in total, and drops empty texts, which Slack refuses. */
+function fitInto(maxChars: number): (elements: readonly RichTextElement[]) => RichTextElement[] {
+  let left = maxChars;
+  return (elements) =>
+    elements.flatMap((element): RichTextElement[] => {
+      if (left <= 0) return [];
+      if (element.type !== 'text' && element.type !== 'link') {
+        left -= ELEMENT_CHARS;
+        return [element];
+      }
+      const text = clip(element.text ?? '', left);
+      left -= element.text?.length ?? 0;
+      return text === '' ? [] : [{ ...element, text }];
+    });
+}
