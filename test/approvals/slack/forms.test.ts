@@ -263,12 +263,12 @@ describe('a submitted form', () => {
     expect(JSON.parse(answer.body)).toEqual({ response_action: 'errors', errors: { [block]: expect.any(String) } });
   });
 
-  it('shows the comment again if the decision comes too late', async () => {
+  it('shows the comment again, and sends it back, if the decision comes too late', async () => {
     const late = approvalOf({
       steps: [step({ asks: { type: 'user', people: [BEN, CLEO] } })],
       decisions: [[CLEO, 'reject']],
     });
-    const { submit, did } = givenBridge({ approval: late });
+    const { submit, did, drain, posts } = givenBridge({ approval: late });
 
     const answer = await submit('decide-approve', { comment: { comment: entered.text('I <!channel> like it') } });
 
@@ -277,6 +277,10 @@ describe('a submitted form', () => {
     expect(did).toContain('refresh');
     const sent: { view: { blocks: { text: { type: string } }[] } } = JSON.parse(answer.body);
     expect(sent.view.blocks.map(({ text }) => text.type)).toEqual(['mrkdwn', 'plain_text', 'plain_text']);
+    await drain();
+    expect(posts).toMatchObject([
+      { to: PERSON, message: { text: expect.stringContaining('I &lt;!channel&gt; like it') } },
+    ]);
   });
 
   it('keeps its content after an unexpected error', async () => {
