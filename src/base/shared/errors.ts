@@ -54,9 +54,16 @@ export class PausedError extends NotSentError {
 export class PermanentError extends Error {
   override readonly name = 'PermanentError';
   readonly code: string;
-  constructor(code: string, options?: ErrorOptions) {
+  readonly #explanation: string | undefined;
+  constructor(code: string, options?: ErrorOptions & { explanation?: string }) {
     super(code, options);
     this.code = code;
+    this.#explanation = options?.explanation;
+  }
+
+  /** The service's own message. It may quote content, so it is kept out of the members that a log would print. */
+  get explanation(): string | undefined {
+    return this.#explanation;
   }
 }
 

@@ -107,5 +107,14 @@ export function throwIfFailed(response: ProductResponse, product: Product, what:
     throw new TransientError(code, retryAfterSeconds === undefined ? {} : { retryAfterMs: retryAfterSeconds * 1_000 });
   }
   if (product === 'confluence' && isNotConnected(response)) throw new NotConnectedError();
-  throw new PermanentError(`${product}-${status}`);
+  throw new PermanentError(`${product}-${status}`, { explanation: messagesIn(response.body).join(' ') });
+}
+
+/** Jira lists general messages and one for each field. Confluence has a `message` in v1, and titled errors in v2. */
+function messagesIn(body: unknown): readonly string[] {
+  const { errorMessages, errors, message } = Object(body);
+  const details = Object.values(errors ?? {}).map((each) => Object(each).detail ?? Object(each).title ?? each);
+  return [errorMessages, typeof errors === 'object' ? details : [], message]
+    .flat()
+    .filter((each) => typeof each === 'string');
 }

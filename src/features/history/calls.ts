@@ -21,7 +21,7 @@ import type {
 } from './contract';
 import { type Filter, filterInput, toRowFilter } from './filter';
 import type { Replay } from './replay';
-import { type ReasonTexts, toNotificationView } from './view';
+import { type ReasonTexts, toNotificationView, withExplanation } from './view';
 
 type Deps = {
   rows: Pick<NotificationStore, 'list'>;
@@ -87,7 +87,12 @@ export function createHistoryCalls(deps: Deps) {
       if (about?.on === undefined) return view;
       const name = visible.get(subjectRef(about.on));
       if (name === undefined) return { ...view, subject: HIDDEN_SUBJECT[about.on.kind] };
-      return { ...view, subject: `${name.key} ${name.title}`.trim(), subjectFilter: name.key || name.id };
+      return {
+        ...view,
+        reason: withExplanation(row, view.reason),
+        subject: `${name.key} ${name.title}`.trim(),
+        subjectFilter: name.key || name.id,
+      };
     });
   }
 

@@ -1,4 +1,5 @@
 import { TOLD_IN_CHANNEL } from '../../messaging/core/channel';
+import { quoteRefusal } from '../../messaging/core/explanation';
 import type { Notification } from '../../messaging/core/model';
 import { startsWithEmail } from '../../messaging/core/progress';
 import type { NotificationDetails } from '../../messaging/delivery/describe';
@@ -44,6 +45,12 @@ export function toNotificationView(
     definitionName,
     approvalId: row.record,
   };
+}
+
+/** Adds the service's own message to a reason, for a viewer who can open the subject. */
+export function withExplanation({ progress, explanation }: Notification, text: string | undefined): string | undefined {
+  const quote = progress.status === 'dead' ? quoteRefusal({ reason: progress.reason, explanation }) : undefined;
+  return quote === undefined ? text : `${text} ${quote}`;
 }
 
 function surfaceOf(row: Notification): NotificationView['surface'] {

@@ -131,6 +131,8 @@ export type Notification = Planned & {
   readonly retries?: number;
   readonly rateLimits?: number;
   readonly progress: Progress;
+  /** The message with which the service refused the last attempt. Only for people who can open the subject. */
+  readonly explanation?: string;
   /** Attempts since the last success or change of route. */
   readonly attempts: number;
   /** When the next attempt is due, if one is needed. */

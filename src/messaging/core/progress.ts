@@ -123,6 +123,7 @@ export const markClaimed = (row: Notification, doing: Operation, at: Instant): N
   ...row,
   claim: takeClaim(doing, at),
   waitsFor: undefined,
+  explanation: undefined,
   attempts: row.attempts + 1,
 });
 

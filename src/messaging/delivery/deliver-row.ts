@@ -7,6 +7,7 @@ import type { People } from '../../site/people/core/model';
 import type { SubjectAccess } from '../../site/subjects/access';
 import { revealedAt } from '../core/arrival';
 import { IN_SHADOW } from '../core/delivery';
+import { explanationOf } from '../core/explanation';
 import type { Notification, Operation, Planned, SlackMessage } from '../core/model';
 import type { Snapshot } from '../core/notifier';
 import {
@@ -68,6 +69,7 @@ type Attempt =
       readonly at: Instant;
       readonly storedAccess: StoredAccess;
       readonly waitsFor: string | undefined;
+      readonly explanation: string | undefined;
       readonly unanswered: true | undefined;
       readonly isRateLimited: boolean;
     };
@@ -200,13 +202,13 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
           ),
         );
       }
-      const { verdict, at, storedAccess, waitsFor } = tried;
+      const { verdict, at, storedAccess, waitsFor, explanation } = tried;
       unanswered ??= tried.unanswered;
       if (verdict.type === 'again') continue;
 
       const after = await storeOutcome(row, (present) =>
         markFailed(
-          { ...withRetryCounts(present, repeats, tried), attempts, ...storedAccess, waitsFor, unanswered },
+          { ...withRetryCounts(present, repeats, tried), attempts, ...storedAccess, waitsFor, explanation, unanswered },
           verdict,
           at,
           snapshot.isAwaited(row),
@@ -247,6 +249,7 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
       // After a failed update, a message that hid its subject still hides it.
       storedAccess: claim?.doing === 'update' && before.hidden ? before : storedAccess,
       waitsFor: waitReasonOf(error),
+      explanation: explanationOf(error),
       unanswered,
       isRateLimited,
     };

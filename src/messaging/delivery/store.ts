@@ -75,6 +75,7 @@ const data = z.object({
     z.object({ status: z.literal('fallen-back'), reason }),
     z.object({ status: z.enum(['suppressed', 'dead']), reason, fallback: z.optional(reason) }),
   ]),
+  explanation: z.optional(z.string()),
   attempts: z.number(),
   retryAt: z.number(),
   waitsFor: z.optional(reason),

@@ -72,8 +72,10 @@ const REASON_TEXTS: Record<string, string> = {
   'field-not-supported': 'Baton can’t write a field of this type.',
   'not-for-pages': 'This can be done on work items only.',
 
+  'jira-400': 'Jira refused it.',
   'jira-403': 'Jira doesn’t allow Baton to do this. Check the permissions of the space.',
   'jira-404': 'The work item no longer exists, or Baton may not see it.',
+  'confluence-400': 'Confluence refused it.',
   'confluence-403': 'Confluence doesn’t allow Baton to do this. Check the permissions of the space.',
   'confluence-404': 'The page no longer exists, or Baton may not see it.',
 };
