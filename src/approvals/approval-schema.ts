@@ -265,8 +265,13 @@ const terms = {
   lastDenial: z.optional(z.number()),
   /** The project or space in which the approval started. Set only while the subject is in a different one. */
   movedFrom: z.optional(z.string()),
-  /** The field values that the step conditions read. Missing if there are none. */
+  /** The values of the details to show, and of the fields that step conditions read. Missing if there are none. */
   fields,
+  /**
+   * Priority, type, status and assignee at the last read while pending, for message templates. `shownFrom` is the first
+   * sequence whose messages can show these values, and is missing for the initial ones.
+   */
+  display: optionalLazy(() => z.object({ values: fieldValues, shownFrom: z.optional(z.number()) })),
   /** Steps that were left out of an approved approval, but whose conditions are now true. Missing if there are none. */
   missingSteps: z.optional(z.array(index)),
   /** When the approval became outdated, because its content changed or steps are missing. */
@@ -427,7 +432,7 @@ export const approvalEvent = z.lazy(() =>
     }),
     z.object({ type: z.literal('subject.closed') }),
     z.object({ type: z.literal('subject.reopened') }),
-    /** Fields that conditions read have changed since the previous read. */
+    /** Fields that requests show have changed since the previous read. */
     z.object({ type: z.literal('fields.changed'), changes: z.array(change) }),
     z.object({ type: z.literal('steps.left-out'), ...byConditions }),
     z.object({ type: z.literal('steps.joined'), ...byConditions }),

@@ -172,7 +172,7 @@ describe('an approved order', () => {
     expect(story.sandbox.jira.workItem('SHOP-1')).toMatchObject({ labels: ['paid'], fields: { [AMOUNT]: 2_000 } });
     expect(await story.approval()).toMatchObject({
       outdated: false,
-      fields: [['Amount: 500'], ['Status: In review'], ['Labels: empty']],
+      fields: [['Amount: 500'], ['Status: In review']],
     });
   });
 });

@@ -195,7 +195,7 @@ export type ApprovalView = {
   definitionName: string;
   state: 'pending' | Outcome;
   outdated: boolean;
-  /** The fields that conditions read, each with its name and value. */
+  /** The details to show and the fields that conditions read, each with its name and value. */
   fields?: readonly HistoryText[];
   /** Names the steps that have become required since the request was approved. */
   missing?: string;

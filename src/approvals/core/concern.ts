@@ -11,6 +11,7 @@ import {
 import type { Edit, Subject } from '../../site/subjects/core/model';
 import { watchedParts } from '../../site/subjects/core/watched';
 import { lacksConditions } from './commands/adopt-conditions';
+import { detailFields } from './fields';
 import type { Approval, Step } from './model';
 import { isFactOf } from './scope';
 
@@ -25,6 +26,7 @@ export function isConcernedBy(approval: Approval, edit: Edit): boolean {
 const fieldsOf = (approval: Approval): readonly string[] => [
   ...RECORD_FIELDS,
   ...watchedFields(approval),
+  ...detailFields(approval),
   ...approval.steps.flatMap(({ when }) => (when === undefined ? [] : fieldsReadBy(when))),
   ...(approval.status === 'pending' ? approval.steps.flatMap(lookupFields) : []),
 ];

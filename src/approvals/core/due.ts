@@ -3,6 +3,7 @@ import { DAY_MS } from '../../base/shared/durations';
 import { lastComparedVersion } from './approval';
 import { nextApproverLookupAt, readAgainAt } from './clock';
 import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from './model';
+import { checksSeen } from './seen';
 
 const WEEK_MS = 7 * DAY_MS;
 
@@ -19,9 +20,9 @@ export const needsSubject = ({ asks, exclude }: Step): boolean =>
   asks.type === 'space-permission' ||
   exclude.some((each) => each === 'assignee' || each === 'reporter' || each === 'last-editor');
 
-/** Whether an edit of the subject can change the content to approve or the approvers. */
-export const followsEdits = ({ terms, steps }: Approval): boolean =>
-  terms.changes.onChange !== 'ignore' || steps.some(({ when }) => when !== undefined);
+/** Whether an edit of the subject can change what requests show, or the approvers. */
+export const followsEdits = (approval: Approval): boolean =>
+  checksSeen(approval) || approval.steps.some(({ when }) => when !== undefined);
 
 /** Whether the subject is due to be read even though no one has acted. */
 export function isReadDue(approval: Approval, at: Instant): boolean {

@@ -7,15 +7,14 @@ import type { Terms } from './definition';
 import type { Approval, FieldValue } from './model';
 import { isFactOf } from './scope';
 
-/** The parts of an approval needed to find the fields that its step conditions read. */
-
+/** The parts of an approval needed to find the fields that its requests show. */
 type Conditional = Pick<Approval, 'steps' | 'subject' | 'terms'>;
 
 /** Conditions test `facts`. `content` provides the names of the fields and their display values. */
 export type FieldSource = Pick<SubjectState, 'facts' | 'content'>;
 
 /** Limits only what is stored and shown. Conditions are evaluated on all facts. */
-const MAX_FIELDS = 30;
+const MAX_CONDITION_FIELDS = 30;
 /** Longer than any value that a condition can name. */
 const MAX_KEPT_CHARS = 300;
 
@@ -42,15 +41,33 @@ const factsReadBy = ({ steps, subject }: Conditional): readonly string[] =>
 
 const partOf = (fact: string): string => fieldOf(fact) ?? fact;
 
-/** Returns undefined if no condition reads a field. */
+/** Labels are the only field that pages have too. */
+const detailFacts = ({ terms, subject }: Conditional): readonly string[] =>
+  (terms.details ?? [])
+    .map((field) => (field === 'labels' ? 'label' : `field:${field}`))
+    .filter((fact) => isFactOf(subject.kind, fact));
+
+/** The IDs of the definition's details to show that the subject can have. */
+export const detailFields = (approval: Conditional): readonly string[] => detailFacts(approval).map(partOf);
+
+/** Returns undefined if requests show no fields. */
 export function readFields(approval: Conditional, source: FieldSource): Approval['fields'] {
   const atStart = fieldValues(approval, source);
   return atStart.length === 0 ? undefined : { atStart, kept: factsToKeep(approval, source.facts) };
 }
 
-export function fieldValues(approval: Conditional, { facts, content }: FieldSource): readonly FieldValue[] {
-  const byPart = new Map(factsReadBy(approval).map((fact) => [partOf(fact), fact]));
-  return [...byPart].slice(0, MAX_FIELDS).map(([part, fact]) => {
+const onePerField = (facts: readonly string[]): readonly string[] => [
+  ...new Map(facts.map((fact) => [partOf(fact), fact])).values(),
+];
+
+export function fieldValues(approval: Conditional, source: FieldSource): readonly FieldValue[] {
+  const tested = onePerField(factsReadBy(approval)).slice(0, MAX_CONDITION_FIELDS);
+  return readValues(onePerField([...detailFacts(approval), ...tested]), source);
+}
+
+export function readValues(wanted: readonly string[], { facts, content }: FieldSource): readonly FieldValue[] {
+  return wanted.map((fact) => {
+    const part = partOf(fact);
     // Take labels from the facts: they need no formatting, and the content would include the labels that Baton added.
     const formatted = part === 'labels' ? undefined : content.parts[part];
     const text = shorten(formatted ?? (facts[fact] ?? []).toSorted().join('\n'));
@@ -86,11 +103,11 @@ const addsLabel = ({ onApproved }: Terms, label: string): boolean =>
   onApproved.some((effect) => effect.type === 'add-label' && isSameName(effect.label, label));
 
 /**
- * For each fact that conditions read, splits its values and IDs into two groups: those the outcome is expected to
+ * For each fact that is tested or shown, splits its values and IDs into two groups: those the outcome is expected to
  * change, and the rest.
  */
 const splitFacts = (approval: Conditional, facts: Facts) =>
-  factsReadBy(approval).flatMap((fact) =>
+  [...factsReadBy(approval), ...detailFacts(approval)].flatMap((fact) =>
     [fact, `id:${fact}`].map((key) => {
       const values = facts[key] ?? [];
       const follows = (value: string) =>

@@ -9,7 +9,7 @@ import { isOverdue } from './due';
 import type { Fresh } from './fresh';
 import { actorIdOf, type Call, type Click, type Housekeeping } from './person-command';
 import { append, applyAll, eventsOf, type Run } from './run';
-import { seenOf } from './seen';
+import { checksSeen, seenOf } from './seen';
 import { noteObjection } from './silence';
 import { refusalEvent } from './submit';
 import { takeIn } from './take-in';
@@ -33,8 +33,8 @@ export function processApproval(start: Run, { clicks, call, hasMore = false }: C
   const { run, refusal }: Processed = call === undefined ? { run: afterClicks } : handle(afterClicks, call, fresh);
   if (hasMore) return { run, refusal };
 
-  const { terms, steps } = start.approval;
-  const hasChanged = terms.changes.onChange !== 'ignore' && seenOf(current.approval) !== seenOf(start.approval);
+  const { steps } = start.approval;
+  const hasChanged = checksSeen(start.approval) && seenOf(current.approval) !== seenOf(start.approval);
   const tick: Command = { type: 'tick', reached: fresh.reached, hasChanged };
   // Expire an overdue step before applying the edit. Otherwise, asking again would give the step a new deadline.
   const hasExpired = hasChanged && run === current && steps.some((step) => isOverdue(step, fresh.at));

@@ -3,7 +3,7 @@ import { combineChanges } from '../../site/subjects/core/changes';
 import type { Change } from '../../site/subjects/core/model';
 import { currentContent } from './approval';
 import type { ApprovalEvent } from './event';
-import { fieldsRevision } from './fields';
+import { detailFields, fieldsRevision } from './fields';
 import type { Approval } from './model';
 
 /** Only the latest edits are kept, because every decision rewrites the whole record. */
@@ -12,17 +12,21 @@ const KEPT_EDITS = 3;
 /** A placeholder for earlier content that the approval no longer stores. */
 export const SEEN_EARLIER = 'earlier';
 
-/** Identifies the content that a request shows now: the watched parts, and the fields that conditions read. */
+/** Identifies the content that a request shows now: the watched parts, and the field values. */
 export function seenOf(approval: Approval): string {
   const { digest } = currentContent(approval);
   const revision = fieldsRevision(approval);
   return revision === 0 ? digest : `${digest}.${revision}`;
 }
 
+/** Whether a decision must be made on current values. Details to show require that even if changes are ignored. */
+export const checksSeen = (approval: Approval): boolean =>
+  approval.terms.changes.onChange !== 'ignore' || detailFields(approval).length > 0;
+
 /** Whether the person was shown the current content. External approvers aren't shown the fields. */
 export function hasSeen(approval: Approval, { by, seen }: { readonly by: PersonId; readonly seen: string }): boolean {
-  if (approval.terms.changes.onChange === 'ignore') return true;
-  return seen === (isExternal(by) ? currentContent(approval).digest : seenOf(approval));
+  if (isExternal(by)) return approval.terms.changes.onChange === 'ignore' || seen === currentContent(approval).digest;
+  return !checksSeen(approval) || seen === seenOf(approval);
 }
 
 /** Records the changes that one read found, so that a person who decides on older content can be told what changed. */

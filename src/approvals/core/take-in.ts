@@ -1,4 +1,5 @@
 import type { Command } from './command';
+import { withDisplay } from './display';
 import type { Reading, StaffCommand } from './fresh';
 import type { Approval } from './model';
 import { append, applyAll, eventsOf, type Run } from './run';
@@ -16,7 +17,8 @@ export function takeIn(run: Run, reading: Reading | undefined, lookups: readonly
     { type: 'note-access', isReadable: true },
   ]);
   const events = eventsOf(after).slice(eventsOf(run).length);
-  return append(after, { next: withEdit(run.approval, after.approval, events), events: [] });
+  const edited = withEdit(run.approval, after.approval, events);
+  return append(after, { next: withDisplay(edited, reading.state, run.now.sequence), events: [] });
 }
 
 /** Applies the facts that determine which steps are open, and therefore which need an approver lookup. */

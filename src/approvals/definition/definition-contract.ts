@@ -140,6 +140,8 @@ const changes = z.strictObject({
 export const definedTerms = z.strictObject({
   calendar: optionalLazy(() => calendar),
   changes: z.prefault(changes, {}),
+  /** The IDs of the fields that requests show, in addition to those that conditions read. */
+  details: z.optional(z.array(text)),
   /** For how many minutes (0 to 60) a decision that closed its step can be withdrawn. */
   undoMinutes: z._default(z.number(), 0),
   validity: z.optional(z.strictObject({ days: z.number(), renewDaysBefore: z.number() })),

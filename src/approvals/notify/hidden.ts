@@ -9,6 +9,7 @@ export const approvalView = defineView<Approval>((approval, access) => ({
   changed: approval.changed && { ...approval.changed, changes: [] },
   askedAgain: approval.askedAgain && { ...approval.askedAgain, changes: [] },
   fields: undefined,
+  display: undefined,
   edits: undefined,
 }));
 
@@ -19,6 +20,12 @@ export const hasChangedSinceShown = ({ changedFrom = 1 }: Approval, { shown }: P
 /** Whether the message was rendered before its approval had fields. The buttons in such a message still work. */
 export const lacksFields = ({ fields }: Approval, { shown }: Pick<Notification, 'shown'>): boolean =>
   shown < (fields?.shownFrom ?? 0);
+
+/** Whether a template could now show this person a display value that is newer than their message. */
+export const lacksDisplay = (
+  { display }: Approval,
+  { shown, recipient }: Pick<Notification, 'shown' | 'recipient'>,
+): boolean => recipient !== undefined && shown < (display?.shownFrom ?? 0);
 
 /**
  * The view for replies that can't wait for an access check. It reveals no more than the clicked message already shows.

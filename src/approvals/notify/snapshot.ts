@@ -6,7 +6,7 @@ import { accountsNamed } from '../../messaging/templates/phrase';
 import type { Approval } from '../core/model';
 import { principalsOf } from '../core/seat';
 import { readersOf, roundOf } from '../core/steps';
-import { approvalView, hasChangedSinceShown, lacksFields } from './hidden';
+import { approvalView, hasChangedSinceShown, lacksDisplay, lacksFields } from './hidden';
 import { noticeTypeOf } from './notices';
 import { accessNoticeFor, failureNoticeFor } from './planning/access-notices';
 import { isAwaited, settledReason } from './planning/settled';
@@ -32,6 +32,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   isAccessInDoubt: ({ recipient, shown }) =>
     hasChangedSinceShown(approval, { shown }) ||
     lacksFields(approval, { shown }) ||
+    lacksDisplay(approval, { shown, recipient }) ||
     shown < (approval.lastDenial ?? 0) ||
     showsComments(approval, { recipient }),
   // People with an account always get notices as themselves (as the requester, for example), never as a delegate.

@@ -10,7 +10,7 @@ import { fieldLines, missingNote } from '../notify/words/conditions';
 
 export const namedInFields = (approval: Approval): readonly AccountId[] => fieldLines(approval).flatMap(peopleIn);
 
-/** Renders the fields used by conditions, for a form or the details modal. */
+/** Renders the field values that requests show, for a form or the details modal. */
 export function fieldBlocks(approval: Approval, people: People): KnownBlock[] {
   const lines = [missingNote(approval) ?? [], fieldLines(approval)].flat();
   const text = withNames(lines.join('\n'), (id) => nameIn(people, id));

@@ -138,7 +138,7 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'subject.reopened':
       return ['The work item or page was reopened'];
     case 'fields.changed':
-      return ['The conditions were checked after an edit'];
+      return [approval.terms.details?.length ? 'The details were edited' : 'The conditions were checked after an edit'];
     case 'steps.left-out':
     case 'steps.joined':
     case 'steps.missing':

@@ -18,7 +18,7 @@ import { withOutdated } from '../outdated';
 import { endOfGroup, indexesOf, termsOf, toWaitingStep } from '../steps';
 import type { Now, Transition } from '../transition';
 
-/** Updates the approval with the facts that conditions read. Never removes a step or closes anything. */
+/** Updates the approval with the facts that it tests or shows. Never removes a step or closes anything. */
 export function followConditions(
   approval: Approval,
   command: Extract<Command, { type: 'follow-conditions' }>,

@@ -3,6 +3,7 @@ import { err, ok, type Result } from '../../../base/shared/result';
 import { holds } from '../../../site/subjects/core/condition';
 import type { Facts, Fingerprint, Subject } from '../../../site/subjects/core/model';
 import type { Definition, StepDefinition } from '../definition';
+import { readDisplay } from '../display';
 import type { ApprovalEvent } from '../event';
 import { type FieldSource, fieldsReadBySteps, readFields } from '../fields';
 import type { Approver, PendingApproval, Step } from '../model';
@@ -50,6 +51,7 @@ export function start(definition: Definition, about: NewApproval, at: Instant): 
     startedClosed: about.isClosed || undefined,
     basis,
     fields: readFields({ steps, subject, terms: definition.terms }, about),
+    display: readDisplay(about),
     steps,
     automatic: automatic || undefined,
     follows,

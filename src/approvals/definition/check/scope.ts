@@ -46,6 +46,7 @@ export function checkWithinScope({ scope, steps, startWhen, terms }: Draft): Fau
       ...(when === undefined ? [] : checkFeasible(`${path}.when`, when, scope)),
     ]),
     ...(startWhen === undefined ? [] : checkFeasible('startWhen', startWhen, scope)),
+    ...checkEach('terms.details', terms.details ?? [], (path, id) => (id === 'labels' ? [] : needs(path, 'work-item'))),
     ...checkEach('terms.onApproved', terms.onApproved, checkEffect),
     ...checkEach('terms.onRejected', terms.onRejected, checkEffect),
   ];

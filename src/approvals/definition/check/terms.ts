@@ -11,6 +11,7 @@ import { checkFieldId, checkLabel } from '../../../base/shared/shapes';
 import { checkCalendar } from '../../../base/time/check-calendar';
 import type { Effect } from '../../../site/subjects/core/model';
 import type { ChangePolicy, Terms } from '../../core/definition';
+import { isShowable, MAX_DETAILS } from '../../core/details';
 import { checkDelivery } from './step';
 
 const MAX_PARTS = 50;
@@ -20,6 +21,7 @@ const MAX_VALID_DAYS = 3_650;
 export const checkTerms = (field: string, terms: Terms, isTimeZone: (name: string) => boolean): Faults => [
   ...(terms.calendar === undefined ? [] : checkCalendar(`${field}.calendar`, terms.calendar, isTimeZone)),
   ...checkChanges(`${field}.changes`, terms.changes),
+  ...checkDetails(`${field}.details`, terms.details ?? []),
   ...checkInteger(`${field}.undoMinutes`, terms.undoMinutes, 0, MAX_UNDO_MINUTES),
   ...(terms.validity === undefined ? [] : checkValidity(`${field}.validity`, terms.validity)),
   ...checkEffects(`${field}.onApproved`, terms.onApproved),
@@ -31,6 +33,15 @@ const checkChanges = (field: string, { parts }: ChangePolicy): Faults => [
   ...checkCount(`${field}.parts`, parts, { max: MAX_PARTS, one: 'part', many: 'parts' }),
   ...checkEach(`${field}.parts`, parts, checkFieldId),
   ...checkUnique(`${field}.parts`, parts),
+];
+
+const checkDetails = (field: string, details: readonly string[]): Faults => [
+  ...checkCount(field, details, { max: MAX_DETAILS, one: 'field', many: 'fields' }),
+  ...checkEach(field, details, (path, id) => [
+    ...checkFieldId(path, id),
+    ...faultIf(!isShowable(id), path, 'must not be a field that changes by itself or lists other items'),
+  ]),
+  ...checkUnique(field, details),
 ];
 
 function checkValidity(field: string, { days, renewDaysBefore }: NonNullable<Terms['validity']>): Faults {

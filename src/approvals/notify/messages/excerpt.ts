@@ -35,7 +35,7 @@ export const needsFieldNames = ({ status, basis }: Approval): boolean =>
 
 /** The first lines of the content under approval, without parts that may have changed since Baton read them. */
 export function excerptOf(
-  { basis, changed, terms, startedAt, fields: tested }: Approval,
+  { basis, changed, terms, startedAt, fields: shown }: Approval,
   askedAt: Instant = startedAt,
   names: FieldNames = {},
 ): string {
@@ -46,9 +46,9 @@ export function excerptOf(
     const lines = whole.split('\n').filter((line) => line.trim() !== '');
     return lines.length > MAX_LINES ? [...lines.slice(0, MAX_LINES - 1), `${lines[MAX_LINES - 1]} …`] : lines;
   };
-  // Leaves out the fields that conditions read, because requests show those on separate lines.
+  // Leaves out the fields that requests show separately.
   const named = Object.entries({ ...names, ...namesIn(basis), ...FIELD_NAMES }).filter(
-    ([part]) => fieldsIn(basis).includes(part) && !tested?.atStart.some((each) => each.part === part),
+    ([part]) => fieldsIn(basis).includes(part) && !shown?.atStart.some((each) => each.part === part),
   );
   const fields = named.flatMap(([part, name]) => {
     const value = linesOf(part).join(', ');

@@ -8,18 +8,19 @@ import type { Approval, FieldValue } from '../../core/model';
  * true of step names.
  */
 
-const toSingleLine = (text: string): string => text.replace(/\s*\n\s*/g, ', ') || 'empty';
+export const toSingleLine = (text: string): string => text.replace(/\s*\n\s*/g, ', ') || 'empty';
 
-const nameOf = (field: FieldValue): string => field.name ?? partName(field);
+export const nameOf = (field: FieldValue): string => field.name ?? partName(field);
 
-/** "Amount: 50,000 (was 500)". */
+/** "Amount: 50,000 (was 500)". An empty field is omitted, unless it had a value before. */
 export function fieldLines(approval: Approval): readonly string[] {
   const fields = currentFields(approval);
   const { atStart = [], atClose } = approval.fields ?? {};
   const changes = fieldChanges(atClose ?? atStart, fields);
   const then = atClose === undefined ? '' : ' when approved';
-  return fields.map((field) => {
+  return fields.flatMap((field) => {
     const before = changes.find(({ part }) => part === field.part)?.before;
+    if (field.text === '' && before === undefined) return [];
     return `${nameOf(field)}: ${toSingleLine(field.text)}${before === undefined ? '' : ` (was ${toSingleLine(before)}${then})`}`;
   });
 }

@@ -1,0 +1,42 @@
+import { isExternal } from '../../../base/shared/brand';
+import type { Notification } from '../../../messaging/core/model';
+import type { Phrase } from '../../../messaging/templates/phrase';
+import { splitAtPeople } from '../../../site/subjects/core/person-token';
+import { currentFields } from '../../core/fields';
+import type { Approval } from '../../core/model';
+import { nameOf, toSingleLine } from '../words/conditions';
+
+type Reader = Pick<Notification, 'recipient' | 'hidden'>;
+
+/** The field values that one reader may see. Empty fields are omitted. */
+export type Details = {
+  /** The definition's details to show, followed by the fields that its conditions read. */
+  readonly fields: readonly { readonly id: string; readonly name: string; readonly value: Phrase }[];
+  readonly priority?: Phrase;
+  readonly type?: Phrase;
+  readonly status?: Phrase;
+  readonly assignee?: Phrase;
+};
+
+/** Channels, comments, external approvers and readers without access get no field values, changes or notes. */
+const maySeeDetails = ({ recipient, hidden }: Reader): boolean =>
+  recipient !== undefined && !isExternal(recipient) && !hidden;
+
+const toPhrase = (text: string): Phrase => splitAtPeople(toSingleLine(text)).filter((part) => part !== '');
+
+export function detailsFor(approval: Approval, reader: Reader): Details {
+  if (!maySeeDetails(reader)) return { fields: [] };
+  const displayed = (field: string): Phrase | undefined => {
+    const found = approval.display?.values.find(({ part }) => part === field);
+    return found && toPhrase(found.text);
+  };
+  return {
+    fields: currentFields(approval)
+      .filter(({ text }) => text !== '')
+      .map((field) => ({ id: field.part, name: nameOf(field), value: toPhrase(field.text) })),
+    priority: displayed('priority'),
+    type: displayed('issuetype'),
+    status: displayed('status'),
+    assignee: displayed('assignee'),
+  };
+}

@@ -1,0 +1,56 @@
+import { describe, expect, it } from 'vitest';
+import { withDisplay } from '../../../../src/approvals/core/display';
+import { seenOf } from '../../../../src/approvals/core/seen';
+import { approvalView, lacksDisplay } from '../../../../src/approvals/notify/hidden';
+import { detailsFor } from '../../../../src/approvals/notify/messages/details';
+import { toExternalId } from '../../../../src/base/shared/brand';
+import { personToken } from '../../../../src/site/subjects/core/person-token';
+import { ADA, BEN, definition, terms, userStep } from '../../../support/builders';
+import { startedApproval } from '../../../support/running-approvals';
+
+const facts = { priority: ['High'], type: ['Task'], status: ['Open'], 'field:amount': ['4800'] };
+const content = { parts: { amount: '4,800', assignee: personToken(ADA) }, names: { amount: 'Amount' } };
+const order = definition({ steps: [userStep([BEN])], terms: terms({ details: ['duedate', 'amount'] }) });
+const approval = startedApproval(order, { facts, content }).next;
+
+describe('detailsFor', () => {
+  it('returns the values that are not empty to a reader with access', () => {
+    expect(detailsFor(approval, { recipient: BEN })).toEqual({
+      fields: [{ id: 'amount', name: 'Amount', value: ['4,800'] }],
+      priority: ['High'],
+      type: ['Task'],
+      status: ['Open'],
+      assignee: [{ person: ADA }],
+    });
+  });
+
+  it.each([
+    ['a channel', {}],
+    ['an external approver', { recipient: toExternalId('kim@example.com') }],
+    ['a reader without access', { recipient: BEN, hidden: true as const }],
+  ])('returns nothing to %s', (_name, reader) => {
+    expect(detailsFor(approval, reader)).toEqual({ fields: [] });
+  });
+
+  it('finds nothing in the view for a reader without access', () => {
+    expect(detailsFor(approvalView(approval, 'no'), { recipient: BEN })).toEqual({ fields: [] });
+  });
+});
+
+describe('display values', () => {
+  const edited = withDisplay(approval, { facts: { ...facts, priority: [] }, content }, 7);
+
+  it('follow a read without changing what counts as seen', () => {
+    expect(detailsFor(edited, { recipient: BEN }).priority).toBeUndefined();
+    expect(seenOf(edited)).toBe(seenOf(approval));
+  });
+
+  it('need no write if they are unchanged', () => {
+    expect(withDisplay(approval, { facts, content }, 7)).toBe(approval);
+  });
+
+  it('require a new access check before an older message shows them', () => {
+    const rows = [{ recipient: BEN, shown: 6 }, { recipient: BEN, shown: 7 }, { shown: 6 }];
+    expect(rows.map((row) => lacksDisplay(edited, row))).toEqual([true, false, false]);
+  });
+});
