@@ -252,7 +252,7 @@ modules:
         - header: Messages
           pages:
             - { title: Slack and email, route: slack }
-            - { title: Templates, route: templates }
+            - { title: Message templates, route: templates }
             - { title: People, route: people }
             - { title: History, route: history }
         - header: Advanced

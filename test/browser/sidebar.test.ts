@@ -56,8 +56,8 @@ it('says on each page that Slack is down, and links to Health', async () => {
   await story.settle(10);
   const line = page.getByText('Slack can’t be reached, so requests arrive by email.');
 
-  for (const title of ['Approvals', 'Routing', 'Templates', 'People']) {
-    await page.goto(`${addressOf('administration', sandbox, 'ada')}#/${title.toLowerCase()}`);
+  for (const title of ['Approvals', 'Routing', 'Message templates', 'People']) {
+    await page.goto(`${addressOf('administration', sandbox, 'ada')}#/${title.toLowerCase().split(' ').at(-1)}`);
     await page.getByRole('heading', { name: title, level: 1 }).waitFor();
     await line.waitFor();
   }

@@ -12,8 +12,8 @@ it('changes a template by keyboard with a live preview, resets it, and imports i
     accepted(await admin('templates/list')).find(({ custom }) => custom)?.custom?.body;
   await page.goto(addressOf('settings', sandbox, 'ada'));
   await tabTo(page.getByRole('tab', { selected: true }));
-  await tabTo(page.getByRole('tab', { name: 'Templates' }), 'ArrowRight');
-  await activate(page, 'Offer');
+  await tabTo(page.getByRole('tab', { name: 'Message templates' }), 'ArrowRight');
+  await activate(page, 'Work offered');
   const message = page.getByLabel('Message', { exact: true });
 
   await typeInto(message, 'Please take {{key}}');
@@ -35,25 +35,55 @@ it('changes a template by keyboard with a live preview, resets it, and imports i
   const [definition] = accepted(await admin('definitions/list'));
   const { json } = accepted(await admin('definitions/export', { id: definition?.id }));
 
-  await activate(page, 'Reset to default');
+  await activate(page, 'Reset');
   await page.getByText('Please take SHOP-1 today.').first().waitFor({ state: 'detached' });
-  await focusOn(button(page, 'Reset to default'));
+  await focusOn(button(page, 'Reset'));
   await activate(page, 'Save');
   await page.getByRole('button', { name: 'Use this text' }).waitFor();
   await page.getByText('Not saved yet').waitFor({ state: 'hidden' });
   await focusOn(button(page, 'Save'));
   expect(await savedBody()).toBeUndefined();
 
-  await activate(page, 'All templates');
-  expect(await page.locator(':focus').textContent()).toBe('Offer');
+  await activate(page, 'Message templates');
+  expect(await page.locator(':focus').textContent()).toBe('Work offered');
 
   await page.getByRole('tab', { name: 'Approvals' }).click();
   await press(page, 'Create definition');
   await page
     .getByLabel('File (JSON)')
     .setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer: Buffer.from(json) });
-  await page.getByText('Assignments: Offer').waitFor();
+  await page.getByText('Assignments: Work offered').waitFor();
   await press(page, 'Import templates');
   await page.getByRole('heading', { name: 'New definition' }).waitFor();
   expect(await savedBody()).toBe('Please *take* {{name}} today.');
+});
+
+it('finds a special case, gives it a text for Confluence, and returns to Jira’s text', async () => {
+  const { page, sandbox } = opened;
+  const saved = async (): Promise<unknown> =>
+    JSON.parse(accepted(await storyOf(sandbox).admin('templates/export')).json).templates;
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/templates`);
+  await page.getByText('+9 special cases').waitFor();
+  expect(await page.getByRole('row').count()).toBe(1 + 12);
+  await page.getByRole('searchbox').fill('no such words');
+  await page.getByText('No templates match').waitFor();
+  await page.getByRole('searchbox').fill('');
+
+  await press(page, 'Approval request');
+  await press(page, '9 special cases');
+  await page.getByRole('menuitem', { name: 'To a delegate' }).press('Enter');
+  await page.getByRole('heading', { name: 'Approval request: To a delegate' }).waitFor();
+  await page.getByRole('tab', { name: 'Confluence' }).click();
+  await press(page, 'Write a text for Confluence');
+  await page.getByLabel('Message', { exact: true }).fill('Read {{name}}.');
+  await page.getByRole('region', { name: 'Slack' }).getByText('Read “Return policy”.').waitFor();
+  await press(page, 'Save');
+  await page.getByText('Not saved yet').waitFor({ state: 'hidden' });
+  expect(await saved()).toMatchObject({ 'approval.request-delegate@confluence': { body: 'Read {{name}}.' } });
+
+  await press(page, 'Use Jira’s text');
+  await page.getByText('Same as Jira').waitFor();
+  await press(page, 'Save');
+  await page.getByText('Not saved yet').waitFor({ state: 'hidden' });
+  expect(await saved()).toEqual({});
 });

@@ -29,7 +29,11 @@ it('offers work with the site’s template until it is reset, and records both c
   expect(work.read('ben')[1]).toMatch(/^Work offered/);
   expect(accepted(await story.admin('templates/history', { id })).map((each) => each.text)).toEqual([undefined, text]);
   expect(accepted(await story.admin('settings/history')).rows).toContainEqual(
-    expect.objectContaining({ by: PEOPLE.ada.accountId, what: 'Template “Assignments: Offer”', after: 'Default' }),
+    expect.objectContaining({
+      by: PEOPLE.ada.accountId,
+      what: 'Template “Assignments: Work offered”',
+      after: 'Default',
+    }),
   );
 });
 
@@ -56,6 +60,39 @@ it.each([
   expect(story.message('ada').text).toMatch(/^Freigegeben: .+ Von Ben Castle: rollback_plan_v2/);
 });
 
+it('uses Confluence’s own text only for pages, and Jira’s text again after a reset', async () => {
+  story = await openStory();
+  const ofPages = 'approval.request@confluence';
+  accepted(await story.admin('templates/save', { id: 'approval.request', text: { label: 'Item', body: 'Decide.' } }));
+  accepted(await story.admin('templates/save', { id: ofPages, text: { label: 'Page', body: 'Read.' } }));
+  await story.define('Launch', [step(['ben'])]);
+  await story.define('Review', [step(['cleo'])]);
+
+  await story.start('Launch', { place: SHOP_1 });
+  expect(story.message('ben').text).toMatch(/^Item: /);
+  await story.start('Launch', { place: RETURN_POLICY });
+  expect(story.message('ben').text).toMatch(/^Page: /);
+
+  accepted(await story.admin('templates/save', { id: ofPages }));
+  await story.start('Review', { place: RETURN_POLICY });
+  expect(story.message('cleo').text).toMatch(/^Item: Return policy/);
+  expect(accepted(await story.admin('settings/history')).rows).toContainEqual(
+    expect.objectContaining({ what: 'Template “Approvals: Approval request (Confluence)”', after: 'Same as Jira' }),
+  );
+});
+
+it('exports and imports a text for Confluence, even if it equals the default', async () => {
+  story = await openStory();
+  const [request] = accepted(await story.admin('templates/list'));
+  const templates = { 'approval.request@confluence': request?.standard };
+  const json = JSON.stringify({ baton: 'templates', format: 1, templates });
+
+  accepted(await story.admin('templates/import', { json }));
+
+  expect(JSON.parse(accepted(await story.admin('templates/export')).json).templates).toEqual(templates);
+  expect(await story.admin('templates/save', { id: `${id}@confluence`, text })).toMatchObject({ field: 'id' });
+});
+
 it('transfers templates to another site in a definition’s export file, but only on request', async () => {
   story = await openStory();
   const definition = { id: await story.define('Launch', [step(['ben'])]) };
@@ -67,7 +104,9 @@ it('transfers templates to another site in a definition’s export file, but onl
   story = await openStory();
   accepted(await story.admin('definitions/save', { definition: json }));
   expect(accepted(await story.admin('templates/import', { json: plain.json }))).toEqual([]);
-  expect(accepted(await story.admin('templates/import', { json, isDryRun: true }))).toEqual(['Assignments: Offer']);
+  expect(accepted(await story.admin('templates/import', { json, isDryRun: true }))).toEqual([
+    'Assignments: Work offered',
+  ]);
   expect(await changedIds()).toEqual([]);
 
   accepted(await story.admin('templates/import', { json }));

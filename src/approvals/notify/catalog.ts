@@ -1,4 +1,4 @@
-import { defineCatalog, type ValuesOf } from '../../messaging/templates/catalog';
+import { defineCatalog, type Entries, type ValuesOf } from '../../messaging/templates/catalog';
 import { variable } from '../../messaging/templates/variables';
 
 const VARIABLES = {
@@ -52,10 +52,9 @@ const OPEN = { facts: ['Launch check'], buttons: ['Open in Jira', 'View details'
 
 const CHANGED = 'The {{changes}}{{^changes}}content{{/changes}} changed';
 
-/** The default texts of all messages about approvals. */
-export const approvalCatalog = defineCatalog('approval', VARIABLES, {
+const ENTRIES = {
   request: {
-    name: 'Request',
+    name: 'Approval request',
     reader: 'Approver',
     variables: REQUEST_VARIABLES,
     label: 'Approval requested',
@@ -119,7 +118,7 @@ export const approvalCatalog = defineCatalog('approval', VARIABLES, {
     example: DECIDE,
   },
   'request-again': {
-    name: 'Request to decide again',
+    name: 'Request after changes',
     reader: 'Approver',
     variables: [...REQUEST_VARIABLES, 'changes'],
     label: '{{kind}} requested again',
@@ -135,7 +134,7 @@ export const approvalCatalog = defineCatalog('approval', VARIABLES, {
     example: DECIDE,
   },
   'request-external': {
-    name: 'Request to an external approver',
+    name: 'External request',
     reader: 'External approver',
     variables: REQUEST_VARIABLES,
     label: '{{kind}} requested',
@@ -392,7 +391,7 @@ export const approvalCatalog = defineCatalog('approval', VARIABLES, {
     example: OPEN,
   },
   outdated: {
-    name: 'Outdated',
+    name: 'Approval outdated',
     reader: 'Requester',
     variables: [...COMMON, 'changes'],
     label: 'Approval outdated',
@@ -550,6 +549,31 @@ export const approvalCatalog = defineCatalog('approval', VARIABLES, {
     label: 'Automatic start stopped',
     body: '“{{definition}}” kept restarting after changes made by Baton itself. Edit its start condition, or the actions that trigger it.',
     example: OPEN,
+  },
+} satisfies Entries<typeof VARIABLES>;
+
+/** The default texts of all messages about approvals. */
+export const approvalCatalog = defineCatalog('approval', VARIABLES, ENTRIES, {
+  isForPages: true,
+  main: {
+    request: {
+      'request-automatic': 'Automatic start',
+      'request-vote': 'Vote',
+      'request-vote-automatic': 'Automatic vote',
+      'request-delegate': 'To a delegate',
+      'request-reassigned': 'Reassigned',
+      'request-added': 'Added approver',
+      'request-escalated': 'Escalated',
+      'channel-request': 'In a channel',
+      'request-hidden': 'Without access',
+    },
+    'request-again': {},
+    'request-external': {},
+    reminder: {},
+    'changes-requested': {},
+    approved: {},
+    rejected: {},
+    outdated: { 'request-outdated': 'To approvers', 'outdated-approved': 'After the approval' },
   },
 });
 

@@ -1,4 +1,4 @@
-import { defineCatalog } from '../../messaging/templates/catalog';
+import { defineCatalog, type Entries } from '../../messaging/templates/catalog';
 import { variable } from '../../messaging/templates/variables';
 
 const VARIABLES = {
@@ -42,10 +42,9 @@ const OFFER = {
 const SUMMARY = { facts: ['Times are in working hours'], buttons: ['Open Team load'], link: 'Open Team load' };
 const LIST = { about: '12 work items' };
 
-/** The default texts of all messages about assignments. */
-export const workCatalog = defineCatalog('assignment', VARIABLES, {
+const ENTRIES = {
   offer: {
-    name: 'Offer',
+    name: 'Work offered',
     reader: 'Pool member',
     variables: ['due', 'pool'],
     label: 'Work offered',
@@ -353,5 +352,13 @@ export const workCatalog = defineCatalog('assignment', VARIABLES, {
     label: '',
     body: 'Assigned to {{to}} because {{why}}. Rule: {{rule}}.',
     only: 'comment',
+  },
+} satisfies Entries<typeof VARIABLES>;
+
+/** The default texts of all messages about assignments. */
+export const workCatalog = defineCatalog('assignment', VARIABLES, ENTRIES, {
+  main: {
+    offer: { 'hand-over': 'From a colleague', 'channel-offer': 'In a channel', 'list-offer': 'Several work items' },
+    escalation: { 'list-escalation': 'Several work items' },
   },
 });

@@ -6,7 +6,7 @@ import { type Answer, answered, refused, refusedFor, toSentences } from '../../b
 import type { Instant } from '../../base/shared/brand';
 import { parseJson } from '../../base/shared/size';
 import { clip } from '../../messaging/blocks/limits';
-import type { CustomText } from '../../messaging/core/wording';
+import { type CustomText, confluenceIdOf } from '../../messaging/core/wording';
 import type { OneOffSenders } from '../../messaging/delivery/alerts';
 import { hasLabel, hasSubject, type Template, variablesOf } from '../../messaging/templates/catalog';
 import { lint } from '../../messaging/templates/lint';
@@ -24,10 +24,18 @@ import { EXCERPT_CHARS, SUBJECT_KINDS } from '../../site/subjects/core/model';
 import type { Subjects } from '../../site/subjects/subjects';
 import { call } from '../call';
 import type { Revision, TemplatePreview, TemplateView, TestResult } from './contract';
-import { type Draft, exampleLabelOf, previewOf } from './preview';
+import { type Draft, EXAMPLE_PAGE, exampleLinesOf, previewOf } from './preview';
 import { sendTest } from './send-test';
 
 export type ListedTemplate = Template & { readonly group: string };
+
+/** A text that admins can edit: a template's main text, or its text for Confluence. */
+type Slot = { readonly id: string; readonly template: ListedTemplate; readonly isConfluence: boolean };
+
+const slotsOf = (template: ListedTemplate): readonly Slot[] => [
+  { id: template.id, template, isConfluence: false },
+  ...(template.isForPages ? [{ id: confluenceIdOf(template.id), template, isConfluence: true }] : []),
+];
 
 type Deps = {
   clock: Clock;
@@ -62,18 +70,20 @@ const NOT_SAVED = {
 /** Creates the calls of the "Templates" page. */
 export function createTemplateCalls({ clock, listed, templates, subjects, senders }: Deps) {
   const viewsOf = (texts: SiteTexts): readonly TemplateView[] => listed.map((each) => toView(each, texts, clock.now()));
-  const find = (id: string): ListedTemplate | undefined => listed.find((each) => each.id === id);
+  const find = (id: string): Slot | undefined => listed.flatMap(slotsOf).find((each) => each.id === id);
 
   async function draftIn({ siteUrl }: Administrator, input: z.output<typeof previewInput>): Promise<Answer<Draft>> {
     const { id, text, subject, shown } = input;
-    const template = find(id);
-    if (template === undefined) return UNKNOWN;
+    const slot = find(id);
+    if (slot === undefined) return UNKNOWN;
+    const { template, isConfluence } = slot;
     const faults = lint(template, text);
     if (faults.length > 0) return refusedFor(faults);
     const found = subject && (await subjects.load(subject, siteUrl));
     if (subject && !found) return refused('This work item or page doesn’t exist, or you can’t open it.', 'subject');
     const excerpt = found && clip(found.text, EXCERPT_CHARS);
-    return answered({ template, text, scene: { at: clock.now(), subject: found?.subject, excerpt, shown } });
+    const about = found?.subject ?? (isConfluence ? EXAMPLE_PAGE : undefined);
+    return answered({ template, text, scene: { at: clock.now(), subject: about, excerpt, shown } });
   }
 
   return {
@@ -82,16 +92,16 @@ export function createTemplateCalls({ clock, listed, templates, subjects, sender
       run: async (): Promise<Answer<readonly TemplateView[]>> => answered(viewsOf(await templates.load())),
     }),
 
-    /** Saving without a text restores the default. */
+    /** Saving without a text restores the default, which for Confluence is Jira's text. */
     'templates/save': call({
       access: 'admin',
       input: saveInput,
       async run({ id, text, revision }, { accountId }): Promise<Answer<readonly TemplateView[]>> {
-        const template = find(id);
-        if (template === undefined) return UNKNOWN;
-        const faults = text === undefined ? [] : lint(template, text);
+        const slot = find(id);
+        if (slot === undefined) return UNKNOWN;
+        const faults = text === undefined ? [] : lint(slot.template, text);
         if (faults.length > 0) return refusedFor(faults);
-        const saved = await templates.save([{ ...toEdit(template, text), revision }], accountId);
+        const saved = await templates.save([{ ...toEdit(slot, text), revision }], accountId);
         return saved.ok ? answered(viewsOf(saved.value)) : NOT_SAVED[saved.error];
       },
     }),
@@ -150,14 +160,17 @@ export function createTemplateCalls({ clock, listed, templates, subjects, sender
 
 export type TemplateCalls = ReturnType<typeof createTemplateCalls>;
 
-/** The default text is never stored, so that a site that uses it also gets later improvements to it. */
-const toEdit = (template: ListedTemplate, text: CustomText | undefined): Edit => ({
-  id: template.id,
-  name: `${template.group}: ${template.name}`,
-  after: isSameText(template, text) ? undefined : text,
+/**
+ * The default text isn't stored for Jira, so that a site that uses it also gets later improvements to it. For
+ * Confluence it is, because there no text means Jira's text.
+ */
+const toEdit = ({ id, template, isConfluence }: Slot, text: CustomText | undefined): Edit => ({
+  id,
+  name: `${template.group}: ${template.name}${isConfluence ? ' (Confluence)' : ''}`,
+  after: !isConfluence && isSameText(template, text) ? undefined : text,
 });
 
-function editsIn(json: string, find: (id: string) => ListedTemplate | undefined): Answer<readonly Edit[]> {
+function editsIn(json: string, find: (id: string) => Slot | undefined): Answer<readonly Edit[]> {
   const parsed = parseJson(json);
   if (!parsed.ok) return refused(`The file ${parsed.error}.`);
   const { data } = file.safeParse(parsed.value);
@@ -165,41 +178,47 @@ function editsIn(json: string, find: (id: string) => ListedTemplate | undefined)
     return refused('Choose a file that Baton exported, with a “label” and a “body” for each template.');
   const edits: Edit[] = [];
   for (const [id, text] of Object.entries(data.templates)) {
-    const template = find(id);
-    if (template === undefined) return refused(`Baton has no template “${clip(id, 80)}”. Remove it from the file.`);
-    const faults = lint(template, text);
+    const slot = find(id);
+    if (slot === undefined) return refused(`Baton has no template “${clip(id, 80)}”. Remove it from the file.`);
+    const faults = lint(slot.template, text);
     if (faults.length > 0) return refused(`Template “${id}”: ${toSentences(faults)}`);
-    edits.push(toEdit(template, text));
+    edits.push(toEdit(slot, text));
   }
   return answered(edits);
 }
 
 function toView(template: ListedTemplate, texts: SiteTexts, at: Instant): TemplateView {
-  const { id, group, name, reader, only, label, body } = template;
+  const { id, group, name, reader, only, main, label, body } = template;
+  const ofPages = confluenceIdOf(id);
   return {
     id,
     group,
     name,
     reader,
     only,
-    title: exampleLabelOf(template, texts.wording, at),
+    main,
+    ...exampleLinesOf(template, texts.wording, at),
     hasLabel: hasLabel(template),
     hasSubject: hasSubject(template),
     variables: variablesOf(template),
     standard: { label, body },
     custom: texts.wording[id],
     revision: revisionOf(texts, id),
+    confluence: template.isForPages
+      ? { id: ofPages, custom: texts.wording[ofPages], revision: revisionOf(texts, ofPages) }
+      : undefined,
   };
 }
 
-const toSingleLine = (text: CustomText | undefined): string =>
-  text === undefined
-    ? 'Default'
-    : [text.label, text.body, text.email && `Email: ${toSingleLine(text.email)}`].filter(Boolean).join(' · ');
+const toSingleLine = (text: CustomText): string =>
+  [text.label, text.body, text.email && `Email: ${toSingleLine(text.email)}`].filter(Boolean).join(' · ');
 
 export const templateChangeWords: ChangeDescriber = (event) =>
-  changesIn(event).map(({ name, before, after }) => ({
-    what: `Template “${name}”`,
-    before: toSingleLine(before),
-    after: toSingleLine(after),
-  }));
+  changesIn(event).map(({ id, name, before, after }) => {
+    const unset = id.endsWith(confluenceIdOf('')) ? 'Same as Jira' : 'Default';
+    return {
+      what: `Template “${name}”`,
+      before: before === undefined ? unset : toSingleLine(before),
+      after: after === undefined ? unset : toSingleLine(after),
+    };
+  });

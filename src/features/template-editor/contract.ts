@@ -4,10 +4,12 @@ import type { Run } from '../../messaging/templates/markup';
 
 export type { CustomText, Revision };
 
-export type TemplateView = Pick<Template, 'id' | 'name' | 'reader' | 'only'> & {
+export type TemplateView = Pick<Template, 'id' | 'name' | 'reader' | 'only' | 'main'> & {
   group: string;
   /** The message's label as a reader might see it. */
   title: string;
+  /** The message's body as a reader might see it, in one line. */
+  example: string;
   hasLabel: boolean;
   /** Whether the message is about a single work item or page. */
   hasSubject: boolean;
@@ -16,6 +18,8 @@ export type TemplateView = Pick<Template, 'id' | 'name' | 'reader' | 'only'> & {
   /** The site's own text. Missing while the site uses the default. */
   custom?: CustomText;
   revision: number;
+  /** Set if the message can be about a page. Without a `custom` text, Confluence uses Jira's. */
+  confluence?: { id: string; custom?: CustomText; revision: number };
 };
 
 export type MessagePreview = {

@@ -16,8 +16,16 @@ const EXAMPLE: Subject = {
   id: '1',
   key: 'DEMO-1',
   title: 'Release the new checkout',
-  url: '',
+  url: 'https://example.atlassian.net/browse/DEMO-1',
   container: 'DEMO',
+};
+
+export const EXAMPLE_PAGE: Subject = {
+  ...EXAMPLE,
+  kind: 'page',
+  key: '',
+  title: 'Return policy',
+  url: 'https://example.atlassian.net/wiki/spaces/DEMO/pages/1',
 };
 
 type Scene = {
@@ -44,9 +52,14 @@ export function exampleOf(
   return { template, values: Object.fromEntries(values), about, facts, excerpt: hasExcerpt ? excerpt : undefined };
 }
 
-export function exampleLabelOf(template: Template, wording: Wording, at: Instant): string {
+/** The label and the body in one line each, for the list of templates. */
+export function exampleLinesOf(template: Template, wording: Wording, at: Instant): { title: string; example: string } {
+  const [slack] = previewOf({ template, text: wording[template.id] ?? template, scene: { at } }).messages;
   const content = { ...exampleOf(template, { at }), about: undefined };
-  return formatPhrase(compose(content, { row: {}, wording }, 'slack').headline, plainFormat(new Map(), formatUtc));
+  return {
+    title: formatPhrase(compose(content, { row: {}, wording }, 'slack').headline, plainFormat(new Map(), formatUtc)),
+    example: (slack?.body ?? []).map((line) => line.map(({ text }) => text).join('')).join(' '),
+  };
 }
 
 export const exampleRowOf = ({ only }: Template): ReaderContext['row'] => ({

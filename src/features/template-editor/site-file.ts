@@ -5,7 +5,9 @@ import type { TemplateCalls } from './calls';
 export const templateSection = (calls: TemplateCalls): Section => ({
   kind: 'templates',
   async items(caller) {
-    const changed = accepted(await calls['templates/list'](caller, {})).filter(({ custom }) => custom !== undefined);
+    const changed = accepted(await calls['templates/list'](caller, {}))
+      .flatMap((each) => [each, each.confluence ?? []].flat())
+      .filter(({ custom }) => custom !== undefined);
     const value = Object.fromEntries(changed.map(({ id, custom }) => [id, custom]));
     return changed.length === 0 ? [] : [{ name: 'Message templates', value }];
   },

@@ -4,8 +4,14 @@ export type TemplateText = { readonly label: string; readonly body: string };
 /** A site's replacement for a default text. Email uses the Slack text unless `email` is set. */
 export type CustomText = TemplateText & { readonly email?: TemplateText };
 
-/** A site's custom texts, by template ID. */
+/** A site's custom texts, by template ID. A text for Confluence is stored under `confluenceIdOf`. */
 export type Wording = Readonly<Record<string, CustomText>>;
+
+export const confluenceIdOf = (templateId: string): string => `${templateId}@confluence`;
+
+/** A message about a page uses Jira's text until Confluence has its own. */
+export const customTextIn = (wording: Wording | undefined, id: string, isPage: boolean): CustomText | undefined =>
+  (isPage ? wording?.[confluenceIdOf(id)] : undefined) ?? wording?.[id];
 
 /** A revision without `text` means that the template was reset. */
 export type Revision = { revision: number; at: number; by: string; text?: CustomText };

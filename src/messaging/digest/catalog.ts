@@ -25,6 +25,7 @@ export const digestCatalog = defineCatalog(
       },
     },
   },
+  { main: { daily: {} } },
 );
 
 /** Renders the title and the text above the list. */

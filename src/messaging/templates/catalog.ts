@@ -26,12 +26,27 @@ type Entry<Name> = TemplateText & {
 export type Template = Omit<Entry<string>, 'variables'> & {
   readonly id: string;
   readonly variables: Readonly<Record<string, Variable>>;
+  readonly isForPages?: boolean;
+  /** Set for a main message, which the editor lists first. */
+  readonly main?: { readonly rank: number; readonly cases: readonly SpecialCase[] };
+};
+
+/** A template that replaces a main message in one situation. */
+type SpecialCase = { readonly id: string; readonly name: string };
+
+type Listing<Type extends string> = {
+  /** Whether the messages can be about a page, so that Confluence can have its own texts. */
+  readonly isForPages?: boolean;
+  /** The main messages in the editor's order, each with the short names of its special cases. */
+  readonly main?: { readonly [Main in Type]?: { readonly [Case in Type]?: string } };
 };
 
 /** A template with the values for one reader. */
 export type Statement = { readonly template: Template; readonly values: Readonly<Record<string, Value>> };
 
 type Variables = Readonly<Record<string, Variable>>;
+
+export type Entries<V extends Variables> = Readonly<Record<string, Entry<keyof V & string>>>;
 
 export type ValuesOf<V extends Variables> = { readonly [Name in keyof V]?: Parameters<V[Name]['toPhrase']>[0] };
 
@@ -46,16 +61,28 @@ export function defineCatalog<V extends Variables, Type extends string>(
   prefix: string,
   variables: V,
   entries: Readonly<Record<Type, Entry<NoInfer<keyof V & string>>>>,
+  { isForPages, main = {} }: Listing<NoInfer<Type>> = {},
 ): Catalog<Type, V> {
+  function mainOf(type: string): Template['main'] {
+    const all = Object.entries<object | undefined>(main);
+    const rank = all.findIndex(([each]) => each === type);
+    const cases = Object.entries(all[rank]?.[1] ?? {}).map(([each, name]) => ({ id: `${prefix}.${each}`, name }));
+    return rank < 0 ? undefined : { rank, cases };
+  }
+
   const toTemplate = (type: string, entry: Entry<string>): Template => ({
     ...entry,
     id: `${prefix}.${type}`,
+    isForPages,
     variables: Object.fromEntries(Object.entries(variables).filter(([name]) => entry.variables.includes(name))),
   });
 
   return {
     get templates() {
-      return Object.entries<Entry<string>>(entries).map(([type, entry]) => toTemplate(type, entry));
+      return Object.entries<Entry<string>>(entries).map(([type, entry]) => ({
+        ...toTemplate(type, entry),
+        main: mainOf(type),
+      }));
     },
     say(type, given = {}) {
       const template = toTemplate(type, entries[type]);

@@ -4,7 +4,7 @@ import type { Subject } from '../../site/subjects/core/model';
 import { hiddenSubject } from '../../site/subjects/core/view';
 import type { Notification } from '../core/model';
 import { accessIn } from '../core/sight';
-import type { Wording } from '../core/wording';
+import { customTextIn, type Wording } from '../core/wording';
 import { hasLabel, type Statement } from './catalog';
 import { fillBody, fillLabel, type Line } from './fill';
 import { type Part, type Phrase, phrase } from './phrase';
@@ -65,7 +65,7 @@ export function compose(content: Content, { row, wording }: Omit<ReaderContext, 
       ? hiddenSubject(content.about, accessIn(row))
       : content.about;
   const values = valuesOf({ ...content, about }, visibility);
-  const custom = wording?.[template.id];
+  const custom = customTextIn(wording, template.id, typeof about === 'object' && about.kind === 'page');
   const { label, body } = (surface === 'email' ? custom?.email : undefined) ?? custom ?? template;
   const lines = fillBody(body, values);
   // Fall back to the default if a reply or comment turns out empty, because products reject an empty body.

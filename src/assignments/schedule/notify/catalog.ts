@@ -1,4 +1,4 @@
-import { defineCatalog } from '../../../messaging/templates/catalog';
+import { defineCatalog, type Entries } from '../../../messaging/templates/catalog';
 import { variable } from '../../../messaging/templates/variables';
 
 const VARIABLES = {
@@ -15,8 +15,7 @@ const VARIABLES = {
 
 const OPEN = { about: 'Support', buttons: ['Open in Jira'] };
 
-/** The default texts of all messages about schedules and absences. */
-export const onCallCatalog = defineCatalog('on-call', VARIABLES, {
+const ENTRIES = {
   'shift-started': {
     name: 'Shift starts',
     reader: 'Person on call',
@@ -116,4 +115,7 @@ export const onCallCatalog = defineCatalog('on-call', VARIABLES, {
     only: 'slack',
     example: OPEN,
   },
-});
+} satisfies Entries<typeof VARIABLES>;
+
+/** The default texts of all messages about schedules and absences. */
+export const onCallCatalog = defineCatalog('on-call', VARIABLES, ENTRIES, { main: { 'shift-started': {} } });

@@ -12,18 +12,21 @@ export const SettingsContext = createContext(false);
 type Props = {
   title: string;
   lead?: string;
+  /** A control that belongs to the title, such as a menu of related pages. */
+  beside?: ReactNode;
   /** True if the page renders `PageNotices` itself, below its tabs. */
   hasOwnNotices?: boolean;
   children?: ReactNode;
 };
 
-export const PageHeading = ({ title, lead, hasOwnNotices, children }: Props): ReactElement => (
+export const PageHeading = ({ title, lead, beside, hasOwnNotices, children }: Props): ReactElement => (
   <>
     <header className={styles.heading}>
       <hgroup>
         <h1>{title}</h1>
         {lead && <p className="secondary">{lead}</p>}
       </hgroup>
+      {beside && <div className={styles.beside}>{beside}</div>}
       {children}
     </header>
     {hasOwnNotices ? null : <PageNotices />}

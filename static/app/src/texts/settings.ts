@@ -6,7 +6,7 @@ export const settingsTexts = {
     approvals: 'Approvals',
     routing: 'Routing',
     slack: 'Slack and email',
-    templates: 'Templates',
+    templates: 'Message templates',
     people: 'People',
     history: 'History',
     automation: 'API and webhooks',

@@ -1,28 +1,54 @@
 import { plural } from './plural';
 
+const FOLDS: Readonly<Record<string, string>> = {
+  Approvals: 'votes, questions, renewals, access, and updates to sent requests',
+  Assignments: 'suggestions, reassigning, and team summaries',
+  'On call': 'swaps, gaps, and absences',
+};
+
+const editedNote = (count: number): string => (count === 0 ? '' : ` · ${count} edited`);
+const specialCases = (count: number): string => plural(count, '# special case', '# special cases');
+
 export const templatesTexts = {
+  products: { jira: 'Jira', confluence: 'Confluence' },
+
   list: {
-    title: 'Templates',
-    lead: 'Change what Baton’s messages say. Buttons and small print stay as they are.',
+    title: 'Message templates',
+    lead: 'Change what Baton says in Slack and email.',
     what: 'the templates',
-    search: 'Search by name, recipient, or text',
+    search: 'Search',
+    searchLabel: 'Search all templates by name or text',
     import: 'Import…',
     export: 'Export',
     notExported: 'Couldn’t export the templates',
     tooLarge: 'The file is larger than 500 KB.',
-    noneFound: 'No templates found',
+    noneFound: 'No templates match',
     tryFewer: 'Try fewer words.',
-    changed: 'Changed',
+    edited: 'Edited',
+    standard: 'Default',
+    sameAsJira: 'Same as Jira',
+    jiraOnly: 'Not sent for Confluence',
     messageColumn: 'Message',
-    readerColumn: 'Recipient',
-    titleColumn: 'Title',
+    readerColumn: 'To',
+    textColumn: 'Text',
+    others: 'Other messages',
 
-    more: (count: number): string => plural(count, '# more template', '# more templates'),
+    cases: (count: number, edited: number): string => `+${specialCases(count)}${editedNote(edited)}`,
+    fold: (group: string, count: number, edited: number): string =>
+      `${FOLDS[group] ? `${count} about ${FOLDS[group]}` : plural(count, '# message', '# messages')}${editedNote(edited)}`,
   },
 
   editor: {
-    back: 'All templates',
-    reset: 'Reset to default',
+    back: 'Message templates',
+    product: 'Product',
+    specialCases,
+    caseTitle: (main: string, name: string): string => `${main}: ${name}`,
+    caseItem: (name: string, isEdited: boolean): string => (isEdited ? `${name} (edited)` : name),
+    sameAsJira: 'Same as Jira',
+    usesJira: 'Messages about pages use the text for Jira.',
+    writeOwn: 'Write a text for Confluence',
+    useJira: 'Use Jira’s text',
+    reset: 'Reset',
     save: 'Save',
     saved: 'Template saved',
     unsaved: 'Not saved yet',

@@ -1,7 +1,8 @@
 import Button from '@atlaskit/button/new';
 import SectionMessage from '@atlaskit/section-message';
-import { type ReactElement, useState } from 'react';
-import type { CustomText, TemplateView, TestResult } from '../../../../../src/app/contract';
+import { type ReactElement, type ReactNode, useState } from 'react';
+import { flushSync } from 'react-dom';
+import type { Answer, CustomText, TemplateView, TestResult } from '../../../../../src/app/contract';
 import { useAnswer, useChange, whenAccepted } from '../../api';
 import { isSame } from '../../form/part';
 import { LeaveDialog } from '../../frame/leave-dialog';
@@ -9,49 +10,86 @@ import { useUnsaved } from '../../frame/navigation';
 import { PageHeading } from '../../frame/page-heading';
 import { usePeople } from '../../people/people';
 import { templatesTexts } from '../../texts/templates';
-import { Answered, Outcome } from '../../ui/feedback';
+import { Answered, Empty, Outcome } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
+import { Menu } from '../../ui/menu';
 import { PlainButton } from '../../ui/plain-button';
+import { Tabs } from '../../ui/tab-list';
 import { Instant } from '../../ui/time';
 import { parseSubject } from '../definitions/subject';
-import { Fields } from './fields';
+import { casesOf, isEdited, mainOf } from './arrange';
+import { Fields, inputId } from './fields';
 import { Preview, usePreview } from './preview';
 import styles from './templates.module.css';
 
 const texts = templatesTexts.editor;
 
+type Product = keyof typeof templatesTexts.products;
+
+const PRODUCTS = Object.entries(templatesTexts.products).map(([id, label]) => ({ id, label }));
+
 type Props = {
   template: TemplateView;
-  /** The work item or page entered for the preview. It is kept when the admin switches templates. */
-  subject: string;
-  setSubject: (entered: string) => void;
+  all: readonly TemplateView[];
+  /** The work item and the page entered for the preview. They are kept when the admin switches templates. */
+  subjects: Record<Product, string>;
+  setSubjects: (entered: Record<Product, string>) => void;
+  open: (id: string) => void;
   close: () => void;
 };
+
+/** A draft keeps the revision that it started from, even if the list is reloaded. Without a text, it uses Jira's. */
+type Draft = { text: CustomText | undefined; revision: number };
+
+type SavedText = { id: string; initial?: CustomText; custom?: CustomText; revision: number };
+
+/** `initial` is the text after a reset. Confluence has none, because it then uses Jira's. */
+function savedTextOf(
+  { id, standard, custom = standard, revision, confluence }: TemplateView,
+  product: Product,
+): SavedText {
+  return product === 'confluence' && confluence ? confluence : { id, initial: standard, custom, revision };
+}
+
+const refusalIn = (answer: Answer<unknown> | undefined) => (answer?.ok === false ? answer : undefined);
 
 /** Focusing also scrolls to the top of the editor, which may be opened from far down a long list. */
 const focusOnMount = (element: HTMLElement | null): void => element?.focus();
 
-export function Editor({ template, subject, setSubject, close }: Props): ReactElement {
-  const { id, name, standard, custom = standard } = template;
-  // A draft keeps the revision that it started from, even if the list is reloaded.
-  const [draft, setDraft] = useState<{ text: CustomText; revision: number }>();
-  const { text, revision } = draft ?? { text: custom, revision: template.revision };
-  const [isLeaving, setLeaving] = useState(false);
+export function Editor({ template, all, subjects, setSubjects, open, close }: Props): ReactElement {
+  const [product, setProduct] = useState<Product>('jira');
+  const { standard, custom: ofJira = standard } = template;
+  const { id, initial, custom, revision: savedRevision } = savedTextOf(template, product);
+  const [draft, setDraft] = useState<Draft>();
+  const { text, revision } = draft ?? { text: custom, revision: savedRevision };
+  const [leaving, setLeaving] = useState<{ go: () => void }>();
   const save = useChange('templates/save', {
     done: texts.saved,
     updates: 'templates/list',
     outdates: ['templates/history'],
   });
   const test = useChange('templates/test');
-  const preview = usePreview(template, text, subject);
+  const subject = template.hasSubject ? subjects[product] : '';
+  const preview = usePreview(id, text ?? ofJira, subject);
   const isUnsaved = !isSame(text, custom);
   useUnsaved(isUnsaved);
-  const refusal = save.data?.ok === false ? save.data : undefined;
+  const refusal = refusalIn(save.data);
 
-  function edit(next: CustomText): void {
+  function replaceDraft(next: Draft | undefined): void {
     save.reset();
     test.reset();
-    setDraft({ text: next, revision });
+    setDraft(next);
+  }
+  const edit = (next: CustomText | undefined): void => replaceDraft({ text: next, revision });
+  const leave = (go: () => void): void => (isUnsaved ? setLeaving({ go }) : go());
+  function switchTo(next: string): void {
+    replaceDraft(undefined);
+    setLeaving(undefined);
+    setProduct(next === 'confluence' ? next : 'jira');
+  }
+  function writeOwn(): void {
+    flushSync(() => edit(ofJira));
+    document.getElementById(inputId(template.hasLabel ? 'label' : 'body'))?.focus();
   }
   const send = (basedOn?: number): void =>
     save.mutate(
@@ -59,24 +97,44 @@ export function Editor({ template, subject, setSubject, close }: Props): ReactEl
       whenAccepted(() => setDraft(undefined)),
     );
   const sendTest = (): void =>
-    test.mutate({ id, text, shown: preview.shown, subject: parseSubject(template.hasSubject ? subject : '') });
+    test.mutate({ id, text: text ?? ofJira, shown: preview.shown, subject: parseSubject(subject) });
+
+  const form = (
+    <div key={id} className={styles.editor}>
+      <div>
+        {text === undefined ? (
+          <Empty title={texts.sameAsJira} action={<Button onClick={writeOwn}>{texts.writeOwn}</Button>}>
+            {texts.usesJira}
+          </Empty>
+        ) : (
+          <Fields template={template} text={text} faults={refusal?.faults ?? preview.faults} onChange={edit} />
+        )}
+        {savedRevision > 0 && (
+          <Fold title={texts.history} note={texts.historyNote} isLazy>
+            <History id={id} initial={initial} restore={edit} />
+          </Fold>
+        )}
+      </div>
+      <Preview
+        template={template}
+        preview={preview}
+        subject={subject}
+        setSubject={(entered) => setSubjects({ ...subjects, [product]: entered })}
+      />
+    </div>
+  );
 
   return (
     <>
-      <button
-        ref={focusOnMount}
-        type="button"
-        className="link"
-        onClick={() => (isUnsaved ? setLeaving(true) : close())}
-      >
+      <button ref={focusOnMount} type="button" className="link" onClick={() => leave(close)}>
         {texts.back}
       </button>
-      <PageHeading title={name}>
+      <Heading template={template} all={all} open={(other) => leave(() => open(other))}>
         <span className="subtle" role="status">
           {isUnsaved ? texts.unsaved : ''}
         </span>
-        <PlainButton appearance="subtle" isUnavailable={isSame(text, standard)} onClick={() => edit(standard)}>
-          {texts.reset}
+        <PlainButton appearance="subtle" isUnavailable={isSame(text, initial)} onClick={() => edit(initial)}>
+          {initial ? texts.reset : texts.useJira}
         </PlainButton>
         {template.only === 'comment' ? null : (
           <Button isLoading={test.isPending} onClick={sendTest}>
@@ -86,38 +144,66 @@ export function Editor({ template, subject, setSubject, close }: Props): ReactEl
         <Button appearance="primary" isLoading={save.isPending} onClick={() => send(revision)}>
           {texts.save}
         </Button>
-      </PageHeading>
+      </Heading>
       <Outcome change={save} what={texts.notSaved} inputs={['label', 'body', 'email']} />
       <Outcome change={test} what={texts.notTested} />
-      <div role="status">{test.data?.ok ? <TestResults results={test.data.value} /> : null}</div>
-      {refusal?.field === 'revision' ? (
+      <div role="status">
+        <TestResults answer={test.data} />
+      </div>
+      {refusal?.field === 'revision' && (
         <div className="actions">
           <Button onClick={() => send()}>{texts.overwrite}</Button>
         </div>
-      ) : null}
-      <div className={styles.editor}>
-        <div>
-          <Fields template={template} text={text} faults={refusal?.faults ?? preview.faults} onChange={edit} />
-          {template.revision === 0 ? null : (
-            <Fold title={texts.history} note={texts.historyNote} isLazy>
-              <History id={id} restore={(earlier) => edit(earlier ?? standard)} />
-            </Fold>
-          )}
-        </div>
-        <Preview template={template} preview={preview} subject={subject} setSubject={setSubject} />
-      </div>
-      {isLeaving ? <LeaveDialog stay={() => setLeaving(false)} leave={close} /> : null}
+      )}
+      {template.confluence === undefined ? (
+        form
+      ) : (
+        <Tabs
+          label={texts.product}
+          tabs={PRODUCTS}
+          open={product}
+          onOpen={(next) => next === product || leave(() => switchTo(next))}
+        >
+          {form}
+        </Tabs>
+      )}
+      {leaving && <LeaveDialog stay={() => setLeaving(undefined)} leave={leaving.go} />}
     </>
   );
 }
 
-const TestResults = ({ results }: { results: readonly TestResult[] }): ReactElement => (
-  <SectionMessage appearance={results.every(({ result }) => result === 'sent') ? 'success' : 'warning'}>
-    {results.map(({ surface, result }) => texts.tested[surface][result]).join(' ')}
-  </SectionMessage>
-);
+type HeadingProps = Pick<Props, 'template' | 'all' | 'open'> & { children: ReactNode };
 
-function History({ id, restore }: { id: string; restore: (text: CustomText | undefined) => void }): ReactElement {
+/** The title, with a menu that leads between a main message and its special cases. */
+function Heading({ template, all, open, children }: HeadingProps): ReactElement {
+  const main = mainOf(template, all);
+  const cases = casesOf(main, all);
+  const current = cases.find(({ id }) => id === template.id);
+  const items = [main, ...cases]
+    .filter(({ id }) => id !== template.id)
+    .map((each) => ({ label: texts.caseItem(each.name, isEdited(each)), choose: () => open(each.id) }));
+  const label = texts.specialCases(cases.length);
+  return (
+    <PageHeading
+      title={current ? texts.caseTitle(main.name, current.name) : template.name}
+      beside={cases.length > 0 && <Menu name={label} label={label} items={items} />}
+    >
+      {children}
+    </PageHeading>
+  );
+}
+
+const TestResults = ({ answer }: { answer: Answer<readonly TestResult[]> | undefined }): ReactNode =>
+  answer?.ok && (
+    <SectionMessage appearance={answer.value.every(({ result }) => result === 'sent') ? 'success' : 'warning'}>
+      {answer.value.map(({ surface, result }) => texts.tested[surface][result]).join(' ')}
+    </SectionMessage>
+  );
+
+type HistoryProps = Pick<SavedText, 'id' | 'initial'> & { restore: (text: CustomText | undefined) => void };
+
+function History({ id, initial, restore }: HistoryProps): ReactElement {
+  const unset = initial ? texts.standard : texts.sameAsJira;
   const history = useAnswer('templates/history', { id });
   const { nameOf } = usePeople(history.data?.ok ? history.data.value.map(({ by }) => by) : []);
   return (
@@ -133,14 +219,14 @@ function History({ id, restore }: { id: string; restore: (text: CustomText | und
                 {index === 0 ? (
                   <span className="subtle">{texts.inUse}</span>
                 ) : (
-                  <Button spacing="compact" onClick={() => restore(text)}>
+                  <Button spacing="compact" onClick={() => restore(text ?? initial)}>
                     {texts.restore}
                   </Button>
                 )}
               </div>
               <blockquote>
                 {text === undefined
-                  ? texts.standard
+                  ? unset
                   : [text.label, text.body, text.email?.label, text.email?.body].filter(Boolean).join('\n')}
               </blockquote>
             </li>

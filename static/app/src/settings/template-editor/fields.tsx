@@ -22,7 +22,7 @@ type InputProps = Required<Pick<ComponentProps<typeof TextField>, 'id' | 'label'
   onFocus: () => void;
 };
 
-const inputId = (path: Path): string => `template-${path}`;
+export const inputId = (path: Path): string => `template-${path}`;
 
 function withValue(text: CustomText, path: Path, value: string): CustomText {
   const [, ofEmail] = path.split('.');

@@ -39,9 +39,9 @@ type PreviewState = {
 };
 
 /** The app renders the preview, using the same code that renders real messages. */
-export function usePreview({ id, hasSubject }: TemplateView, text: CustomText, entered: string): PreviewState {
+export function usePreview(id: string, text: CustomText, entered: string): PreviewState {
   const [shown, setShown] = useState<Record<string, boolean>>({});
-  const subject = parseSubject(useDebounced(hasSubject ? entered : ''));
+  const subject = parseSubject(useDebounced(entered));
   const result = useQuery({
     ...query('templates/preview', { id, text: useDebounced(text), subject, shown }),
     placeholderData: keepPreviousData,

@@ -1,19 +1,18 @@
-import Button from '@atlaskit/button/new';
-import Lozenge from '@atlaskit/lozenge';
+import SearchIcon from '@atlaskit/icon/core/search';
+import Textfield from '@atlaskit/textfield';
 import { type ChangeEvent, type ReactElement, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import type { TemplateView } from '../../../../../src/app/contract';
 import { useAnswer, useChange, whenAccepted } from '../../api';
 import { PageHeading } from '../../frame/page-heading';
 import { templatesTexts } from '../../texts/templates';
-import { Answered, Empty, Outcome, Refusal } from '../../ui/feedback';
+import { Answered, Outcome, Refusal } from '../../ui/feedback';
 import { readFile } from '../../ui/file-text';
-import { Fold } from '../../ui/fold';
+import { Menu } from '../../ui/menu';
 import { saveFile } from '../../ui/save-file';
-import { Table } from '../../ui/table';
-import { TextField } from '../../ui/text-field';
+import { mainOf } from './arrange';
 import { Editor } from './editor';
 import { ImportDialog } from './import-dialog';
+import { linkIdOf, TemplateList } from './list';
 import styles from './templates.module.css';
 
 const texts = templatesTexts.list;
@@ -22,49 +21,43 @@ export function Templates(): ReactElement {
   const list = useAnswer('templates/list');
   const [openId, open] = useState<string>();
   const [search, setSearch] = useState('');
-  const [subject, setSubject] = useState('');
-  const template = list.data?.ok ? list.data.value.find(({ id }) => id === openId) : undefined;
+  const [subjects, setSubjects] = useState({ jira: '', confluence: '' });
+  const all = list.data?.ok ? list.data.value : [];
+  const template = all.find(({ id }) => id === openId);
 
-  function close(): void {
+  function close(...ids: readonly string[]): void {
     flushSync(() => open(undefined));
-    const link = document.getElementById(`open-${openId}`);
+    const link = ids.map((id) => document.getElementById(linkIdOf(id))).find(Boolean);
     link?.closest('details')?.setAttribute('open', '');
     link?.focus();
   }
 
   if (template !== undefined) {
-    return <Editor template={template} subject={subject} setSubject={setSubject} close={close} />;
+    return (
+      <Editor
+        key={template.id}
+        template={template}
+        all={all}
+        subjects={subjects}
+        setSubjects={setSubjects}
+        open={open}
+        close={() => close(template.id, mainOf(template, all).id)}
+      />
+    );
   }
   return (
     <>
-      <Heading />
-      <p className="secondary">{texts.lead}</p>
-      <div className={styles.search}>
-        <TextField label={texts.search} isCompact value={search} onChange={setSearch} />
-      </div>
+      <Heading search={search} setSearch={setSearch} />
       <Answered query={list} what={texts.what}>
-        {(all) => (
-          <Groups templates={all.filter((each) => matches(each, search))} isSearch={search !== ''} open={open} />
-        )}
+        {(loaded) => <TemplateList all={loaded} search={search} open={open} />}
       </Answered>
     </>
   );
 }
 
-function matches({ group, name, reader, title, custom, standard }: TemplateView, search: string): boolean {
-  const { body } = custom ?? standard;
-  const words = [group, name, reader, title, body].join(' ').normalize().replaceAll('’', "'").toLowerCase();
-  return search
-    .normalize()
-    .replaceAll('’', "'")
-    .toLowerCase()
-    .split(' ')
-    .every((word) => words.includes(word));
-}
-
 const MAX_BYTES = 500_000;
 
-function Heading(): ReactElement {
+function Heading({ search, setSearch }: { search: string; setSearch: (text: string) => void }): ReactElement {
   const download = useChange('templates/export', { isRead: true });
   const picker = useRef<HTMLInputElement>(null);
   const [file, setFile] = useState<{ json: string | undefined }>();
@@ -79,12 +72,26 @@ function Heading(): ReactElement {
 
   return (
     <>
-      <PageHeading title={texts.title}>
+      <PageHeading title={texts.title} lead={texts.lead}>
+        <div className={styles.search}>
+          <Textfield
+            type="search"
+            aria-label={texts.searchLabel}
+            placeholder={texts.search}
+            elemBeforeInput={<SearchIcon label="" size="small" />}
+            isCompact
+            value={search}
+            onChange={(event) => setSearch(event.currentTarget.value)}
+          />
+        </div>
         <input ref={picker} hidden type="file" accept=".json,application/json" onChange={read} />
-        <Button onClick={() => picker.current?.click()}>{texts.import}</Button>
-        <Button isLoading={download.isPending} onClick={() => download.mutate(undefined, whenAccepted(save))}>
-          {texts.export}
-        </Button>
+        <Menu
+          name={texts.title}
+          items={[
+            { label: texts.import, choose: () => picker.current?.click() },
+            { label: texts.export, choose: () => download.mutate(undefined, whenAccepted(save)) },
+          ]}
+        />
       </PageHeading>
       <Outcome change={download} what={texts.notExported} />
       {file &&
@@ -94,57 +101,5 @@ function Heading(): ReactElement {
           <ImportDialog json={file.json} close={() => setFile(undefined)} />
         ))}
     </>
-  );
-}
-
-/** Customized templates are always shown, even beyond this limit. */
-const SHOWN_PER_GROUP = 4;
-
-type ListProps = { templates: readonly TemplateView[]; open: (id: string) => void };
-
-function Groups({ templates, isSearch, open }: ListProps & { isSearch: boolean }): ReactElement {
-  if (templates.length === 0) return <Empty title={texts.noneFound}>{texts.tryFewer}</Empty>;
-
-  return (
-    <>
-      {[...new Set(templates.map(({ group }) => group))].map((group) => {
-        const all = templates.filter((each) => each.group === group);
-        const first = all.filter(({ only }) => only !== 'slack').slice(0, SHOWN_PER_GROUP);
-        const folded = isSearch ? [] : all.filter((each) => !first.includes(each) && each.custom === undefined);
-        return (
-          <section key={group} className={styles.group} aria-label={group}>
-            <h2>{group}</h2>
-            <List templates={all.filter((each) => !folded.includes(each))} open={open} />
-            {folded.length === 0 ? null : (
-              <Fold title={texts.more(folded.length)}>
-                <List templates={folded} open={open} />
-              </Fold>
-            )}
-          </section>
-        );
-      })}
-    </>
-  );
-}
-
-function List({ templates, open }: ListProps): ReactElement {
-  const nameOf = ({ id, name, custom }: TemplateView): ReactElement => (
-    <span>
-      <button id={`open-${id}`} type="button" className="link" onClick={() => open(id)}>
-        {name}
-      </button>{' '}
-      {custom && <Lozenge appearance="inprogress">{texts.changed}</Lozenge>}
-    </span>
-  );
-  return (
-    <Table
-      rows={templates}
-      keyOf={({ id }) => id}
-      columns={[
-        { title: texts.messageColumn, cell: nameOf },
-        { title: texts.readerColumn, cell: ({ reader }) => reader },
-        { title: texts.titleColumn, cell: ({ title }) => title },
-      ]}
-    />
   );
 }

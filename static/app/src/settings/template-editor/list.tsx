@@ -1,0 +1,80 @@
+import Lozenge from '@atlaskit/lozenge';
+import type { ReactElement, ReactNode } from 'react';
+import type { TemplateView } from '../../../../../src/app/contract';
+import { templatesTexts } from '../../texts/templates';
+import { Empty } from '../../ui/feedback';
+import { Fold } from '../../ui/fold';
+import { Table } from '../../ui/table';
+import { arrange, casesOf, isEdited, matches } from './arrange';
+import styles from './templates.module.css';
+
+const texts = templatesTexts.list;
+
+type Props = { all: readonly TemplateView[]; open: (id: string) => void };
+
+export const linkIdOf = (templateId: string): string => `open-${templateId}`;
+
+/** The main messages, and the others in a fold for each group. A search lists every match, special cases included. */
+export function TemplateList({ all, search, open }: Props & { search: string }): ReactElement {
+  const { main, groups } = arrange(all);
+  if (search.trim() !== '') {
+    const found = [...new Set([...main, ...all])].filter((each) => matches(each, search, all));
+    if (found.length === 0) return <Empty title={texts.noneFound}>{texts.tryFewer}</Empty>;
+    return <Rows rows={found} all={all} open={open} />;
+  }
+  return (
+    <>
+      <Rows rows={main} all={all} open={open} />
+      <section className={styles.others} aria-label={texts.others}>
+        <h2 className="label">{texts.others}</h2>
+        {groups.map(({ name, templates }) => (
+          <Fold key={name} title={name} note={texts.fold(name, templates.length, templates.filter(isEdited).length)}>
+            <Rows rows={templates} all={all} open={open} />
+          </Fold>
+        ))}
+      </section>
+    </>
+  );
+}
+
+const EDITED = <Lozenge appearance="inprogress">{texts.edited}</Lozenge>;
+
+function confluenceState({ confluence }: TemplateView): ReactNode {
+  if (confluence !== undefined) return confluence.custom ? EDITED : texts.sameAsJira;
+  return (
+    <span role="img" aria-label={texts.jiraOnly}>
+      –
+    </span>
+  );
+}
+
+function Rows({ rows, all, open }: Props & { rows: readonly TemplateView[] }): ReactElement {
+  function nameOf(template: TemplateView): ReactElement {
+    const cases = casesOf(template, all);
+    return (
+      <span>
+        <button id={linkIdOf(template.id)} type="button" className="link" onClick={() => open(template.id)}>
+          {template.name}
+        </button>{' '}
+        {cases.length === 0 ? null : (
+          <span className="subtle">{texts.cases(cases.length, cases.filter(isEdited).length)}</span>
+        )}
+      </span>
+    );
+  }
+  return (
+    <div className={styles.list}>
+      <Table
+        rows={rows}
+        keyOf={({ id }) => id}
+        columns={[
+          { title: texts.messageColumn, cell: nameOf },
+          { title: texts.readerColumn, cell: ({ reader }) => reader },
+          { title: texts.textColumn, cell: ({ title, example }) => example || title },
+          { title: templatesTexts.products.jira, cell: ({ custom }) => (custom ? EDITED : texts.standard) },
+          { title: templatesTexts.products.confluence, cell: confluenceState },
+        ]}
+      />
+    </div>
+  );
+}
