@@ -3,7 +3,7 @@ import type { Call, Run } from './call';
 import { type ContentLimits, readContent } from './content';
 import { channelForPosting } from './conversations';
 import { deleteMessage, editMessage, postAsApp, toApiMessage } from './messages';
-import type { Channel, SlackMessage } from './model';
+import type { Block, Channel, SlackMessage } from './model';
 import { PER_MINUTE } from './rates';
 import { SlackRefusal } from './refusal';
 
@@ -42,9 +42,16 @@ export const update: Run = (call) => {
   refuseArguments(call.method, call.args, [...NOT_EMULATED, 'unfurled_attachments', 'file_ids']);
   const { message } = ownMessage(call, 'cant_update_message');
   const content = readContent(call.args, UPDATE, call.store.nextId);
+  if (losesRichText(message.blocks, content.blocks)) throw new SlackRefusal('block_mismatch');
   const edited = editMessage(call.store, call.clock.now(), message, content);
   return { channel: edited.channel, ts: edited.ts, text: edited.text, message: toApiMessage(edited) };
 };
+
+/** Slack doesn't say exactly when it refuses to replace rich text with other blocks, so the sandbox always does. */
+function losesRichText(before: readonly Block[], after: readonly Block[] = []): boolean {
+  const isRich = ({ type }: Block): boolean => type === 'rich_text';
+  return before.some(isRich) && after.length > 0 && !after.some(isRich);
+}
 
 export const remove: Run = (call) => {
   refuseArguments(call.method, call.args, ['as_user']);

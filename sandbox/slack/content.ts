@@ -6,7 +6,7 @@ import { refusalOf, SlackRefusal } from './refusal';
 export type Content = { text: string; blocks?: Block[]; metadata?: Json; warning?: 'message_truncated' };
 
 export type ContentLimits = {
-  /** The maximum length of the top-level text, and whether longer text is refused or truncated with a warning. */
+  /** Longer top-level text is either refused, counting bytes, or truncated with a warning, counting characters. */
   text: { max: number; beyond: 'msg_too_long' | 'cut' };
   /** The documented error if the blocks' total text is too long. */
   blocksTooLong: 'msg_blocks_too_long' | 'msg_too_long';
@@ -21,10 +21,11 @@ export function readContent(args: Arguments, limits: ContentLimits, nextId: (pre
   const metadata = readMetadata(args);
   if (text === '' && (blocks === undefined || blocks.length === 0)) throw new SlackRefusal('no_text');
 
-  const tooLong = text.length > limits.text.max;
-  if (tooLong && limits.text.beyond === 'msg_too_long') throw new SlackRefusal('msg_too_long');
+  const { max, beyond } = limits.text;
+  if (beyond === 'msg_too_long' && Buffer.byteLength(text) > max) throw new SlackRefusal('msg_too_long');
+  const tooLong = text.length > max;
   return {
-    text: text.slice(0, limits.text.max),
+    text: text.slice(0, max),
     blocks,
     metadata,
     ...(tooLong ? { warning: 'message_truncated' } : {}),

@@ -13,6 +13,7 @@ import { call } from '../../src/features/call';
 import type { Engine, EngineRecordType } from '../../src/features/engine';
 import type { Services } from '../../src/features/module';
 import { actions, label, section } from '../../src/messaging/blocks/elements';
+import { renderNote } from '../../src/messaging/blocks/render';
 import {
   type ButtonTable,
   COMMAND,
@@ -272,10 +273,8 @@ function snapshotOf({ id, sequence, state: errand }: StoredErrand): Snapshot {
     isAwaited: ({ kind }) => kind === 'request' && status === 'open',
     accountsIn: () => [requester, runner],
     texts: {
-      slack: async ({ row }) => ({
-        text: sentence,
-        blocks: [section(sentence), ...(status === 'open' ? [actions(draw(['finish', 'decline'], row.key))] : [])],
-      }),
+      slack: async ({ row }) =>
+        renderNote(sentence, { blocks: status === 'open' ? [actions(draw(['finish', 'decline'], row.key))] : [] }),
       email: async () => ({ subject: sentence, text: sentence, html: sentence }),
       mention: () => sentence,
       comment: () => document(paragraph(...text(sentence))),

@@ -7,7 +7,17 @@ import { unanswered } from './errors';
 import * as shapes from './shapes';
 import { TIMEOUT_MS } from './timeouts';
 
-export type Message = { readonly text: string; readonly blocks: readonly KnownBlock[] };
+declare const rendered: unique symbol;
+declare const updatable: unique symbol;
+
+/** A message that can be posted. Only `messaging/blocks/render.ts` creates one. */
+export type OneOffMessage = {
+  readonly text: string;
+  readonly blocks: readonly KnownBlock[];
+  readonly [rendered]: true;
+};
+/** A message that can also replace an earlier one. */
+export type Message = OneOffMessage & { readonly [updatable]: true };
 export type SlackMessageRef = { readonly channel: string; readonly ts: string };
 /** `hash` is the version of the view. An update with an old hash is rejected. */
 export type OpenedView = { readonly id: string; readonly hash: string };
@@ -120,7 +130,7 @@ function messagesOf(call: Call) {
      * `to` is a user or a channel. The result names the channel that Slack posted to; for a user, that is the direct
      * message channel.
      */
-    async post(to: string, message: Message, { threadTs }: { threadTs?: string } = {}): Promise<SlackMessageRef> {
+    async post(to: string, message: OneOffMessage, { threadTs }: { threadTs?: string } = {}): Promise<SlackMessageRef> {
       const args = { channel: to, thread_ts: threadTs, unfurl_links: false, unfurl_media: false };
       const posted = shapes.postedMessage.safeParse(
         await call('chat.postMessage', { ...args, ...toArguments(message) }, 'once-only'),
@@ -153,7 +163,7 @@ function viewsOf(call: Call) {
   };
 }
 
-const toArguments = ({ text, blocks }: Message) => ({ text, blocks, parse: 'none', link_names: false });
+const toArguments = ({ text, blocks }: OneOffMessage) => ({ text, blocks, parse: 'none', link_names: false });
 
 /** Returns undefined if Slack refuses with one of `codes`. */
 async function ignoringCodes(codes: string | readonly string[], call: Promise<unknown>): Promise<unknown> {

@@ -5,7 +5,11 @@ export const LIMITS = {
   contextElements: 10,
   buttonValue: 2_000,
   menuOptions: 5,
-  fallbackText: 3_900,
+  blocks: 50,
+  /** Slack refuses about 12,000 characters in all blocks together. https://github.com/slackapi/bolt-js/issues/2509 */
+  messageText: 11_500,
+  /** Documented as characters for the `text` of an update, but Slack counts bytes. */
+  textBytes: 4_000,
 } as const;
 
 /** A whole character or mrkdwn entity; neither is ever cut in half. */

@@ -6,8 +6,9 @@ import { lazily, onDemand } from '../../base/shared/lazily';
 import type { Result } from '../../base/shared/result';
 import type { SlackClient } from '../../clients/slack/client';
 import type { People } from '../../site/people/core/model';
-import { mrkdwn, peopleInWorkspace } from '../blocks/elements';
+import { peopleInWorkspace } from '../blocks/elements';
 import { escapeMrkdwn } from '../blocks/limits';
+import { renderAnswer } from '../blocks/render';
 import type { SlackBehavior } from '../core/delivery';
 import type { InboxOf } from '../core/inbox';
 import type { Connections } from '../workspaces/connections';
@@ -167,11 +168,9 @@ export function createBridge(deps: BridgeDeps) {
     // Sent as a code block, so that Slack doesn't format the text and it can be copied.
     const kept =
       written === undefined ? [] : [`This is what you wrote:\n\`\`\`\n${escapeMrkdwn(written, 2_900)}\n\`\`\``];
-    const text = [said, ...kept].join('\n\n');
     await inWorkspace(team, async (connection) => {
-      const blocks = [said, ...kept].map((each) => ({ type: 'section', text: mrkdwn(each) }) as const);
       try {
-        await clientOf(connection).post(user, { text, blocks });
+        await clientOf(connection).post(user, renderAnswer([said, ...kept]));
       } catch (error) {
         if (error instanceof TransientError) throw error;
         // A post that may have arrived is retried only if it is a refusal. A person who missed the refusal would assume

@@ -9,8 +9,9 @@ import {
 } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
 import { nameKey } from '../../base/shared/names';
-import { escapeUrl, mrkdwn } from '../blocks/elements';
-import { clip, escapeMrkdwn, LIMITS } from '../blocks/limits';
+import { escapeUrl } from '../blocks/elements';
+import { escapeMrkdwn } from '../blocks/limits';
+import { renderAnswer } from '../blocks/render';
 import { EMPTY_INBOX_TEXT, type InboxOf } from '../core/inbox';
 import type { Connection } from '../workspaces/model';
 import type { Senders } from './clicks/senders';
@@ -126,12 +127,6 @@ export function createCommands({ clock, log, senders, inboxOf, linkCode, away, f
   }
 }
 
-/**
- * A response that only the sender sees. Uses blocks, because Slack's automatic links can be disabled only in blocks.
- */
-const ephemeral = ([first = '', ...rest]: readonly string[]): SlackAnswer =>
-  jsonAnswer({
-    response_type: 'ephemeral',
-    text: first,
-    blocks: [first, ...rest].map((text) => ({ type: 'section', text: mrkdwn(clip(text, LIMITS.sectionText)) })),
-  });
+/** A response that only the sender sees. */
+const ephemeral = (texts: readonly string[]): SlackAnswer =>
+  jsonAnswer({ response_type: 'ephemeral', ...renderAnswer(texts) });

@@ -2,6 +2,7 @@ import type { PersonId, SlackTeamId } from '../../base/shared/brand';
 import type { People } from '../../site/people/core/model';
 import { linkToSubject, sentenceIn, when } from '../blocks/elements';
 import { escapeMrkdwn } from '../blocks/limits';
+import { spokenTask } from '../blocks/spoken-task';
 import { countText } from '../core/count-text';
 import { EMPTY_INBOX_TEXT, type InboxOf, peopleIn, type Task } from '../core/inbox';
 import type { Senders } from './clicks/senders';
@@ -25,28 +26,27 @@ const MAX_SHOWN_TASKS = 20;
  * Answers `/baton list` from a queued task, because the person's access must first be checked in Jira and Confluence.
  */
 export async function sendTaskList(deps: Deps, task: ListTask): Promise<void> {
-  const [text, ...more] = await sectionsFor(deps, task);
-  await deps.reply(task.responseUrl, text, { more });
+  const { paragraphs, spoken } = await listFor(deps, task);
+  const [text, ...more] = paragraphs;
+  await deps.reply(task.responseUrl, text, { more, spoken });
 }
 
-async function sectionsFor(
-  { senders, inboxOf, knownIn, pause }: Deps,
-  { team, user }: ListTask,
-): Promise<[string, ...string[]]> {
+type List = { readonly paragraphs: readonly [string, ...string[]]; readonly spoken?: readonly string[] };
+
+async function listFor({ senders, inboxOf, knownIn, pause }: Deps, { team, user }: ListTask): Promise<List> {
   const linked = await senders.linkOf(team, user);
-  if (linked === undefined) return [refusedText('not-linked')];
+  if (linked === undefined) return { paragraphs: [refusedText('not-linked')] };
   const { tasks } = await inboxOf(linked.account, { tasks: MAX_SHOWN_TASKS, requests: 0 });
-  if (tasks.length === 0) return [EMPTY_INBOX_TEXT];
+  if (tasks.length === 0) return { paragraphs: [EMPTY_INBOX_TEXT] };
   const shown = tasks.slice(0, MAX_SHOWN_TASKS);
-  const more = tasks.length - shown.length;
   const people = await knownIn(team, peopleIn(shown));
-  const paused = await pause.hiddenItems();
-  return [
-    `*Waiting for you: ${countText(tasks)}*`,
-    ...(paused === undefined ? [] : [paused]),
-    ...shown.map((each) => lineOf(each, people)),
-    ...(more > 0 ? [`… and ${more} more`] : []),
-  ];
+  const title = `Waiting for you: ${countText(tasks)}`;
+  const paused = [(await pause.hiddenItems()) ?? []].flat();
+  const more = tasks.length > shown.length ? [`… and ${tasks.length - shown.length} more`] : [];
+  return {
+    paragraphs: [`*${title}*`, ...paused, ...shown.map((each) => lineOf(each, people)), ...more],
+    spoken: [title, ...paused, ...shown.map((each) => spokenTask(each, people)), ...more],
+  };
 }
 
 function lineOf(task: Task, people: People): string {

@@ -4,8 +4,7 @@ import { html } from '../../base/shared/html';
 import type { Mail } from '../../clients/mail/mail-api';
 import type { Message } from '../../clients/slack/client';
 import type { Directory } from '../../site/people/directory';
-import { section } from '../blocks/elements';
-import { escapeMrkdwn } from '../blocks/limits';
+import { renderNote } from '../blocks/render';
 import type { Connection } from '../workspaces/connections';
 import { isUsable } from '../workspaces/model';
 import { createEmailSender, createSlackSender, type EmailSenderDeps, type Send, type SlackSenderDeps } from './senders';
@@ -50,7 +49,7 @@ export function createAlertSenders(deps: AlertDeps): Record<keyof OneOffSenders,
   const { byEmail, inSlack } = createOneOffSenders(deps);
   return {
     byEmail: (to, { key, subject, text }) => byEmail(to, { subject, text, html: html`<p>${text}</p>`.markup }, key),
-    inSlack: (to, { text }) => inSlack(to, { text: escapeMrkdwn(text), blocks: [section(text)] }),
+    inSlack: (to, { text }) => inSlack(to, renderNote(text)),
   };
 }
 

@@ -3,7 +3,7 @@ import { PermanentError } from '../../base/shared/errors';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Jira } from '../../clients/atlassian/jira';
 import type { Mail, MailApi } from '../../clients/mail/mail-api';
-import type { Message, SlackClient, SlackMessageRef } from '../../clients/slack/client';
+import type { OneOffMessage, SlackClient, SlackMessageRef } from '../../clients/slack/client';
 import type { SlackPair } from '../../site/people/core/model';
 import { type Connection, type Connections, createClientFor } from '../workspaces/connections';
 import type { Outages } from './outages';
@@ -31,7 +31,10 @@ export function createSlackSender({ connections, clientOf, outages }: SlackSende
   }
 
   /** Calls `render` only if the workspace is connected. */
-  async function sendDirect(to: SlackPair, render: () => Message | Promise<Message>): Promise<SlackMessageRef> {
+  async function sendDirect(
+    to: SlackPair,
+    render: () => OneOffMessage | Promise<OneOffMessage>,
+  ): Promise<SlackMessageRef> {
     const client = await clientFor(to.team);
     return client.post(to.user, await render());
   }

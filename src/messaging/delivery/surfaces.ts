@@ -2,7 +2,8 @@ import { type AccountId, isExternal, type PersonId, type SlackTeamId } from '../
 import { PermanentError, TransientError } from '../../base/shared/errors';
 import type { Message, SlackClient, SlackMessageRef } from '../../clients/slack/client';
 import type { Subjects } from '../../site/subjects/subjects';
-import { header, peopleInWorkspace, section } from '../blocks/elements';
+import { peopleInWorkspace } from '../blocks/elements';
+import { renderNote } from '../blocks/render';
 import type { SlackBehavior } from '../core/delivery';
 import type { Notification, SlackMessage } from '../core/model';
 import type { RenderContext, Snapshot } from '../core/notifier';
@@ -38,10 +39,7 @@ export type Surfaces = {
 const THREAD_WAIT_MS = 15_000;
 
 /** Does not name the subject, which this reader may not be allowed to see. */
-const RETRACTION: Message = {
-  text: 'Sent by mistake. Please ignore this message.',
-  blocks: [header('Sent by mistake'), section('Please ignore this message.')],
-};
+const RETRACTION = renderNote('Please ignore this message.', { title: 'Sent by mistake' });
 
 /** Posts and updates direct messages and channel messages in Slack. */
 export function createSlackSurface({

@@ -1,7 +1,7 @@
 import type { KnownBlock } from '@slack/types';
 import type { PersonId } from '../../base/shared/brand';
 import { PermanentError, TransientError } from '../../base/shared/errors';
-import type { Message } from '../../clients/slack/client';
+import type { OneOffMessage } from '../../clients/slack/client';
 import {
   actions,
   context,
@@ -14,10 +14,12 @@ import {
   sentenceIn,
   when,
 } from '../blocks/elements';
-import { clip, escapeMrkdwn, LIMITS } from '../blocks/limits';
+import { escapeMrkdwn } from '../blocks/limits';
+import { renderOneOff } from '../blocks/render';
+import { spokenTask } from '../blocks/spoken-task';
 import type { Task } from '../core/inbox';
 import type { SlackSender } from '../delivery/senders';
-import { drawSlack } from '../templates/slack';
+import { draftSlack } from '../templates/slack';
 import { drawOpening } from './catalog';
 import type { DigestContent, DigestGroup } from './content';
 import { DUE_HEADING, moreText } from './words';
@@ -25,21 +27,21 @@ import { DUE_HEADING, moreText } from './words';
 const HOW_TO_CHANGE = 'Change this digest in Baton’s Home tab.';
 
 /** Renders the digest with links only. It is never updated, so action buttons would outlive their tasks. */
-export function renderDigest(content: DigestContent): Message {
-  const { groups, pageUrl, at } = content;
-  const opening = drawOpening(content, drawSlack);
+export function renderDigest(content: DigestContent): OneOffMessage {
+  const { groups, people, pageUrl, at } = content;
+  const opening = drawOpening(content, draftSlack);
   const blocks: KnownBlock[] = [
-    ...opening.blocks,
     ...groups.flatMap((group) => groupBlocks(group, content)),
     ...context(moreText(content).map((text) => plain(text, 50))),
     actions([{ type: 'button', action_id: 'open', text: label('Open My approvals'), url: pageUrl, style: 'primary' }]),
     ...context([mrkdwn(`As of ${when(at)}`), plain(HOW_TO_CHANGE, 150)]),
   ];
-  return { text: opening.text, blocks };
+  const items = groups.flatMap(({ tasks }) => tasks.map((task) => spokenTask(task, people)));
+  return renderOneOff({ ...opening, blocks, spoken: [...opening.spoken, ...items, ...moreText(content)] });
 }
 
 const groupBlocks = ({ due, tasks }: DigestGroup, content: DigestContent): KnownBlock[] =>
-  [`*${DUE_HEADING[due]}*`, ...tasks.map((task) => clip(lineOf(task, content), LIMITS.sectionText))].map((text) => ({
+  [`*${DUE_HEADING[due]}*`, ...tasks.map((task) => lineOf(task, content))].map((text) => ({
     type: 'section',
     text: mrkdwn(text),
   }));

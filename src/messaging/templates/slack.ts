@@ -3,8 +3,9 @@ import { formatUtc } from '../../base/time/instant';
 import { oneLine } from '../../clients/mail/text';
 import type { Message } from '../../clients/slack/client';
 import type { People } from '../../site/people/core/model';
-import { context, header, mrkdwn, nameOfSubject, personIn, plain, when } from '../blocks/elements';
+import { context, mrkdwn, nameOfSubject, personIn, plain, when } from '../blocks/elements';
 import { clip, escapeMrkdwn, LIMITS } from '../blocks/limits';
+import { type Draft, renderMessage } from '../blocks/render';
 import { type Composed, type Content, compose, type ReaderContext } from './content';
 import { type Line, partsOf } from './fill';
 import { formatPhrase, joined, type Phrase, plainFormat } from './phrase';
@@ -14,36 +15,29 @@ import { richTextOf, sectionOf } from './rich-text';
 const MAX_CHARS = { body: 3_000, excerpt: 1_000, item: 100, note: 150, facts: 1_000, details: 5_000 };
 
 /** `controls` are the blocks with the engine's buttons. */
-export function drawSlack(content: Content, reading: ReaderContext, controls: readonly KnownBlock[] = []): Message {
+export const drawSlack = (content: Content, reading: ReaderContext, controls: readonly KnownBlock[] = []): Message =>
+  renderMessage(draftSlack(content, reading, controls));
+
+export function draftSlack(content: Content, reading: ReaderContext, controls: readonly KnownBlock[] = []): Draft {
   const { people } = reading;
   const composed = compose(content, reading, 'slack');
-  const headline = clip(oneLine(formatPhrase(composed.headline, plainFormat(people, formatUtc))), LIMITS.headerText);
-  const hint = controls.some(hasActionButton) ? ' Use the buttons in this message.' : '';
+  const spoken = spokenLines(composed, people);
+  const body = bodyElements(composed, people);
+  const headline = oneLine(formatPhrase(composed.headline, plainFormat(people, formatUtc)));
   return {
-    text: `${clip(fallbackText(composed, people) || content.template.name, LIMITS.fallbackText - hint.length)}${hint}`,
-    blocks: [
-      ...(headline === '' ? [] : [header(headline)]),
-      ...richText(bodyElements(composed, people)),
-      ...smallPrint(joined(composed.facts, ' · '), people),
-      ...controls,
-    ],
+    title: clip(headline || (body.length === 0 ? content.template.name : ''), LIMITS.headerText),
+    body,
+    blocks: [...smallPrint(joined(composed.facts, ' · '), people), ...controls],
+    spoken: spoken.length === 0 ? [content.template.name] : spoken,
   };
 }
 
-const hasActionButton = (block: KnownBlock): boolean =>
-  block.type === 'actions' && block.elements.some((each) => !('url' in each) || each.url === undefined);
-
-/** The fallback text, which is all that notification banners and screen readers get. */
-function fallbackText({ headline, body, excerpt, list, facts, details }: Composed, people: People): string {
-  return [headline, ...body.map(partsOf), [excerpt], ...list.map(({ subject }) => [subject.key]), ...facts, ...details]
+function spokenLines({ headline, body, excerpt, list, facts, details }: Composed, people: People): readonly string[] {
+  const items = list.map(({ subject }) => [clip(`${subject.key} ${subject.title}`, MAX_CHARS.item)]);
+  return [headline, ...body.map(partsOf), [excerpt], ...items, ...facts, ...details]
     .map((each) => oneLine(formatPhrase(each, plainFormat(people, when, escapeMrkdwn))))
-    .filter((each) => each !== '')
-    .map((each) => (/[.!?:…]”?$/.test(each) ? each : `${each}.`))
-    .join(' ');
+    .filter((each) => each !== '');
 }
-
-const richText = (elements: RichTextBlock['elements']): KnownBlock[] =>
-  elements.length === 0 ? [] : [{ type: 'rich_text', elements }];
 
 const unstyled = (parts: Phrase): Line => parts.map((part) => ({ part }));
 

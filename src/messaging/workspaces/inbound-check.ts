@@ -5,18 +5,18 @@ import type { Instant } from '../../base/shared/brand';
 import { readOrThrow } from '../../base/shared/parse';
 import type { Message } from '../../clients/slack/client';
 import { FINISH_CHECK } from '../blocks/actions';
-import { label, section } from '../blocks/elements';
+import { actions, label } from '../blocks/elements';
+import { renderNote } from '../blocks/render';
 
-const textMessage = (text: string): Message => ({ text, blocks: [section(text)] });
-
-export const CHECK_STARTED = textMessage('Baton is testing this connection…');
-export const CHECK_FINISHED = textMessage('The check is finished: Slack’s answer arrived at Baton.');
+export const CHECK_STARTED = renderNote('Baton is testing this connection…');
+export const CHECK_FINISHED = renderNote('The check is finished: Slack’s answer arrived at Baton.');
 
 /** Replaces `CHECK_STARTED`, so that the check also covers updating a message. */
 export function checkMessage(check: string): Message {
-  const { text, blocks } = textMessage('Baton’s test message arrived. Select the button to finish the check.');
   const button = { type: 'button', action_id: FINISH_CHECK, value: check, text: label('Finish the check') } as const;
-  return { text, blocks: [...blocks, { type: 'actions', elements: [{ ...button, style: 'primary' }] }] };
+  return renderNote('Baton’s test message arrived. Select the button to finish the check.', {
+    blocks: [actions([{ ...button, style: 'primary' }])],
+  });
 }
 
 /** A request that claimed to come from Slack and failed verification. */

@@ -116,7 +116,7 @@ describe('a request', () => {
     const remarks = { messages: ['[ERROR] SHOP-1', '[WARN] SHOP-1'], warnings: ['SHOP-1'] };
     const { client } = given(json({ ok: true, ...PLACE, response_metadata: remarks }));
 
-    await client.post(BEN, { text: '', blocks: [] });
+    await client.post(BEN, { ...MESSAGE, text: '', blocks: [] });
 
     expect(said).toEqual([]);
   });

@@ -30,6 +30,17 @@ describe('/baton list', () => {
     );
   });
 
+  it('gives screen readers the tasks', async () => {
+    const bridge = givenBridge();
+
+    await listIn(bridge);
+
+    expect(bridge.readOut).toEqual([
+      'Waiting for you: 1 approval',
+      expect.stringMatching(/^OPS-1 Open the new bridge: /),
+    ]);
+  });
+
   it('says so when no tasks are waiting', async () => {
     const { command } = givenBridge({ approval: approvalOf({ decisions: [[BEN, 'reject']] }) });
 

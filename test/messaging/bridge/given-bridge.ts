@@ -23,7 +23,7 @@ import {
 } from '../../../src/base/shared/brand';
 import { PermanentError } from '../../../src/base/shared/errors';
 import { err, ok, type Result } from '../../../src/base/shared/result';
-import type { Message, SlackClient } from '../../../src/clients/slack/client';
+import type { OneOffMessage, SlackClient } from '../../../src/clients/slack/client';
 import type { SlackPerson } from '../../../src/clients/slack/shapes';
 import { type BridgeDeps, createBridge } from '../../../src/messaging/bridge/bridge';
 import type { LinkedAccount, Trust } from '../../../src/messaging/bridge/clicks/senders';
@@ -163,7 +163,8 @@ export function givenBridge(setting: Setting = {}) {
   const opened: ModalView[] = [];
   const shown: ModalView[] = [];
   const homes: { user: SlackUserId; view: HomeView; hash: string | undefined }[] = [];
-  const posts: { to: string; message: Message }[] = [];
+  const readOut: string[] = [];
+  const posts: { to: string; message: OneOffMessage }[] = [];
   const saved: unknown[] = [];
   const events: ConnectionEvent[] = [];
   const links = new Map(Object.entries(setting.links ?? { [PERSON]: BEN_LINKED }));
@@ -270,9 +271,10 @@ export function givenBridge(setting: Setting = {}) {
     },
     // The fake has every method that the tests call.
     clientOf: () => client as SlackClient,
-    async reply(url, text, { more = [] } = {}) {
+    async reply(url, text, { more = [], spoken = [] } = {}) {
       if (url === undefined) return false;
       did.push('reply');
+      readOut.push(...spoken);
       told.push([text, ...more].join('\n'));
       return replying;
     },
@@ -390,7 +392,7 @@ export function givenBridge(setting: Setting = {}) {
       await answers.applied(each, present.state);
     }
   }
-  const seen = { did, handled, tasks, written, told, opened, shown, homes, posts, saved, events };
+  const seen = { did, handled, tasks, written, told, opened, shown, homes, posts, readOut, saved, events };
   const actions = { send, click, submit, pressAtHome, command, event, drain, check, present: () => present.state };
   return { bridge, engines, clock, log, row, ...seen, ...actions };
 }

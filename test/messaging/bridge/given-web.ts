@@ -1,14 +1,11 @@
 import type { HttpFetch } from '../../../src/base/ports';
 import type { SlackWeb } from '../../../src/clients/slack/call';
-import type { Message } from '../../../src/clients/slack/client';
+import { renderNote } from '../../../src/messaging/blocks/render';
 
 export const BOT_TOKEN = 'xoxb-a-very-secret-token';
 export const API = 'https://slack.com/api/';
 export const PLACE = { channel: 'D0BEN0001', ts: '1791792000.000100' };
-export const MESSAGE: Message = {
-  text: 'Approval requested: Release for SHOP-1',
-  blocks: [{ type: 'section', text: { type: 'plain_text', text: 'SHOP-1' } }],
-};
+export const MESSAGE = renderNote('Approval requested: Release for SHOP-1');
 
 export type Call = { readonly url: string; readonly init: RequestInit };
 export type GivenAnswer = () => Promise<Response> | Response;

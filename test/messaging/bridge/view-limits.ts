@@ -1,7 +1,7 @@
 import { Ajv } from 'ajv';
 import { z } from 'zod';
 import { checkBlocks, checkHome, checkModal } from '../../../sandbox/slack/blocks';
-import type { Message } from '../../../src/clients/slack/client';
+import type { OneOffMessage } from '../../../src/clients/slack/client';
 import { readContract } from '../../support/contracts';
 
 const schema = readContract('slack/known-block.schema.json');
@@ -29,7 +29,7 @@ export function checkedView(given: unknown): readonly string[] {
 }
 
 /** Checks a message's blocks and text length against Slack's limits, and returns the problems. */
-export function checkedMessage({ text, blocks }: Message): readonly string[] {
+export function checkedMessage({ text, blocks }: OneOffMessage): readonly string[] {
   const checked = checkBlocks(blocks, ids());
   const isLong = text === '' || text.length > 4_000 || textsOf(blocks).join('').length >= 10_000;
   return [...(checked.ok ? [] : checked.problems), ...unknownParts(blocks), ...(isLong ? ['text length'] : [])];

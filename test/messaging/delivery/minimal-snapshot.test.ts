@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { renderNote } from '../../../src/messaging/blocks/render';
 import type { Plan, Snapshot } from '../../../src/messaging/core/notifier';
 import { createDelivery } from '../../../src/messaging/delivery/deliver';
 import { UNTRACKED } from '../../../src/messaging/delivery/outages';
@@ -75,7 +76,7 @@ const saying = (sequence: number, text: string): Snapshot => ({
   isAwaited: () => false,
   accountsIn: () => [BEN],
   contentHash: () => text,
-  texts: { slack: async () => ({ text, blocks: [] }), email: async () => ({ subject: text, text, html: text }) },
+  texts: { slack: async () => renderNote(text), email: async () => ({ subject: text, text, html: text }) },
 });
 
 it('skips an update that changes nothing, and restores the latest text if an older update arrives late', async () => {
@@ -83,10 +84,10 @@ it('skips an update that changes nothing, and restores the latest text if an old
 
   await delivery.notify(saying(1, 'yours'), TO_BEN);
   await delivery.notify(saying(3, 'yours'), TO_BEN);
-  expect(sent).toEqual(['post: yours']);
+  expect(sent).toEqual(['post: yours.']);
 
   await delivery.notify(saying(2, 'offered'), TO_BEN);
-  expect(sent.at(-1)).toBe('update: yours');
+  expect(sent.at(-1)).toBe('update: yours.');
 });
 
 it('emails a message without a subject through the mail service', async () => {

@@ -111,7 +111,15 @@ describe('the Slack message of a digest', () => {
     expect(text).toContain('… and 5 more');
     expect(text).toContain('Due 24.');
     expect(text).not.toContain('Due 4.');
-    expect(renderDigest(content(many)).text).toBe('Waiting for you: 25 approvals.');
+  });
+
+  it.each(['Due', '期限'.repeat(50)])('gives screen readers every listed task (%#)', (title) => {
+    const many = Array.from({ length: 25 }, (_, n) => item(called(`No. ${n} ${title}`), NOW + n * HOUR_MS));
+
+    const { text } = renderDigest(content(many));
+
+    expect(text).toMatch(/^Waiting for you: 25 approvals\. OPS-1 No\. 0 .* and 5 more\.$/);
+    expect(text.match(/OPS-1 No\. \d+/g)).toHaveLength(SHOWN_IN_DIGEST);
   });
 
   it.each([

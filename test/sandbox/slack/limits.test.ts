@@ -93,13 +93,26 @@ it('truncates a post at 40,000 characters with a warning', async () => {
 });
 
 it.each([
-  ['accepts an update of 4,000 characters', 4_000, undefined],
-  ['refuses a longer update', 4_001, 'msg_too_long'],
-])('%s', async (_name, length, error) => {
+  ['accepts an update of 4,000 bytes', 'x'.repeat(4_000), undefined],
+  ['refuses a longer update', 'x'.repeat(4_001), 'msg_too_long'],
+  ['counts the bytes of an update, not its characters', '承'.repeat(1_334), 'msg_too_long'],
+])('%s', async (_name, text, error) => {
   const { api } = givenSlack();
   const { channel, ts } = await api('chat.postMessage', { channel: ADA, text: 'x' });
 
-  expect((await api('chat.update', { channel, ts, text: 'x'.repeat(length) })).error).toBe(error);
+  expect((await api('chat.update', { channel, ts, text })).error).toBe(error);
+});
+
+const RICH = { type: 'rich_text', elements: [{ type: 'rich_text_section', elements: [{ type: 'text', text: 'x' }] }] };
+
+it.each([
+  ['refuses to replace rich text with other blocks', [{ type: 'divider' }], 'block_mismatch'],
+  ['replaces rich text with blocks that include rich text', [{ type: 'divider' }, RICH], undefined],
+])('%s', async (_name, blocks, error) => {
+  const { api } = givenSlack();
+  const { channel, ts } = await api('chat.postMessage', { channel: ADA, text: 'x', blocks: [RICH] });
+
+  expect((await api('chat.update', { channel, ts, text: 'y', blocks })).error).toBe(error);
 });
 
 it('rate-limits one method in one workspace', async () => {

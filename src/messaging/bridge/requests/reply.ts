@@ -2,24 +2,26 @@ import type { AnswerTo } from '../../../base/ledger/submission';
 import type { HttpFetch, Log } from '../../../base/ports';
 import { describeError } from '../../../base/shared/errors';
 import { neverSent } from '../../../base/shared/http-answer';
-import { mrkdwn } from '../../blocks/elements';
-import { clip, LIMITS } from '../../blocks/limits';
+import { renderAnswer } from '../../blocks/render';
 import type { Enqueue, FollowUp } from './enqueue';
 
 /** Kept short because a click must be acknowledged within three seconds, even if the reply hasn't arrived yet. */
 const REPLY_TIMEOUT_MS = 1_000;
 
+/** `more` holds further paragraphs. `spoken` replaces all paragraphs for screen readers. */
+type ReplyOptions = { more?: readonly string[]; spoken?: readonly string[]; mustArrive?: boolean };
+
 /**
  * Posts an answer that only the person who clicked sees. Returns false if Slack certainly did not accept it. After a
  * timeout the answer may still arrive, and a duplicate would be more confusing than no answer, so a timeout counts as a
- * failure only with `mustArrive`. Calls only Slack's own host. The text is also sent as a block, where Slack adds no
- * links or mentions. https://docs.slack.dev/interactivity/handling-user-interaction
+ * failure only with `mustArrive`. Calls only Slack's own host.
+ * https://docs.slack.dev/interactivity/handling-user-interaction
  */
 export function createReply({ http, log, origins }: { http: HttpFetch; log: Log; origins: readonly string[] }) {
   return async function reply(
     responseUrl: string | undefined,
     text: string,
-    { more = [], mustArrive = false }: { more?: readonly string[]; mustArrive?: boolean } = {},
+    { more = [], spoken, mustArrive = false }: ReplyOptions = {},
   ): Promise<boolean> {
     if (responseUrl === undefined) return false;
     if (!origins.includes(originOf(responseUrl))) {
@@ -34,8 +36,7 @@ export function createReply({ http, log, origins }: { http: HttpFetch; log: Log;
         body: JSON.stringify({
           response_type: 'ephemeral',
           replace_original: false,
-          text: clip(text, LIMITS.fallbackText),
-          blocks: [text, ...more].map((each) => ({ type: 'section', text: mrkdwn(clip(each, LIMITS.sectionText)) })),
+          ...renderAnswer([text, ...more], spoken),
         }),
         redirect: 'error',
         signal: AbortSignal.timeout(REPLY_TIMEOUT_MS),

@@ -42,7 +42,7 @@ it('sends text verbatim and within the limits', async () => {
 
   const [named, long] = calls.map(({ init }) => JSON.parse(String(init?.body)));
   expect(named.blocks).toEqual([section('You approved https://evil.example.')]);
-  expect([long.text.length, long.blocks[0].text.text.length]).toEqual([3_900, 3_000]);
+  expect([Buffer.byteLength(long.text), long.blocks[0].text.text.length]).toEqual([3_999, 3_000]);
 });
 
 it.each([

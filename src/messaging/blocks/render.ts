@@ -1,0 +1,124 @@
+import type { KnownBlock, RichTextBlock } from '@slack/types';
+import type { Message, OneOffMessage } from '../../clients/slack/client';
+import { header, mrkdwn } from './elements';
+import { clip, escapeMrkdwn, LIMITS } from './limits';
+
+/** The only source of the messages that the Slack client accepts. It applies Slack's limits and writes `text`. */
+
+export type Draft = {
+  readonly title?: string;
+  readonly body?: RichTextBlock['elements'];
+  /** Shown below the body, such as small print and buttons. */
+  readonly blocks?: readonly KnownBlock[];
+  /** The whole message as lines of mrkdwn, because screen readers and notification banners get no blocks. */
+  readonly spoken: readonly string[];
+};
+
+const BUTTON_HINT = ' Use the buttons in this message.';
+
+/**
+ * Slack can refuse to replace rich text with other blocks (`block_mismatch`), so the message always has rich text.
+ * Without a body, the title takes its place. https://docs.slack.dev/reference/methods/chat.update
+ */
+export function renderMessage(draft: Draft): Message {
+  const { title, body = [] } = draft;
+  const rich = body.length > 0 ? draft : { ...draft, title: '', body: [paragraph(title || 'Baton', { bold: true })] };
+  return renderOneOff(rich) as Message;
+}
+
+/** Renders a message that is never updated. */
+export function renderOneOff({ title = '', body = [], blocks = [], spoken }: Draft): OneOffMessage {
+  const all: KnownBlock[] = [
+    ...(title === '' ? [] : [header(title)]),
+    ...(body.length === 0 ? [] : [{ type: 'rich_text', elements: body } as const]),
+    ...blocks,
+  ];
+  const hint = blocks.some(hasActionButton) ? BUTTON_HINT : '';
+  const text = `${spokenText(spoken, LIMITS.textBytes - hint.length)}${hint}`;
+  return { text, blocks: fitTexts(fitCount(all)) } as unknown as OneOffMessage;
+}
+
+/** Renders a fixed message in plain text. */
+export const renderNote = (text: string, { title, blocks }: Pick<Draft, 'title' | 'blocks'> = {}): Message =>
+  renderMessage({
+    title,
+    body: [paragraph(text)],
+    blocks,
+    spoken: [title ?? '', text].map((each) => escapeMrkdwn(each)),
+  });
+
+/** Renders paragraphs of mrkdwn as blocks, because Slack's automatic links can be turned off only in blocks. */
+export const renderAnswer = (paragraphs: readonly string[], spoken = paragraphs): OneOffMessage =>
+  renderOneOff({ blocks: paragraphs.map((each) => ({ type: 'section', text: mrkdwn(each) })), spoken });
+
+const paragraph = (text: string, style?: { bold: true }): RichTextBlock['elements'][number] => ({
+  type: 'rich_text_section',
+  elements: [{ type: 'text', text: clip(text, LIMITS.sectionText), style }],
+});
+
+const hasActionButton = (block: KnownBlock): boolean =>
+  block.type === 'actions' && block.elements.some((each) => !('url' in each) || each.url === undefined);
+
+/** Shortens the longest lines first, so that the last item of a list is still read out. */
+function spokenText(lines: readonly string[], maxBytes: number): string {
+  const sentences = lines
+    .filter((line) => line !== '')
+    .map((line) => (/[.!?:…。！？`]”?$/.test(line) ? line : `${line}.`));
+  const share = shareOf(sentences.map(bytesOf), maxBytes - sentences.length);
+  return clipMrkdwn(sentences.map((each) => clipMrkdwn(each, share, bytesOf)).join(' '), maxBytes, bytesOf);
+}
+
+const bytesOf = (text: string): number => Buffer.byteLength(text);
+
+/** The largest size to which the longest parts can be cut so that all parts together fit the budget. */
+function shareOf(sizes: readonly number[], budget: number): number {
+  let left = budget;
+  for (const [index, size] of sizes.toSorted((a, b) => a - b).entries()) {
+    const share = Math.floor(left / (sizes.length - index));
+    if (size > share) return share;
+    left -= size;
+  }
+  return budget;
+}
+
+/** A link, mention, date, entity or character; none is ever cut in half. */
+const MRKDWN_UNIT = /<[^<>]*>|&(?:amp|lt|gt);|./gsu;
+
+function clipMrkdwn(text: string, max: number, sizeOf = (each: string): number => each.length): string {
+  if (sizeOf(text) <= max) return text;
+  let left = max - sizeOf('…');
+  let end = 0;
+  for (const [unit] of text.matchAll(MRKDWN_UNIT)) {
+    left -= sizeOf(unit);
+    if (left < 0) break;
+    end += unit.length;
+  }
+  return `${text.slice(0, end)}…`;
+}
+
+/** Leaves out the last blocks, but never the buttons. */
+function fitCount(blocks: readonly KnownBlock[]): readonly KnownBlock[] {
+  const others = blocks.filter(({ type }) => type !== 'actions');
+  const dropped = others.slice(LIMITS.blocks - (blocks.length - others.length));
+  return blocks.filter((block) => !dropped.includes(block));
+}
+
+type TextNode = { readonly type: string; readonly text: string };
+
+/** Copies the blocks, with `change` applied to each text at any depth. */
+const mapTexts = (blocks: readonly KnownBlock[], change: (node: TextNode) => string): KnownBlock[] =>
+  JSON.parse(
+    JSON.stringify(blocks, (_, node) => (typeof node?.text === 'string' ? { ...node, text: change(node) } : node)),
+  );
+
+/** Shortens the longest texts until each of them, and all together, fit. */
+function fitTexts(blocks: readonly KnownBlock[]): readonly KnownBlock[] {
+  const sizes: number[] = [];
+  const measured = mapTexts(blocks, ({ text }) => {
+    sizes.push(text.length);
+    return text;
+  });
+  const share = Math.min(shareOf(sizes, LIMITS.messageText), LIMITS.sectionText);
+  if (sizes.every((size) => size <= share)) return measured;
+  return mapTexts(blocks, ({ type, text }) => (type === 'mrkdwn' ? clipMrkdwn : clip)(text, share));
+}
