@@ -19,7 +19,7 @@ const NOT_EMULATED = [
 
 const POST: ContentLimits = { text: { max: 40_000, beyond: 'cut' }, blocksTooLong: 'msg_blocks_too_long' };
 /** The size limits of chat.update. For ephemeral messages, Slack documents the same error but no limit. */
-const UPDATE: ContentLimits = { text: { max: 4_000, beyond: 'msg_too_long' }, blocksTooLong: 'msg_too_long' };
+export const UPDATE: ContentLimits = { text: { max: 4_000, beyond: 'msg_too_long' }, blocksTooLong: 'msg_too_long' };
 
 export const postMessage: Run = (call) => {
   refuseArguments(call.method, call.args, NOT_EMULATED);

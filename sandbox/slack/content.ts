@@ -12,8 +12,11 @@ export type ContentLimits = {
   blocksTooLong: 'msg_blocks_too_long' | 'msg_too_long';
 };
 
-/** Undocumented, but confirmed by the maintainers of Slack's SDK: https://github.com/slackapi/bolt-js/issues/2509 */
-const MAX_BLOCK_CHARACTERS = 12_000;
+/**
+ * Undocumented. The maintainers of Slack's SDK name 12,000 including overhead, and 11,341 visible characters have been
+ * refused: https://github.com/slackapi/bolt-js/issues/2509, https://github.com/slackapi/bolt-js/issues/2867
+ */
+const MAX_BLOCK_CHARACTERS = 11_000;
 
 export function readContent(args: Arguments, limits: ContentLimits, nextId: (prefix: string) => string): Content {
   const text = textOf(args, 'text') ?? '';

@@ -1,9 +1,13 @@
 import { emojiNamed } from './emoji';
 import { isBareLink, parseMarkup, type Run, runsOf } from './markup';
 
-/** Patterns for markup that remains in the text because it could not be parsed. `\uFFFC` is a variable. */
+/**
+ * Patterns for markup that remains in the text because it could not be parsed. `\uFFFC` is a variable,
+ * and `\uFFFB` is `{{url}}`.
+ */
 const BROKEN: readonly (readonly [RegExp, (found: string) => string])[] = [
-  [/(?:https?:\/\/|mailto:)[^\s|>]*\uFFFC|<\uFFFC\|/, () => 'can’t have a variable in the address of a link'],
+  [/(?:https?:\/\/|mailto:|<\uFFFB)[^\s|>]*\uFFFC|<\uFFFC\|/, () => 'can’t have a variable in the address of a link'],
+  [/<\uFFFB/, () => 'can’t add anything to {{url}} in a link'],
   [/<[@#!][^<>]*\uFFFC/, () => 'can’t have a variable in a mention. A variable for a person is already a mention'],
   [/<#\w/, () => 'has a channel link that Slack can’t read. Use the channel’s ID, as in <#C0123ABCD|releases>'],
   [/<!date/, () => 'has a date that Slack can’t read. Write it as <!date^1798761600^{date}|January 1>'],

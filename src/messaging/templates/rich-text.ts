@@ -1,4 +1,4 @@
-import type { RichTextBlock, RichTextElement, RichTextSection } from '@slack/types';
+import type { RichTextBlock, RichTextElement, RichTextLink, RichTextSection, RichTextText } from '@slack/types';
 import { isExternal } from '../../base/shared/brand';
 import { formatUtc } from '../../base/time/instant';
 import type { People } from '../../site/people/core/model';
@@ -41,17 +41,22 @@ export const sectionOf = (line: Line, people: People, maxChars: number): RichTex
 
 const wordsOf = ({ part }: Span, people: People): string => formatPart(part, plainFormat(people, formatUtc));
 
-/** Joins the parts of a link's label, which would otherwise each repeat the address. */
+/** Joins the parts of a link or of styled text. Slack would draw a box around each part of inline code. */
 function elementsOf(spans: Line, people: People): readonly RichTextElement[] {
   const all: RichTextElement[] = [];
   for (const element of spans.map((span) => elementOf(span, people))) {
     const last = all.at(-1);
-    const isSameLink = last?.type === 'link' && element.type === 'link' && last.url === element.url;
-    if (isSameLink && JSON.stringify(last.style) === JSON.stringify(element.style)) last.text += element.text ?? '';
+    if (last && isFormatted(last) && isFormatted(element) && lookOf(last) === lookOf(element))
+      last.text += element.text ?? '';
     else all.push(element);
   }
   return all;
 }
+
+const isFormatted = (element: RichTextElement): element is RichTextText | RichTextLink =>
+  element.type === 'link' || (element.type === 'text' && element.style !== undefined);
+
+const lookOf = (element: RichTextElement): string => JSON.stringify({ ...element, text: undefined });
 
 function elementOf(span: Span, people: People): RichTextElement {
   const { part, styles = [], url } = span;

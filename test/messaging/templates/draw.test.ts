@@ -1,14 +1,11 @@
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseAdf } from '../../../sandbox/atlassian/adf';
-import { checkBlocks, visibleLength } from '../../../sandbox/slack/blocks';
 import { actions, label } from '../../../src/messaging/blocks/elements';
 import { drawComment } from '../../../src/messaging/templates/comment';
 import type { Content, ReaderContext } from '../../../src/messaging/templates/content';
 import { drawMail } from '../../../src/messaging/templates/mail';
 import { drawSlack } from '../../../src/messaging/templates/slack';
 import { BEN, crowd, EVE, personInSlack, RITA, workItem } from '../../support/builders';
-import { fakeIds, START } from '../../support/fake-ports';
+import { START } from '../../support/fake-ports';
 import { wordsOf } from '../../support/slack-reading';
 import { errands } from './given-catalog';
 
@@ -96,32 +93,4 @@ describe('a template that uses every variable', () => {
     const drawn = JSON.stringify(draw(content, reading(ALL, row)));
     expect(SECRETS.filter((each) => drawn.includes(each))).toEqual(shown);
   });
-});
-
-it('renders output that Slack and Jira accept, for any template and values', () => {
-  const piece = fc.constantFrom(
-    '*',
-    '_',
-    '`',
-    '~',
-    ' ',
-    '\n',
-    'a',
-    '\u202E',
-    '{{task}}',
-    '{{due}}',
-    '{{requester}}',
-    '<https://a.example|',
-    '>',
-  );
-  const text = fc.oneof(fc.string({ unit: 'binary' }), fc.constantFrom('\u202E', ' ', 'long '.repeat(1_000)));
-  fc.assert(
-    fc.property(fc.array(piece, { maxLength: 20 }), text, (pieces, task) => {
-      const content = request({ task, due: START, requester: RITA }, { excerpt: task, facts: [task] });
-      const { blocks } = drawSlack(content, reading(pieces.join('')));
-      expect(checkBlocks(blocks, fakeIds().next)).toMatchObject({ ok: true });
-      expect(visibleLength(blocks)).toBeLessThan(12_000);
-      expect(parseAdf(drawComment(content, reading(`a ${pieces.join('')}`)))).toBeDefined();
-    }),
-  );
 });

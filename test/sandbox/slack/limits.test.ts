@@ -72,12 +72,12 @@ it.each([
 });
 
 it.each([
-  ['accepts 12,000 characters in all blocks together', 0, undefined],
-  ['refuses more than 12,000 characters in all blocks together', 1, 'msg_blocks_too_long'],
+  ['accepts 11,000 characters in all blocks together', 0, undefined],
+  ['refuses more than 11,000 characters in all blocks together', 1, 'msg_blocks_too_long'],
 ])('%s', async (_name, more, error) => {
   const { api } = givenSlack();
 
-  const blocks = [...many(4, () => section('x'.repeat(2999))), section('x'.repeat(4 + more))];
+  const blocks = [...many(4, () => section('x'.repeat(2749))), section('x'.repeat(4 + more))];
   const answer = await api('chat.postMessage', { channel: ADA, blocks });
 
   expect(answer.error).toBe(error);

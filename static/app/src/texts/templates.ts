@@ -77,7 +77,8 @@ export const templatesTexts = {
   },
 
   fields: {
-    markup: 'You can use *bold*, _italic_, `code` and <https://example.com|links>.',
+    markup:
+      'Format it as in Slack: *bold*, _italic_, `code`, > quote, :warning:, @here and <https://example.com|links>.',
     ownEmail: 'Use a different text in email',
     variables: 'Variables',
     labels: {

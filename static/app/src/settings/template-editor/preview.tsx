@@ -10,12 +10,12 @@ import type {
   TemplateView,
 } from '../../../../../src/app/contract';
 import { query } from '../../api';
-import { numbered } from '../../approval/steps';
 import { templatesTexts } from '../../texts/templates';
 import { Loaded } from '../../ui/feedback';
 import { refusalAt } from '../../ui/refusals';
 import { TextField } from '../../ui/text-field';
 import { parseSubject } from '../definitions/subject';
+import { Body } from './preview-body';
 import styles from './templates.module.css';
 
 const texts = templatesTexts.preview;
@@ -110,9 +110,7 @@ function Message({
             <strong>{headline}</strong>
           </p>
         )}
-        {numbered(body).map(({ number, item }) => (
-          <Line key={number} runs={item} />
-        ))}
+        {body.length === 0 ? null : <Body lines={body} isSlack={isSlack} />}
         {excerpt === '' ? null : <blockquote>{excerpt}</blockquote>}
         {facts.length === 0 ? null : <p className="subtle">{facts.join(isSlack ? ' · ' : '\n')}</p>}
         {actions.length === 0 ? null : (
@@ -126,13 +124,3 @@ function Message({
     </section>
   );
 }
-
-const Line = ({ runs }: { runs: MessagePreview['body'][number] }): ReactElement => (
-  <p>
-    {numbered(runs).map(({ number, item: { text, url, styles: marks = [] } }) => (
-      <span key={number} title={url} className={[...marks.map((mark) => styles[mark]), url && styles.link].join(' ')}>
-        {text}
-      </span>
-    ))}
-  </p>
-);
