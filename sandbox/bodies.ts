@@ -17,7 +17,7 @@ const faultKind = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('rate-limited'), retryAfterSeconds: z.number().int().min(0).optional() }),
   z.object({ kind: z.literal('server-error'), status: z.number().int().min(500).max(599).optional() }),
   z.object({ kind: z.literal('timeout'), effect }),
-  z.object({ kind: z.literal('slack-error'), error: name }),
+  z.object({ kind: z.literal('slack-error'), error: name, effect: effect.optional() }),
   z.object({ kind: z.literal('conflict') }),
   z.object({ kind: z.literal('duplicate') }),
   z.object({ kind: z.literal('reorder') }),

@@ -18,8 +18,8 @@ export type FaultKind =
   | { kind: 'server-error'; status?: number }
   /** The caller sees a timeout. `after`: the call took effect, and only its response is lost. */
   | { kind: 'timeout'; effect: 'before' | 'after' }
-  /** Slack answers `{ok: false, error}`, as for a revoked token. */
-  | { kind: 'slack-error'; error: string }
+  /** Slack answers `{ok: false, error}`, as for a revoked token. `after`: the call took effect all the same. */
+  | { kind: 'slack-error'; error: string; effect?: 'before' | 'after' }
   /** A conditional or FAIL_IF_EXISTS write is refused, even though there is no competing write. */
   | { kind: 'conflict' }
   | { kind: 'duplicate' }

@@ -46,7 +46,7 @@ const TIMEOUT_MS = 5_000;
 
 export function createGate({ clock, manualClock, faults, turnstile }: Deps): Gate {
   async function perform(invocation: RunningInvocation, call: HostCall, fault: Fault | undefined): Promise<Response> {
-    if (fault !== undefined && isRefusal(fault)) return call.refuse(fault);
+    if (fault !== undefined && isRefusal(fault)) return refuse(call, fault);
     if (fault?.kind !== 'timeout') return await call.effect();
     if (fault.effect === 'after') await call.effect();
     if (manualClock) clock.advance(TIMEOUT_MS);
@@ -80,6 +80,11 @@ export function createGate({ clock, manualClock, faults, turnstile }: Deps): Gat
     pass: (invocation, call) => (invocation.ended ? never() : outsideInvocation(() => passOutside(invocation, call))),
     wait: (invocation, ms) => (invocation.ended ? never() : outsideInvocation(() => waitOutside(invocation, ms))),
   };
+}
+
+async function refuse(call: HostCall, fault: RefusalFault): Promise<Response> {
+  if (fault.kind === 'slack-error' && fault.effect === 'after') await call.effect();
+  return call.refuse(fault);
 }
 
 const REFUSALS = ['rate-limited', 'server-error', 'slack-error'] as const;

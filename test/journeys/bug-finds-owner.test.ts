@@ -90,6 +90,18 @@ it('sends one offer despite a duplicate event, a ten-minute Slack outage and Jir
   expect(desk.audit(id).filter(({ type }) => type === 'assignment.resolved')).toHaveLength(1);
 });
 
+it('emails an offer after a third of the time to accept if Slack only asks Baton to wait', async () => {
+  const desk = await givenCheckout();
+  const { faults, mail } = desk.sandbox;
+  faults.add([{ at: 'slack:chat.postMessage', kind: 'rate-limited', retryAfterSeconds: 3_600, times: 1_000 }]);
+  await desk.report(URGENT);
+
+  await desk.story.settle(4);
+  expect(mail.all()).toEqual([]);
+  await desk.story.settle(7);
+  expect(mail.all().map(({ subject }) => subject)).toEqual([expect.stringContaining('Work offered: SHOP-3')]);
+});
+
 it('distributes 500 imported work items evenly, in bundles instead of single messages', async () => {
   const desk = await givenDesk({ agents: AGENTS, pool: { capacity: 200 }, indexLagMs: 0 });
   desk.sandbox.faults.add([

@@ -50,13 +50,21 @@ it('reports an outage if Slack doesn’t accept a digest, and clears it when the
   const slackState = async () => accepted(await story.admin('health/services'))[0]?.state;
   // Otherwise, the Health page's probe would end the outage.
   story.sandbox.faults.add([{ at: 'slack:auth.test', kind: 'rate-limited', retryAfterSeconds: 1, times: 999 }]);
-  story.sandbox.faults.add([{ at: 'slack:chat.postMessage', kind: 'server-error' }]);
+  story.sandbox.faults.add([{ at: 'slack:chat.postMessage', kind: 'server-error', times: 4 }]);
   await story.settle(11);
   expect(await slackState()).toBe('unsure');
+  expect(story.sandbox.faults.list().map(({ at }) => at)).toEqual(['slack:auth.test']);
 
   story.sandbox.clock.advance(7 * DAY_MS);
   await story.settle(11);
   expect(await slackState()).toBe('working');
+});
+
+it('stops waiting with a digest once Slack has accepted nothing for 15 minutes', async () => {
+  story.sandbox.faults.add([{ at: 'slack:chat.postMessage', kind: 'rate-limited', retryAfterSeconds: 30, times: 999 }]);
+  await story.settle(45);
+
+  expect((await digestsOf('ben')).rows).toMatchObject([{ status: 'fallen-back' }]);
 });
 
 it('deletes a digest’s history row after the retention period', async () => {

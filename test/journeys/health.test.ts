@@ -68,8 +68,7 @@ it('counts retries, rate limits and latency only once, and doesn’t report them
   const live = (await figures()).day;
   await story.hours(5);
 
-  // Each retry also waits for the limit of one post a second.
-  expect(live.total).toEqual({ sent: 1, fallenBack: 0, failed: 0, retries: 2, rateLimits: 3 });
+  expect(live.total).toEqual({ sent: 1, fallenBack: 0, failed: 0, retries: 2, rateLimits: 1 });
   expect(live.medianMs).toBeGreaterThan(180_000);
   expect(live.medianMs).toBeLessThan(360_000);
   expect((await figures()).day).toMatchObject({ total: live.total, medianMs: live.medianMs });

@@ -9,7 +9,7 @@ import { NEVER } from '../../base/time/instant';
 import type { Planned } from '../../messaging/core/model';
 import { createNotificationStore, notificationKey } from '../../messaging/delivery/store';
 import type { Ask, Assignment } from '../assignment-schema';
-import { ASSIGNMENT_PREFIX, assignmentId, isAwaited } from '../core/assignment';
+import { ASSIGNMENT_PREFIX, assignmentId, isAwaited, offerOf } from '../core/assignment';
 import type { Now } from '../core/transition';
 import { isHeld, isTurnedOff, isUrgent } from '../notify/messages/asks';
 import { bundleButtons } from '../slack/actions';
@@ -33,6 +33,8 @@ const bundle = z.object({
   at: z.number(),
   /** Whether any member is too urgent to wait until quiet hours end. */
   isUrgent: z.optional(z.boolean()),
+  /** When the first of its offers ends. */
+  respondBy: z.optional(z.number()),
   /**
    * Each member is the work item's id, the round of its ask, its stage and, if it joined later, the first sequence that
    * includes it. Members are tuples, because there can be 500.
@@ -214,7 +216,13 @@ function advanced(id: string, state: Bundle, assignments: readonly StoredAssignm
       : ([item, round, stage, before === 'new' ? sequence : since] as const);
   });
   if (members.every((member, index) => member === state.members[index])) return state;
-  return { ...state, members, isUrgent: state.isUrgent || own.some((each) => isUrgent(each, state.kind)) };
+  const ends = own.flatMap((each) => (state.kind === 'offer' ? (offerOf(each)?.until ?? []) : []));
+  return {
+    ...state,
+    members,
+    isUrgent: state.isUrgent || own.some((each) => isUrgent(each, state.kind)),
+    respondBy: state.respondBy ?? (ends.length === 0 ? undefined : Math.min(...ends)),
+  };
 }
 
 export function stageOf(assignment: Assignment, round: number): Stage {

@@ -32,6 +32,7 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
       settledReason: () => (isNews ? undefined : 'settled-before-sent'),
       isAwaited: () => isOpen,
       isUrgent: () => state.isUrgent === true,
+      respondBy: () => state.respondBy,
       accountsIn: () => [state.to],
       texts: textsOf(directory, BUNDLE_BUTTONS, async ({ claim }) =>
         bundleContent(state, await listedIn(deps, stored, claim?.doing === 'update' ? 'update' : 'new')),

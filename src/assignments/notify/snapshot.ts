@@ -102,6 +102,10 @@ const rulesOf = (state: Assignment): Omit<Snapshot, 'record' | 'sequence' | 'gro
     const ask = askOf(state, row);
     return ask !== undefined && isUrgent(state, ask.kind);
   },
+  respondBy(row) {
+    const offer = offerOf(state);
+    return isRequest(row) && offer?.round === row.round ? offer.until : undefined;
+  },
   accessSeenAt(row) {
     const ask = askOf(state, row);
     return ask === undefined || isRestrictedIn(row, state) ? undefined : accessSeenAt(state, ask);

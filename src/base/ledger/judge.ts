@@ -16,23 +16,50 @@ const MAX_ATTEMPTS = 8;
 const SHORTEST_WAIT_MS = 1_000;
 const FIRST_DELAY_MS = 5_000;
 const LONGEST_DELAY_MS = 900_000;
+/** A new Slack message has email to fall back on, so it is given up much sooner than other work. */
+const POST = { retries: 3, firstDelayMs: 2_000, longestDelayMs: 5_000, longestStallMs: 900_000 };
+
+/** The reason for giving up a new Slack message whose retries all failed. None of its attempts arrived. */
+export const POST_FAILED = 'post-failed';
 
 /**
  * The single retry policy. `attempts` includes the attempt that just failed. Unknown errors are retried, so that a bug
  * can't cause a notification to be lost. Rate limits never use up attempts.
  */
-export function judge(error: unknown, attempts: number, now: Instant): Verdict {
+export function judge(error: unknown, attempts: number, now: Instant, { isPost = false } = {}): Verdict {
   if (error instanceof UnknownOutcomeError) return { type: 'unknown' };
   if (error instanceof PermanentError) return { type: 'give-up', reason: error.code };
 
   const asked = error instanceof TransientError ? error.retryAfterMs : undefined;
   if (asked !== undefined) return { type: 'later', dueAt: now + Math.max(asked, SHORTEST_WAIT_MS), failed: false };
 
+  if (isPost) return judgePost(attempts, now);
   if (attempts >= MAX_ATTEMPTS) return { type: 'give-up', reason: 'too-many-attempts' };
   if (attempts < QUICK_ATTEMPTS) return { type: 'again' };
 
   const backoff = Math.min(FIRST_DELAY_MS * 2 ** (attempts - QUICK_ATTEMPTS), LONGEST_DELAY_MS);
   return { type: 'later', dueAt: now + backoff, failed: true };
+}
+
+/** Whether the remote service asked for a delay, rather than failing. */
+export const isAskedToWait = (verdict: Verdict): boolean => verdict.type === 'later' && !verdict.failed;
+
+function judgePost(attempts: number, now: Instant): Verdict {
+  if (attempts > POST.retries) return { type: 'give-up', reason: POST_FAILED };
+  const backoff = Math.min(POST.firstDelayMs * 2 ** (attempts - 1), POST.longestDelayMs);
+  return { type: 'later', dueAt: now + backoff, failed: true };
+}
+
+/**
+ * When a new message stops waiting for a Slack workspace that has accepted no post since `stalledSince`. The message
+ * waits 15 minutes, or a third of the time that its reader has to respond if that is shorter.
+ */
+export function stallEndsAt(
+  stalledSince: Instant,
+  { createdAt, respondBy }: { createdAt: Instant; respondBy?: Instant | undefined },
+): Instant {
+  const thirdMs = respondBy !== undefined && respondBy > createdAt ? Math.ceil((respondBy - createdAt) / 3) : undefined;
+  return Math.max(stalledSince, createdAt) + Math.min(POST.longestStallMs, thirdMs ?? POST.longestStallMs);
 }
 
 /** Recognizes the different rate limit errors of Jira, Confluence, Slack and the mail services. */

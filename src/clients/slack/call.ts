@@ -10,8 +10,8 @@ import {
   redactError,
   retryAfterMs,
 } from '../../base/shared/http-answer';
-import { type Effect, toFault, unanswered } from './errors';
-import type { Pacing } from './rate-pacing';
+import { classOf, type Effect, toFault, unanswered } from './errors';
+import { PacedError, type Pacing } from './rate-pacing';
 import { TIMEOUT_MS } from './timeouts';
 
 export type SlackWeb = {
@@ -42,7 +42,7 @@ function paced(send: Call, pacing: Pacing, team: SlackTeamId): Call {
   return async (method, args, effect, timeoutMs) => {
     const call = { method, team, channel: typeof args.channel === 'string' ? args.channel : undefined };
     const verdict = pacing.before(call);
-    if (verdict !== 'go') throw new TransientError('ratelimited', { retryAfterMs: verdict.waitMs });
+    if (verdict !== 'go') throw new PacedError('ratelimited', { retryAfterMs: verdict.waitMs });
     try {
       return await send(method, args, effect, timeoutMs);
     } catch (error) {
@@ -175,8 +175,11 @@ function errorOfResponse(response: Response, text: string, effect: Effect): Erro
 
   const unclear = () => unanswered(`http-${status}`, effect, { retryAfterMs: wait });
   const body = parseJson(text);
-  if (status >= 500) return unclear();
   const failed = failure.safeParse(body);
+  // With 503, Slack turned the request away. Other server errors can follow a request that took effect.
+  const isTurnedAway = status === 503 && !(failed.success && classOf(failed.data.error) === 'once-more-unknown');
+  if (isTurnedAway) return new TransientError('http-503', { retryAfterMs: wait });
+  if (status >= 500) return unclear();
   if (failed.success) return toFault(failed.data.error, effect, wait);
   return ok && success.safeParse(body).success ? undefined : unclear();
 }

@@ -28,12 +28,12 @@ export const CODES: Readonly<Record<SlackErrorClass, readonly string[]>> = {
   // A workspace that is migrating to an organization becomes available again. An exhausted quota
   // (`message_limit_exceeded`) also recovers, but Slack gives no waiting time for it, so its retries count as attempts.
   transient: words(`
-    ratelimited rate_limited message_limit_exceeded service_unavailable internal_error request_timeout update_failed
+    ratelimited rate_limited message_limit_exceeded service_unavailable request_timeout update_failed
     team_added_to_org org_login_required external_channel_migrating streaming_state_conflict
     fetch_members_failed list_record_comment_fetch_failed restricted_too_many
   `),
 
-  'once-more-unknown': words('fatal_error'),
+  'once-more-unknown': words('fatal_error internal_error'),
 
   // `channel_not_found` is listed here because Slack also returns it for a person who has left; its remedy applies only
   // to channels. Errors in texts and blocks depend on what people entered. An expired cursor affects one listing, which

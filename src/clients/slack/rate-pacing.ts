@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import type { Clock, Log, Store, StoreRef } from '../../base/ports';
 import type { Instant, SlackTeamId } from '../../base/shared/brand';
 import { MINUTE_MS } from '../../base/shared/durations';
-import { describeError } from '../../base/shared/errors';
+import { describeError, TransientError } from '../../base/shared/errors';
 
 /** At most `count` calls in any period of `windowMs`. */
 type RateLimit = { readonly count: number; readonly windowMs: number };
@@ -49,6 +49,9 @@ const recent = ({ count }: RateLimit, past: readonly Instant[]): readonly Instan
 
 /** `channel` matters only if Slack limits the method per channel. */
 export type PacedCall = { readonly method: string; readonly team: SlackTeamId; readonly channel?: string | undefined };
+
+/** Baton held the call back itself, so it says nothing about Slack's state. */
+export class PacedError extends TransientError {}
 
 type Deps = {
   readonly clock: Clock;

@@ -15,6 +15,8 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
   const slackOutages = createOutages(services, 'slack');
   const { byEmail, inSlack } = createAlertSenders({ ...services, outages: slackOutages });
   const usable = async (): Promise<readonly Connection[]> => (await connections.all()).connections.filter(isUsable);
+  const slackOutage = async () =>
+    (await slackOutages.stallIn((await usable()).map(({ team }) => team))) ?? slackOutages.current();
 
   const checks = createServiceChecks({
     ...services,
@@ -22,7 +24,7 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
     webhooks: { outages: createOutages(services, 'webhooks'), alert: () => webhookAlert(services) },
     services: {
       slack: {
-        outages: slackOutages,
+        outages: { ...slackOutages, current: slackOutage },
         isSetUp: async () => (await usable()).length > 0,
         probe: async () => Promise.all((await usable()).map((each) => clientOf(each).whoAmI())),
         sender: inSlack,

@@ -49,6 +49,11 @@ const REFUSED: Readonly<Record<string, OutageText>> = {
     title: 'Your email service has refused the API key',
     remedy: 'Enter a new key in Baton’s settings, send a test email, and check the failed messages.',
   },
+  'slack-stalled': {
+    title: 'Slack hasn’t accepted messages',
+    remedy:
+      'Slack keeps asking Baton to wait, so people get email instead. This ends when Slack accepts a new message.',
+  },
   'mail-plan-used': {
     title: 'The plan of your email service has been used up',
     remedy: 'Upgrade the plan, or wait until it renews. Baton tries waiting emails again every four hours.',

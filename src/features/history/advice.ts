@@ -15,6 +15,8 @@ const ADVICE: Readonly<Record<Reason, string>> = {
   'reader-without-access': 'Give this person access to the work item, or choose someone else.',
   'answer-not-seen': ASK_ADVICE,
   'too-many-attempts': 'Check Slack and the email service under Health.',
+  'post-failed': 'Check Slack under Health.',
+  'slack-stalled': 'Check Slack under Health.',
   'webhook-withheld':
     'To send it, give that admin access, or have one with access save the webhook. Then select Resend.',
   'channel-in-shadow':

@@ -34,6 +34,8 @@ export type Snapshot = {
   isUrgent?(planned: Planned): boolean;
   /** The time by which the reader has to act. */
   deadlineOf?(planned: Planned): Instant | undefined;
+  /** When the reader's time to respond ends, if that isn't `deadlineOf`. It doesn't cut quiet hours short. */
+  respondBy?(planned: Planned): Instant | undefined;
   /** When the engine last confirmed with the product that the reader, or the channel, may see the subject. */
   accessSeenAt?(planned: Planned): Instant | undefined;
   /**

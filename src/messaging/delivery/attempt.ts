@@ -18,7 +18,8 @@ export async function attempt<T>(
   } catch (error) {
     const at = clock.now();
     const isRateLimited = isRateLimit(error);
-    const verdict = addJitter(message, { verdict: judge(error, message.attempts, at), isRateLimited }, at);
+    const judged = judge(error, message.attempts, at, { isPost: message.claim?.doing === 'post' });
+    const verdict = addJitter(message, { verdict: judged, isRateLimited }, at);
     return err({ error, at, verdict, isRateLimited });
   }
 }

@@ -34,11 +34,13 @@ import type { Audience, ChannelMessage, Notification, Operation, Planned } from 
 import type { Snapshot } from '../core/notifier';
 import { withRoute, withSlackUser } from '../core/progress';
 import { unlessNearDeadline } from '../core/quiet';
+import { waitLimitOf } from '../core/stall';
 import { WORDING, wordingIn } from '../templates/store';
 import { missingAccessNotices } from './access-notices';
 import { createRowDelivery, type Deps as RowDeps } from './deliver-row';
 import { toDeliveryTasks } from './due';
 import { missingEmailCopies } from './email-copies';
+import type { Outages } from './outages';
 import { type PreferenceStore, quietHoursEnd } from './preferences';
 import { replaceEarlier } from './replace-earlier';
 import { notificationKey } from './store';
@@ -67,6 +69,7 @@ export type Pauses = {
   refs(teams: readonly SlackTeamId[]): readonly StoreRef[];
   learn(teams: readonly SlackTeamId[], values: ReadonlyMap<string, unknown>): void;
   until(team: SlackTeamId, doing: 'post' | 'update'): Instant;
+  stalls: Pick<Outages, 'reload' | 'stalledSince' | 'noteGivenUp'>;
 };
 
 type Batch = {
@@ -172,6 +175,11 @@ export function createBatchDelivery(deps: Deps) {
     pauses.learn(teams, values);
     const known = new Map<SlackTeamId | undefined, People>();
     for (const { ids, prefer } of reach) known.set(prefer, await people.complete(ids, values, prefer));
+    const isLookupWaiting = [...known.values()].some((some) =>
+      [...some.values()].some(({ slack }) => slack.type === 'unresolved'),
+    );
+    // A lookup that Slack refused has just recorded a stall.
+    if (isLookupWaiting) await pauses.stalls.reload();
     return { values, peopleFor: (each: Planned) => known.get(preferOf(each)) ?? NO_PEOPLE };
   }
 
@@ -230,7 +238,9 @@ export function createBatchDelivery(deps: Deps) {
     }
     const [account] = accountsIn([each.recipient]);
     const own = account === undefined ? undefined : preferences.of(account, values);
-    return deliverRow({
+    const respondBy = (snapshot.respondBy ?? snapshot.deadlineOf)?.(each);
+    let stalled: Notification | undefined;
+    const delivered = await deliverRow({
       key,
       planned: each,
       row,
@@ -245,9 +255,15 @@ export function createBatchDelivery(deps: Deps) {
             ? undefined
             : unlessNearDeadline(quietHoursEnd(own, clock.now()), snapshot.deadlineOf?.(each)),
         heldUntil: (present, doing, at) => heldUntil(present, doing, { at, people: peopleFor(each) }),
+        waitLimit: (present) => waitLimitOf(present, pauses.stalls.stalledSince(present.slack?.team), respondBy),
+        stopsWaiting(present) {
+          stalled = present;
+        },
         retryAt: (dueAt) => retries.set(key, dueAt),
       },
     });
+    if (stalled !== undefined) await pauses.stalls.noteGivenUp(stalled.slack?.team, stalled.createdAt);
+    return delivered;
   }
 
   /** A post waits until its reader's Slack user is known; posts and updates wait for the pauses that Slack asked for. */

@@ -1,4 +1,4 @@
-import type { Verdict } from '../../base/ledger/judge';
+import { isAskedToWait, type Verdict } from '../../base/ledger/judge';
 import type { Clock, Log, Wait } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { ConflictError, describeError } from '../../base/shared/errors';
@@ -23,6 +23,7 @@ import {
 import { deferForQuietHours } from '../core/quiet';
 import { belongsInInbox, newNotification, suppressIfSettled } from '../core/settled';
 import { accessIn, type StoredAccess, toStoredAccess } from '../core/sight';
+import { limitWait } from '../core/stall';
 import { withRetryCounts } from '../core/trace';
 import type { Wording } from '../core/wording';
 import { attempt } from './attempt';
@@ -50,6 +51,10 @@ type Reader = {
   readonly quietUntil?: Instant | undefined;
   /** The earliest time at which the operation can succeed. */
   readonly heldUntil: (row: Notification, doing: Operation, at: Instant) => Instant;
+  /** When a post stops waiting for Slack. Undefined unless Slack is asking Baton to wait. */
+  readonly waitLimit: (row: Notification) => Instant | undefined;
+  /** Reports that a post has reached that limit. */
+  readonly stopsWaiting: (row: Notification) => void;
   /** Queues another attempt, so that the row doesn't have to wait for the sweep. */
   readonly retryAt: (dueAt: Instant) => void;
 };
@@ -206,14 +211,18 @@ export function createRowDelivery({ clock, wait, log, rows, surfaces, access, se
       unanswered ??= tried.unanswered;
       if (verdict.type === 'again') continue;
 
-      const after = await storeOutcome(row, (present) =>
-        markFailed(
-          { ...withRetryCounts(present, repeats, tried), attempts, ...storedAccess, waitsFor, explanation, unanswered },
-          verdict,
-          at,
-          snapshot.isAwaited(row),
-        ),
-      );
+      const limit = waitLimitAfter(verdict, row, reader, at);
+      const after = await storeOutcome(row, (present) => {
+        const counted = {
+          ...withRetryCounts(present, repeats, tried),
+          attempts,
+          ...storedAccess,
+          waitsFor,
+          explanation,
+          unanswered,
+        };
+        return limitWait(markFailed(counted, verdict, at, snapshot.isAwaited(row)), limit, at);
+      });
       if (after !== undefined && needsTask(after, at)) reader.retryAt(after.retryAt);
       return after;
     }
@@ -290,10 +299,33 @@ function claimIfDue(
   if (next.type === 'busy') reader.retryAt(at + BUSY_RETRY_MS);
   if (next.type !== 'act') return { row, isClaimed: false };
 
-  const until = reader.heldUntil(row, next.doing, at);
-  if (until <= at) return { row: markClaimed(row, next.doing, at), isClaimed: true };
+  const heldUntil = reader.heldUntil(row, next.doing, at);
+  if (heldUntil <= at) return { row: markClaimed(row, next.doing, at), isClaimed: true };
+
+  const limit = waitLimitFor(row, next.doing, reader, at);
+  if (limit !== undefined && limit <= at) {
+    const givenUp = limitWait(row, limit, at);
+    if (needsTask(givenUp, at)) reader.retryAt(givenUp.retryAt);
+    return claimIfDue(givenUp, reader, at);
+  }
+  const until = Math.min(heldUntil, limit ?? heldUntil);
   reader.retryAt(until);
   return { row: until - at > MIN_STORED_WAIT_MS ? postpone(row, until) : row, isClaimed: false };
+}
+
+const waitLimitAfter = (verdict: Verdict, row: Notification, reader: Reader, at: Instant): Instant | undefined =>
+  isAskedToWait(verdict) ? waitLimitFor(row, row.claim?.doing, reader, at) : undefined;
+
+/** Only a post has a limit: an update keeps waiting. */
+function waitLimitFor(
+  row: Notification,
+  doing: Operation | undefined,
+  reader: Reader,
+  at: Instant,
+): Instant | undefined {
+  const limit = doing === 'post' ? reader.waitLimit(row) : undefined;
+  if (limit !== undefined && limit <= at) reader.stopsWaiting(row);
+  return limit;
 }
 
 /** Applies the snapshot, the address and the quiet hours to a row before anything is sent. */

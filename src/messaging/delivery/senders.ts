@@ -25,7 +25,7 @@ export function createSlackSender({ connections, clientOf, outages }: SlackSende
     const { post, update, joinChannel } = await untrackedClientFor(team);
     return {
       joinChannel,
-      post: (...args) => outages.watch(() => post(...args)),
+      post: (...args) => outages.watch(() => post(...args), team),
       update: (...args) => outages.watch(() => update(...args)),
     };
   }

@@ -109,5 +109,6 @@ function pausesOf(pacing: Pacing, outages: Outages): Pauses {
       outages.learn(values);
     },
     until: (team, doing) => pacing.pausedUntil({ method: METHODS[doing], team }),
+    stalls: outages,
   };
 }

@@ -37,7 +37,7 @@ export function createSlackLookups(ports: Ports, { connections, clientOf, pacing
         clientOf(each)
           .personByEmail(email)
           .catch(async (error: unknown) => {
-            await outages.noteFailure(error);
+            await outages.noteFailure(error, each.team);
             throw error;
           }),
       team: each.team,

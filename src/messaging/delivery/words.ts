@@ -18,6 +18,8 @@ const REASON_TEXTS: Record<string, string> = {
   'person-not-resolved': 'Baton couldn’t look this person up in Slack.',
   'answer-not-seen': 'Baton got no confirmation. The message may have arrived, so it wasn’t repeated.',
   'too-many-attempts': 'All attempts failed.',
+  'post-failed': 'Baton tried four times and couldn’t post in Slack.',
+  'slack-stalled': 'Slack kept asking Baton to wait, and accepted no messages.',
   'settled-before-sent': 'The matter was settled before this could be sent.',
   'settled-while-sending': 'It was settled while Baton was still trying to send this, so it may have arrived.',
   'outdated-before-sent': 'The content changed before this could be sent.',

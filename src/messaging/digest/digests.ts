@@ -1,3 +1,4 @@
+import { isAskedToWait, stallEndsAt, type Verdict } from '../../base/ledger/judge';
 import type { Clock, Log } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import { ConflictError, describeError } from '../../base/shared/errors';
@@ -13,7 +14,9 @@ import {
 } from '../core/digest';
 import { nextDayAfter } from '../core/digest-plan';
 import { type MechanismPolicy, routeFor } from '../core/mechanism';
+import { STALLED } from '../core/stall';
 import { attempt } from '../delivery/attempt';
+import type { Outages } from '../delivery/outages';
 import { type PreferenceStore, quietHoursEnd, type StoredPreferences } from '../delivery/preferences';
 import { toWrite } from '../delivery/store';
 import { type DigestContent, isEmpty } from './content';
@@ -25,6 +28,9 @@ export type Deps = {
   preferences: Pick<PreferenceStore, 'stored' | 'replace'>;
   loadWallClock: () => Promise<WallClock>;
   policy: () => Promise<MechanismPolicy | undefined>;
+  outages: Pick<Outages, 'stalledSince' | 'noteGivenUp'>;
+  /** Asks for another run. The retry of a failed post is due within seconds, so it can't wait for the sweep. */
+  retryIn: (account: AccountId, delayMs: number) => void;
   /** Throws if Jira doesn't answer. */
   isActive: (account: AccountId) => Promise<boolean>;
   contentFor: (account: AccountId, timeZone: string) => Promise<DigestContent>;
@@ -45,7 +51,7 @@ const ATTEMPTS = 5;
 
 /** Sends one person's digest if it is due. */
 export function createDigests(deps: Deps) {
-  const { clock, log, preferences, loadWallClock, isActive, contentFor, post, email } = deps;
+  const { clock, log, preferences, loadWallClock, outages, isActive, contentFor, post, email } = deps;
 
   async function run(account: AccountId): Promise<void> {
     for (let round = 0; round < ROUNDS; round += 1) {
@@ -82,11 +88,27 @@ export function createDigests(deps: Deps) {
       const tried = await attempt(clock, { ...message, attempts }, () => send(account, timeZone, digest));
       if (tried.ok) return tried.value;
 
-      const { error, verdict, at } = tried.error;
+      const { error, at } = tried.error;
+      const verdict = await unlessStalled(digest, tried.error.verdict);
       log.warn('digest-failed', { account, doing: claim.doing, attempts, verdict, ...describeError(error) });
       if (verdict.type === 'again') continue;
+      requestRetry(account, digest, verdict);
       return { change: (current) => markDigestFailed({ ...current, run: { ...current.run, attempts } }, verdict, at) };
     }
+  }
+
+  function requestRetry(account: AccountId, { run: { claim } }: ClaimedDigest, verdict: Verdict): void {
+    if (claim.doing === 'post' && verdict.type === 'later' && verdict.failed)
+      deps.retryIn(account, verdict.dueAt - clock.now());
+  }
+
+  /** Gives up a post that has waited too long for Slack to accept anything. */
+  async function unlessStalled({ run: { claim, since } }: ClaimedDigest, verdict: Verdict): Promise<Verdict> {
+    const isWaiting = claim.doing === 'post' && isAskedToWait(verdict);
+    const stalledSince = isWaiting ? outages.stalledSince() : undefined;
+    if (stalledSince === undefined || clock.now() < stallEndsAt(stalledSince, { createdAt: since })) return verdict;
+    await outages.noteGivenUp(undefined, since);
+    return { type: 'give-up', reason: STALLED };
   }
 
   async function send(

@@ -20,6 +20,7 @@ import { type DigestContent, groupedByDue, SHOWN_IN_DIGEST } from './content';
 import { createDigests } from './digests';
 import { createDigestMail } from './mail';
 import { createDigestPost } from './slack';
+import { digestsTask } from './tasks';
 
 type Deps = Host & {
   profiles: Profiles;
@@ -70,11 +71,14 @@ export async function sendDigests(deps: Deps, accounts: readonly AccountId[]): P
     };
   }
 
+  const retries = new Map<AccountId, number>();
   const digests = createDigests({
     clock,
     log,
     preferences: createPreferences(deps),
     loadWallClock,
+    outages,
+    retryIn: (account, delayMs) => retries.set(account, delayMs),
     policy: async () => (await connections.all()).mechanism,
     isActive: async (account) => (await profiles.load([account])).get(account)?.active === true,
     contentFor,
@@ -82,4 +86,7 @@ export async function sendDigests(deps: Deps, accounts: readonly AccountId[]): P
     email: createDigestMail(createEmailSender({ jira, mail })),
   });
   await runEach(log, 'digest', accounts, digests.run);
+  if (retries.size === 0) return;
+  const delaySeconds = Math.max(1, Math.ceil(Math.max(...retries.values()) / 1_000));
+  await deps.queue.push('commands', digestsTask.of({ type: 'digests', digests: [...retries.keys()] }), delaySeconds);
 }

@@ -66,6 +66,8 @@ const REASONS: Readonly<Record<Reason, string>> = {
   'slack-email-unconfirmed': 'Slack hasn’t confirmed your email address. Confirm it there.',
   'not-connected': `Slack wasn’t connected. ${ASK}`,
   'answer-not-seen': 'Slack didn’t answer, so a message may be there too.',
+  'post-failed': 'Slack wasn’t reachable.',
+  'slack-stalled': 'Slack wasn’t accepting messages.',
   'too-many-attempts': 'All attempts failed.',
 };
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { CLAIM_MS, isHeld, takeClaim } from '../../../src/base/ledger/claim';
-import { judge, taskDelaySeconds, type Verdict } from '../../../src/base/ledger/judge';
+import { judge, stallEndsAt, taskDelaySeconds, type Verdict } from '../../../src/base/ledger/judge';
 import { PausedError, PermanentError, TransientError, UnknownOutcomeError } from '../../../src/base/shared/errors';
 
 const NOW = 1_000_000;
@@ -47,6 +47,27 @@ describe('judge()', () => {
 
     expect(own.every((verdict) => verdict.type === 'later' && verdict.dueAt <= 900_000)).toBe(true);
     expect(judge(rateLimited(3_600_000), 1, 0)).toEqual({ type: 'later', dueAt: 3_600_000, failed: false });
+  });
+});
+
+describe('a new Slack message', () => {
+  it('is retried three times, at most five seconds apart', () => {
+    const verdicts = [1, 2, 3, 4].map((attempts) => judge(transient, attempts, NOW, { isPost: true }));
+
+    expect(verdicts).toEqual([later(2_000), later(4_000), later(5_000), giveUp('post-failed')]);
+  });
+
+  it.each([
+    ['15 minutes without a deadline', 0, undefined, 15],
+    ['15 minutes if the deadline is far off', 0, 600, 15],
+    ['a third of a short time to respond', 0, 15, 5],
+    ['15 minutes if the deadline has passed', 0, -1, 15],
+    ['from its own creation if the stall is older', -60, undefined, 15],
+    ['from the last post that Slack accepted', 40, undefined, 55],
+  ])('waits %s', (_title, stalledSince, respondBy, expected) => {
+    const at = (minutes: number) => NOW + minutes * 60_000;
+
+    expect(stallEndsAt(at(stalledSince), { createdAt: NOW, respondBy: respondBy && at(respondBy) })).toBe(at(expected));
   });
 });
 

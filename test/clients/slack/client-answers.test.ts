@@ -40,7 +40,9 @@ const oversizedBody = () => text(JSON.stringify({ ok: true, ...PLACE, filler: 'x
 describe('error handling', () => {
   it.each([
     ['500', text('oops', { status: 500 }), UNKNOWN, 'http-500'],
-    ['503', text('', { status: 503 }), UNKNOWN, 'http-503'],
+    ['503', text('', { status: 503 }), TRANSIENT, 'http-503'],
+    ['503 with fatal_error', json({ ok: false, error: 'fatal_error' }, { status: 503 }), UNKNOWN, 'http-503'],
+    ['504', text('', { status: 504 }), UNKNOWN, 'http-504'],
     ['500 with a reason', json({ ok: false, error: 'channel_not_found' }, { status: 500 }), UNKNOWN, 'http-500'],
     ['500 that says ok', json({ ok: true, ...PLACE }, { status: 500 }), UNKNOWN, 'http-500'],
     ['403 with a reason', json({ ok: false, error: 'accesslimited' }, { status: 403 }), PERMANENT, 'accesslimited'],
@@ -68,7 +70,7 @@ describe('error handling', () => {
     ['429 in HTML', text('<html>', { status: 429 }), TRANSIENT, 'ratelimited'],
     ['ok: false, ratelimited', json({ ok: false, error: 'ratelimited' }), TRANSIENT, 'ratelimited'],
     ['ok: false, rate_limited', json({ ok: false, error: 'rate_limited' }), TRANSIENT, 'rate_limited'],
-    ['ok: false, internal_error', json({ ok: false, error: 'internal_error' }), TRANSIENT, 'internal_error'],
+    ['ok: false, internal_error', json({ ok: false, error: 'internal_error' }), UNKNOWN, 'internal_error'],
     ['ok: false, fatal_error', json({ ok: false, error: 'fatal_error' }), UNKNOWN, 'fatal_error'],
     ['ok: false, channel_not_found', json({ ok: false, error: 'channel_not_found' }), PERMANENT, 'channel_not_found'],
     ['ok: false, token_revoked', json({ ok: false, error: 'token_revoked' }), PERMANENT, 'token_revoked'],

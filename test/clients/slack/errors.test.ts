@@ -70,7 +70,7 @@ describe('toFault', () => {
   });
 
   it('returns UnknownOutcomeError for once-only calls that may have succeeded', () => {
-    expect(those(UnknownOutcomeError, 'once-only')).toEqual(['fatal_error']);
+    expect(those(UnknownOutcomeError, 'once-only')).toEqual(['fatal_error', 'internal_error']);
     expect(those(UnknownOutcomeError, 'repeatable')).toEqual([]);
   });
 

@@ -17,7 +17,6 @@ import {
   userStep,
 } from '../../support/builders';
 import { asker, delegate, reminder, staffing } from '../../support/commands';
-import { START } from '../../support/fake-ports';
 import { givenMessenger, MADE, refused, snapshotAfter, snapshotOf, timedOut, transient } from './messenger';
 
 const alone = snapshotOf([ADA]);
@@ -269,16 +268,19 @@ describe('a notification to many recipients', () => {
 });
 
 describe('a delivery that fails', () => {
-  it('with a temporary error is tried three times and then queued again', async () => {
+  it('with a temporary error is retried after 2, 4 and 5 seconds, and then emailed', async () => {
     const messenger = givenMessenger({ snapshot: alone, answers: { post: transient() } });
 
     await messenger.notify(alone, [MADE]);
 
-    expect(messenger.calls).toEqual(['post ada 2', 'post ada 2', 'post ada 2']);
-    expect(messenger.queue.tasks).toEqual([
-      { queue: 'delivery', task: { record: 'apr-1', rows: [messenger.keyFor(ADA)] }, delaySeconds: 5 },
-    ]);
-    expect(await messenger.rowOf(ADA)).toMatchObject({ attempts: 3, retryAt: START + 5_000 });
+    for (const seconds of [2, 4, 5]) {
+      expect(messenger.queue.take('delivery')).toMatchObject([{ delaySeconds: seconds }]);
+      messenger.clock.advance(seconds * 1_000);
+      await messenger.wake(ADA);
+    }
+
+    expect(messenger.calls).toEqual([...Array(4).fill('post ada 2'), 'email ada 2']);
+    expect(await messenger.rowOf(ADA)).toMatchObject({ progress: { status: 'fallen-back', reason: 'post-failed' } });
   });
 
   it('because of a rate limit is retried after the requested wait', async () => {

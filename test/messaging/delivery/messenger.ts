@@ -19,6 +19,7 @@ import type { SubjectAccess } from '../../../src/site/subjects/access';
 import { ADA, BEN, personInSlack, userStep } from '../../support/builders';
 import { EVERYONE_SEES, fakeClock, fakeLog, fakeQueue, noWait, START } from '../../support/fake-ports';
 import { createMemoryStore, type StoreInterceptor } from '../../support/memory-store';
+import { NO_STALLS } from '../../support/no-stalls';
 import { type Dated, replayed, startedApproval } from '../../support/running-approvals';
 
 export type Snapshot = { readonly approval: Approval; readonly sequence: number };
@@ -48,7 +49,7 @@ export const transient = (retryAfterMs?: number) => () => {
 };
 
 const DIRECT: Site = { mode: 'direct', workspaces: [] };
-const NO_PAUSES: Pauses = { refs: () => [], learn: () => {}, until: () => 0 };
+const NO_PAUSES: Pauses = { refs: () => [], learn: () => {}, until: () => 0, stalls: NO_STALLS };
 
 type Answers = { [S in keyof Surfaces]?: (context: DeliveryContext, nth: number) => Promise<unknown> | unknown };
 

@@ -10,6 +10,7 @@ import { DEFAULT_BEHAVIOR } from '../../../src/messaging/workspaces/model';
 import { BEN, personInSlack, personOutsideSlack } from '../../support/builders';
 import { EVERYONE_SEES, fakeClock, fakeLog, fakeQueue, noWait } from '../../support/fake-ports';
 import { createMemoryStore } from '../../support/memory-store';
+import { NO_STALLS } from '../../support/no-stalls';
 import { connection } from '../workspaces/given-connections';
 
 const RECORD = 'note-1';
@@ -41,7 +42,7 @@ function given(personOf = personInSlack, loadSnapshot: () => Promise<Snapshot | 
     wait: noWait,
     access: EVERYONE_SEES,
     preferences: createPreferences({ store }),
-    pauses: { refs: () => [], learn: () => {}, until: () => 0 },
+    pauses: { refs: () => [], learn: () => {}, until: () => 0, stalls: NO_STALLS },
     site: async () => ({ mode: 'direct', workspaces: [] }),
     membersIn: async () => new Set(),
     people: { refs: () => [], complete: async (ids) => new Map(ids.map((id) => [id, personOf(id)])) },

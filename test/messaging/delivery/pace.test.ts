@@ -6,6 +6,7 @@ import type { Pauses } from '../../../src/messaging/delivery/deliver-batch';
 import { toDeliveryTasks } from '../../../src/messaging/delivery/due';
 import { ADA, BEN, crowd, decision } from '../../support/builders';
 import { START } from '../../support/fake-ports';
+import { NO_STALLS } from '../../support/no-stalls';
 import { givenMessenger, MADE, snapshotOf, transient } from './messenger';
 
 const TEAM = toSlackTeamId('T1');
@@ -25,6 +26,7 @@ function pausing(until: Instant) {
     refs: (teams) => teams.map((team) => ({ key: `pause-of-${team}` })),
     learn: (_teams, values) => pause.read.push(...values.keys()),
     until: () => pause.until,
+    stalls: NO_STALLS,
   };
   return { pause, pauses };
 }

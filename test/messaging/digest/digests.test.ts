@@ -62,6 +62,8 @@ async function given(setting: Setting = {}) {
   };
   const digests = () =>
     createDigests({
+      retryIn: () => {},
+      outages: { stalledSince: () => undefined, noteGivenUp: async () => {} },
       policy: async () => setting.policy,
       clock,
       log,
@@ -205,15 +207,18 @@ describe('a digest that cannot be posted', () => {
     expect(await due()).toEqual([]);
   });
 
-  it('is retried at once after a temporary error, and later after a rate limit', async () => {
+  it('is retried two seconds after a temporary error, and after the wait that a rate limit asks for', async () => {
     const limited = new TransientError('ratelimited', { retryAfterMs: 30_000 });
     const { run, did, clock, due } = await given({ posts: [new TransientError('503'), limited] });
 
     await run();
+    clock.advance(2_000);
+    await run();
     expect(did).toEqual(['post', 'post']);
     expect(await due()).toEqual([]);
 
-    clock.advance(30_000);
+    // Jitter adds up to the two seconds that the digest has already waited.
+    clock.advance(32_000);
     expect(await due()).toEqual([BEN]);
     await run();
     expect(did).toEqual(['post', 'post', 'post']);

@@ -25,6 +25,7 @@ import { ADA, BEN, page, personInSlack, personOutsideSlack, workItem } from '../
 import { EVERYONE_SEES, fakeClock, fakeIds, fakeLog, fakeQueue, noWait, START } from '../../support/fake-ports';
 import { givenApp } from '../../support/given-app';
 import { createMemoryStore } from '../../support/memory-store';
+import { NO_STALLS } from '../../support/no-stalls';
 import { wordsOf } from '../../support/slack-reading';
 import { connection } from '../workspaces/given-connections';
 
@@ -87,7 +88,7 @@ async function send(template: Template, subject: Subject, after?: CustomText): P
     rows: createNotificationStore(ports.store),
     access: EVERYONE_SEES,
     preferences: createPreferences(ports),
-    pauses: { refs: () => [], learn: () => {}, until: () => 0 },
+    pauses: { refs: () => [], learn: () => {}, until: () => 0, stalls: NO_STALLS },
     site: async () => ({ mode: 'direct', workspaces: [] }),
     membersIn: unused,
     loadSnapshot: unused,

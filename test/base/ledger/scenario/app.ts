@@ -17,6 +17,7 @@ import type { SubjectState } from '../../../../src/site/subjects/core/model';
 import { inDelivery } from '../../../messaging/delivery/messenger';
 import { delegations } from '../../../site/people/given-delegations';
 import { EVERYONE_SEES, licensed, noWait } from '../../../support/fake-ports';
+import { NO_STALLS } from '../../../support/no-stalls';
 import { upkeepWith } from '../../../support/upkeep';
 import { DELEGATIONS, MEMBERS } from './outside';
 
@@ -46,7 +47,7 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
     rows,
     surfaces,
     preferences: createPreferences({ store }),
-    pauses: { refs: () => [], learn: () => {}, until: () => 0 },
+    pauses: { refs: () => [], learn: () => {}, until: () => 0, stalls: NO_STALLS },
     wait: noWait,
     access: EVERYONE_SEES,
     site: async () => ({ mode: 'direct', workspaces: [] }),

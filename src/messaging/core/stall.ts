@@ -1,0 +1,50 @@
+import { stallEndsAt } from '../../base/ledger/judge';
+import type { Instant } from '../../base/shared/brand';
+import { MINUTE_MS } from '../../base/shared/durations';
+import type { Notification, Reason } from './model';
+import { giveUpRoute } from './progress';
+
+/** Slack asked Baton to wait, and then accepted no post for too long. */
+export const STALLED: Reason = 'slack-stalled';
+
+/**
+ * A time in which a workspace asks Baton to wait and accepts no post. `until` is the end of the latest wait.
+ * `outageSince` is set once a message has stopped waiting.
+ */
+export type Stall = { readonly since: Instant; readonly until: Instant; readonly outageSince?: Instant };
+
+/** The stored times may lag by this much, so that a burst of posts causes few writes. */
+const UNTIL_LAG_MS = MINUTE_MS;
+const SINCE_LAG_MS = 10_000;
+
+export function stallAfterRefusal(stall: Stall | undefined, at: Instant, waitMs: number): Stall {
+  const until = at + waitMs;
+  if (stall === undefined) return { since: at, until };
+  return until - stall.until < UNTIL_LAG_MS ? stall : { ...stall, until };
+}
+
+/** A post that was already on its way can succeed during a wait. Other posts are still held, so the stall restarts. */
+export function stallAfterPost(stall: Stall | undefined, at: Instant): Stall | undefined {
+  if (stall === undefined || at >= stall.until) return undefined;
+  return at - stall.since < SINCE_LAG_MS && stall.outageSince === undefined ? stall : { since: at, until: stall.until };
+}
+
+/** Whether Slack is still asking Baton to wait. Otherwise, a waiting message has another cause. */
+export const isOngoing = ({ until }: Stall, at: Instant): boolean => at <= until + UNTIL_LAG_MS;
+
+/** When the row's post stops waiting for Slack. A thread reply has no other route, so it keeps waiting. */
+export function waitLimitOf(
+  { kind, createdAt, replayed }: Notification,
+  stalledSince: Instant | undefined,
+  respondBy: Instant | undefined,
+): Instant | undefined {
+  if (stalledSince === undefined || kind === 'channel-outcome') return undefined;
+  return stallEndsAt(stalledSince, { createdAt: replayed?.at ?? createdAt, respondBy });
+}
+
+/** Moves a waiting post to its next route once `limit` has passed. Until then, it is due no later than `limit`. */
+export function limitWait(row: Notification, limit: Instant | undefined, at: Instant): Notification {
+  if (limit === undefined) return row;
+  if (at >= limit) return giveUpRoute(row, STALLED, at);
+  return row.retryAt > limit ? { ...row, retryAt: limit } : row;
+}

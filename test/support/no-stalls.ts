@@ -1,0 +1,8 @@
+import type { Pauses } from '../../src/messaging/delivery/deliver-batch';
+
+/** For a Slack that never stops accepting posts. */
+export const NO_STALLS: Pauses['stalls'] = {
+  reload: async () => {},
+  stalledSince: () => undefined,
+  noteGivenUp: async () => {},
+};
