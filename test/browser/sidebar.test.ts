@@ -38,6 +38,31 @@ it('keeps unsaved changes and restores the sidebar selection when the admin choo
   expect(await frame.getByLabel('Name', { exact: true }).inputValue()).toBe('Launch');
 });
 
+it('reads the list of workspaces again only after 30 seconds', async () => {
+  const { page } = opened;
+  await page.clock.install();
+  let reads = 0;
+  page.on('request', (request) => {
+    if (request.postData()?.includes('"slack/get"')) reads += 1;
+  });
+  const { sidebar, frame } = await openSettings();
+  async function open(name: string): Promise<void> {
+    await sidebar.getByRole('button', { name }).click();
+    await frame.getByRole('heading', { name, level: 1 }).waitFor();
+  }
+  await page.clock.setFixedTime(Date.now());
+  await open('Slack and email');
+  await expect.poll(() => reads).toBe(1);
+
+  await open('History');
+  await open('Slack and email');
+  expect(reads).toBe(1);
+
+  await page.clock.setFixedTime(Date.now() + 31_000);
+  await open('History');
+  await expect.poll(() => reads).toBe(2);
+});
+
 it('shows people without permission which admin can help', async () => {
   const { page, sandbox } = opened;
   await page.goto(addressOf('administration', sandbox, 'ben'));

@@ -1,5 +1,5 @@
 import { makeInvoke, requestConfluence, requestJira, router, showFlag, view } from '@forge/bridge';
-import { QueryClient, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { MutationCache, QueryClient, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { AdminApi, Answer, HelpApi, UserApi } from '../../../src/app/contract';
 import { createPause } from './pause';
 import { idleMs } from './polling/idle';
@@ -51,8 +51,14 @@ export async function ask<C extends Call>(call: C, ...input: Parameters<Api[C]>)
 
 const RETRIED = { retry: shouldRetry, retryDelay: pauseMs };
 
+const WORKSPACES = { call: 'slack/get', cachedMs: 30_000 } as const;
+
 /** Retries failed reads automatically. A write is retried only when the viewer repeats it. */
-export const queries = new QueryClient({
+export const queries: QueryClient = new QueryClient({
+  // Many changes can affect the workspaces, such as importing a setup, so every change ends their time in the cache.
+  mutationCache: new MutationCache({
+    onSuccess: () => queries.invalidateQueries({ queryKey: [WORKSPACES.call], refetchType: 'none' }),
+  }),
   defaultOptions: {
     // Without `networkMode: 'always'`, offline reads and writes would pause silently, and writes would be sent later.
     queries: {
@@ -65,6 +71,7 @@ export const queries = new QueryClient({
     mutations: { networkMode: 'always' },
   },
 });
+queries.setQueryDefaults([WORKSPACES.call], { staleTime: WORKSPACES.cachedMs });
 
 /** Runs a one-off read, such as a search, without caching its result. */
 export const load = <T>(queryKey: readonly unknown[], queryFn: () => Promise<T>): Promise<T> =>
