@@ -58,6 +58,7 @@ const entry = createRequests({
 });
 const handlingOnly: Readonly<Record<Recorded['handler'], ReturnType<typeof entry>>> = {
   slackInteractions: entry(
+    'slack-interactions',
     createInteractions({
       log,
       engines: [],
@@ -72,6 +73,7 @@ const handlingOnly: Readonly<Record<Recorded['handler'], ReturnType<typeof entry
     }),
   ),
   slackCommands: entry(
+    'slack-commands',
     createCommands({
       clock,
       log,
@@ -84,6 +86,7 @@ const handlingOnly: Readonly<Record<Recorded['handler'], ReturnType<typeof entry
     }),
   ),
   slackEvents: entry(
+    'slack-events',
     createEvents({ clock, log, store: { getMany: async () => new Map(), setMany: noop }, enqueue: noop }),
   ),
 };

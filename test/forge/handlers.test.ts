@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { sum } from '../../bench/usage';
@@ -65,6 +66,30 @@ describe('web triggers', () => {
 
     expect(answer.status).toBe(status);
     expect(answer.headers.get('content-type')).toContain('text/plain');
+  });
+
+  it.each([
+    ['slack-interactions', 'header-missing', 'payload=%7B%7D'],
+    ['slack-commands', 'header-missing', 'text=list'],
+    ['slack-events', 'too-large', 'x'.repeat(512 * 1_024 + 1)],
+    ['approvals-api', 'token-unknown', '{}'],
+  ])('log a request that %s refuses as %s, with the hash of its body', async (source, reason, body) => {
+    await sandbox.webTrigger(urlOf(source), { body });
+
+    const hash = createHash('sha256').update(body).digest('hex');
+    expect(written.lines().filter(({ event }) => event.endsWith('request-refused'))).toMatchObject([
+      { source, reason, hash },
+    ]);
+  });
+
+  it.each([
+    ['external-approval', 'link-invalid', 't'],
+    ['slack-oauth', 'state-unknown', 'state'],
+  ])('log a link that %s refuses as %s, without its secret', async (source, reason, name) => {
+    await sandbox.webTrigger(`${urlOf(source)}?${name}=mistyped`, { method: 'GET' });
+
+    expect(written.lines().filter(({ event }) => event === 'request-refused')).toMatchObject([{ source, reason }]);
+    expect(written.text()).not.toContain('mistyped');
   });
 
   it('respond with status 500 and only a correlation id if the secret cannot be read', async () => {

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { describeRefusal } from '../../base/ledger/refused-request';
 import type { Log } from '../../base/ports';
 import type { Instant, PersonId } from '../../base/shared/brand';
 import { ConflictError, describeError, PausedError, TransientError } from '../../base/shared/errors';
@@ -70,7 +71,10 @@ export function createExternalPage(deps: Deps) {
     if (token === undefined) return toNoticePage(NOTICE['no-link'], NOTHING);
 
     const link = readToken(await key(), token);
-    if (link === undefined) return toNoticePage(NOTICE.forged, NOTHING);
+    if (link === undefined) {
+      log.warn('request-refused', describeRefusal('external-approval', 'link-invalid', token));
+      return toNoticePage(NOTICE.forged, NOTHING);
+    }
     if (body.length > MAX_BODY_CHARS) return toNoticePage(TOO_LARGE, NOTHING);
     const visit = await visitOf(link, token);
     return respondTo(visit, request).catch(async (error: unknown) => {

@@ -1,3 +1,4 @@
+import { describeRefusal } from '../../base/ledger/refused-request';
 import type { Clock, Ids, Log, Store, Wait } from '../../base/ports';
 import type { AccountId, SlackTeamId } from '../../base/shared/brand';
 import {
@@ -93,7 +94,10 @@ export function createOAuth(deps: OAuthDeps) {
     const state = single(query.state);
     if (state === undefined || state === '') return toPage(400, PAGES['no-state']);
     const attempt = await redeem(state);
-    if (attempt === 'unknown' || attempt === 'used') return toPage(400, PAGES[attempt]);
+    if (attempt === 'unknown' || attempt === 'used') {
+      log.warn('request-refused', describeRefusal('slack-oauth', `state-${attempt}`, state));
+      return toPage(400, PAGES[attempt]);
+    }
 
     const installed = await install(attempt, query);
     if (installed.ok) return toPage(200, PAGES.ready);

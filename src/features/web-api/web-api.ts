@@ -1,3 +1,4 @@
+import { describeRefusal } from '../../base/ledger/refused-request';
 import type { Ports } from '../../base/ports';
 import { describeError, PausedError, TransientError } from '../../base/shared/errors';
 import { knownStateOf } from '../../base/shared/known-states';
@@ -49,16 +50,29 @@ export function createWebApi(
     return toReply(body.ok ? await unversioned(body.value, token.value) : body);
   }
 
-  async function authenticate({ headers }: ApiRequest): Promise<Outcome<ApiToken>> {
-    const token = await tokens.identify(headers.authorization ?? []);
-    if (token === undefined) return unauthorized('Send the header Authorization: Bearer and a token that is valid.');
+  function logRefusal(reason: string, { body }: ApiRequest): void {
+    log.warn('request-refused', describeRefusal('approvals-api', reason, body));
+  }
+
+  async function authenticate(request: ApiRequest): Promise<Outcome<ApiToken>> {
+    function unauthorized(reason: string, message: string): Outcome<never> {
+      logRefusal(reason, request);
+      return fail(401, 'unauthorized', message);
+    }
+    const token = await tokens.identify(request.headers.authorization ?? []);
+    if (token === undefined)
+      return unauthorized('token-unknown', 'Send the header Authorization: Bearer and a token that is valid.');
     if (isStopped(token)) {
       return unauthorized(
+        'token-stopped',
         `The creator of the token “${token.name}” is no longer a Jira admin. Ask an admin for a new token.`,
       );
     }
     if (token.expiresAt === undefined || clock.now() < token.expiresAt) return ok(token);
-    return unauthorized(`The token “${token.name}” expired on ${formatUtc(token.expiresAt)}. Create a new one.`);
+    return unauthorized(
+      'token-expired',
+      `The token “${token.name}” expired on ${formatUtc(token.expiresAt)}. Create a new one.`,
+    );
   }
 
   async function dispatch(request: ApiRequest, token: ApiToken): Promise<Reply> {
@@ -99,11 +113,10 @@ export function createWebApi(
 
   return async (request) => {
     const { status, headers, body } = await respond(request).catch(failed);
+    if (status === 403) logRefusal('forbidden', request);
     return { status, headers: { ...HEADERS, 'correlation-id': correlation, ...headers }, body: JSON.stringify(body) };
   };
 }
-
-const unauthorized = (message: string): Outcome<never> => fail(401, 'unauthorized', message);
 
 const wrongMethod = (allowed: readonly string[]): Reply =>
   toReply(fail(405, 'method', `Send a ${allowed.join(' or ')} request.`), { allow: allowed.join(', ') });

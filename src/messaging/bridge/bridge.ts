@@ -190,6 +190,7 @@ export function createBridge(deps: BridgeDeps) {
 
   return {
     interactions: entry(
+      'slack-interactions',
       createInteractions({
         log,
         engines,
@@ -203,8 +204,8 @@ export function createBridge(deps: BridgeDeps) {
         finishCheck,
       }),
     ),
-    commands: entry(async (...request) => (await commands())(...request)),
-    events: entry(async (...request) => (await events())(...request)),
+    commands: entry('slack-commands', async (...request) => (await commands())(...request)),
+    events: entry('slack-events', async (...request) => (await events())(...request)),
     runTask,
     answers,
   };

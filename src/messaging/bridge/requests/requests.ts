@@ -1,3 +1,4 @@
+import type { RequestSource } from '../../../base/ledger/refused-request';
 import type { Clock, Log } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
 import { describeError } from '../../../base/shared/errors';
@@ -69,7 +70,15 @@ export function createRequests({
   /** Records an answer that Slack has stopped waiting for, so it delays no acknowledgement. */
   late: (seen: { at: Instant; ms: number }) => Promise<void>;
 }) {
-  async function verifyRequest(request: SlackRequest): Promise<Result<RequestContext, SlackAnswer>> {
+  async function logRefusal(source: RequestSource, reason: string, { body }: SlackRequest): Promise<void> {
+    const { describeRefusal } = await import('../../../base/ledger/refused-request');
+    log.warn('slack-request-refused', describeRefusal(source, reason, body));
+  }
+
+  async function verifyRequest(
+    source: RequestSource,
+    request: SlackRequest,
+  ): Promise<Result<RequestContext, SlackAnswer>> {
     const startedAt = clock.now();
     if (Buffer.byteLength(request.body) > MAX_BODY_BYTES) return err(answer(413, 'body: larger than 512 KB'));
 
@@ -77,18 +86,25 @@ export function createRequests({
     const verified = verify(request, signingSecrets, startedAt);
     if (verified.ok) return ok({ sentAt: Math.min(startedAt, latestSendTime(request)), connections: workspaces });
     if (verified.error === 'header-missing' && isCertificateCheck(request)) return err(answer(200));
-    log.warn('slack-request-refused', { reason: verified.error });
+    await logRefusal(source, verified.error, request);
     await refused(verified.error).catch((error) => log.warn('slack-refusal-not-noted', describeError(error)));
     return err(answer(401, `signature: ${verified.error}`));
   }
 
-  return (route: Route) =>
+  async function respond(source: RequestSource, route: Route, request: SlackRequest): Promise<SlackAnswer> {
+    const verified = await verifyRequest(source, request);
+    if (!verified.ok) return verified.error;
+    const given = (await refuseIfOversized(request.body)) ?? (await route(request.body, verified.value));
+    const ms = clock.now() - verified.value.sentAt;
+    if (ms > SLACK_WAITS_MS) await late({ at: clock.now(), ms });
+    return given;
+  }
+
+  return (source: RequestSource, route: Route) =>
     async (request: SlackRequest): Promise<SlackAnswer> => {
-      const verified = await verifyRequest(request);
-      if (!verified.ok) return verified.error;
-      const given = (await refuseIfOversized(request.body)) ?? (await route(request.body, verified.value));
-      const ms = clock.now() - verified.value.sentAt;
-      if (ms > SLACK_WAITS_MS) await late({ at: clock.now(), ms });
+      const given = await respond(source, route, request);
+      if (given.status === 400 || given.status === 413)
+        await logRefusal(source, given.status === 400 ? 'malformed' : 'too-large', request);
       return given;
     };
 }
