@@ -29,6 +29,28 @@ it('shows an outage and the day’s message counts, and saves the retention peri
   await focusOn(button(page, 'Edit retention'));
 });
 
+it('sends the requests that went by email during an outage to Slack', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  await story.define('Launch', [step(['ben', 'cleo'])]);
+  sandbox.faults.add([{ at: 'slack:*', kind: 'server-error', times: 999 }]);
+  await story.start('Launch');
+  await story.settle(2);
+  sandbox.faults.clear();
+  await story.settle(3);
+
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/health`);
+  const offer = page.getByText('2 open requests went by email');
+  await offer.waitFor();
+  await activate(page, 'Send to Slack');
+  await page.getByRole('cell', { name: 'Cleo Dale' }).waitFor();
+  await activate(page, 'Send 2 messages');
+  await offer.waitFor({ state: 'detached' });
+  await story.settle(1);
+
+  expect([story.messages('ben').length, story.mailsTo('ben').length]).toEqual([1, 1]);
+});
+
 it('lists an approver who can’t open the work item, until they get access', async () => {
   const { page, sandbox } = opened;
   const story = storyOf(sandbox);

@@ -168,6 +168,8 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'notifications/get': true,
   'notifications/preview-replay': true,
   'notifications/replay': true,
+  'notifications/preview-slack': true,
+  'notifications/send-to-slack': true,
   'settings/changes': true,
   'settings/history': true,
   'audit/trace': true,

@@ -229,6 +229,21 @@ describe('an export', () => {
   });
 });
 
+it('records who sent an emailed request to Slack', async () => {
+  const story = await openStory();
+  await story.define('Go', [step(['ben'])]);
+  story.sandbox.faults.add([{ at: 'slack:chat.postMessage', kind: 'server-error', times: 4 }]);
+  await story.start('Go');
+  await story.settle(1);
+
+  const keys = (await story.history('fallen-back')).map(({ key }) => key);
+  await story.admin('notifications/send-to-slack', { keys });
+  await story.settle(1);
+
+  const texts = (await entriesOf(story, { subject: 'SHOP-1' })).map(({ text }) => text);
+  expect(texts).toContain('Ada Brook resent an emailed request in Slack to Ben Castle');
+});
+
 it('lists each resent message once, and attributes it to its work item and recipient', async () => {
   const story = await openStory();
   await story.define('Go', [step(['ben'])]);

@@ -7,8 +7,8 @@ export const describeReplay: Describe = ({ actor, event }) => {
   return data && { kind: 'replay', on: data.on, text: [{ person: actor }, ' resent ', ...describeTarget(data)] };
 };
 
-function describeTarget({ to, channel, webhook }: ReplayEvent): AuditText {
+function describeTarget({ to, channel, webhook, toSlack }: ReplayEvent): AuditText {
   if (webhook !== undefined) return [`the event ${webhook.type} to the webhook “${webhook.name}”`];
-  if (to !== undefined) return ['a message to ', { person: to }];
+  if (to !== undefined) return [toSlack ? 'an emailed request in Slack to ' : 'a message to ', { person: to }];
   return [channel === undefined ? 'a comment' : `a reply to #${channel}`];
 }

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { type AccountId, isExternal } from '../../base/shared/brand';
 import { NOT_ASKED, type Notification, STATUSES, type Transcript } from '../../messaging/core/model';
-import type { Obstacle } from '../../messaging/core/replay';
+import { isEmailedInOutage, type Obstacle } from '../../messaging/core/replay';
 import type { EngineHistory } from '../../messaging/delivery/describe';
 import { recordOfToken } from '../../messaging/delivery/due';
 import type { Search, SearchResult } from '../../messaging/delivery/history/search';
@@ -58,11 +58,13 @@ export function createHistoryCalls(deps: Deps) {
   async function pageOf<Row>(
     filter: Filter,
     toRows: (found: readonly Notification[]) => Promise<readonly Row[]>,
+    only: (row: Notification) => boolean = () => true,
   ): Promise<Answer<NotificationPage<Row>>> {
     const subject = filter.subject === undefined ? undefined : await names.find(filter.subject);
     if (filter.subject !== undefined && subject === undefined) return refused(NO_SUBJECT, 'subject');
     const { records, notes = [] } = (subject && (await engine.trailOf(subject, filter.person))) ?? {};
-    const narrow = toRowFilter(filter, engine.productOf);
+    const matches = toRowFilter(filter, engine.productOf);
+    const narrow = (row: Notification) => matches(row) && only(row);
     const found = await search({ ...filter, records, narrow, isOldestFirst: filter.order === 'oldest' });
     return answered({ ...found, rows: await toRows(found.rows), notes: (await digestNotes(filter)) ?? notes });
   }
@@ -106,6 +108,11 @@ export function createHistoryCalls(deps: Deps) {
     }));
   }
 
+  async function toSlackPreview(found: readonly Notification[]): Promise<readonly CheckedRow[]> {
+    const checked = await replay.check(found.map((row) => row.key));
+    return toVisibleRows(checked.flatMap(({ row, canSendToSlack }) => (canSendToSlack ? [row] : [])));
+  }
+
   async function toTranscriptView({ text, isCut, listed }: Transcript, view: NotificationRow): Promise<TranscriptView> {
     const mayRead = listed === undefined ? view.subjectFilter !== undefined : await names.seesAll(listed);
     return { text: mayRead ? text : undefined, isCut };
@@ -115,7 +122,7 @@ export function createHistoryCalls(deps: Deps) {
     row: Notification,
     view: NotificationRow,
     obstacle: Obstacle | undefined,
-  ): Promise<NotificationDetail> {
+  ): Promise<Omit<NotificationDetail, 'canSendToSlack'>> {
     const { sent, shadow, progress, updatedAt, replayed } = row;
     return {
       ...view,
@@ -168,6 +175,20 @@ export function createHistoryCalls(deps: Deps) {
       },
     }),
 
+    /** Lists the open requests and offers that went by email during an outage. */
+    'notifications/preview-slack': call({
+      access: 'admin',
+      input: filterInput,
+      run: async (filter) => pageOf({ ...filter, status: 'fallen-back' }, toSlackPreview, isEmailedInOutage),
+    }),
+
+    /** Sends up to 100 of those to Slack. Each one is rechecked first, so repeating the call sends no duplicates. */
+    'notifications/send-to-slack': call({
+      access: 'admin',
+      input: replayInput,
+      run: async ({ keys }, { accountId }) => answered({ queued: await replay.sendToSlack(keys, accountId) }),
+    }),
+
     'notifications/get': call({
       access: 'admin',
       input: getInput,
@@ -175,7 +196,10 @@ export function createHistoryCalls(deps: Deps) {
         const [checked] = await replay.check([key]);
         const [view] = checked === undefined ? [] : await toVisibleRows([checked.row]);
         if (checked === undefined || view === undefined) return refused('This notification is no longer stored.');
-        return answered(await detailOf(checked.row, view, checked.obstacle));
+        return answered({
+          ...(await detailOf(checked.row, view, checked.obstacle)),
+          canSendToSlack: checked.canSendToSlack,
+        });
       },
     }),
 

@@ -80,6 +80,8 @@ export type TranscriptView = { text?: readonly (string | { person: string })[]; 
 
 export type NotificationDetail = CheckedRow & {
   canResend: boolean;
+  /** True for an open request or offer that went by email during an outage. */
+  canSendToSlack: boolean;
   advice?: string;
   /** The reason why Slack wasn't used, if the fallback email also failed. */
   firstReason?: string;

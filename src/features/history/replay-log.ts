@@ -10,6 +10,8 @@ export const replay = z.object({
   on: z.optional(z.object({ kind: z.enum(SUBJECT_KINDS), id: z.string() })),
   to: z.optional(z.string()),
   channel: z.optional(z.string()),
+  /** The request had gone by email, and was now sent to Slack. */
+  toSlack: z.optional(z.literal(true)),
   webhook: z.optional(z.object({ name: z.string(), type: z.string() })),
 });
 export type ReplayEvent = z.output<typeof replay>;
@@ -19,7 +21,7 @@ const prefixOf = (on: SubjectKey | undefined): string => (on ? `replay-${on.kind
 
 /** Builds the audit entry to commit with a replayed row. The entry remains after retention deletes the row. */
 export function toReplayWrite(
-  { key, version, recipient, slack, webhook }: Notification,
+  { key, version, recipient, slack, webhook, isOwedInSlack }: Notification,
   on: SubjectKey | undefined,
   act: Pick<AuditEntry, 'at' | 'actor' | 'correlation'>,
 ): EntityWrite {
@@ -28,6 +30,7 @@ export function toReplayWrite(
     on: on && { kind: on.kind, id: on.id },
     to: recipient,
     channel: slack?.channel?.name,
+    toSlack: isOwedInSlack,
     webhook: webhook && { name: webhook.name, type: webhook.type },
   };
   return toAuditWrite({ ...act, record: `${prefixOf(on)}${key}`, sequence: version, list: 'replay', event });

@@ -5,7 +5,14 @@ import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
 import type { Notification } from '../../messaging/core/model';
 import type { Notifier } from '../../messaging/core/notifier';
-import { markReplayed, type Obstacle, obstacleToReplay } from '../../messaging/core/replay';
+import {
+  canSendToSlack,
+  isEmailedInOutage,
+  markOwedInSlack,
+  markReplayed,
+  type Obstacle,
+  obstacleToReplay,
+} from '../../messaging/core/replay';
 import { toDeliveryTasks } from '../../messaging/delivery/due';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import type { SubjectKey } from '../../site/subjects/core/model';
@@ -17,13 +24,20 @@ type Deps = Pick<Ports, 'clock' | 'queue' | 'log' | 'correlation'> & {
   loadSnapshot: Notifier['snapshot'];
 };
 
-type ReplayCheck = { readonly row: Notification; readonly obstacle: Obstacle | undefined; readonly on?: SubjectKey };
+type ReplayCheck = {
+  readonly row: Notification;
+  readonly obstacle: Obstacle | undefined;
+  readonly canSendToSlack: boolean;
+  readonly on?: SubjectKey;
+};
 
 export type Replay = {
   /** Reads the rows by key, because the index that listed them may be out of date. */
   check(keys: readonly string[]): Promise<readonly ReplayCheck[]>;
   /** Returns the number of notifications that were handed back to delivery. */
   send(keys: readonly string[], by: AccountId): Promise<number>;
+  /** Like `send`, for open requests and offers that went by email during an outage. */
+  sendToSlack(keys: readonly string[], by: AccountId): Promise<number>;
 };
 
 const AT_ONCE = 8;
@@ -35,16 +49,32 @@ export function createReplay({ clock, queue, log, correlation, rows, loadSnapsho
   async function check(keys: readonly string[]): Promise<readonly ReplayCheck[]> {
     const snapshotOf = lazilyFor(loadSnapshot);
     return inParallel(AT_ONCE, await rows.loadAll([...new Set(keys)]), async (row) => {
-      const snapshot = row.progress.status === 'dead' ? await snapshotOf(row.record) : undefined;
-      return { row, obstacle: obstacleToReplay(row, snapshot), on: row.webhook?.subject ?? snapshot?.subject };
+      const snapshot =
+        row.progress.status === 'dead' || isEmailedInOutage(row) ? await snapshotOf(row.record) : undefined;
+      return {
+        row,
+        obstacle: obstacleToReplay(row, snapshot),
+        canSendToSlack: canSendToSlack(row, snapshot),
+        on: row.webhook?.subject ?? snapshot?.subject,
+      };
     });
   }
 
   async function send(keys: readonly string[], by: AccountId): Promise<number> {
     const missed = (await check(keys)).filter(({ obstacle }) => obstacle === undefined);
+    return handBack(missed, markReplayed, by);
+  }
+
+  async function sendToSlack(keys: readonly string[], by: AccountId): Promise<number> {
+    const emailed = (await check(keys)).filter((each) => each.canSendToSlack);
+    return handBack(emailed, markOwedInSlack, by);
+  }
+
+  async function handBack(missed: readonly ReplayCheck[], mark: typeof markReplayed, by: AccountId): Promise<number> {
     const written = await inParallel(AT_ONCE, missed, ({ row, on }) => {
       const at = clock.now();
-      return rows.replace(markReplayed(row, by, at), [toReplayWrite(row, on, { at, actor: by, correlation })]);
+      const marked = mark(row, by, at);
+      return rows.replace(marked, [toReplayWrite(marked, on, { at, actor: by, correlation })]);
     });
     const owed = written.filter((row) => row !== undefined);
     log.info('notifications-replayed', { notifications: owed.map(({ key }) => key) });
@@ -58,5 +88,5 @@ export function createReplay({ clock, queue, log, correlation, rows, loadSnapsho
     return owed.length;
   }
 
-  return { check, send };
+  return { check, send, sendToSlack };
 }

@@ -37,7 +37,7 @@ export function toNotificationView(
     webhook: row.webhook?.name,
     surface: surfaceOf(row),
     status: statusOf(row),
-    reason: about.reason === undefined ? reasonOf(row, words) : words.reason(about.reason),
+    reason: about.reason === undefined ? withSlackNote(row, reasonOf(row, words)) : words.reason(about.reason),
     attempts: row.attempts,
     recipient: row.recipient,
     channel: row.slack?.channel?.name,
@@ -87,6 +87,16 @@ const isMailed = (row: Notification): boolean =>
 
 const statusOf = ({ progress, claim }: Notification) =>
   progress.status === 'pending' && claim !== undefined ? 'sending' : progress.status;
+
+/** Adds what became of an emailed request that an admin sent to Slack. */
+function withSlackNote(
+  { progress, isOwedInSlack, replayed, slack }: Notification,
+  reason?: string,
+): string | undefined {
+  if (progress.status !== 'fallen-back' || replayed === undefined) return reason;
+  if (isOwedInSlack) return `${reason} Baton is now sending it to Slack.`;
+  return slack?.posted === undefined ? reason : `${reason} It was sent to Slack later.`;
+}
 
 const UNCONFIRMED_EMAIL = 'The email may have arrived, but wasn’t confirmed, so Baton turned to Slack.';
 

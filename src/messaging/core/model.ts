@@ -180,6 +180,8 @@ export type Notification = Planned & {
    * a Slack message.
    */
   readonly unanswered?: true;
+  /** Set from when an admin sends an emailed request to Slack until that post ends. The row stays `fallen-back`. */
+  readonly isOwedInSlack?: true;
   readonly replayed?: { readonly at: Instant; readonly by: string };
 };
 

@@ -82,6 +82,8 @@ export function settleExpiredClaim(row: Notification, at: Instant): Notification
  * changes.
  */
 export function withRoute(row: Notification, route: Route | undefined): Notification {
+  const isEmailReader = route === 'email' || route === 'email-first';
+  if (row.isOwedInSlack && isEmailReader) return { ...row, isOwedInSlack: undefined };
   const { progress, attempts, unanswered, mailRefused, isCopy } = row;
   const isOpen = progress.status === 'pending' && progress.fallback === undefined && !isCopy;
   const isTried = attempts > 0 || unanswered || mailRefused !== undefined || wasPosted(row);
@@ -98,6 +100,25 @@ export function withSlackUser(
   person: Person | undefined,
   asked?: ChannelRequestState,
 ): Notification {
+  if (row.isOwedInSlack) return withSlackUserAfterEmail(row, person);
+  return withFirstSlackUser(row, person, asked);
+}
+
+function withSlackUserAfterEmail(row: Notification, person: Person | undefined): Notification {
+  const slack = person?.slack;
+  if (slack === undefined || slack.type === 'unresolved') return row;
+  if (slack.type === 'none') return keepEmail(row, slack.reason);
+  const { team, user } = slack;
+  return row.slack?.user === user && row.slack.team === team ? row : { ...row, slack: { team, user } };
+}
+
+/** Ends a failed post of a request that the reader already has by email. */
+function keepEmail(row: Notification, reason: Reason): Notification {
+  const { claim: _, isOwedInSlack: __, ...rest } = row;
+  return { ...rest, attempts: 0, retryAt: 0, progress: { status: 'fallen-back', reason } };
+}
+
+function withFirstSlackUser(row: Notification, person: Person | undefined, asked?: ChannelRequestState): Notification {
   const isOpen = row.progress.status === 'pending' && row.progress.fallback === undefined;
   if (row.recipient === undefined || !isOpen || person === undefined || startsWithEmail(row)) return row;
 
@@ -136,7 +157,7 @@ export function markDelivered(
   { shown, asks, slack, hidden, digest }: Pick<Notification, 'shown' | 'asks' | 'slack' | 'hidden' | 'digest'>,
 ): Notification {
   if (row.claim?.doing === 'retract') return markRetracted(row);
-  const { claim: _, ...rest } = row;
+  const { claim: _, isOwedInSlack: __, ...rest } = row;
   const progress =
     isUpdateLate(row) || isPropertyLate(row) ? ({ status: 'updated' } as const) : deliveredProgress(row.progress);
   return { ...rest, shown, asks, attempts: 0, retryAt: 0, progress, slack: slack ?? row.slack, hidden, digest };
@@ -181,6 +202,11 @@ function scheduleRepeat(row: Notification, at: Instant): Notification {
  */
 export function giveUpRoute(row: Notification, reason: Reason, at: Instant, isAwaited = row.asks): Notification {
   if (row.claim?.doing === 'retract') return markRetracted(row);
+  if (row.isOwedInSlack) return keepEmail(row, reason);
+  return leaveRoute(row, reason, at, isAwaited);
+}
+
+function leaveRoute(row: Notification, reason: Reason, at: Instant, isAwaited: boolean): Notification {
   const { claim, ...rest } = row;
   if (claim?.doing === 'update') return afterUpdateFailure(rest, reason, at, isAwaited);
   if (claim?.doing === 'property') return afterPropertyFailure(rest, reason, at);
@@ -266,7 +292,7 @@ export function revive(row: Notification): Notification {
  * claim, because the invocation that held it was either posting this message or had given up on it.
  */
 export function withClickedMessage(row: Notification, message: SlackMessage): Notification {
-  const { claim: _, ...rest } = row;
+  const { claim: _, isOwedInSlack: __, ...rest } = row;
   return { ...rest, slack: message, shown: 0, retryAt: 0, progress: progressAfterClick(row) };
 }
 
@@ -293,8 +319,12 @@ export const markOutOfDate = (row: Notification): Notification =>
   row.slack?.posted === undefined ? row : { ...row, shown: 0, attempts: 0, retryAt: 0 };
 
 function pendingOperation(row: Notification): Operation | undefined {
-  const { progress } = row;
   if (row.misdelivered) return 'retract';
+  return row.isOwedInSlack ? 'post' : operationFor(row);
+}
+
+function operationFor(row: Notification): Operation | undefined {
+  const { progress } = row;
   switch (progress.status) {
     case 'pending':
       if (progress.fallback === undefined && !startsWithEmail(row)) return FIRST_ROUTE[row.kind];

@@ -37,14 +37,18 @@ export const unlessNearDeadline = (
 /** Delays a first attempt until quiet hours end. If the record is settled by then, nothing is sent. */
 export function deferForQuietHours(row: Notification, until: Instant | undefined): Notification {
   // Stop waiting if quiet hours no longer apply, for example because a deadline has been set in the meantime.
-  if (until === undefined && row.waitsFor === 'quiet-hours' && row.progress.status === 'pending') {
+  if (until === undefined && row.waitsFor === 'quiet-hours' && isUnsent(row)) {
     return { ...row, retryAt: row.createdAt, waitsFor: undefined };
   }
   if (until === undefined || row.claim !== undefined || row.attempts > 0 || row.retryAt >= until) return row;
   const { progress } = row;
-  const isUnsent = progress.status === 'pending' && progress.fallback === undefined;
-  return isUnsent && row.recipient !== undefined ? { ...row, retryAt: until, waitsFor: 'quiet-hours' } : row;
+  const isFallback = progress.status === 'pending' && progress.fallback !== undefined;
+  const mayWait = isUnsent(row) && !isFallback && row.recipient !== undefined;
+  return mayWait ? { ...row, retryAt: until, waitsFor: 'quiet-hours' } : row;
 }
+
+const isUnsent = ({ progress, isOwedInSlack }: Notification): boolean =>
+  progress.status === 'pending' || isOwedInSlack === true;
 
 function minutesOf(time: string): number {
   const [hours = 0, minutes = 0] = time.split(':').map(Number);

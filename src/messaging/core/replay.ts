@@ -1,7 +1,9 @@
+import { POST_FAILED } from '../../base/ledger/judge';
 import { type AccountId, type Instant, isExternal } from '../../base/shared/brand';
-import { type Kind, type Notification, WITHHELD } from './model';
+import { type Kind, type Notification, type Reason, WITHHELD } from './model';
 import type { Snapshot } from './notifier';
 import { NOT_SEEN, startsWithEmail } from './progress';
+import { STALLED } from './stall';
 
 export type Obstacle = 'not-failed' | 'not-a-message' | 'digest' | 'arrived' | 'may-have-arrived' | 'outdated';
 
@@ -48,5 +50,36 @@ export const markReplayed = (row: Notification, by: AccountId, at: Instant): Not
   attempts: 0,
   retryAt: at,
   mailRefused: undefined,
+  replayed: { at, by },
+});
+
+/** Reasons that say that Slack was down or disconnected, and that no attempt arrived. */
+const OUTAGE_REASONS: readonly Reason[] = [
+  POST_FAILED,
+  STALLED,
+  'not-connected',
+  'token_revoked',
+  'token_expired',
+  'account_inactive',
+  'invalid_auth',
+];
+
+/** Whether this is an open request or offer that went by email because of an outage, and has never been in Slack. */
+export function isEmailedInOutage(row: Notification): boolean {
+  const { kind, asks, progress, slack, lost, former, mailRefused, isOwedInSlack, claim } = row;
+  const isUntouched = [slack?.posted, lost, former, mailRefused, isOwedInSlack, claim].every((each) => !each);
+  const isFallback = progress.status === 'fallen-back' && OUTAGE_REASONS.includes(progress.reason);
+  return kind === 'request' && asks && isFallback && isUntouched;
+}
+
+/** `asks` on the row can lag behind the record, so the snapshot decides whether the request is still open. */
+export const canSendToSlack = (row: Notification, snapshot: Pick<Snapshot, 'isAwaited'> | undefined): boolean =>
+  isEmailedInOutage(row) && snapshot?.isAwaited(row) === true;
+
+export const markOwedInSlack = (row: Notification, by: AccountId, at: Instant): Notification => ({
+  ...row,
+  isOwedInSlack: true,
+  attempts: 0,
+  retryAt: at,
   replayed: { at, by },
 });

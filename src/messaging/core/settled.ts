@@ -35,8 +35,13 @@ export const belongsInInbox = (planned: Planned, snapshot: Snapshot): boolean =>
 
 /** Suppresses a pending notification that is no longer needed, and revives it if it is needed again. */
 export function suppressIfSettled(row: Notification, snapshot: Snapshot): Notification {
-  const { progress } = row;
   if (row.claim !== undefined || replacesLost(row)) return row;
+  if (row.isOwedInSlack) return snapshot.isAwaited(row) ? row : { ...row, isOwedInSlack: undefined };
+  return suppressOrRevive(row, snapshot);
+}
+
+function suppressOrRevive(row: Notification, snapshot: Snapshot): Notification {
+  const { progress } = row;
   if (progress.status === 'suppressed') {
     return progress.reason !== TOLD_IN_CHANNEL && snapshot.isAwaited(row) ? revive(row) : row;
   }

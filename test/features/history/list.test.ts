@@ -28,7 +28,7 @@ function given(
       productOf: unused,
     },
     names: { of: async () => new Map(), find: unused, seesAll: unused },
-    replay: { check: unused, send: unused },
+    replay: { check: unused, send: unused, sendToSlack: unused },
     search: unused,
     digestNoteOn: unused,
     words: { reason: (code) => `because of ${code}` },

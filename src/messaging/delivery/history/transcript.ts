@@ -48,7 +48,8 @@ export function recordTranscript(context: DeliveryContext): Recording {
   return {
     context: { ...context, snapshot: { ...snapshot, texts }, onNamed: (more) => people.push(...more.values()) },
     stamp(at) {
-      if (transcript === undefined) return {};
+      // An emailed request keeps the email's time, because that is when its reader was reached.
+      if (transcript === undefined || row.isOwedInSlack) return {};
       if (row.claim?.doing === 'direct') return { shadow: transcript };
       return { sent: { ...transcript, at, attempts: row.attempts }, updatedAt: undefined };
     },

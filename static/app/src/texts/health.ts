@@ -85,6 +85,15 @@ export const healthTexts = {
     since: (outage: string, time: string): string => `${outage} since ${time}`,
     emailed: (count: number): string =>
       plural(count, '# message went by email since then.', '# messages went by email since then.'),
+    stillOpen: (count: number, hasMore: boolean): string =>
+      hasMore
+        ? `${count} or more open requests went by email because Slack wasn’t working`
+        : plural(
+            count,
+            '# open request went by email because Slack wasn’t working',
+            '# open requests went by email because Slack wasn’t working',
+          ),
+    sendLater: 'Once Slack works again, send them there too, so that people can respond in Slack.',
     emailedAtLeast: (count: number): string => `${count} or more messages went by email since then.`,
   },
 

@@ -154,6 +154,13 @@ export const historyTexts = {
       none: 'No events to resend were found with this filter.',
       lead: 'Baton sends only those that the admin who last saved the webhook can open now.',
     },
+    emailed: {
+      open: 'Send to Slack',
+      confirm: (count: number): string => plural(count, 'Send # message', 'Send # messages'),
+      title: 'Send open requests to Slack',
+      none: 'No open requests or offers that went by email during an outage were found.',
+      lead: 'These people got an email because Slack wasn’t working. Each gets the message in Slack once, and no second email.',
+    },
     nothingLeft: 'Nothing was left to resend',
     failed: 'Couldn’t resend all messages',
     no: (reason: string): string => `No. ${reason}`,

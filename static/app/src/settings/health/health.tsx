@@ -12,6 +12,7 @@ import { useNow } from '../../ui/time';
 import { toItems } from './attention-items';
 import { AttentionList } from './attention-list';
 import { Contacts } from './contacts';
+import { EmailedRequests } from './emailed-requests';
 import { Figures } from './figures';
 import own from './health.module.css';
 import { PersonalData } from './personal-data';
@@ -94,6 +95,7 @@ export function Health(): ReactElement {
         {down.map((each) => (
           <Outage key={each.service} {...each} />
         ))}
+        {hasSlack(answerOf(services)) ? <EmailedRequests now={now} /> : null}
         <AttentionList
           items={items}
           isAllClear={items.length + down.length === 0 && !hasFailed && !unfinished && refused === undefined}
@@ -118,6 +120,9 @@ export function Health(): ReactElement {
     </>
   );
 }
+
+const hasSlack = (services: readonly ServiceView[] = []): boolean =>
+  services.some(({ service, state }) => service === 'slack' && state !== 'not-set-up');
 
 const answerOf = <T,>({ data }: UseQueryResult<Answer<T>>): T | undefined => (data?.ok ? data.value : undefined);
 

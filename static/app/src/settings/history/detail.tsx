@@ -19,7 +19,8 @@ type RowProps = { row: NotificationDetail };
 
 /** Shows a notification's text, its delivery history, and the actions that an admin can take. */
 export function Detail({ rowKey, showSubject }: Props): ReactElement {
-  const replay = useReplay();
+  const replay = useReplay('failed');
+  const toSlack = useReplay('emailed');
   return (
     <Answered query={useAnswer('notifications/get', { key: rowKey })} what={texts.what}>
       {(row) => (
@@ -34,12 +35,18 @@ export function Detail({ rowKey, showSubject }: Props): ReactElement {
                   {texts.resend}
                 </Button>
               ) : null}
+              {row.canSendToSlack ? (
+                <Button appearance="primary" isLoading={toSlack.isPending} onClick={() => toSlack.mutate([row.key])}>
+                  {historyTexts.replay.emailed.open}
+                </Button>
+              ) : null}
               {row.subjectFilter === undefined ? null : (
                 <Button onClick={() => showSubject(row.subjectFilter ?? '')}>{texts.related}</Button>
               )}
               {row.label === undefined ? <ApprovalHistory approvalId={row.approvalId} name={subjectOf(row)} /> : null}
             </div>
             <Outcome change={replay} what={texts.notResent} />
+            <Outcome change={toSlack} what={texts.notResent} />
           </div>
           <Trace row={row} />
         </section>

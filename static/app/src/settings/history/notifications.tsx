@@ -15,7 +15,7 @@ import { Filters } from './filters';
 import styles from './history.module.css';
 import { MoreRows } from './more-rows';
 import { NotificationTable } from './notification-table';
-import { ResendFailed, refresh } from './replay';
+import { Resend, refresh } from './replay';
 
 const texts = historyTexts.page;
 
@@ -33,7 +33,7 @@ export function Notifications(): ReactElement {
     <>
       <PageHeading title={texts.title}>
         <span role="status">{saving.isPending ? texts.preparing : ''}</span>
-        <ResendFailed filter={filter} />
+        <Resend which={filter.status === 'fallen-back' ? 'emailed' : 'failed'} filter={filter} />
         <Button isLoading={list.isRefetching} onClick={refresh}>
           {texts.refresh}
         </Button>

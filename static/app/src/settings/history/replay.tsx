@@ -13,29 +13,40 @@ import { MoreRows } from './more-rows';
 
 const texts = historyTexts.replay;
 
-const textsFor = ({ status, type }: NotificationFilter): typeof texts.withheld =>
-  status === 'suppressed' && type === 'webhook' ? texts.withheld : texts;
+type Props = { which: Which; filter: NotificationFilter };
+
+function textsFor({ which, filter: { status, type } }: Props): typeof texts.withheld {
+  if (which === 'emailed') return texts.emailed;
+  return status === 'suppressed' && type === 'webhook' ? texts.withheld : texts;
+}
 
 const KEYS_PER_CALL = 50;
 /** Long enough for most resent messages to leave the queue. */
 const REFRESH_DELAY_MS = 3_000;
 
 export const refresh = (): Promise<unknown> =>
-  outdate(['notifications/search', 'notifications/get', 'notifications/preview-replay']);
+  outdate(['notifications/search', 'notifications/get', 'notifications/preview-replay', 'notifications/preview-slack']);
 
-export const useReplay = (): UseMutationResult<Answer<number>, Error, readonly string[]> =>
+/** Failed messages are resent by their first route. Requests that were emailed during an outage go to Slack. */
+const CALLS = {
+  failed: { preview: 'notifications/preview-replay', send: 'notifications/replay' },
+  emailed: { preview: 'notifications/preview-slack', send: 'notifications/send-to-slack' },
+} as const;
+type Which = keyof typeof CALLS;
+
+export const useReplay = (which: Which): UseMutationResult<Answer<number>, Error, readonly string[]> =>
   useMutation({
-    mutationFn: replayAll,
+    mutationFn: (keys) => replayAll(which, keys),
     onSettled() {
       void refresh();
       setTimeout(refresh, REFRESH_DELAY_MS);
     },
   });
 
-async function replayAll(keys: readonly string[]): Promise<Answer<number>> {
+async function replayAll(which: Which, keys: readonly string[]): Promise<Answer<number>> {
   let queued = 0;
   for (let from = 0; from < keys.length; from += KEYS_PER_CALL) {
-    const answer = await ask('notifications/replay', { keys: keys.slice(from, from + KEYS_PER_CALL) });
+    const answer = await ask(CALLS[which].send, { keys: keys.slice(from, from + KEYS_PER_CALL) });
     if (!answer.ok) return answer;
     queued += answer.value.queued;
   }
@@ -43,28 +54,27 @@ async function replayAll(keys: readonly string[]): Promise<Answer<number>> {
   return { ok: true, value: queued };
 }
 
-export function ResendFailed({ filter }: { filter: NotificationFilter }): ReactElement {
+export function Resend(props: Props): ReactElement {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <Button onClick={() => setOpen(true)}>{textsFor(filter).open}</Button>
-      {isOpen ? <Preview filter={filter} close={() => setOpen(false)} /> : null}
+      <Button onClick={() => setOpen(true)}>{textsFor(props).open}</Button>
+      {isOpen ? <Preview {...props} close={() => setOpen(false)} /> : null}
     </>
   );
 }
 
 /** Previews the notifications to resend. Only the rows shown are resent. */
-function Preview({ filter, close }: { filter: NotificationFilter; close: () => void }): ReactElement {
-  const replay = useReplay();
-  const list = usePages(['notifications/preview-replay', filter], (cursor) =>
-    ask('notifications/preview-replay', { ...filter, cursor }),
-  );
+function Preview({ which, filter, close }: Props & { close: () => void }): ReactElement {
+  const words = textsFor({ which, filter });
+  const replay = useReplay(which);
+  const list = usePages([CALLS[which].preview, filter], (cursor) => ask(CALLS[which].preview, { ...filter, cursor }));
   const rows = list.data?.pages.flatMap((page) => (page.ok ? page.value.rows : [])) ?? [];
   const missed = rows.filter(({ obstacle }) => obstacle === undefined);
   return (
     <FormDialog
-      title={textsFor(filter).title}
-      confirm={missed.length === 0 ? texts.resend : textsFor(filter).confirm(missed.length)}
+      title={words.title}
+      confirm={missed.length === 0 ? texts.resend : words.confirm(missed.length)}
       width="medium"
       isReady={missed.length > 0 && !list.isFetching}
       isSending={replay.isPending}
@@ -79,7 +89,7 @@ function Preview({ filter, close }: { filter: NotificationFilter; close: () => v
       <Loaded query={list} what={texts.what}>
         {() => (
           <>
-            <p>{rows.length === 0 ? textsFor(filter).none : textsFor(filter).lead}</p>
+            <p>{rows.length === 0 ? words.none : words.lead}</p>
             <Recipients rows={[...missed, ...rows.filter((row) => !missed.includes(row))]} />
             <MoreRows list={list} order={filter.order} />
           </>

@@ -1,0 +1,26 @@
+import SectionMessage from '@atlaskit/section-message';
+import { type ReactNode, useState } from 'react';
+import { DAY_MS } from '../../../../../src/base/shared/durations';
+import { useAnswer } from '../../api';
+import { healthTexts } from '../../texts/health';
+import { Resend } from '../history/replay';
+
+const texts = healthTexts.services;
+
+/** History finds older requests. */
+const RECENT_MS = 7 * DAY_MS;
+
+/** Offers to send open requests to Slack that went by email during an outage. */
+export function EmailedRequests({ now }: { now: number }): ReactNode {
+  const [filter] = useState({ from: now - RECENT_MS });
+  const { data } = useAnswer('notifications/preview-slack', filter);
+  if (!data?.ok || data.value.rows.length === 0) return null;
+  return (
+    <SectionMessage title={texts.stillOpen(data.value.rows.length, data.value.cursor !== undefined)}>
+      <p>{texts.sendLater}</p>
+      <div className="actions">
+        <Resend which="emailed" filter={filter} />
+      </div>
+    </SectionMessage>
+  );
+}
