@@ -11,8 +11,8 @@ import type { DecisionKind, Step } from '../core/model';
 import { BUTTONS, type ButtonId } from './actions';
 
 /** In display order. */
-const MAIN: readonly DecisionKind[] = ['approve', 'vote', 'reject'];
-const IN_MENU: readonly DecisionKind[] = ['request-changes', 'abstain'];
+const MAIN: readonly DecisionKind[] = ['approve', 'vote', 'reject', 'abstain'];
+const IN_MENU: readonly DecisionKind[] = ['request-changes'];
 
 const OPEN = 'open';
 
@@ -39,8 +39,8 @@ export function messageButtons(
   behavior: SlackBehavior = DEFAULT_BEHAVIOR,
 ): ActionsBlock['elements'] {
   if (newer !== undefined) return [{ type: 'button', action_id: 'newer', text: label('Go to message'), url: newer }];
+  if (!behavior.actionButtons) return [approvalLink(subject)];
   const details = button('view', token, `View the approval of ${shortNameOf(subject)}`);
-  if (!behavior.actionButtons) return [{ ...details, text: label('View approval') }];
   const offered = (kinds: readonly DecisionKind[]): DecisionKind[] =>
     kinds.filter((kind) => step !== undefined && isOffered(step, kind));
   if (!canDecideInSlack(behavior))
@@ -90,6 +90,12 @@ const decisionLink = (subject: Subject, kind: DecisionKind): Button => ({
   text: label(DECISION_LABEL[kind]),
   url: subject.url,
   accessibility_label: plain(`${DECISION_LABEL[kind]} ${shortNameOf(subject)} in ${productOf(subject)}`, 75).text,
+});
+
+const approvalLink = (subject: Subject): Button => ({
+  ...openButton(subject),
+  text: label('View approval'),
+  accessibility_label: plain(`View approval of ${shortNameOf(subject)} in ${productOf(subject)}`, 75).text,
 });
 
 export const decisionPageButton = (url: string): Button => ({

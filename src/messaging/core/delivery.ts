@@ -71,7 +71,7 @@ export function preferredWorkspace(destination: Destination): SlackTeamId | unde
 export type SlackBehavior = {
   /** If off, buttons link to the subject, where people sign in. */
   readonly actWithoutLogin: boolean;
-  /** If off, messages only have a button to view the approval. */
+  /** If off, messages only link to the approval. */
   readonly actionButtons: boolean;
 };
 

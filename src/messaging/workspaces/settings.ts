@@ -20,7 +20,7 @@ const setting = <T extends string | boolean>(declared: Setting<T>): Setting<T> =
 export const SLACK_SETTINGS = {
   /** If off, buttons link to the subject, where people sign in. */
   actWithoutLogin: setting({ schema: z.boolean(), default: true, label: 'Decide from Slack without signing in' }),
-  /** If off, messages only have a button to view the approval. */
+  /** If off, messages only link to the approval. */
   actionButtons: setting({ schema: z.boolean(), default: true, label: 'Action buttons' }),
   /** The default for definitions. */
   delivery: setting({

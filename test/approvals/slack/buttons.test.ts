@@ -28,18 +28,28 @@ describe('the row of buttons', () => {
       each.type === 'overflow' ? each.options.map(({ value }) => value) : 'action_id' in each && each.action_id,
     );
 
-  it('has Approve, Reject, Open and a menu, in that order, whatever the step allows', () => {
+  it('has Approve, Reject, Abstain if allowed, Open and a menu, in that order', () => {
     expect(shownOf({ allow: NEITHER })).toEqual(['approve', 'reject', 'open', ['reassign-approval t', 'view t']]);
     expect(shownOf({})).toEqual([
       'approve',
       'reject',
+      'abstain',
       'open',
-      ['request-changes t', 'abstain t', 'reassign-approval t', 'view t'],
+      ['request-changes t', 'reassign-approval t', 'view t'],
     ]);
   });
 
   it('has links and no menu if deciding requires a login', () => {
-    expect(shownOf({}, false)).toEqual(['approve-link', 'reject-link', 'open', 'view']);
+    expect(shownOf({}, false)).toEqual(['approve-link', 'reject-link', 'abstain-link', 'open', 'view']);
+  });
+
+  it.each([workItem(), page()])('is one link to the $kind if action buttons are off', (subject) => {
+    const off = { actWithoutLogin: true, actionButtons: false };
+
+    const shown = messageButtons(subject, 't', { decide: stepOf({}), undo: true }, off);
+
+    expect(shown).toMatchObject([{ text: { text: 'View approval' }, url: subject.url }]);
+    expect(shown[0]).not.toHaveProperty('value');
   });
 });
 
@@ -49,18 +59,18 @@ describe('the buttons of a step', () => {
     [
       'all four decisions if the step allows them',
       {},
-      ['approve: Approve', 'reject: Reject', 'request-changes: Request changes', 'abstain: Abstain'],
+      ['approve: Approve', 'reject: Reject', 'abstain: Abstain', 'request-changes: Request changes'],
     ],
     ['only the voting form for a simple vote', { vote: vote(), allow: NEITHER }, ['vote-form: Vote…']],
     [
       'Request changes and Abstain in a vote that allows them',
       { vote: vote() },
-      ['vote-form: Vote…', 'request-changes: Request changes', 'abstain: Abstain'],
+      ['vote-form: Vote…', 'abstain: Abstain', 'request-changes: Request changes'],
     ],
     [
       'forms for rejecting and requesting changes if those require a comment',
       { comment: 'on-reject' },
-      ['approve: Approve', 'reject-form: Reject…', 'request-changes-form: Request changes…', 'abstain: Abstain'],
+      ['approve: Approve', 'reject-form: Reject…', 'abstain: Abstain', 'request-changes-form: Request changes…'],
     ],
     [
       'a form for every decision if all require a comment',
@@ -68,8 +78,8 @@ describe('the buttons of a step', () => {
       [
         'approve-form: Approve…',
         'reject-form: Reject…',
-        'request-changes-form: Request changes…',
         'abstain-form: Abstain…',
+        'request-changes-form: Request changes…',
       ],
     ],
   ])('offer %s', (_how, more, expected) => {

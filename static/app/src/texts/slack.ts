@@ -103,7 +103,7 @@ export const slackTexts = {
     switches: {
       actionButtons: {
         label: 'Show Approve and Reject in Slack',
-        note: 'Off: messages only offer to view the approval.',
+        note: 'Off: messages only link to the approval.',
       },
       actWithoutLogin: {
         label: 'Decide from Slack without signing in',

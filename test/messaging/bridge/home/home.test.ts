@@ -68,7 +68,7 @@ describe('App Home', () => {
     const view = renderHome(content({ waiting: [item(), item(approvalOf({ subject: page() }))] }));
 
     expect(textsOf(view)).toEqual(expect.arrayContaining(['OPS-1 · Open the new bridge', 'Travel policy']));
-    expect(actionsIn(view).slice(0, 4)).toEqual(['approve', 'reject', 'open', 'more']);
+    expect(actionsIn(view).slice(0, 5)).toEqual(['approve', 'reject', 'abstain', 'open', 'more']);
   });
 
   it('marks delegated tasks', () => {
@@ -129,7 +129,7 @@ describe('App Home', () => {
 
   it.each([
     ['decisions need a login', { actWithoutLogin: false, actionButtons: true }, ['approve-link', 'reject-link']],
-    ['action buttons are off', { actWithoutLogin: true, actionButtons: false }, ['view']],
+    ['action buttons are off', { actWithoutLogin: true, actionButtons: false }, ['open']],
   ])('shows no decision or reminder buttons if %s', (_how, behavior, expected) => {
     const found = actionsIn(renderHome(content({ behavior, started: [approvalOf()] })));
 
