@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { defaultWorld } from '../../sandbox/world/world';
 import { choicesOf, clickFor, wordsOf } from '../support/slack-reading';
-import { accepted, openStory, PEOPLE, type Story, step, TEAM } from '../support/story';
+import { accepted, openStory, PEOPLE, RELEASES, type Story, step, TEAM } from '../support/story';
 
 const RETAIL = 'T0RETAIL1';
 const DEV_IN_RETAIL = { team: RETAIL, user: 'U0DEV0002' };
@@ -40,6 +40,32 @@ it('connects a second workspace only after the administrator has confirmed it', 
     { teamId: TEAM, isDefault: true },
     { teamId: RETAIL, isDefault: false },
   ]);
+});
+
+it.each([
+  ['a workspace on its own', undefined],
+  ['a workspace of an organization', { id: 'E0LIGHT01', name: 'Lighthouse' }],
+])('counts a click from a second workspace in a channel of %s', async (_where, enterprise) => {
+  const workspaces = defaultWorld.workspaces.map((each) => ({
+    ...each,
+    enterprise: each.teamId === TEAM ? enterprise : each.enterprise,
+    members: each.members.map((member) => ({ ...member, email: member.email.toLowerCase() })),
+  }));
+  const story = await openRetail({ world: { ...defaultWorld, workspaces } });
+  const { slack } = story.sandbox;
+  const asDev = { team: TEAM, channel: RELEASES, user: DEV_IN_RETAIL.user };
+  slack.join(asDev);
+  await story.settle(1);
+  accepted(await story.admin('slack/confirm-channel', { teamId: TEAM, channel: RELEASES }));
+  const delivery = { mode: 'channel', workspace: TEAM, channel: { id: RELEASES, name: 'releases' } };
+  await story.define('Ship it', [step(['dev'], { delivery })]);
+  await story.start('Ship it');
+  const ts = slack.messages(TEAM).find(({ channel }) => channel === RELEASES)?.ts ?? '';
+
+  await slack.click({ ...asDev, ts, actionId: 'approve' });
+  await story.settle(1);
+
+  expect(story.property()).toMatchObject({ state: 'approved' });
 });
 
 it('verifies with a test message that clicks in Slack reach Baton', async () => {

@@ -99,6 +99,8 @@ export type Setting = {
   links?: Readonly<Record<string, LinkedAccount>>;
   /** The only workspace whose users Baton can match. */
   knownOnlyIn?: Connection['team'];
+  /** The only workspace in which no link contradicts the match. Defaults to `knownOnlyIn`. */
+  trustedOnlyIn?: Connection['team'];
   people?: People;
   person?: SlackPerson | undefined;
   personFails?: Error;
@@ -301,7 +303,7 @@ export function givenBridge(setting: Setting = {}) {
       return linked === undefined ? err(setting.stillLooking ? 'still-looking' : 'not-linked') : ok(linked.account);
     },
     trustOf: async (account, at, of) => ({
-      trust: isKnownIn(at) ? trustIn(links, account, of) : undefined,
+      trust: at === (setting.trustedOnlyIn ?? setting.knownOnlyIn ?? at) ? trustIn(links, account, of) : undefined,
       mayAct: setting.mayAct ?? TRUSTS,
     }),
     async linkOf(_team, of) {

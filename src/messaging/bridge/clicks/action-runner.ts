@@ -16,7 +16,7 @@ import type { Enqueue } from '../requests/enqueue';
 import type { Entry, Sender } from '../requests/parse';
 import { textView } from '../views';
 import { FAILED, refusedBy, type SlackRefusal, UNREADABLE } from '../words';
-import { type Actor, createActorOf } from './actor';
+import { type Actor, createActorOf, identifiedAs } from './actor';
 import type { Senders } from './senders';
 import type { Target, Targets } from './target';
 
@@ -108,7 +108,7 @@ export function createActionRunner(deps: Deps) {
   async function answerTo(attempt: UserAction, found: Target, actor: Actor, request: ReceivedRequest): Promise<Answer> {
     const command = found.record.commandFor(attempt);
     if (!command.ok) return refuse(command.error, request);
-    const barred = await refusalToDecide(request.sender, actor.by);
+    const barred = await refusalToDecide(identifiedAs(request.sender, actor), actor.by);
     if (barred === undefined) return perform(found, actor, command.value, request);
     if (barred === 'log-in-to-decide') await found.refresh(refusedBy(barred));
     return refuse(refusedBy(barred), request);
@@ -152,13 +152,14 @@ export function createActionRunner(deps: Deps) {
     const actor = await actorOf(found, sender, message);
     if (!actor.ok) return textView(title, await reasonOf(refusedIn(found, actor.error), sender));
     if (actor.value.heal !== undefined) await found.heal(actor.value.heal);
-    return formAs(found, actor.value.by, request);
+    return formAs(found, actor.value, request);
   }
 
-  async function formAs(found: Target, by: PersonId, request: FormRequest): Promise<ModalView | undefined> {
+  async function formAs(found: Target, actor: Actor, request: FormRequest): Promise<ModalView | undefined> {
     const { sender, action, title, isReadOnly, isUrgent, block } = request;
     const { message, step, record } = found;
-    const barred = isReadOnly ? await distrustReason(sender, by) : await refusalToDecide(sender, by);
+    const { by } = actor;
+    const barred = await (isReadOnly ? distrustReason : refusalToDecide)(identifiedAs(sender, actor), by);
     const attempt = { action, by, message, step, block, isUrgent, isAtHome: request.message === undefined };
     const view =
       barred === undefined ? await record.formFor(attempt, (ids) => knownIn(sender.team, ids)) : err(refusedBy(barred));

@@ -1,4 +1,4 @@
-import type { AccountId, PersonId } from '../../../base/shared/brand';
+import type { AccountId, PersonId, SlackTeamId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { SlackMessageRef } from '../../../clients/slack/client';
 import type { ChannelMessage, DirectMessage, Notification, SlackMessage } from '../../core/model';
@@ -9,9 +9,13 @@ import type { Target } from './target';
 
 /**
  * The person that a click is attributed to. `heal` is the location of the clicked message, set if Slack's response to
- * posting it was lost.
+ * posting it was lost. `knownIn` is the workspace in which the account was found, for a click in a channel.
  */
-export type Actor = { readonly by: PersonId; readonly heal?: SlackMessage };
+export type Actor = { readonly by: PersonId; readonly heal?: SlackMessage; readonly knownIn?: SlackTeamId };
+
+/** The sender as a member of the workspace that identified them, so that no other workspace can vouch for the match. */
+export const identifiedAs = (sender: Sender, { knownIn }: Actor): Sender =>
+  knownIn === undefined ? sender : { ...sender, team: knownIn, userTeam: knownIn };
 
 type ClickSource = { readonly sender: Sender; readonly message: SlackMessageRef | undefined };
 
@@ -64,12 +68,14 @@ export function createActorOf(senders: Pick<Senders, 'linkOf' | 'askedAccount'>)
     asked: readonly AccountId[],
     { sender, message }: ClickSource,
   ): Promise<Result<Actor, SlackRefusal>> {
-    if (slack.team !== sender.team || !isAt(slack, message)) return err('message-unknown');
+    // Slack may report a click in a shared channel under the person's own workspace. The channel's ID is the same there.
+    const isThere = slack.team === sender.team || message === undefined || message.channel === slack.channel.id;
+    if (!isThere || !isAt(slack, message)) return err('message-unknown');
     const found = await senders.askedAccount(sender, asked);
     if (!found.ok) return found;
-    const by = found.value;
+    const actor = { by: found.value.account, knownIn: found.value.team };
     const isNew = slack.posted === undefined && message !== undefined;
-    return ok(isNew ? { by, heal: { ...slack, posted: message } } : { by });
+    return ok(isNew ? { ...actor, heal: { ...slack, posted: message } } : actor);
   }
 }
 

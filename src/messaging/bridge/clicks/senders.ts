@@ -80,7 +80,10 @@ export function createSenders({ clientOf, linkOf, accountOf, trustOf }: Deps) {
     if (!admitted.ok) return admitted;
     const { connection, isCertain } = admitted.value;
     if (isCertain) return ok(connection);
-    const judged = checkPerson(await clientOf(connection).userById(sender.user, TIMEOUT_MS.modal), sender);
+    // A shared channel can include people who belong only to another connected workspace, so ask that one.
+    const own = connections.find((each) => each.team === sender.userTeam && isUsable(each)) ?? connection;
+    const person = await clientOf(own).userById(sender.user, TIMEOUT_MS.modal);
+    const judged = checkPerson(person, { ...sender, team: own.team });
     return judged.ok ? ok(connection) : judged;
   }
 
@@ -96,9 +99,12 @@ export function createSenders({ clientOf, linkOf, accountOf, trustOf }: Deps) {
     });
   }
 
-  /** Finds the sender's account among the accounts that a channel message asks to respond. */
+  /** Finds the sender's account among those that a channel message asks, and the workspace in which it matched. */
   const askedAccount = (sender: Sender, among: readonly AccountId[]) =>
-    tryInWorkspaces(sender, (team) => accountOf(team, sender.user, among));
+    tryInWorkspaces(sender, async (team) => {
+      const found = await accountOf(team, sender.user, among);
+      return found.ok ? ok({ account: found.value, team }) : found;
+    });
 
   return { check, trusted, linkOf, accountOf, askedAccount };
 }

@@ -9,6 +9,7 @@ import type { Preferences, QuietHours } from '../../core/quiet';
 import { quietNote } from '../../digest/words';
 import type { Connection } from '../../workspaces/model';
 import type { ActionRunner } from '../clicks/action-runner';
+import { identifiedAs } from '../clicks/actor';
 import type { Senders } from '../clicks/senders';
 import type { Targets } from '../clicks/target';
 import type { PauseTexts } from '../pause';
@@ -81,7 +82,7 @@ export function createOwnForms(deps: Deps) {
     if (!actor.ok) return actor;
     const { by } = actor.value;
     if (isExternal(by)) return err('message-unknown');
-    const barred = await actionRunner.refusalToAct(submission, by);
+    const barred = await actionRunner.refusalToAct(identifiedAs(submission, actor.value), by);
     return barred === undefined ? ok(by) : err(barred);
   }
 

@@ -58,6 +58,56 @@ describe('a click on a message in a channel', () => {
     expect(handled).toMatchObject([{ what: { type: 'decide', by: BEN } }]);
   });
 
+  describe('by a person who is only in a second connected workspace', () => {
+    const retail = { ...connection, team: toSlackTeamId('T0RETAIL1'), isDefault: false };
+    const fromRetail = { user: { id: PERSON, team_id: retail.team } };
+    const inOrganization = { ...fromRetail, enterprise: { id: 'E1' } };
+    const underRetail = { ...fromRetail, team: { id: retail.team } };
+    const givenRetail = (setting: Setting = {}) =>
+      given({
+        secrets: { ...connected, connections: [connection, retail] },
+        knownOnlyIn: retail.team,
+        person: member({ team: retail.team }),
+        ...setting,
+      });
+
+    it.each<[string, object]>([
+      ['the channel’s workspace is part of an organization', inOrganization],
+      ['Slack reports it under their own workspace', underRetail],
+    ])('counts if %s', async (_when, payload) => {
+      const { click, handled } = givenRetail();
+
+      await click(payload);
+
+      expect(handled).toMatchObject([{ what: { type: 'decide', by: BEN } }]);
+    });
+
+    it.each<[string, Setting, object]>([
+      ['their match isn’t trusted', { mayAct: ['verified'] }, inOrganization],
+      ['they are deactivated there', { person: member({ team: retail.team, deleted: true }) }, inOrganization],
+      ['their workspace isn’t connected', { secrets: connected }, inOrganization],
+      [
+        'it comes from another channel',
+        { row: { slack: { team, channel: { id: 'C-other', name: 'other' }, posted: MESSAGE } } },
+        underRetail,
+      ],
+    ])('is refused if %s', async (_when, setting, payload) => {
+      const { click, handled } = givenRetail(setting);
+
+      await click(payload);
+
+      expect(handled).toEqual([]);
+    });
+
+    it('is refused if only the channel’s workspace would trust the match', async () => {
+      const { click, handled } = givenRetail({ trustedOnlyIn: team });
+
+      await click(inOrganization);
+
+      expect(handled).toEqual([]);
+    });
+  });
+
   it('is accepted after the channel ID has changed', async () => {
     const { click, handled } = given({
       row: { slack: { team, channel, posted: { ...MESSAGE, channel: 'G0BEFORE1' } } },
