@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { accountOf, crowd } from '../../bench/crowd';
 import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
 import { choicesOf, wordsOf } from '../support/slack-reading';
 import { accepted, openStory, PEOPLE, RELEASES, SHOP_1_NAME, type Story, step, TEAM } from '../support/story';
@@ -73,6 +74,30 @@ it('sends a direct message to an approver who is not in the channel', async () =
     ['slack-channel', 'suppressed'],
     ['slack-message', 'updated'],
   ]);
+});
+
+it.each([
+  { count: 14, body: undefined, direct: 0 },
+  { count: 100, body: undefined, direct: 0 },
+  { count: 3, body: 'Please decide.', direct: 3 },
+  { count: 30, body: 'Please decide.', direct: 30 },
+])('asks each of $count channel members once, $direct of them directly', async ({ count, body, direct }) => {
+  const story = await crowd(count);
+  const handles = Array.from({ length: count }, (_, n) => `person${n}`);
+  const users = handles.map((handle) => `U${handle.toUpperCase()}`);
+  for (const user of users) story.sandbox.slack.join({ team: TEAM, channel: RELEASES, user });
+  const text = body && { label: 'Approval requested', body };
+  accepted(await story.admin('templates/save', { id: 'approval.channel-request', text }));
+  const delivery = { mode: 'channel', workspace: TEAM, channel: { id: RELEASES, name: 'releases' } };
+  const asks = { type: 'user', people: handles.map(accountOf) };
+  await story.define('Ship it', [step([], { asks, delivery })]);
+
+  await story.start('Ship it');
+  await story.settle(5);
+
+  const mentioned = users.filter((user) => wordsOf(requestIn(story, RELEASES)).includes(`<@${user}>`));
+  const others = story.sandbox.slack.messages(TEAM).filter(({ channel }) => channel !== RELEASES);
+  expect([mentioned.length, others.length]).toEqual([count - direct, direct]);
 });
 
 it('sends direct messages when Baton cannot join the channel, and tells administrators what to do', async () => {

@@ -6,11 +6,13 @@ import type { Group, Snapshot } from './notifier';
 
 /**
  * People can be asked in a channel, directly, or both. There is one row for the channel request and one for each person
- * asked. A direct message is skipped only if the step is channel-only and the person is a channel member.
+ * asked. A direct message is skipped only if the step is channel-only and the post mentions the person, who is a
+ * channel member.
  */
 
 export const TOLD_IN_CHANNEL: Reason = 'told-in-channel';
 export const NOT_IN_CHANNEL: Reason = 'not-in-channel';
+export const NOT_MENTIONED: Reason = 'not-mentioned';
 const ASKED_LATER: Reason = 'asked-later';
 /**
  * Rows created within this time count as one batch: a single invocation writes the rows of people who are asked
@@ -165,7 +167,17 @@ export function chooseChannelOrDirect(
   if (!reachesChannel(asked.row) || asked.row.slack?.team !== row.slack?.team) return undefined;
   if (row.createdAt - asked.row.createdAt > SAME_BATCH_MS) return { directly: ASKED_LATER };
   const isMember = asked.row.audience?.members.some((each) => each === row.recipient) === true;
-  return isMember ? { inChannel: true } : { directly: NOT_IN_CHANNEL };
+  if (!isMember) return { directly: NOT_IN_CHANNEL };
+  const isLeftOut = unmentionedMembers(asked.row).some((each) => each === row.recipient);
+  return isLeftOut ? { directly: NOT_MENTIONED } : { inChannel: true };
+}
+
+/**
+ * The channel members that a posted request didn't mention, for example because the site's template names no approvers.
+ */
+export function unmentionedMembers({ audience, sent }: Notification): readonly AccountId[] {
+  const mentioned = sent?.mentioned;
+  return mentioned === undefined ? [] : (audience?.members ?? []).filter((each) => !mentioned.includes(each));
 }
 
 /**

@@ -53,6 +53,8 @@ export type Deps = RowDeps & {
   site: () => Promise<Site>;
   preferences: Pick<PreferenceStore, 'refs' | 'of'>;
   pauses: Pauses;
+  /** Sends direct messages to the members that a channel request didn't mention. */
+  askUnmentioned: (snapshot: Snapshot, request: Notification) => Promise<void>;
   /** The link to a row's message in Slack. */
   linkTo: (row: Notification) => Promise<string>;
   /** Returns the users that Slack lists as members of the channel. */
@@ -140,6 +142,7 @@ export function createBatchDelivery(deps: Deps) {
       const results = await inParallel(AT_ONCE, [...others, ...outcomes], (each) =>
         deliverOne(each, { ...batch, existing }),
       );
+      for (const request of delivered.values()) await deps.askUnmentioned(snapshot, request);
       const fresh = results.flatMap((row) => (row?.kind === 'reminder' && !stored(row)?.slack?.posted ? [row] : []));
       const replaced = await inParallel(AT_ONCE, fresh, (row) => replaceEarlier(deps, row));
       for (const { key } of replaced.flat()) retries.set(key, clock.now());

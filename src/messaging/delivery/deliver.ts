@@ -21,7 +21,7 @@ import { type DeliveryTask, PER_TASK } from './due';
 import { notificationKey } from './store';
 import { deliveryTask } from './tasks';
 
-type Deps = Omit<BatchDeps, 'sendDirectly'>;
+type Deps = Omit<BatchDeps, 'sendDirectly' | 'askUnmentioned'>;
 
 /** Up to this many rows are delivered in the current invocation. Larger plans are split into queued tasks. */
 const MAX_INLINE_ROWS = 12;
@@ -29,7 +29,7 @@ const AT_ONCE = 4;
 
 export function createDelivery(deps: Deps) {
   const { clock, log, store, queue, rows, loadSnapshot } = deps;
-  const deliverBatch = createBatchDelivery({ ...deps, sendDirectly: createDirectFallback(deps) });
+  const deliverBatch = createBatchDelivery({ ...deps, ...createDirectFallback(deps) });
 
   async function notify(snapshot: Snapshot, { created, updated }: Plan): Promise<void> {
     const { record } = snapshot;

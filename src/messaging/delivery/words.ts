@@ -37,6 +37,7 @@ const REASON_TEXTS: Record<string, string> = {
   'excluded-inactive': 'This person had no active account.',
   'told-in-channel': 'This person was asked in the channel.',
   'not-in-channel': 'Slack didn’t list this person as a member of the channel.',
+  'not-mentioned': 'The message in the channel didn’t mention this person.',
   'asked-later': 'This person was asked after the message had been posted in the channel.',
   'linked-since': 'This person was linked to another Slack user afterward.',
   'subject-restricted': 'Not everyone may see it, so each person was asked directly instead of in the channel.',

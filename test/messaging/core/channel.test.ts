@@ -62,6 +62,12 @@ describe('a direct request that accompanies a channel request', () => {
       {},
       NOT_IN_CHANNEL,
     ],
+    [
+      'is sent to a member whom the post didn’t mention',
+      asked({ ...withAda, sent: { text: [], mentioned: [BEN], at: START, attempts: 1 } }),
+      {},
+      { directly: 'not-mentioned' },
+    ],
     ['is sent if no channel members are known', asked(), {}, NOT_IN_CHANNEL],
     [
       'is sent to a person who is asked later',

@@ -293,7 +293,7 @@ describe('a person outside the channel', () => {
     await runQueue();
 
     expect(calls.slice(0, 2)).toEqual(['post channel-request 2', `post ${absent} 2`]);
-    expect([before, looked]).toEqual([2, 2]);
+    expect([before, looked]).toEqual([1, 1]);
     expect(await rowOf(absent)).toMatchObject({ directly: 'not-in-channel' });
   });
 

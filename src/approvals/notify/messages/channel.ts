@@ -1,4 +1,5 @@
 import { type Instant, isExternal, type PersonId } from '../../../base/shared/brand';
+import type { Audience } from '../../../messaging/core/model';
 import { joined, type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Approval, Step } from '../../core/model';
 import { readerSeat } from '../../core/seat';
@@ -9,8 +10,8 @@ import { type ApprovalMessage, decisionPhrase, decisionsIn, listOf, type Source,
 import { approvalResult, stepResult } from './outcome';
 import { changeNotes, closureNotes, decisionsSoFar, sharedState } from './request';
 
-/** Mentions are capped, because each one notifies a person. */
-const MAX_MENTIONS = 10;
+/** The limit for delegates, and for approvers outside the channel. Those left out get a direct message. */
+const MAX_NAMED = 10;
 const MAX_IN_REPLY = 5;
 
 /**
@@ -41,8 +42,8 @@ function stepState(source: Source, step: Step): ApprovalMessage {
     again: row.round > 0,
     automatic: approval.automatic,
     options: step.vote?.options.map(({ name }) => name),
-    waiting: mentions(waiting),
-    delegates: mentions(delegates),
+    waiting: listOf(entriesFor(waiting, row.audience), Number.POSITIVE_INFINITY),
+    delegates: listOf(entriesFor(delegates), MAX_NAMED),
   });
   // Offer no decision if only external approvers remain, because they decide by email.
   const decide = [...waiting, ...delegates].every(isExternal) ? undefined : step;
@@ -53,10 +54,17 @@ function stepState(source: Source, step: Step): ApprovalMessage {
   };
 }
 
-function mentions(people: readonly PersonId[]): Phrase {
+/** Lists every member of the channel, because the mention is what asks them. */
+function entriesFor(people: readonly PersonId[], audience?: Audience): readonly Phrase[] {
   const external = people.filter(isExternal).length;
-  const named = people.filter((person) => external === 1 || !isExternal(person)).map((person): Phrase => [{ person }]);
-  return listOf(external > 1 ? [[`${external} external approvers`], ...named] : named, MAX_MENTIONS);
+  const named = people.filter((person) => external === 1 || !isExternal(person));
+  const outside = named.filter((person) => audience?.members.every((each) => each !== person));
+  const counted = outside.length > MAX_NAMED + 1 ? outside.slice(MAX_NAMED) : [];
+  return [
+    ...(external > 1 ? [[`${external} external approvers`]] : []),
+    ...named.filter((person) => !counted.includes(person)).map((person) => [{ person }]),
+    ...(counted.length > 0 ? [[`${counted.length} others`]] : []),
+  ];
 }
 
 /** A reply in the channel's thread: either the outcome, or the decisions made within a few minutes. */

@@ -20,7 +20,7 @@ import { approvalAfter, approvalOf, peopleOf } from '../../../support/running-ap
 import { actionsOf, buttonsOf, choicesOf, wordsOf } from '../../../support/slack-reading';
 
 const FRED = toExternalId('fred@partner.example');
-const CROWD = crowd(13);
+const CROWD = crowd(100);
 const people = peopleOf([RITA, BEN, CLEO, ...CROWD], { [BEN]: 'Ben Castle' });
 const shown = (approval: Approval, more: Shown = {}) => inChannel(approval, { people, ...more });
 const returned = [
@@ -35,14 +35,22 @@ describe('a request in a channel', () => {
     expect(wordsOf(message)).toContain('Waiting for <@U-ben>');
     expect(wordsOf(message)).toContain('<@U-cleo> approved');
     expect(wordsOf(message)).toContain('1 of 2 approvals');
-    expect(actionsOf(message)).toEqual(['approve', 'reject', 'open', 'request-changes', 'abstain', 'view']);
+    expect(actionsOf(message)).toEqual(['approve', 'reject', 'abstain', 'open', 'request-changes', 'view']);
   });
 
-  it('mentions ten approvers and gives only the number of the rest', () => {
-    const message = shown(approvalOf({ steps: [userStep(CROWD)] }));
+  it.each([14, 100])('mentions all %i approvers', (count) => {
+    const message = shown(approvalOf({ steps: [userStep(CROWD.slice(0, count))] }));
 
-    expect(wordsOf(message).match(/<@U-person-\d+>/g)).toHaveLength(10);
-    expect(wordsOf(message)).toContain('and 3 others');
+    expect(wordsOf(message).match(/<@U-person-\d+>/g)).toHaveLength(count);
+  });
+
+  it('mentions every member, and gives only the number of most approvers outside the channel', () => {
+    const audience = { members: CROWD.slice(86), others: CROWD.slice(0, 86) };
+
+    const message = shown(approvalOf({ steps: [userStep(CROWD)] }), { audience });
+
+    expect(wordsOf(message).match(/<@U-person-\d+>/g)).toHaveLength(14);
+    expect(wordsOf(message)).toContain('and 76 others');
   });
 
   it('names approvers outside the channel without a mention', () => {
