@@ -11,7 +11,7 @@ import { noticeTypeOf } from './notices';
 import { accessNoticeFor, failureNoticeFor } from './planning/access-notices';
 import { isAwaited, settledReason } from './planning/settled';
 import { isStale } from './planning/unsent';
-import { messageOf, showsComments } from './texts';
+import { hasComments, messageOf } from './texts';
 
 export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): Snapshot => ({
   record: approval.id,
@@ -29,12 +29,12 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   isAwaited: (planned) => isAwaited(approval, planned),
   accountsIn: (all) => accountsIn(approval, all),
   // Access must be checked again before a reader is shown new content or comments.
-  isAccessInDoubt: ({ recipient, shown }) =>
+  isAccessInDoubt: ({ kind, step, recipient, shown }) =>
     hasChangedSinceShown(approval, { shown }) ||
     lacksFields(approval, { shown }) ||
     lacksDisplay(approval, { shown, recipient }) ||
     shown < (approval.lastDenial ?? 0) ||
-    showsComments(approval, { recipient }),
+    hasComments(approval, { kind, step, recipient }),
   // People with an account always get notices as themselves (as the requester, for example), never as a delegate.
   principalsOf: ({ kind, step, recipient }) =>
     recipient === undefined || (kind === 'notice' && !isExternal(recipient))

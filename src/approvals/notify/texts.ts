@@ -53,10 +53,12 @@ export const createTexts =
     async function prepare(
       context: RenderContext,
       isEmail: boolean,
+      commentsInChannels = false,
     ): Promise<{ message: ApprovalMessage; reading: RenderContext; link?: Link }> {
       const { row } = context;
       const { recipient } = row;
-      const comments = showsComments(approval, row) ? await loadComments() : undefined;
+      const mayRead = recipient !== undefined || commentsInChannels;
+      const comments = mayRead && hasComments(approval, row) ? await loadComments() : undefined;
       const fieldNames = recipient !== undefined && needsFieldNames(approval) ? await loadFieldNames() : undefined;
       const message = messageOf({ approval: shownTo(row), row, comments, fieldNames, isEmail });
       const link =
@@ -66,7 +68,7 @@ export const createTexts =
 
     return {
       async slack(context, behavior) {
-        const { message, reading, link } = await prepare(context, false);
+        const { message, reading, link } = await prepare(context, false, behavior.commentsInChannels);
         return renderMessage(message, reading, {
           subject: shownTo(context.row).subject,
           sequence,
@@ -100,17 +102,20 @@ export const createTexts =
     };
   };
 
-/** Decision comments are shown with outcomes and change requests, and only to people with an account. */
-export function showsComments(
+/**
+ * Whether there are comments that the message may show. Comments on decisions appear once their step is closed, and with
+ * change requests. External approvers never get them, and channels only if the site allows it.
+ */
+export function hasComments(
   { status, steps }: Approval,
-  { recipient, topic }: Pick<Notification, 'recipient' | 'topic'>,
+  { kind, step, recipient, topic }: Pick<Notification, 'kind' | 'step' | 'recipient' | 'topic'>,
 ): boolean {
   const quotes = noticeTypeOf({ topic })?.quotes;
   if (quotes === 'questions') return true;
-  if (recipient === undefined || isExternal(recipient)) return false;
-  return (
-    (status !== 'pending' || quotes === 'decisions') && decisionsIn(steps).some(({ decision }) => decision.commented)
-  );
+  if (recipient === undefined ? kind !== 'channel-request' : isExternal(recipient)) return false;
+  const showsAll = status !== 'pending' || quotes === 'decisions';
+  const shown = steps.filter((each, index) => showsAll || (kind !== 'notice' && index === step && 'closedAt' in each));
+  return decisionsIn(shown).some(({ decision }) => decision.commented);
 }
 
 export function messageOf(source: Source & { readonly approval: View<Approval> }): ApprovalMessage {

@@ -24,7 +24,12 @@ type MessageOptions = {
 
 export function renderMessage(message: ApprovalMessage, rendering: RenderContext, options: MessageOptions): Message {
   const people = rendering.row.recipient === undefined ? mentionable(rendering) : rendering.people;
-  return drawSlack(message, { ...rendering, people }, controlsOf(rendering.row, message.offers ?? {}, options));
+  const { commentsInChannels } = options.behavior;
+  return drawSlack(
+    message,
+    { ...rendering, people, commentsInChannels },
+    controlsOf(rendering.row, message.offers ?? {}, options),
+  );
 }
 
 /**

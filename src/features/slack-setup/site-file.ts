@@ -46,7 +46,13 @@ export function slackSection(calls: SlackCalls): Section {
         given.actionButtons && given.actWithoutLogin
           ? 'People can decide in Slack.'
           : 'People decide only in Jira and Confluence.';
-      return answered({ present, wanted, notes: [buttons, ...(channel ? [channelNote(channel)] : [])], save });
+      const comments = given.commentsInChannels ? ['Everyone in a channel can read approvers’ comments.'] : [];
+      return answered({
+        present,
+        wanted,
+        notes: [buttons, ...comments, ...(channel ? [channelNote(channel)] : [])],
+        save,
+      });
     },
   };
 }

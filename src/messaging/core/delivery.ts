@@ -67,12 +67,14 @@ export function preferredWorkspace(destination: Destination): SlackTeamId | unde
   return destination.place.ok ? destination.place.value.team : undefined;
 }
 
-/** The settings that control the buttons of Slack messages. */
+/** The settings that control what Slack messages show and offer. */
 export type SlackBehavior = {
   /** If off, buttons link to the subject, where people sign in. */
   readonly actWithoutLogin: boolean;
   /** If off, messages only link to the approval. */
   readonly actionButtons: boolean;
+  /** If on, channels see the comments on decisions. */
+  readonly commentsInChannels?: boolean;
 };
 
 export const canDecideInSlack = ({ actionButtons, actWithoutLogin }: SlackBehavior): boolean =>

@@ -44,7 +44,7 @@ export type Snapshot = {
    */
   contentHash?(planned: Planned): string | undefined;
   /** Whether the readers' access to the subject must be checked again before the message is updated. */
-  isAccessInDoubt?(row: Pick<Notification, 'recipient' | 'shown'>): boolean;
+  isAccessInDoubt?(row: Pick<Notification, 'kind' | 'step' | 'recipient' | 'shown'>): boolean;
   /** The people on whose behalf the reader acts. The reader sees the subject only if one of them may see it too. */
   principalsOf?(planned: Pick<Planned, 'kind' | 'step' | 'recipient'>): readonly PersonId[];
   /** The notice to send, once, if the reader of this request cannot open the subject. */

@@ -34,6 +34,8 @@ export type ReaderContext = {
   readonly wording?: Wording;
   /** The time zone for emails, if the reader has chosen one. */
   readonly timeZone?: string;
+  /** Set if an admin lets channels see the comments on decisions. */
+  readonly commentsInChannels?: boolean;
 };
 
 /** The site's template filled with the content, without the parts that the readers may not see. */
@@ -56,9 +58,13 @@ type Visibility = {
   readonly shown: (parts: Phrase) => Phrase;
 };
 
-export function compose(content: Content, { row, wording }: Omit<ReaderContext, 'people'>, surface: Surface): Composed {
+export function compose(
+  content: Content,
+  { row, wording, commentsInChannels }: Omit<ReaderContext, 'people'>,
+  surface: Surface,
+): Composed {
   const { template, notes = [], quotes = [], excerpt = '', list = [], facts = [], details = [] } = content;
-  const visibility = visibilityFor(row, surface);
+  const visibility = visibilityFor(row, surface, commentsInChannels);
   const { shown } = visibility;
   const about =
     typeof content.about === 'object' && !visibility.content
@@ -85,11 +91,15 @@ export function compose(content: Content, { row, wording }: Omit<ReaderContext, 
   };
 }
 
-function visibilityFor({ recipient, hidden }: ReaderContext['row'], surface: Surface): Visibility {
+function visibilityFor(
+  { recipient, hidden }: ReaderContext['row'],
+  surface: Surface,
+  commentsInChannels = false,
+): Visibility {
   const isChannel = surface === 'slack' && recipient === undefined;
   return {
     content: !hidden,
-    comment: !hidden && !isChannel && surface !== 'comment',
+    comment: !hidden && (!isChannel || commentsInChannels) && surface !== 'comment',
     quotes: !hidden && surface !== 'comment' && recipient !== undefined && !isExternal(recipient),
     shown: (parts) => (isChannel ? parts.map(withoutAddress) : parts),
   };

@@ -15,8 +15,8 @@ export type Variable<T = never> = {
   readonly description: string;
   readonly example: Phrase | 'time' | 'flag';
   /**
-   * `content` is hidden from readers who may not see the subject. `comment` is also hidden in channels and in comments
-   * on the subject.
+   * `content` is hidden from readers who may not see the subject. `comment` is also hidden in comments on the
+   * subject, and in channels unless the site allows it.
    */
   readonly reveals?: 'content' | 'comment';
   readonly toPhrase: (value: T) => Phrase;

@@ -22,6 +22,8 @@ export const SLACK_SETTINGS = {
   actWithoutLogin: setting({ schema: z.boolean(), default: true, label: 'Decide from Slack without signing in' }),
   /** If off, messages only link to the approval. */
   actionButtons: setting({ schema: z.boolean(), default: true, label: 'Action buttons' }),
+  /** If on, a channel's request shows the comments on the decisions once its step is closed. */
+  commentsInChannels: setting({ schema: z.boolean(), default: false, label: 'Comments in channels' }),
   /** The default for definitions. */
   delivery: setting({
     schema: z.enum(DELIVERY_MODES),

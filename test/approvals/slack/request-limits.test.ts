@@ -128,12 +128,19 @@ it.each(MESSAGES)('%s is valid in Slack', (_name, message) => {
   expect(checkedMessage(message)).toEqual([]);
 });
 
-it('lists the last nine decisions and gives only the number of the rest', () => {
-  const words = wordsOf(rendered(crowdOf(100), { recipient: CLEO }));
+it('lists the last nine decisions and gives only the number of the rest while the step is open', () => {
+  const words = wordsOf(rendered(crowdOf(99), { recipient: CLEO }));
 
   expect(words.match(/> approved/g)).toHaveLength(9);
-  expect(words).toContain('<@U-person-99> approved');
-  expect(words).toContain('91 earlier decisions');
+  expect(words).toContain('<@U-person-98> approved');
+  expect(words).toContain('90 earlier decisions');
+});
+
+it('names all 100 people who decided once the step is closed', () => {
+  const words = wordsOf(rendered(crowdOf(100), { recipient: CLEO }));
+
+  expect(new Set(words.match(/<@U-person-\d+>/g)).size).toBe(100);
+  expect(words).toContain('91 more approved: ');
 });
 
 it('escapes names in markup', () => {

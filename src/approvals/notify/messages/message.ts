@@ -9,10 +9,10 @@ import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import type { FieldNames } from '../../../site/subjects/field-names';
 import type { Approval, Step } from '../../core/model';
 import type { DecidedApprover } from '../../core/steps';
-import { decidedText } from '../../core/words';
+import { DECIDED, decidedText } from '../../core/words';
 import type { Offers } from '../../slack/buttons';
 import { approvalCatalog, type MessageType, type Values } from '../catalog';
-import { progressText } from '../words/status';
+import { progressText, tallyText } from '../words/status';
 
 /**
  * The data that a message is built from. A planned row that isn't stored yet is enough to find out who the message
@@ -53,6 +53,7 @@ export function stepFacts({ approval: { definition, steps }, row, isEmail }: Sou
   return [
     step !== undefined && steps.length > 1 ? `${definition.name}, step ${step.name}` : definition.name,
     ...(step?.status === 'open' && !isEmail ? [progressText(step)] : []),
+    ...(step !== undefined && 'closedAt' in step && !isEmail ? tallyText(step) : []),
   ];
 }
 
@@ -109,13 +110,28 @@ export function decisionPhrase({ id, decider, decision, step }: StepDecision, re
 
 const MAX_DECISIONS = 9;
 
-/** A line for each of the latest decisions. */
+/**
+ * A line for each decision. Of many decisions, the latest get a line, those with a comment first. The others are only
+ * counted while their step is open, and named once it is closed.
+ */
 export function decisionLines({ row, comments }: Source, all: readonly StepDecision[]): Content['details'] {
   if (row.hidden) return [];
-  const shown = all.length > MAX_DECISIONS + 1 ? all.slice(-MAX_DECISIONS) : all;
+  const hasComment = ({ decision }: StepDecision) => Number(comments?.has(decision.sequence) === true);
+  const ranked = [...all].sort((one, other) => hasComment(one) - hasComment(other));
+  const rest = all.length > MAX_DECISIONS + 1 ? ranked.slice(0, -MAX_DECISIONS) : [];
+  const shown = all.filter((each) => !rest.includes(each));
   const lines = shown.map((each) => ({
     text: phrase`${decisionPhrase(each, row.recipient)} (${{ at: each.decision.at }})`,
     comment: comments?.get(each.decision.sequence),
   }));
-  return shown === all ? lines : [{ text: [`${all.length - shown.length} earlier decisions`] }, ...lines];
+  if (rest.some(({ step }) => step.status === 'open'))
+    return [{ text: [`${rest.length} earlier decisions`] }, ...lines];
+  return [...lines, ...groupedLines(rest, row.recipient).map((text) => ({ text }))];
 }
+
+/** One line for each kind of decision, such as "12 more approved: A, B, …". */
+const groupedLines = (all: readonly StepDecision[], reader: PersonId | undefined): readonly Phrase[] =>
+  [...new Set(all.map(({ decision }) => decision.kind))].map((kind) => {
+    const people = all.flatMap(({ decider, decision }) => (decision.kind === kind ? [decider] : []));
+    return phrase`${`${people.length} more ${DECIDED[kind]}`}: ${namesFor(reader, people, people.length)}`;
+  });

@@ -23,7 +23,7 @@ import {
   sayChanged,
   stepFacts,
 } from './message';
-import { changedSinceNotes, outcomeMessage } from './outcome';
+import { changedSinceNotes, outcomeMessage, stepResult } from './outcome';
 
 /** A request or reminder to one person, showing the current state. It offers only actions that its reader may take. */
 export function requestMessage(source: Source, step: Step, reader: PersonId): ApprovalMessage {
@@ -52,7 +52,7 @@ function closedRequest(source: Source, step: Step, reader: PersonId): ApprovalMe
   const until = undoable && 'closedAt' in step ? undoable.at + approval.terms.undoMinutes * 60_000 : undefined;
   return {
     details: isLatest ? decisionsSoFar(source, step) : [],
-    notes: isLatest && approval.status === 'pending' ? pendingNotes(approval) : [],
+    notes: isLatest && approval.status === 'pending' ? [...resultNotes(step, reader), ...pendingNotes(approval)] : [],
     ...noDecisionMessage(source, step, reader),
     facts: [
       ...stepFacts(source),
@@ -60,6 +60,11 @@ function closedRequest(source: Source, step: Step, reader: PersonId): ApprovalMe
     ],
     offers: { undo: undoable !== undefined },
   };
+}
+
+function resultNotes(step: Step, reader: PersonId): readonly Phrase[] {
+  const result = stepResult(step, reader);
+  return result.length === 0 ? [] : [phrase`${step.name}: ${result}`];
 }
 
 /**

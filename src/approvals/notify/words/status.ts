@@ -4,7 +4,7 @@ import { expectedEffects, olderContentOf } from '../../core/approval';
 import type { Approval, Decision, Outcome, Step } from '../../core/model';
 import { tally } from '../../core/quorum';
 import { currentApprovers, isUndecided } from '../../core/steps';
-import { noConsentText } from '../../core/words';
+import { DECIDED, noConsentText } from '../../core/words';
 
 export const OUTCOME_LABEL: Record<Outcome, string> = {
   approved: 'Approved',
@@ -21,6 +21,17 @@ export function progressText(step: Step): string {
   if (step.quorum.type === 'all-responded') return `${responded} of ${people} decided`;
   if (step.quorum.type === 'any-of') return `${approvals(approved)} so far`;
   return needed === 1 && approved === 0 ? '1 approval needed' : `${approved} of ${approvals(needed)}`;
+}
+
+/** Counts a closed step's decisions, as in "2 approved, 1 abstained, 1 didn’t decide". Empty if there are none. */
+export function tallyText(step: Step): readonly string[] {
+  const approvers = currentApprovers(step);
+  const counts = Object.entries(DECIDED).flatMap(([kind, decided]) => {
+    const count = approvers.filter(({ decision }) => decision?.kind === kind).length;
+    return count === 0 ? [] : [`${count} ${decided}`];
+  });
+  const silent = approvers.filter(isUndecided).length;
+  return counts.length === 0 ? [] : [[...counts, ...(silent === 0 ? [] : [`${silent} didn’t decide`])].join(', ')];
 }
 
 const approvals = (count: number): string => plural(count, '# approval', '# approvals');

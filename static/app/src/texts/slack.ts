@@ -99,7 +99,7 @@ export const slackTexts = {
   },
   messages: {
     title: 'Message settings',
-    buttons: 'Buttons',
+    buttons: 'Buttons and comments',
     switches: {
       actionButtons: {
         label: 'Show Approve and Reject in Slack',
@@ -108,6 +108,10 @@ export const slackTexts = {
       actWithoutLogin: {
         label: 'Decide from Slack without signing in',
         note: 'Off: buttons open Jira or Confluence instead.',
+      },
+      commentsInChannels: {
+        label: 'Show approvers’ comments in channels',
+        note: 'On: everyone in the channel, including guests, can read them once a step closes.',
       },
     },
     sendTo: 'Send requests to',

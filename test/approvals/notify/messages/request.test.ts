@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Definition, StepDefinition } from '../../../../src/approvals/core/definition';
 import type { Approval } from '../../../../src/approvals/core/model';
+import { snapshotOf } from '../../../../src/approvals/notify/snapshot';
+import { hasComments } from '../../../../src/approvals/notify/texts';
 import type { Message } from '../../../../src/clients/slack/client';
+import type { Texts } from '../../../../src/messaging/core/notifier';
 import { inSlack, type Shown } from '../../../support/approval-messages';
 import {
   ADA,
@@ -12,6 +15,7 @@ import {
   changePolicy,
   decision,
   definition,
+  EVE,
   fingerprint,
   HOUR_MS,
   page,
@@ -104,6 +108,32 @@ it('includes the requester, the subject and the deadline in the text for screen 
   expect(inSlack(approval).text.replace(/<!date[^>]*>/, 'Monday')).toBe(
     `Approval requested: ${TITLE}. Rita needs your approval by Monday. On Monday. Change approval. 0 of 2 approvals. Use the buttons in this message.`,
   );
+});
+
+describe('a closed step of a pending approval', () => {
+  const steps = [userStep([BEN, CLEO], ANY, 'Managers'), userStep([ADA])];
+  const closed = approvalOf({ steps, decisions: [[CLEO, 'approve', 'Fine.']] });
+
+  it('shows its result, decisions and tally to an approver who wasn’t needed', () => {
+    const { text } = inSlack(closed, { comment: 'Fine.' });
+
+    expect(text).toContain('Managers: Approved by Cleo.');
+    expect(text).toContain('1 approved, 1 didn’t decide');
+    expect(text).toMatch(/Cleo approved \(.*\): “Fine.”/);
+  });
+
+  it('shows no decision to a reader without access, and no comment to an external approver', () => {
+    expect(inSlack(closed, { comment: 'Fine.', hidden: true }).text).not.toMatch(/Fine|Cleo|approved/);
+    expect(hasComments(closed, { kind: 'request', step: 0, recipient: EVE })).toBe(false);
+  });
+
+  it('has access checked again only for the messages that show its comments', () => {
+    const { isAccessInDoubt } = snapshotOf(closed, 9, {} as Texts);
+
+    const doubts = [0, 1].map((step) => isAccessInDoubt?.({ kind: 'request', step, recipient: BEN, shown: 8 }));
+
+    expect(doubts).toEqual([true, false]);
+  });
 });
 
 it('uses new block IDs for a newer state', () => {
