@@ -142,26 +142,58 @@ it('shows the outcome’s comments and details only to people who still have acc
   expect(wordsOf(story.modal('ben'))).toContain('only to people with access');
 });
 
-it('posts progress in the channel thread, and combines decisions made close together', async () => {
+describe('the thread in a channel', () => {
   const delivery = { mode: 'channel', workspace: TEAM, channel: { id: RELEASES, name: 'releases' } };
-  const story = await givenApprovers(['ada', 'ben', 'cleo', 'dev'], { delivery });
-
-  await story.decide('ben', 'approve', 'Between us.');
-  await story.decide('cleo', 'approve');
-  await story.settle(10);
-  await story.decide('dev', 'approve');
-  await story.decide('ada', 'reject');
-
-  expect(
-    story.sandbox.slack
+  const repliesIn = ({ sandbox }: Story) =>
+    sandbox.slack
       .messages(TEAM)
       .filter(({ threadTs }) => threadTs !== undefined)
-      .map(wordsOf),
-  ).toEqual([
-    'Ben Castle approved. Cleo Dale approved. 2 of 4 approvals.',
-    'Dev Ellis approved. 3 of 4 approvals.',
-    'Rejected by Ada Brook.',
-  ]);
+      .map(wordsOf);
+
+  it('gets a reply after each decision, and only simultaneous decisions share one', async () => {
+    const story = await givenApprovers(['ada', 'ben', 'cleo', 'dev'], { delivery });
+
+    await story.decide('ben', 'approve', 'Between us.');
+    await story.decide('cleo', 'approve');
+    story.sandbox.clock.advance(1_000);
+    await story.decide('dev', 'approve');
+    story.sandbox.clock.advance(1_000);
+    await story.decide('ada', 'reject');
+
+    expect(repliesIn(story)).toEqual([
+      'Ben Castle approved. Cleo Dale approved. 2 of 4 approvals.',
+      'Dev Ellis approved. 3 of 4 approvals.',
+      'Rejected by Ada Brook.',
+    ]);
+  });
+
+  it('reports a last decision that can be undone, and leaves earlier replies as they are', async () => {
+    const story = await givenApprovers(['ben'], { delivery, undoMinutes: 10 });
+
+    await story.decide('ben', 'approve');
+    story.sandbox.clock.advance(1_000);
+    await story.withdraw('ben');
+    story.sandbox.clock.advance(1_000);
+    await story.decide('ben', 'reject');
+    await story.settle(15);
+
+    expect(repliesIn(story)).toEqual([
+      'Ben Castle approved. 1 of 1 approval.',
+      'A decision no longer counts. 0 of 1 approval.',
+      'Ben Castle rejected. 0 of 1 approval.',
+      'Rejected by Ben Castle.',
+    ]);
+  });
+
+  it('reports a last decision that the outcome doesn’t name', async () => {
+    const story = await givenApprovers(['ben', 'cleo'], { delivery });
+
+    await story.decide('ben', 'approve');
+    story.sandbox.clock.advance(1_000);
+    await story.decide('cleo', 'abstain');
+
+    expect(repliesIn(story).slice(1)).toEqual(['Cleo Dale abstained. 1 of 1 approval.', 'Approved by Ben Castle.']);
+  });
 });
 
 it('adds only one comment to a page if there is no mail service, and notifies each person once', async () => {

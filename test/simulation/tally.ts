@@ -8,6 +8,7 @@ import { couldOpen, isSameContent } from './invariants/facts';
 import { approvalsOf, type Observed, observedOn } from './invariants/observed';
 import type { LinkUse } from './outsiders';
 import type { Facts } from './plan';
+import { PROGRESS } from './promises/channels';
 import { type Case, type Evidence, isGone, isMailed, postsOf } from './promises/evidence';
 import { refusedClicks } from './promises/refusals';
 import { isAutomatic } from './promises/starts';
@@ -67,6 +68,7 @@ const APPROVAL_KINDS: readonly Kind[] = [
     40,
     ({ day }) => clicksInChannels(day).filter((sent) => !isDecidedOn(day)(sent)).length,
   ],
+  ['reply to a decision', 5, ({ channels }) => channels.replies.filter(({ text }) => PROGRESS.test(text)).length],
   ['outcome in a channel', 5, ({ channels }) => channels.replies.length],
   ['channel closed to the app', 3, ({ day }) => day.world.shut.length],
   ['message in the second workspace', 20, ({ messages }) => messages.filter(({ team }) => team === OTHER_TEAM).length],

@@ -17,11 +17,12 @@ import type { Approval } from '../core/model';
 import { seenOf } from '../core/seen';
 import { renderMessage } from '../slack/message';
 import { approvalView } from './hidden';
-import { channelMessage, threadReply } from './messages/channel';
+import { channelMessage } from './messages/channel';
 import { needsFieldNames } from './messages/excerpt';
 import { type ApprovalMessage, decisionsIn, type Source } from './messages/message';
 import { outcomeComment } from './messages/outcome-comment';
 import { requestMessage } from './messages/request';
+import { threadReply } from './messages/thread';
 import { noticeMessage, noticeTypeOf } from './notices';
 import { PROPERTY, toSubjectProperty } from './state-property';
 

@@ -72,7 +72,7 @@ export const parentRequestsOf = (all: readonly Planned[]): readonly Planned[] =>
 
 /**
  * The channel replies that exist or have to be created. If several steps asked in one channel, the outcome is posted
- * under the last request. Progress is posted under its own step's request.
+ * under the last request. Progress is posted once, under the last request of its own step.
  */
 export function openChannelOutcomes(all: readonly Planned[], existing: FindRow): readonly Planned[] {
   const outcomes = all.filter(({ kind }) => kind === 'channel-outcome');
@@ -81,7 +81,10 @@ export function openChannelOutcomes(all: readonly Planned[], existing: FindRow):
   return outcomes.filter((each) => {
     if (existing(each) !== undefined) return true;
     const channel = channelOf(each);
-    if (each.topic !== undefined) return channel !== undefined;
+    if (each.topic !== undefined) {
+      const rounds = outcomes.filter(({ step, topic }) => step === each.step && topic === each.topic);
+      return channel !== undefined && rounds.every((other) => other.round <= each.round && !existing(other));
+    }
     const sameChannel = outcomes.filter((other) => other.topic === undefined && channelOf(other) === channel);
     if (channel === undefined || sameChannel.some((other) => existing(other) !== undefined)) return false;
     // A request that hasn't been posted yet will be suppressed along with its reply, so prefer one that was posted.

@@ -139,9 +139,9 @@ export function createBatchDelivery(deps: Deps) {
       const existing = (each: Planned) => delivered.get(notificationKey(record, each)) ?? stored(each);
       const outcomes = openChannelOutcomes(all, existing).filter(isDeliverable);
       const others = all.filter((each) => !isInChannel(each));
-      const results = await inParallel(AT_ONCE, [...others, ...outcomes], (each) =>
-        deliverOne(each, { ...batch, existing }),
-      );
+      const results = await inParallel(AT_ONCE, others, (each) => deliverOne(each, { ...batch, existing }));
+      // One at a time, so that the thread shows the replies in order.
+      await inParallel(1, outcomes, (each) => deliverOne(each, { ...batch, existing }));
       for (const request of delivered.values()) await deps.askUnmentioned(snapshot, request);
       const fresh = results.flatMap((row) => (row?.kind === 'reminder' && !stored(row)?.slack?.posted ? [row] : []));
       const replaced = await inParallel(AT_ONCE, fresh, (row) => replaceEarlier(deps, row));

@@ -207,3 +207,13 @@ it('replies with the outcome under a posted request rather than a later one that
 
   expect(open).toEqual([outcomes[0]]);
 });
+
+it('replies to a decision under the last request, unless an earlier round already has the reply', () => {
+  const replies = [0, 1].map((round) => ({ kind: 'channel-outcome', topic: 'decided-1', step: 0, round }) as const);
+  const openIfSentIn = (sent?: number) =>
+    openChannelOutcomes(replies, ({ kind, round }) =>
+      kind === 'channel-request' || round === sent ? request() : undefined,
+    );
+
+  expect([openIfSentIn(), openIfSentIn(0)]).toEqual([[replies[1]], [replies[0]]]);
+});

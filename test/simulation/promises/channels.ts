@@ -7,7 +7,7 @@ import { buttonPromises, headlinePromises, isAsking, isCutOff, kindsOf } from '.
 
 /**
  * An approver who counts as notified in a channel is a member of it. The request is posted there once, shows the
- * current state, and gets one reply with the outcome.
+ * current state, and gets one reply after each decision and one with the outcome.
  */
 export const channelPromises = (evidence: Evidence): string[] => [
   ...evidence.channels.requests.flatMap((seen) => truthPromises(seen, evidence)),
@@ -16,6 +16,7 @@ export const channelPromises = (evidence: Evidence): string[] => [
       ...notifiedPromises(each, evidence),
       ...countPromises(each, evidence),
       ...progressPromises(each, evidence),
+      ...replyPromises(each, evidence),
       ...endPromises(each, evidence),
     ].map((text) => `channels: ${nameOf(each)}: ${text}`),
   ),
@@ -106,9 +107,10 @@ function countPromises({ rows, plan }: Case, { channels, cases }: Evidence): str
   ];
 }
 
-const PROGRESS = /(\d+ of \d+ \w+|approval needed|so far|The step is closed)\.$/;
+/** Matches a reply that ends with a count. Any other claim, such as who is still needed, would not stay true. */
+export const PROGRESS = /\. (\d+ of \d+ \w+|\d+ approvals?|Decided after escalation)\.$/;
 
-/** Each reply about progress has a row, and each row follows a decision that was made or undone. */
+/** Each reply about progress has a row, and decisions that were made or undone together have at most one. */
 function progressPromises({ rows, entries }: Case, { channels }: Evidence): string[] {
   const threads = rows.flatMap(({ kind, slack }) => (kind === 'channel-request' ? (slack?.posted ?? []) : []));
   const seen = channels.replies.filter(
@@ -117,10 +119,43 @@ function progressPromises({ rows, entries }: Case, { channels }: Evidence): stri
   ).length;
   const replies = rows.filter(({ kind, topic }) => kind === 'channel-outcome' && topic !== undefined);
   const most = replies.reduce((sum, row) => sum + postsOf(row) + (isUnsure(row) ? 1 : 0), 0);
-  const decisions = entries.filter(({ event }) => event.type.startsWith('decision.')).length;
+  const { size: decisions } = new Set(
+    entries
+      .filter(({ event }) => event.type === 'decision.made' || event.type === 'decision.withdrawn')
+      .map(({ event, at }) => `${event.type} ${event.step} ${at}`),
+  );
   return seen > most || replies.length > decisions
     ? [`${seen} replies and ${replies.length} rows for ${decisions} decisions`]
     : [];
+}
+
+/**
+ * Each decision that still counts is reported in the thread of its step's last request. The decision that closed the
+ * approval may be reported by the outcome instead.
+ */
+function replyPromises({ rows, kept: { approval } }: Case, { channels, day }: Evidence): string[] {
+  return approval.steps.flatMap(({ approvers }, step) => {
+    const round = Math.max(...approvers.map((each) => each.round));
+    const ofStep = rows.filter((row) => row.step === step);
+    const request = ofStep.find((row) => row.kind === 'channel-request' && row.round === round);
+    if (request?.slack?.posted === undefined || request.sent === undefined || !isPosted(request)) return [];
+    if (isCutOff(day, { team: TEAM, channel: request.slack.posted.channel, postedAt: request.createdAt })) return [];
+    const { at: askedAt } = request.sent;
+    const threads = ofStep.flatMap((row) => (row.kind === 'channel-request' ? [row.slack?.posted, ...row.lost] : []));
+    const replies = channels.replies.filter(({ channel, threadTs }) =>
+      threads.some((each) => each?.channel === channel && each.ts === threadTs),
+    );
+    return approvers.flatMap(({ id, decision }) => {
+      if (decision === undefined || decision.at < askedAt || decision.at === approval.closedAt) return [];
+      const handle = handleOf(decision.by ?? id);
+      const names = new RegExp(`${OUTSIDERS.includes(handle) ? 'external approver' : handle}|people decided`, 'i');
+      const isTold = replies.some(
+        ({ postedAt, text }) => postedAt >= decision.at && PROGRESS.test(text) && names.test(text),
+      );
+      const isLost = ofStep.some((row) => row.topic === `decided-${decision.at}` && isUnsure(row));
+      return isTold || isLost ? [] : [`the decision of ${handle} in step ${step} has no reply`];
+    });
+  });
 }
 
 /** Checks that a final outcome gets exactly one reply, in the thread of the channel's last request. */

@@ -1,18 +1,16 @@
-import { type Instant, isExternal, type PersonId } from '../../../base/shared/brand';
+import { isExternal, type PersonId } from '../../../base/shared/brand';
 import type { Audience } from '../../../messaging/core/model';
-import { joined, type Phrase, phrase } from '../../../messaging/templates/phrase';
-import type { Approval, Step } from '../../core/model';
+import type { Phrase } from '../../../messaging/templates/phrase';
+import type { Step } from '../../core/model';
 import { readerSeat } from '../../core/seat';
 import { isUndecided, roundOf } from '../../core/steps';
 import { awaitsModerator } from '../../core/vote';
-import { progressText } from '../words/status';
-import { type ApprovalMessage, decisionPhrase, decisionsIn, listOf, type Source, say, stepFacts } from './message';
-import { approvalResult, stepResult } from './outcome';
+import { type ApprovalMessage, listOf, type Source, say, stepFacts } from './message';
+import { stepResult } from './outcome';
 import { changeNotes, closureNotes, decisionsSoFar, sharedState } from './request';
 
 /** The limit for delegates, and for approvers outside the channel. Those left out get a direct message. */
 const MAX_NAMED = 10;
-const MAX_IN_REPLY = 5;
 
 /**
  * A channel message contains no reader-specific text and no excerpt, because admins have confirmed only that titles may
@@ -66,24 +64,3 @@ function entriesFor(people: readonly PersonId[], audience?: Audience): readonly 
     ...(counted.length > 0 ? [[`${counted.length} others`]] : []),
   ];
 }
-
-/** A reply in the channel's thread: either the outcome, or the decisions made within a few minutes. */
-export function threadReply(source: Source, step: Step): ApprovalMessage {
-  const { approval, row } = source;
-  if (row.topic === undefined && approval.status !== 'pending') {
-    return { ...say(source, 'channel-outcome', { result: approvalResult(approval) }), facts: [] };
-  }
-  const made = decisionsIn([step]).filter(({ decision }) => progressTopic(approval, decision.at) === row.topic);
-  const sentences =
-    made.length > MAX_IN_REPLY
-      ? [[`${made.length} people decided.`]]
-      : made.map((each) => phrase`${decisionPhrase(each)}.`);
-  const progress = 'closedAt' in step ? 'The step is closed' : progressText(step);
-  return { ...say(source, 'channel-progress', { decisions: joined(sentences, ' '), progress }), facts: [] };
-}
-
-const REPLY_WINDOW_MS = 300_000;
-
-/** Decisions within the same five minutes share one reply in the channel's thread. */
-export const progressTopic = ({ startedAt }: Approval, at: Instant): string =>
-  `progress-${Math.floor((at - startedAt) / REPLY_WINDOW_MS)}`;

@@ -86,6 +86,13 @@ function decisiveDecisions(step: ClosedStep): readonly StepDecision[] {
     .filter((each) => step.because !== 'escalation' || isEscalatedTo(step, each, each.decision.at));
 }
 
+/** Whether this decision made the outcome final at once, and the outcome's text names its person. */
+export const isToldByOutcome = (approval: Approval, sequence: number): boolean =>
+  approval.status !== 'pending' &&
+  decisiveSteps(approval)
+    .flatMap(decisiveDecisions)
+    .some(({ decision, step }) => decision.sequence === sequence && decision.at >= approval.finalAt && !step.vote);
+
 /** Empty for a step without a result. */
 export function stepResult(step: Step, reader?: PersonId): Phrase {
   if (step.status === 'expired') {

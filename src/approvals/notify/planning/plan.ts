@@ -12,7 +12,8 @@ import { isSecondCause } from '../../core/outdated';
 import { readerSeat } from '../../core/seat';
 import { readersOf, roundOf } from '../../core/steps';
 import { lastAnswerIn } from '../../core/vote';
-import { progressTopic } from '../messages/channel';
+import { isToldByOutcome } from '../messages/outcome';
+import { decidedTopic, undoneTopic } from '../messages/thread';
 import { noticeRow } from '../notices';
 import {
   isOpened,
@@ -106,24 +107,24 @@ function sentRounds(step: Step, newest: number, olderRounds: number): readonly n
 }
 
 /**
- * Plans the thread reply for a decision. The decision that ends an approval gets none: the final outcome is posted
- * instead.
+ * Plans the thread reply for a decision, in each round. Delivery posts it only under the last request, and only if no
+ * round has it yet. A decision that ends the approval for good gets the outcome as its reply.
  */
 function progressReplies(approval: Approval, { sequence, at, event }: NumberedEvent): readonly Planned[] {
   if (event.type !== 'decision.made' && event.type !== 'decision.withdrawn') return [];
   const step = approval.steps[event.step];
-  if (approval.status !== 'pending' || at === undefined || step === undefined || !isOpened(step)) return [];
-  const stands = step.approvers.some(({ decision }) => decision?.sequence === sequence);
-  if (event.type === 'decision.made' && !stands) return [];
-  return [
-    {
-      kind: 'channel-outcome',
-      topic: progressTopic(approval, at),
-      isKept: true,
-      step: event.step,
-      round: roundOf(step),
-    },
-  ];
+  if (at === undefined || step === undefined || !isOpened(step)) return [];
+  const made = step.approvers.find(({ decision }) => decision?.sequence === sequence)?.decision;
+  if (event.type === 'decision.made' && (made === undefined || isToldByOutcome(approval, sequence))) return [];
+  const topic = made === undefined ? undoneTopic(at) : decidedTopic(made.at);
+  // The reply is kept, so that a second write in the same millisecond can still join it.
+  return sentRounds(step, roundOf(step), Number.POSITIVE_INFINITY).map((round) => ({
+    kind: 'channel-outcome',
+    topic,
+    isKept: true,
+    step: event.step,
+    round,
+  }));
 }
 
 /**

@@ -5,6 +5,7 @@ import { CLOSED_SINCE } from '../../../site/subjects/core/closure';
 import type { Approval, OpenStep } from '../../core/model';
 import { readerSeat } from '../../core/seat';
 import { exclusionReason, isUndecided, readersOf, roundOf } from '../../core/steps';
+import { hasNothingToReport } from '../messages/thread';
 import { noticeTypeOf } from '../notices';
 
 /** Why an unsent notification is no longer needed. */
@@ -21,7 +22,9 @@ export function settledReason(approval: Approval, planned: Planned): string | un
     case 'notice':
       return noticeTypeOf(planned)?.isSettled(approval, planned) ? 'settled-before-sent' : undefined;
     case 'channel-outcome':
-      return planned.topic !== undefined && approval.status !== 'pending' ? 'settled-before-sent' : undefined;
+      return step && planned.topic && hasNothingToReport(approval, step, planned.topic)
+        ? 'settled-before-sent'
+        : undefined;
     case 'outcome-comment':
     case 'state-property':
     case 'effect':

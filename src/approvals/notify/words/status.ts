@@ -16,11 +16,18 @@ export const OUTCOME_LABEL: Record<Outcome, string> = {
 export const itemOf = ({ kind }: Subject): string => (kind === 'page' ? 'page' : 'work item');
 
 export function progressText(step: Step): string {
+  const { approved, needed } = tally(step);
+  if (step.vote !== undefined || step.quorum.type === 'all-responded') return countText(step);
+  if (step.quorum.type === 'any-of') return `${countText(step)} so far`;
+  return needed === 1 && approved === 0 ? '1 approval needed' : countText(step);
+}
+
+/** The progress as a bare count, for texts that are not updated later. */
+export function countText(step: Step): string {
   const { approved, needed, responded, people } = tally(step);
   if (step.vote !== undefined) return `${approved} of ${currentApprovers(step).length} voted`;
   if (step.quorum.type === 'all-responded') return `${responded} of ${people} decided`;
-  if (step.quorum.type === 'any-of') return `${approvals(approved)} so far`;
-  return needed === 1 && approved === 0 ? '1 approval needed' : `${approved} of ${approvals(needed)}`;
+  return step.quorum.type === 'any-of' ? approvals(approved) : `${approved} of ${approvals(needed)}`;
 }
 
 /** Counts a closed step's decisions, as in "2 approved, 1 abstained, 1 didn’t decide". Empty if there are none. */

@@ -1,0 +1,58 @@
+import type { Instant } from '../../../base/shared/brand';
+import { joined, phrase } from '../../../messaging/templates/phrase';
+import type { Approval, Step } from '../../core/model';
+import { isEscalatedTo } from '../../core/steps';
+import { countText } from '../words/status';
+import { type ApprovalMessage, decisionPhrase, decisionsIn, type Source, type StepDecision, say } from './message';
+import { approvalResult } from './outcome';
+
+const MAX_IN_REPLY = 5;
+/** Earlier versions of Baton wrote one reply for every five minutes, with the topic `progress-<number>`. */
+const FORMER_WINDOW_MS = 300_000;
+
+/** Decisions that are recorded in one write have the same time, so they share a reply however often they are relayed. */
+export const decidedTopic = (at: Instant): string => `decided-${at}`;
+export const undoneTopic = (at: Instant): string => `undone-${at}`;
+
+/** The period that a reply reports on. */
+function periodOf({ startedAt }: Approval, topic = ''): { from: Instant; to: Instant; isUndo: boolean } {
+  const [type, number] = topic.split('-');
+  if (type !== 'progress') return { from: Number(number), to: Number(number), isUndo: type === 'undone' };
+  const from = startedAt + Number(number) * FORMER_WINDOW_MS;
+  return { from, to: from + FORMER_WINDOW_MS - 1, isUndo: false };
+}
+
+/** The decisions that a reply reports and that still count. */
+function reportedIn(approval: Approval, step: Step, topic: string | undefined): readonly StepDecision[] {
+  const { from, to, isUndo } = periodOf(approval, topic);
+  return isUndo ? [] : decisionsIn([step]).filter(({ decision }) => from <= decision.at && decision.at <= to);
+}
+
+/** Whether the reply's decisions were all undone before it could be posted. */
+export const hasNothingToReport = (approval: Approval, step: Step, topic: string): boolean =>
+  !periodOf(approval, topic).isUndo && reportedIn(approval, step, topic).length === 0;
+
+/**
+ * A reply in the channel's thread: the final outcome, or a decision with the count at its time. A reply never says what
+ * the approval is waiting for, because it isn't updated when that changes.
+ */
+export function threadReply(source: Source, step: Step): ApprovalMessage {
+  const { approval, row } = source;
+  if (row.topic === undefined && approval.status !== 'pending') {
+    return { ...say(source, 'channel-outcome', { result: approvalResult(approval) }), facts: [] };
+  }
+  const made = reportedIn(approval, step, row.topic);
+  const sentences =
+    made.length > MAX_IN_REPLY
+      ? [[`${made.length} people decided.`]]
+      : made.map((each) => phrase`${decisionPhrase(each)}.`);
+  // A person to whom the step was escalated decides alone, and isn't part of the count.
+  const isEscalated = 'closedAt' in step && made.some((each) => isEscalatedTo(step, each, each.decision.at));
+  const progress = isEscalated ? 'Decided after escalation' : countText(asOf(step, periodOf(approval, row.topic).to));
+  return { ...say(source, 'channel-progress', { decisions: joined(sentences, ' '), progress }), facts: [] };
+}
+
+const asOf = (step: Step, at: Instant): Step => ({
+  ...step,
+  approvers: step.approvers.map((each) => ((each.decision?.at ?? at) > at ? { ...each, decision: undefined } : each)),
+});

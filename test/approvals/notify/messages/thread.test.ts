@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import { decidedTopic } from '../../../../src/approvals/notify/messages/thread';
+import { settledReason } from '../../../../src/approvals/notify/planning/settled';
+import { inThread } from '../../../support/approval-messages';
+import { BEN, CLEO, decision, userStep } from '../../../support/builders';
+import { withdrawal } from '../../../support/commands';
+import { START } from '../../../support/fake-ports';
+import { later, played } from '../../../support/running-approvals';
+import { wordsOf } from '../../../support/slack-reading';
+
+const both = [userStep([BEN, CLEO])];
+const approved = played(both, decision(BEN), later(600_000, decision(CLEO))).next;
+const reply = { kind: 'channel-outcome', step: 0, round: 0, topic: decidedTopic(START) } as const;
+
+it.each([reply.topic, 'progress-0'])('gives the count at the time of the decision in a late reply (%s)', (topic) => {
+  expect(settledReason(approved, { ...reply, topic })).toBeUndefined();
+  expect(wordsOf(inThread(approved, { topic }))).toBe('Ben approved. 1 of 2 approvals.');
+});
+
+it('drops an unsent reply to a decision that was undone', () => {
+  expect(settledReason(played(both, decision(BEN), withdrawal(BEN)).next, reply)).toBe('settled-before-sent');
+});
