@@ -191,6 +191,7 @@ describe('the thread in a channel', () => {
     await story.decide('ben', 'approve');
     story.sandbox.clock.advance(1_000);
     await story.decide('cleo', 'abstain');
+    await story.settle(1);
 
     expect(repliesIn(story).slice(1)).toEqual(['Cleo Dale abstained. 1 of 1 approval.', 'Approved by Ben Castle.']);
   });

@@ -50,16 +50,17 @@ export const createTexts =
     const { subject } = approval;
     const loadComments = lazily(() => commentsOf(approval.id));
     const shownTo = (row: Notification): View<Approval> => approvalView(approval, accessIn(row));
+    const commentsFor = async (row: Notification, inChannels = false) =>
+      (row.recipient !== undefined || inChannels) && hasComments(approval, row) ? loadComments() : undefined;
 
     async function prepare(
       context: RenderContext,
       isEmail: boolean,
-      commentsInChannels = false,
+      commentsInChannels?: boolean,
     ): Promise<{ message: ApprovalMessage; reading: RenderContext; link?: Link }> {
       const { row } = context;
       const { recipient } = row;
-      const mayRead = recipient !== undefined || commentsInChannels;
-      const comments = mayRead && hasComments(approval, row) ? await loadComments() : undefined;
+      const comments = await commentsFor(row, commentsInChannels);
       const fieldNames = recipient !== undefined && needsFieldNames(approval) ? await loadFieldNames() : undefined;
       const message = messageOf({ approval: shownTo(row), row, comments, fieldNames, isEmail });
       const link =

@@ -71,7 +71,7 @@ function spokenText(lines: readonly string[], maxBytes: number): string {
 const bytesOf = (text: string): number => Buffer.byteLength(text);
 
 /** The largest size to which the longest parts can be cut so that all parts together fit the budget. */
-function shareOf(sizes: readonly number[], budget: number): number {
+export function shareOf(sizes: readonly number[], budget: number): number {
   let left = budget;
   for (const [index, size] of sizes.toSorted((a, b) => a - b).entries()) {
     const share = Math.floor(left / (sizes.length - index));

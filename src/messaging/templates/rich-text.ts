@@ -39,6 +39,13 @@ export const sectionOf = (line: Line, people: People, maxChars: number): RichTex
   elements: fitInto(maxChars)(elementsOf(line, people)),
 });
 
+/** The most that a line can count toward `maxChars`. */
+export const lengthOf = (line: Line, people: People): number =>
+  line.reduce(
+    (sum, span) => sum + Math.max(wordsOf(span, people).length, typeof span.part === 'string' ? 0 : ELEMENT_CHARS),
+    0,
+  );
+
 const wordsOf = ({ part }: Span, people: People): string => formatPart(part, plainFormat(people, formatUtc));
 
 /** Joins the parts of a link or of styled text. Slack would draw a box around each part of inline code. */

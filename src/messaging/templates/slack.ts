@@ -5,11 +5,11 @@ import type { Message } from '../../clients/slack/client';
 import type { People } from '../../site/people/core/model';
 import { context, mrkdwn, nameOfSubject, personIn, plain, when } from '../blocks/elements';
 import { clip, escapeMrkdwn, LIMITS } from '../blocks/limits';
-import { type Draft, renderMessage } from '../blocks/render';
+import { type Draft, renderMessage, shareOf } from '../blocks/render';
 import { type Composed, type Content, compose, type ReaderContext } from './content';
 import { type Line, partsOf } from './fill';
 import { formatPhrase, joined, type Phrase, plainFormat } from './phrase';
-import { richTextOf, sectionOf } from './rich-text';
+import { lengthOf, richTextOf, sectionOf } from './rich-text';
 
 /** Slack refuses messages of more than about 12,000 characters. A message has a list or details, not both. */
 const MAX_CHARS = { body: 3_000, excerpt: 1_000, item: 100, note: 150, facts: 1_000, details: 5_000 };
@@ -50,16 +50,15 @@ function bodyElements({ body, excerpt, list, details }: Composed, people: People
       MAX_CHARS.item + MAX_CHARS.note,
     );
   });
+  const lengths = details.map((each) => lengthOf(unstyled(each), people));
+  const detailChars = shareOf(lengths, MAX_CHARS.details);
   const all: RichTextBlock['elements'] = [
     ...richTextOf(body, people, MAX_CHARS.body),
     { ...sectionOf(unstyled([excerpt]), people, MAX_CHARS.excerpt), type: 'rich_text_quote' },
     {
       type: 'rich_text_list',
       style: 'bullet',
-      elements: [
-        ...items,
-        ...details.map((each) => sectionOf(unstyled(each), people, MAX_CHARS.details / details.length)),
-      ],
+      elements: [...items, ...details.map((each) => sectionOf(unstyled(each), people, detailChars))],
     },
   ];
   return all.filter(({ elements }) => elements.length > 0);

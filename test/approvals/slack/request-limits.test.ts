@@ -137,7 +137,7 @@ it('lists the last nine decisions and gives only the number of the rest while th
 });
 
 it('names all 100 people who decided once the step is closed', () => {
-  const words = wordsOf(rendered(crowdOf(100), { recipient: CLEO }));
+  const words = wordsOf(rendered(crowdOf(100), { recipient: CLEO, comment: 'Fine by me.' }));
 
   expect(new Set(words.match(/<@U-person-\d+>/g)).size).toBe(100);
   expect(words).toContain('91 more approved: ');
