@@ -1,4 +1,5 @@
 import { afterEach, expect, it } from 'vitest';
+import { AMOUNT } from '../../sandbox/world/definitions';
 import { wordsOf } from '../support/slack-reading';
 import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_1, type Story, step } from '../support/story';
 import { openWorkStory } from '../support/work-story';
@@ -91,6 +92,36 @@ it('exports and imports a text for Confluence, even if it equals the default', a
 
   expect(JSON.parse(accepted(await story.admin('templates/export')).json).templates).toEqual(templates);
   expect(await story.admin('templates/save', { id: `${id}@confluence`, text })).toMatchObject({ field: 'id' });
+});
+
+it('fills a German text with the subject’s fields, counts and names', async () => {
+  story = await openStory();
+  await story.editItem('SHOP-1', PEOPLE.ada.accountId, {
+    [AMOUNT]: 4_800,
+    assignee: { accountId: PEOPLE.dev.accountId },
+  });
+  const german = (body: string): object => ({ label: 'Freigabe', body, language: 'de' });
+  const templates = {
+    'approval.request': german(
+      '{{field.Amount}}|{{status}}|{{type}}|{{priority}}|{{assignee}}|{{space}}|{{approvals}} von {{needed}}',
+    ),
+    'approval.request@confluence': german('Version {{version}}'),
+    'approval.approved': german('{{deciders}} haben zugestimmt.'),
+  };
+  accepted(
+    await story.admin('templates/import', { json: JSON.stringify({ baton: 'templates', format: 1, templates }) }),
+  );
+  await story.define('Order', [step(['ben', 'cleo'], { quorum: { type: 'all' } })], { terms: { details: [AMOUNT] } });
+  await story.define('Review', [step(['ben'])]);
+
+  await story.start('Order');
+  expect(story.message('ben').text).toMatch(/4,800\|In review\|\w+\|\w+\|Dev Ellis\|SHOP\|0 von 2/);
+  await story.press('ben', 'approve');
+  await story.press('cleo', 'approve');
+  expect(story.message('ada').text).toContain('Ben Castle und Cleo Dale haben zugestimmt.');
+
+  await story.start('Review', { place: RETURN_POLICY });
+  expect(story.message('ben').text).toMatch(/Version \d/);
 });
 
 it('transfers templates to another site in a definition’s export file, but only on request', async () => {

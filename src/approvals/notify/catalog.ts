@@ -4,34 +4,40 @@ import { variable } from '../../messaging/templates/variables';
 const VARIABLES = {
   definition: variable.text('Name of the definition', 'Launch check'),
   step: variable.text('Name of the step, if there are several', 'Managers'),
-  kind: variable.text('“Approval” or “Vote”', 'Approval'),
+  kind: variable.english('“Approval” or “Vote”', 'Approval'),
   requester: variable.person('The person who requested the approval', 'Ada Brook'),
   approver: variable.person('The approver concerned', 'Ben Castle'),
   person: variable.person('The person whom the message is about', 'Cleo Dale'),
   to: variable.person('The new approver', 'Dev Ellis'),
   moderator: variable.person('The moderator, once all votes are in', 'Ada Brook'),
   deciders: variable.people('The people whose decisions led to the outcome', 'Ben Castle and Cleo Dale'),
-  waiting: variable.text('Approvers who haven’t decided', 'Ben Castle and Cleo Dale'),
-  delegates: variable.text('Their delegates', 'Dev Ellis'),
+  waiting: variable.names('Approvers who haven’t decided', 'Ben Castle and Cleo Dale'),
+  delegates: variable.names('Their delegates', 'Dev Ellis'),
   due: variable.time('The deadline, if there is one'),
   since: variable.time('When the step opened'),
   until: variable.time('When the approval is no longer valid'),
-  progress: variable.text('How far the step is', '1 of 2 approvals'),
-  decided: variable.text('“approved”, “rejected”, “voted” or “abstained”', 'approved'),
-  decisions: variable.text('The latest decisions, a sentence each', 'Ben Castle approved.'),
-  next: variable.text('What the approval waits for, as a sentence', 'Waiting for Cleo Dale.'),
-  outcome: variable.text('The outcome in a few words', 'approved'),
-  result: variable.text('How it ended, a sentence per step', 'Approved by Ben Castle.'),
+  progress: variable.english('How far the step is', '1 of 2 approvals'),
+  decided: variable.english('“approved”, “rejected”, “voted” or “abstained”', 'approved'),
+  decisions: variable.english('The latest decisions, a sentence each', 'Ben Castle approved.'),
+  next: variable.english('What the approval waits for, as a sentence', 'Waiting for Cleo Dale.'),
+  outcome: variable.english('The outcome in a few words', 'approved'),
+  result: variable.english('How it ended, a sentence per step', 'Approved by Ben Castle.'),
   comment: variable.comment('The comment, if one person decided', 'Please tell support before Thursday.'),
   reason: variable.content('The reason that was given', 'You know the checkout best.'),
   question: variable.content('The question of an external approver', 'Does this include shipping?'),
   answer: variable.comment('The answer of the requester', 'Yes, it does.'),
-  changes: variable.content('The parts that changed', 'description'),
-  missing: variable.text('The steps that the approval lacks', 'step “Finance” is now needed'),
+  changes: { ...variable.content('The parts that changed', 'description'), isEnglish: true },
+  missing: variable.english('The steps that the approval lacks', 'step “Finance” is now needed'),
   options: variable.list('The options of a vote', '“Tuesday” or “Thursday”', 'or'),
   tied: variable.list('The options that are tied', '“Tuesday” and “Thursday”'),
-  problem: variable.text('What is wrong, and who can fix it', 'Step Managers has no approvers. An admin can add one.'),
-  why: variable.text('What follows “because”', 'their account is deactivated'),
+  problem: variable.english(
+    'What is wrong, and who can fix it',
+    'Step Managers has no approvers. An admin can add one.',
+  ),
+  why: variable.english('What follows “because”', 'their account is deactivated'),
+  approvals: variable.count('Approvals or votes so far. Empty in emails', 1),
+  needed: variable.count('How many the step needs. Empty in emails', 2),
+  isVote: variable.flag('The step is a vote'),
   again: variable.flag('The step asks again'),
   automatic: variable.flag('The approval started automatically'),
   isRequester: variable.flag('The reader is the requester'),
@@ -39,7 +45,17 @@ const VARIABLES = {
 };
 
 const COMMON = ['definition', 'requester', 'step'] as const;
-const REQUEST_VARIABLES = ['definition', 'requester', 'step', 'kind', 'due', 'since'] as const;
+const REQUEST_VARIABLES = [
+  'definition',
+  'requester',
+  'step',
+  'kind',
+  'isVote',
+  'due',
+  'since',
+  'approvals',
+  'needed',
+] as const;
 const OUTCOME = ['definition', 'requester', 'result', 'deciders'] as const;
 
 const DECIDE = {
@@ -280,7 +296,7 @@ const ENTRIES = {
   'channel-progress': {
     name: 'Progress in the thread',
     reader: 'Channel',
-    variables: [...COMMON, 'decisions', 'progress'],
+    variables: [...COMMON, 'decisions', 'progress', 'approvals', 'needed'],
     label: '',
     body: '{{decisions}}{{^decisions}}A decision no longer counts.{{/decisions}} {{progress}}.',
     only: 'reply',
@@ -555,6 +571,7 @@ const ENTRIES = {
 /** The default texts of all messages about approvals. */
 export const approvalCatalog = defineCatalog('approval', VARIABLES, ENTRIES, {
   isForPages: true,
+  fields: ['priority', 'type', 'status', 'assignee', 'version', 'details'],
   main: {
     request: {
       'request-automatic': 'Automatic start',

@@ -211,7 +211,14 @@ function toView(template: ListedTemplate, texts: SiteTexts, at: Instant): Templa
 }
 
 const toSingleLine = (text: CustomText): string =>
-  [text.label, text.body, text.email && `Email: ${toSingleLine(text.email)}`].filter(Boolean).join(' · ');
+  [
+    text.label,
+    text.body,
+    text.language && `Language: ${text.language}`,
+    text.email && `Email: ${toSingleLine(text.email)}`,
+  ]
+    .filter(Boolean)
+    .join(' · ');
 
 export const templateChangeWords: ChangeDescriber = (event) =>
   changesIn(event).map(({ id, name, before, after }) => {

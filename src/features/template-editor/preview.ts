@@ -5,8 +5,10 @@ import { productOf } from '../../messaging/blocks/elements';
 import type { CustomText, Wording } from '../../messaging/core/wording';
 import type { Template } from '../../messaging/templates/catalog';
 import { type Content, compose, type ReaderContext } from '../../messaging/templates/content';
+import { plainTime } from '../../messaging/templates/language';
 import { conditionsIn } from '../../messaging/templates/lint';
 import { formatPart, formatPhrase, plainFormat } from '../../messaging/templates/phrase';
+import { exampleFields } from '../../messaging/templates/subject-variables';
 import type { Value } from '../../messaging/templates/variables';
 import type { Subject } from '../../site/subjects/core/model';
 import type { MessagePreview, TemplatePreview } from './contract';
@@ -42,6 +44,7 @@ export type Draft = { readonly template: Template; readonly text: CustomText; re
 export function exampleOf(
   template: Template,
   { at, subject = EXAMPLE, excerpt = 'The first lines of the description.', shown = {} }: Scene,
+  text?: CustomText,
 ): Content {
   const values = Object.entries(template.variables).map(([name, { example }], index): [string, Value] => {
     if (!(shown[name] ?? example !== 'flag')) return [name, undefined];
@@ -49,7 +52,15 @@ export function exampleOf(
     return [name, example === 'flag' ? [''] : example];
   });
   const { about = subject, facts, hasExcerpt } = template.example ?? {};
-  return { template, values: Object.fromEntries(values), about, facts, excerpt: hasExcerpt ? excerpt : undefined };
+  const fieldValues = exampleFields(subject, JSON.stringify(text ?? ''));
+  return {
+    template,
+    values: Object.fromEntries(values),
+    fieldValues,
+    about,
+    facts,
+    excerpt: hasExcerpt ? excerpt : undefined,
+  };
 }
 
 /** The label and the body in one line each, for the list of templates. */
@@ -74,9 +85,9 @@ export function surfacesOf({ only }: Template): readonly MessagePreview['surface
 /** Composes a valid text exactly as delivery would. */
 export function previewOf({ template, text, scene }: Draft): TemplatePreview {
   const { id, example } = template;
-  const content = exampleOf(template, scene);
+  const content = exampleOf(template, scene, text);
   const row = exampleRowOf(template);
-  const format = plainFormat(new Map(), formatUtc);
+  const format = plainFormat(new Map(), plainTime);
   const actions = { slack: example?.buttons ?? [], email: [example?.link ?? 'Open in Jira'], comment: [] };
   const sources = [text.label, text.body, text.email?.label, text.email?.body];
   return {

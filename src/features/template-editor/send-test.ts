@@ -15,7 +15,7 @@ export function sendTest(
   to: AccountId,
   { template, text, scene }: Draft,
 ): Promise<readonly TestResult[]> {
-  const example = exampleOf(template, scene);
+  const example = exampleOf(template, scene, text);
   const content = { ...example, facts: [...(example.facts ?? []), NOTE] };
   const reading = { row: exampleRowOf(template), people: new Map(), wording: { [template.id]: text } };
   const prepare = {

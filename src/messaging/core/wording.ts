@@ -2,7 +2,11 @@
 export type TemplateText = { readonly label: string; readonly body: string };
 
 /** A site's replacement for a default text. Email uses the Slack text unless `email` is set. */
-export type CustomText = TemplateText & { readonly email?: TemplateText };
+export type CustomText = TemplateText & {
+  readonly email?: TemplateText;
+  /** A code such as `de`, which decides how variables write lists and dates. Missing for English. */
+  readonly language?: string;
+};
 
 /** A site's custom texts, by template ID. A text for Confluence is stored under `confluenceIdOf`. */
 export type Wording = Readonly<Record<string, CustomText>>;

@@ -7,8 +7,10 @@ import type { DigestContent } from './content';
 export const digestCatalog = defineCatalog(
   'digest',
   {
-    count: variable.text('What is waiting for the reader', '3 approvals and 1 work item'),
-    started: variable.text('The reader’s own requests that are waiting for others', '2 approvals'),
+    count: variable.english('What is waiting for the reader', '3 approvals and 1 work item'),
+    started: variable.english('The reader’s own requests that are waiting for others', '2 approvals'),
+    total: variable.count('How many approvals and work items are waiting for the reader', 4),
+    startedTotal: variable.count('How many of the reader’s requests are waiting for others, if any', 2),
   },
   {
     daily: {
@@ -16,7 +18,7 @@ export const digestCatalog = defineCatalog(
       reader: 'Anyone who turned it on',
       label: 'Waiting for you: {{count}}',
       body: '{{#started}}Waiting for others: {{started}} that you started.{{/started}}',
-      variables: ['count', 'started'],
+      variables: ['count', 'started', 'total', 'startedTotal'],
       example: {
         about: '',
         facts: ['The list of what is waiting follows here.'],
@@ -33,8 +35,16 @@ export const drawOpening = <T>(
   { account, tasks, requests, people, wording }: DigestContent,
   draw: (content: Content, reading: ReaderContext) => T,
 ): T =>
-  draw(digestCatalog.say('daily', { count: countText(tasks) || 'nothing', started: countText(requests) }), {
-    row: { recipient: account },
-    people,
-    wording,
-  });
+  draw(
+    digestCatalog.say('daily', {
+      count: countText(tasks) || 'nothing',
+      started: countText(requests),
+      total: tasks.length,
+      startedTotal: requests.length || undefined,
+    }),
+    {
+      row: { recipient: account },
+      people,
+      wording,
+    },
+  );

@@ -1,5 +1,6 @@
 import type { TemplateText } from '../core/wording';
-import { SUBJECT_VARIABLES, type Value, type Variable } from './variables';
+import { describeFields, type FieldVariable, SUBJECT_VARIABLES } from './subject-variables';
+import type { Value, Variable } from './variables';
 
 type Entry<Name> = TemplateText & {
   /** The name shown in the editor, such as "Request to a delegate". */
@@ -27,6 +28,7 @@ export type Template = Omit<Entry<string>, 'variables'> & {
   readonly id: string;
   readonly variables: Readonly<Record<string, Variable>>;
   readonly isForPages?: boolean;
+  readonly fields?: readonly FieldVariable[];
   /** Set for a main message, which the editor lists first. */
   readonly main?: { readonly rank: number; readonly cases: readonly SpecialCase[] };
 };
@@ -37,6 +39,8 @@ type SpecialCase = { readonly id: string; readonly name: string };
 type Listing<Type extends string> = {
   /** Whether the messages can be about a page, so that Confluence can have its own texts. */
   readonly isForPages?: boolean;
+  /** The field values that the engine supplies with each message about a subject. */
+  readonly fields?: readonly FieldVariable[];
   /** The main messages in the editor's order, each with the short names of its special cases. */
   readonly main?: { readonly [Main in Type]?: { readonly [Case in Type]?: string } };
 };
@@ -61,7 +65,7 @@ export function defineCatalog<V extends Variables, Type extends string>(
   prefix: string,
   variables: V,
   entries: Readonly<Record<Type, Entry<NoInfer<keyof V & string>>>>,
-  { isForPages, main = {} }: Listing<NoInfer<Type>> = {},
+  { isForPages, fields, main = {} }: Listing<NoInfer<Type>> = {},
 ): Catalog<Type, V> {
   function mainOf(type: string): Template['main'] {
     const all = Object.entries<object | undefined>(main);
@@ -74,6 +78,7 @@ export function defineCatalog<V extends Variables, Type extends string>(
     ...entry,
     id: `${prefix}.${type}`,
     isForPages,
+    fields,
     variables: Object.fromEntries(Object.entries(variables).filter(([name]) => entry.variables.includes(name))),
   });
 
@@ -100,10 +105,22 @@ export const hasLabel = ({ only }: Pick<Template, 'only'>): boolean => only !== 
 export const hasSubject = ({ example }: Template): boolean => example?.about === undefined;
 
 /** A flag has no text; it only turns an optional section on or off. */
-export type VariableView = { readonly name: string; readonly description: string; readonly isFlag: boolean };
+export type VariableView = {
+  readonly name: string;
+  readonly description: string;
+  readonly isFlag: boolean;
+  readonly isEnglish: boolean;
+};
 
-/** All variables that a site's text may use. */
-export const variablesOf = (template: Template): readonly VariableView[] =>
-  Object.entries({ ...template.variables, ...(hasSubject(template) ? SUBJECT_VARIABLES : {}) }).map(
-    ([name, { description }]) => ({ name, description, isFlag: template.variables[name]?.example === 'flag' }),
+/** All variables that a site's text may use. A template's own variable hides a general one of the same name. */
+export function variablesOf(template: Template): readonly VariableView[] {
+  const own = Object.entries(template.variables).map(
+    ([name, each]) => [name, { ...each, isFlag: each.example === 'flag' }] as const,
   );
+  const general = hasSubject(template)
+    ? [...Object.entries(SUBJECT_VARIABLES), ...describeFields(template.fields ?? [])]
+    : [];
+  return [...own, ...general.filter(([name]) => !(name in template.variables))].map(
+    ([name, { description, isFlag = false, isEnglish = false }]) => ({ name, description, isFlag, isEnglish }),
+  );
+}

@@ -4,16 +4,20 @@ import type { Subject } from '../../site/subjects/core/model';
 import { hiddenSubject } from '../../site/subjects/core/view';
 import type { Notification } from '../core/model';
 import { accessIn } from '../core/sight';
-import { customTextIn, type Wording } from '../core/wording';
+import { type CustomText, customTextIn, type Wording } from '../core/wording';
 import { hasLabel, type Statement } from './catalog';
 import { fillBody, fillLabel, type Line } from './fill';
+import { listIn, partIn, UNNAMED } from './language';
 import { type Part, type Phrase, phrase } from './phrase';
-import { fullNameOf, SUBJECT_VARIABLES, shortComment, type Value } from './variables';
+import { type FieldValues, fieldEntries, SUBJECT_VARIABLES } from './subject-variables';
+import { fullNameOf, shortComment, type Value } from './variables';
 
 /** The content of a message, before it is rendered for Slack, email or a comment. All strings are plain text. */
 export type Content = Statement & {
   /** Shown after the label: the subject, or another name such as that of a schedule. */
   readonly about?: Subject | string;
+  /** The values of the variables for the subject's fields. */
+  readonly fieldValues?: FieldValues;
   /** Fixed lines after the body, which sites can't customize. */
   readonly notes?: readonly Phrase[];
   /** Further lines that quote the subject. Channels, comments and people without an account never get them. */
@@ -55,29 +59,42 @@ type Visibility = {
   readonly content: boolean;
   readonly comment: boolean;
   readonly quotes: boolean;
-  readonly shown: (parts: Phrase) => Phrase;
+  /** The subject's address and space. */
+  readonly place: boolean;
+  /** Replaces the address of an external approver in a channel. */
+  readonly shown: (parts: Phrase, standIn?: string) => Phrase;
 };
 
-export function compose(
-  content: Content,
-  { row, wording, commentsInChannels }: Omit<ReaderContext, 'people'>,
-  surface: Surface,
-): Composed {
+type Reading = Omit<ReaderContext, 'people'> & Partial<Pick<ReaderContext, 'people'>>;
+
+/** The site's own text for a message, if it has one. */
+export const customTextFor = ({ template, about }: Content, wording: Wording | undefined): CustomText | undefined =>
+  customTextIn(wording, template.id, typeof about === 'object' && about.kind === 'page');
+
+export function compose(content: Content, reading: Reading, surface: Surface): Composed {
+  const { row, wording, commentsInChannels } = reading;
   const { template, notes = [], quotes = [], excerpt = '', list = [], facts = [], details = [] } = content;
+  const custom = customTextFor(content, wording);
+  const language = custom?.language;
   const visibility = visibilityFor(row, surface, commentsInChannels);
   const { shown } = visibility;
   const about =
     typeof content.about === 'object' && !visibility.content
       ? hiddenSubject(content.about, accessIn(row))
       : content.about;
-  const values = valuesOf({ ...content, about }, visibility);
-  const custom = customTextIn(wording, template.id, typeof about === 'object' && about.kind === 'page');
+  const plainValues = valuesOf({ ...content, about }, visibility, language);
+  const values = inLanguage(plainValues, reading, language, surface === 'slack');
   const { label, body } = (surface === 'email' ? custom?.email : undefined) ?? custom ?? template;
   const lines = fillBody(body, values);
   // Fall back to the default if a reply or comment turns out empty, because products reject an empty body.
   const bodyLines = lines.length > 0 || hasLabel(template) ? lines : fillBody(template.body, values);
   return {
-    headline: hasLabel(template) ? headlineOf(fillLabel(label, values), about) : [],
+    headline: hasLabel(template)
+      ? headlineOf(
+          fillLabel(label, inLanguage(plainValues, reading, language, false)),
+          isUnnamed(about, visibility, language) ? '' : about,
+        )
+      : [],
     body: [
       ...bodyLines,
       ...[...notes, ...(visibility.quotes ? quotes : [])].map((note) => shown(note).map((part) => ({ part }))),
@@ -101,19 +118,45 @@ function visibilityFor(
     content: !hidden,
     comment: !hidden && (!isChannel || commentsInChannels) && surface !== 'comment',
     quotes: !hidden && surface !== 'comment' && recipient !== undefined && !isExternal(recipient),
-    shown: (parts) => (isChannel ? parts.map(withoutAddress) : parts),
+    place: !hidden && (recipient === undefined || !isExternal(recipient)),
+    shown: (parts, standIn = 'an external approver') =>
+      isChannel ? parts.map((part) => (isAddress(part) ? standIn : part)) : parts,
   };
 }
 
-function valuesOf({ template, values, about }: Content, visibility: Visibility): ReadonlyMap<string, Value> {
+type Values = ReadonlyMap<string, Value>;
+
+/** The stand-in for a hidden subject's name is English, so a text in another language goes without it. */
+const isUnnamed = (about: Content['about'], visibility: Visibility, language: string | undefined): boolean =>
+  typeof about === 'object' && !visibility.content && language !== undefined;
+
+function subjectValues(subject: Subject, visibility: Visibility, language: string | undefined): Values {
   const all = new Map<string, Value>();
-  if (typeof about === 'object') {
-    for (const [name, { of }] of Object.entries(SUBJECT_VARIABLES)) all.set(name, [of(about)]);
-  }
-  for (const [name, { reveals }] of Object.entries(template.variables)) {
-    if (reveals === undefined || visibility[reveals]) all.set(name, visibility.shown(values[name] ?? []));
+  for (const [name, { of, reveals }] of Object.entries(SUBJECT_VARIABLES)) {
+    const text = reveals === 'name' && isUnnamed(subject, visibility, language) ? UNNAMED : of(subject);
+    if (text !== undefined && (reveals !== 'place' || visibility.place)) all.set(name, [text]);
   }
   return all;
+}
+
+function valuesOf(content: Content, visibility: Visibility, language: string | undefined): Values {
+  const { template, values, about, fieldValues = {} } = content;
+  const own = Object.entries(template.variables).map(([name, { reveals, isList }]): [string, Value] => {
+    const value = reveals === undefined || visibility[reveals] ? (values[name] ?? []) : [];
+    if (language === undefined) return [name, visibility.shown(value)];
+    return [name, visibility.shown(isList ? listIn(language, value) : value, UNNAMED)];
+  });
+  return new Map([
+    ...(typeof about === 'object' ? subjectValues(about, visibility, language) : []),
+    ...(visibility.quotes ? fieldEntries(fieldValues) : []),
+    ...own,
+  ]);
+}
+
+function inLanguage(values: Values, reading: Reading, language: string | undefined, isRichText: boolean): Values {
+  if (language === undefined) return values;
+  const translate = (part: Part): Part => partIn({ ...reading, language, isRichText }, part);
+  return new Map([...values].map(([name, value]) => [name, value?.map(translate)]));
 }
 
 function headlineOf(label: Phrase, about: Content['about'] = ''): Phrase {
@@ -121,8 +164,8 @@ function headlineOf(label: Phrase, about: Content['about'] = ''): Phrase {
   return phrase`${label}${label.length > 0 && name !== '' ? ': ' : ''}${name}`;
 }
 
-const withoutAddress = (part: Part): Part =>
-  typeof part === 'object' && 'person' in part && isExternal(toPersonId(part.person)) ? 'an external approver' : part;
+const isAddress = (part: Part): boolean =>
+  typeof part === 'object' && 'person' in part && isExternal(toPersonId(part.person));
 
 /** All parts that the content can show, regardless of which variables its template uses. */
 export const partsIn = ({ values, notes = [], quotes = [], list = [], facts = [], details = [] }: Content): Phrase =>

@@ -3,7 +3,9 @@ import { checkLength, checkText, type Faults, faultIf } from '../../base/shared/
 import type { CustomText, TemplateText } from '../core/wording';
 import { hasLabel, type Template, variablesOf } from './catalog';
 import { outlineOf, tokensOf } from './fill';
+import { isLanguage } from './language';
 import { labelMarkupProblem, markupProblem } from './markup-problems';
+import { isNamedField } from './subject-variables';
 import type { Value } from './variables';
 
 /** A Slack header is limited to 150 characters, and the label must leave room for the subject. */
@@ -11,7 +13,7 @@ const MAX_LABEL_CHARS = 80;
 const MAX_SOURCE_CHARS = 1_500;
 
 /** Returns the first problem found in each field. */
-export function lint(template: Template, { email, ...text }: CustomText): Faults {
+export function lint(template: Template, { email, language, ...text }: CustomText): Faults {
   const ofEmail = email === undefined ? [] : lintText(template, email);
   return [
     ...lintText(template, text),
@@ -20,6 +22,7 @@ export function lint(template: Template, { email, ...text }: CustomText): Faults
       'email',
       'must be left out: this template has one text',
     ),
+    ...faultIf(language !== undefined && !isLanguage(language), 'language', 'must be a language code, such as “de”'),
     ...ofEmail.map(({ field, problem }) => ({ field: `email.${field}`, problem })),
   ];
 }
@@ -62,7 +65,8 @@ function syntaxProblem(source: string, names: readonly string[]): string | undef
 function tokenProblem([type, value]: TemplateSpans[number], names: readonly string[]): string | undefined {
   if (type === '!') return undefined;
   if (type === '>' || type === '=') return `can’t use {{${type}…}}`;
-  if (type !== 'text') return names.includes(value) ? undefined : `has the unknown variable {{${value}}}`;
+  const isKnown = names.includes(value) || (isNamedField(value) && names.some(isNamedField));
+  if (type !== 'text') return isKnown ? undefined : `has the unknown variable {{${value}}}`;
   const single = names.find((name) => value.includes(`{${name}}`));
   return single && `needs two braces on each side: {{${single}}}`;
 }
@@ -82,7 +86,9 @@ function firstProblem(
   const conditions = conditionsIn(source);
   return [[], conditions, ...conditions.map((name) => [name])]
     .map((missing: readonly string[]) => {
-      const values = new Map(names.map((name): [string, Value] => [name, missing.includes(name) ? [] : ['']]));
+      const values = new Map(
+        [...names, ...conditions].map((name): [string, Value] => [name, missing.includes(name) ? [] : ['']]),
+      );
       return problemOf(outlineOf(source, values).markup);
     })
     .find(Boolean);

@@ -1,8 +1,9 @@
 import type { Directory } from '../../site/people/directory';
 import { peopleInWorkspace } from '../blocks/elements';
 import type { RenderContext } from '../core/notifier';
-import { type Content, partsIn } from './content';
+import { type Content, customTextFor, partsIn } from './content';
 import { accountsNamed } from './phrase';
+import { fieldEntries } from './subject-variables';
 
 /** Looks up the people named in the content, unless delivery has already loaded them. */
 export async function withNamedPeople(
@@ -11,7 +12,10 @@ export async function withNamedPeople(
   context: RenderContext,
 ): Promise<RenderContext> {
   const { row, people } = context;
-  const missing = [...new Set(accountsNamed(partsIn(content)))].filter((id) => !people.has(id));
+  // No default text uses the field variables, so the people in them cost a lookup only with a site's own text.
+  const fields = customTextFor(content, context.wording) ? fieldEntries(content.fieldValues ?? {}) : [];
+  const parts = [...partsIn(content), ...fields.flatMap(([, value]) => value ?? [])];
+  const missing = [...new Set(accountsNamed(parts))].filter((id) => !people.has(id));
   if (missing.length === 0) return context;
   const found = await directory.find(missing, row.slack?.team);
   context.onNamed?.(found);

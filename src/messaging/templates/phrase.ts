@@ -3,7 +3,7 @@ import type { People } from '../../site/people/core/model';
 import { spokenName } from '../blocks/elements';
 import type { Sentence } from '../core/inbox';
 
-export type Part = string | { readonly person: string } | { readonly at: Instant };
+export type Part = string | { readonly person: string } | { readonly at: Instant; readonly slackFormat?: string };
 
 /** Plain text with people and times, which each surface formats in its own way. */
 export type Phrase = readonly Part[];
@@ -19,12 +19,12 @@ export const joined = (phrases: readonly Phrase[], separator: string): Phrase =>
 export type Format<T = string> = {
   text(text: string): T;
   person(id: PersonId): T;
-  time(at: Instant): T;
+  time(at: Instant, slackFormat?: string): T;
 };
 
 export function formatPart<T>(part: Part, format: Format<T>): T {
   if (typeof part === 'string') return format.text(part);
-  return 'person' in part ? format.person(toPersonId(part.person)) : format.time(part.at);
+  return 'person' in part ? format.person(toPersonId(part.person)) : format.time(part.at, part.slackFormat);
 }
 
 export const formatPhrase = (parts: Phrase, format: Format): string =>

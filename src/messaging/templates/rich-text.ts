@@ -1,10 +1,10 @@
 import type { RichTextBlock, RichTextElement, RichTextLink, RichTextSection, RichTextText } from '@slack/types';
 import { isExternal } from '../../base/shared/brand';
-import { formatUtc } from '../../base/time/instant';
 import type { People } from '../../site/people/core/model';
 import { dateElement } from '../blocks/elements';
 import { clip } from '../blocks/limits';
 import { type Line, paragraphsOf, type Span } from './fill';
+import { plainTime } from './language';
 import { formatPart, nameIn, plainFormat } from './phrase';
 
 /** The length that a mention, emoji or date is assumed to add to a message. */
@@ -46,7 +46,7 @@ export const lengthOf = (line: Line, people: People): number =>
     0,
   );
 
-const wordsOf = ({ part }: Span, people: People): string => formatPart(part, plainFormat(people, formatUtc));
+const wordsOf = ({ part }: Span, people: People): string => formatPart(part, plainFormat(people, plainTime));
 
 /** Joins the parts of a link or of styled text. Slack would draw a box around each part of inline code. */
 function elementsOf(spans: Line, people: People): readonly RichTextElement[] {

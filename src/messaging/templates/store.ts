@@ -12,7 +12,11 @@ export const MAX_WORDING_BYTES = 80_000;
 const KEPT_REVISIONS = 10;
 
 const text = { label: z.string(), body: z.string() };
-export const customText = z.strictObject({ ...text, email: z.optional(z.strictObject(text)) });
+export const customText = z.strictObject({
+  ...text,
+  email: z.optional(z.strictObject(text)),
+  language: z.optional(z.string().check(z.maxLength(35))),
+});
 
 const siteTexts = z.object({
   v: z.literal(1),
@@ -60,7 +64,11 @@ export const changesIn = (event: AuditEntry['event']): readonly Change[] =>
   changed.safeParse(event).data?.changes ?? [];
 
 export const isSameText = (one: CustomText | undefined, other: CustomText | undefined): boolean =>
-  one === other || (one?.label === other?.label && one?.body === other?.body && isSameText(one?.email, other?.email));
+  one === other ||
+  (one?.label === other?.label &&
+    one?.body === other?.body &&
+    one?.language === other?.language &&
+    isSameText(one?.email, other?.email));
 
 /**
  * Reads the wording from values loaded with `WORDING`. Falls back to the default texts, which are better than no

@@ -2,7 +2,6 @@ import type { Instant, PersonId } from '../../base/shared/brand';
 import { listParts } from '../../base/shared/format';
 import { oneLine } from '../../clients/mail/text';
 import type { Subject } from '../../site/subjects/core/model';
-import { productOf, shortNameOf } from '../blocks/elements';
 import { clip } from '../blocks/limits';
 import { type Phrase, phrase } from './phrase';
 
@@ -19,6 +18,10 @@ export type Variable<T = never> = {
    * subject, and in channels unless the site allows it.
    */
   readonly reveals?: 'content' | 'comment';
+  /** The value has words of Baton's own, which stay English in a text in another language. */
+  readonly isEnglish?: boolean;
+  /** The value lists people or quoted names, joined in the text's language. */
+  readonly isList?: boolean;
   readonly toPhrase: (value: T) => Phrase;
 };
 
@@ -39,6 +42,8 @@ function formatList(all: readonly Phrase[], rest: string, conjunction?: 'and' | 
   return listParts(shown, { conjunction, serialComma: false }).flat();
 }
 
+const exampleList = (example: string): Phrase => example.split(/( and | or )/);
+
 const text = (description: string, example: string): Variable<string | Phrase> => ({
   description,
   example: [example],
@@ -47,6 +52,22 @@ const text = (description: string, example: string): Variable<string | Phrase> =
 
 export const variable = {
   text,
+  /** Words or sentences that Baton writes. */
+  english: (description: string, example: string): Variable<string | Phrase> => ({
+    ...text(description, example),
+    isEnglish: true,
+  }),
+  /** A list of people that the engine has already joined and shortened. */
+  names: (description: string, example: string): Variable<string | Phrase> => ({
+    ...text(description, example),
+    example: exampleList(example),
+    isList: true,
+  }),
+  count: (description: string, example: number): Variable<number> => ({
+    description,
+    example: [`${example}`],
+    toPhrase: (count) => [`${count}`],
+  }),
   /** Text from or about the subject. */
   content: (description: string, example: string): Variable<string | Phrase> => ({
     ...text(description, example),
@@ -66,13 +87,15 @@ export const variable = {
   }),
   people: (description: string, example: string): Variable<readonly PersonOrPhrase[]> => ({
     description,
-    example: [example],
+    example: exampleList(example),
+    isList: true,
     toPhrase: (all) => formatList(all.map(personPhrase), 'others'),
   }),
   /** A list of names, each in quotes. */
   list: (description: string, example: string, conjunction: 'and' | 'or' = 'and'): Variable<readonly string[]> => ({
     description,
-    example: [example],
+    example: exampleList(example),
+    isList: true,
     toPhrase: (all) =>
       formatList(
         all.map((each) => [`“${each}”`]),
@@ -90,11 +113,3 @@ export const variable = {
 };
 
 export const fullNameOf = ({ key, title }: Pick<Subject, 'key' | 'title'>): string => `${key} ${title}`.trim();
-
-/** The variables available in every template about a work item or page. */
-export const SUBJECT_VARIABLES: Readonly<Record<string, { description: string; of: (subject: Subject) => string }>> = {
-  subject: { description: 'Key and summary, or the page’s title', of: fullNameOf },
-  name: { description: 'Key, or the page’s title in quotes', of: shortNameOf },
-  item: { description: '“work item” or “page”', of: ({ kind }) => (kind === 'page' ? 'page' : 'work item') },
-  product: { description: '“Jira” or “Confluence”', of: productOf },
-};

@@ -121,6 +121,10 @@ async function send(template: Template, subject: Subject, after?: CustomText): P
   return arrived;
 }
 
+/** Leaves out field values, which depend on the reader and the kind of subject. `variables.test.ts` covers them. */
+const alwaysFilled = (template: Template): readonly string[] =>
+  variablesOf({ ...template, fields: [] }).flatMap(({ name, isFlag }) => (isFlag ? [] : [name]));
+
 it('gives each template its own id and name', () => {
   expect(new Set(TEMPLATES.map(({ id }) => id)).size).toBe(TEMPLATES.length);
   expect(new Set(TEMPLATES.map(({ group, name }) => `${group} ${name}`)).size).toBe(TEMPLATES.length);
@@ -145,7 +149,7 @@ describe.each(TEMPLATES)('$id', (template) => {
   });
 
   it.each(subjects)('is delivered for a $kind with a custom text that uses every variable', async (subject) => {
-    const names = variablesOf(template).flatMap(({ name, isFlag }) => (isFlag ? [] : [name]));
+    const names = alwaysFilled(template);
     const changed = {
       label: 'Hinweis',
       body: `*Bitte lesen* ${names.map((name) => `${name}({{${name}}})`).join(' ')}`,

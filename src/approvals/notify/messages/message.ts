@@ -8,11 +8,13 @@ import type { Change } from '../../../site/subjects/core/model';
 import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import type { FieldNames } from '../../../site/subjects/field-names';
 import type { Approval, Step } from '../../core/model';
+import { tally } from '../../core/quorum';
 import type { DecidedApprover } from '../../core/steps';
 import { DECIDED, decidedText } from '../../core/words';
 import type { Offers } from '../../slack/buttons';
 import { approvalCatalog, type MessageType, type Values } from '../catalog';
 import { progressText, tallyText } from '../words/status';
+import { detailsFor } from './details';
 
 /**
  * The data that a message is built from. A planned row that isn't stored yet is enough to find out who the message
@@ -34,10 +36,14 @@ export type Source = {
 /** A message's content, independent of where it is shown, and the actions that it offers the reader. */
 export type ApprovalMessage = Content & { readonly offers?: Offers };
 
-export function say({ approval, row }: Source, type: MessageType, values: Values = {}): ApprovalMessage {
+export function say({ approval, row, isEmail }: Source, type: MessageType, values: Values = {}): ApprovalMessage {
   const { definition, requester, steps, subject } = approval;
   const step = steps[row.step];
+  const counts = step === undefined || isEmail ? undefined : tally(step);
   const common: Values = {
+    isVote: step?.vote !== undefined,
+    approvals: counts?.approved,
+    needed: counts?.needed,
     definition: definition.name,
     requester,
     step: steps.length > 1 ? step?.name : undefined,
@@ -45,7 +51,14 @@ export function say({ approval, row }: Source, type: MessageType, values: Values
     due: step?.status === 'open' ? step.clock?.dueAt : undefined,
     since: step?.status === 'open' ? step.openedAt : undefined,
   };
-  return { ...approvalCatalog.say(type, { ...common, ...values }), about: subject, facts: [definition.name] };
+  const { version } = approval.basis;
+  const fieldValues = { ...detailsFor(approval, row), version: version === undefined ? undefined : [`${version}`] };
+  return {
+    ...approvalCatalog.say(type, { ...common, ...values }),
+    about: subject,
+    fieldValues,
+    facts: [definition.name],
+  };
 }
 
 export function stepFacts({ approval: { definition, steps }, row, isEmail }: Source): readonly string[] {

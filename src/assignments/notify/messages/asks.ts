@@ -52,7 +52,13 @@ export function askContent(assignment: Assignment, ask: Pick<Ask, 'kind' | 'roun
     const statement = say('suggestion', { pool, to: phase.to, why: WHY[phase.why].they, due: phase.until });
     return { ...statement, facts: [pool], buttons: ['confirm', 'choose-other'] };
   }
-  const statement = say('escalation', { pool, problem: escalationText(assignment), next: remedyText(assignment) });
+  const statement = say('escalation', {
+    pool,
+    problem: escalationText(assignment),
+    next: remedyText(assignment),
+    allBusy: assignment.escalation?.because === 'unavailable',
+    noneAccepted: assignment.escalation?.because === 'not-accepted',
+  });
   return { ...statement, facts: [pool], buttons: ['assign', 'take-over'] };
 }
 

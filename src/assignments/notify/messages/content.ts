@@ -16,7 +16,9 @@ export type WorkContent<ButtonId extends string = AssignmentButtonId> = Content 
 export function about(assignment: View<Assignment>, statement: WorkContent): WorkContent {
   const subject = subjectIn(assignment);
   const link = assignment.closed?.isDeleted ? undefined : { url: subject.url, name: subject.key || subject.title };
-  return { ...statement, about: subject, link };
+  const { assignee } = assignment.item;
+  const fieldValues = { assignee: assignee && [{ person: assignee }] };
+  return { ...statement, about: subject, fieldValues, link };
 }
 
 /** The message for a reader whose access Jira denies or doesn't confirm. */

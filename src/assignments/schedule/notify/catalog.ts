@@ -6,11 +6,14 @@ const VARIABLES = {
   next: variable.person('Who is on call next', 'Ben Castle'),
   from: variable.time('When it starts'),
   until: variable.time('When it ends'),
-  inReturn: variable.text('The shift offered in return', 'Oct 19, 9:00 AM to Oct 20, 9:00 AM'),
-  changes: variable.text('The changed shifts, a line each', 'You’re on call from Oct 19, 9:00 AM to Oct 20, 9:00 AM.'),
-  gaps: variable.text('The gaps, a line each', 'Oct 19, 9:00 AM to Oct 20, 9:00 AM is not covered.'),
+  inReturn: variable.english('The shift offered in return', 'Oct 19, 9:00 AM to Oct 20, 9:00 AM'),
+  changes: variable.english(
+    'The changed shifts, a line each',
+    'You’re on call from Oct 19, 9:00 AM to Oct 20, 9:00 AM.',
+  ),
+  gaps: variable.english('The gaps, a line each', 'Oct 19, 9:00 AM to Oct 20, 9:00 AM is not covered.'),
   more: variable.text('How many more aren’t listed', '2'),
-  outcome: variable.text('How the swap ended, as a title', 'Swap cancelled'),
+  outcome: variable.english('How the swap ended, as a title', 'Swap cancelled'),
 };
 
 const OPEN = { about: 'Support', buttons: ['Open in Jira'] };

@@ -80,6 +80,11 @@ export const templatesTexts = {
     markup:
       'Format it as in Slack: *bold*, _italic_, `code`, > quote, :warning:, @here and <https://example.com|links>.',
     ownEmail: 'Use a different text in email',
+    language: 'Language of this text',
+    languageHint: 'Variables write lists and dates in this language. Buttons and small print stay in English.',
+    inEnglish: 'In English',
+    fieldAccess:
+      'Field values are empty in channels and comments, for external approvers, and for readers without access.',
     variables: 'Variables',
     labels: {
       label: 'Title',

@@ -1,8 +1,10 @@
 import { Checkbox } from '@atlaskit/checkbox';
+import Lozenge from '@atlaskit/lozenge';
 import { type ComponentProps, type ReactElement, useRef } from 'react';
 import { flushSync } from 'react-dom';
 import type { CustomText, Fault, TemplateView } from '../../../../../src/app/contract';
 import { templatesTexts } from '../../texts/templates';
+import { type Option, SelectField } from '../../ui/field';
 import { TextAreaField } from '../../ui/text-area-field';
 import { TextField } from '../../ui/text-field';
 import styles from './templates.module.css';
@@ -23,6 +25,16 @@ type InputProps = Required<Pick<ComponentProps<typeof TextField>, 'id' | 'label'
 };
 
 export const inputId = (path: Path): string => `template-${path}`;
+
+/** Common languages. An imported file can name any other. */
+const LANGUAGES = 'cs da de en es et fi fr hu is it ja ko nb nl pl pt ro ru sk sv th tr uk vi zh'.split(' ');
+
+function languageOptions(): Option[] {
+  const names = new Intl.DisplayNames('en', { type: 'language' });
+  return LANGUAGES.map((value) => ({ value, label: names.of(value) ?? value })).sort((one, other) =>
+    one.label.localeCompare(other.label),
+  );
+}
 
 function withValue(text: CustomText, path: Path, value: string): CustomText {
   const [, ofEmail] = path.split('.');
@@ -61,7 +73,7 @@ export function Fields({ template, text, faults, onChange }: Props): ReactElemen
 
   function toggleEmail(): void {
     focused.current = 'body';
-    onChange(email === undefined ? { ...shared, email: shared } : shared);
+    onChange(email === undefined ? { ...shared, email: { label: text.label, body: text.body } } : shared);
   }
 
   return (
@@ -79,16 +91,27 @@ export function Fields({ template, text, faults, onChange }: Props): ReactElemen
           <TextAreaField {...propsOf('email.body')} minimumRows={4} value={email.body} />
         </>
       )}
-      {template.variables.length === 0 ? null : <Variables variables={template.variables} insert={insert} />}
+      <SelectField
+        label={texts.language}
+        hint={texts.languageHint}
+        options={languageOptions()}
+        value={text.language ?? 'en'}
+        unlisted={text.language}
+        onChange={(language) => onChange({ ...text, language: language === 'en' ? undefined : language })}
+      />
+      {template.variables.length === 0 ? null : (
+        <Variables variables={template.variables} isEnglish={text.language === undefined} insert={insert} />
+      )}
     </>
   );
 }
 
 type VariablesProps = Pick<TemplateView, 'variables'> & {
+  isEnglish: boolean;
   insert: (variable: TemplateView['variables'][number]) => void;
 };
 
-function Variables({ variables, insert }: VariablesProps): ReactElement {
+function Variables({ variables, isEnglish, insert }: VariablesProps): ReactElement {
   const example = variables.find(({ name }) => name === 'due')?.name ?? variables[0]?.name;
   return (
     <section className={styles.variables} aria-label={texts.variables}>
@@ -105,10 +128,13 @@ function Variables({ variables, insert }: VariablesProps): ReactElement {
             >
               <code>{`{{${variable.isFlag ? '#' : ''}${variable.name}}}`}</code>
             </button>
-            <span className="secondary">{variable.description}</span>
+            <span className="secondary">
+              {variable.description} {variable.isEnglish && !isEnglish && <Lozenge>{texts.inEnglish}</Lozenge>}
+            </span>
           </li>
         ))}
       </ul>
+      {variables.some(({ name }) => name === 'assignee') && <p className="subtle">{texts.fieldAccess}</p>}
     </section>
   );
 }

@@ -1,0 +1,65 @@
+import { type Instant, isExternal, type PersonId, toPersonId } from '../../base/shared/brand';
+import { formatUtc } from '../../base/time/instant';
+import type { People } from '../../site/people/core/model';
+import { dateElement } from '../blocks/elements';
+import type { Format, Part, Phrase } from './phrase';
+
+// Keeps English out of the values in a text that the site wrote in another language.
+
+/** Stands for a name that is unknown or withheld. Unlike "a colleague", it fits every language. */
+export const UNNAMED = '…';
+
+const NUMERIC_SLACK_DATE = '{date_num} {time}';
+
+export function isLanguage(tag: string): boolean {
+  try {
+    return Intl.DateTimeFormat.supportedLocalesOf(tag).length > 0;
+  } catch (error) {
+    if (error instanceof RangeError) return false;
+    throw error;
+  }
+}
+
+function conjunctionIn(language: string, type: 'conjunction' | 'disjunction'): string {
+  const parts = new Intl.ListFormat(language, { type }).formatToParts(['a', 'b']);
+  return parts.find((part) => part.type === 'literal')?.value ?? ', ';
+}
+
+/**
+ * Translates the words that join a list, and shortens "4 others" to "+4". The items themselves are people or quoted
+ * names, so they can't be mistaken for either.
+ */
+export const listIn = (language: string, list: Phrase): Phrase =>
+  list.map((part) => {
+    if (typeof part !== 'string') return part;
+    if (part === ' and ') return conjunctionIn(language, 'conjunction');
+    if (part === ' or ') return conjunctionIn(language, 'disjunction');
+    return part.replace(/^(\d+) [a-z ]+$/, '+$1');
+  });
+
+type Setting = {
+  readonly language: string;
+  readonly timeZone?: string;
+  readonly people?: People;
+  /** True in the body of a Slack message, where Slack shows mentions, and times in each reader's zone. */
+  readonly isRichText: boolean;
+};
+
+const timeIn = ({ language, timeZone = 'UTC' }: Setting, at: Instant): string =>
+  `${new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short', timeZone }).format(at)} ${timeZone}`;
+
+function isNamed({ people, isRichText }: Setting, id: PersonId): boolean {
+  if (isExternal(id)) return true;
+  const person = people?.get(id);
+  return Boolean(person?.name) || (isRichText && person?.slack.type === 'user');
+}
+
+export function partIn(setting: Setting, part: Part): Part {
+  if (typeof part === 'string') return part;
+  if ('person' in part) return isNamed(setting, toPersonId(part.person)) ? part : UNNAMED;
+  return setting.isRichText ? { ...part, slackFormat: NUMERIC_SLACK_DATE } : timeIn(setting, part.at);
+}
+
+/** A time in a Slack message where Slack can't format it, such as in the text of a link. */
+export const plainTime: Format['time'] = (at, slackFormat) =>
+  slackFormat === undefined ? formatUtc(at) : (dateElement(at).fallback ?? '');

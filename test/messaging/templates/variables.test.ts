@@ -1,0 +1,108 @@
+import { describe, expect, it } from 'vitest';
+import { approvalCatalog } from '../../../src/approvals/notify/catalog';
+import { drawComment } from '../../../src/messaging/templates/comment';
+import type { Content, ReaderContext } from '../../../src/messaging/templates/content';
+import { lint } from '../../../src/messaging/templates/lint';
+import { drawMail } from '../../../src/messaging/templates/mail';
+import { drawSlack } from '../../../src/messaging/templates/slack';
+import { ADA, BEN, crowd, EVE, personInSlack, workItem } from '../../support/builders';
+import { START } from '../../support/fake-ports';
+import { errands } from './given-catalog';
+
+const about = workItem({ container: 'MERGE', url: 'https://site.example/browse/SHOP-1' });
+const people = new Map([ADA, BEN].map((id) => [id, { ...personInSlack(id), name: id.toUpperCase() }]));
+
+const reading = (body: string, row: ReaderContext['row'] = { recipient: BEN }, language?: string): ReaderContext => ({
+  row,
+  people,
+  wording: { 'errand.request': { label: 'Auftrag', body, language } },
+});
+const errand = (values: Parameters<typeof errands.say>[1] = {}): Content => ({
+  ...errands.say('request', values),
+  about,
+  fieldValues: {
+    priority: ['secret-priority'],
+    assignee: [{ person: ADA }],
+    version: ['secret-version'],
+    fields: [{ id: 'customfield_1', name: 'Net amount', value: ['secret-amount'] }],
+  },
+});
+
+describe('field variables', () => {
+  const body = '{{priority}} {{assignee}} {{version}} {{field.Net amount}} {{field.customfield_1}}.\n{{details}}';
+
+  it('shows the values to a reader with access, by a field’s name or ID', () => {
+    const { text } = drawMail(errand(), reading(body));
+    expect(text).toContain('secret-priority ADA secret-version secret-amount secret-amount.');
+    expect(text).toContain('Net amount: secret-amount');
+  });
+
+  it.each([
+    ['a channel', {}],
+    ['a reader without access', { recipient: BEN, hidden: true }],
+    ['a reader whose access is unknown', { recipient: BEN, hidden: true, isAccessUnknown: true }],
+    ['an external approver', { recipient: EVE }],
+  ])('shows no value to %s', (_, row) => {
+    const sent = [drawSlack, drawMail].map((draw) => draw(errand(), reading(body, row)));
+    expect(JSON.stringify(sent)).not.toMatch(/secret|ADA|Net amount/);
+  });
+
+  it('shows no value in a comment', () => {
+    expect(JSON.stringify(drawComment(errand(), reading(body)))).not.toMatch(/secret|ADA/);
+  });
+
+  it('accepts any field’s name, but only in templates that have details', () => {
+    const text = { label: 'Bitte', body: '{{#field.Net amount}}*{{field.Net amount}}*{{/field.Net amount}}' };
+    expect(lint(approvalCatalog.say('request').template, text)).toEqual([]);
+    expect(lint(errand().template, text)).toMatchObject([{ problem: expect.stringContaining('unknown variable') }]);
+  });
+});
+
+describe('the address and the space', () => {
+  const body = '<{{url}}|Open> in {{space}}';
+
+  it.each([{ recipient: BEN }, {}])('links to the subject for the row %o', (row) => {
+    const sent = JSON.stringify(drawSlack(errand(), reading(body, row)).blocks);
+    expect(sent).toContain(`"url":"${about.url}","text":"Open"`);
+    expect(sent).toContain('MERGE');
+  });
+
+  it.each([{ recipient: BEN, hidden: true }, { recipient: EVE }])('leaves both out for the row %o', (row) => {
+    expect(JSON.stringify(drawSlack(errand(), reading(body, row)))).not.toMatch(/site\.example|MERGE/);
+  });
+});
+
+describe('a text in another language', () => {
+  it.each([
+    ['de', [ADA, BEN], 'ADA und BEN'],
+    ['fr', [ADA, BEN], 'ADA et BEN'],
+    ['de', [ADA, BEN, ...crowd(5)], 'ADA, BEN, … und +4'],
+  ])('joins people in %s without English words', (language, helpers, expected) => {
+    expect(drawMail(errand({ helpers }), reading('{{helpers}}', undefined, language)).text).toContain(expected);
+  });
+
+  it('leaves a value alone that only looks like part of a list', () => {
+    expect(drawMail(errand({ task: '4 others' }), reading('{{task}}', undefined, 'de')).text).toContain('4 others');
+  });
+
+  it('writes dates in the language in email, and in digits in Slack', () => {
+    const [content, german] = [errand({ due: START }), reading('bis {{due}} <{{url}}|am {{due}}>', undefined, 'de')];
+    expect(drawMail(content, { ...german, timeZone: 'Europe/Berlin' }).text).toMatch(
+      /bis \d\d\.\d\d\.\d{4}, \d\d:\d\d Europe\/Berlin/,
+    );
+    expect(JSON.stringify(drawSlack(content, german))).toMatch(/\{date_num\}/);
+    expect(JSON.stringify(drawSlack(content, german))).not.toMatch(/pretty|[A-Z][a-z]{2} \d{4}/);
+  });
+
+  it('has no English stand-in for a hidden subject or an external approver', () => {
+    const hidden = drawSlack(errand(), reading('{{name}} {{subject}}', { recipient: BEN, hidden: true }, 'de'));
+    const channel = drawSlack(errand({ requester: EVE }), reading('{{requester}}', {}, 'de'));
+    expect(JSON.stringify([hidden, channel])).not.toMatch(/work item|external|eve@/);
+  });
+
+  it.each(['', 'not a language', 'zz'])('refuses the language "%s"', (language) => {
+    expect(lint(errand().template, { label: 'Auftrag', body: 'Bitte', language })).toMatchObject([
+      { field: 'language' },
+    ]);
+  });
+});
