@@ -6,8 +6,8 @@ export const LIMITS = {
   buttonValue: 2_000,
   menuOptions: 5,
   blocks: 50,
-  /** Slack refuses about 12,000 characters in all blocks together. https://github.com/slackapi/bolt-js/issues/2509 */
-  messageText: 11_500,
+  /** Slack has refused 11,341 characters in all blocks together. https://github.com/slackapi/bolt-js/issues/2867 */
+  messageText: 10_000,
   /** Documented as characters for the `text` of an update, but Slack counts bytes. */
   textBytes: 4_000,
 } as const;

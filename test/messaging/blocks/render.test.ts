@@ -52,7 +52,7 @@ it('stays within Slack’s limits for any paragraphs, without cutting markup in 
       const message = renderAnswer(paragraphs);
 
       expect(checkBlocks([...message.blocks], fakeIds().next)).toMatchObject({ ok: true });
-      expect(visibleLength(message.blocks)).toBeLessThan(12_000);
+      expect(visibleLength(message.blocks)).toBeLessThanOrEqual(10_000);
       expect(Buffer.byteLength(message.text)).toBeLessThanOrEqual(4_000);
       expect(`${message.text} ${wordsOf(message)}`.replace(/<[^<>]*>/g, '')).not.toMatch(/[<>]|\p{Surrogate}/u);
     }),
