@@ -1,5 +1,5 @@
 import { emojiNamed } from './emoji';
-import { isBareLink, parseMarkup, type Run, runsOf } from './markup';
+import { isBareLink, OWN_URL, parseMarkup, type Run, runsOf } from './markup';
 
 /**
  * Patterns for markup that remains in the text because it could not be parsed. `\uFFFC` is a variable,
@@ -7,7 +7,7 @@ import { isBareLink, parseMarkup, type Run, runsOf } from './markup';
  */
 const BROKEN: readonly (readonly [RegExp, (found: string) => string])[] = [
   [/(?:https?:\/\/|mailto:|<\uFFFB)[^\s|>]*\uFFFC|<\uFFFC\|/, () => 'can’t have a variable in the address of a link'],
-  [/<\uFFFB/, () => 'can’t add anything to {{url}} in a link'],
+  [/<\uFFFB|\uFFFB[/?#][\w\uFFFC]/, () => 'can’t add anything to {{url}} in a link'],
   [/<[@#!][^<>]*\uFFFC/, () => 'can’t have a variable in a mention. A variable for a person is already a mention'],
   [/<#\w/, () => 'has a channel link that Slack can’t read. Use the channel’s ID, as in <#C0123ABCD|releases>'],
   [/<!date/, () => 'has a date that Slack can’t read. Write it as <!date^1798761600^{date}|January 1>'],
@@ -34,7 +34,7 @@ const BROKEN: readonly (readonly [RegExp, (found: string) => string])[] = [
 /** Replaces parsed markup with a digit. A web address leaves its scheme, so that a variable right after it is found. */
 function unparsed({ text, url, slack, styles, block }: Run): string {
   if (block === 'code' || styles?.includes('code') || slack) return '0';
-  if (url === undefined) return text;
+  if (url === undefined || text === OWN_URL) return text;
   return url.startsWith('http') && isBareLink(text, url) ? 'https://' : '0';
 }
 

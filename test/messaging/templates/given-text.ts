@@ -1,20 +1,14 @@
 import type { Content, ReaderContext } from '../../../src/messaging/templates/content';
 import { lint } from '../../../src/messaging/templates/lint';
-import { variable } from '../../../src/messaging/templates/variables';
 import { BEN, personInSlack, RITA, workItem } from '../../support/builders';
 import { errands } from './given-catalog';
 
 export const OWN_URL = 'https://site.example/browse/SHOP-1';
 
-/** A request for an errand, with the address of its work item as `{{url}}`. */
-export function requestWith(given: Parameters<typeof errands.say>[1] = {}): Content {
-  const { template, values } = errands.say('request', given);
-  return {
-    template: { ...template, variables: { ...template.variables, url: variable.text('The address', OWN_URL) } },
-    values: { ...values, url: [OWN_URL] },
-    about: workItem({ key: 'SHOP-1', title: 'Merger', url: OWN_URL }),
-  };
-}
+export const requestWith = (values: Parameters<typeof errands.say>[1] = {}): Content => ({
+  ...errands.say('request', values),
+  about: workItem({ key: 'SHOP-1', title: 'Merger', url: OWN_URL }),
+});
 
 export const readerOf = (body: string, label = 'Errand'): ReaderContext => ({
   row: { recipient: BEN },

@@ -139,6 +139,7 @@ describe('a text that an admin types', () => {
     ['<mailto:it@a.example?subject={{name}}|IT>', 'variable in the address'],
     ['https://a.example/{{#task}}{{task}}{{/task}}', 'variable in the address'],
     ['<{{url}}/{{task}}|Open>', 'variable in the address'],
+    ['{{url}}?tab={{task}}', 'can’t add anything to {{url}}'],
     ['<{{url}}?tab=2|Open>', 'can’t add anything to {{url}}'],
   ])('refuses %j and says why', (body, problem) => {
     expect(problemsOf(body)).toEqual([expect.stringContaining(problem)]);
