@@ -37,6 +37,19 @@ async function saved(name: string): Promise<DefinitionForm> {
   return accepted(await admin('definitions/get', { id })).form;
 }
 
+it('saves the details to show without watching them', async () => {
+  const page = await openList();
+  await button('Edit Purchase').click();
+  await unfold('Details to show');
+  await page.getByRole('combobox', { name: 'Fields that requests show' }).fill('Prior');
+  await page.getByRole('option', { name: 'Priority', exact: true }).click();
+  await button('Save').click();
+
+  const { terms } = await saved('Purchase');
+  expect(terms.details).toEqual(['priority']);
+  expect(terms.changes.parts).not.toContain('priority');
+});
+
 it('creates and reorders two steps by keyboard alone, on one screen', async () => {
   const page = await openList();
   const { keyboard } = page;

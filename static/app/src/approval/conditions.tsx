@@ -7,7 +7,7 @@ import styles from './approval.module.css';
 import { fieldsOf } from './turns';
 
 /**
- * Shows the fields that determine which steps run, and any steps that became necessary after the approval was granted.
+ * Shows the request’s field values, and any steps that became necessary after the approval was granted.
  */
 export function Conditions({ approval, people }: { approval: ApprovalView; people: People }): ReactElement {
   const { missing } = approval;

@@ -219,6 +219,7 @@ export const definitionTexts = {
     description: 'Description (optional)',
     descriptionHint: 'When to use it',
     start: 'Where and when',
+    details: 'Details to show',
     outcome: 'After the decision',
     changes: 'If the content changes',
     messages: 'Messages and hours',
@@ -354,6 +355,14 @@ export const definitionTexts = {
     undo: (minutes: number) => (minutes === 0 ? 'no undo' : plural(minutes, '# minute to undo', '# minutes to undo')),
     validFor: (days: number) => plural(days, 'valid for # day', 'valid for # days'),
   },
+  details: {
+    label: 'Fields that requests show',
+    placeholder: 'Choose fields, such as Priority',
+    hint: (max: number) =>
+      `Up to ${max}. Channels and external approvers don’t see them. Showing a field doesn’t watch it for changes.`,
+    alwaysShown: (fields: readonly string[]) => `Always shown, because a step’s condition uses ${fields.length === 1 ? 'it' : 'them'}: ${list(fields)}.`,
+    none: 'No fields',
+  },
   paths: {
     items: {
       steps: 'step',
@@ -367,6 +376,7 @@ export const definitionTexts = {
       hours: 'hours',
       holidays: 'holiday',
       parts: 'part',
+      details: 'detail',
       projects: 'project',
       spaces: 'space',
       escalate: 'escalation',
@@ -396,6 +406,7 @@ export const definitionTexts = {
       timeZone: 'time zone',
       scope: 'where and when',
       changes: 'changes of the content',
+      details: 'details to show',
       undoMinutes: 'undo',
       renewDaysBefore: 'renewal',
       onApproved: 'when approved',

@@ -8,6 +8,7 @@ import { Fold } from '../../ui/fold';
 import { TextAreaField } from '../../ui/text-area-field';
 import { TextField } from '../../ui/text-field';
 import styles from './definitions.module.css';
+import { DetailsField, summarizeDetails } from './details';
 import type { EditorState } from './editor-state';
 import { type Form, peopleIn } from './form';
 import { ChangeFields, MessageFields, OutcomeFields, StartFields } from './sections';
@@ -54,6 +55,9 @@ export function DefinitionForm({
       <div className={styles.sections}>
         <Fold title={texts.start} note={summarizeStart(form, fields)}>
           <StartFields part={part} />
+        </Fold>
+        <Fold title={texts.details} note={summarizeDetails(form, fields)}>
+          <DetailsField part={part} />
         </Fold>
         <Fold title={texts.outcome} note={summarizeOutcome(form.terms, fields)}>
           <OutcomeFields part={terms} />

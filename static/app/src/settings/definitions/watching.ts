@@ -19,6 +19,7 @@ const FIELD_BY_FACT = new Map([
   ['type', 'issuetype'],
   ['label', 'labels'],
   ['priority', 'priority'],
+  ['status', 'status'],
 ]);
 
 function fieldsIn(condition: Step['when']): readonly string[] {
@@ -28,10 +29,15 @@ function fieldsIn(condition: Step['when']): readonly string[] {
   return field === undefined ? [] : [field];
 }
 
+export const conditionFields = ({ steps }: Form): readonly string[] => steps.flatMap(({ when }) => fieldsIn(when));
+
+export const hasOnlyPages = ({ scope }: Form): boolean =>
+  scope.type !== 'global' && scope.projects.length === 0 && scope.spaces.length > 0;
+
 /** Returns the fields that determine which steps run and who is asked. Confluence pages have no fields. */
-function fieldsReadBy({ steps, scope }: Form): readonly string[] {
-  if (scope.type !== 'global' && scope.projects.length === 0 && scope.spaces.length > 0) return [];
-  const fields = steps.flatMap(({ when, asks }) => [
+function fieldsReadBy(form: Form): readonly string[] {
+  if (hasOnlyPages(form)) return [];
+  const fields = form.steps.flatMap(({ when, asks }) => [
     ...fieldsIn(when),
     ...(asks.type === 'field' ? [asks.field.id] : []),
   ]);

@@ -1,0 +1,45 @@
+import type { ReactElement } from 'react';
+import type { Choice } from '../../../../../src/app/contract';
+import { isShowable, MAX_DETAILS } from '../../../../../src/approvals/core/details';
+import { TextsField, useFields } from '../../form/fields';
+import { member, type Part } from '../../form/part';
+import { definitionTexts } from '../../texts/definitions';
+import type { Form } from './form';
+import { conditionFields, hasOnlyPages } from './watching';
+
+const texts = definitionTexts.details;
+
+/** Requests already have a place for these. */
+const CONTENT = ['summary', 'description'];
+
+const namesOf = (ids: readonly string[], fields: readonly Choice[]): readonly string[] =>
+  [...new Set(ids)].map((id) => fields.find((field) => field.id === id)?.name ?? id);
+
+export const summarizeDetails = (form: Form, fields: readonly Choice[]): string =>
+  namesOf([...(form.terms.details ?? []), ...conditionFields(form)], fields).join(', ') || texts.none;
+
+/** The fields that requests show. Those that conditions read are always shown, so the hint lists them. */
+export function DetailsField({ part }: { part: Part<Form> }): ReactElement {
+  const { list, failure } = useFields();
+  const details = member(member(part, 'terms'), 'details');
+  const offered = list.filter(({ id }) =>
+    hasOnlyPages(part.value) ? id === 'labels' : isShowable(id) && !CONTENT.includes(id),
+  );
+  const tested = namesOf(conditionFields(part.value), list);
+  return (
+    <>
+      <TextsField
+        part={{
+          ...details,
+          value: details.value ?? [],
+          onChange: (ids) => details.onChange(ids.length === 0 ? undefined : ids),
+        }}
+        label={texts.label}
+        placeholder={texts.placeholder}
+        hint={failure ?? texts.hint(MAX_DETAILS)}
+        options={offered.map(({ id, name }) => ({ value: id, label: name }))}
+      />
+      {tested.length === 0 ? null : <p className="subtle">{texts.alwaysShown(tested)}</p>}
+    </>
+  );
+}
