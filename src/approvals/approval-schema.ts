@@ -60,6 +60,8 @@ const decision = z.object({
   basis: z.string(),
   version: z.optional(z.number()),
 });
+/** The text is stored in the audit entry with this `sequence`. */
+const written = { at: instant, sequence: z.number() };
 const exclusion = z.enum([...definedExclusion.options, 'inactive']);
 const approver = z.object({
   id: person,
@@ -69,6 +71,8 @@ const approver = z.object({
   objectedIn: z.optional(z.number()),
   delegates: z.array(z.object({ id: person, until: instant })),
   decision: z.optional(decision),
+  /** The comment on the last decision that a new round replaced. `by` is set if a delegate wrote it. */
+  earlier: optionalLazy(() => z.object({ ...written, by: z.optional(person) })),
   /** Only in format 1 records. The front end still receives this field for those records. */
   wasCleared: z.optional(z.literal(true)),
   /** Set when the approver is no longer asked. Their messages still show the outcome. */
@@ -213,14 +217,14 @@ const fields = optionalLazy(() =>
     shownFrom: z.optional(z.number()),
     /** Set while the values differ from the initial ones. `sequence` identifies the latest change. */
     changed: z.optional(z.object({ sequence: z.number(), values: fieldValues })),
+    /** The values when approvers were last asked again, and their changes since the round before. */
+    round: z.optional(z.object({ values: fieldValues, changes: z.array(change) })),
     /** The values that were approved. Set the first time they change after approval. */
     atClose: z.optional(fieldValues),
     /** The facts that stay frozen once the approval is approved. */
     kept: z.record(z.string(), texts),
   }),
 );
-/** The text is stored in the audit entry with this `sequence`. */
-const written = { at: instant, sequence: z.number() };
 const question = z.lazy(() => z.object({ step: index, by: person, ...written, answer: z.optional(z.object(written)) }));
 const terms = {
   id: z.pipe(z.string(), z.transform(toApprovalId)),
@@ -254,6 +258,8 @@ const terms = {
   unchangedIn: z.optional(z.number()),
   /** The changes that caused the approvers to be asked again. */
   askedAgain: z.optional(z.object({ at: instant, changes: z.array(change) })),
+  /** The notes that came with Submit again, at most one for each step. */
+  replies: optionalLazy(() => z.array(z.object({ step: index, by: account, ...written }))),
   /** The latest edits. `from` identifies the content that requests showed before the edit. */
   edits: z.optional(z.array(z.object({ from: z.string(), changes: z.array(change) }))),
   /** The first sequence whose messages show the latest title and changes. Missing if nothing has changed. */
@@ -396,7 +402,13 @@ export const approvalEvent = z.lazy(() =>
     }),
     z.object({ type: z.literal('step.returned'), ...onStep }),
     /** `basis` is the digest of the content to decide on from now on. */
-    z.object({ type: z.literal('step.resubmitted'), ...onStep, by: account, basis: z.optional(z.string()) }),
+    z.object({
+      type: z.literal('step.resubmitted'),
+      ...onStep,
+      by: account,
+      basis: z.optional(z.string()),
+      comment: z.optional(z.string()),
+    }),
     z.object({
       type: z.literal('step.closed'),
       ...onStep,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { PEOPLE } from '../support/story';
-import { pageForEach, startApproval } from './page';
+import { dialogOn, pageForEach, startApproval } from './page';
 
 const opened = pageForEach({ path: '/#page-50001' });
 
@@ -29,6 +29,9 @@ it('plays the policy story: changes requested, page edited, submitted again and 
   await page.getByRole('button', { name: 'Changes requested' }).click();
   await byline.getByText('Sixty days, please').waitFor();
   await byline.getByRole('button', { name: 'Submit again' }).click();
+  await dialogOn(page).getByLabel('Note (optional)').fill('Changed to sixty days.');
+  await dialogOn(page).getByRole('button', { name: 'Submit again' }).click();
+  await slackOf('Ben Castle').getByText('Changed to sixty days.').first().waitFor();
 
   for (const name of ['Ben Castle', 'Cleo Dale']) {
     await slackOf(name).getByRole('button', { name: 'Approve', exact: true }).click();

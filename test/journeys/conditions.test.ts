@@ -225,7 +225,7 @@ describe('the fields used in conditions', () => {
     await story.press('ben', 'approve-form');
 
     const surfaces = [
-      story.message('ben').blocks,
+      wordsOf(story.message('ben')),
       story.modal('ben'),
       await story.openHome('ben'),
       story.mailsTo('dev')[0]?.text,

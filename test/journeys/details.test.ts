@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { AMOUNT } from '../../sandbox/world/definitions';
 import { wordsOf } from '../support/slack-reading';
-import { openStory, PEOPLE, type Story, step } from '../support/story';
+import { accepted, openStory, PEOPLE, RELEASES, type Story, step, TEAM } from '../support/story';
 
 const { ada } = PEOPLE;
 const DETAILS = [AMOUNT, 'resolution', 'status'];
@@ -50,4 +50,75 @@ describe.each(['ignore', 'tell', 'mark', 'ask-again'])('an edit of a detail unde
     expect((await story.press('ben', 'approve')).told).toContain('Amount changed from 4,800 to 48,000.');
     expect((await story.press('ben', 'approve')).told).toContain('You approved');
   });
+});
+
+describe('a second round', () => {
+  const [ASKED, NOTE] = ['Please ask for a discount.', 'They agreed to 700 each.'];
+
+  async function returnedOrder(terms: object = {}): Promise<Story> {
+    const story = await openOrder(terms);
+    accepted(await story.decide('ben', 'request-changes', { comment: ASKED }));
+    await setAmount(story, 4_200);
+    return story;
+  }
+
+  it('shows the change and the note to everyone, and the earlier comment only to its author', async () => {
+    const story = await returnedOrder();
+
+    accepted(await story.act('ada', { type: 'resubmit', step: 0, comment: NOTE }));
+
+    const [toBen, toCleo] = [wordsOf(story.message('ben')), wordsOf(story.message('cleo'))];
+    for (const words of [toBen, toCleo]) {
+      expect(words).toContain(NOTE);
+      expect(words).toContain('What changed\nAmount changed from 4,800 to 4,200.');
+      expect(words).toContain('Amount: 4,200\n');
+    }
+    expect([toBen, toCleo].map((words) => words.includes(ASKED))).toEqual([true, false]);
+    expect((await story.approval()).replies).toEqual([{ step: 0, by: ada.accountId, text: NOTE }]);
+  });
+
+  it('drops the comment, note and changes of older rounds', async () => {
+    const story = await returnedOrder();
+    accepted(await story.act('ada', { type: 'resubmit', step: 0, comment: NOTE }));
+    accepted(await story.decide('ben', 'request-changes', { comment: 'Still too much.' }));
+    await setAmount(story, 4_000);
+
+    accepted(await story.act('ada', { type: 'resubmit', step: 0, comment: ' ' }));
+
+    const words = wordsOf(story.message('ben'));
+    expect(words).toMatch(/Still too much\.\s+What changed\nAmount changed from 4,200 to 4,000/);
+    expect(words).not.toMatch(/discount|700 each|4,800/);
+  });
+
+  it('refuses a note that is too long', async () => {
+    const story = await returnedOrder();
+
+    const answer = await story.act('ada', { type: 'resubmit', step: 0, comment: 'x'.repeat(2_001) });
+
+    expect(answer.ok).toBe(false);
+    expect((await story.approval()).steps[0]?.state).toBe('returned');
+  });
+});
+
+it('keeps details, changes and notes from channels and external approvers', async () => {
+  const story = await openStory();
+  await setAmount(story, 4_800);
+  const delivery = { mode: 'channel', workspace: TEAM, channel: { id: RELEASES, name: 'releases' } };
+  await story.define('Order', [step(['ben'], { delivery, allow: { requestChanges: true } })], {
+    terms: { details: DETAILS },
+  });
+  await story.start('Order');
+  const who = 'eve@supplier.example';
+  accepted(await story.act('ada', { type: 'add-approver', step: 0, who, reason: 'Supplier' }));
+  accepted(await story.decide('ben', 'request-changes', { comment: 'Ask for a discount.' }));
+  await setAmount(story, 4_200);
+
+  accepted(await story.act('ada', { type: 'resubmit', step: 0, comment: 'They agreed.' }));
+
+  const mails = story.sandbox.mail.all().filter(({ to }) => to.accountId === undefined);
+  const posts = story.messages('ben').filter(({ channel }) => channel === RELEASES);
+  for (const shown of [JSON.stringify(mails), JSON.stringify(posts)]) {
+    expect(shown).toContain('requested again');
+    expect(shown).not.toMatch(/Amount|4,[28]00|discount|They agreed/);
+  }
 });

@@ -203,6 +203,8 @@ export type ApprovalView = {
   changes: readonly ChangeView[];
   /** The changes that caused people to be asked again. */
   askedAgain?: { at: number; changes: readonly ChangeView[] };
+  /** The notes that came with Submit again, for the steps that are open. */
+  replies?: readonly { step: number; by: string; text: string }[];
   /** The version of the page that is up for approval. */
   version?: number;
   requester: string;
@@ -282,7 +284,7 @@ export type TiedOption = { option: number; name: string };
 export type ApprovalAction =
   | { type: 'cancel' }
   | { type: 'restart' }
-  | { type: 'resubmit'; step: number }
+  | { type: 'resubmit'; step: number; comment?: string }
   | { type: 'reassign'; step: number; from: string; to: string; reason: string }
   | { type: 'add-approver'; step: number; who: string; reason: string }
   | { type: 'remind'; step: number }

@@ -36,8 +36,14 @@ export type Command =
     }
   /** `succeeded` means that the subject has a newer approval for the same definition. */
   | { readonly type: 'withdraw'; readonly by: PersonId; readonly step?: number; readonly succeeded?: boolean }
-  /** `seen` is the new content that approvers decide on. */
-  | { readonly type: 'resubmit'; readonly by: Caller; readonly step: number; readonly seen: Fingerprint }
+  /** `seen` is the new content that approvers decide on, and `comment` is a note to them. */
+  | {
+      readonly type: 'resubmit';
+      readonly by: Caller;
+      readonly step: number;
+      readonly seen: Fingerprint;
+      readonly comment?: string;
+    }
   | { readonly type: 'cancel'; readonly by: Actor; readonly reason: CancelReason }
   | {
       readonly type: 'reassign';

@@ -149,15 +149,21 @@ export function toClosedStep(
   };
 }
 
-/** Drops all decisions, and starts a new round for the approvers that `which` selects. */
+/** Drops all decisions but remembers their comments, and starts a new round for the approvers that `which` selects. */
 export function withNewRound(
   approvers: readonly Approver[],
   which: (approver: Approver) => boolean,
 ): readonly Approver[] {
   return approvers.map((approver) => {
-    const { decision: _, ...rest } = approver;
+    const rest = withoutDecision(approver);
     return approver.left === undefined && which(approver) ? { ...rest, round: rest.round + 1 } : rest;
   });
+}
+
+function withoutDecision({ decision, ...approver }: Approver): Approver {
+  if (decision === undefined) return approver;
+  const { commented, at, sequence, by } = decision;
+  return { ...approver, earlier: commented ? { at, sequence, by } : undefined };
 }
 
 /**

@@ -3,6 +3,7 @@ import type { Owed } from '../../base/ledger/record';
 import { readOrThrow } from '../../base/shared/parse';
 import { approvalEvent } from '../approval-schema';
 import type { ApprovalEvent, HistoryEntry, HistoryPage } from '../core/event';
+import { remarkSequences } from '../core/last-round';
 import type { StoredApproval } from '../store';
 
 type ReadAudit = (record: string, sequences: readonly number[]) => Promise<ReadonlyMap<number, AuditEntry>>;
@@ -43,8 +44,8 @@ function actorOf(event: ApprovalEvent): string {
 }
 
 /**
- * Reads the comments on decisions, questions and answers, keyed by sequence. A comment comes from the record until its
- * event is relayed, and from the audit log after that.
+ * Reads the comments on decisions, and the questions, answers and notes, keyed by sequence. A comment comes from the
+ * record until its event is relayed, and from the audit log after that.
  */
 export async function readComments(
   stored: StoredApproval,
@@ -56,7 +57,7 @@ export async function readComments(
   const questions = (stored.state.questions ?? []).flatMap(({ sequence, answer }) =>
     answer ? [sequence, answer.sequence] : [sequence],
   );
-  const sequences = [...decisions, ...questions];
+  const sequences = [...decisions, ...questions, ...remarkSequences(stored.state)];
   if (sequences.length === 0) return new Map();
 
   const audit = await readAudit(stored.id, sequences);

@@ -7,6 +7,7 @@ import type { Approval } from '../core/model';
 import { principalsOf } from '../core/seat';
 import { readersOf, roundOf } from '../core/steps';
 import { approvalView, hasChangedSinceShown, lacksDisplay, lacksFields } from './hidden';
+import { showsRemarks } from './messages/review';
 import { noticeTypeOf } from './notices';
 import { accessNoticeFor, failureNoticeFor } from './planning/access-notices';
 import { isAwaited, settledReason } from './planning/settled';
@@ -34,6 +35,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
     lacksFields(approval, { shown }) ||
     lacksDisplay(approval, { shown, recipient }) ||
     shown < (approval.lastDenial ?? 0) ||
+    showsRemarks(approval, { recipient }) ||
     hasComments(approval, { kind, step, recipient }),
   // People with an account always get notices as themselves (as the requester, for example), never as a delegate.
   principalsOf: ({ kind, step, recipient }) =>

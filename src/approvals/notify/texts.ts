@@ -22,6 +22,7 @@ import { needsFieldNames } from './messages/excerpt';
 import { type ApprovalMessage, decisionsIn, type Source } from './messages/message';
 import { outcomeComment } from './messages/outcome-comment';
 import { requestMessage } from './messages/request';
+import { showsRemarks } from './messages/review';
 import { threadReply } from './messages/thread';
 import { noticeMessage, noticeTypeOf } from './notices';
 import { PROPERTY, toSubjectProperty } from './state-property';
@@ -49,6 +50,7 @@ export const createTexts =
   (approval: Approval, sequence: number): Texts => {
     const { subject } = approval;
     const loadComments = lazily(() => commentsOf(approval.id));
+    const remarksFor = async (row: Notification) => (showsRemarks(approval, row) ? loadComments() : undefined);
     const shownTo = (row: Notification): View<Approval> => approvalView(approval, accessIn(row));
     const commentsFor = async (row: Notification, inChannels = false) =>
       (row.recipient !== undefined || inChannels) && hasComments(approval, row) ? loadComments() : undefined;
@@ -61,8 +63,9 @@ export const createTexts =
       const { row } = context;
       const { recipient } = row;
       const comments = await commentsFor(row, commentsInChannels);
+      const remarks = await remarksFor(row);
       const fieldNames = recipient !== undefined && needsFieldNames(approval) ? await loadFieldNames() : undefined;
-      const message = messageOf({ approval: shownTo(row), row, comments, fieldNames, isEmail });
+      const message = messageOf({ approval: shownTo(row), row, comments, remarks, fieldNames, isEmail });
       const link =
         recipient !== undefined && isExternal(recipient) ? await linkFor({ approval, row }, recipient) : undefined;
       return { message, link, reading: await withNamedPeople(directory, message, context) };

@@ -6,9 +6,10 @@ import type { Notification } from '../core/model';
 import { accessIn } from '../core/sight';
 import { type CustomText, customTextIn, type Wording } from '../core/wording';
 import { hasLabel, type Statement } from './catalog';
-import { fillBody, fillLabel, type Line } from './fill';
+import { fillBody, fillLabel, type Line, partsOf } from './fill';
 import { listIn, partIn, UNNAMED } from './language';
 import { type Part, type Phrase, phrase } from './phrase';
+import { type Review, reviewLines } from './review';
 import { type FieldValues, fieldEntries, SUBJECT_VARIABLES } from './subject-variables';
 import { fullNameOf, shortComment, type Value } from './variables';
 
@@ -24,6 +25,7 @@ export type Content = Statement & {
   readonly quotes?: readonly Phrase[];
   /** The first lines of the subject. */
   readonly excerpt?: string;
+  readonly review?: Review;
   readonly list?: readonly { readonly subject: Subject; readonly note: Phrase }[];
   /** Shown as small print in Slack, as separate lines in email, and as bullets in a comment. */
   readonly facts?: readonly (string | Phrase)[];
@@ -47,6 +49,8 @@ export type Composed = {
   readonly headline: Phrase;
   readonly body: readonly Line[];
   readonly excerpt: string;
+  /** Shown after the excerpt. */
+  readonly review: readonly Line[];
   readonly list: NonNullable<Content['list']>;
   readonly facts: readonly Phrase[];
   readonly details: readonly Phrase[];
@@ -100,6 +104,7 @@ export function compose(content: Content, reading: Reading, surface: Surface): C
       ...[...notes, ...(visibility.quotes ? quotes : [])].map((note) => shown(note).map((part) => ({ part }))),
     ],
     excerpt: visibility.content ? excerpt.trim() : '',
+    review: visibility.quotes && content.review ? reviewLines(content.review) : [],
     list,
     facts: facts.map((fact) => shown(phrase`${fact}`)).filter((fact) => fact.length > 0),
     details: details.map(({ text, comment }) =>
@@ -168,11 +173,20 @@ const isAddress = (part: Part): boolean =>
   typeof part === 'object' && 'person' in part && isExternal(toPersonId(part.person));
 
 /** All parts that the content can show, regardless of which variables its template uses. */
-export const partsIn = ({ values, notes = [], quotes = [], list = [], facts = [], details = [] }: Content): Phrase =>
+export const partsIn = ({
+  values,
+  notes = [],
+  quotes = [],
+  review,
+  list = [],
+  facts = [],
+  details = [],
+}: Content): Phrase =>
   [
     ...Object.values(values),
     ...notes,
     ...quotes,
+    ...(review ? reviewLines(review).map(partsOf) : []),
     ...list.map(({ note }) => note),
     ...facts,
     ...details.map(({ text }) => text),

@@ -13,7 +13,7 @@ export function drawMail(
   reading: ReaderContext,
   link?: { readonly text: string; readonly url: string },
 ): Mail {
-  const { headline, body, excerpt, list, facts, details } = compose(content, reading, 'email');
+  const { headline, body, excerpt, review, list, facts, details } = compose(content, reading, 'email');
   const format = plainFormat(reading.people, (at) => formatIn(reading.timeZone ?? 'UTC', at));
   const lineOf = (parts: Phrase): string => oneLine(formatPhrase(parts, format));
   const quoted = excerpt.split('\n').map(oneLine).filter(Boolean);
@@ -26,6 +26,7 @@ export function drawMail(
   const paragraphs = [
     bodyAsText(body, format),
     quoted.map((each) => `> ${each}`),
+    bodyAsText(review, format),
     items.flatMap(({ name, url, note }) => [`- ${name}`, ...(note === '' ? [] : [`  ${note}`]), `  ${url}`]),
     small,
     link === undefined ? [] : [`${link.text}:`, link.url],
@@ -37,6 +38,7 @@ export function drawMail(
     html: html`${[
       ...bodyAsHtml(body, format),
       ...(quoted.length === 0 ? [] : [html`<blockquote>${quoted.map((each) => html`<p>${each}</p>`)}</blockquote>`]),
+      ...bodyAsHtml(review, format),
       ...(items.length === 0 ? [] : [html`<ul>${bullets}</ul>`]),
       ...small.map((each) => html`<p>${each}</p>`),
       ...(link === undefined ? [] : [html`<p><a href="${link.url}">${link.text}</a></p>`]),

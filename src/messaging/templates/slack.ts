@@ -12,7 +12,7 @@ import { formatPhrase, joined, type Phrase, plainFormat } from './phrase';
 import { lengthOf, richTextOf, sectionOf } from './rich-text';
 
 /** Slack refuses messages of more than about 12,000 characters. A message has a list or details, not both. */
-const MAX_CHARS = { body: 3_000, excerpt: 1_000, item: 100, note: 150, facts: 1_000, details: 5_000 };
+const MAX_CHARS = { body: 3_000, excerpt: 1_000, review: 5_000, item: 100, note: 150, facts: 1_000, details: 5_000 };
 
 /** `controls` are the blocks with the engine's buttons. */
 export const drawSlack = (content: Content, reading: ReaderContext, controls: readonly KnownBlock[] = []): Message =>
@@ -32,16 +32,19 @@ export function draftSlack(content: Content, reading: ReaderContext, controls: r
   };
 }
 
-function spokenLines({ headline, body, excerpt, list, facts, details }: Composed, people: People): readonly string[] {
+function spokenLines(
+  { headline, body, excerpt, review, list, facts, details }: Composed,
+  people: People,
+): readonly string[] {
   const items = list.map(({ subject }) => [clip(`${subject.key} ${subject.title}`, MAX_CHARS.item)]);
-  return [headline, ...body.map(partsOf), [excerpt], ...items, ...facts, ...details]
+  return [headline, ...body.map(partsOf), [excerpt], ...review.map(partsOf), ...items, ...facts, ...details]
     .map((each) => oneLine(formatPhrase(each, plainFormat(people, when, escapeMrkdwn))))
     .filter((each) => each !== '');
 }
 
 const unstyled = (parts: Phrase): Line => parts.map((part) => ({ part }));
 
-function bodyElements({ body, excerpt, list, details }: Composed, people: People): RichTextBlock['elements'] {
+function bodyElements({ body, excerpt, review, list, details }: Composed, people: People): RichTextBlock['elements'] {
   const items = list.map(({ subject, note }) => {
     const link = { part: clip(nameOfSubject(subject), MAX_CHARS.item), url: subject.url };
     return sectionOf(
@@ -55,6 +58,7 @@ function bodyElements({ body, excerpt, list, details }: Composed, people: People
   const all: RichTextBlock['elements'] = [
     ...richTextOf(body, people, MAX_CHARS.body),
     { ...sectionOf(unstyled([excerpt]), people, MAX_CHARS.excerpt), type: 'rich_text_quote' },
+    ...richTextOf(review, people, MAX_CHARS.review),
     {
       type: 'rich_text_list',
       style: 'bullet',

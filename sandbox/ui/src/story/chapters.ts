@@ -88,7 +88,7 @@ function policy(sandbox: SandboxView): Step[] {
     },
     {
       title: 'Submit it again',
-      hint: 'Open “Changes requested” under the title, and press “Submit again”. Ben gets a new message.',
+      hint: 'Open “Changes requested” under the title, press “Submit again”, and confirm. Ben gets a new message.',
       done: isAskedAgain,
     },
     {

@@ -42,7 +42,8 @@ const withdrawInput = z.object({ approvalId, step: z.optional(step), requestId }
 const reason = z.string().check(z.trim());
 export const approvalAction = z.discriminatedUnion('type', [
   z.object({ type: z.enum(['cancel', 'restart', 'archive', 'unarchive', 'delete']) }),
-  z.object({ type: z.enum(['resubmit', 'remind']), step }),
+  z.object({ type: z.literal('resubmit'), step, comment: z.optional(reason) }),
+  z.object({ type: z.literal('remind'), step }),
   z.object({ type: z.literal('reassign'), step, from: shownPerson, to: person, reason }),
   z.object({ type: z.literal('add-approver'), step, who: person, reason }),
   z.object({ type: z.literal('answer'), question: z.int(), comment: reason }),
@@ -136,7 +137,7 @@ export function createActionCalls(deps: PanelContext) {
         return (by) => ({ type: 'shelve', by, as });
       }
       case 'resubmit':
-        return (by) => ({ type: 'resubmit', by, step: what.step });
+        return (by) => ({ type: 'resubmit', by, step: what.step, comment: what.comment });
       case 'remind':
         return (by) => ({ type: 'remind', by, step: what.step });
       case 'reassign': {

@@ -30,6 +30,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     missing: missingNote(approval),
     changes: (changed?.changes ?? []).map(toChangeView),
     askedAgain: askedAgain && { at: askedAgain.at, changes: askedAgain.changes.map(toChangeView) },
+    replies: toReplyViews(approval, context),
     version: basis.version,
     requester: approval.requester,
     paused:
@@ -50,6 +51,12 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     may: context.may,
   };
 }
+
+const toReplyViews = ({ replies, steps }: Approval, { commentOf }: ApprovalContext): ApprovalView['replies'] =>
+  replies?.flatMap(({ step, by, sequence }) => {
+    const text = commentOf(sequence);
+    return text === undefined || steps[step]?.status !== 'open' ? [] : [{ step, by, text }];
+  });
 
 function toChangeView(change: Change): ChangeView {
   const { before, after, extent } = change;

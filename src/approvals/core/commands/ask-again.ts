@@ -1,6 +1,7 @@
 import type { Instant } from '../../../base/shared/brand';
 import type { Change, Fingerprint } from '../../../site/subjects/core/model';
 import type { ApprovalEvent } from '../event';
+import { withRoundFields } from '../last-round';
 import type { PendingApproval, Step } from '../model';
 import { groupsOf, toOpenStep, toWaitingStep, withNewRound } from '../steps';
 import type { Transition } from '../transition';
@@ -31,7 +32,14 @@ export function askAgain(approval: PendingApproval, { seen, changes, at }: Obser
   const changed = { ...changeEvent('ask-again', seen, changes), turns: turns.length === 0 ? undefined : turns };
   const isDecided = (step: Step) => step.approvers.some(({ decision }) => decision !== undefined);
   if (!approval.steps.some(isDecided)) return { next: { ...before, basis: seen }, events: [changed] };
-  const rest = changes.length === 0 ? before : { ...before, askedAgain: { at, changes } };
+  const rest = {
+    ...withRoundFields(before),
+    askedAgain: changes.length === 0 ? before.askedAgain : { at, changes },
+    // A note is obsolete once its step has had a decision since.
+    replies: before.replies?.filter(
+      (reply) => !approval.steps.some((step, index) => index === reply.step && isDecided(step)),
+    ),
+  };
 
   const running = groupsOf(approval.steps).find((group) =>
     group.some((index) => approval.steps[index]?.status !== 'left-out'),

@@ -4,7 +4,8 @@ import type { Fingerprint } from '../../../site/subjects/core/model';
 import { currentContent } from '../approval';
 import type { Command, Refusal } from '../command';
 import type { ApprovalEvent } from '../event';
-import type { PendingApproval } from '../model';
+import { withRoundFields } from '../last-round';
+import { MAX_COMMENT_CHARS, type PendingApproval } from '../model';
 import { toOpenStep, withNewRound } from '../steps';
 import { type Now, reevaluateStep, reevaluateSteps, SYSTEM, type Transition, withStep } from '../transition';
 import { askAgain } from './ask-again';
@@ -16,28 +17,38 @@ import { withoutExcluded } from './merge-approvers';
  */
 export function resubmit(
   approval: PendingApproval,
-  { by, step: index, seen }: Extract<Command, { type: 'resubmit' }>,
+  { by, step: index, seen, comment: typed = '' }: Extract<Command, { type: 'resubmit' }>,
   { at, sequence }: Now,
 ): Result<Transition, Refusal> {
   const step = approval.steps[index];
   if (by.id !== approval.requester && !by.admin) return err('not-the-requester');
   if (step?.status !== 'returned') return err('unchanged');
+  if (typed.length > MAX_COMMENT_CHARS) return err('comment-too-long');
 
-  const submitted: ApprovalEvent = { type: 'step.resubmitted', step: index, by: by.id, basis: seen.digest };
+  const comment = typed.trim() || undefined;
+  const submitted: ApprovalEvent = { type: 'step.resubmitted', step: index, by: by.id, basis: seen.digest, comment };
+  const withReply = ({ replies: before = [] }: Pick<PendingApproval, 'replies'>): PendingApproval['replies'] => {
+    const own = comment === undefined ? [] : [{ step: index, by: by.id, at, sequence }];
+    const all = [...before.filter((each) => each.step !== index), ...own];
+    return all.length === 0 ? undefined : all;
+  };
   // Edits that the policy ignored are not recorded until the step is resubmitted.
   const changedFrom = seen.digest === currentContent(approval).digest ? approval.changedFrom : sequence;
   if (hasStaleDecisions(approval, index, seen)) {
     const again = askAgain(approval, { seen, changes: changesBetween(approval.basis, seen), at });
     const after = reevaluateSteps(again, { at, by: SYSTEM });
-    return ok({ next: { ...after.next, changedFrom }, events: [submitted, ...after.events] });
+    return ok({
+      next: { ...after.next, changedFrom, replies: withReply(after.next) },
+      events: [submitted, ...after.events],
+    });
   }
 
-  const { changed: _, outdatedAt: __, ...rest } = approval;
+  const { changed: _, outdatedAt: __, ...rest } = withRoundFields(approval);
   const changes = changesBetween(approval.basis, seen);
   const askedAgain = changes.length === 0 ? undefined : { at, changes };
   const approvers = withNewRound(withoutExcluded(approval, step, at), () => true);
   const next = withStep(
-    { ...rest, askedAgain, changedFrom, basis: seen },
+    { ...rest, askedAgain, changedFrom, basis: seen, replies: withReply(approval) },
     index,
     toOpenStep({ ...step, approvers }, at),
   );

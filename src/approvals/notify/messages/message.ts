@@ -25,6 +25,8 @@ export type Source = {
   readonly row: Planned & Partial<Notification>;
   /** Comment texts, keyed by the sequence number of their decision or question. */
   readonly comments?: ReadonlyMap<number, string>;
+  /** The same texts, for quoting an earlier comment and the reply to it in a request. */
+  readonly remarks?: ReadonlyMap<number, string>;
   readonly fieldNames?: FieldNames;
   /**
    * Emails omit other approvers' progress. Mail services recognize a retry by its identical text, and progress can

@@ -3,6 +3,7 @@ import { replacementOf, requestRoundOf } from '../../../messaging/core/replaced'
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import { withdraw } from '../../core/commands/withdraw';
+import { changesSinceLastRound } from '../../core/last-round';
 import type { Approval, Decision, Step } from '../../core/model';
 import { decisionOf, isOwnRequest, principalOf, readerSeat, type Seat } from '../../core/seat';
 import { changeRequestIn, isEscalatedTo, isUndecided, readersOf } from '../../core/steps';
@@ -24,6 +25,7 @@ import {
   stepFacts,
 } from './message';
 import { changedSinceNotes, outcomeMessage, stepResult } from './outcome';
+import { reviewOf } from './review';
 
 /** A request or reminder to one person, showing the current state. It offers only actions that its reader may take. */
 export function requestMessage(source: Source, step: Step, reader: PersonId): ApprovalMessage {
@@ -98,6 +100,10 @@ function openRequest(source: Source, seat: Seat, reader: PersonId): ApprovalMess
   const { step, approver } = seat;
   const { requester, automatic } = approval;
   const message = question(source, seat, reader);
+  const review = reviewOf(source, approver, reader);
+  const excerpt = excerptOf(approval, source.row.createdAt, source.fieldNames, {
+    hasText: review.remarks.length === 0,
+  });
   const isRequesterKnown = automatic || requester === reader || message.template.body.includes('{{requester}}');
   return {
     ...message,
@@ -106,9 +112,10 @@ function openRequest(source: Source, seat: Seat, reader: PersonId): ApprovalMess
       ...changeNotes(approval),
       ...closureNotes(approval),
     ],
-    quotes: [...(message.quotes ?? []), ...quotesOf(approval)],
+    quotes: quotedChanges(approval.changed?.changes),
+    review,
     // External approvers see the content only through their link, because a link expires and a message doesn't.
-    excerpt: isExternal(reader) ? undefined : excerptOf(approval, source.row.createdAt, source.fieldNames),
+    excerpt: isExternal(reader) ? undefined : excerpt,
     facts: [...stepFacts(source), ...(isRequesterKnown ? [] : [phrase`Requested by ${{ person: requester }}`])],
     details: decisionsSoFar(source, step),
     offers: { decide: step, reassign: approver.id === reader },
@@ -116,7 +123,7 @@ function openRequest(source: Source, seat: Seat, reader: PersonId): ApprovalMess
 }
 
 function question(source: Source, { step, approver }: Seat, reader: PersonId): ApprovalMessage {
-  const { approval, row } = source;
+  const { row } = source;
   const represented = approver.id === reader ? undefined : approver.id;
   if (row.kind === 'reminder') return say(source, 'reminder', { approver: represented });
   if (represented !== undefined) return say(source, 'request-delegate', { approver: represented });
@@ -126,8 +133,14 @@ function question(source: Source, { step, approver }: Seat, reader: PersonId): A
     const { by: person, reason } = approver.called;
     return say(source, isReassigned ? 'request-reassigned' : 'request-added', { person, reason });
   }
-  if (row.round > 0) return sayChanged(source, 'request-again', approval.askedAgain?.changes);
-  return firstQuestion(source, step, reader);
+  return row.round > 0 ? repeatedQuestion(source, reader) : firstQuestion(source, step, reader);
+}
+
+/** External approvers learn only about changes to watched content. */
+function repeatedQuestion(source: Source, reader: PersonId): ApprovalMessage {
+  const { approval } = source;
+  const changes = isExternal(reader) ? approval.askedAgain?.changes : changesSinceLastRound(approval);
+  return say(source, 'request-again', { changes: changedParts(changes) });
 }
 
 function firstQuestion(source: Source, { vote }: Step, reader: PersonId): ApprovalMessage {

@@ -12,18 +12,29 @@ export const toSingleLine = (text: string): string => text.replace(/\s*\n\s*/g, 
 
 export const nameOf = (field: FieldValue): string => field.name ?? partName(field);
 
-/** "Amount: 50,000 (was 500)". An empty field is omitted, unless it had a value before. */
-export function fieldLines(approval: Approval): readonly string[] {
+/**
+ * Each field's name and a text such as "50,000 (was 500)". An empty field is omitted, unless it had a value before.
+ * `earlier` are the values to compare with, by default those at the start or at the approval.
+ */
+export function fieldEntries(
+  approval: Approval,
+  earlier?: readonly FieldValue[],
+): readonly { readonly name: string; readonly text: string }[] {
   const fields = currentFields(approval);
   const { atStart = [], atClose } = approval.fields ?? {};
-  const changes = fieldChanges(atClose ?? atStart, fields);
+  const changes = fieldChanges(earlier ?? atClose ?? atStart, fields);
   const then = atClose === undefined ? '' : ' when approved';
   return fields.flatMap((field) => {
     const before = changes.find(({ part }) => part === field.part)?.before;
     if (field.text === '' && before === undefined) return [];
-    return `${nameOf(field)}: ${toSingleLine(field.text)}${before === undefined ? '' : ` (was ${toSingleLine(before)}${then})`}`;
+    const was = before === undefined ? '' : ` (was ${toSingleLine(before)}${then})`;
+    return [{ name: nameOf(field), text: `${toSingleLine(field.text)}${was}` }];
   });
 }
+
+/** "Amount: 50,000 (was 500)". */
+export const fieldLines = (approval: Approval): readonly string[] =>
+  fieldEntries(approval).map(({ name, text }) => `${name}: ${text}`);
 
 /** "Amount: 500." */
 export const valuesText = (fields: readonly FieldValue[]): string =>

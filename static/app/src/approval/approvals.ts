@@ -25,7 +25,8 @@ export function badgeOf({ state, outdated, lapsed, isReturned }: Progress): Badg
 
 /** Returns the IDs of everyone shown in the panel. An entry is undefined if its role is unfilled. */
 export const peopleIn = (approvals: readonly ApprovalView[]): (string | undefined)[] =>
-  approvals.flatMap(({ requester, steps, may, fields = [] }) => [
+  approvals.flatMap(({ requester, steps, may, fields = [], replies = [] }) => [
+    ...replies.map(({ by }) => by),
     ...fields.flatMap((text) => namedIn({ text })),
     requester,
     may.decide?.inPlaceOf,

@@ -7,13 +7,18 @@ import styles from './approval.module.css';
 import { fieldsOf } from './turns';
 
 /**
- * Shows the request’s field values, and any steps that became necessary after the approval was granted.
+ * Shows the request’s field values, the notes from Submit again, and any steps that became necessary after the approval was granted.
  */
 export function Conditions({ approval, people }: { approval: ApprovalView; people: People }): ReactElement {
-  const { missing } = approval;
+  const { missing, replies = [] } = approval;
   const lines = new Set(fieldsOf(approval, people.nameOf));
   return (
     <>
+      {replies.map(({ step, by, text }) => (
+        <p key={step} className={styles.field}>
+          {texts.reply(people.nameOf(by), text)}
+        </p>
+      ))}
       {[...lines].map((line) => (
         <p key={line} className={styles.field}>
           {line}

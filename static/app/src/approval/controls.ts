@@ -1,6 +1,6 @@
 import { useRef } from 'react';
 import type { ApprovalView, InboxTask } from '../../../../src/app/contract';
-import type { ConfirmableAction } from '../dialog/dialogs';
+import type { ConfirmableAction, DialogInput } from '../dialog/dialogs';
 import { openDialog } from '../dialog/open-dialog';
 import type { People } from '../people/people';
 import { approvalTexts as texts } from '../texts/approval';
@@ -60,10 +60,8 @@ export function useControls(people: People, onChange: (change: Change | undefine
     ];
   }
 
-  const resubmit = (approvalId: string, step: number): Control =>
-    control('resubmit', () =>
-      mutation.mutate({ call: 'approvals/act', approvalId, action: { type: 'resubmit', step } }),
-    );
+  const resubmit = ({ approvalId, definitionName, step }: DialogInput<'resubmit'>): Control =>
+    control('resubmit', () => openDialog('resubmit', { approvalId, definitionName, step }, finish));
 
   function forTurn(turn: Turn, seen: SeenContent): readonly Control[] {
     const { task } = turn;
@@ -71,7 +69,7 @@ export function useControls(people: People, onChange: (change: Change | undefine
       case 'decide':
         return forDecision(turn, task, seen);
       case 'resubmit':
-        return [resubmit(turn.approvalId, turn.step)];
+        return [resubmit(turn)];
       case 'close-vote':
         return [
           control('close-vote', () =>
@@ -97,7 +95,7 @@ export function useControls(people: People, onChange: (change: Change | undefine
     });
     const awaited = findTurn(approval)?.task.type;
     return [
-      may.resubmit && resubmit(approvalId, may.resubmit.step),
+      may.resubmit && resubmit({ approvalId, definitionName, step: may.resubmit.step }),
       closeVote &&
         control('close-vote', () =>
           openDialog('close-vote', { ...closeVote, approvalId, stepName: nameOf(closeVote.step) }, finish),

@@ -6,6 +6,7 @@ const DIALOGS: { [N in DialogName]: () => Promise<ComponentType<DialogProps<N>>>
   start: async () => (await import('./start-dialog')).StartDialog,
   decide: async () => (await import('./decision-dialog')).DecisionDialog,
   'close-vote': async () => (await import('./close-vote-dialog')).CloseVoteDialog,
+  resubmit: async () => (await import('./resubmit-dialog')).ResubmitDialog,
   confirm: async () => (await import('./confirm-dialog')).ConfirmDialog,
   approver: async () => (await import('./approver-dialog')).ApproverDialog,
   history: async () => (await import('./history-dialog')).HistoryDialog,

@@ -36,6 +36,7 @@ type Dialogs = {
   'close-vote': (
     input: Pick<Turn, 'approvalId' | 'step' | 'stepName'> & { tied: readonly TiedOption[]; content?: string },
   ) => Change;
+  resubmit: (input: ApprovalRef & { step: number }) => Change;
   confirm: (input: ApprovalRef & { action: ConfirmableAction }) => Change;
   approver: (input: { type: 'reassign' | 'add-approver'; approval: ApprovalView }) => Change;
   history: (input: ApprovalRef) => undefined;

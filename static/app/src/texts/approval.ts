@@ -23,6 +23,7 @@ export const approvalTexts = {
   wasValidUntil: (when: string) => `Was valid until ${when}`,
 
   changed: (parts: string) => `Changed since: ${parts}`,
+  reply: (name: string, note: string) => `${name} submitted again: “${note}”`,
   askedAgain: (parts: string) => `Asked again after a change of: ${parts}`,
   outdatedHint: 'Restart the approval, or undo the change.',
   before: 'Before:',

@@ -360,7 +360,8 @@ export const definitionTexts = {
     placeholder: 'Choose fields, such as Priority',
     hint: (max: number) =>
       `Up to ${max}. Channels and external approvers don’t see them. Showing a field doesn’t watch it for changes.`,
-    alwaysShown: (fields: readonly string[]) => `Always shown, because a step’s condition uses ${fields.length === 1 ? 'it' : 'them'}: ${list(fields)}.`,
+    alwaysShown: (fields: readonly string[]) =>
+      `Always shown, because a step’s condition uses ${fields.length === 1 ? 'it' : 'them'}: ${list(fields)}.`,
     none: 'No fields',
   },
   paths: {

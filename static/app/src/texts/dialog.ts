@@ -45,6 +45,12 @@ export const dialogTexts = {
     rejecting: (option: string) => `${option} (rejects the approval if it wins)`,
   },
 
+  resubmit: {
+    title: (name: string) => `Submit “${name}” again?`,
+    note: 'Note (optional)',
+    noteHint: 'Tell the approvers what you changed. Channels and external approvers don’t see the note.',
+  },
+
   closeVote: {
     title: (step: string) => `Close the vote in “${step}”?`,
     effect: 'Voting ends, and the result counts.',

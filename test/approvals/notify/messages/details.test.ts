@@ -1,12 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { withDisplay } from '../../../../src/approvals/core/display';
+import type { Approval } from '../../../../src/approvals/core/model';
 import { seenOf } from '../../../../src/approvals/core/seen';
 import { approvalView, lacksDisplay } from '../../../../src/approvals/notify/hidden';
 import { detailsFor } from '../../../../src/approvals/notify/messages/details';
 import { toExternalId } from '../../../../src/base/shared/brand';
 import { personToken } from '../../../../src/site/subjects/core/person-token';
+import { inChannel, inMail, inSlack } from '../../../support/approval-messages';
 import { ADA, BEN, definition, terms, userStep } from '../../../support/builders';
 import { startedApproval } from '../../../support/running-approvals';
+import { wordsOf } from '../../../support/slack-reading';
 
 const facts = { priority: ['High'], type: ['Task'], status: ['Open'], 'field:amount': ['4800'] };
 const content = { parts: { amount: '4,800', assignee: personToken(ADA) }, names: { amount: 'Amount' } };
@@ -52,5 +55,30 @@ describe('display values', () => {
   it('require a new access check before an older message shows them', () => {
     const rows = [{ recipient: BEN, shown: 6 }, { recipient: BEN, shown: 7 }, { shown: 6 }];
     expect(rows.map((row) => lacksDisplay(edited, row))).toEqual([true, false, false]);
+  });
+});
+
+describe('a request', () => {
+  const changes = ['A', 'B', 'C', 'D'].map((name) => ({ part: name, name, before: 'old', after: 'new' }));
+  const again: Approval = {
+    ...approval,
+    askedAgain: { at: 0, changes },
+    steps: approval.steps.map((step) => ({
+      ...step,
+      approvers: step.approvers.map((each) => ({ ...each, round: 1 })),
+    })),
+  };
+
+  it('shows the details and three changes in Slack and in both parts of an email', async () => {
+    const { text, html = '' } = await inMail(again, { round: 1 });
+    for (const words of [wordsOf(inSlack(again, { round: 1 })), text, html.replace(/<[^>]+>/g, '')]) {
+      expect(words).toMatch(/Amount:\s*4,800/);
+      expect(words.match(/changed from old to new/g)).toHaveLength(3);
+      expect(words).toContain('Also changed: D.');
+    }
+  });
+
+  it('shows no values in a channel', () => {
+    expect(JSON.stringify(inChannel(again, { round: 1 }))).not.toMatch(/4,800|old to new/);
   });
 });

@@ -1,0 +1,50 @@
+import { isExternal, type PersonId } from '../../../base/shared/brand';
+import type { Notification } from '../../../messaging/core/model';
+import { type Phrase, phrase } from '../../../messaging/templates/phrase';
+import type { Review } from '../../../messaging/templates/review';
+import { changeText } from '../../../site/subjects/core/change-text';
+import { splitAtPeople } from '../../../site/subjects/core/person-token';
+import { changesSinceLastRound, remarkSequences } from '../../core/last-round';
+import type { Approval, Approver } from '../../core/model';
+import { fieldEntries } from '../words/conditions';
+import { changedParts, nameFor, type Source } from './message';
+
+const MAX_CHANGES = 3;
+
+/** Whether this reader's request may quote an earlier comment or a note, which have to be loaded first. */
+export const showsRemarks = (approval: Approval, { recipient }: Pick<Notification, 'recipient'>): boolean =>
+  approval.status === 'pending' &&
+  recipient !== undefined &&
+  !isExternal(recipient) &&
+  remarkSequences(approval).length > 0;
+
+/** The field values and, for an approver who is asked again, what has happened since their last round. */
+export function reviewOf(source: Source, approver: Approver, reader: PersonId): Review {
+  const { approval } = source;
+  const isAgain = approver.round > 0;
+  const fields = fieldEntries(approval, isAgain ? approval.fields?.round?.values : undefined);
+  return {
+    remarks: remarksOf(source, approver, reader),
+    changes: isAgain ? changeLines(approval) : [],
+    fields: fields.map(({ name, text }) => ({ label: [name], value: splitAtPeople(text) })),
+  };
+}
+
+function changeLines(approval: Approval): readonly Phrase[] {
+  const changes = changesSinceLastRound(approval);
+  const others = changes.slice(MAX_CHANGES);
+  return [
+    ...changes.slice(0, MAX_CHANGES).map((each) => splitAtPeople(changeText(each))),
+    ...(others.length === 0 ? [] : [phrase`Also changed: ${changedParts(others)}.`]),
+  ];
+}
+
+function remarksOf({ approval, row, remarks }: Source, { id, earlier }: Approver, reader: PersonId): Review['remarks'] {
+  const reply = approval.replies?.find(({ step }) => step === row.step);
+  return [earlier, reply].flatMap((each) => {
+    const value = each && remarks?.get(each.sequence);
+    if (each === undefined || value === undefined) return [];
+    const author = nameFor(reader, each.by ?? id, 'You');
+    return [{ label: each === reply ? author : phrase`${author}, ${{ at: each.at }}`, value }];
+  });
+}
