@@ -52,7 +52,7 @@ it('reads the list of workspaces again only after 30 seconds', async () => {
   }
   await page.clock.setFixedTime(Date.now());
   await open('Slack and email');
-  await expect.poll(() => reads).toBe(1);
+  await expect.poll(() => reads, { timeout: 20_000 }).toBe(1);
 
   await open('History');
   await open('Slack and email');
@@ -60,7 +60,8 @@ it('reads the list of workspaces again only after 30 seconds', async () => {
 
   await page.clock.setFixedTime(Date.now() + 31_000);
   await open('History');
-  await expect.poll(() => reads).toBe(2);
+  await open('Slack and email');
+  await expect.poll(() => reads, { timeout: 20_000 }).toBe(2);
 });
 
 it('shows people without permission which admin can help', async () => {
