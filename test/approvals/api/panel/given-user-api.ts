@@ -84,6 +84,7 @@ export function given(scenario: Scenario = {}) {
       read: async () => (scenario.hiddenFromBaton ? undefined : subjectState()),
     },
     approvals: {
+      noteRefused: async () => {},
       load: async (id) => [find(id)].flatMap((each) => (each === undefined ? [] : [storedOf(each)]))[0],
       async begin(_definition, about) {
         began.push(about);
