@@ -36,9 +36,12 @@ it('copies the setup to a new site without secrets, and changes nothing on a sec
   accepted(await story.admin('retention/save', { days: 200 }));
   accepted(await story.admin('routing/switch', { space: 'SHOP', isOn: false }));
   accepted(await story.admin('templates/save', { id: 'approval.request', text: { label: 'Yours', body: 'Decide.' } }));
+  const ofPages = { id: 'approval.request@confluence', text: { label: 'Deins', body: 'Lies.', language: 'de' } };
+  accepted(await story.admin('templates/save', ofPages));
   const [pool] = accepted(await story.admin('pools/list')).pools;
   accepted(await story.admin('pools/switch', { id: pool?.id, position: 'shadow' }));
   const items = await exported();
+  expect(items.find(({ kind }) => kind === 'templates')?.value[ofPages.id]).toEqual(ofPages.text);
   expect(items.flatMap(({ value }) => value.position ?? [])).toEqual(['shadow', 'off']);
   const secrets = { botToken: routingWorld.workspaces[0]?.app.token, signingSecret: story.sandbox.signingSecret };
   for (const secret of [...Object.values(secrets), SANDBOX_MAIL_KEY])

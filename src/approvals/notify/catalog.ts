@@ -35,8 +35,8 @@ const VARIABLES = {
     'Step Managers has no approvers. An admin can add one.',
   ),
   why: variable.english('What follows “because”', 'their account is deactivated'),
-  approvals: variable.count('Approvals or votes so far. Empty in emails', 1),
-  needed: variable.count('How many the step needs. Empty in emails', 2),
+  approvals: { ...variable.count('Approvals or votes so far. Empty in emails', 1), reveals: 'progress' as const },
+  needed: variable.count('How many the step needs', 2),
   isVote: variable.flag('The step is a vote'),
   again: variable.flag('The step asks again'),
   automatic: variable.flag('The approval started automatically'),
@@ -155,7 +155,7 @@ const ENTRIES = {
     variables: REQUEST_VARIABLES,
     label: '{{kind}} requested',
     body: '{{requester}} needs your decision{{#due}} by {{due}}{{/due}}. You don’t need an account.',
-    example: DECIDE,
+    example: { ...DECIDE, reader: 'external', hasExcerpt: false },
   },
   'channel-request': {
     name: 'Request in a channel',
@@ -172,6 +172,7 @@ const ENTRIES = {
     variables: [...COMMON, 'kind', 'inSlack'],
     label: '{{kind}} requested',
     body: 'Ask {{requester}} for access{{#inSlack}}, then select Check again{{/inSlack}}.',
+    example: { reader: 'hidden' },
   },
   'request-unconfirmed': {
     name: 'Request, access unknown',
@@ -186,6 +187,7 @@ const ENTRIES = {
     variables: [...COMMON, 'kind', 'approver', 'inSlack'],
     label: '{{kind}} requested',
     body: 'To decide for {{approver}}, you both need access. Ask {{requester}} for it{{#inSlack}}, then select Check again{{/inSlack}}.',
+    example: { reader: 'hidden' },
   },
   decided: {
     name: 'Request, after deciding',
@@ -323,7 +325,7 @@ const ENTRIES = {
     variables: [...OUTCOME, 'comment'],
     label: 'Rejected',
     body: '{{result}}{{#comment}} “{{comment}}”{{/comment}}',
-    example: OPEN,
+    example: { ...OPEN, values: { result: 'Rejected by Ben Castle.', comment: 'The rollback plan is missing.' } },
   },
   'vote-closed': {
     name: 'Vote closed',
@@ -331,7 +333,7 @@ const ENTRIES = {
     variables: OUTCOME,
     label: 'Vote closed',
     body: '{{result}}',
-    example: OPEN,
+    example: { ...OPEN, values: { result: '“Tuesday” won. Votes: Tuesday 2, Thursday 1.' } },
   },
   expired: {
     name: 'Expired',
@@ -339,7 +341,7 @@ const ENTRIES = {
     variables: [...OUTCOME, 'isRequester'],
     label: 'Expired',
     body: '{{result}}{{#isRequester}} You can restart the approval.{{/isRequester}}',
-    example: OPEN,
+    example: { ...OPEN, values: { result: 'Nobody decided by the deadline.' } },
   },
   cancelled: {
     name: 'Cancelled',
@@ -347,7 +349,7 @@ const ENTRIES = {
     variables: OUTCOME,
     label: 'Cancelled',
     body: '{{result}}',
-    example: OPEN,
+    example: { ...OPEN, values: { result: 'Ada Brook cancelled the approval.' } },
   },
   comment: {
     name: 'Comment with the outcome',
@@ -460,7 +462,7 @@ const ENTRIES = {
     variables: [...COMMON, 'question', 'answer'],
     label: 'Question answered',
     body: 'You asked: “{{question}}”\n{{requester}}: “{{answer}}”\nOpen the approval to read the whole answer and decide.',
-    example: OPEN,
+    example: { ...OPEN, reader: 'external' },
   },
   reopened: {
     name: 'Reopened',

@@ -1,4 +1,4 @@
-import { type Instant, toAccountId } from '../../base/shared/brand';
+import { type Instant, toAccountId, toExternalId } from '../../base/shared/brand';
 import { HOUR_MS } from '../../base/shared/durations';
 import { formatUtc } from '../../base/time/instant';
 import { productOf } from '../../messaging/blocks/elements';
@@ -7,7 +7,7 @@ import type { Template } from '../../messaging/templates/catalog';
 import { type Content, compose, type ReaderContext } from '../../messaging/templates/content';
 import { plainTime } from '../../messaging/templates/language';
 import { conditionsIn } from '../../messaging/templates/lint';
-import { formatPart, formatPhrase, plainFormat } from '../../messaging/templates/phrase';
+import { formatPart, formatPhrase, phrase, plainFormat } from '../../messaging/templates/phrase';
 import { exampleFields } from '../../messaging/templates/subject-variables';
 import type { Value } from '../../messaging/templates/variables';
 import type { Subject } from '../../site/subjects/core/model';
@@ -48,8 +48,9 @@ export function exampleOf(
 ): Content {
   const values = Object.entries(template.variables).map(([name, { example }], index): [string, Value] => {
     if (!(shown[name] ?? example !== 'flag')) return [name, undefined];
+    const fitting = template.example?.values?.[name];
     if (example === 'time') return [name, [{ at: (Math.ceil(at / HOUR_MS) + 24 + index) * HOUR_MS }]];
-    return [name, example === 'flag' ? [''] : example];
+    return [name, example === 'flag' ? [''] : phrase`${fitting ?? example}`];
   });
   const { about = subject, facts, hasExcerpt } = template.example ?? {};
   const fieldValues = exampleFields(subject, JSON.stringify(text ?? ''));
@@ -73,9 +74,11 @@ export function exampleLinesOf(template: Template, wording: Wording, at: Instant
   };
 }
 
-export const exampleRowOf = ({ only }: Template): ReaderContext['row'] => ({
-  recipient: only === 'channel' || only === 'reply' ? undefined : toAccountId('reader'),
-});
+export function exampleRowOf({ only, example }: Template): ReaderContext['row'] {
+  if (only === 'channel' || only === 'reply') return {};
+  if (example?.reader === 'external') return { recipient: toExternalId('supplier@example.com') };
+  return { recipient: toAccountId('reader'), hidden: example?.reader === 'hidden' || undefined };
+}
 
 export function surfacesOf({ only }: Template): readonly MessagePreview['surface'][] {
   if (only === undefined) return ['slack', 'email'];

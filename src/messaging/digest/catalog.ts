@@ -15,7 +15,7 @@ export const digestCatalog = defineCatalog(
   {
     daily: {
       name: 'Daily digest',
-      reader: 'Anyone who turned it on',
+      reader: 'Subscriber',
       label: 'Waiting for you: {{count}}',
       body: '{{#started}}Waiting for others: {{started}} that you started.{{/started}}',
       variables: ['count', 'started', 'total', 'startedTotal'],

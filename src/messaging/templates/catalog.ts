@@ -16,6 +16,10 @@ type Entry<Name> = TemplateText & {
   /** Sample content for previews. `about` follows the label of a message that has no work item or page. */
   readonly example?: {
     readonly about?: string;
+    /** Set if the message's readers see less than an account with access does. */
+    readonly reader?: 'external' | 'hidden';
+    /** Replaces the examples of variables that wouldn't fit this message. */
+    readonly values?: Readonly<Record<string, string>>;
     readonly hasExcerpt?: boolean;
     readonly facts?: readonly string[];
     readonly buttons?: readonly string[];

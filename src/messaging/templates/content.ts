@@ -63,6 +63,7 @@ type Visibility = {
   readonly content: boolean;
   readonly comment: boolean;
   readonly quotes: boolean;
+  readonly progress: boolean;
   /** The subject's address and space. */
   readonly place: boolean;
   /** Replaces the address of an external approver in a channel. */
@@ -123,6 +124,7 @@ function visibilityFor(
     content: !hidden,
     comment: !hidden && (!isChannel || commentsInChannels) && surface !== 'comment',
     quotes: !hidden && surface !== 'comment' && recipient !== undefined && !isExternal(recipient),
+    progress: !hidden && surface === 'slack',
     place: !hidden && (recipient === undefined || !isExternal(recipient)),
     shown: (parts, standIn = 'an external approver') =>
       isChannel ? parts.map((part) => (isAddress(part) ? standIn : part)) : parts,

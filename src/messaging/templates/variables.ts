@@ -16,8 +16,9 @@ export type Variable<T = never> = {
   /**
    * `content` is hidden from readers who may not see the subject. `comment` is also hidden in comments on the
    * subject, and in channels unless the site allows it.
+   * `progress` is shown only in Slack, where messages are kept up to date.
    */
-  readonly reveals?: 'content' | 'comment';
+  readonly reveals?: 'content' | 'comment' | 'progress';
   /** The value has words of Baton's own, which stay English in a text in another language. */
   readonly isEnglish?: boolean;
   /** The value lists people or quoted names, joined in the text's language. */

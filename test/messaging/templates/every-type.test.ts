@@ -121,9 +121,11 @@ async function send(template: Template, subject: Subject, after?: CustomText): P
   return arrived;
 }
 
-/** Leaves out field values, which depend on the reader and the kind of subject. `variables.test.ts` covers them. */
+/** Leaves out field values and progress, which depend on the reader and the surface. See `variables.test.ts`. */
 const alwaysFilled = (template: Template): readonly string[] =>
-  variablesOf({ ...template, fields: [] }).flatMap(({ name, isFlag }) => (isFlag ? [] : [name]));
+  variablesOf({ ...template, fields: [] }).flatMap(({ name, isFlag }) =>
+    isFlag || template.variables[name]?.reveals === 'progress' ? [] : [name],
+  );
 
 it('gives each template its own id and name', () => {
   expect(new Set(TEMPLATES.map(({ id }) => id)).size).toBe(TEMPLATES.length);

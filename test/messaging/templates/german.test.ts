@@ -12,7 +12,7 @@ const ITEM = '{{#isPage}}die Seite{{/isPage}}{{^isPage}}den Vorgang{{/isPage}}';
 const BY_DUE = '{{#due}} bis {{due}}{{/due}}';
 
 const GERMAN: Readonly<Record<string, string>> = {
-  'approval.request': `{{requester}} bittet${BY_DUE} um Freigabe für ${ITEM}. {{approvals}} von {{needed}} liegen vor.`,
+  'approval.request': `{{requester}} bittet${BY_DUE} um Freigabe für ${ITEM}.{{#approvals}} {{approvals}} von {{needed}} liegen vor.{{/approvals}}`,
   'approval.request-again': `Bitte prüfe ${ITEM}${BY_DUE} erneut.`,
   'approval.request-external': `{{requester}} bittet${BY_DUE} um Ihre Entscheidung.`,
   'approval.reminder': `Seit {{since}} offen. Bitte {{#isVote}}abstimmen{{/isVote}}{{^isVote}}entscheiden{{/isVote}}.`,

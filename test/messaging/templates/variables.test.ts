@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { approvalCatalog } from '../../../src/approvals/notify/catalog';
+import { previewOf } from '../../../src/features/template-editor/preview';
 import { drawComment } from '../../../src/messaging/templates/comment';
 import type { Content, ReaderContext } from '../../../src/messaging/templates/content';
 import { lint } from '../../../src/messaging/templates/lint';
@@ -9,10 +10,12 @@ import { ADA, BEN, crowd, EVE, personInSlack, workItem } from '../../support/bui
 import { START } from '../../support/fake-ports';
 import { errands } from './given-catalog';
 
+type Row = ReaderContext['row'];
+
 const about = workItem({ container: 'MERGE', url: 'https://site.example/browse/SHOP-1' });
 const people = new Map([ADA, BEN].map((id) => [id, { ...personInSlack(id), name: id.toUpperCase() }]));
 
-const reading = (body: string, row: ReaderContext['row'] = { recipient: BEN }, language?: string): ReaderContext => ({
+const reading = (body: string, row: Row = { recipient: BEN }, language?: string): ReaderContext => ({
   row,
   people,
   wording: { 'errand.request': { label: 'Auftrag', body, language } },
@@ -37,7 +40,7 @@ describe('field variables', () => {
     expect(text).toContain('Net amount: secret-amount');
   });
 
-  it.each([
+  it.each<[string, Row]>([
     ['a channel', {}],
     ['a reader without access', { recipient: BEN, hidden: true }],
     ['a reader whose access is unknown', { recipient: BEN, hidden: true, isAccessUnknown: true }],
@@ -58,6 +61,15 @@ describe('field variables', () => {
   });
 });
 
+it.each([
+  ['request', ['(High) (1)', '(High) ()']],
+  ['request-external', ['() (1)', '() ()']],
+] as const)('previews the %s with only what its reader gets in Slack and by email', (type, expected) => {
+  const text = { label: 'Please', body: '({{priority}}) ({{approvals}})' };
+  const { messages } = previewOf({ template: approvalCatalog.say(type).template, text, scene: { at: START } });
+  expect(messages.map(({ body }) => body.flatMap((line) => line.map((run) => run.text)).join(''))).toEqual(expected);
+});
+
 describe('the address and the space', () => {
   const body = '<{{url}}|Open> in {{space}}';
 
@@ -67,7 +79,7 @@ describe('the address and the space', () => {
     expect(sent).toContain('MERGE');
   });
 
-  it.each([{ recipient: BEN, hidden: true }, { recipient: EVE }])('leaves both out for the row %o', (row) => {
+  it.each<Row>([{ recipient: BEN, hidden: true }, { recipient: EVE }])('leaves both out for the row %o', (row) => {
     expect(JSON.stringify(drawSlack(errand(), reading(body, row)))).not.toMatch(/site\.example|MERGE/);
   });
 });

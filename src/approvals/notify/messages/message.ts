@@ -38,10 +38,10 @@ export type Source = {
 /** A message's content, independent of where it is shown, and the actions that it offers the reader. */
 export type ApprovalMessage = Content & { readonly offers?: Offers };
 
-export function say({ approval, row, isEmail }: Source, type: MessageType, values: Values = {}): ApprovalMessage {
+export function say({ approval, row }: Source, type: MessageType, values: Values = {}): ApprovalMessage {
   const { definition, requester, steps, subject } = approval;
   const step = steps[row.step];
-  const counts = step === undefined || isEmail ? undefined : tally(step);
+  const counts = step && tally(step);
   const common: Values = {
     isVote: step?.vote !== undefined,
     approvals: counts?.approved,
