@@ -129,10 +129,10 @@ describe('an external approver who is in the Slack workspace', () => {
       story.sandbox.slack.open({ team: TEAM, user: 'U0MARA001' }).conversations.flatMap(({ messages }) => messages);
     const buttons = hers().flatMap(buttonsOf);
     expect(buttons).toHaveLength(1);
+    expect(mailed(story)).toEqual([MARA]);
 
     await submit(story, buttons[0]?.url ?? '', { decision: 'approve' });
 
-    expect(mailed(story)).toEqual([MARA]);
     expect(hers().map(wordsOf)).toEqual([expect.stringContaining('Approved by you')]);
     expect(hers().flatMap(buttonsOf)).toEqual([]);
   });

@@ -222,7 +222,6 @@ const ENTRIES = {
     variables: [...COMMON, 'person', 'approver'],
     label: 'No decision needed',
     body: '{{person}} decided{{#approver}} for {{approver}}{{/approver}}.',
-    only: 'slack',
     example: OPEN,
   },
   'step-closed': {
@@ -231,7 +230,6 @@ const ENTRIES = {
     variables: COMMON,
     label: 'No decision needed',
     body: 'Step {{step}} is closed.',
-    only: 'slack',
     example: OPEN,
   },
   removed: {
@@ -248,7 +246,6 @@ const ENTRIES = {
     variables: [...COMMON, 'to'],
     label: 'Reassigned',
     body: 'This approval was reassigned to {{to}}.',
-    only: 'slack',
     example: OPEN,
   },
   'request-outdated': {

@@ -1,11 +1,12 @@
 import { entryOf } from '../../base/shared/table';
-import type { Planned } from '../../messaging/core/model';
+import { CLOSING_EMAIL, type Planned } from '../../messaging/core/model';
 import { questionAt } from '../core/commands/questions';
 import { isUnnamedAddress } from '../core/eligibility';
 import type { Approval, Approver, Step } from '../core/model';
 import { isUndecided } from '../core/steps';
 import { awaitsModerator } from '../core/vote';
 import { UNREADABLE } from '../core/words';
+import { closingEmail } from './messages/closing';
 import { type ApprovalMessage, type Source, say, stepFacts } from './messages/message';
 import {
   answer,
@@ -20,6 +21,7 @@ import {
   renewing,
   voteTurn,
 } from './messages/notice';
+import { isOverFor } from './planning/closing';
 
 type Check = (approval: Approval, notice: Planned) => boolean;
 type Content = (source: Source, step: Step) => ApprovalMessage;
@@ -49,6 +51,8 @@ const never: Check = () => false;
 const always: Check = () => true;
 const isClosed: Check = ({ status }) => status !== 'pending';
 
+const isSubjectDeleted: Check = (approval) => approval.status !== 'pending' && approval.cancelled === 'subject-deleted';
+
 /** Adds the name of the step below the text. */
 const withStepName =
   (content: Content): Content =>
@@ -73,8 +77,15 @@ const NOTICES = {
     isKept: false,
     isSettled: never,
     isStale: ({ status }) => status === 'pending',
-    isOutOfReach: (approval) => approval.status !== 'pending' && approval.cancelled === 'subject-deleted',
+    isOutOfReach: isSubjectDeleted,
     content: outcome,
+  },
+  [CLOSING_EMAIL]: {
+    label: 'the end of a request that was sent by email',
+    isKept: false,
+    isSettled: (approval, { recipient }) => recipient === undefined || !isOverFor(approval, recipient),
+    isOutOfReach: isSubjectDeleted,
+    content: closingEmail,
   },
   'changes-requested': {
     label: 'requested changes',
@@ -216,9 +227,12 @@ export function noticeMessage(source: Source, step: Step): ApprovalMessage {
   const { approval, row } = source;
   const { content, isOutOfReach }: NoticeType = noticeTypeOf(row) ?? NOTICES.outcome;
   const isWaiting = step.status === 'open' && approval.outdatedAt === undefined && step.approvers.some(isUndecided);
+  // An address that is no longer an approver doesn't learn the current title.
+  const isOutsider = row.recipient !== undefined && isUnnamedAddress(approval, row.recipient);
+  const isUnnamed = (row.hidden && isOutOfReach?.(approval, row)) || (isOutsider && approval.changedFrom !== undefined);
   return {
     offers: { remind: isWaiting && row.recipient === approval.requester },
     ...content(source, step),
-    about: row.hidden && isOutOfReach?.(approval, row) ? approval.definition.name : approval.subject,
+    about: isUnnamed ? approval.definition.name : approval.subject,
   };
 }

@@ -10,6 +10,7 @@ import { approvalView, hasChangedSinceShown, lacksDisplay, lacksFields } from '.
 import { showsRemarks } from './messages/review';
 import { noticeTypeOf } from './notices';
 import { accessNoticeFor, failureNoticeFor } from './planning/access-notices';
+import { isOverFor } from './planning/closing';
 import { isAwaited, settledReason } from './planning/settled';
 import { isStale } from './planning/unsent';
 import { hasComments, messageOf } from './texts';
@@ -44,6 +45,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
       : principalsOf(approval, step, recipient),
   accessNoticeFor: (request) => accessNoticeFor(approval, request),
   failureNoticeFor: (request) => failureNoticeFor(approval, request),
+  isOverFor: (person) => isOverFor(approval, person),
   deadlineOf: (planned) => deadlineOf(approval, planned),
   start: { startedAt: approval.startedAt, startedClosed: approval.startedClosed },
   texts,

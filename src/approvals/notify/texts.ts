@@ -1,7 +1,7 @@
 import { type ApprovalId, type ExternalId, type Instant, isExternal } from '../../base/shared/brand';
 import { lazily } from '../../base/shared/lazily';
 import { productOf } from '../../messaging/blocks/elements';
-import type { Notification } from '../../messaging/core/model';
+import { CLOSING_EMAIL, type Notification } from '../../messaging/core/model';
 import type { RenderContext, Texts } from '../../messaging/core/notifier';
 import { accessIn } from '../../messaging/core/sight';
 import { drawComment, drawMention } from '../../messaging/templates/comment';
@@ -67,7 +67,9 @@ export const createTexts =
       const fieldNames = recipient !== undefined && needsFieldNames(approval) ? await loadFieldNames() : undefined;
       const message = messageOf({ approval: shownTo(row), row, comments, remarks, fieldNames, isEmail });
       const link =
-        recipient !== undefined && isExternal(recipient) ? await linkFor({ approval, row }, recipient) : undefined;
+        recipient !== undefined && isExternal(recipient) && row.topic !== CLOSING_EMAIL
+          ? await linkFor({ approval, row }, recipient)
+          : undefined;
       return { message, link, reading: await withNamedPeople(directory, message, context) };
     }
 
@@ -85,6 +87,8 @@ export const createTexts =
       async email(context) {
         const { message, reading, link } = await prepare(context, true);
         const asks = message.offers?.decide !== undefined;
+        const { recipient } = context.row;
+        if (link === undefined && recipient !== undefined && isExternal(recipient)) return drawMail(message, reading);
         if (link === undefined) {
           const text = asks ? DECIDE[subject.kind] : `Open in ${productOf(subject)}`;
           return drawMail(message, reading, { text, url: shownTo(context.row).subject.url });

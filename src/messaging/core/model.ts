@@ -97,6 +97,8 @@ export type Planned = {
 
 /** The topic of the Slack request that a person without an account gets in addition to the email. */
 export const SLACK_COPY = 'slack-copy';
+/** The topic of the notice that tells a person who was asked by email that the matter is over for them. */
+export const CLOSING_EMAIL = 'closing-email';
 /** The topic of a row that only records why a person wasn't sent a request. */
 export const NOT_ASKED = 'not-asked';
 

@@ -51,6 +51,8 @@ export type Snapshot = {
   accessNoticeFor?(request: Planned): Planned | undefined;
   /** The notice to send, once, if this request could not be delivered. */
   failureNoticeFor?(request: Planned): Planned | undefined;
+  /** Whether the matter is over for this person. If they were asked by email, they then get a closing email. */
+  isOverFor?(person: PersonId): boolean;
   /** When work on the subject started. No transition runs if the subject has been closed since then. */
   readonly start?: Start;
   readonly texts: Texts;

@@ -6,7 +6,15 @@ import { CLOSED_SINCE } from '../../site/subjects/core/closure';
 import { type ChannelRequestState, chooseChannelOrDirect, fallBackToDirect, TOLD_IN_CHANNEL } from './channel';
 import type { Route } from './mechanism';
 import { markRetracted, restoreRetracted } from './misdelivered';
-import { type Notification, type Operation, type Progress, type Reason, SLACK_COPY, type SlackMessage } from './model';
+import {
+  CLOSING_EMAIL,
+  type Notification,
+  type Operation,
+  type Progress,
+  type Reason,
+  SLACK_COPY,
+  type SlackMessage,
+} from './model';
 
 /** The next action for a notification, based only on its row. */
 export type NextAction =
@@ -30,8 +38,11 @@ const FIRST_ROUTE: Record<Notification['kind'], Operation | undefined> = {
 
 /** A row for a person without an account has a single route: email, or Slack if it is the Slack copy. */
 const isToExternal = ({ recipient }: Notification): boolean => recipient !== undefined && isExternal(recipient);
+const isEmailOnly = ({ isCopy, topic }: Notification): boolean => isCopy || topic === CLOSING_EMAIL;
 export const startsWithEmail = (row: Notification): boolean =>
-  isToExternal(row) ? row.topic !== SLACK_COPY : row.isCopy || row.route === 'email' || row.route === 'email-first';
+  isToExternal(row)
+    ? row.topic !== SLACK_COPY
+    : isEmailOnly(row) || row.route === 'email' || row.route === 'email-first';
 
 /** The reason stored when Slack or the email service never confirmed a message. */
 export const NOT_SEEN: Reason = 'answer-not-seen';
@@ -84,8 +95,8 @@ export function settleExpiredClaim(row: Notification, at: Instant): Notification
 export function withRoute(row: Notification, route: Route | undefined): Notification {
   const isEmailReader = route === 'email' || route === 'email-first';
   if (row.isOwedInSlack && isEmailReader) return { ...row, isOwedInSlack: undefined };
-  const { progress, attempts, unanswered, mailRefused, isCopy } = row;
-  const isOpen = progress.status === 'pending' && progress.fallback === undefined && !isCopy;
+  const { progress, attempts, unanswered, mailRefused } = row;
+  const isOpen = progress.status === 'pending' && progress.fallback === undefined && !isEmailOnly(row);
   const isTried = attempts > 0 || unanswered || mailRefused !== undefined || wasPosted(row);
   return isOpen && !isTried && row.route !== route ? { ...row, route } : row;
 }
@@ -177,7 +188,7 @@ export function markFailed(
     case 'later':
       return { ...rest, retryAt: verdict.dueAt, attempts: verdict.failed ? rest.attempts : rest.attempts - 1 };
     case 'give-up':
-      if (verdict.reason === CLOSED_SINCE) return suppress(row, CLOSED_SINCE);
+      if (isMoot(row, verdict.reason)) return suppress(row, verdict.reason);
       // An update is safe to repeat, so it is retried for longer than a post.
       return claim?.doing === 'update' && verdict.reason === TOO_MANY
         ? scheduleRepeat(row, at)
@@ -188,6 +199,10 @@ export function markFailed(
         : scheduleRepeat(row, at);
   }
 }
+
+/** Whether the refusal leaves nothing to repair. A reader who has lost access needs no closing email. */
+const isMoot = ({ topic }: Notification, reason: Reason): boolean =>
+  reason === CLOSED_SINCE || (topic === CLOSING_EMAIL && reason === 'reader-without-access');
 
 /** Repeats an idempotent action with growing delays, up to `MAX_REPEATS` times. */
 function scheduleRepeat(row: Notification, at: Instant): Notification {

@@ -10,6 +10,7 @@ import {
 import { MAX_DELAY_SECONDS } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
+import type { MailApi } from '../../clients/mail/mail-api';
 import type { People } from '../../site/people/core/model';
 import { isUndelivered } from '../core/arrival';
 import {
@@ -37,6 +38,7 @@ import { unlessNearDeadline } from '../core/quiet';
 import { waitLimitOf } from '../core/stall';
 import { WORDING, wordingIn } from '../templates/store';
 import { missingAccessNotices } from './access-notices';
+import { missingClosingEmails } from './closing-emails';
 import { createRowDelivery, type Deps as RowDeps } from './deliver-row';
 import { toDeliveryTasks } from './due';
 import { missingEmailCopies } from './email-copies';
@@ -49,6 +51,7 @@ export type Deps = RowDeps & {
   log: Log;
   store: Pick<Store, 'getMany' | 'setMany'>;
   queue: TaskQueue;
+  mail: Pick<MailApi, 'isConfigured'>;
   /** The site's delivery settings. */
   site: () => Promise<Site>;
   preferences: Pick<PreferenceStore, 'refs' | 'of'>;
@@ -150,6 +153,7 @@ export function createBatchDelivery(deps: Deps) {
         ...(await missingAccessNotices(deps, snapshot, results)),
         ...failureNotices(snapshot, results),
         ...(await missingEmailCopies(deps, record, results)),
+        ...(await missingClosingEmails(deps, snapshot, results)),
       ];
       if (following.length > 0) await deliverBatch(snapshot, following, { mayCreate: true });
     } finally {

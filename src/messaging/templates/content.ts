@@ -120,6 +120,8 @@ function visibilityFor(
   commentsInChannels = false,
 ): Visibility {
   const isChannel = surface === 'slack' && recipient === undefined;
+  // External approvers may be competitors, so none of them learns the address of another.
+  const hidesAddresses = recipient === undefined ? isChannel : isExternal(recipient);
   return {
     content: !hidden,
     comment: !hidden && (!isChannel || commentsInChannels) && surface !== 'comment',
@@ -127,7 +129,7 @@ function visibilityFor(
     progress: !hidden && surface === 'slack',
     place: !hidden && (recipient === undefined || !isExternal(recipient)),
     shown: (parts, standIn = 'an external approver') =>
-      isChannel ? parts.map((part) => (isAddress(part) ? standIn : part)) : parts,
+      hidesAddresses ? parts.map((part) => (isOthersAddress(part, recipient) ? standIn : part)) : parts,
   };
 }
 
@@ -171,8 +173,8 @@ function headlineOf(label: Phrase, about: Content['about'] = ''): Phrase {
   return phrase`${label}${label.length > 0 && name !== '' ? ': ' : ''}${name}`;
 }
 
-const isAddress = (part: Part): boolean =>
-  typeof part === 'object' && 'person' in part && isExternal(toPersonId(part.person));
+const isOthersAddress = (part: Part, reader: string | undefined): boolean =>
+  typeof part === 'object' && 'person' in part && part.person !== reader && isExternal(toPersonId(part.person));
 
 /** All parts that the content can show, regardless of which variables its template uses. */
 export const partsIn = ({

@@ -94,6 +94,7 @@ export function givenMessenger({
     await answers[surface]?.(context, calls.filter((each) => each.startsWith(surface)).length);
   };
   const delivery = createDelivery({
+    mail: { isConfigured: async () => true },
     linkTo: async ({ key }) => `https://slack.example/${key}`,
     clock,
     log,

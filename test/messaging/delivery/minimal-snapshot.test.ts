@@ -33,6 +33,7 @@ function given(personOf = personInSlack, loadSnapshot: () => Promise<Snapshot | 
   };
   const rows = createNotificationStore(store);
   const delivery = createDelivery({
+    mail: { isConfigured: async () => true },
     linkTo: async ({ key }) => `https://slack.example/${key}`,
     clock,
     store,

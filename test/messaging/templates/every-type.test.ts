@@ -83,6 +83,7 @@ async function send(template: Template, subject: Subject, after?: CustomText): P
     arrived.comment = JSON.stringify(parseAdf(text));
   }
   await createDelivery({
+    mail: { isConfigured: async () => true },
     linkTo: async ({ key }) => `https://slack.example/${key}`,
     ...ports,
     rows: createNotificationStore(ports.store),

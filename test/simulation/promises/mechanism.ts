@@ -2,6 +2,7 @@ import { handleOf, OUTSIDERS } from '../cast';
 import { type Mechanism, mechanismOf } from '../mechanism-log';
 import type { StoredRow } from '../records';
 import { brokenOf, LAG_MS } from '../routing/evidence';
+import { CLOSING } from './closing';
 import { type Evidence, isMailed, postsOf } from './evidence';
 
 /**
@@ -12,6 +13,8 @@ export const mechanismPromises = (evidence: Evidence): string[] =>
   evidence.records.rows.flatMap((row) => {
     const handle = row.recipient && handleOf(row.recipient);
     if (handle === undefined || OUTSIDERS.includes(handle) || row.isCopy) return [];
+    // A closing email follows the route of its request, whatever the person has chosen since.
+    if (row.topic === CLOSING) return [];
     return routePromises(row, handle, evidence).map((text) => `mechanism: ${row.key} to ${handle} ${text}`);
   });
 

@@ -1,6 +1,7 @@
 import { handleOf, OUTSIDERS } from '../cast';
 import { isDue, type StoredApprover, type StoredEntry, type StoredRow, type StoredStep } from '../records';
 import { OWNER_ACCOUNT } from '../world-log';
+import { closingPromises } from './closing';
 import { askingOf, askingsOf, type Case, type Evidence, isMailed, nameOf, postsOf } from './evidence';
 import { isAsking } from './messages';
 
@@ -22,7 +23,9 @@ export function noticePromises(evidence: Evidence, shown: ReadonlySet<string>): 
     ...hidden.map((row) => `notices: ${tell(row)} is dead, and the administrator does not see it`),
     ...mute.map((row) => `notices: ${tell(row)} is ${row.status} for no reason`),
     ...cases.flatMap((each) =>
-      [...askingPromises(each, evidence), ...topicPromises(each)].map((text) => `notices: ${nameOf(each)}: ${text}`),
+      [...askingPromises(each, evidence), ...topicPromises(each), ...closingPromises(each)].map(
+        (text) => `notices: ${nameOf(each)}: ${text}`,
+      ),
     ),
     ...recipientPromises(evidence),
     ...postPromises(evidence),

@@ -197,7 +197,7 @@ function noDecisionMessage(source: Source, step: Step, reader: PersonId): Approv
   return withoutOwnDecision(source, step, reader);
 }
 
-function withoutOwnDecision(source: Source, step: Step, reader: PersonId): ApprovalMessage {
+export function withoutOwnDecision(source: Source, step: Step, reader: PersonId): ApprovalMessage {
   const made = decisionsIn([step]).find(
     ({ id, delegates }) => id === reader || delegates.some((each) => each.id === reader),
   );

@@ -39,6 +39,7 @@ export function createParts({ clock, log, store, queue, surfaces, personOf, ask,
   const approvals = createApprovals({ correlation: 'c-1', isLicensed: licensed, store, clock, queue, log, register });
   const rows = createNotificationStore(store);
   const delivery = createDelivery({
+    mail: { isConfigured: async () => true },
     linkTo: async ({ key }) => `https://slack.example/${key}`,
     clock,
     log,

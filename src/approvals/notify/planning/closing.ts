@@ -1,0 +1,28 @@
+import type { PersonId } from '../../../base/shared/brand';
+import type { Approval, Approver, Step } from '../../core/model';
+import { deciderOf } from '../../core/steps';
+
+/** The places in which the person is or was an approver or a delegate. */
+export const placesOf = ({ approvers }: Step, person: PersonId): readonly Approver[] =>
+  approvers.filter(
+    (each) => each.id === person || deciderOf(each) === person || each.delegates.some(({ id }) => id === person),
+  );
+
+/**
+ * Whether the person's closing email is due: the outcome is final, or they haven't decided and can't be needed again
+ * without a new request. The requester gets the outcome in a notice instead.
+ */
+export function isOverFor(approval: Approval, person: PersonId): boolean {
+  if (approval.status !== 'pending' && approval.settled) return person !== approval.requester;
+  // An undo or a change of content reopens a step without a new request to those who hadn't decided.
+  const { undoMinutes, changes } = approval.terms;
+  const areDecisionsFinal = undoMinutes === 0 && changes.onChange !== 'ask-again';
+  const isReleased = (step: Step, place: Approver): boolean => {
+    if (place.left !== undefined) return true;
+    const isDone = step.status === 'approved' || (step.status === 'open' && place.decision !== undefined);
+    return areDecisionsFinal && isDone && deciderOf(place) !== person;
+  };
+  return approval.steps.every(
+    (step) => step.status === 'left-out' || placesOf(step, person).every((place) => isReleased(step, place)),
+  );
+}
