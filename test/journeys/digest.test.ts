@@ -86,6 +86,6 @@ it('uses the site’s template in Slack and email', async () => {
 
   expect(wordsOf(story.message('ben'))).toMatch(/^Good morning\nYou have 1 approval.*SHOP-1/s);
   expect(story.sandbox.mail.all().find(({ subject }) => subject === 'Good morning')?.text).toMatch(
-    /^You have 1 approval.*SHOP-1/s,
+    /Good morning\n\nYou have 1 approval.*SHOP-1/s,
   );
 });

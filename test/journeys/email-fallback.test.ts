@@ -24,6 +24,7 @@ it('emails an approver who has no Slack user, and accepts their decision in the 
   expect(mail?.subject).toMatch(/^Approval requested: SHOP-1 Release checkout 2\.4 on Thursday$/);
   expect(mail?.text).toContain('Ada Brook needs your approval.');
   expect(mail?.text).toContain('https://lighthouse.atlassian.net/browse/SHOP-1');
+  expect(mail?.text).toMatch(/Link your account to get these in Slack: https:\S+\/jira\/apps\/\S+\/settings/);
   expect(await requestTo(story, 'dev')).toMatchObject({
     surface: 'email',
     status: 'fallen-back',

@@ -38,7 +38,7 @@ it('shows the content at the emailed link, and records nothing until the form is
   const [mail] = mailsTo(story);
   expect(mailsTo(story)).toHaveLength(1);
   expect(mail).toMatchObject({
-    subject: expect.stringMatching(/^Approval requested: Return policy$/),
+    subject: expect.stringMatching(/^Lighthouse requests your approval: Return policy$/),
     from: expect.stringContaining('approvals@lighthouse.example'),
     via: 'mail-api',
   });
@@ -62,6 +62,24 @@ it('quotes no content in the email', async () => {
 
   expect(mail?.subject).toContain('Return policy');
   expect(JSON.stringify(mail)).not.toContain('Customers may return');
+});
+
+it('shows the decisions of earlier steps, without comments, other addresses or unwatched content', async () => {
+  const story = await openStory();
+  const outside = (name: string, email: string) => step([], { name, asks: { type: 'external', emails: [email] } });
+  const steps = [step(['cleo'], { name: 'Legal' }), outside('Carrier', 'rival@other.example'), outside('Supplier', SUPPLIER)];
+  await story.define('Freight', steps, { terms: { changes: { onChange: 'tell', parts: ['summary'] } } });
+  story.sandbox.jira.edit('SHOP-1', { fields: { labels: ['confidential'] } }, PEOPLE.ada.accountId);
+  await story.start('Freight');
+  await story.decide('cleo', 'approve', 'We could pay more.');
+  const toRival = /https:\S+\/public\/\S+/.exec(story.sandbox.mail.all().at(-1)?.text ?? '')?.[0] ?? '';
+  await submit(story, toRival, { decision: 'approve', comment: 'At a discount.' });
+
+  const { html } = await visit(story, linkTo(story));
+
+  expect(html.replace(/<\/?bdi>/g, '')).toMatch(/Legal: Cleo Dale approved.*Carrier: Another external approver approved/);
+  expect(mailsTo(story)[0]?.text).toMatch(/So far: Legal approved on .*; Carrier approved on /);
+  expect(html + JSON.stringify(mailsTo(story))).not.toMatch(/None yet|pay more|discount|rival@|confidential|Moves all shops/);
 });
 
 it('records a decision from the form and names the approver on the page', async () => {

@@ -2,11 +2,10 @@ import { createHash } from 'node:crypto';
 import type { PersonId } from '../../base/shared/brand';
 import { type Html, html, NOTHING } from '../../base/shared/html';
 import { createPages, type PageAnswer } from '../../base/shared/html-page';
+import type { Company } from '../../messaging/templates/company';
 import type { Approval } from '../core/model';
 import type { Content } from './content';
 import type { Notice } from './words';
-
-export type Company = { readonly name: string; readonly host: string };
 
 export type PageContext = {
   readonly approval: Approval;
@@ -54,17 +53,6 @@ button:focus-visible,textarea:focus-visible,input:focus-visible,summary:focus-vi
 
 const styleDigest = createHash('sha256').update(STYLE).digest('base64');
 export const toPage = createPages({ style: STYLE, styleDigest, forms: 'self' });
-
-/**
- * Sites keep the title "Jira" unless an admin changes it. For that default title, the name is taken from the site's
- * URL.
- */
-export function companyOf({ subject }: Approval, siteTitle: string | undefined): Company {
-  const { hostname: host } = new URL(subject.url);
-  const [, site] = /^([^.]+)\.atlassian\.net$/.exec(host) ?? [];
-  const fromHost = site?.replaceAll('-', ' ').replace(/\b[a-z]/g, (letter) => letter.toUpperCase()) ?? host;
-  return { host, name: siteTitle && siteTitle.toLowerCase() !== 'jira' ? siteTitle : fromHost };
-}
 
 export const letterhead = ({ name, host }: Company): Html =>
   html`<header><strong dir="auto">${name}</strong> <span class="hint">${host}</span></header>`;

@@ -2,6 +2,7 @@ import { type AccountId, emailOf, isExternal, type PersonId } from '../../base/s
 import { type Html, html, NOTHING } from '../../base/shared/html';
 import type { PageAnswer } from '../../base/shared/html-page';
 import { formatUtc } from '../../base/time/instant';
+import { companyAt } from '../../messaging/templates/company';
 import { changeText, partName } from '../../site/subjects/core/change-text';
 import { peopleIn, withNames } from '../../site/subjects/core/person-token';
 import { currentContent, hasChangedSinceDecision } from '../core/approval';
@@ -10,10 +11,11 @@ import { DECISION_LABEL } from '../core/labels';
 import type { Approval, DecisionKind, Step } from '../core/model';
 import { deciderOf } from '../core/steps';
 import { CHANGED_SINCE, decidedText } from '../core/words';
+import { decisionsIn } from '../notify/messages/message';
 import type { StoredApproval } from '../store';
 import { type Content, shownDigest } from './content';
 import { faultAt, hidden, type RejectedForm, writtenIn } from './form';
-import { companyOf, letterhead, type PageContext, toNoticePage, toPage } from './layout';
+import { letterhead, type PageContext, toNoticePage, toPage } from './layout';
 import type { Link } from './link';
 import type { LinkState } from './link-state';
 import { ownQuestions, questionForm } from './questions';
@@ -42,7 +44,7 @@ ${changesOf(context)}
 ${ownQuestions(context, open.person)}
 ${questionForm(context, open.person, rejected)}
 ${fault === undefined ? writtenIn(sent) : NOTHING}
-${decisionsOf(context, open.step)}
+${decisionsOf(context, open.person)}
 <h2 id="answer">Your decision</h2>
 <form method="post" aria-labelledby="answer">
 ${hidden(context)}
@@ -87,15 +89,14 @@ function changesOf({ approval: { changed }, nameOf }: PageContext): Html {
 <ul>${changed.changes.map((change) => html`<li>${withNames(changeText(change), nameOf)}</li>`)}</ul>`;
 }
 
-function decisionsOf({ nameOf }: PageContext, step: Step): Html {
-  const lines = step.approvers.flatMap((approver) => {
-    const { id, decision } = approver;
-    const by = deciderOf(approver);
-    if (decision === undefined || by === undefined) return [];
-    const place = by === id ? NOTHING : html` for <bdi>${nameOf(id)}</bdi>`;
-    return [
-      html`<li><bdi>${nameOf(by)}</bdi> ${decidedText(step.vote, decision)}${place} on ${formatUtc(decision.at)}</li>`,
-    ];
+/** The decisions of all steps, without their comments. */
+function decisionsOf({ approval: { steps }, nameOf }: PageContext, reader: PersonId): Html {
+  // External approvers may be competitors, so none of them learns the address of another.
+  const shownAs = (id: PersonId) => (isExternal(id) && id !== reader ? 'Another external approver' : nameOf(id));
+  const lines = decisionsIn(steps).map(({ id, decider, decision, step }) => {
+    const stepName = steps.length > 1 ? html`<bdi>${step.name}</bdi>: ` : NOTHING;
+    const place = decider === id ? NOTHING : html` for <bdi>${shownAs(id)}</bdi>`;
+    return html`<li>${stepName}<bdi>${shownAs(decider)}</bdi> ${decidedText(step.vote, decision)}${place} on ${formatUtc(decision.at)}</li>`;
   });
   return html`<h2>Decisions so far</h2>${lines.length === 0 ? html`<p>None yet.</p>` : html`<ul>${lines}</ul>`}`;
 }
@@ -146,7 +147,7 @@ ${changedSince(approval)}
 ${facts(context, step, isKnown ? versionText(decision.version, decision.basis) : undefined)}
 ${writtenIn(sent)}
 ${ownQuestions(context, used.person)}
-${decisionsOf(context, step)}
+${decisionsOf(context, used.person)}
 ${mayWithdraw ? withdrawForm(context) : html`<p>You can close this page.</p>`}`,
   );
 }
@@ -190,7 +191,7 @@ export function createRenderer({ contentOf, names, siteTitle, commentsOf }: Rend
       toNoticePage(
         notice,
         html`${aboutOf(stored.state)}${writtenIn(result.sent)}`,
-        companyOf(stored.state, await siteTitle()),
+        companyAt(stored.state.subject.url, await siteTitle()),
       );
     switch (linkState.type) {
       case 'open':
@@ -225,7 +226,7 @@ export function createRenderer({ contentOf, names, siteTitle, commentsOf }: Rend
     const mentioned = [...new Set(quoted.flatMap(peopleIn))].slice(0, MAX_MENTIONED);
     const known = await names([...new Set([...accountsIn(state), ...mentioned])]);
     const nameOf = (id: PersonId) => (isExternal(id) ? emailOf(id) : (known.get(id) ?? 'a colleague'));
-    return { approval: state, sequence, nameOf, content, comments, company: companyOf(state, title) };
+    return { approval: state, sequence, nameOf, content, comments, company: companyAt(state.subject.url, title) };
   }
 
   return show;

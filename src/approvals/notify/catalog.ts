@@ -6,6 +6,7 @@ const VARIABLES = {
   step: variable.text('Name of the step, if there are several', 'Managers'),
   kind: variable.english('“Approval” or “Vote”', 'Approval'),
   requester: variable.person('The person who requested the approval', 'Ada Brook'),
+  company: variable.text('Your company, from the title or address of the site', 'Lighthouse'),
   approver: variable.person('The approver concerned', 'Ben Castle'),
   person: variable.person('The person whom the message is about', 'Cleo Dale'),
   to: variable.person('The new approver', 'Dev Ellis'),
@@ -62,7 +63,7 @@ const DECIDE = {
   hasExcerpt: true,
   facts: ['Launch check, step Managers', '0 of 2 approvals'],
   buttons: ['Approve', 'Reject', 'Open in Jira'],
-  link: 'Decide in Jira, in the Approvals panel',
+  link: 'Decide in Jira',
 };
 const OPEN = { facts: ['Launch check'], buttons: ['Open in Jira', 'View details'], link: 'Open in Jira' };
 
@@ -152,9 +153,9 @@ const ENTRIES = {
   'request-external': {
     name: 'External request',
     reader: 'External approver',
-    variables: REQUEST_VARIABLES,
+    variables: [...REQUEST_VARIABLES, 'company'],
     label: '{{kind}} requested',
-    body: '{{requester}} needs your decision{{#due}} by {{due}}{{/due}}. You don’t need an account.',
+    body: '{{requester}}{{#company}} at {{company}}{{/company}} needs your decision{{#due}} by {{due}}{{/due}}. You don’t need an account.',
     example: { ...DECIDE, reader: 'external', hasExcerpt: false },
   },
   'channel-request': {

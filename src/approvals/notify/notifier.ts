@@ -34,6 +34,7 @@ export async function createApprovalNotifier(given: ApprovalServices): Promise<R
   const textsOf = createTexts({
     loadFieldNames: lazily(() => readableFields(jira, log)),
     directory,
+    siteTitle: lazily(() => jira.siteTitle()),
     commentsOf: remarks.commentsIn,
     linkFor: createLinks({ key: linkKey.load, pageUrl: () => services.webTriggerUrl('external-approval') }),
     approvalsOf: async (subject) => (await storedOn(subject)).map(({ state }) => state),

@@ -1,15 +1,13 @@
-import { type ApprovalId, type ExternalId, type Instant, isExternal } from '../../base/shared/brand';
+import { type ApprovalId, type ExternalId, isExternal } from '../../base/shared/brand';
 import { lazily } from '../../base/shared/lazily';
-import { productOf } from '../../messaging/blocks/elements';
 import { CLOSING_EMAIL, type Notification } from '../../messaging/core/model';
 import type { RenderContext, Texts } from '../../messaging/core/notifier';
 import { accessIn } from '../../messaging/core/sight';
 import { drawComment, drawMention } from '../../messaging/templates/comment';
-import { drawMail } from '../../messaging/templates/mail';
+import { companyAt } from '../../messaging/templates/company';
 import { withNamedPeople } from '../../messaging/templates/named-people';
-import { phrase } from '../../messaging/templates/phrase';
 import type { Directory } from '../../site/people/directory';
-import type { Subject, SubjectKey } from '../../site/subjects/core/model';
+import type { SubjectKey } from '../../site/subjects/core/model';
 import type { View } from '../../site/subjects/core/view';
 import type { FieldNames } from '../../site/subjects/field-names';
 import { effectsOf } from '../core/approval';
@@ -18,6 +16,7 @@ import { seenOf } from '../core/seen';
 import { renderMessage } from '../slack/message';
 import { approvalView } from './hidden';
 import { channelMessage } from './messages/channel';
+import { drawColleagueMail, drawExternalMail, type PersonalLink, withLabeledFacts } from './messages/email';
 import { needsFieldNames } from './messages/excerpt';
 import { type ApprovalMessage, decisionsIn, type Source } from './messages/message';
 import { outcomeComment } from './messages/outcome-comment';
@@ -27,26 +26,22 @@ import { threadReply } from './messages/thread';
 import { noticeMessage, noticeTypeOf } from './notices';
 import { PROPERTY, toSubjectProperty } from './state-property';
 
-type Link = { readonly url: string; readonly until: Instant };
+type ForExternal = { readonly link?: PersonalLink; readonly company?: string };
 
 type Deps = {
+  siteTitle: () => Promise<string | undefined>;
   loadFieldNames: () => Promise<FieldNames>;
   directory: Pick<Directory, 'find'>;
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */
   commentsOf: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
   /** The link to an external approver's decision page. */
-  linkFor: (about: { approval: Approval; row: Notification }, recipient: ExternalId) => Promise<Link>;
+  linkFor: (about: { approval: Approval; row: Notification }, recipient: ExternalId) => Promise<PersonalLink>;
   approvalsOf: (subject: SubjectKey) => Promise<readonly Approval[]>;
-};
-
-const DECIDE: Record<Subject['kind'], string> = {
-  'work-item': 'Decide in Jira, in the Approvals panel',
-  page: 'Decide in Confluence, under Approvals below the title',
 };
 
 /** Renders all notifications of an approval. */
 export const createTexts =
-  ({ directory, loadFieldNames, commentsOf, linkFor, approvalsOf }: Deps) =>
+  ({ directory, loadFieldNames, commentsOf, linkFor, approvalsOf, siteTitle }: Deps) =>
   (approval: Approval, sequence: number): Texts => {
     const { subject } = approval;
     const loadComments = lazily(() => commentsOf(approval.id));
@@ -59,18 +54,24 @@ export const createTexts =
       context: RenderContext,
       isEmail: boolean,
       commentsInChannels?: boolean,
-    ): Promise<{ message: ApprovalMessage; reading: RenderContext; link?: Link }> {
+    ): Promise<{ message: ApprovalMessage; reading: RenderContext } & ForExternal> {
       const { row } = context;
       const { recipient } = row;
       const comments = await commentsFor(row, commentsInChannels);
       const remarks = await remarksFor(row);
       const fieldNames = recipient !== undefined && needsFieldNames(approval) ? await loadFieldNames() : undefined;
-      const message = messageOf({ approval: shownTo(row), row, comments, remarks, fieldNames, isEmail });
-      const link =
-        recipient !== undefined && isExternal(recipient) && row.topic !== CLOSING_EMAIL
-          ? await linkFor({ approval, row }, recipient)
-          : undefined;
-      return { message, link, reading: await withNamedPeople(directory, message, context) };
+      const { link, company } = await forExternal(row);
+      const source = { approval: shownTo(row), row, comments, remarks, fieldNames, isEmail, company };
+      const message = isEmail ? withLabeledFacts(messageOf(source), source) : messageOf(source);
+      return { message, link, company, reading: await withNamedPeople(directory, message, context) };
+    }
+
+    /** Empty for a reader with an account. */
+    async function forExternal(row: Notification): Promise<ForExternal> {
+      const { recipient, topic } = row;
+      if (recipient === undefined || !isExternal(recipient)) return {};
+      const link = topic === CLOSING_EMAIL ? undefined : await linkFor({ approval, row }, recipient);
+      return { link, company: companyAt(subject.url, await siteTitle()).name };
     }
 
     return {
@@ -85,20 +86,10 @@ export const createTexts =
         });
       },
       async email(context) {
-        const { message, reading, link } = await prepare(context, true);
-        const asks = message.offers?.decide !== undefined;
-        const { recipient } = context.row;
-        if (link === undefined && recipient !== undefined && isExternal(recipient)) return drawMail(message, reading);
-        if (link === undefined) {
-          const text = asks ? DECIDE[subject.kind] : `Open in ${productOf(subject)}`;
-          return drawMail(message, reading, { text, url: shownTo(context.row).subject.url });
-        }
-        const warning = phrase`Don’t forward this email: anyone with the link can decide as you. The link works until ${{ at: link.until }}.`;
-        const facts = [...(message.facts ?? []), warning];
-        return drawMail({ ...message, facts }, reading, {
-          text: asks ? 'Read and decide' : 'Open the approval',
-          url: link.url,
-        });
+        const { message, reading, link, company } = await prepare(context, true);
+        return company === undefined
+          ? drawColleagueMail(shownTo(context.row), message, reading)
+          : drawExternalMail(message, reading, { company, link });
       },
       mention(context) {
         const message = messageOf({ approval: shownTo(context.row), row: context.row, isEmail: true });

@@ -10,6 +10,8 @@ import type { Directory } from '../../site/people/directory';
 import { buttonsOf } from '../slack/buttons';
 import type { WorkContent } from './messages/content';
 
+const WHY_EMAILED = 'Baton sent this email because it routes work for you or your team.';
+
 /** Renders the same content with buttons for Slack, and with a link for email. */
 export const textsOf = <ButtonId extends string>(
   directory: Pick<Directory, 'find'>,
@@ -28,10 +30,10 @@ export const textsOf = <ButtonId extends string>(
   async email(context) {
     const content = await contentOf(context.row);
     const { buttons = [], link, list } = content;
-    const text = buttons.some((id) => id === 'accept' || id === 'accept-all')
-      ? 'Accept or reassign in Jira'
-      : (link?.label ?? 'Open in Jira');
-    const mail = drawMail(content, await withNamedPeople(directory, content, context), link && { text, url: link.url });
+    const isOffer = buttons.some((id) => id === 'accept' || id === 'accept-all');
+    const text = isOffer ? 'Accept or reassign in Jira' : (link?.label ?? 'Open in Jira');
+    const button = link && { text, url: link.url, isPrimary: context.row.asks };
+    const mail = drawMail(content, await withNamedPeople(directory, content, context), button, { why: WHY_EMAILED });
     return { ...mail, workItem: list?.[0]?.subject.id };
   },
 });

@@ -3,7 +3,6 @@ import type { ChangeLine } from '../../base/ledger/change-log';
 import type { Answer } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
 import { PermanentError, TransientError, UnknownOutcomeError } from '../../base/shared/errors';
-import { html } from '../../base/shared/html';
 import type { MailApi } from '../../clients/mail/mail-api';
 import {
   MAIL_PROVIDERS,
@@ -11,6 +10,7 @@ import {
   type MailSettingsStore,
   parseMailAddress,
 } from '../../clients/mail/mail-settings';
+import { frameMail, paragraph } from '../../messaging/templates/mail-frame';
 import type { MailView } from './contract';
 
 type Deps = {
@@ -41,11 +41,12 @@ export const saveInput = z.object({
   ),
 });
 
-const TEST_MAIL = {
+const TEST_MAIL = frameMail({
   subject: 'Test message from Baton',
-  text: 'Baton can send email through the service that you chose.\n',
-  html: html`<p>Baton can send email through the service that you chose.</p>`.markup,
-};
+  title: 'Email works',
+  parts: [paragraph('Baton can send email through the service that you chose.')],
+  footer: { text: 'Baton sent this email because you asked for a test.' },
+});
 
 /** Backs the email settings page. Callers must first check that the person is an admin. */
 export function createMailAdmin({ settings, mail, addressOf, correlation }: Deps) {

@@ -54,6 +54,7 @@ export function createDeliveryServices(
     return { mode: settings.delivery, mechanism, workspaces };
   }
 
+  const email = createEmailSurface({ jira, mail, subjects });
   const onSubject = createSubjectSurface(subjects);
   const surfacesOf = async (record: string) => (await notifierOf(record))?.surfaces ?? onSubject;
   const loadSnapshot: Notifier['snapshot'] = async (record) => (await notifierOf(record))?.snapshot(record);
@@ -74,7 +75,7 @@ export function createDeliveryServices(
         outages,
         behavior: async () => (await connections.all()).settings,
       }),
-      email: createEmailSurface({ jira, mail, subjects }),
+      email: async (context) => email({ ...context, pagePath: await deps.globalPagePath() }),
       ...onSubject,
       effect: async (context) => (await surfacesOf(context.row.record)).effect(context),
       property: async (context) => (await surfacesOf(context.row.record)).property(context),

@@ -23,7 +23,7 @@ export const digestCatalog = defineCatalog(
         about: '',
         facts: ['The list of what is waiting follows here.'],
         buttons: ['Open My approvals'],
-        link: 'My approvals',
+        link: 'Open My approvals',
       },
     },
   },

@@ -8,7 +8,7 @@ import type { NotificationDetails } from '../delivery/describe';
 import { plainText } from '../delivery/history/plain-text';
 import { toTranscript } from '../delivery/history/transcript';
 import { notificationKey } from '../delivery/store';
-import { drawMail } from '../templates/mail';
+import { mailOpening } from '../templates/mail';
 import { drawSlack } from '../templates/slack';
 import { drawOpening } from './catalog';
 import type { DigestContent } from './content';
@@ -75,8 +75,7 @@ function progressOf({ status, reason, mail = NOT_SEEN }: DigestOutcome): Progres
  */
 function openingOf(content: DigestContent, { status }: DigestOutcome): string {
   if (status === 'sent') return plainText(drawOpening(content, drawSlack).blocks, String);
-  const { subject, text } = drawOpening(content, drawMail);
-  return `${subject}\n\n${text}`.trim();
+  return drawOpening(content, mailOpening);
 }
 
 export const describeDigestRows = (rows: readonly Notification[]): ReadonlyMap<string, NotificationDetails> =>

@@ -1,11 +1,11 @@
 import { emailOf, isExternal, type PersonId } from '../../base/shared/brand';
-import { html } from '../../base/shared/html';
 import { formatIn } from '../../base/time/instant';
 import type { Mail } from '../../clients/mail/mail-api';
 import { oneLine } from '../../clients/mail/text';
 import type { Task } from '../core/inbox';
 import type { EmailSender } from '../delivery/senders';
 import { drawMail } from '../templates/mail';
+import { linkList, paragraph } from '../templates/mail-frame';
 import { drawOpening } from './catalog';
 import type { DigestContent } from './content';
 import { DUE_HEADING, moreText } from './words';
@@ -23,36 +23,21 @@ export const createDigestMail =
     return sendEmail(content.account, renderDigestMail(content), { key, workItem: first?.subject.id });
   };
 
-const HOW_TO_CHANGE = 'Change this digest in Jira:';
-
 export function renderDigestMail(content: DigestContent): Mail {
-  const { groups, pageUrl } = content;
-  const opening = drawOpening(content, drawMail);
-  const rest = moreText(content);
-  return {
-    subject: opening.subject,
-    text: [
-      opening.text,
-      ...groups.flatMap((group) => [
-        DUE_HEADING[group.due],
-        ...group.tasks.flatMap((task) => [`- ${nameOf(task)}: ${factsOf(task, content)}`, `  ${task.subject.url}`]),
-        '',
-      ]),
-      ...rest,
-      '',
-      HOW_TO_CHANGE,
-      pageUrl,
-      '',
-    ]
-      .join('\n')
-      .trimStart(),
-    html: html`${{ markup: opening.html }}${groups.map(
-      (group) =>
-        html`<p><b>${DUE_HEADING[group.due]}</b></p><ul>${group.tasks.map(
-          (task) => html`<li><a href="${task.subject.url}">${nameOf(task)}</a>: ${factsOf(task, content)}</li>`,
-        )}</ul>`,
-    )}${rest.map((each) => html`<p>${each}</p>`)}<p>${HOW_TO_CHANGE} <a href="${pageUrl}">My approvals</a></p>`.markup,
-  };
+  const { groups, pageUrl, timeZone } = content;
+  const itemOf = (task: Task) => ({ text: nameOf(task), url: task.subject.url, note: factsOf(task, content) });
+  const parts = [
+    ...groups.map(({ tasks, due }) => linkList(tasks.map(itemOf), DUE_HEADING[due])),
+    ...moreText(content).map(paragraph),
+  ];
+  return drawOpening(content, (opening, reading) =>
+    drawMail(
+      opening,
+      { ...reading, timeZone, pagePath: new URL(pageUrl).pathname },
+      { text: 'Open My approvals', url: pageUrl, isPrimary: true },
+      { parts, why: 'Baton sent this email because you turned on the digest.' },
+    ),
+  );
 }
 
 const nameOf = ({ subject: { key, title } }: Task): string => oneLine(key === '' ? title : `${key} ${title}`);

@@ -13,12 +13,19 @@ import { type Review, reviewLines } from './review';
 import { type FieldValues, fieldEntries, SUBJECT_VARIABLES } from './subject-variables';
 import { fullNameOf, shortComment, type Value } from './variables';
 
+/** A fact without a value is left out. `comment` is quoted, but only to readers who may see comments. */
+export type LabeledFact = { readonly label: Phrase; readonly value: Phrase; readonly comment?: string };
+
 /** The content of a message, before it is rendered for Slack, email or a comment. All strings are plain text. */
 export type Content = Statement & {
   /** Shown after the label: the subject, or another name such as that of a schedule. */
   readonly about?: Subject | string;
   /** The values of the variables for the subject's fields. */
   readonly fieldValues?: FieldValues;
+  /** Names the subject by its title alone. */
+  readonly isKeyOmitted?: boolean;
+  /** The table of facts in an email. */
+  readonly labeled?: readonly LabeledFact[];
   /** Fixed lines after the body, which sites can't customize. */
   readonly notes?: readonly Phrase[];
   /** Further lines that quote the subject. Channels, comments and people without an account never get them. */
@@ -35,18 +42,24 @@ export type Content = Statement & {
 
 /** The reader of a message, and the site's custom texts. */
 export type ReaderContext = {
-  readonly row: Pick<Notification, 'recipient' | 'hidden' | 'isAccessUnknown'>;
+  readonly row: Pick<Notification, 'recipient' | 'hidden' | 'isAccessUnknown'> & Partial<Pick<Notification, 'createdAt' | 'progress'>>;
   readonly people: People;
   readonly wording?: Wording;
   /** The time zone for emails, if the reader has chosen one. */
   readonly timeZone?: string;
   /** Set if an admin lets channels see the comments on decisions. */
   readonly commentsInChannels?: boolean;
+  /** The path of Baton's page in Jira, for the link to the reader's settings. */
+  readonly pagePath?: string;
 };
 
 /** The site's template filled with the content, without the parts that the readers may not see. */
 export type Composed = {
+  /** The title, followed by the name. */
   readonly headline: Phrase;
+  readonly title: Phrase;
+  readonly name: string;
+  readonly labeled: readonly LabeledFact[];
   readonly body: readonly Line[];
   readonly excerpt: string;
   /** Shown after the excerpt. */
@@ -66,7 +79,7 @@ type Visibility = {
   readonly progress: boolean;
   /** The subject's address and space. */
   readonly place: boolean;
-  /** Replaces the address of an external approver in a channel. */
+  /** Replaces the address of an external approver in a channel, and for other external approvers. */
   readonly shown: (parts: Phrase, standIn?: string) => Phrase;
 };
 
@@ -93,19 +106,20 @@ export function compose(content: Content, reading: Reading, surface: Surface): C
   const lines = fillBody(body, values);
   // Fall back to the default if a reply or comment turns out empty, because products reject an empty body.
   const bodyLines = lines.length > 0 || hasLabel(template) ? lines : fillBody(template.body, values);
+  const title = hasLabel(template) ? fillLabel(label, inLanguage(plainValues, reading, language, false)) : [];
+  const name = nameOf({ ...content, about: isUnnamed(about, visibility, language) ? '' : about });
+  const { review, fields } = reviewOf(content, visibility, surface);
   return {
-    headline: hasLabel(template)
-      ? headlineOf(
-          fillLabel(label, inLanguage(plainValues, reading, language, false)),
-          isUnnamed(about, visibility, language) ? '' : about,
-        )
-      : [],
+    headline: headlineOf(title, name),
+    title,
+    name,
+    labeled: labeledOf([...fields, ...(content.labeled ?? [])], visibility),
     body: [
       ...bodyLines,
       ...[...notes, ...(visibility.quotes ? quotes : [])].map((note) => shown(note).map((part) => ({ part }))),
     ],
     excerpt: visibility.content ? excerpt.trim() : '',
-    review: visibility.quotes && content.review ? reviewLines(content.review) : [],
+    review,
     list,
     facts: facts.map((fact) => shown(phrase`${fact}`)).filter((fact) => fact.length > 0),
     details: details.map(({ text, comment }) =>
@@ -168,10 +182,34 @@ function inLanguage(values: Values, reading: Reading, language: string | undefin
   return new Map([...values].map(([name, value]) => [name, value?.map(translate)]));
 }
 
-function headlineOf(label: Phrase, about: Content['about'] = ''): Phrase {
-  const name = typeof about === 'string' ? about : fullNameOf(about);
-  return phrase`${label}${label.length > 0 && name !== '' ? ': ' : ''}${name}`;
+/** An email shows the fields in its table of facts. */
+function reviewOf(
+  { review }: Content,
+  { quotes }: Visibility,
+  surface: Surface,
+): { review: readonly Line[]; fields: readonly LabeledFact[] } {
+  if (!quotes || review === undefined) return { review: [], fields: [] };
+  if (surface !== 'email') return { review: reviewLines(review), fields: [] };
+  return { review: reviewLines({ ...review, fields: [] }), fields: review.fields };
 }
+
+const headlineOf = (title: Phrase, name: string): Phrase =>
+  phrase`${title}${title.length > 0 && name !== '' ? ': ' : ''}${name}`;
+
+function nameOf({ template, about = '', isKeyOmitted }: Content): string {
+  if (!hasLabel(template)) return '';
+  if (typeof about === 'string') return about;
+  return isKeyOmitted ? about.title : fullNameOf(about);
+}
+
+const labeledOf = (labeled: readonly LabeledFact[], { shown, comment: showsComments }: Visibility): readonly LabeledFact[] =>
+  labeled
+    .filter(({ value }) => value.length > 0)
+    .map(({ label, value, comment }) => ({
+      label: shown(label),
+      value: shown(value),
+      comment: comment && showsComments ? shortComment(comment) : undefined,
+    }));
 
 const isOthersAddress = (part: Part, reader: string | undefined): boolean =>
   typeof part === 'object' && 'person' in part && part.person !== reader && isExternal(toPersonId(part.person));
@@ -179,6 +217,7 @@ const isOthersAddress = (part: Part, reader: string | undefined): boolean =>
 /** All parts that the content can show, regardless of which variables its template uses. */
 export const partsIn = ({
   values,
+  labeled = [],
   notes = [],
   quotes = [],
   review,
@@ -193,5 +232,6 @@ export const partsIn = ({
     ...(review ? reviewLines(review).map(partsOf) : []),
     ...list.map(({ note }) => note),
     ...facts,
+    ...labeled.flatMap(({ label, value }) => [label, value]),
     ...details.map(({ text }) => text),
   ].flatMap((each) => each ?? []);

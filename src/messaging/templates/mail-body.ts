@@ -1,13 +1,13 @@
 import { type Html, html } from '../../base/shared/html';
 import { oneLine } from '../../clients/mail/text';
 import { type Line, paragraphsOf, partsOf } from './fill';
+import { QUOTE_STYLE } from './mail-frame';
 import { INDENT, isBareLink, type Style } from './markup';
 import { type Format, formatPart, formatPhrase } from './phrase';
 
 const TAGS: Record<Style, string> = { bold: 'strong', italic: 'em', strike: 's', code: 'code' };
 
 /** Inline, because email clients drop style sheets. */
-const QUOTE_STYLE = 'margin:16px 0;padding-left:12px;border-left:4px solid #dcdfe4';
 const CODE_STYLE = 'padding:12px;border:1px solid #dcdfe4;white-space:pre-wrap;overflow-wrap:anywhere';
 
 /** The lines of a plain-text email. Quotes start with `>`, and code is indented. */

@@ -1,47 +1,84 @@
 import { html } from '../../base/shared/html';
-import { formatIn } from '../../base/time/instant';
 import type { Mail } from '../../clients/mail/mail-api';
-import { oneLine, subjectLine } from '../../clients/mail/text';
+import { oneLine } from '../../clients/mail/text';
+import { companyAt } from './company';
 import { type Content, compose, type ReaderContext } from './content';
 import { bodyAsHtml, bodyAsText } from './mail-body';
-import { formatPhrase, type Phrase, plainFormat } from './phrase';
+import {
+  button,
+  factTable,
+  frameMail,
+  linkList,
+  type MailButton,
+  type MailLink,
+  type MailPart,
+  plainLines,
+  quote,
+  smallPrint,
+} from './mail-frame';
+import { mailTime } from './mail-time';
+import { type Format, formatPhrase, type Phrase, plainFormat } from './phrase';
 import { fullNameOf } from './variables';
 
-/** Renders the same lines as in Slack, with a link instead of buttons. */
-export function drawMail(
-  content: Content,
-  reading: ReaderContext,
-  link?: { readonly text: string; readonly url: string },
-): Mail {
-  const { headline, body, excerpt, review, list, facts, details } = compose(content, reading, 'email');
-  const format = plainFormat(reading.people, (at) => formatIn(reading.timeZone ?? 'UTC', at));
+/** What an email has in addition to the content that it shares with Slack. */
+type Extras = {
+  /** By default, the name is taken from the site's URL, which costs no request. */
+  readonly company?: string;
+  /** Replaces the template's title in the subject line. */
+  readonly subjectTitle?: string;
+  /** Shown above the button. */
+  readonly parts?: readonly MailPart[];
+  /** Small print below the button. */
+  readonly hint?: Phrase;
+  /** Says why the reader got this email. */
+  readonly why?: string;
+};
+
+/** Renders the same content as in Slack, with one link instead of buttons. */
+export function drawMail(content: Content, reading: ReaderContext, link?: MailButton, extras: Extras = {}): Mail {
+  const { headline, title, name, body, excerpt, review, list, labeled, facts, details } = compose(content, reading, 'email');
+  const format = formatFor(reading);
   const lineOf = (parts: Phrase): string => oneLine(formatPhrase(parts, format));
-  const quoted = excerpt.split('\n').map(oneLine).filter(Boolean);
-  const items = list.map(({ subject, note }) => ({
-    name: oneLine(fullNameOf(subject)),
-    url: subject.url,
-    note: lineOf(note),
-  }));
-  const small = [...facts, ...details].map(lineOf);
-  const paragraphs = [
-    bodyAsText(body, format),
-    quoted.map((each) => `> ${each}`),
-    bodyAsText(review, format),
-    items.flatMap(({ name, url, note }) => [`- ${name}`, ...(note === '' ? [] : [`  ${note}`]), `  ${url}`]),
-    small,
-    link === undefined ? [] : [`${link.text}:`, link.url],
-  ];
-  const bullets = items.map(({ name, url, note }) => html`<li><a href="${url}">${name}</a> ${note}</li>`);
+  const text = bodyAsText(body, format);
+  const siteUrl = typeof content.about === 'object' ? content.about.url : (list[0]?.subject.url ?? link?.url);
+  const subject = extras.subjectTitle === undefined ? lineOf(headline) : `${extras.subjectTitle}: ${name}`;
+  return frameMail({
+    subject: subject || content.template.name,
+    company: extras.company ?? (siteUrl && companyAt(siteUrl).name),
+    title: lineOf(title),
+    name,
+    preview: text[0],
+    parts: [
+      { text, html: html`${bodyAsHtml(body, format)}` },
+      quote(excerpt.split('\n').map(oneLine).filter(Boolean)),
+      { text: bodyAsText(review, format), html: html`${bodyAsHtml(review, format)}` },
+      ...labeled.flatMap(({ label, comment }) => (comment === undefined ? [] : [quote([comment], lineOf(label))])),
+      linkList(list.map(({ subject: item, note }) => ({ text: oneLine(fullNameOf(item)), url: item.url, note: lineOf(note) }))),
+      factTable(labeled.map(({ label, value }) => ({ label: lineOf(label), value: lineOf(value) }))),
+      plainLines([...facts, ...details].map(lineOf)),
+      ...(extras.parts ?? []),
+      ...(link === undefined ? [] : [button(link)]),
+      smallPrint(extras.hint === undefined ? [] : [lineOf(extras.hint)]),
+    ],
+    footer: { text: extras.why ?? 'Baton sent this email.', link: settingsLink(reading, siteUrl) },
+  });
+}
+
+/** The subject line and the template's text, without the frame. */
+export function mailOpening(content: Content, reading: ReaderContext): string {
+  const { headline, body } = compose(content, reading, 'email');
+  const format = formatFor(reading);
+  return [oneLine(formatPhrase(headline, format)), '', ...bodyAsText(body, format)].join('\n').trim();
+}
+
+const formatFor = ({ people, timeZone, row }: ReaderContext): Format =>
+  plainFormat(people, (at) => mailTime(at, timeZone, row.createdAt));
+
+function settingsLink({ pagePath, row }: ReaderContext, siteUrl: string | undefined): MailLink | undefined {
+  if (pagePath === undefined || siteUrl === undefined) return undefined;
+  const isUnlinked = row.progress?.status === 'pending' && row.progress.fallback === 'no-slack-user';
   return {
-    subject: subjectLine(lineOf(headline) || content.template.name),
-    text: paragraphs.flatMap((lines) => (lines.length === 0 ? [] : [...lines, ''])).join('\n'),
-    html: html`${[
-      ...bodyAsHtml(body, format),
-      ...(quoted.length === 0 ? [] : [html`<blockquote>${quoted.map((each) => html`<p>${each}</p>`)}</blockquote>`]),
-      ...bodyAsHtml(review, format),
-      ...(items.length === 0 ? [] : [html`<ul>${bullets}</ul>`]),
-      ...small.map((each) => html`<p>${each}</p>`),
-      ...(link === undefined ? [] : [html`<p><a href="${link.url}">${link.text}</a></p>`]),
-    ]}`.markup,
+    text: isUnlinked ? 'Link your account to get these in Slack' : 'Change your notifications',
+    url: new URL(`${pagePath}/settings`, siteUrl).href,
   };
 }

@@ -30,12 +30,12 @@ describe('the text of a digest email', () => {
     const { text, html, subject } = renderDigestMail(content([approvalOf()]));
 
     expect(subject).toBe('Waiting for you: 1 approval');
-    expect(text).toContain('No deadline\n- OPS-1 Open the new bridge:');
+    expect(text).toContain('No deadline\n- OPS-1 Open the new bridge\n');
     expect(text).toContain('requested by Rita, since');
     expect(text).toContain('14:30 Asia/Kolkata');
     expect(text).toContain('Waiting for others: 2 approvals that you started.');
-    expect(html).toContain('<a href="https://lighthouse.example/browse/OPS-1">OPS-1 Open the new bridge</a>');
-    expect(html).toContain('<a href="https://lighthouse.example/jira/apps">');
+    expect(html).toContain('<a href="https://lighthouse.example/browse/OPS-1" style="color:#1868db">OPS-1 Open the new bridge</a>');
+    expect(html).toContain('<a href="https://lighthouse.example/jira/apps"');
   });
 
   it('escapes text that people typed', () => {
@@ -43,7 +43,7 @@ describe('the text of a digest email', () => {
 
     expect(html).toContain('&lt;b&gt;x&lt;/b&gt; - y');
     expect(html).not.toContain('<b>x</b>');
-    expect(text).toContain('<b>x</b> - y:');
+    expect(text).toContain('<b>x</b> - y\n');
   });
 
   it('says that nothing is waiting if there are no tasks', () => {

@@ -71,8 +71,8 @@ describe('rendering for Slack', () => {
 
 it('escapes values in an email, and keeps each value on one line', () => {
   const mail = drawMail(request({ task: '<b>\nOpen' }), reading('*{{task}}*\n{{due}}\n<https://a.example|Guide>'));
-  expect(mail.html).toBe('<p><strong>&lt;b&gt; Open</strong><br><a href="https://a.example">Guide</a></p>');
-  expect(mail.text).toBe('<b> Open\nGuide (https://a.example)\n');
+  expect(mail.html).toContain('<p><strong>&lt;b&gt; Open</strong><br><a href="https://a.example">Guide</a></p>');
+  expect(mail.text).toContain('<b> Open\nGuide (https://a.example)\n');
 });
 
 describe('a template that uses every variable', () => {

@@ -77,7 +77,8 @@ async function send(template: Template, subject: Subject, after?: CustomText): P
     return { channel: 'D1', ts: '1.1' };
   }
   async function email({ subject: line, text }: Mail): Promise<void> {
-    arrived.email = `${line}\n${text}`;
+    // The first paragraph repeats the subject line.
+    arrived.email = `${line}\n${text.slice(text.indexOf('\n\n') + 2)}`;
   }
   async function comment(_on: Subject, text: unknown): Promise<void> {
     arrived.comment = JSON.stringify(parseAdf(text));

@@ -33,6 +33,8 @@ export type Source = {
    * change between attempts.
    */
   readonly isEmail?: boolean;
+  /** Set for an external approver. */
+  readonly company?: string;
 };
 
 /** A message's content, independent of where it is shown, and the actions that it offers the reader. */

@@ -144,7 +144,7 @@ function repeatedQuestion(source: Source, reader: PersonId): ApprovalMessage {
 }
 
 function firstQuestion(source: Source, { vote }: Step, reader: PersonId): ApprovalMessage {
-  if (isExternal(reader)) return say(source, 'request-external');
+  if (isExternal(reader)) return say(source, 'request-external', { company: source.company });
   const isImpersonal = source.approval.automatic || source.approval.requester === reader;
   if (vote === undefined) return say(source, isImpersonal ? 'request-automatic' : 'request');
   return say(source, isImpersonal ? 'request-vote-automatic' : 'request-vote', {

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { mailTime } from '../../../../src/messaging/templates/mail-time';
 import { DECISION_PAGE, inMail, inMention } from '../../../support/approval-messages';
 import { BEN, CLEO, EVE, externalStep, RITA, userStep } from '../../../support/builders';
 import { staffing, stepClock } from '../../../support/commands';
@@ -15,10 +16,13 @@ it('names the requester, the subject and the deadline, and links to the subject'
 
   expect(subject).toBe('Approval requested: OPS-1 Open the new bridge');
   expect(text.trim().split('\n\n')).toEqual([
-    'Rita needs your approval by 2 Mar 2026, 10:00 UTC.',
+    'Lighthouse\nApproval requested\nOPS-1 Open the new bridge',
+    'Rita needs your approval by Mon, Mar 2, 10:00 AM UTC.',
     '> On Monday.',
-    'Change approval',
-    `Decide in Jira, in the Approvals panel:\n${approval.subject.url}`,
+    'Approval: Change approval\nDue: Mon, Mar 2, 10:00 AM UTC',
+    `Decide in Jira:\n${approval.subject.url}`,
+    'You decide in the Approvals panel of the work item.',
+    '--\nBaton sent this email because you’re asked to decide.',
   ]);
 });
 
@@ -26,11 +30,32 @@ it('renders the same email on a retry, even after another approver has decided',
   expect(await inMail(approvalOf({ decisions: [[CLEO, 'approve']] }))).toEqual(await inMail(approvalOf()));
 });
 
-it('gives an external approver a link, its expiry and a warning', async () => {
-  const { text } = await inMail(approvalAfter([externalStep(['eve@partner.example'])]), { recipient: EVE });
+it('names the other approvers, unless the reader can’t open the subject', async () => {
+  const approval = approvalAfter([userStep([BEN, CLEO])]);
 
-  expect(text).toContain('anyone with the link can decide as you. The link works until 2 Mar 2026, 09:00 UTC.');
-  expect(text).toContain(`Read and decide:\n${DECISION_PAGE}`);
+  expect((await inMail(approval)).text).toContain('Also asked: Cleo\n');
+  expect(JSON.stringify(await inMail(approval, { hidden: true }))).not.toMatch(/Cleo|bridge/);
+});
+
+it('gives an external approver the company, the title, a link, its expiry and a warning', async () => {
+  const approval = approvalAfter([externalStep(['eve@partner.example', 'zoe@rival.example'])]);
+  const { subject, text, html } = await inMail(approval, { recipient: EVE });
+
+  expect(subject).toBe('Lighthouse requests your approval: Open the new bridge');
+  expect(text).toMatch(/^Lighthouse\nApproval requested\nOpen the new bridge\n\nRita at Lighthouse needs/);
+  expect(text).toContain('Reference: OPS-1');
+  expect(text).toContain('is for eve@partner.example and works for one decision, until Mon, Mar 2, 9:00 AM UTC.');
+  expect(text).toContain(`Review and decide:\n${DECISION_PAGE}`);
+  expect(html.match(/href="[^"]*"/g)).toEqual([`href="${DECISION_PAGE}"`]);
+  expect(text + html).not.toContain('zoe@');
+});
+
+it.each([
+  ['Europe/Berlin', '2026-12-22T16:00Z', 'Tue, Dec 22, 5:00 PM CET'],
+  ['America/New_York', '2026-07-01T16:00Z', 'Wed, Jul 1, 12:00 PM EDT'],
+  ['Asia/Tokyo', '2026-12-31T16:00Z', 'Fri, Jan 1, 2027, 1:00 AM GMT+9'],
+])('names the zone %s, and the year only if it differs', (zone, at, expected) => {
+  expect(mailTime(Date.parse(at), zone, START)).toBe(expected);
 });
 
 it('condenses the request to one line for a mention', () => {

@@ -79,7 +79,7 @@ it.each<[string, string, Approval]>([
 ])('reports the outcome "%s" with the text: %s', async (label, body, approval) => {
   const { subject, text } = await inMail(approval, noticeTo('outcome'));
 
-  expect([subject.split(':')[0], text.split('\n\n')[0]]).toEqual([label, body]);
+  expect([subject.split(':')[0], text.split('\n\n')[1]]).toEqual([label, body]);
 });
 
 it('says in the comment that the step was approved automatically at its deadline', () => {

@@ -1,0 +1,122 @@
+import { type Instant, isExternal } from '../../../base/shared/brand';
+import type { Mail } from '../../../clients/mail/mail-api';
+import { productOf } from '../../../messaging/blocks/elements';
+import type { RenderContext } from '../../../messaging/core/notifier';
+import type { LabeledFact } from '../../../messaging/templates/content';
+import { drawMail } from '../../../messaging/templates/mail';
+import { paragraph } from '../../../messaging/templates/mail-frame';
+import { joined, type Phrase, phrase } from '../../../messaging/templates/phrase';
+import type { Approval, Step } from '../../core/model';
+import { currentApprovers } from '../../core/steps';
+import { decidedText } from '../../core/words';
+import { type ApprovalMessage, decisionsIn, nameFor, namesFor, type Source, stepFacts } from './message';
+
+const MAX_DECISIONS = 10;
+
+/** Turns the small print of a message into the labeled facts of an email. */
+export function withLabeledFacts(message: ApprovalMessage, source: Source): ApprovalMessage {
+  const { approval, row } = source;
+  const { facts = [], details = [], offers } = message;
+  const names = [approval.definition.name, ...stepFacts(source)];
+  const name = facts.find((fact) => typeof fact === 'string' && names.includes(fact));
+  const isOutsider = row.recipient !== undefined && isExternal(row.recipient);
+  const isNamed = typeof message.about === 'object' && !row.hidden;
+  const decisions = approval.status === 'pending' || details.length === 0 ? undefined : decisionFacts(source);
+  return {
+    ...message,
+    // The key means nothing to a person outside the company, so it moves from the title to the facts.
+    isKeyOmitted: isOutsider,
+    facts: facts.filter((fact) => fact !== name),
+    details: decisions === undefined ? details : [],
+    labeled: [
+      { label: ['Approval'], value: phrase`${name ?? ''}` },
+      { label: ['Reference'], value: phrase`${isOutsider && isNamed ? approval.subject.key : ''}` },
+      ...(message.labeled ?? []),
+      ...(offers?.decide === undefined ? [] : requestFacts(source, offers.decide, isOutsider)),
+      ...(decisions ?? []),
+    ],
+  };
+}
+
+function requestFacts({ approval, row }: Source, step: Step, isOutsider: boolean): readonly LabeledFact[] {
+  // Only steps that closed before the request, so that a retry has the same text.
+  const earlier = approval.steps.flatMap((each) =>
+    each.status === 'approved' && each.closedAt <= (row.createdAt ?? 0) ? [phrase`${each.name} approved on ${{ at: each.closedAt }}`] : [],
+  );
+  const others = currentApprovers(step).flatMap(({ id }) => (id === row.recipient || isOutsider ? [] : [id]));
+  const dueAt = step.status === 'open' ? step.clock?.dueAt : undefined;
+  return [
+    { label: ['So far'], value: joined(earlier, '; ') },
+    { label: ['Due'], value: dueAt === undefined ? [] : [{ at: dueAt }] },
+    { label: ['Also asked'], value: namesFor(undefined, others) },
+  ];
+}
+
+function decisionFacts({ approval, row, comments }: Source): readonly LabeledFact[] {
+  const all = decisionsIn(approval.steps);
+  const latest = all.slice(-MAX_DECISIONS).map(({ id, decider, decision, step }): LabeledFact => {
+    const made = decidedText(step.vote, decision).replace(/^./, (letter) => letter.toUpperCase());
+    const place: Phrase = decider === id ? [] : phrase` for ${nameFor(row.recipient, id)}`;
+    return {
+      label: nameFor(row.recipient, decider, 'You'),
+      value: phrase`${made}${place} on ${{ at: decision.at }}`,
+      comment: comments?.get(decision.sequence),
+    };
+  });
+  const omitted = all.length - latest.length;
+  return omitted === 0 ? latest : [{ label: ['Earlier'], value: [`${omitted} more`] }, ...latest];
+}
+
+/** The email to a person with an account. `approval` is the reader's view of it. */
+export function drawColleagueMail(approval: Approval, message: ApprovalMessage, reading: RenderContext): Mail {
+  const { subject } = approval;
+  const asks = message.offers?.decide !== undefined;
+  const text = `${asks ? 'Decide' : 'Open'} in ${productOf(subject)}`;
+  const where = subject.kind === 'page' ? 'under Approvals, below the title of the page' : 'in the Approvals panel of the work item';
+  return drawMail(
+    message,
+    reading,
+    { text, url: subject.url, isPrimary: asks },
+    { hint: asks ? [`You decide ${where}.`] : undefined, why: `Baton sent this email because ${roleOf(approval, reading)}.` },
+  );
+}
+
+function roleOf({ requester, definition }: Approval, { row }: RenderContext): string {
+  if (row.kind !== 'notice') return 'you’re asked to decide';
+  if (row.recipient === requester) return 'you requested the approval';
+  const isAsOwner = row.recipient === definition.owner && OWNER_TOPICS.includes(row.topic ?? '');
+  return isAsOwner ? 'you own the definition of this approval' : 'you were asked to decide';
+}
+
+const OWNER_TOPICS = ['deadlock', 'no-access', 'loop-stopped'];
+
+export type PersonalLink = { readonly url: string; readonly until: Instant };
+
+/** The email to an external approver. A closing email has no link, because nothing is left to decide. */
+export function drawExternalMail(
+  message: ApprovalMessage,
+  reading: RenderContext,
+  { company, link }: { readonly company: string; readonly link: PersonalLink | undefined },
+): Mail {
+  const { row, wording } = reading;
+  const { template, offers } = message;
+  const why = `${company} uses Baton for approvals. Baton never asks for a password. If you didn’t expect this email, check with your contact at ${company}.`;
+  // Settings are only for people with an account.
+  const outside = { ...reading, pagePath: undefined };
+  if (link === undefined || row.recipient === undefined) return drawMail(message, outside, undefined, { company, why });
+
+  const asks = offers?.decide !== undefined;
+  const isFirst = template.id === 'approval.request-external' && wording?.[template.id] === undefined;
+  return drawMail(
+    message,
+    outside,
+    { text: asks ? 'Review and decide' : 'Open the approval', url: link.url, isPrimary: asks },
+    {
+      company,
+      why,
+      subjectTitle: isFirst ? `${company} requests your ${offers?.decide?.vote ? 'vote' : 'approval'}` : undefined,
+      parts: asks ? [paragraph('You can read the details and ask a question before you decide.')] : [],
+      hint: phrase`This link is for ${{ person: row.recipient }} and works for one decision, until ${{ at: link.until }}. Don’t forward this email: anyone with the link can decide in your name.`,
+    },
+  );
+}
