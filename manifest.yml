@@ -715,4 +715,5 @@ permissions:
         # One of these, where an administrator has chosen it for mail to people without an account.
         - address: api.postmarkapp.com
         - address: api.sendgrid.com
+        - address: api.eu.sendgrid.com
         - address: api.resend.com

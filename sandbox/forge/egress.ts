@@ -16,7 +16,7 @@ type Deps = {
 };
 
 const SLACK_HOSTS = ['slack.com', 'hooks.slack.com'];
-const MAIL_HOSTS = ['api.postmarkapp.com', 'api.sendgrid.com', 'api.resend.com'];
+const MAIL_HOSTS = ['api.postmarkapp.com', 'api.sendgrid.com', 'api.eu.sendgrid.com', 'api.resend.com'];
 const LOOPBACK = ['127.0.0.1', 'localhost', '[::1]'];
 /** https://developer.atlassian.com/platform/forge/function-reference/nodejs-runtime/ */
 const PORTS = ['', '80', '8080', '443', '8443', '8444', '7990', '8089', '8090', '8085', '8060'];

@@ -16,16 +16,17 @@ export const SANDBOX_MAIL_KEY = 'sandbox-mail-key';
 
 /** The HTTPS APIs of the mail services. Accepted emails go to the sandbox's mailbox. */
 export function createMailApi({ mailbox, documents, clock }: Deps): MailApi {
-  function deliver({ to, from, subject, text = '', html }: Email): string {
+  function deliver({ to, from, subject, text = '', html, headers }: Email): string {
     for (const recipient of to) {
-      mailbox.send({ to: recipient, from: from.address, subject, text, ...(html && { html }), via: 'mail-api' });
+      mailbox.send({ to: recipient, from: from.address, subject, text, ...(html && { html }), ...(headers && { headers }), via: 'mail-api' });
     }
     return messageId(documents.next('mail:message'));
   }
   const shared = { deliver, clock, documents, key: SANDBOX_MAIL_KEY };
   const services: Record<string, (call: MailRequest) => MailResponse> = {
     'POST https://api.postmarkapp.com/email': createPostmark(shared),
-    'POST https://api.sendgrid.com/v3/mail/send': createSendGrid(shared),
+    'POST https://api.sendgrid.com/v3/mail/send': createSendGrid(shared, 'global'),
+    'POST https://api.eu.sendgrid.com/v3/mail/send': createSendGrid(shared, 'eu'),
     'POST https://api.resend.com/emails': createResend(shared),
   };
 

@@ -2,7 +2,7 @@ import type { SandboxClock } from '../clock';
 import type { Documents } from '../documents';
 
 export type Address = { address: string; name?: string };
-export type Email = { to: readonly Address[]; from: Address; subject: string; text?: string; html?: string };
+export type Email = { to: readonly Address[]; from: Address; subject: string; text?: string; html?: string; headers?: Readonly<Record<string, string>> };
 
 export type MailRequest = { headers: Headers; text: string };
 export type MailResponse = { status: number; body?: unknown; headers?: Record<string, string> };
@@ -14,6 +14,9 @@ export type ServiceDeps = {
   documents: Documents;
   key: string;
 };
+
+/** No service has verified this domain for sending. */
+export const isUnverified = ({ address }: Address): boolean => address.endsWith('@unverified.example');
 
 const ADDRESS = /^[^\s@<>,;]+@[^\s@<>,;]+\.[^\s@<>,;.]+$/;
 const WITH_NAME = /^\s*"?([^"<>]*?)"?\s*<([^<>]+)>\s*$/;

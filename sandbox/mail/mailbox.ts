@@ -14,6 +14,7 @@ export type Mail = {
   subject: string;
   text: string;
   html?: string;
+  headers?: Readonly<Record<string, string>>;
   via: AppChannel | ProductChannel;
 };
 

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { parseJson } from '../json';
 import {
   type Email,
+  isUnverified,
   type MailRequest,
   type MailResponse,
   parseAddress,
@@ -15,6 +16,7 @@ const message = z.looseObject({
   Subject: z.string().optional(),
   TextBody: z.string().optional(),
   HtmlBody: z.string().optional(),
+  Headers: z.array(z.object({ Name: z.string(), Value: z.string() })).optional(),
 });
 const MAX_RECIPIENTS = 50;
 
@@ -30,7 +32,11 @@ export function createPostmark({ deliver, clock, key }: ServiceDeps) {
     if (typeof people === 'string') return refuse(422, 300, people);
     if (!TextBody && !HtmlBody) return refuse(422, 300, 'Provide either email TextBody or HtmlBody or both.');
 
-    const id = deliver({ ...people, subject: Subject, text: TextBody, html: HtmlBody });
+    const blocked = blockOf(people);
+    if (blocked !== undefined) return blocked;
+
+    const headers = parsed.data.Headers && Object.fromEntries(parsed.data.Headers.map(({ Name, Value }) => [Name, Value]));
+    const id = deliver({ ...people, subject: Subject, text: TextBody, html: HtmlBody, headers });
     const SubmittedAt = new Date(clock.now()).toISOString();
     return { status: 200, body: { To, SubmittedAt, MessageID: id, ErrorCode: 0, Message: 'OK' } };
   }
@@ -40,6 +46,13 @@ export function createPostmark({ deliver, clock, key }: ServiceDeps) {
     const isJson = /^application\/json\b/i.test(headers.get('content-type') ?? '');
     return isJson ? send(text) : refuse(422, 409, 'The Content-Type header must be application/json.');
   };
+}
+
+/** Postmark refuses an unverified sender, and an address that has bounced. Here, that is every `bounced@` address. */
+function blockOf({ from, to }: Pick<Email, 'from' | 'to'>): MailResponse | undefined {
+  if (isUnverified(from)) return refuse(422, 400, `The 'From' address (${from.address}) is not a Sender Signature.`);
+  const bounced = to.find(({ address }) => address.startsWith('bounced@'));
+  return bounced && refuse(422, 406, `Found inactive addresses: ${bounced.address}.`);
 }
 
 /** Returns an error message if an address is invalid. */

@@ -3,6 +3,7 @@ import { parseJson } from '../json';
 import {
   bearerOf,
   type Email,
+  isUnverified,
   type MailRequest,
   type MailResponse,
   parseAddress,
@@ -16,6 +17,7 @@ const message = z.looseObject({
   subject: z.string(),
   text: z.string().optional(),
   html: z.string().optional(),
+  headers: z.record(z.string(), z.string()).optional(),
 });
 const REQUIRED = ['from', 'to', 'subject'];
 const DAY_MS = 86_400_000;
@@ -43,6 +45,7 @@ export function createResend({ deliver, clock, documents, key }: ServiceDeps) {
     const email = parseEmail(given.data);
     if ('invalidField' in email) return refuse(422, 'validation_error', invalidAddress(email.invalidField));
     if (!email.text && !email.html) return refuse(422, 'missing_required_field', 'Missing `html` or `text` field.');
+    if (isUnverified(email.from)) return refuse(403, 'validation_error', 'The unverified.example domain is not verified.');
     return { status: 200, body: { id: deliver(email) } };
   }
 
@@ -84,11 +87,11 @@ export function createResend({ deliver, clock, documents, key }: ServiceDeps) {
 function parseEmail(given: unknown): Email | { invalidField: string } {
   const parsed = message.safeParse(given);
   if (!parsed.success) return { invalidField: parsed.error.issues[0]?.path.join('.') ?? 'to' };
-  const { subject, text, html } = parsed.data;
+  const { subject, text, html, headers } = parsed.data;
   const from = parseAddress(parsed.data.from);
   const to = parseAddresses([parsed.data.to].flat());
   if (from === undefined || to === undefined) return { invalidField: from === undefined ? 'from' : 'to' };
-  return { to, from, subject, text, html };
+  return { to, from, subject, text, html, headers };
 }
 
 const invalidAddress = (field: string): string =>

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { parseJson } from '../json';
-import { bearerOf, type Email, type MailRequest, type MailResponse, parseAddress, type ServiceDeps } from './email';
+import { bearerOf, type Email, isUnverified, type MailRequest, type MailResponse, parseAddress, type ServiceDeps } from './email';
 
 const recipient = z.looseObject({
   email: z.string().refine((text) => parseAddress(text) !== undefined, 'Does not contain a valid address.'),
@@ -15,18 +15,28 @@ const message = z.looseObject({
   from: recipient,
   subject: z.string().min(1).optional(),
   content: z.array(part).min(1),
+  headers: z.record(z.string(), z.string()).optional(),
 });
 
 const SUBJECT_REQUIRED =
   'The subject is required. You can get around this requirement if you use a template with a subject defined or if every personalization has a subject defined.';
+const WRONG_REGION = 'User is not authorized based on their regional attribute';
+const UNVERIFIED = 'The from address does not match a verified Sender Identity.';
 const CONTENT_ORDER = 'If present, text/plain and text/html may only be provided once, and text/plain comes first.';
 
 /** https://www.twilio.com/docs/sendgrid/api-reference/mail-send/mail-send; it returns the message ID in a header. */
-export function createSendGrid({ deliver, key }: ServiceDeps) {
+export function createSendGrid({ deliver, key }: ServiceDeps, region: 'global' | 'eu') {
+  // The key of an EU subuser ends in `-eu`, and works only at the EU host.
   return ({ headers, text }: MailRequest): MailResponse => {
-    if (bearerOf(headers) !== key) {
+    const isRegional = bearerOf(headers) === `${key}-eu`;
+    if (isRegional && region !== 'eu') return refuse(401, { message: WRONG_REGION });
+    if (!isRegional && bearerOf(headers) !== key) {
       return refuse(401, { message: 'The provided authorization grant is invalid, expired, or revoked' });
     }
+    return send(text);
+  };
+
+  function send(text: string): MailResponse {
     const given = parseJson(text);
     if (given === undefined) return refuse(400, { message: 'Bad Request' });
     const parsed = message.safeParse(given);
@@ -43,12 +53,14 @@ export function createSendGrid({ deliver, key }: ServiceDeps) {
     const types = content.map(({ type }) => type);
     if (types.lastIndexOf('text/plain') > 0) return refuse(400, { message: CONTENT_ORDER, field: 'content' });
 
-    const body = { text: partOf(content, 'text/plain'), html: partOf(content, 'text/html') };
+    if (isUnverified(toAddress(from))) return refuse(403, { message: UNVERIFIED, field: 'from' });
+
+    const body = { text: partOf(content, 'text/plain'), html: partOf(content, 'text/html'), headers: parsed.data.headers };
     const messageIds = personalizations.map(({ to, subject: personalSubject }) =>
       deliver({ to: to.map(toAddress), from: toAddress(from), subject: personalSubject ?? subject, ...body }),
     );
     return { status: 202, headers: { 'X-Message-Id': messageIds[0] ?? '' } };
-  };
+  }
 }
 
 function toAddress({ email, name }: z.infer<typeof recipient>): Email['from'] {

@@ -36,6 +36,7 @@ const PLAN_WAIT_MS = 4 * 3_600_000;
 /** Error codes for a rejected API key. The status isn't enough, because some services return 403 for an unknown key. */
 const KEY_REFUSED = new Set(['invalid_api_key', 'missing_api_key', 'restricted_api_key']);
 const CREDITS_USED = 'credits_exceeded';
+const WRONG_REGION = 'wrong_region';
 const PLAN_USED = new Set([CREDITS_USED, 'daily_quota_exceeded', 'monthly_quota_exceeded']);
 
 /** Sends email through a service that an administrator chose, because Forge cannot email people without an account. */
@@ -52,7 +53,7 @@ export function createMailApi({ http, settings, deadline = (ms) => AbortSignal.t
         ? toUnknownOutcome(provider, error.message, { cause: error.cause })
         : error;
     });
-    throwIfFailed(answer, provider, chosen.provider);
+    throwIfFailed(answer, provider, chosen.apiKey);
   }
 
   return { isConfigured: async () => (await settings.load()) !== undefined, send };
@@ -67,21 +68,25 @@ function toRequest(provider: Provider, { apiKey, from }: MailSettings, mail: Mai
   };
 }
 
-function throwIfFailed(answer: MailAnswer, provider: Provider, name: string): void {
+function throwIfFailed(answer: MailAnswer, provider: Provider, apiKey: string): void {
   const { status, body, retryAfterMs } = answer;
   if (status >= 200 && status < 300 && provider.isAccepted(body)) return;
 
   const word = provider.errorCodeOf(body);
   const limited = limitError(answer, word);
   if (limited !== undefined) throw limited;
-  if (status === 401 || KEY_REFUSED.has(word ?? '')) throw new PermanentError('mail-key-refused');
+  if (isKeyRefused(status, word)) throw new PermanentError('mail-key-refused');
   const repeated = duplicateError(word);
   if (repeated !== undefined) throw repeated;
   if (isOutcomeUnknown(status, word)) {
     throw toUnknownOutcome(provider, `mail-${status}`, retryAfterMs === undefined ? {} : { retryAfterMs });
   }
-  throw new PermanentError(`${name}-${word ?? status}`);
+  const explanation = provider.messageOf(body)?.replaceAll(apiKey, '[key]');
+  throw new PermanentError(`${provider.name}-${word ?? status}`, { explanation });
 }
+
+const isKeyRefused = (status: number, word: string | undefined): boolean =>
+  (status === 401 && word !== WRONG_REGION) || KEY_REFUSED.has(word ?? '');
 
 function limitError({ status, retryAfterMs }: MailAnswer, word: string | undefined): Error | undefined {
   if (PLAN_USED.has(word ?? '')) return new TransientError('mail-plan-used', { retryAfterMs: PLAN_WAIT_MS });
@@ -146,6 +151,8 @@ export type OutgoingMail = {
 };
 
 export type Provider = {
+  /** The prefix of the codes of its refusals. */
+  readonly name: string;
   readonly url: string;
   /** Whether the service ignores a second request with the same key. */
   readonly idempotent: boolean;
@@ -155,13 +162,20 @@ export type Provider = {
   isAccepted(body: unknown): boolean;
   /** The service's own error code, if it is more specific than the HTTP status. */
   errorCodeOf(body: unknown): string | undefined;
+  /** The service's own words for a refusal. */
+  messageOf(body: unknown): string | undefined;
 };
+
+/** Prevents out-of-office replies. The first header is from RFC 3834, and the second is Exchange's own. */
+const MAIL_HEADERS = { 'Auto-Submitted': 'auto-generated', 'X-Auto-Response-Suppress': 'OOF, AutoReply' };
 
 const bearer = (apiKey: string) => ({ authorization: `Bearer ${apiKey}` });
 
 const postmarkAnswer = z.object({ ErrorCode: z.int() });
+const postmarkMessage = z.object({ Message: z.string() });
 /** https://postmarkapp.com/developer/api/email-api */
 const postmark: Provider = {
+  name: 'postmark',
   url: 'https://api.postmarkapp.com/email',
   idempotent: false,
   headers: (apiKey) => ({ 'x-postmark-server-token': apiKey, accept: 'application/json' }),
@@ -172,6 +186,7 @@ const postmark: Provider = {
     Subject: subject,
     TextBody: text,
     HtmlBody: html,
+    Headers: Object.entries(MAIL_HEADERS).map(([Name, Value]) => ({ Name, Value })),
     TrackOpens: false,
     TrackLinks: 'None',
   }),
@@ -180,11 +195,15 @@ const postmark: Provider = {
     const code = postmarkAnswer.safeParse(body).data?.ErrorCode;
     return code === undefined || code === 0 ? undefined : String(code);
   },
+  messageOf: (body) => postmarkMessage.safeParse(body).data?.Message,
 };
 
 const sendgridRefusal = z.object({ errors: z.array(z.object({ message: z.string() })) });
+const sendgridMessage = (body: unknown): string | undefined =>
+  sendgridRefusal.safeParse(body).data?.errors.map(({ message }) => message).join(' ');
 /** https://www.twilio.com/docs/sendgrid/api-reference/mail-send/mail-send */
 const sendgrid: Provider = {
+  name: 'sendgrid',
   url: 'https://api.sendgrid.com/v3/mail/send',
   idempotent: false,
   headers: bearer,
@@ -196,6 +215,7 @@ const sendgrid: Provider = {
       { type: 'text/plain', value: text },
       { type: 'text/html', value: html },
     ],
+    headers: MAIL_HEADERS,
     tracking_settings: {
       click_tracking: { enable: false, enable_text: false },
       open_tracking: { enable: false },
@@ -203,27 +223,42 @@ const sendgrid: Provider = {
   }),
   // SendGrid returns 202 with an empty body.
   isAccepted: () => true,
-  // SendGrid returns 401 both for a wrong key and for an account without credits. Only the message tells them apart.
+  // SendGrid returns 401 for a wrong key, a key of the other region, and a lack of credits. Only the message differs.
   errorCodeOf: (body) => {
-    const errors = sendgridRefusal.safeParse(body).data?.errors ?? [];
-    return errors.some(({ message }) => /credits exceeded/i.test(message)) ? CREDITS_USED : undefined;
+    const message = sendgridMessage(body) ?? '';
+    if (/credits exceeded/i.test(message)) return CREDITS_USED;
+    return /regional attribute/i.test(message) ? WRONG_REGION : undefined;
   },
+  messageOf: sendgridMessage,
 };
 
+const resendMessage = (body: unknown): string | undefined => z.object({ message: z.string() }).safeParse(body).data?.message;
 const resendMail = z.object({ id: z.string() });
 const resendRefusal = z.object({ name: z.string().check(z.regex(/^\w{1,60}$/)) });
 /**
  * Resend configures click tracking per domain, not per email. https://resend.com/docs/api-reference/emails/send-email
  */
 const resend: Provider = {
+  name: 'resend',
   url: 'https://api.resend.com/emails',
   idempotent: true,
   headers: (apiKey, { idempotencyKey }) => ({ ...bearer(apiKey), 'idempotency-key': idempotencyKey }),
-  body: ({ to, from, subject, text, html }) => ({ to: [to], from, subject, text, html }),
+  body: ({ to, from, subject, text, html }) => ({ to: [to], from, subject, text, html, headers: MAIL_HEADERS }),
   isAccepted: (body) => resendMail.safeParse(body).success,
-  errorCodeOf: (body) => resendRefusal.safeParse(body).data?.name,
+  // `validation_error` also stands for two problems of the account. Only the message tells them apart.
+  errorCodeOf: (body) => {
+    const message = resendMessage(body) ?? '';
+    if (/domain is not verified/i.test(message)) return 'unverified_domain';
+    return /only send testing emails/i.test(message) ? 'testing_only' : resendRefusal.safeParse(body).data?.name;
+  },
+  messageOf: resendMessage,
 };
 
-const PROVIDERS: Record<MailProvider, Provider> = { postmark, sendgrid, resend };
+const PROVIDERS: Record<MailProvider, Provider> = {
+  postmark,
+  sendgrid,
+  'sendgrid-eu': { ...sendgrid, url: 'https://api.eu.sendgrid.com/v3/mail/send' },
+  resend,
+};
 
 export const providerOf = ({ provider }: Pick<MailSettings, 'provider'>): Provider => PROVIDERS[provider];

@@ -4,7 +4,7 @@ import type { Instant } from '../../base/shared/brand';
 import { lazily } from '../../base/shared/lazily';
 import { readOrThrow } from '../../base/shared/parse';
 
-export const MAIL_PROVIDERS = ['postmark', 'sendgrid', 'resend'] as const;
+export const MAIL_PROVIDERS = ['postmark', 'sendgrid', 'sendgrid-eu', 'resend'] as const;
 export type MailProvider = (typeof MAIL_PROVIDERS)[number];
 
 /** Never send `apiKey` anywhere except to the mail service. */

@@ -3,4 +3,4 @@ export type MailView =
   | { configured: false; neededBy?: readonly string[] }
   | { configured: true; provider: MailProvider; from: string; changedAt: number };
 
-export type MailProvider = 'postmark' | 'sendgrid' | 'resend';
+export type MailProvider = 'postmark' | 'sendgrid' | 'sendgrid-eu' | 'resend';

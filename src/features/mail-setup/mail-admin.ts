@@ -10,6 +10,8 @@ import {
   type MailSettingsStore,
   parseMailAddress,
 } from '../../clients/mail/mail-settings';
+import { explanationOf, quoteRefusal } from '../../messaging/core/explanation';
+import { mailRefusalText } from '../../messaging/delivery/mail-refusals';
 import { frameMail, paragraph } from '../../messaging/templates/mail-frame';
 import type { MailView } from './contract';
 
@@ -116,7 +118,9 @@ function toProblem(error: unknown): string {
       return 'No email service is set up yet. Choose one and enter its API key.';
     case 'mail-key-refused':
       return 'The email service doesn’t accept the API key. Copy it again from its settings.';
-    default:
-      return `The email service refused the email (${error.code}). Check that it has verified the sender address.`;
+    default: {
+      const quote = quoteRefusal({ reason: error.code, explanation: explanationOf(error) });
+      return [mailRefusalText(error.code) ?? `It was refused: ${error.code}.`, quote].join(' ').trim();
+    }
   }
 }

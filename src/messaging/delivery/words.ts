@@ -1,4 +1,5 @@
 import type { Reason } from '../core/model';
+import { mailRefusalText } from './mail-refusals';
 
 /** Baton's own codes, and product codes that an administrator can act on. */
 const REASON_TEXTS: Record<string, string> = {
@@ -87,6 +88,6 @@ const REASON_TEXTS: Record<string, string> = {
 export const createReasonText =
   (remedyFor: (code: string) => string | undefined) =>
   (reason: Reason): string => {
-    const remedy = REASON_TEXTS[reason] ?? remedyFor(reason);
+    const remedy = REASON_TEXTS[reason] ?? mailRefusalText(reason) ?? remedyFor(reason);
     return remedy === undefined ? `It was refused: ${reason}.` : remedy;
   };

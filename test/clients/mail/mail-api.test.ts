@@ -85,6 +85,8 @@ it.each<[string, MailProvider, number, unknown, Error]>([
   ['a refusal with status 200', 'postmark', 200, { ErrorCode: 300 }, new PermanentError('postmark-300')],
   ['an unverified sender', 'sendgrid', 403, { errors: [{ message: 'x' }] }, new PermanentError('sendgrid-403')],
   ['an invalid field', 'resend', 422, { name: 'validation_error' }, new PermanentError('resend-validation_error')],
+  ['a Resend account without a domain', 'resend', 403, { name: 'validation_error', message: 'You can only send testing emails to your own address' }, new PermanentError('resend-testing_only')],
+  ['a refusal in SendGrid’s EU region', 'sendgrid-eu', 403, {}, new PermanentError('sendgrid-403')],
   ['a redirect', 'sendgrid', 302, '', new PermanentError('sendgrid-302')],
   ['a server error at Postmark', 'postmark', 500, 'oops', new UnknownOutcomeError('mail-500')],
   ['a server error at SendGrid', 'sendgrid', 503, '', new UnknownOutcomeError('mail-503')],
@@ -109,6 +111,12 @@ it.each<[string, MailProvider, number, unknown, Error]>([
 
   expect(outcome).toBeInstanceOf(expected.constructor);
   if (expected.message !== 'x') expect(outcome).toMatchObject({ message: expected.message });
+});
+
+it('removes the API key from the service’s message', async () => {
+  const { http } = answering(422, { ErrorCode: 999, Message: `${KEY} is paused` });
+
+  expect(await outcomeOf(given('postmark', http).send(mail))).toHaveProperty('explanation', '[key] is paused');
 });
 
 it.each([

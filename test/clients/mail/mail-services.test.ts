@@ -3,6 +3,9 @@ import { createClock } from '../../../sandbox/clock';
 import { openDocuments } from '../../../sandbox/documents';
 import { createMailApi as openServices, SANDBOX_MAIL_KEY } from '../../../sandbox/mail/api';
 import { createMailbox } from '../../../sandbox/mail/mailbox';
+import { describeError } from '../../../src/base/shared/errors';
+import { explanationOf } from '../../../src/messaging/core/explanation';
+import { mailRefusalText } from '../../../src/messaging/delivery/mail-refusals';
 import { createMailApi } from '../../../src/clients/mail/mail-api';
 import { MAIL_PROVIDERS, type MailProvider } from '../../../src/clients/mail/mail-settings';
 
@@ -14,11 +17,11 @@ const mail = {
   idempotencyKey: 'apr-1:abc',
 };
 
-function given(provider: MailProvider, apiKey = SANDBOX_MAIL_KEY) {
+function given(provider: MailProvider, apiKey = SANDBOX_MAIL_KEY, from = 'Baton <baton@lighthouse.example>') {
   const site = { documents: openDocuments(':memory:'), clock: createClock('manual', { at: 1_000_000 }) };
   const mailbox = createMailbox(site);
   const services = openServices({ mailbox, ...site });
-  const settings = { provider, apiKey, from: 'Baton <baton@lighthouse.example>', changedAt: 0 };
+  const settings = { provider, apiKey, from, changedAt: 0 };
   const api = createMailApi({
     http: (url, init) => services.fetch(new Request(url, init)),
     settings: { load: async () => settings },
@@ -38,6 +41,7 @@ it.each(MAIL_PROVIDERS)('delivers to the mailbox through the emulated %s', async
       subject: mail.subject,
       text: 'Decide',
       html: mail.html,
+      headers: { 'Auto-Submitted': 'auto-generated' },
     },
   ]);
 });
@@ -47,6 +51,36 @@ it.each(MAIL_PROVIDERS)('throws if the emulated %s rejects the API key', async (
 
   await expect(api.send(mail)).rejects.toMatchObject({ code: 'mail-key-refused' });
   expect(mailbox.all()).toEqual([]);
+});
+
+it.each(MAIL_PROVIDERS)('says to verify the sender if the emulated %s doesn’t know it', async (provider) => {
+  const { api } = given(provider, SANDBOX_MAIL_KEY, 'baton@unverified.example');
+
+  const refusal = await api.send(mail).catch((error) => error);
+
+  expect(mailRefusalText(refusal.code)).toMatch(/Verify (it|the sender)/);
+  expect(refusal.explanation).toMatch(/Sender|verified/);
+});
+
+it('keeps Postmark’s message about a bounced address out of the log', async () => {
+  const { api } = given('postmark');
+
+  const refusal = await api.send({ ...mail, to: 'bounced@partner.example' }).catch((error) => error);
+
+  expect(mailRefusalText(refusal.code)).toContain('an earlier email bounced');
+  expect(explanationOf(refusal)).toBe('Found inactive addresses: [address].');
+  expect(describeError(refusal)).toEqual({ error: 'PermanentError', code: 'postmark-406' });
+});
+
+it('sends with a key of SendGrid’s EU region, and names the region if the other one was chosen', async () => {
+  const key = `${SANDBOX_MAIL_KEY}-eu`;
+  const { api, mailbox } = given('sendgrid-eu', key);
+
+  await api.send(mail);
+  const refusal = await given('sendgrid', key).api.send(mail).catch((error) => error);
+
+  expect(mailbox.all()).toHaveLength(1);
+  expect(mailRefusalText(refusal.code)).toContain('SendGrid (EU)');
 });
 
 it('delivers only one email per idempotency key through Resend', async () => {

@@ -86,7 +86,10 @@ it('sends a test message to the caller', async () => {
 it.each([
   ['the key is wrong', new PermanentError('mail-key-refused'), 'doesn’t accept the API key'],
   ['nothing is set up', new PermanentError('no-mail-api'), 'No email service is set up'],
-  ['the sender is refused', new PermanentError('sendgrid-403'), 'sendgrid-403'],
+  ['the sender is refused', new PermanentError('sendgrid-403'), 'under Sender Authentication'],
+  ['the account awaits approval', new PermanentError('postmark-412'), 'Request approval in Postmark'],
+  ['a field is invalid', new PermanentError('resend-validation_error'), 'Resend doesn’t accept a part'],
+  ['the code is unknown', new PermanentError('postmark-999', { explanation: 'Stream is paused' }), '(postmark-999). The service said: “Stream is paused”'],
   ['the plan’s quota is used up', new TransientError('mail-plan-used'), 'Upgrade it there'],
   ['the service is busy', new TransientError('mail-rate-limited'), 'Try again in a minute'],
   ['the service does not respond', new UnknownOutcomeError('mail-unanswered'), 'may still have gone out'],

@@ -5,7 +5,7 @@ import { parseManifest } from '../../../sandbox/forge/manifest';
 import { createMeter } from '../../../sandbox/forge/meter';
 import { MANIFEST } from './fake-app';
 
-const HOSTS = ['api.postmarkapp.com', 'api.sendgrid.com', 'api.resend.com'];
+const HOSTS = ['api.postmarkapp.com', 'api.sendgrid.com', 'api.eu.sendgrid.com', 'api.resend.com'];
 
 /** Creates an invocation's `fetch`, with fake mail APIs that respond with the requested host. */
 function given(declared: readonly string[], { withMail = true } = {}) {
