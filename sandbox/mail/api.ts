@@ -18,7 +18,15 @@ export const SANDBOX_MAIL_KEY = 'sandbox-mail-key';
 export function createMailApi({ mailbox, documents, clock }: Deps): MailApi {
   function deliver({ to, from, subject, text = '', html, headers }: Email): string {
     for (const recipient of to) {
-      mailbox.send({ to: recipient, from: from.address, subject, text, ...(html && { html }), ...(headers && { headers }), via: 'mail-api' });
+      mailbox.send({
+        to: recipient,
+        from: from.address,
+        subject,
+        text,
+        ...(html && { html }),
+        ...(headers && { headers }),
+        via: 'mail-api',
+      });
     }
     return messageId(documents.next('mail:message'));
   }

@@ -2,7 +2,14 @@ import type { SandboxClock } from '../clock';
 import type { Documents } from '../documents';
 
 export type Address = { address: string; name?: string };
-export type Email = { to: readonly Address[]; from: Address; subject: string; text?: string; html?: string; headers?: Readonly<Record<string, string>> };
+export type Email = {
+  to: readonly Address[];
+  from: Address;
+  subject: string;
+  text?: string;
+  html?: string;
+  headers?: Readonly<Record<string, string>>;
+};
 
 export type MailRequest = { headers: Headers; text: string };
 export type MailResponse = { status: number; body?: unknown; headers?: Record<string, string> };

@@ -35,7 +35,8 @@ export function createPostmark({ deliver, clock, key }: ServiceDeps) {
     const blocked = blockOf(people);
     if (blocked !== undefined) return blocked;
 
-    const headers = parsed.data.Headers && Object.fromEntries(parsed.data.Headers.map(({ Name, Value }) => [Name, Value]));
+    const headers =
+      parsed.data.Headers && Object.fromEntries(parsed.data.Headers.map(({ Name, Value }) => [Name, Value]));
     const id = deliver({ ...people, subject: Subject, text: TextBody, html: HtmlBody, headers });
     const SubmittedAt = new Date(clock.now()).toISOString();
     return { status: 200, body: { To, SubmittedAt, MessageID: id, ErrorCode: 0, Message: 'OK' } };

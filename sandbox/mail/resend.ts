@@ -45,7 +45,8 @@ export function createResend({ deliver, clock, documents, key }: ServiceDeps) {
     const email = parseEmail(given.data);
     if ('invalidField' in email) return refuse(422, 'validation_error', invalidAddress(email.invalidField));
     if (!email.text && !email.html) return refuse(422, 'missing_required_field', 'Missing `html` or `text` field.');
-    if (isUnverified(email.from)) return refuse(403, 'validation_error', 'The unverified.example domain is not verified.');
+    if (isUnverified(email.from))
+      return refuse(403, 'validation_error', 'The unverified.example domain is not verified.');
     return { status: 200, body: { id: deliver(email) } };
   }
 

@@ -1,6 +1,14 @@
 import { z } from 'zod';
 import { parseJson } from '../json';
-import { bearerOf, type Email, isUnverified, type MailRequest, type MailResponse, parseAddress, type ServiceDeps } from './email';
+import {
+  bearerOf,
+  type Email,
+  isUnverified,
+  type MailRequest,
+  type MailResponse,
+  parseAddress,
+  type ServiceDeps,
+} from './email';
 
 const recipient = z.looseObject({
   email: z.string().refine((text) => parseAddress(text) !== undefined, 'Does not contain a valid address.'),
@@ -55,7 +63,11 @@ export function createSendGrid({ deliver, key }: ServiceDeps, region: 'global' |
 
     if (isUnverified(toAddress(from))) return refuse(403, { message: UNVERIFIED, field: 'from' });
 
-    const body = { text: partOf(content, 'text/plain'), html: partOf(content, 'text/html'), headers: parsed.data.headers };
+    const body = {
+      text: partOf(content, 'text/plain'),
+      html: partOf(content, 'text/html'),
+      headers: parsed.data.headers,
+    };
     const messageIds = personalizations.map(({ to, subject: personalSubject }) =>
       deliver({ to: to.map(toAddress), from: toAddress(from), subject: personalSubject ?? subject, ...body }),
     );

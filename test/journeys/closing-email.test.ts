@@ -61,7 +61,9 @@ it('waits until the outcome can no longer be undone, and writes only to people w
   await story.settle(20);
 
   expect(titlesTo(story, 'dev')).toEqual(['Approval requested', 'Rejected']);
-  expect(story.mailsTo('dev')[1]?.text).toMatch(/> Too late in the year.\n> \(Ben Castle\).*Ben Castle: Rejected on .* UTC/s);
+  expect(story.mailsTo('dev')[1]?.text).toMatch(
+    /> Too late in the year.\n> \(Ben Castle\).*Ben Castle: Rejected on .* UTC/s,
+  );
   expect(story.mailsTo('ben')).toEqual([]);
 });
 

@@ -67,7 +67,11 @@ it('quotes no content in the email', async () => {
 it('shows the decisions of earlier steps, without comments, other addresses or unwatched content', async () => {
   const story = await openStory();
   const outside = (name: string, email: string) => step([], { name, asks: { type: 'external', emails: [email] } });
-  const steps = [step(['cleo'], { name: 'Legal' }), outside('Carrier', 'rival@other.example'), outside('Supplier', SUPPLIER)];
+  const steps = [
+    step(['cleo'], { name: 'Legal' }),
+    outside('Carrier', 'rival@other.example'),
+    outside('Supplier', SUPPLIER),
+  ];
   await story.define('Freight', steps, { terms: { changes: { onChange: 'tell', parts: ['summary'] } } });
   story.sandbox.jira.edit('SHOP-1', { fields: { labels: ['confidential'] } }, PEOPLE.ada.accountId);
   await story.start('Freight');
@@ -77,9 +81,13 @@ it('shows the decisions of earlier steps, without comments, other addresses or u
 
   const { html } = await visit(story, linkTo(story));
 
-  expect(html.replace(/<\/?bdi>/g, '')).toMatch(/Legal: Cleo Dale approved.*Carrier: Another external approver approved/);
+  expect(html.replace(/<\/?bdi>/g, '')).toMatch(
+    /Legal: Cleo Dale approved.*Carrier: Another external approver approved/,
+  );
   expect(mailsTo(story)[0]?.text).toMatch(/So far: Legal approved on .*; Carrier approved on /);
-  expect(html + JSON.stringify(mailsTo(story))).not.toMatch(/None yet|pay more|discount|rival@|confidential|Moves all shops/);
+  expect(html + JSON.stringify(mailsTo(story))).not.toMatch(
+    /None yet|pay more|discount|rival@|confidential|Moves all shops/,
+  );
 });
 
 it('records a decision from the form and names the approver on the page', async () => {

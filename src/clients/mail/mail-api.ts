@@ -200,7 +200,10 @@ const postmark: Provider = {
 
 const sendgridRefusal = z.object({ errors: z.array(z.object({ message: z.string() })) });
 const sendgridMessage = (body: unknown): string | undefined =>
-  sendgridRefusal.safeParse(body).data?.errors.map(({ message }) => message).join(' ');
+  sendgridRefusal
+    .safeParse(body)
+    .data?.errors.map(({ message }) => message)
+    .join(' ');
 /** https://www.twilio.com/docs/sendgrid/api-reference/mail-send/mail-send */
 const sendgrid: Provider = {
   name: 'sendgrid',
@@ -232,7 +235,8 @@ const sendgrid: Provider = {
   messageOf: sendgridMessage,
 };
 
-const resendMessage = (body: unknown): string | undefined => z.object({ message: z.string() }).safeParse(body).data?.message;
+const resendMessage = (body: unknown): string | undefined =>
+  z.object({ message: z.string() }).safeParse(body).data?.message;
 const resendMail = z.object({ id: z.string() });
 const resendRefusal = z.object({ name: z.string().check(z.regex(/^\w{1,60}$/)) });
 /**

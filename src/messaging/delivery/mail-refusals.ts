@@ -20,7 +20,8 @@ const REFUSALS: Readonly<Record<string, string>> = {
   'sendgrid-wrong_region': `The key belongs to SendGrid’s other region. Switch between SendGrid and SendGrid (EU) ${SETTINGS}.`,
   'resend-unverified_domain': `Resend hasn’t verified the sender’s domain. Verify it there, under Domains, or enter another sender ${SETTINGS}.`,
   'resend-testing_only': `Resend sends only to your own address until you verify a domain there. Then enter a sender of that domain ${SETTINGS}.`,
-  'resend-validation_error': 'Resend doesn’t accept a part of the email. Check the sender’s and the recipient’s address.',
+  'resend-validation_error':
+    'Resend doesn’t accept a part of the email. Check the sender’s and the recipient’s address.',
   'resend-invalid_from_address': `Resend doesn’t accept the sender address. Correct it ${SETTINGS}.`,
 };
 

@@ -98,7 +98,11 @@ export function factTable(facts: readonly { readonly label: string; readonly val
 }
 
 export function linkList(items: readonly (MailLink & { readonly note: string })[], heading?: string): MailPart {
-  const lines = items.flatMap(({ text, url, note }) => [`- ${text}`, ...(note === '' ? [] : [`  ${note}`]), `  ${url}`]);
+  const lines = items.flatMap(({ text, url, note }) => [
+    `- ${text}`,
+    ...(note === '' ? [] : [`  ${note}`]),
+    `  ${url}`,
+  ]);
   const bullets = items.map(
     ({ text, url, note }) =>
       html`<li style="margin:8px 0"><a href="${url}" style="color:#1868db">${text}</a><br><span style="${SMALL}">${note}</span></li>`,

@@ -53,7 +53,9 @@ export function drawMail(content: Content, reading: ReaderContext, link?: MailBu
       quote(excerpt.split('\n').map(oneLine).filter(Boolean)),
       { text: bodyAsText(review, format), html: html`${bodyAsHtml(review, format)}` },
       ...labeled.flatMap(({ label, comment }) => (comment === undefined ? [] : [quote([comment], lineOf(label))])),
-      linkList(list.map(({ subject: item, note }) => ({ text: oneLine(fullNameOf(item)), url: item.url, note: lineOf(note) }))),
+      linkList(
+        list.map(({ subject: item, note }) => ({ text: oneLine(fullNameOf(item)), url: item.url, note: lineOf(note) })),
+      ),
       factTable(labeled.map(({ label, value }) => ({ label: lineOf(label), value: lineOf(value) }))),
       plainLines([...facts, ...details].map(lineOf)),
       ...(extras.parts ?? []),

@@ -39,7 +39,7 @@ it.each<[Topic, string, string, Approval, Shown?]>([
   [
     'outcome',
     'Approved',
-    '): “Fine.”',
+    'Fine.',
     approvalOf({
       decisions: [
         [BEN, 'approve', 'Fine.'],

@@ -4,10 +4,10 @@ import { openDocuments } from '../../../sandbox/documents';
 import { createMailApi as openServices, SANDBOX_MAIL_KEY } from '../../../sandbox/mail/api';
 import { createMailbox } from '../../../sandbox/mail/mailbox';
 import { describeError } from '../../../src/base/shared/errors';
-import { explanationOf } from '../../../src/messaging/core/explanation';
-import { mailRefusalText } from '../../../src/messaging/delivery/mail-refusals';
 import { createMailApi } from '../../../src/clients/mail/mail-api';
 import { MAIL_PROVIDERS, type MailProvider } from '../../../src/clients/mail/mail-settings';
+import { explanationOf } from '../../../src/messaging/core/explanation';
+import { mailRefusalText } from '../../../src/messaging/delivery/mail-refusals';
 
 const mail = {
   to: 'eve@partner.example',
@@ -77,7 +77,9 @@ it('sends with a key of SendGrid’s EU region, and names the region if the othe
   const { api, mailbox } = given('sendgrid-eu', key);
 
   await api.send(mail);
-  const refusal = await given('sendgrid', key).api.send(mail).catch((error) => error);
+  const refusal = await given('sendgrid', key)
+    .api.send(mail)
+    .catch((error) => error);
 
   expect(mailbox.all()).toHaveLength(1);
   expect(mailRefusalText(refusal.code)).toContain('SendGrid (EU)');

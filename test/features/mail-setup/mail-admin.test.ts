@@ -89,7 +89,11 @@ it.each([
   ['the sender is refused', new PermanentError('sendgrid-403'), 'under Sender Authentication'],
   ['the account awaits approval', new PermanentError('postmark-412'), 'Request approval in Postmark'],
   ['a field is invalid', new PermanentError('resend-validation_error'), 'Resend doesn’t accept a part'],
-  ['the code is unknown', new PermanentError('postmark-999', { explanation: 'Stream is paused' }), '(postmark-999). The service said: “Stream is paused”'],
+  [
+    'the code is unknown',
+    new PermanentError('postmark-999', { explanation: 'Stream is paused' }),
+    '(postmark-999). The service said: “Stream is paused”',
+  ],
   ['the plan’s quota is used up', new TransientError('mail-plan-used'), 'Upgrade it there'],
   ['the service is busy', new TransientError('mail-rate-limited'), 'Try again in a minute'],
   ['the service does not respond', new UnknownOutcomeError('mail-unanswered'), 'may still have gone out'],

@@ -166,7 +166,7 @@ export const inDelivery = ({ approval, sequence }: Snapshot) => toSnapshot(appro
 /** Builds a snapshot with the approval's real texts and no comments. */
 export const snapshotWithTexts = (approval: Approval) => toSnapshot(approval, 2, textsOf(approval, 2));
 const textsOf = createTexts({
-    siteTitle: async () => undefined,
+  siteTitle: async () => undefined,
   loadFieldNames: async () => ({}),
   directory: { find: async () => new Map() },
   commentsOf: async () => new Map(),

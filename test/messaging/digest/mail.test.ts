@@ -34,7 +34,9 @@ describe('the text of a digest email', () => {
     expect(text).toContain('requested by Rita, since');
     expect(text).toContain('14:30 Asia/Kolkata');
     expect(text).toContain('Waiting for others: 2 approvals that you started.');
-    expect(html).toContain('<a href="https://lighthouse.example/browse/OPS-1" style="color:#1868db">OPS-1 Open the new bridge</a>');
+    expect(html).toContain(
+      '<a href="https://lighthouse.example/browse/OPS-1" style="color:#1868db">OPS-1 Open the new bridge</a>',
+    );
     expect(html).toContain('<a href="https://lighthouse.example/jira/apps"');
   });
 

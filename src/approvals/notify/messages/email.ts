@@ -41,7 +41,9 @@ export function withLabeledFacts(message: ApprovalMessage, source: Source): Appr
 function requestFacts({ approval, row }: Source, step: Step, isOutsider: boolean): readonly LabeledFact[] {
   // Only steps that closed before the request, so that a retry has the same text.
   const earlier = approval.steps.flatMap((each) =>
-    each.status === 'approved' && each.closedAt <= (row.createdAt ?? 0) ? [phrase`${each.name} approved on ${{ at: each.closedAt }}`] : [],
+    each.status === 'approved' && each.closedAt <= (row.createdAt ?? 0)
+      ? [phrase`${each.name} approved on ${{ at: each.closedAt }}`]
+      : [],
   );
   const others = currentApprovers(step).flatMap(({ id }) => (id === row.recipient || isOutsider ? [] : [id]));
   const dueAt = step.status === 'open' ? step.clock?.dueAt : undefined;
@@ -72,12 +74,18 @@ export function drawColleagueMail(approval: Approval, message: ApprovalMessage, 
   const { subject } = approval;
   const asks = message.offers?.decide !== undefined;
   const text = `${asks ? 'Decide' : 'Open'} in ${productOf(subject)}`;
-  const where = subject.kind === 'page' ? 'under Approvals, below the title of the page' : 'in the Approvals panel of the work item';
+  const where =
+    subject.kind === 'page'
+      ? 'under Approvals, below the title of the page'
+      : 'in the Approvals panel of the work item';
   return drawMail(
     message,
     reading,
     { text, url: subject.url, isPrimary: asks },
-    { hint: asks ? [`You decide ${where}.`] : undefined, why: `Baton sent this email because ${roleOf(approval, reading)}.` },
+    {
+      hint: asks ? [`You decide ${where}.`] : undefined,
+      why: `Baton sent this email because ${roleOf(approval, reading)}.`,
+    },
   );
 }
 

@@ -12,7 +12,10 @@ export const mailTexts = {
   providers: {
     postmark: { label: 'Postmark', keyHint: 'The server token, under Servers → your server → API Tokens.' },
     sendgrid: { label: 'SendGrid', keyHint: 'A key that can send mail, under Settings → API Keys. It starts with SG.' },
-    'sendgrid-eu': { label: 'SendGrid (EU)', keyHint: 'A key of your EU subuser that can send mail. It starts with SG.' },
+    'sendgrid-eu': {
+      label: 'SendGrid (EU)',
+      keyHint: 'A key of your EU subuser that can send mail. It starts with SG.',
+    },
     resend: { label: 'Resend', keyHint: 'A key with sending access, under API Keys. It starts with re_.' },
   },
   key: 'API key',

@@ -16,7 +16,7 @@ it('names the requester, the subject and the deadline, and links to the subject'
 
   expect(subject).toBe('Approval requested: OPS-1 Open the new bridge');
   expect(text.trim().split('\n\n')).toEqual([
-    'Lighthouse\nApproval requested\nOPS-1 Open the new bridge',
+    'lighthouse.example\nApproval requested\nOPS-1 Open the new bridge',
     'Rita needs your approval by Mon, Mar 2, 10:00 AM UTC.',
     '> On Monday.',
     'Approval: Change approval\nDue: Mon, Mar 2, 10:00 AM UTC',
@@ -41,8 +41,8 @@ it('gives an external approver the company, the title, a link, its expiry and a 
   const approval = approvalAfter([externalStep(['eve@partner.example', 'zoe@rival.example'])]);
   const { subject, text, html } = await inMail(approval, { recipient: EVE });
 
-  expect(subject).toBe('Lighthouse requests your approval: Open the new bridge');
-  expect(text).toMatch(/^Lighthouse\nApproval requested\nOpen the new bridge\n\nRita at Lighthouse needs/);
+  expect(subject).toBe('lighthouse.example requests your approval: Open the new bridge');
+  expect(text).toMatch(/^lighthouse.example\nApproval requested\nOpen the new bridge\n\nRita at lighthouse.example needs/);
   expect(text).toContain('Reference: OPS-1');
   expect(text).toContain('is for eve@partner.example and works for one decision, until Mon, Mar 2, 9:00 AM UTC.');
   expect(text).toContain(`Review and decide:\n${DECISION_PAGE}`);

@@ -33,7 +33,7 @@ const late = (clock: Parameters<typeof stepClock>[0], only = pair, ...commands: 
     later(HOUR_MS, { type: 'tick', reached: new Map([[0, new Set([ADA, BEN, CLEO])]]) }),
   ).next;
 const moderated = { tie: 'moderator', moderator: DEV } as const;
-const DUE = '2 Mar 2026, 10:00 UTC';
+const DUE = 'Mon, Mar 2, 10:00 AM UTC';
 
 it.each<[string, string, Approval]>([
   ['Vote closed', '“Tuesday” won. Votes: Tuesday 3, Monday 1.', voted({}, ...threeFor(1))],
