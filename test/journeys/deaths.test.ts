@@ -75,12 +75,14 @@ const finished =
     const rows = await story.history();
     const messages = approvers.flatMap(story.messages);
     const askedOnce = (person: PersonName) => {
-      const [posted, mailed] = [story.messages(person).length, story.mailsTo(person).length];
+      const posted = story.messages(person).length;
+      const mailed = story.mailsTo(person).filter(({ subject }) => subject.startsWith('Approval requested')).length;
+      const closings = story.mailsTo(person).length - mailed;
       const isReported = rows.some(
         ({ recipient, reason, status }) =>
           status === 'dead' && recipient === PEOPLE[person].accountId && reason === MAYBE_SENT,
       );
-      return posted <= 1 && mailed <= 1 && (posted + mailed > 0 || isReported);
+      return posted <= 1 && mailed <= 1 && closings <= mailed && (posted + mailed > 0 || isReported);
     };
     return {
       approvals: approvals.map(({ data, owedSince }) => [approvalRecord.parse(data).approval.status, owedSince]),

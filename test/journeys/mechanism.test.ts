@@ -48,7 +48,7 @@ describe.each([
   { usual: 'email', counts: [0, 1], rows: ['email sent'] },
   { usual: 'both', counts: [1, 1], rows: ['email sent', 'slack-message sent'] },
 ] as const)('a site that uses $usual', ({ usual, counts, rows }) => {
-  it.each([SHOP_1, RETURN_POLICY])('sends one request and one outcome for a $kind', async (place) => {
+  it.each([SHOP_1, RETURN_POLICY])('sends one request, one outcome, and a closing email after each email for a $kind', async (place) => {
     const story = await siteWith(usual);
     await story.start('Sign-off', { place });
     await story.settle(1);
@@ -59,9 +59,9 @@ describe.each([
     await story.settle(6);
 
     expect([receivedCounts(story, 'ben'), receivedCounts(story, 'ada'), receivedCounts(story, 'dev')]).toEqual([
+      [counts[0], counts[1] * 2],
       counts,
-      counts,
-      [0, 1],
+      [0, 2],
     ]);
   });
 

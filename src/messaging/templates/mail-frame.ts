@@ -70,7 +70,7 @@ const withBreaks = (lines: readonly string[]): readonly Html[] =>
 
 export const smallPrint = (lines: readonly string[]): MailPart => ({
   text: lines,
-  html: html`<p style="${SMALL}">${withBreaks(lines)}</p>`,
+  html: html`<p style="margin:16px 0;${SMALL}">${withBreaks(lines)}</p>`,
 });
 
 export const plainLines = (lines: readonly string[]): MailPart => ({
@@ -93,7 +93,7 @@ export function factTable(facts: readonly { readonly label: string; readonly val
   );
   return {
     text: facts.map(({ label, value }) => `${label}: ${value}`),
-    html: html`<table cellpadding="0" cellspacing="0" style="margin:16px 0;font-size:15px;line-height:1.45">${rows}</table>`,
+    html: html`<table cellpadding="0" cellspacing="0" style="margin:16px 0;font-size:15px;line-height:1.45;color:#292a2e">${rows}</table>`,
   };
 }
 

@@ -19,6 +19,7 @@ export function withLabeledFacts(message: ApprovalMessage, source: Source): Appr
   const { facts = [], details = [], offers } = message;
   const names = [approval.definition.name, ...stepFacts(source)];
   const name = facts.find((fact) => typeof fact === 'string' && names.includes(fact));
+  const stepName = name === undefined || name === approval.definition.name ? undefined : approval.steps[row.step]?.name;
   const isOutsider = row.recipient !== undefined && isExternal(row.recipient);
   const isNamed = typeof message.about === 'object' && !row.hidden;
   const decisions = approval.status === 'pending' || details.length === 0 ? undefined : decisionFacts(source);
@@ -29,7 +30,8 @@ export function withLabeledFacts(message: ApprovalMessage, source: Source): Appr
     facts: facts.filter((fact) => fact !== name),
     details: decisions === undefined ? details : [],
     labeled: [
-      { label: ['Approval'], value: phrase`${name ?? ''}` },
+      { label: ['Approval'], value: name === undefined ? [] : [approval.definition.name] },
+      { label: ['Step'], value: phrase`${stepName ?? ''}` },
       { label: ['Reference'], value: phrase`${isOutsider && isNamed ? approval.subject.key : ''}` },
       ...(message.labeled ?? []),
       ...(offers?.decide === undefined ? [] : requestFacts(source, offers.decide, isOutsider)),
@@ -76,8 +78,8 @@ export function drawColleagueMail(approval: Approval, message: ApprovalMessage, 
   const text = `${asks ? 'Decide' : 'Open'} in ${productOf(subject)}`;
   const where =
     subject.kind === 'page'
-      ? 'under Approvals, below the title of the page'
-      : 'in the Approvals panel of the work item';
+      ? 'under Approvals, below the title'
+      : 'in the Approvals panel';
   return drawMail(
     message,
     reading,

@@ -21,7 +21,7 @@ it('names the requester, the subject and the deadline, and links to the subject'
     '> On Monday.',
     'Approval: Change approval\nDue: Mon, Mar 2, 10:00 AM UTC',
     `Decide in Jira:\n${approval.subject.url}`,
-    'You decide in the Approvals panel of the work item.',
+    'You decide in the Approvals panel.',
     '--\nBaton sent this email because you’re asked to decide.',
   ]);
 });
