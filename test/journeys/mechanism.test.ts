@@ -48,22 +48,25 @@ describe.each([
   { usual: 'email', counts: [0, 1], rows: ['email sent'] },
   { usual: 'both', counts: [1, 1], rows: ['email sent', 'slack-message sent'] },
 ] as const)('a site that uses $usual', ({ usual, counts, rows }) => {
-  it.each([SHOP_1, RETURN_POLICY])('sends one request, one outcome, and a closing email after each email for a $kind', async (place) => {
-    const story = await siteWith(usual);
-    await story.start('Sign-off', { place });
-    await story.settle(1);
-    expect(await historyOf(story, 'ben')).toEqual(rows);
-    expect(await story.inbox('ben')).toHaveLength(1);
+  it.each([SHOP_1, RETURN_POLICY])(
+    'sends one request, one outcome, and a closing email after each email for a $kind',
+    async (place) => {
+      const story = await siteWith(usual);
+      await story.start('Sign-off', { place });
+      await story.settle(1);
+      expect(await historyOf(story, 'ben')).toEqual(rows);
+      expect(await story.inbox('ben')).toHaveLength(1);
 
-    for (const who of ['cleo', 'dev', 'ben'] as const) await story.decide(who, 'approve', { place });
-    await story.settle(6);
+      for (const who of ['cleo', 'dev', 'ben'] as const) await story.decide(who, 'approve', { place });
+      await story.settle(6);
 
-    expect([receivedCounts(story, 'ben'), receivedCounts(story, 'ada'), receivedCounts(story, 'dev')]).toEqual([
-      [counts[0], counts[1] * 2],
-      counts,
-      [0, 2],
-    ]);
-  });
+      expect([receivedCounts(story, 'ben'), receivedCounts(story, 'ada'), receivedCounts(story, 'dev')]).toEqual([
+        [counts[0], counts[1] * 2],
+        counts,
+        [0, 2],
+      ]);
+    },
+  );
 
   it.each([1, 5])('offers %i work item(s) in one message', async (count) => {
     const story = await openWorkStory({ members: ['ben'] });

@@ -19,7 +19,6 @@ export function withLabeledFacts(message: ApprovalMessage, source: Source): Appr
   const { facts = [], details = [], offers } = message;
   const names = [approval.definition.name, ...stepFacts(source)];
   const name = facts.find((fact) => typeof fact === 'string' && names.includes(fact));
-  const stepName = name === undefined || name === approval.definition.name ? undefined : approval.steps[row.step]?.name;
   const isOutsider = row.recipient !== undefined && isExternal(row.recipient);
   const isNamed = typeof message.about === 'object' && !row.hidden;
   const decisions = approval.status === 'pending' || details.length === 0 ? undefined : decisionFacts(source);
@@ -30,8 +29,7 @@ export function withLabeledFacts(message: ApprovalMessage, source: Source): Appr
     facts: facts.filter((fact) => fact !== name),
     details: decisions === undefined ? details : [],
     labeled: [
-      { label: ['Approval'], value: name === undefined ? [] : [approval.definition.name] },
-      { label: ['Step'], value: phrase`${stepName ?? ''}` },
+      ...(name === undefined ? [] : nameFacts(source, name !== approval.definition.name)),
       { label: ['Reference'], value: phrase`${isOutsider && isNamed ? approval.subject.key : ''}` },
       ...(message.labeled ?? []),
       ...(offers?.decide === undefined ? [] : requestFacts(source, offers.decide, isOutsider)),
@@ -39,6 +37,11 @@ export function withLabeledFacts(message: ApprovalMessage, source: Source): Appr
     ],
   };
 }
+
+const nameFacts = ({ approval, row }: Source, withStep: boolean): readonly LabeledFact[] => [
+  { label: ['Approval'], value: [approval.definition.name] },
+  { label: ['Step'], value: phrase`${(withStep && approval.steps[row.step]?.name) || ''}` },
+];
 
 function requestFacts({ approval, row }: Source, step: Step, isOutsider: boolean): readonly LabeledFact[] {
   // Only steps that closed before the request, so that a retry has the same text.
@@ -76,10 +79,7 @@ export function drawColleagueMail(approval: Approval, message: ApprovalMessage, 
   const { subject } = approval;
   const asks = message.offers?.decide !== undefined;
   const text = `${asks ? 'Decide' : 'Open'} in ${productOf(subject)}`;
-  const where =
-    subject.kind === 'page'
-      ? 'under Approvals, below the title'
-      : 'in the Approvals panel';
+  const where = subject.kind === 'page' ? 'under Approvals, below the title' : 'in the Approvals panel';
   return drawMail(
     message,
     reading,

@@ -42,7 +42,9 @@ it('gives an external approver the company, the title, a link, its expiry and a 
   const { subject, text, html } = await inMail(approval, { recipient: EVE });
 
   expect(subject).toBe('lighthouse.example requests your approval: Open the new bridge');
-  expect(text).toMatch(/^lighthouse.example\nApproval requested\nOpen the new bridge\n\nRita at lighthouse.example needs/);
+  expect(text).toMatch(
+    /^lighthouse.example\nApproval requested\nOpen the new bridge\n\nRita at lighthouse.example needs/,
+  );
   expect(text).toContain('Reference: OPS-1');
   expect(text).toContain('is for eve@partner.example and works for one decision, until Mon, Mar 2, 9:00 AM UTC.');
   expect(text).toContain(`Review and decide:\n${DECISION_PAGE}`);
