@@ -42,7 +42,8 @@ export type Content = Statement & {
 
 /** The reader of a message, and the site's custom texts. */
 export type ReaderContext = {
-  readonly row: Pick<Notification, 'recipient' | 'hidden' | 'isAccessUnknown'> & Partial<Pick<Notification, 'createdAt' | 'progress'>>;
+  readonly row: Pick<Notification, 'recipient' | 'hidden' | 'isAccessUnknown'> &
+    Partial<Pick<Notification, 'createdAt' | 'progress'>>;
   readonly people: People;
   readonly wording?: Wording;
   /** The time zone for emails, if the reader has chosen one. */
@@ -202,7 +203,10 @@ function nameOf({ template, about = '', isKeyOmitted }: Content): string {
   return isKeyOmitted ? about.title : fullNameOf(about);
 }
 
-const labeledOf = (labeled: readonly LabeledFact[], { shown, comment: showsComments }: Visibility): readonly LabeledFact[] =>
+const labeledOf = (
+  labeled: readonly LabeledFact[],
+  { shown, comment: showsComments }: Visibility,
+): readonly LabeledFact[] =>
   labeled
     .filter(({ value }) => value.length > 0)
     .map(({ label, value, comment }) => ({

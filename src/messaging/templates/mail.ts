@@ -36,7 +36,11 @@ type Extras = {
 
 /** Renders the same content as in Slack, with one link instead of buttons. */
 export function drawMail(content: Content, reading: ReaderContext, link?: MailButton, extras: Extras = {}): Mail {
-  const { headline, title, name, body, excerpt, review, list, labeled, facts, details } = compose(content, reading, 'email');
+  const { headline, title, name, body, excerpt, review, list, labeled, facts, details } = compose(
+    content,
+    reading,
+    'email',
+  );
   const format = formatFor(reading);
   const lineOf = (parts: Phrase): string => oneLine(formatPhrase(parts, format));
   const text = bodyAsText(body, format);
