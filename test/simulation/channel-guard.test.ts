@@ -1,3 +1,4 @@
+import { clickInChannel } from './actions/channels';
 import { start } from './actions/panel';
 import { CHANNELS, slackOf } from './cast';
 import { delegatingTo, misread, pretended } from './defects';
@@ -41,6 +42,13 @@ testDefects([
     name: 'does not post the outcome in the thread',
     from: 65,
     sign: /its end is said in \w+ 0 times/,
+    change: { calls: pretended(/chat\.postMessage$/, /thread_ts=/) },
+  },
+  {
+    name: 'does not reply to a decision in the thread',
+    from: 65,
+    often: [start, clickInChannel],
+    sign: /the decision of \S+ in step \d+ has no reply/,
     change: { calls: pretended(/chat\.postMessage$/, /thread_ts=/) },
   },
   {

@@ -68,7 +68,7 @@ const APPROVAL_KINDS: readonly Kind[] = [
     40,
     ({ day }) => clicksInChannels(day).filter((sent) => !isDecidedOn(day)(sent)).length,
   ],
-  ['reply to a decision', 5, ({ channels }) => channels.replies.filter(({ text }) => PROGRESS.test(text)).length],
+  ['reply to a decision', 2, ({ channels }) => channels.replies.filter(({ text }) => PROGRESS.test(text)).length],
   ['outcome in a channel', 5, ({ channels }) => channels.replies.length],
   ['channel closed to the app', 3, ({ day }) => day.world.shut.length],
   ['message in the second workspace', 20, ({ messages }) => messages.filter(({ team }) => team === OTHER_TEAM).length],

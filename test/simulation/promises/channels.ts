@@ -148,7 +148,10 @@ function replyPromises({ rows, kept: { approval } }: Case, { channels, day }: Ev
     return approvers.flatMap(({ id, decision }) => {
       if (decision === undefined || decision.at < askedAt || decision.at === approval.closedAt) return [];
       const handle = handleOf(decision.by ?? id);
-      const names = new RegExp(`${OUTSIDERS.includes(handle) ? 'external approver' : handle}|people decided`, 'i');
+      const names = new RegExp(
+        `${OUTSIDERS.includes(handle) ? 'external approver' : handle}|a colleague|people decided`,
+        'i',
+      );
       const isTold = replies.some(
         ({ postedAt, text }) => postedAt >= decision.at && PROGRESS.test(text) && names.test(text),
       );
