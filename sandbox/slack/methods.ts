@@ -5,7 +5,7 @@ import * as chat from './chat';
 import { openConversation } from './conversations';
 import { listUsers, lookupByEmail, userInfo } from './people';
 import { PER_MINUTE } from './rates';
-import { createUserGroup, listUserGroups, setUserGroupMembers } from './user-groups';
+import { createUserGroup, disableUserGroup, enableUserGroup, listUserGroups, setUserGroupMembers } from './user-groups';
 import { openView, publishView, pushView, updateView } from './views';
 
 export type Method = {
@@ -39,6 +39,8 @@ export const METHODS: ReadonlyMap<string, Method> = new Map([
   ['conversations.open', { scopes: OPEN, perMinute: tier3, takesJson: true, run: openConversation }],
   ['team.info', { scopes: ['team:read'], perMinute: tier3, takesJson: true, run: teamInfo }],
   ['usergroups.create', { scopes: ['usergroups:write'], perMinute: tier2, takesJson: true, run: createUserGroup }],
+  ['usergroups.disable', { scopes: ['usergroups:write'], perMinute: tier2, takesJson: true, run: disableUserGroup }],
+  ['usergroups.enable', { scopes: ['usergroups:write'], perMinute: tier2, takesJson: true, run: enableUserGroup }],
   ['usergroups.list', { scopes: ['usergroups:read'], perMinute: tier2, takesJson: false, run: listUserGroups }],
   [
     'usergroups.users.update',

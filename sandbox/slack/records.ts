@@ -75,5 +75,7 @@ export type UserGroup = {
   name: string;
   handle: string;
   description: string;
+  /** When the group was disabled, in seconds. Zero or missing while it is enabled. */
+  date_delete?: number;
   users: readonly string[];
 };

@@ -7,9 +7,9 @@ const groupsIn = ({ store, workspace }: Call): readonly UserGroup[] =>
   store.userGroups.all().filter((group) => group.team_id === workspace.teamId);
 
 export const listUserGroups: Run = (call) => ({
-  usergroups: groupsIn(call).map(({ users, ...group }) =>
-    flagOf(call.args, 'include_users') ? { ...group, users } : group,
-  ),
+  usergroups: groupsIn(call)
+    .filter((group) => !group.date_delete || flagOf(call.args, 'include_disabled'))
+    .map(({ users, ...group }) => (flagOf(call.args, 'include_users') ? { ...group, users } : group)),
 });
 
 export const createUserGroup: Run = (call) => {
@@ -31,8 +31,7 @@ export const createUserGroup: Run = (call) => {
 
 export const setUserGroupMembers: Run = (call) => {
   const { args, store, workspace } = call;
-  const group = groupsIn(call).find(({ id }) => id === textOf(args, 'usergroup'));
-  if (group === undefined) throw new SlackRefusal('no_such_subteam');
+  const group = namedGroup(call);
   const users = (textOf(args, 'users') ?? '').split(',').filter((user) => user !== '');
   if (users.length === 0) throw new SlackRefusal('no_users_provided');
   const allowed = workspace.members.filter(({ bot, guest, deactivated }) => !(bot || guest || deactivated));
@@ -42,3 +41,18 @@ export const setUserGroupMembers: Run = (call) => {
   store.userGroups.put(group.id, usergroup);
   return { usergroup };
 };
+
+export const disableUserGroup: Run = (call) => setDisabledAt(call, Math.floor(call.clock.now() / 1_000));
+export const enableUserGroup: Run = (call) => setDisabledAt(call, 0);
+
+function setDisabledAt(call: Call, seconds: number): { usergroup: UserGroup } {
+  const usergroup = { ...namedGroup(call), date_delete: seconds };
+  call.store.userGroups.put(usergroup.id, usergroup);
+  return { usergroup };
+}
+
+function namedGroup(call: Call): UserGroup {
+  const group = groupsIn(call).find(({ id }) => id === textOf(call.args, 'usergroup'));
+  if (group === undefined) throw new SlackRefusal('no_such_subteam');
+  return group;
+}

@@ -47,6 +47,7 @@ async function everyCall() {
     client.listChannels('next'),
     client.membersOf('C1', 'next'),
     client.listUserGroups(),
+    client.enableUserGroup('S1'),
     client.createUserGroup({ name: 'On call', handle: 'on-call', description: 'Now' }),
     client.setUserGroupMembers('S1', [USER]),
     client.whoAmI(),

@@ -235,6 +235,18 @@ describe('the Slack user group', () => {
     expect([await members(), (await view()).userGroup]).toEqual([[PEOPLE.ben.slack], { handle: 'duty' }]);
   });
 
+  it('is found and enabled again after it was disabled in Slack', async () => {
+    await call('lena', 'schedule/set-user-group', { handle: 'duty' });
+    const before = await groups();
+    await call('lena', 'schedule/set-user-group', { handle: '' });
+    await askSlack(`usergroups.disable?usergroup=${before[0]?.id}`);
+    expect(await groups()).toEqual([]);
+
+    accepted(await call('lena', 'schedule/set-user-group', { handle: 'duty' }));
+
+    expect(await groups()).toEqual(before);
+  });
+
   it('can be turned on again, but not taken over by another pool', async () => {
     for (const handle of ['duty', '', 'duty']) accepted(await call('lena', 'schedule/set-user-group', { handle }));
 

@@ -96,8 +96,14 @@ export function createSlackClient(
       return readOrThrow(shapes.channelMembers, answer, 'conversations.members');
     },
 
+    /** Includes disabled groups, because they keep their name and handle. */
     async listUserGroups(): Promise<readonly shapes.SlackUserGroup[]> {
-      return readOrThrow(shapes.userGroups, await read('usergroups.list'), 'usergroups.list').usergroups;
+      const answer = await read('usergroups.list', { include_disabled: true });
+      return readOrThrow(shapes.userGroups, answer, 'usergroups.list').usergroups;
+    },
+
+    async enableUserGroup(usergroup: string): Promise<void> {
+      await call('usergroups.enable', { usergroup }, 'repeatable');
     },
 
     /** Safe to repeat, because Slack refuses a second group with the same name. */

@@ -24,6 +24,7 @@ export const METHOD_LIMITS: ReadonlyMap<string, RateLimit> = new Map([
   ['conversations.list', TIER_2],
   ['conversations.members', TIER_4],
   ['usergroups.create', TIER_2],
+  ['usergroups.enable', TIER_2],
   ['usergroups.list', TIER_2],
   ['usergroups.users.update', TIER_2],
   ['users.info', TIER_4],

@@ -171,7 +171,10 @@ export const identity = z.lazy(() =>
 
 export const revoked = z.lazy(() => z.object({ revoked: z.boolean() }));
 
-const userGroup = z.lazy(() => z.object({ id: z.string(), handle: textOrNone, description: textOrNone }));
+/** `date_delete` is the time when the group was disabled, or zero. */
+const userGroup = z.lazy(() =>
+  z.object({ id: z.string(), handle: textOrNone, description: textOrNone, date_delete: z.nullish(z.number()) }),
+);
 export type SlackUserGroup = z.output<typeof userGroup>;
 export const oneUserGroup = z.lazy(() => z.object({ usergroup: userGroup }));
 export const userGroups = z.lazy(() => z.object({ usergroups: z.array(userGroup) }));

@@ -21,7 +21,7 @@ type Deps = {
 };
 
 export type UserGroups = {
-  /** Finds or creates the group in the default workspace. Throws `InvalidInputError` if Slack refuses. */
+  /** Finds, enables or creates the group in the default workspace. Throws `InvalidInputError` if Slack refuses. */
   provide(pool: Pool, handle: string): Promise<UserGroup>;
   /** Makes the person on call the group's only member, and stores any problem. Safe to repeat. */
   update(poolId: string): Promise<void>;
@@ -40,6 +40,7 @@ export function createUserGroups(deps: Deps): UserGroups {
     const existing = (await client.listUserGroups()).find((each) => each.handle === handle);
     if (existing !== undefined && existing.description !== description)
       throw new PermanentError('handle_already_exists');
+    if (existing?.date_delete) await client.enableUserGroup(existing.id);
     const { id } = existing ?? (await client.createUserGroup({ name: handle, handle, description }));
     return { workspace: connection.team, id, handle };
   }
