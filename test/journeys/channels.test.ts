@@ -47,7 +47,7 @@ it('posts the request in the channel, accepts decisions there, and announces the
   const story = await askIn(RELEASES);
   expect(wordsOf(requestIn(story, RELEASES))).toContain(`Waiting for <@${ben.slack}> and <@${cleo.slack}>`);
 
-  expect(await press(story, RELEASES, ben.slack)).toBe(`You approved SHOP-1. Waiting for <@${cleo.slack}>.`);
+  expect(await press(story, RELEASES, ben.slack)).toBe('You approved SHOP-1.');
   expect(await press(story, RELEASES, ben.slack)).toContain('You already approved');
   expect(wordsOf(requestIn(story, RELEASES))).toContain(`<@${ben.slack}> approved`);
   expect(await story.inbox('cleo')).toHaveLength(1);

@@ -48,7 +48,7 @@ describe('an approval by two people in Slack', () => {
 
   it('shows a decision in every message without waiting for the sweep', () => {
     expect(firstClick).toMatchObject({ status: 200, body: '', ran: { 'relay-consumer': 1 } });
-    expect(firstClick.told).toBe(`You approved SHOP-1. Waiting for <@${cleo.slack}>.`);
+    expect(firstClick.told).toBe('You approved SHOP-1.');
     expect(choicesOf(afterFirstClick.ben)).toEqual([]);
     expect(wordsOf(afterFirstClick.ben)).toContain('You approved');
     expect(choicesOf(afterFirstClick.cleo)).toEqual(['approve', 'reject']);

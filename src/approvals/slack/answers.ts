@@ -95,20 +95,17 @@ export function doneText(done: CompletedAction, { approval, step, by }: ClickCon
       return () =>
         `Your decision on ${name} is undone. ${approval.status === 'pending' ? 'You can decide again.' : OUTCOME_TEXTS[approval.status]}`;
     case 'decide':
-      return (nameOf) => `${DECISION_TEXTS[done.kind]} ${name}. ${nextText(approval, step, nameOf)}`;
+      return () => `${DECISION_TEXTS[done.kind]} ${name}. ${nextText(approval, step)}`.trimEnd();
   }
 }
 
-function nextText(approval: Approval, index: number, nameOf: NameOf): string {
+/** An answer is never updated, so it doesn't say who has yet to decide. The request above it does. */
+function nextText(approval: Approval, index: number): string {
   if (approval.status !== 'pending') return `${OUTCOME_TEXTS[approval.status]}${undoText(approval)}`;
   if (approval.steps[index]?.status === 'returned') return 'You’ll be asked again when the requester submits them.';
 
-  const open = approval.steps.filter(({ status }) => status === 'open');
-  const waiting = open.map((step) => waitingFor(step, nameOf)).filter((names) => names !== '');
-  if (waiting.length > 0) return `Waiting for ${waiting.join(', and ')}.`;
   const reached = approval.steps.find(({ status }) => status === 'resolving');
-  if (reached !== undefined) return `Next step: ${escapeMrkdwn(reached.name, 80)}.`;
-  return 'The approval is still pending.';
+  return reached === undefined ? '' : `Next step: ${escapeMrkdwn(reached.name, 80)}.`;
 }
 
 const OUTCOME_TEXTS: Record<Exclude<Approval['status'], 'pending'>, string> = {
@@ -262,7 +259,7 @@ function notApproverText(step: Step): Sentence {
   const asked = step.approvers.filter(isUndecided).map(({ id }) => id);
   return (nameOf) => {
     const who = listNames(asked, nameOf);
-    const may = who === '' ? '' : ` ${who} can decide.`;
+    const may = who === '' ? '' : ` Baton asked ${who}.`;
     return `You’re not an approver here.${may} Wrong account? Type \`/baton link\` in any channel.`;
   };
 }

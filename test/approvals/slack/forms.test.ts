@@ -329,7 +329,7 @@ describe('a submitted form', () => {
     await submit('decide-approve', send);
     await check();
 
-    expect(JSON.stringify(shown)).toContain('You approved OPS-1. Waiting for a colleague.');
+    expect(JSON.stringify(shown)).toContain('You approved OPS-1.');
     expect(log.events()).toContain('names-not-read');
   });
 

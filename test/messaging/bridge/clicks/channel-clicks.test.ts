@@ -28,7 +28,7 @@ describe('a click on a message in a channel', () => {
     await check();
 
     expect(handled).toMatchObject([{ what: { type: 'decide', by: BEN, kind: 'approve', step: 0, round: 0 } }]);
-    expect(told.slice(1)).toEqual(['You approved OPS-1. Waiting for <@U-cleo>.']);
+    expect(told.slice(1)).toEqual(['You approved OPS-1.']);
   });
 
   it('records a delegate’s decision on behalf of the approver', async () => {
@@ -128,7 +128,7 @@ describe('a click on a message in a channel', () => {
   });
 
   it.each<[string, Setting, string]>([
-    ['is not an approver', { links: linked(RITA) }, 'You’re not an approver here. <@U-ben> and <@U-cleo> can decide.'],
+    ['is not an approver', { links: linked(RITA) }, 'You’re not an approver here. Baton asked <@U-ben> and <@U-cleo>.'],
     ['is unknown', { links: {} }, 'Type `/baton link` in any channel to link it.'],
     ['has decided already', { approval: approvalOf({ decisions: [[BEN, 'approve']] }) }, 'You already approved'],
     ['has no trusted account link', { mayAct: ['verified'] }, 'Only people with a linked account'],

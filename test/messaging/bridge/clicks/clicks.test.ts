@@ -26,7 +26,7 @@ const PROCESSING = 'Saving your decision… The message will show the result.';
 
 describe('a click by the person who was asked', () => {
   it.each<[string, string, Terms, string]>([
-    ['approves', 'approve', {}, 'You approved OPS-1. Waiting for <@U-cleo>.'],
+    ['approves', 'approve', {}, 'You approved OPS-1.'],
     [
       'gives the final approval',
       'approve',
@@ -37,10 +37,10 @@ describe('a click by the person who was asked', () => {
       'approves the first of two steps',
       'approve',
       { steps: [userStep([BEN]), userStep([CLEO, RITA])] },
-      'You approved OPS-1. Waiting for <@U-cleo> and <@U-rita>.',
+      'You approved OPS-1.',
     ],
     ['rejects', 'reject', {}, 'You rejected OPS-1. The approval is rejected.'],
-    ['abstains', 'abstain', {}, 'You abstained on OPS-1. Waiting for <@U-cleo>.'],
+    ['abstains', 'abstain', {}, 'You abstained on OPS-1.'],
     [
       'requests changes',
       'request-changes',
@@ -61,15 +61,14 @@ describe('a click by the person who was asked', () => {
     expect(told).toEqual([PROCESSING, text]);
   });
 
-  it('gets a reply that names the next two approvers and gives the number of others', async () => {
+  it('gets a reply that names no one who has yet to decide, because it is never updated', async () => {
     const people = ['ada', 'cleo', 'dora', 'emil'].map(toAccountId);
-    const { check, click, told, did } = givenBridge({ approval: approvalOf({ steps: [userStep([BEN, ...people])] }) });
+    const { check, click, told } = givenBridge({ approval: approvalOf({ steps: [userStep([BEN, ...people])] }) });
 
     await click();
     await check();
 
-    expect(told).toEqual([PROCESSING, 'You approved OPS-1. Waiting for a colleague, <@U-cleo> and 2 more.']);
-    expect(did).toContain('names 2');
+    expect(told).toEqual([PROCESSING, 'You approved OPS-1.']);
   });
 
   it('keeps the same command ID when it is delivered again', async () => {
@@ -246,9 +245,7 @@ describe('the reply to a click', () => {
     await check();
     await drain();
 
-    expect(posts.slice(1)).toMatchObject([
-      { to: PERSON, message: { text: 'You approved OPS-1. Waiting for <@U-cleo>.' } },
-    ]);
+    expect(posts.slice(1)).toMatchObject([{ to: PERSON, message: { text: 'You approved OPS-1.' } }]);
   });
 
   it('is retried only if it was certainly not posted', async () => {

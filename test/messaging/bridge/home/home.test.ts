@@ -189,7 +189,7 @@ describe('handling App Home events and actions', () => {
     await check();
     await drain();
 
-    expect(textsOf(homes[1]?.view)[0]).toBe('You approved OPS-1. Waiting for <@U-cleo>.');
+    expect(textsOf(homes[1]?.view)[0]).toBe('You approved OPS-1.');
     expect(told).toEqual([]);
   });
 
@@ -203,7 +203,7 @@ describe('handling App Home events and actions', () => {
 
     expect(homes.map(({ view }) => textsOf(view)[0])).toEqual([
       'Saving your decision… You’ll see the result here.',
-      'You approved OPS-1. Waiting for <@U-cleo>.',
+      'You approved OPS-1.',
     ]);
     expect(posts).toEqual([]);
   });
@@ -231,7 +231,7 @@ describe('handling App Home events and actions', () => {
     const sent = await form.submit('decide-approve@home', { comment: { comment: entered.text('Fine.') } });
     const answer = await neither.pressAtHome('approve');
 
-    expect(textsOf(button.homes[1]?.view)[0]).toBe('You approved OPS-1. Waiting for <@U-cleo>.');
+    expect(textsOf(button.homes[1]?.view)[0]).toBe('You approved OPS-1.');
     expect(sent.body).toContain('Saving your decision…');
     expect(form.homes).toHaveLength(1);
     expect(answer).toEqual({ status: 200, body: '' });
