@@ -61,6 +61,14 @@ const demand = z.object({
   topics: z.optional(z.array(z.string())),
   /** Indexes of later rules that match too. */
   alsoMatched: z.optional(z.array(z.number())),
+  /** The facts that an offer shows. The reporter's name is stored because looking it up would cost REST points. */
+  brief: z.optional(
+    z.object({
+      priority: maybeText,
+      type: maybeText,
+      reporter: z.optional(z.object({ account, displayName: maybeText })),
+    }),
+  ),
 });
 
 /** The end of the last pause for which `until` was moved. */
@@ -153,6 +161,8 @@ const ask = z.object({
   round: z.number(),
   to: account,
   bundle: maybeText,
+  /** The chosen person was a backup for the person on call. */
+  isBackup: flag,
 });
 
 /** A pending write that makes the holder the assignee in Jira. */
@@ -243,6 +253,7 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     outcome: z.enum(['offered', 'assigned', 'suggested', 'shadow', 'waiting']),
     to: maybeAccount,
     why: z.optional(why),
+    isBackup: flag,
     until: z.optional(instant),
     table: z.number(),
     rule: z.number(),

@@ -43,7 +43,7 @@ it('offers a bug to the person on call, hands it over, and stops routing once it
 
   await desk.after(desk.jira.assign(id, EVA, EVA));
   expect([desk.told('priya'), desk.buttons('priya')]).toEqual([
-    [expect.stringContaining('Eva is now the assignee')],
+    [expect.stringContaining('Eva is now the assignee'), expect.stringContaining('Eva took over this work item')],
     [],
   ]);
 });
@@ -55,6 +55,9 @@ it('offers urgent work at night only to the people on call, then the lead, and d
 
   await desk.story.settle(31);
   expect(desk.told('sam')).toEqual([expect.stringContaining('Baton offered this work item to Priya')]);
+  expect(desk.told('priya')).toEqual([
+    expect.stringMatching(/Highest priority · Bug · Reported by .*you’re the backup/),
+  ]);
   await desk.story.settle(30);
   expect(desk.told('lea')).toEqual([expect.stringContaining('Nobody in Checkout accepted')]);
   expect(['ines', 'lena', 'tom'].flatMap(desk.told)).toEqual([]);

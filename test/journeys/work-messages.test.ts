@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import { withCodes } from '../../src/features/privacy/core/accounts';
 import { APP_ID } from '../support/atlassian-twins';
 import { accepted, PEOPLE, type PersonName, RELEASES, TEAM } from '../support/story';
 import { openWorkStory, readable, type WorkSetup, type WorkStory } from '../support/work-story';
@@ -30,7 +31,7 @@ describe('an offer', () => {
   it('is updated when the work item is accepted and when it is handed over', async () => {
     await reported();
     expect(story.read('ben')).toEqual([
-      `Work offered: ${ITEM}\nPlease accept or reassign by <time>.\nSupport · Why you: it’s your turn\n[accept] [reassign] [open]`,
+      `Work offered: ${ITEM}\nPlease accept or reassign by <time>.\nMedium priority · Bug · Reported by Ada Brook · Support · Why you: it’s your turn\n[accept] [reassign] [open]`,
     ]);
     expect(
       await story.search(`batonWork = routed AND batonPool = Support AND batonOfferedTo = "${BEN}"`, ADA),
@@ -46,9 +47,10 @@ describe('an offer', () => {
     expect(story.message('cleo').text).toContain('“Ask &lt;!channel&gt;”');
 
     await story.answer('cleo', 'accept');
-    expect(story.read('ben')).toEqual(
-      ['Offer ended', 'Reassigned'].map((label) => `${label}: ${ITEM}\n@cleo is now the assignee.\n[open]`),
-    );
+    expect(story.read('ben')).toEqual([
+      `Offer ended: ${ITEM}\n@cleo is now the assignee.\n[open]`,
+      `Reassigned: ${ITEM}\n@cleo took over from you.\n[open]`,
+    ]);
     const actors = story.stored('audit').flatMap(({ value }) => (value.list === 'assignment' ? [value.actor] : []));
     expect(actors).toEqual(expect.arrayContaining(['system', BEN, CLEO]));
   });
@@ -107,6 +109,50 @@ describe('an offer', () => {
     expect(readable(story.modal('ben'))).toContain('Too late: Baton offered SHOP-3 to @cleo on <time>.');
   });
 
+  it.each([
+    [
+      'a colleague assigns it in Jira',
+      ADA,
+      CLEO,
+      [`Reassigned: ${ITEM}\n@ada made @cleo the assignee in Jira.\n[open]`],
+    ],
+    [
+      'a colleague unassigns it',
+      ADA,
+      undefined,
+      [`Assignee changed: ${ITEM}\n@ada removed you as the assignee.\n[open]`],
+    ],
+    ['the assignee passes it on in Jira', BEN, CLEO, []],
+  ])('is followed by a new message only if the loss is news: %s', async (_case, by, to, expected) => {
+    await reported();
+    await story.answer('ben', 'accept');
+    await story.assignItem('SHOP-3', by, to);
+    await story.settle(1);
+    await story.assignItem('SHOP-3', ADA, ADA);
+    await story.settle(1);
+
+    expect([story.read('ben').slice(1), story.read('cleo')]).toEqual([expected, []]);
+  });
+
+  it('is followed by a new message if its holder leaves the pool', async () => {
+    await reported();
+    await story.answer('ben', 'accept');
+    const pool = { name: 'Support', lead: ADA, people: [{ id: CLEO }] };
+    accepted(await story.admin('pools/save', { id: story.pool, version: 1, pool }));
+    await story.settle(10);
+
+    expect(story.read('ben')[1]).toContain('Baton took this work item back because you left Support.');
+  });
+
+  it('leaves no reporter’s name behind when their account is erased', async () => {
+    await reported();
+
+    const stored = [...story.stored('assignment'), ...story.stored('notification')];
+
+    expect(JSON.stringify(stored)).toContain('Ada Brook');
+    expect(JSON.stringify(withCodes(stored, { [ADA]: 'former-1' }))).not.toContain('Ada Brook');
+  });
+
   it('goes by email to a person without Slack', async () => {
     await reported({ members: ['dev'] });
 
@@ -132,6 +178,7 @@ describe('an offer', () => {
     accepted(await story.admin('pools/confirm-channel', { teamId: TEAM, channel: RELEASES }));
     await story.report();
     expect(story.read('ben')).toEqual([expect.stringContaining('@ben, please accept or reassign')]);
+    expect(story.read('ben')[0]).not.toMatch(/priority|Reported by/);
 
     await story.answer('cleo', 'accept');
     expect(story.whispers('cleo')[0]).toContain('This offer is for <@U0BEN0001>.');
@@ -265,7 +312,7 @@ describe('the lead', () => {
     await story.settle(1);
 
     expect(story.read('ada')[0]).toContain('@ben lost access, so Baton offered this work item to @cleo.');
-    expect(story.headlines('ben')).toEqual(['Offer ended: a work item you can’t open']);
+    expect(story.headlines('ben')).toEqual(['Offer ended', 'Assignee changed'].map((label) => `${label}: a work item you can’t open`));
   });
 
   it('sees a suggestion in the digest', async () => {
@@ -325,7 +372,7 @@ describe('the lead', () => {
 
     expect(story.read('ada')).toEqual([
       expect.stringMatching(
-        /^Team summary: Support, Tue, Oct 13\nNothing is waiting.\nSince Mon, Oct 12, the pool accepted 1 of 2 offers, within 11 minutes.\nOpen work: .*@cleo \d of 10/,
+        /^Team summary: Support, Tue, Oct 13\nNothing is waiting.\nSince Mon, Oct 12, the pool accepted 1 of 2 offers, within 11 minutes.\n@cleo: 1 of 10 open\n@ben: 0 of 10 open\n/,
       ),
     ]);
   });

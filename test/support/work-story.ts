@@ -5,6 +5,8 @@ import { accepted, openStory, PEOPLE, type PersonName, type Story, TEAM } from '
 export type WorkSetup = { members?: readonly PersonName[]; pool?: object; rule?: object; options?: SandboxOptions };
 
 export type WorkStory = Story & {
+  /** The ID of the Support pool. */
+  readonly pool: string;
   /** Creates `count` work items at the same time, with Ada as the reporter. The first is SHOP-3. */
   report(count?: number): Promise<void>;
   /**
@@ -56,6 +58,7 @@ export async function openWorkStory({
 
   return {
     ...story,
+    pool: String(id),
     async report(count = 1) {
       const fields = { project: { key: 'SHOP' }, issuetype: { name: 'Bug' }, summary: 'Cart is empty' };
       for (let n = 0; n < count; n += 1) await sandbox.jira.create(fields, lead);

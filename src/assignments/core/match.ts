@@ -12,6 +12,7 @@ export type ItemFacts = {
   readonly reporter?: AccountId;
   /** The id of the parent work item. */
   readonly parent?: string;
+  readonly brief?: Demand['brief'];
 };
 
 /** The winning rule, with its index in the table. */
@@ -41,12 +42,17 @@ export function tableOf(rules: readonly Rule[], priorities: readonly string[]): 
   };
 }
 
-export function demandOf(rule: Rule, { facts, reporter, parent }: ItemFacts, priorities: readonly string[]): Demand {
+export function demandOf(
+  rule: Rule,
+  { facts, reporter, parent, brief }: ItemFacts,
+  priorities: readonly string[],
+): Demand {
   const { prefer, skills, skillsFrom = '', excludesReporter } = rule;
   const rank = priorities.indexOf(facts.priority?.[0] ?? '');
   const components = prefer.includes('component') ? (facts['field:components'] ?? []) : [];
   const fromField = Object.hasOwn(facts, skillsFrom) ? (facts[skillsFrom] ?? []) : [];
   return {
+    brief,
     urgency: rank === -1 ? priorities.length : rank,
     skills: unlessEmpty([...new Set([...skills, ...fromField.map((skill) => skill.slice(0, MAX_SKILL_CHARS))])]),
     excluded: excludesReporter ? reporter : undefined,

@@ -209,11 +209,15 @@ function explain(
   result: Pick<Resolved, 'outcome' | 'until' | 'gone'>,
 ): Transition {
   const { table, index, rule, team, demand } = attempt;
-  return emit(set(t, { explainedAt: t.sequence }), {
+  const layer = team.members.find(({ id }) => id === chosen?.id)?.layer ?? 0;
+  const isBackup = (chosen?.why === 'on-call' && layer > 0) || undefined;
+  const asks = t.next.asks.map((each) => (each.round === t.sequence ? { ...each, isBackup } : each));
+  return emit(set(t, { explainedAt: t.sequence, asks }), {
     type: 'assignment.resolved',
     ...result,
     to: chosen?.id,
     why: chosen?.why,
+    isBackup,
     table,
     rule: index,
     ruleName: rule.name,

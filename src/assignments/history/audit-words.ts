@@ -128,7 +128,7 @@ function requested({ cause, by, to }: Of<'requested'>): AuditText {
   return texts[cause];
 }
 
-function resolved({ outcome, to, why, poolName }: Of<'resolved'>): AuditText {
+function resolved({ outcome, to, why, isBackup, poolName }: Of<'resolved'>): AuditText {
   if (outcome === 'waiting' || why === undefined) return [`No member of ${poolName} could take the work item`];
   const verbs = {
     offered: 'Baton offered the work item to ',
@@ -136,7 +136,7 @@ function resolved({ outcome, to, why, poolName }: Of<'resolved'>): AuditText {
     suggested: 'Baton suggested ',
     shadow: 'In shadow mode, Baton would have chosen ',
   };
-  return [verbs[outcome], named(to), `, because ${CHOSEN[why]}`];
+  return [verbs[outcome], named(to), `, because ${isBackup ? 'they were the backup' : CHOSEN[why]}`];
 }
 
 function reassigned({ from, to, how, by }: Of<'reassigned'>): AuditText {

@@ -26,7 +26,9 @@ export function fieldsFor(
 ): readonly string[] {
   const facts = rules.flatMap(({ when, skillsFrom }) => [...(when ? factsOf(when) : []), skillsFrom ?? '']);
   const own = [...facts.map(fieldOf), space?.flagField].filter((field) => field !== undefined);
-  return [...new Set([...REPORTED_FIELDS, 'security', 'priority', 'reporter', 'parent', 'components', ...own])];
+  return [
+    ...new Set([...REPORTED_FIELDS, 'security', 'issuetype', 'priority', 'reporter', 'parent', 'components', ...own]),
+  ];
 }
 
 /** The fields whose change can affect routing. */
@@ -68,4 +70,16 @@ export const toItemFacts = (workItem: WorkItem): ItemFacts => ({
   facts: toWorkItemState(workItem, '').facts,
   reporter: personOf(workItem.fields.reporter),
   parent: idOf(workItem.fields.parent),
+  brief: briefOf(workItem),
 });
+
+function briefOf({ fields }: WorkItem): ItemFacts['brief'] {
+  const account = personOf(fields.reporter);
+  const { displayName, active } = asRecord(fields.reporter);
+  return {
+    priority: textsOf(fields.priority)[0],
+    type: textsOf(fields.issuetype)[0],
+    // Jira still returns a closed account after Baton has erased it.
+    reporter: account && active !== false ? { account, displayName: textsOf(displayName)[0] } : undefined,
+  };
+}

@@ -21,7 +21,7 @@ import { about, aboutHidden, type WorkContent } from './messages/content';
 import { noticeTypeOf } from './notices';
 import { propertyOf } from './state-property';
 import { contentHash, textsOf } from './texts';
-import { WHY } from './words';
+import { whyIn } from './words';
 
 type Deps = {
   directory: Pick<Directory, 'find'>;
@@ -152,7 +152,7 @@ function commentOf(assignment: View<Assignment>, context: RenderContext): AdfDoc
   const { holder, routing } = assignment;
   const statement = workCatalog.say('comment', {
     to: [(holder && context.people.get(holder.id)?.name) ?? 'the assignee'],
-    why: WHY[holder?.why ?? 'named'].they,
+    why: whyIn(assignment, holder?.why ?? 'named', holder?.round).they,
     pool: routing?.poolName,
     rule: routing?.ruleName,
   });

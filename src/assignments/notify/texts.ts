@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { actions } from '../../messaging/blocks/elements';
 import type { ButtonType } from '../../messaging/bridge/engine';
 import type { Notification } from '../../messaging/core/model';
-import type { Texts } from '../../messaging/core/notifier';
+import type { RenderContext, Texts } from '../../messaging/core/notifier';
 import { drawMail } from '../../messaging/templates/mail';
 import { withNamedPeople } from '../../messaging/templates/named-people';
 import { drawSlack } from '../../messaging/templates/slack';
@@ -19,7 +19,7 @@ export const textsOf = <ButtonId extends string>(
   contentOf: (row: Notification) => Promise<WorkContent<NoInfer<ButtonId>>>,
 ): Texts => ({
   async slack(context, behavior) {
-    const content = await contentOf(context.row);
+    const content = noteNamed(await contentOf(context.row), context);
     const buttons = buttonsOf(table, content, { token: context.row.key, behavior });
     return drawSlack(
       content,
@@ -28,7 +28,7 @@ export const textsOf = <ButtonId extends string>(
     );
   },
   async email(context) {
-    const content = await contentOf(context.row);
+    const content = noteNamed(await contentOf(context.row), context);
     const { buttons = [], link, list } = content;
     const isOffer = buttons.some((id) => id === 'accept' || id === 'accept-all');
     const text = isOffer ? 'Accept or reassign in Jira' : (link?.label ?? 'Open in Jira');
@@ -37,6 +37,11 @@ export const textsOf = <ButtonId extends string>(
     return { ...mail, workItem: list?.[0]?.subject.id };
   },
 });
+
+function noteNamed<C extends Pick<WorkContent, 'named'>>(content: C, { onNamed }: RenderContext): C {
+  if (content.named !== undefined) onNamed?.(new Map([[content.named.accountId, content.named]]));
+  return content;
+}
 
 export const contentHash = ({ template, ...content }: WorkContent): string =>
   createHash('sha256')

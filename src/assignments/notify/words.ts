@@ -7,8 +7,10 @@ import { offerOf, spaceKeyOf } from '../core/assignment';
 import type { ChoiceReason, Departure, Obstacle } from '../core/codes';
 import { MAX_REASON_CHARS, type Refusal } from '../core/command';
 
+type Why = { readonly you: string; readonly they: string };
+
 /** The text after "because", worded for the chosen person (`you`) and for others (`they`). */
-export const WHY: Record<ChoiceReason, { readonly you: string; readonly they: string }> = {
+const WHY: Record<ChoiceReason, Why> = {
   'round-robin': { you: 'it’s your turn', they: 'it’s their turn' },
   'least-loaded': { you: 'you have the lightest load', they: 'they have the lightest load' },
   'on-call': { you: 'you’re on call', they: 'they’re on call' },
@@ -18,6 +20,13 @@ export const WHY: Record<ChoiceReason, { readonly you: string; readonly they: st
   before: { you: 'you worked on this before', they: 'they worked on this before' },
   named: { you: 'you were chosen by name', they: 'they were chosen by name' },
 };
+
+export const whyOf = (why: ChoiceReason, isBackup: boolean | undefined): Why =>
+  isBackup ? { you: 'you’re the backup', they: 'they’re the backup' } : WHY[why];
+
+/** The reason for the choice that was made in this round. */
+export const whyIn = ({ asks }: Assignment, why: ChoiceReason, round: number | undefined): Why =>
+  whyOf(why, asks.find((ask) => ask.round === round)?.isBackup);
 
 export const poolNameOf = ({ routing }: Assignment): string => routing?.poolName ?? 'the pool';
 
@@ -113,8 +122,9 @@ function tooLateText(assignment: Assignment, reader: AccountId): Phrase {
     return phrase`Too late: Baton offered ${item.key} to ${{ person: offer.to }} on ${{ at: offer.at }}.`;
   }
   if (holder?.id === reader) return [`You already have ${item.key}.`];
-  if (holder !== undefined) return phrase`Too late: ${{ person: holder.id }} has ${item.key} now.`;
-  return [`Too late: Baton is ${search ? 'looking for someone else for' : 'no longer routing'} ${item.key}.`];
+  if (holder !== undefined)
+    return phrase`Too late: ${item.key} went to ${{ person: holder.id }} on ${{ at: holder.since }}.`;
+  return [`Too late: Baton had ${search ? 'started looking for someone else for' : 'stopped routing'} ${item.key}.`];
 }
 
 export const WORK_ITEM: Noun = { one: 'work item', many: 'work items' };

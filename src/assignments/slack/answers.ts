@@ -20,8 +20,8 @@ function doneText({ type, to }: Order, name: string): Phrase {
       return [`You accepted ${name}.`];
     case 'reassign':
       return to
-        ? phrase`Baton is offering ${name} to ${{ person: to }}.`
-        : [`Baton is looking for someone else for ${name}.`];
+        ? phrase`You asked Baton to offer ${name} to ${{ person: to }}.`
+        : [`You asked Baton to find someone else for ${name}.`];
     case 'assign':
       return phrase`You assigned ${name} ${to ? phrase`to ${{ person: to }}` : 'as suggested'}.`;
     case 'take-over':

@@ -7,7 +7,7 @@ import { type Calendar, loadWorkingTime } from '../../base/time/calendar';
 import { addDays, dateFormatterFor, mondayOf } from '../../base/time/dates';
 import { loadWallClock } from '../../base/time/wall-clock';
 import type { Notifier, Notify, Snapshot } from '../../messaging/core/notifier';
-import { type Phrase, phrase } from '../../messaging/templates/phrase';
+import { joined, type Phrase, phrase } from '../../messaging/templates/phrase';
 import type { Directory } from '../../site/people/directory';
 import { capacityOf, type Pool } from '../definition/pool-schema';
 import type { Pools } from '../definition/pools';
@@ -159,7 +159,7 @@ async function morningsOf(hours: Calendar, now: Instant): Promise<readonly Insta
   return found;
 }
 
-/** Describes the members' load, the busiest first. */
+/** A line for each member's load, the busiest first. */
 async function loadText(store: Deps['store'], pool: Pool): Promise<Phrase> {
   const ids = pool.members.map(({ id }) => id);
   const workers = await loadWorkers(store, ids);
@@ -174,8 +174,8 @@ async function loadText(store: Deps['store'], pool: Pool): Promise<Phrase> {
     }))
     .sort((a, b) => b.open * a.capacity - a.open * b.capacity);
   if (loads.length === 0) return ['The pool has no members.'];
-  const named = loads
+  const lines = loads
     .slice(0, NAMED)
-    .flatMap(({ person, open, capacity }) => [', ', { person }, ` ${open} of ${capacity}`]);
-  return phrase`Open work: ${named.slice(1)}${loads.length > NAMED ? `, and ${loads.length - NAMED} more` : ''}.`;
+    .map(({ person, open, capacity }) => [{ person }, `: ${open} of ${capacity} open`]);
+  return joined(loads.length > NAMED ? [...lines, [`And ${loads.length - NAMED} more`]] : lines, '\n');
 }

@@ -223,7 +223,9 @@ describe('work items', () => {
     await desk.story.hours(25);
     expect(desk.assignee(id)).toBe('eva');
     expect(desk.audit(id).at(-1)).toMatchObject({ type: 'assignment.overridden', to: EVA, by: EVA });
-    expect(await desk.act(id, 'ana', ACCEPT)).toMatchObject({ error: 'Too late: Eva has SHOP-3 now.' });
+    expect(await desk.act(id, 'ana', ACCEPT)).toMatchObject({
+      error: expect.stringContaining('Too late: SHOP-3 went to Eva on '),
+    });
   });
 
   it('uses only one turn for a work item that triggers five events', async () => {

@@ -5,7 +5,7 @@ import { readOrThrow } from '../../../base/shared/parse';
 import { phrase } from '../../../messaging/templates/phrase';
 import { type AssignmentEvent, assignmentEvent, type RankedCandidate } from '../../assignment-schema';
 import type { Exclusion } from '../../core/codes';
-import { WHY } from '../../notify/words';
+import { whyOf } from '../../notify/words';
 import type { StoredAssignment } from '../../store';
 import type { Explanation, Phrase } from './contract';
 
@@ -40,16 +40,16 @@ export function toExplanation(resolved: Resolved, reader: Reader): Explanation {
   };
 }
 
-function summaryOf({ outcome, to, why, ruleName, poolName }: Resolved): Phrase {
+function summaryOf({ outcome, to, why, isBackup, ruleName, poolName }: Resolved): Phrase {
   const rule = `The rule “${ruleName}” ${outcome === 'shadow' ? 'would choose' : 'chose'} ${poolName}`;
   if (to === undefined || why === undefined) return [`${rule}, but no member could take it.`];
   if (why === 'named') return phrase`${{ person: to }} was chosen by name.`;
-  return phrase`${rule}, and ${{ person: to }} ${outcome === 'shadow' ? 'would be' : 'was'} next because ${WHY[why].they}.`;
+  return phrase`${rule}, and ${{ person: to }} ${outcome === 'shadow' ? 'would be' : 'was'} next because ${whyOf(why, isBackup).they}.`;
 }
 
 function noteOn(
   [id, open, capacity, exclusion]: RankedCandidate,
-  { skills = [], why, to }: Resolved,
+  { skills = [], why, to, isBackup }: Resolved,
   reader: Reader,
 ): string {
   const load = `${open} of ${capacity} open`;
@@ -67,7 +67,7 @@ function noteOn(
   };
   if (exclusion !== undefined) return notes[exclusion];
   if (why !== 'on-call') return load;
-  return `${id === to ? 'On call' : 'Backup'}, ${load}`;
+  return `${id === to && !isBackup ? 'On call' : 'Backup'}, ${load}`;
 }
 
 function sourceOf({ rule, table, alsoMatched = [] }: Resolved): string {

@@ -1,10 +1,11 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
-import type { Ask, Assignment, Holder } from '../../assignment-schema';
+import type { Person } from '../../../site/people/core/model';
+import type { Ask, Assignment, Demand, Holder } from '../../assignment-schema';
 import { isAwaited, type Offer, offerOf } from '../../core/assignment';
 import type { ChoiceReason } from '../../core/codes';
 import { workCatalog } from '../catalog';
-import { departureText, forbiddenText, obstacleText, poolNameOf, quoted, releaseText, WHY } from '../words';
+import { departureText, forbiddenText, obstacleText, poolNameOf, quoted, releaseText, whyIn } from '../words';
 import type { WorkContent } from './content';
 
 export const ASK_LABEL: Record<Ask['kind'], string> = {
@@ -49,7 +50,12 @@ export function askContent(assignment: Assignment, ask: Pick<Ask, 'kind' | 'roun
   const pool = poolNameOf(assignment);
   const phase = assignment.search?.phase;
   if (ask.kind === 'suggestion' && phase?.type === 'suggested') {
-    const statement = say('suggestion', { pool, to: phase.to, why: WHY[phase.why].they, due: phase.until });
+    const statement = say('suggestion', {
+      pool,
+      to: phase.to,
+      why: whyIn(assignment, phase.why, phase.round).they,
+      due: phase.until,
+    });
     return { ...statement, facts: [pool], buttons: ['confirm', 'choose-other'] };
   }
   const statement = say('escalation', {
@@ -62,14 +68,26 @@ export function askContent(assignment: Assignment, ask: Pick<Ask, 'kind' | 'roun
   return { ...statement, facts: [pool], buttons: ['assign', 'take-over'] };
 }
 
-function offerMessage(assignment: Assignment, { to, why, until }: Offer, reader: Reader): WorkContent {
+function offerMessage(assignment: Assignment, { to, why, until, round }: Offer, reader: Reader): WorkContent {
   const { by: person, reason } = assignment.search ?? {};
   const direct = handOverText(assignment).length === 0 ? 'offer' : 'hand-over';
   const values = { due: until, pool: poolNameOf(assignment), to, person, reason };
+  // Channels get no field values.
+  const { facts, named } = briefOf(reader && assignment.search?.demand?.brief);
   return {
     ...say(reader === undefined ? 'channel-offer' : direct, values),
-    facts: factsOf(assignment, why),
+    facts: [...facts, ...factsOf(assignment, why, round)],
+    named,
     buttons: ['accept', 'reassign'],
+  };
+}
+
+function briefOf({ priority, type, reporter }: Demand['brief'] = {}): { facts: readonly string[]; named?: Person } {
+  const name = reporter?.displayName;
+  const line = [priority && `${priority} priority`, type, name && `Reported by ${name}`].filter(Boolean).join(' · ');
+  return {
+    facts: line === '' ? [] : [line],
+    named: reporter && { accountId: reporter.account, name, slack: { type: 'none', reason: 'person-not-resolved' } },
   };
 }
 
@@ -80,9 +98,13 @@ export function handOverText({ search }: Assignment): Phrase {
   return phrase`${{ person: search.by }} asks you to take over${end}`;
 }
 
-const factsOf = (assignment: Assignment, why: ChoiceReason | undefined): readonly string[] => [
+const factsOf = (
+  assignment: Assignment,
+  why: ChoiceReason | undefined,
+  round: number | undefined,
+): readonly string[] => [
   ...(assignment.routing === undefined ? [] : [assignment.routing.poolName]),
-  ...(why === undefined || why === 'named' ? [] : [`Why you: ${WHY[why].you}`]),
+  ...(why === undefined || why === 'named' ? [] : [`Why you: ${whyIn(assignment, why, round).you}`]),
 ];
 
 /** Explains why the lead has to step in. */
@@ -90,7 +112,7 @@ function escalationText(assignment: Assignment): Phrase {
   const { search, escalation, holder } = assignment;
   const phase = search?.phase;
   if (phase?.type === 'suggested')
-    return phrase`Baton suggests ${{ person: phase.to }} because ${WHY[phase.why].they}.`;
+    return phrase`Baton suggests ${{ person: phase.to }} because ${whyIn(assignment, phase.why, phase.round).they}.`;
   if (escalation === undefined) return [];
   if (escalation.because !== 'holder-gone') return obstacleText(escalation.because, assignment);
   const left = departureText(escalation.departure ?? 'left-pool', assignment);
@@ -126,7 +148,7 @@ function held(assignment: Assignment, holder: Holder, kind: Ask['kind'], reader:
       person: holder.how === 'chosen' ? holder.by : undefined,
       takenBack: holder.how === 'taken-back' && rule !== undefined,
     }),
-    facts: factsOf(assignment, reader && holder.why),
+    facts: factsOf(assignment, reader && holder.why, holder.round),
     buttons: isTurnedOff(assignment) ? [] : ['reassign'],
   };
 }

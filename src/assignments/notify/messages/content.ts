@@ -1,5 +1,6 @@
 import type { CHECK_ACCESS } from '../../../messaging/blocks/actions';
 import type { Content } from '../../../messaging/templates/content';
+import type { Person } from '../../../site/people/core/model';
 import type { View } from '../../../site/subjects/core/view';
 import type { Assignment } from '../../assignment-schema';
 import { subjectIn } from '../../core/view';
@@ -9,6 +10,8 @@ import { workCatalog } from '../catalog';
 /** `ButtonId` lists the buttons of the message's record type. The bridge handles "Check again". */
 export type WorkContent<ButtonId extends string = AssignmentButtonId> = Content & {
   readonly buttons?: readonly (ButtonId | typeof CHECK_ACCESS)[];
+  /** A person whom a fact names in plain text. The history stores their account instead, so that it can be erased. */
+  readonly named?: Person;
   /** The target of "Open in Jira". Screen readers announce `name` with each button. */
   readonly link?: { readonly url: string; readonly name: string; readonly label?: string };
 };

@@ -1,5 +1,5 @@
 import type { AccountId } from '../../../base/shared/brand';
-import type { Assignment, AssignmentEvent } from '../../assignment-schema';
+import type { Assignment, AssignmentEvent, EventContext } from '../../assignment-schema';
 import type { Notice } from '../notices';
 
 /**
@@ -16,4 +16,18 @@ export function noticeOf({ routing, holder }: Assignment, event: AssignmentEvent
   if (event.type === 'assignment.rejected' && event.because !== 'declined') return notice('refused', event.by);
   const isBack = event.type === 'assignment.withdrawn' && event.because === 'not-accepted';
   return isBack ? notice('not-accepted', holder?.id) : undefined;
+}
+
+/**
+ * Tells a holder who lost the work item in Jira, or who can't keep it, because Slack doesn't announce the edit of an
+ * old message. `since` is set for a holder who got the work item in Jira, and whom Baton therefore never told.
+ */
+export function lossNoticeOf(event: AssignmentEvent, { holders, since }: EventContext = {}): Notice | undefined {
+  const former = since === undefined ? holders?.[0] : undefined;
+  if (former == null) return undefined;
+  // A rejection with `by` means that Jira refused that person's choice, so the work never reached the holder.
+  const isLost =
+    (event.type === 'assignment.overridden' && event.by !== former) ||
+    (event.type === 'assignment.rejected' && event.who === former && event.by === undefined && event.because !== 'inactive');
+  return isLost ? { topic: 'reassigned', to: former } : undefined;
 }

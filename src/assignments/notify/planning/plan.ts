@@ -3,11 +3,11 @@ import { DAY_MS } from '../../../base/shared/durations';
 import { RETENTION_DAYS } from '../../../features/retention/period';
 import type { Planned } from '../../../messaging/core/model';
 import type { Plan } from '../../../messaging/core/notifier';
-import type { Ask, Assignment, AssignmentEvent } from '../../assignment-schema';
+import { type Ask, type Assignment, type AssignmentEvent, eventContext } from '../../assignment-schema';
 import { noticeRow } from '../notices';
-import { noticeOf } from './event-rules';
+import { lossNoticeOf, noticeOf } from './event-rules';
 
-export type Events = readonly Pick<Owed<AssignmentEvent>, 'sequence' | 'at' | 'event'>[];
+export type Events = readonly Pick<Owed<AssignmentEvent>, 'sequence' | 'at' | 'event' | 'context'>[];
 
 /** The notifications that these events create or may update. A bundle plans its own message. */
 export function plan(assignment: Assignment, events: Events): Plan {
@@ -31,9 +31,9 @@ function rowsOf({ kind: topic, round, to }: Ask): readonly Planned[] {
 
 /** A person whose choice was refused gets only that notice, because the events that follow would repeat it. */
 function noticesOf(assignment: Assignment, events: Events): readonly Planned[] {
-  const all = events.flatMap(({ sequence, event }) => {
-    const notice = noticeOf(assignment, event);
-    return notice === undefined ? [] : [noticeRow(notice, sequence)];
+  const all = events.flatMap(({ sequence, event, context }) => {
+    const notices = [noticeOf(assignment, event), lossNoticeOf(event, eventContext.safeParse(context).data)];
+    return notices.flatMap((notice) => (notice === undefined ? [] : [noticeRow(notice, sequence)]));
   });
   const refusals = all.filter(({ topic }) => topic === 'refused');
   return all.filter(

@@ -27,18 +27,19 @@ export function mentionsClosedAccount(stored: unknown, codes: Codes): boolean {
 /** Returns a copy with closed accounts replaced by their codes, including inside texts. */
 export function withCodes<T>(stored: T, codes: Codes): T {
   const json = JSON.stringify(stored, (_name, value: unknown) =>
-    withoutAuthoredTexts(withoutSlackUser(value, codes), codes),
+    withoutAuthoredTexts(withoutIdentity(value, codes), codes),
   );
   return JSON.parse(Object.entries(codes).reduce((text, [account, code]) => text.replaceAll(account, code), json));
 }
 
 /**
- * Removes the Slack user stored next to a closed account's code, because it would identify the person. The two are
- * stored together in connections and in audit entries about links.
+ * Removes the Slack user or name stored next to a closed account's code, because it would identify the person. Slack
+ * users are stored in connections and in audit entries about links, and a reporter's name in assignments.
  */
-function withoutSlackUser(value: unknown, codes: Codes): unknown {
-  const { type, account, installedBy } = Object(value);
+function withoutIdentity(value: unknown, codes: Codes): unknown {
+  const { type, account, installedBy, displayName } = Object(value);
   if (Object.hasOwn(codes, installedBy)) return { ...Object(value), authorizedBy: undefined };
+  if (displayName !== undefined && Object.hasOwn(codes, account)) return { account };
   const isLinkChange = type === 'person.linked' || type === 'person.unlinked';
   return isLinkChange && Object.hasOwn(codes, account) ? { type, account } : value;
 }
