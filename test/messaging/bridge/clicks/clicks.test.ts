@@ -288,9 +288,9 @@ describe('the reply to a refused click', () => {
     ],
     ['who the request was reassigned to', reassigned, ['reassigned to <@U-rita>', DATE]],
     [
-      'who may decide',
+      'who was asked',
       approvalOf({ steps: [userStep([CLEO])] }),
-      ['You’re not an approver', '<@U-cleo> can decide', '/baton link'],
+      ['You’re not an approver', '<@U-cleo>. Wrong account?', '/baton link'],
     ],
   ])('says %s', async (_what, approval, texts) => {
     const { click, told, did, written } = givenBridge({ approval });
