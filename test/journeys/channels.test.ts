@@ -117,7 +117,7 @@ it('sends direct messages when Baton cannot join the channel, and tells administ
 it.each([
   ['a member of another company', EVE_OF_THE_OTHER_COMPANY, 'Only members of Baton’s own workspace'],
   ['a guest without a known account', MARA_THE_GUEST, 'does not know which Atlassian account is yours'],
-  ['a colleague who is not an approver', ada.slack, `<@${ben.slack}> and <@${cleo.slack}> can decide`],
+  ['a colleague who is not an approver', ada.slack, `Baton asked <@${ben.slack}> and <@${cleo.slack}>`],
 ])('refuses a click by %s in a shared channel', async (_who, user, words) => {
   const story = await askIn(SHARED);
   const before = [story.stored('approval'), requestIn(story, SHARED)];

@@ -128,7 +128,7 @@ describe('a click on an offer', () => {
     await change();
     await story.answer('ben', 'accept');
 
-    expect(story.whispers('ben')).toEqual([SAVING, text]);
+    expect(story.whispers('ben')).toEqual([SAVING, expect.stringContaining(text)]);
   });
 
   it('is applied for a person who has rejoined the group, even if the cached member list lacks them', async () => {

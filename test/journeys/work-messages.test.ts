@@ -312,7 +312,9 @@ describe('the lead', () => {
     await story.settle(1);
 
     expect(story.read('ada')[0]).toContain('@ben lost access, so Baton offered this work item to @cleo.');
-    expect(story.headlines('ben')).toEqual(['Offer ended', 'Assignee changed'].map((label) => `${label}: a work item you can’t open`));
+    expect(story.headlines('ben')).toEqual(
+      ['Offer ended', 'Assignee changed'].map((label) => `${label}: a work item you can’t open`),
+    );
   });
 
   it('sees a suggestion in the digest', async () => {

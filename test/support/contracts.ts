@@ -21,4 +21,9 @@ export function missingContractsNote(): string | undefined {
 }
 
 /** Slack methods that `slack/methods.json` does not describe. Only their rate limits can be checked. */
-export const UNDESCRIBED_METHODS: readonly string[] = ['usergroups.create', 'usergroups.disable', 'usergroups.enable', 'usergroups.users.update'];
+export const UNDESCRIBED_METHODS: readonly string[] = [
+  'usergroups.create',
+  'usergroups.disable',
+  'usergroups.enable',
+  'usergroups.users.update',
+];

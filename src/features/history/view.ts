@@ -1,3 +1,4 @@
+import { POST_FAILED } from '../../base/ledger/judge';
 import { TOLD_IN_CHANNEL } from '../../messaging/core/channel';
 import { quoteRefusal } from '../../messaging/core/explanation';
 import type { Notification } from '../../messaging/core/model';
@@ -17,7 +18,9 @@ export function toNoticeView(row: Notification, words: ReasonTexts): NoticeView 
   return {
     surface,
     status: statusOf(row),
-    reason: [reasonOf(row, words), hidden].filter(Boolean).join(' ') || undefined,
+    reason:
+      [isEmailedInOutage(row) ? 'Slack was down.' : reasonOf(row, words), hidden].filter(Boolean).join(' ') ||
+      undefined,
   };
 }
 
@@ -28,6 +31,7 @@ export function toNotificationView(
   about: NotificationDetails = {},
 ): NotificationView {
   const { subject = row.subjectKey, definitionName, topic, label } = about;
+  const ownReason = isEmailedInOutage(row) ? 'Sent by email because Slack was down.' : reasonOf(row, words);
   return {
     key: row.key,
     createdAt: row.createdAt,
@@ -37,7 +41,7 @@ export function toNotificationView(
     webhook: row.webhook?.name,
     surface: surfaceOf(row),
     status: statusOf(row),
-    reason: about.reason === undefined ? withSlackNote(row, reasonOf(row, words)) : words.reason(about.reason),
+    reason: about.reason === undefined ? withSlackNote(row, ownReason) : words.reason(about.reason),
     attempts: row.attempts,
     recipient: row.recipient,
     channel: row.slack?.channel?.name,
@@ -99,6 +103,12 @@ function withSlackNote(
 }
 
 const UNCONFIRMED_EMAIL = 'The email may have arrived, but wasn’t confirmed, so Baton turned to Slack.';
+
+/** Older rows have the second reason. */
+const OUTAGE_REASONS = [POST_FAILED, 'too-many-attempts'];
+
+const isEmailedInOutage = ({ progress, slack }: Notification): boolean =>
+  progress.status === 'fallen-back' && OUTAGE_REASONS.includes(progress.reason) && slack?.channel === undefined;
 
 function reasonOf(
   { progress, directly, slack, waitsFor, mailRefused, unanswered }: Notification,

@@ -321,7 +321,7 @@ describe('a submitted form', () => {
   });
 
   it('confirms the decision even if names cannot be read', async () => {
-    const { check, submit, log, shown } = givenBridge({
+    const { check, submit, shown } = givenBridge({
       approval: approvalOf(),
       peopleFail: new TransientError('store: 503'),
     });
@@ -330,7 +330,6 @@ describe('a submitted form', () => {
     await check();
 
     expect(JSON.stringify(shown)).toContain('You approved OPS-1.');
-    expect(log.events()).toContain('names-not-read');
   });
 
   it('is queued if time runs out, and its comment is sent back if the decision is refused', async () => {

@@ -28,6 +28,9 @@ export function lossNoticeOf(event: AssignmentEvent, { holders, since }: EventCo
   // A rejection with `by` means that Jira refused that person's choice, so the work never reached the holder.
   const isLost =
     (event.type === 'assignment.overridden' && event.by !== former) ||
-    (event.type === 'assignment.rejected' && event.who === former && event.by === undefined && event.because !== 'inactive');
+    (event.type === 'assignment.rejected' &&
+      event.who === former &&
+      event.by === undefined &&
+      event.because !== 'inactive');
   return isLost ? { topic: 'reassigned', to: former } : undefined;
 }

@@ -105,7 +105,7 @@ const requestFacts = (
   version !== undefined && texts.version(version),
 ];
 
-const validityFacts = ({ final, validUntil, lapsed }: ApprovalView): readonly Fact[] => [
-  final && texts.final(formatInstant(final.at), final.following),
+const validityFacts = ({ final, may, validUntil, lapsed }: ApprovalView): readonly Fact[] => [
+  final && (may.withdraw === undefined ? texts.final : texts.undoUntil)(formatInstant(final.at)),
   validUntil !== undefined && (lapsed ? texts.wasValidUntil : texts.validUntil)(formatInstant(validUntil)),
 ];

@@ -10,7 +10,7 @@ import { peopleIn, textOf } from './history-text';
  * the approvers to be asked again.
  */
 export function Changes({ approval }: { approval: ApprovalView }): ReactNode {
-  const { changes, outdated, state, askedAgain, may } = approval;
+  const { changes, outdated, state, askedAgain, may, version } = approval;
   const hasChanged = changes.length > 0;
   const shown = hasChanged ? changes : askedAgain?.changes;
   const people = usePeople((shown ?? []).flatMap(({ text = [] }) => peopleIn({ text })));
@@ -21,7 +21,9 @@ export function Changes({ approval }: { approval: ApprovalView }): ReactNode {
       className={isOutdated ? `${styles.changes} ${styles.outdated}` : styles.changes}
       open={isOutdated ? state === 'pending' : hasChanged && may.decide !== undefined}
     >
-      <summary>{(hasChanged ? texts.changed : texts.askedAgain)(shown.map(({ part }) => part).join(', '))}</summary>
+      <summary>
+        {hasChanged ? texts.changed(shown.map(({ part }) => part).join(', ')) : texts.askedAgain(version !== undefined)}
+      </summary>
       {isOutdated ? <p className="subtle">{texts.outdatedHint}</p> : null}
       <dl>{shown.map((change) => toDiff(change, people))}</dl>
     </details>

@@ -32,7 +32,7 @@ export const historyTexts = {
     /** The filter lists the results in this order, with problems first. */
     results: {
       dead: 'Failed',
-      'fallen-back': 'Fell back to email',
+      'fallen-back': 'Email instead',
       suppressed: 'Not sent',
       pending: 'Waiting',
       sent: 'Sent',

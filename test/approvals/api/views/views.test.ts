@@ -292,6 +292,11 @@ describe('a notification', () => {
       { status: 'dead', reason: 'because of jira-403' },
     ],
     [
+      'says in one sentence that it went by email during an outage',
+      { progress: { status: 'fallen-back', reason: 'post-failed' } },
+      { reason: 'Sent by email because Slack was down.' },
+    ],
+    [
       'names the channel that it was posted in',
       { kind: 'channel-request', slack: IN_CHANNEL, progress: { status: 'sent' } },
       { kind: 'channel-request', surface: 'slack-channel', channel: 'releases', status: 'sent' },

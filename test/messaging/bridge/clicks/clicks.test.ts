@@ -302,6 +302,16 @@ describe('the reply to a refused click', () => {
     expect(written).toMatchObject([{ key: TOKEN, shown: 0, retryAt: 0 }]);
   });
 
+  it('counts the approvers after the first two, even if names cannot be read', async () => {
+    const approval = approvalOf({ steps: [userStep(['ada', 'cleo', 'dora', 'emil'].map(toAccountId))] });
+    const { click, told, log } = givenBridge({ approval, peopleFail: new TransientError('store: 503') });
+
+    await click();
+
+    expect(told[0]).toContain('Baton asked a colleague, a colleague and 2 more.');
+    expect(log.events()).toContain('names-not-read');
+  });
+
   it.each<[Refusal, string]>([
     ['step-not-open', 'It’s not your turn yet. Baton will ask you.'],
     ['too-many-clicks', 'Baton is still saving other decisions. Try again in a minute.'],
