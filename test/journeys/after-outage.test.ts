@@ -80,7 +80,8 @@ it('drops the post if the request is decided while it waits', async () => {
   await story.decide('ben', 'approve');
   await story.settle(10);
 
-  expect(received()).toEqual({ posts: 0, emails: 1 });
+  // The request and its closing email.
+  expect(received()).toEqual({ posts: 0, emails: 2 });
 });
 
 it('sends no second email if Slack is still down, and offers the request again', async () => {

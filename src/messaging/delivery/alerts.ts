@@ -1,10 +1,10 @@
 import type { Clock } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
-import { html } from '../../base/shared/html';
 import type { Mail } from '../../clients/mail/mail-api';
 import type { Message } from '../../clients/slack/client';
 import type { Directory } from '../../site/people/directory';
 import { renderNote } from '../blocks/render';
+import { frameMail, paragraph } from '../templates/mail-frame';
 import type { Connection } from '../workspaces/connections';
 import { isUsable } from '../workspaces/model';
 import { createEmailSender, createSlackSender, type EmailSenderDeps, type Send, type SlackSenderDeps } from './senders';
@@ -45,10 +45,18 @@ export type Alert = { readonly key: string; readonly subject: string; readonly t
 /** Returns the function that sends the alert, or undefined if this sender can't reach the person. */
 export type AlertSender = (to: AccountId, alert: Alert) => Promise<Send | undefined>;
 
+const alertMail = (subject: string, text: string): Mail =>
+  frameMail({
+    subject,
+    title: subject,
+    parts: text.split('\n').filter(Boolean).map(paragraph),
+    footer: { text: 'Baton sent this email because you’re one of its contacts on your site.' },
+  });
+
 export function createAlertSenders(deps: AlertDeps): Record<keyof OneOffSenders, AlertSender> {
   const { byEmail, inSlack } = createOneOffSenders(deps);
   return {
-    byEmail: (to, { key, subject, text }) => byEmail(to, { subject, text, html: html`<p>${text}</p>`.markup }, key),
+    byEmail: (to, { key, subject, text }) => byEmail(to, alertMail(subject, text), key),
     inSlack: (to, { text }) => inSlack(to, renderNote(text)),
   };
 }

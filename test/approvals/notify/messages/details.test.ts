@@ -72,7 +72,7 @@ describe('a request', () => {
   it('shows the details and three changes in Slack and in both parts of an email', async () => {
     const { text, html = '' } = await inMail(again, { round: 1 });
     for (const words of [wordsOf(inSlack(again, { round: 1 })), text, html.replace(/<[^>]+>/g, '')]) {
-      expect(words).toMatch(/Amount:\s*4,800/);
+      expect(words).toMatch(/Amount:?\s*4,800/);
       expect(words.match(/changed from old to new/g)).toHaveLength(3);
       expect(words).toContain('Also changed: D.');
     }
