@@ -94,6 +94,14 @@ it('exports and imports a text for Confluence, even if it equals the default', a
   expect(await story.admin('templates/save', { id: `${id}@confluence`, text })).toMatchObject({ field: 'id' });
 });
 
+it('fills an offer with the priority and type of its work item', async () => {
+  const work = await openWorkStory({ members: ['ben'] });
+  story = work;
+  accepted(await story.admin('templates/save', { id, text: { label: 'Neu', body: '({{priority}}/{{type}})' } }));
+  await work.report(1);
+  expect(work.read('ben')[0]).toMatch(/\(\w+\/Bug\)/);
+});
+
 it('fills a German text with the subject’s fields, counts and names', async () => {
   story = await openStory();
   await story.editItem('SHOP-1', PEOPLE.ada.accountId, {

@@ -368,7 +368,7 @@ const ENTRIES = {
 
 /** The default texts of all messages about assignments. */
 export const workCatalog = defineCatalog('assignment', VARIABLES, ENTRIES, {
-  fields: ['assignee'],
+  fields: ['priority', 'type', 'assignee'],
   main: {
     offer: { 'hand-over': 'From a colleague', 'channel-offer': 'In a channel', 'list-offer': 'Several work items' },
     escalation: { 'list-escalation': 'Several work items' },

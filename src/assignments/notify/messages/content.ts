@@ -1,5 +1,6 @@
 import type { CHECK_ACCESS } from '../../../messaging/blocks/actions';
 import type { Content } from '../../../messaging/templates/content';
+import { phrase } from '../../../messaging/templates/phrase';
 import type { Person } from '../../../site/people/core/model';
 import type { View } from '../../../site/subjects/core/view';
 import type { Assignment } from '../../assignment-schema';
@@ -20,7 +21,12 @@ export function about(assignment: View<Assignment>, statement: WorkContent): Wor
   const subject = subjectIn(assignment);
   const link = assignment.closed?.isDeleted ? undefined : { url: subject.url, name: subject.key || subject.title };
   const { assignee } = assignment.item;
-  const fieldValues = { assignee: assignee && [{ person: assignee }] };
+  const { priority, type } = assignment.search?.demand?.brief ?? {};
+  const fieldValues = {
+    priority: phrase`${priority ?? ''}`,
+    type: phrase`${type ?? ''}`,
+    assignee: assignee && [{ person: assignee }],
+  };
   return { ...statement, about: subject, fieldValues, link };
 }
 
