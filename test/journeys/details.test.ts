@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { AMOUNT } from '../../sandbox/world/definitions';
+import { parseDraftFile } from '../../src/approvals/definition/definition-contract';
 import { wordsOf } from '../support/slack-reading';
 import { accepted, openStory, PEOPLE, RELEASES, type Story, step, TEAM } from '../support/story';
 
@@ -23,6 +24,25 @@ it('shows the details in the request and the panel, without the empty ones', asy
   expect(wordsOf(story.message('ben'))).toMatch(/Amount\W+4,800/);
   expect(wordsOf(story.message('ben'))).not.toContain('Resolution');
   expect((await story.approval()).fields).toEqual([['Amount: 4,800'], ['Status: In review']]);
+});
+
+it('keeps the details through an export and an import', async () => {
+  const story = await openStory();
+  const id = await story.define('Order', [step(['ben'])], { terms: { details: DETAILS } });
+
+  const { json } = accepted(await story.admin('definitions/export', { id }));
+
+  expect(parseDraftFile(json)).toMatchObject({ value: { terms: { details: DETAILS } } });
+});
+
+it('allows only labels as a detail of pages', async () => {
+  const story = await openStory();
+  const scope = { type: 'chosen', spaces: ['HR'] };
+  const definition = { name: 'Policy', scope, steps: [step(['ben'])], terms: { details: ['labels', 'priority'] } };
+
+  const { faults } = accepted(await story.admin('definitions/check', { definition }));
+
+  expect(faults.map(({ field }) => field).filter((field) => field.startsWith('terms'))).toEqual(['terms.details[1]']);
 });
 
 describe.each(['ignore', 'tell', 'mark', 'ask-again'])('an edit of a detail under the policy "%s"', (onChange) => {
