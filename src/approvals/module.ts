@@ -26,7 +26,11 @@ const approval: EngineRecordType = {
     buttons: approvalButtons,
     async clicks(services) {
       const [{ createApprovalClicks }, deps] = await Promise.all([import('./slack/engine'), own(services)]);
-      return createApprovalClicks({ ...deps, commentsOf: deps.remarks.commentsIn });
+      return createApprovalClicks({
+        ...deps,
+        commentsOf: deps.remarks.commentsIn,
+        retryAction: async (...retry) => (await import('./slack/retry-action')).retryAction(deps, ...retry),
+      });
     },
   },
   notifier: async (services) => (await import('./notify/notifier')).createApprovalNotifier(await own(services)),

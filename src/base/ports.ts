@@ -51,6 +51,7 @@ type DocumentInLease =
   | 'jira-language'
   | 'quota'
   | 'delivery-figures'
+  | 'failure-summary'
   | 'personal-data'
   | `outage:${'slack' | 'mail' | 'webhooks'}`;
 

@@ -93,6 +93,7 @@ const row = z.object({
     unanswered: z.boolean().default(false),
     mailRefused: z.string().optional(),
     sent: z.object({ at: z.number() }).optional(),
+    reported: z.object({ at: z.number(), held: z.array(z.string()).optional() }).optional(),
     replayed: z.object({ at: z.number() }).optional(),
     claim: z.unknown().optional(),
   }),

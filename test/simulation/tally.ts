@@ -10,6 +10,7 @@ import type { LinkUse } from './outsiders';
 import type { Facts } from './plan';
 import { PROGRESS } from './promises/channels';
 import { type Case, type Evidence, isGone, isMailed, postsOf } from './promises/evidence';
+import { summariesIn } from './promises/failures';
 import { refusedClicks } from './promises/refusals';
 import { isAutomatic } from './promises/starts';
 import { isPropertyOwed, type StoredEntry, type StoredRow } from './records';
@@ -140,6 +141,12 @@ const INVARIANT_KINDS: readonly Kind[] = [
   ['comment in a form', 10, ({ day }) => acceptedTexts(day).length],
   ['step that silence approved', 10, polled(passedInSilence)],
   ['deadline without anyone reached', 3, expiredBy('not-reached')],
+  [
+    'warning about a person who wasn’t reached',
+    3,
+    ({ records }) => records.rows.filter(({ topic }) => topic === 'not-delivered' || topic === 'not-reached').length,
+  ],
+  ['summary of failures', 3, ({ day }) => summariesIn(day)],
   ['deadline on a closed subject', 1, expiredBy('subject-closed')],
   ['open gate', 15, ({ day }) => day.gates.filter(({ isOpen }) => isOpen).length],
   [

@@ -11,6 +11,7 @@ import { clickPromises } from './promises/clicks';
 import { connectionPromises } from './promises/connections';
 import { erasurePromises } from './promises/erasure';
 import { type Evidence, gather, nameOf } from './promises/evidence';
+import { summaryPromises, unaskedPromises } from './promises/failures';
 import { invocationPromises } from './promises/invocations';
 import { mechanismPromises } from './promises/mechanism';
 import { isCutOff, messagePromises, unconfirmedMessages } from './promises/messages';
@@ -78,6 +79,7 @@ async function playAndCheck(stage: Stage, { database, routes, often }: DayOption
   const minutes = Math.round((stage.now() - calmAt) / 60_000);
   stage.story.detail(`at rest after ${minutes} minutes of calm`);
   const before = gather(day);
+  const untold = unaskedPromises(before);
   const asking = before.records.rows.filter(({ progress }) => progress.reason === 'webhook-access-refused');
   // A reminder or a deadline after `calm()` is a new event, which gets its own time to finish.
   const askingEnds = asking.map(({ createdAt }) => Math.max(0, createdAt - calmAt) / 60_000 + ASKING_MINUTES);
@@ -108,6 +110,8 @@ async function playAndCheck(stage: Stage, { database, routes, often }: DayOption
     ...stuck,
     ...duringPauses,
     ...missed,
+    ...untold,
+    ...summaryPromises(evidence),
     ...ofWork,
     ...auditPromises(evidence),
     ...startPromises(evidence),

@@ -31,6 +31,7 @@ const VARIABLES = {
   missing: variable.english('The steps that the approval lacks', 'step “Finance” is now needed'),
   options: variable.list('The options of a vote', '“Tuesday” or “Thursday”', 'or'),
   tied: variable.list('The options that are tied', '“Tuesday” and “Thursday”'),
+  action: variable.english('What Baton couldn’t do', 'change the status to Done'),
   problem: variable.english(
     'What is wrong, and who can fix it',
     'Step Managers has no approvers. An admin can add one.',
@@ -491,8 +492,24 @@ const ENTRIES = {
     reader: 'Requester',
     variables: [...COMMON, 'approver', 'due'],
     label: 'Request not delivered',
-    body: 'Baton couldn’t reach {{approver}}{{^approver}}all approvers{{/approver}}. The approval shows why. Contact them{{#due}} before {{due}}{{/due}}, or ask an admin to choose another approver.',
+    body: 'Baton couldn’t reach {{approver}}{{^approver}}all approvers{{/approver}}. Contact them{{#due}} before {{due}}{{/due}}, or ask an admin to choose another approver.',
     example: OPEN,
+  },
+  'moderator-not-reached': {
+    name: 'Moderator not reached',
+    reader: 'Requester',
+    variables: [...COMMON, 'moderator'],
+    label: 'Request not delivered',
+    body: 'All votes are in, but Baton couldn’t reach {{moderator}}. Ask them or an admin to close the vote.',
+    example: OPEN,
+  },
+  'action-failed': {
+    name: 'Action failed',
+    reader: 'Requester, definition owner',
+    variables: ['definition', 'requester', 'action', 'inSlack'],
+    label: 'Action failed',
+    body: 'The outcome stands, but Baton couldn’t {{action}}. {{#inSlack}}Fix the cause and try again, or make{{/inSlack}}{{^inSlack}}Please make{{/inSlack}} the change yourself.',
+    example: { ...OPEN, buttons: ['Try again', ...OPEN.buttons] },
   },
   'address-ignored': {
     name: 'Delegate is an email address',

@@ -1,5 +1,6 @@
 import { entryOf } from '../../base/shared/table';
 import { CLOSING_EMAIL, type Planned } from '../../messaging/core/model';
+import { failureLines } from '../../messaging/delivery/failure-text';
 import { questionAt } from '../core/commands/questions';
 import { isUnnamedAddress } from '../core/eligibility';
 import type { Approval, Approver, Step } from '../core/model';
@@ -7,6 +8,7 @@ import { isUndecided } from '../core/steps';
 import { awaitsModerator } from '../core/vote';
 import { UNREADABLE } from '../core/words';
 import { closingEmail } from './messages/closing';
+import { actionFailed, notDelivered } from './messages/failure';
 import { type ApprovalMessage, type Source, say, stepFacts } from './messages/message';
 import {
   answer,
@@ -144,9 +146,24 @@ const NOTICES = {
     // Never resend this notice: the request itself may be resent, which would make the notice wrong.
     isStale: always,
     hasDeadline: true,
-    content: withStepName((source) =>
-      say(source, 'not-delivered', { approver: approverIn(source.approval, source.row)?.id }),
-    ),
+    content: withStepName((source) => notDelivered(source, approverIn(source.approval, source.row)?.id)),
+  },
+  'moderator-not-reached': {
+    label: 'a moderator who wasn’t reached',
+    isKept: false,
+    isSettled: ({ steps }, { step }) => steps[step]?.status !== 'open',
+    isStale: always,
+    hasDeadline: true,
+    content: withStepName((source) => ({
+      ...say(source, 'moderator-not-reached', { moderator: source.row.failure?.recipient }),
+      ...failureLines(source.row.failure),
+    })),
+  },
+  'action-failed': {
+    label: 'an action that failed',
+    isKept: false,
+    isSettled: never,
+    content: actionFailed,
   },
   'approver-no-access': {
     label: 'an approver who can’t open the work item or page',

@@ -9,8 +9,9 @@ import { readersOf, roundOf } from '../core/steps';
 import { approvalView, hasChangedSinceShown, lacksDisplay, lacksFields } from './hidden';
 import { showsRemarks } from './messages/review';
 import { noticeTypeOf } from './notices';
-import { accessNoticeFor, failureNoticeFor } from './planning/access-notices';
 import { isOverFor } from './planning/closing';
+import { accessNoticeFor } from './planning/access-notices';
+import { failureNoticesFor } from './planning/failure-notices';
 import { isAwaited, settledReason } from './planning/settled';
 import { isStale } from './planning/unsent';
 import { hasComments, messageOf } from './texts';
@@ -44,8 +45,8 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
       ? []
       : principalsOf(approval, step, recipient),
   accessNoticeFor: (request) => accessNoticeFor(approval, request),
-  failureNoticeFor: (request) => failureNoticeFor(approval, request),
   isOverFor: (person) => isOverFor(approval, person),
+  failureNoticesFor: (failed) => failureNoticesFor(approval, failed),
   deadlineOf: (planned) => deadlineOf(approval, planned),
   start: { startedAt: approval.startedAt, startedClosed: approval.startedClosed },
   texts,

@@ -32,6 +32,7 @@ export const BUTTONS = {
   'reassign-approval': { label: 'Reassign…', action: opens('reassign-approval') },
   'answer-question': { label: 'Answer…', style: 'primary', action: opens('answer-question') },
   withdraw: { label: 'Undo', action: COMMAND },
+  'retry-action': { label: 'Try again', style: 'primary', action: COMMAND },
   remind: { label: 'Remind', action: COMMAND },
 } satisfies ButtonTable<FormId>;
 export type ButtonId = keyof typeof BUTTONS;

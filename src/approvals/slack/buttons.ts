@@ -26,6 +26,7 @@ export type Offers = {
   readonly answer?: boolean;
   readonly undo?: boolean;
   readonly remind?: boolean;
+  readonly retry?: boolean;
   readonly checkAccess?: boolean;
   /** The link to the message that replaces this one. */
   readonly newer?: string;
@@ -35,7 +36,7 @@ export type Offers = {
 export function messageButtons(
   subject: Subject,
   token: string,
-  { decide: step, reassign, answer, undo, remind, newer }: Offers,
+  { decide: step, reassign, answer, undo, remind, retry, newer }: Offers,
   behavior: SlackBehavior = DEFAULT_BEHAVIOR,
 ): ActionsBlock['elements'] {
   if (newer !== undefined) return [{ type: 'button', action_id: 'newer', text: label('Go to message'), url: newer }];
@@ -53,6 +54,7 @@ export function messageButtons(
     ...offered(MAIN).map(toButton),
     ...(answer ? [button('answer-question', token)] : []),
     ...(undo ? [button('withdraw', token, `Undo your decision on ${shortNameOf(subject)}`)] : []),
+    ...(retry ? [button('retry-action', token)] : []),
     ...(remind ? [remindButton(subject, token)] : []),
     openButton(subject),
     rest.length === 0 ? details : menuOf([...rest, details]),

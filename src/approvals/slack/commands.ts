@@ -32,7 +32,8 @@ const kindOf = (action: string): DecisionKind | undefined =>
 
 type Handler = (action: UserAction, approval: Approval) => Result<SlackCommand, Refused>;
 
-const HANDLERS: Record<CommandSource<typeof BUTTONS, typeof FORMS>, Handler> = {
+/** `engine.ts` handles “Try again”, which doesn't change the approval. */
+const HANDLERS: Record<Exclude<CommandSource<typeof BUTTONS, typeof FORMS>, 'retry-action'>, Handler> = {
   approve: decisionHandler('approve'),
   reject: decisionHandler('reject'),
   'request-changes': decisionHandler('request-changes'),

@@ -3,7 +3,7 @@ import type { Receipt } from '../../base/ledger/submission';
 import type { Clock } from '../../base/ports';
 import { type AccountId, type ApprovalId, isExternal } from '../../base/shared/brand';
 import { err, ok } from '../../base/shared/result';
-import type { Outcome, SlackClicks, SlackRecord } from '../../messaging/bridge/engine';
+import type { Outcome, SlackClicks, SlackRecord, UserAction } from '../../messaging/bridge/engine';
 import type { SubjectAccess } from '../../site/subjects/access';
 import type { Approvals } from '../approvals';
 import type { Approval } from '../core/model';
@@ -20,7 +20,10 @@ type Deps = {
   access: Pick<SubjectAccess, 'accessOf'>;
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */
   commentsOf: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
+  retryAction: (approval: Approval, queued: unknown) => Promise<Outcome>;
 };
+
+const RETRY = 'retry-action';
 
 /** The buttons, forms and answers of approvals in Slack. */
 export function createApprovalClicks(deps: Deps): SlackClicks {
@@ -45,6 +48,12 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
     return refusal === 'already-saving' ? ok({ text: answer.text, isShown: true }) : err(answer);
   }
 
+  function retryCommand(approval: Approval, { by, message }: UserAction): ReturnType<SlackRecord['commandFor']> {
+    if (message?.topic !== 'action-failed' || message.failure === undefined) return err(refused('not-found'));
+    const what = { type: RETRY, by, index: message.failure.round };
+    return ok({ what, isSlow: true, queuedText: () => 'Checking…', run: () => deps.retryAction(approval, what) });
+  }
+
   function toRecord(stored: StoredApproval): SlackRecord {
     const { state: approval } = stored;
     const readAt = clock.now();
@@ -52,6 +61,7 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
       id: approval.id,
       accountsAsked: ({ step }) => accountsIn(approval, step),
       commandFor(action) {
+        if (action.action === RETRY) return retryCommand(approval, action);
         const what = commandFor(approval, action);
         if (!what.ok) return what;
         return ok({
@@ -76,6 +86,7 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
     async run(record, what, id, receipt) {
       const stored = await approvals.load(record);
       if (stored === undefined) return err(refused('not-found'));
+      if (Object(what).type === RETRY) return deps.retryAction(stored.state, what);
       const command = queuedCommand(stored.state, what);
       const outcome = await submit(stored, command, { ...id, ...receipt });
       if (!outcome.ok && command.type === 'decide') await approvals.noteRefused(stored, command, receipt.receivedAt);

@@ -1,10 +1,14 @@
+import { isExternal } from '../../base/shared/brand';
 import type { Notifier, Notify, Snapshot } from '../../messaging/core/notifier';
 import { withCause } from '../../messaging/core/trace';
 import type { Directory } from '../../site/people/directory';
+import { notReached } from '../notify/messages/notice';
+import { failureNoticesFor } from '../notify/planning/failure-notices';
 import { textsOf } from '../notify/texts';
+import { workItems } from '../notify/words';
 import { BUNDLE_BUTTONS } from '../slack/actions';
 import { createAssignmentQueries, type StoredAssignment } from '../store';
-import { createBundles, membersAt, messageOf, type StoredBundle } from './bundles';
+import { createBundles, currentMembers, membersAt, messageOf, type StoredBundle } from './bundles';
 import { bundleContent } from './content';
 import { type Deps as ListDeps, listedIn } from './list';
 
@@ -30,12 +34,23 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
       sequence,
       groupOf: () => undefined,
       settledReason: () => (isNews ? undefined : 'settled-before-sent'),
-      isAwaited: () => isOpen,
+      isAwaited: ({ kind }) => isOpen && kind !== 'notice',
+      async failureNoticesFor(failed) {
+        const members = await byIds(currentMembers(state).map((each) => each.id));
+        return failureNoticesFor([...new Set(members.map((each) => each.state.routing?.lead))], failed);
+      },
       isUrgent: () => state.isUrgent === true,
       respondBy: () => state.respondBy,
-      accountsIn: () => [state.to],
-      texts: textsOf(directory, BUNDLE_BUTTONS, async ({ claim }) =>
-        bundleContent(state, await listedIn(deps, stored, claim?.doing === 'update' ? 'update' : 'new')),
+      accountsIn: (all) => [
+        ...new Set([
+          state.to,
+          ...all.flatMap(({ recipient }) => (recipient === undefined || isExternal(recipient) ? [] : [recipient])),
+        ]),
+      ],
+      texts: textsOf(directory, BUNDLE_BUTTONS, async (row) =>
+        row.kind === 'notice'
+          ? { ...notReached(row), about: workItems(currentMembers(state).length) }
+          : bundleContent(state, await listedIn(deps, stored, row.claim?.doing === 'update' ? 'update' : 'new')),
       ),
     };
   }

@@ -231,6 +231,14 @@ const ENTRIES = {
     body: '{{to}} {{obstacle}}. {{next}}',
     example: OPEN,
   },
+  'not-reached': {
+    name: 'Person not reached',
+    reader: 'Lead',
+    variables: ['to'],
+    label: 'Assignee not reached',
+    body: 'Baton couldn’t reach {{to}} about this work. Tell them yourself, or choose another assignee.',
+    example: OPEN,
+  },
   forbidden: {
     name: 'Baton can’t assign',
     reader: 'Admin',

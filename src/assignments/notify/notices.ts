@@ -16,7 +16,8 @@ type NoticeType = {
   readonly isKept: boolean;
   /** Whether an unsent notice is no longer needed. */
   readonly isSettled: (assignment: Assignment, notice: Planned) => boolean;
-  readonly content: (assignment: Assignment, event: AssignmentEvent, reader: AccountId) => WorkContent;
+  /** Missing for a notice that reports a failed notification instead of an event. */
+  readonly content?: (assignment: Assignment, event: AssignmentEvent, reader: AccountId) => WorkContent;
 };
 
 const { say } = workCatalog;
@@ -56,6 +57,11 @@ const NOTICES = {
     isSettled: () => false,
     content: ({ item }) => say('forbidden', { space: spaceKeyOf(item) }),
   },
+  'not-reached': {
+    label: 'Assignee not reached',
+    isKept: false,
+    isSettled: isClosed,
+  },
 } satisfies Record<string, NoticeType>;
 
 export type Notice = { readonly topic: keyof typeof NOTICES; readonly to: AccountId };
@@ -64,7 +70,7 @@ export type Notice = { readonly topic: keyof typeof NOTICES; readonly to: Accoun
 export const noticeTypeOf = ({ topic }: Pick<Planned, 'topic'>): NoticeType | undefined =>
   entryOf<NoticeType>(NOTICES, topic);
 
-/** The round of a notice is the sequence number of its event. */
+/** The round of a notice about an event is the event's sequence number. */
 export const noticeRow = ({ topic, to }: Notice, round: number): Planned => ({
   kind: 'notice',
   step: 0,

@@ -18,7 +18,9 @@ import type { StoredAssignment } from '../store';
 import { workCatalog } from './catalog';
 import { accessSeenAt, askContent, isHeld, isUrgent } from './messages/asks';
 import { about, aboutHidden, type WorkContent } from './messages/content';
+import { notReached } from './messages/notice';
 import { noticeTypeOf } from './notices';
+import { failureNoticesFor } from './planning/failure-notices';
 import { propertyOf } from './state-property';
 import { contentHash, textsOf } from './texts';
 import { whyIn } from './words';
@@ -52,13 +54,15 @@ export function createSnapshots({
   }
 
   async function contentOf(stored: StoredAssignment, row: Notification): Promise<WorkContent> {
+    const view = assignmentView(stored.state, accessIn(row));
+    if (row.failure !== undefined) return visibleContent(row, view, notReached(row));
     const reader = readerOf(row);
     const notice = noticeTypeOf(row);
     const statement =
-      notice !== undefined && reader !== undefined
+      notice?.content !== undefined && reader !== undefined
         ? notice.content(stored.state, await eventOf(stored, row.round), reader)
         : statementOf(stored.state, row);
-    return visibleContent(row, assignmentView(stored.state, accessIn(row)), statement);
+    return visibleContent(row, view, statement);
   }
 
   return async function snapshotOf(stored) {
@@ -98,6 +102,7 @@ const rulesOf = (state: Assignment): Omit<Snapshot, 'record' | 'sequence' | 'gro
   settledReason: (row) => (isSettled(state, row) ? 'settled-before-sent' : undefined),
   accountsIn: (all) =>
     [...new Set([state.holder?.id, offerOf(state)?.to, ...all.map(readerOf)])].filter((id) => id !== undefined),
+  failureNoticesFor: (failed) => failureNoticesFor([state.routing?.lead], failed),
   isUrgent(row) {
     const ask = askOf(state, row);
     return ask !== undefined && isUrgent(state, ask.kind);

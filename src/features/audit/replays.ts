@@ -4,6 +4,7 @@ import type { Describe } from './engine';
 
 export const describeReplay: Describe = ({ actor, event }) => {
   const { data } = replay.safeParse(event);
+  if (data?.isAction) return { kind: 'replay', on: data.on, text: [{ person: actor }, ' tried a failed action again'] };
   return data && { kind: 'replay', on: data.on, text: [{ person: actor }, ' resent ', ...describeTarget(data)] };
 };
 

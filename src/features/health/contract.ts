@@ -9,6 +9,8 @@ export type ServiceView = {
   service: 'slack' | 'mail';
   state: 'working' | 'unsure' | 'down' | 'not-set-up';
   outage?: OutageView;
+  /** The number of people whom this service hasn't reached, and who still have to act. The state is then `unsure`. */
+  unreached?: number;
 };
 
 export type Counts = { sent: number; fallenBack: number; failed: number; retries: number; rateLimits: number };

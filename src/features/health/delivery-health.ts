@@ -4,6 +4,7 @@ import type { Connection } from '../../messaging/workspaces/connections';
 import { isUsable } from '../../messaging/workspaces/model';
 import type { Services } from '../module';
 import { webhookAlert } from '../webhooks/alert';
+import { createFailures } from './failures';
 import { createFigures, type Figures } from './figures';
 import { createServiceChecks, type ServiceChecks } from './services';
 
@@ -22,6 +23,10 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
     ...services,
     contacts: async () => (await workspaceMaintenance.contacts()).accounts,
     webhooks: { outages: createOutages(services, 'webhooks'), alert: () => webhookAlert(services) },
+    failures: createFailures({
+      ...services,
+      loadSnapshot: async (record) => (await services.delivery()).loadSnapshot(record),
+    }),
     services: {
       slack: {
         outages: { ...slackOutages, current: slackOutage },

@@ -1,9 +1,14 @@
 import type { Ports } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
+import { isUnasked } from '../../messaging/core/failure';
+import type { Notification } from '../../messaging/core/model';
+import { startsWithEmail } from '../../messaging/core/progress';
 import type { Alert, AlertSender } from '../../messaging/delivery/alerts';
 import { LASTING_MS, type Outage, type Outages, SERVICES, type Service } from '../../messaging/delivery/outages';
+import type { Send } from '../../messaging/delivery/senders';
 import type { OutageView, ServiceView } from './contract';
+import type { Failures, SendAlert } from './failures';
 
 type MonitoredService = {
   outages: Outages;
@@ -16,18 +21,20 @@ type MonitoredService = {
 type Deps = Pick<Ports, 'clock' | 'log'> & {
   services: Record<Service, MonitoredService>;
   webhooks: { outages: Pick<Outages, 'claimAlert'>; alert: () => Promise<Alert | undefined> };
+  failures: Failures;
   contacts: () => Promise<readonly AccountId[]>;
 };
 
 export type ServiceChecks = {
   check(): Promise<readonly ServiceView[]>;
-  /** Alerts the contacts to lasting outages and to webhooks that keep failing. */
+  /** Alerts the contacts to lasting outages, failing webhooks and failed notifications, and sends the bundles. */
   alert(): Promise<void>;
 };
 
 /** Longer than the pause between two delivery attempts, because a probe may succeed while messages still fail. */
 const PROBE_AFTER_MS = 2 * 60_000;
 const MIN_OUTAGE_MS = 60_000;
+const ALERT_ORDER: readonly Service[] = ['mail', 'slack'];
 
 type OutageText = Omit<OutageView, 'since'>;
 
@@ -63,7 +70,7 @@ const REFUSED: Readonly<Record<string, OutageText>> = {
 const UTC = new Intl.DateTimeFormat('en-US', { timeZone: 'UTC', dateStyle: 'medium', timeStyle: 'short' });
 
 /** Checks whether Slack and the email service work. */
-export function createServiceChecks({ clock, log, services, webhooks, contacts }: Deps): ServiceChecks {
+export function createServiceChecks({ clock, log, services, webhooks, failures, contacts }: Deps): ServiceChecks {
   async function currentOutage({ outages, probe }: MonitoredService): Promise<Outage | undefined> {
     const known = await outages.current();
     if (known === undefined || probe === undefined || clock.now() - known.lastAt < PROBE_AFTER_MS) return known;
@@ -71,10 +78,13 @@ export function createServiceChecks({ clock, log, services, webhooks, contacts }
     return outages.current();
   }
 
-  async function viewOf(service: Service): Promise<ServiceView> {
+  async function viewOf(service: Service, failed: readonly Notification[]): Promise<ServiceView> {
     if (!(await services[service].isSetUp())) return { service, state: 'not-set-up' };
     const found = await currentOutage(services[service]);
-    if (found === undefined) return { service, state: 'working' };
+    if (found === undefined) {
+      const unreached = countUnreached(service, failed);
+      return unreached === 0 ? { service, state: 'working' } : { service, state: 'unsure', unreached };
+    }
     const { since, lastAt, reason } = found;
     const words = REFUSED[reason] ?? (lastAt - since >= MIN_OUTAGE_MS ? UNREACHABLE[service] : undefined);
     return words === undefined ? { service, state: 'unsure' } : { service, state: 'down', outage: { ...words, since } };
@@ -86,30 +96,60 @@ export function createServiceChecks({ clock, log, services, webhooks, contacts }
     outages: Pick<Outages, 'claimAlert'>,
     views: readonly ServiceView[],
   ): Promise<void> {
-    const senderFor = (service: Service): AlertSender | undefined =>
-      views.some((each) => each.service === service && each.state === 'down') ? undefined : services[service].sender;
-    const prepared = await Promise.all(
-      (await contacts()).map(async (to) => (await senderFor('mail')?.(to, alert)) ?? senderFor('slack')?.(to, alert)),
-    );
-    const sends = prepared.filter((send) => send !== undefined);
-    if (sends.length === 0 || !(await outages.claimAlert())) return;
-    for (const send of sends) await send().catch((error: unknown) => log.warn('alert-not-sent', describeError(error)));
+    const routes = await Promise.all((await contacts()).map((to) => routesTo(to, alert, views)));
+    if (routes.flat().length === 0 || !(await outages.claimAlert())) return;
+    for (const each of routes) await sendByAny(each);
   }
 
-  const check = (): Promise<readonly ServiceView[]> => Promise.all(SERVICES.map(viewOf));
+  /** Email comes first. A service that is down is left out. */
+  async function routesTo(to: AccountId, alert: Alert, views: readonly ServiceView[]): Promise<readonly Send[]> {
+    const usable = ALERT_ORDER.filter(
+      (service) => !views.some((each) => each.service === service && each.state === 'down'),
+    );
+    const prepared = await Promise.all(usable.map((service) => services[service].sender(to, alert)));
+    return prepared.filter((send) => send !== undefined);
+  }
+
+  async function sendByAny(routes: readonly Send[]): Promise<boolean> {
+    for (const send of routes) {
+      try {
+        await send();
+        return true;
+      } catch (error) {
+        log.warn('alert-not-sent', describeError(error));
+      }
+    }
+    return false;
+  }
+
+  async function reportFailures(failed: readonly Notification[], views: readonly ServiceView[]): Promise<void> {
+    const send: SendAlert = async (to, alert) => sendByAny(await routesTo(to, alert, views));
+    await failures.sendBundles(failed, send);
+    await failures.sendSummary(failed, contacts, send);
+  }
+
+  const viewsOf = (failed: readonly Notification[]): Promise<readonly ServiceView[]> =>
+    Promise.all(SERVICES.map((service) => viewOf(service, failed)));
 
   return {
-    check,
+    check: async () => viewsOf(await failures.recent(1)),
     async alert() {
-      const views = await check();
+      const failed = await failures.recent();
+      const views = await viewsOf(failed);
       for (const { service, outage } of views) {
         if (outage !== undefined && clock.now() - outage.since >= LASTING_MS)
           await sendAlert(toAlert(service, outage), services[service].outages, views);
       }
       const failing = await webhooks.alert();
       if (failing !== undefined) await sendAlert(failing, webhooks.outages, views);
+      await reportFailures(failed, views);
     },
   };
+}
+
+function countUnreached(service: Service, failed: readonly Notification[]): number {
+  const missed = failed.filter((row) => isUnasked(row) && (service === 'mail' || !startsWithEmail(row)));
+  return new Set(missed.map(({ recipient }) => recipient)).size;
 }
 
 const toAlert = (service: Service, { title, since, remedy }: OutageView): Alert => ({

@@ -12,6 +12,7 @@ export const replay = z.object({
   channel: z.optional(z.string()),
   /** The request had gone by email, and was now sent to Slack. */
   toSlack: z.optional(z.literal(true)),
+  isAction: z.optional(z.literal(true)),
   webhook: z.optional(z.object({ name: z.string(), type: z.string() })),
 });
 export type ReplayEvent = z.output<typeof replay>;
@@ -21,7 +22,7 @@ const prefixOf = (on: SubjectKey | undefined): string => (on ? `replay-${on.kind
 
 /** Builds the audit entry to commit with a replayed row. The entry remains after retention deletes the row. */
 export function toReplayWrite(
-  { key, version, recipient, slack, webhook, isOwedInSlack }: Notification,
+  { key, kind, version, recipient, slack, webhook, isOwedInSlack }: Notification,
   on: SubjectKey | undefined,
   act: Pick<AuditEntry, 'at' | 'actor' | 'correlation'>,
 ): EntityWrite {
@@ -29,6 +30,7 @@ export function toReplayWrite(
     type: 'notification.replayed',
     on: on && { kind: on.kind, id: on.id },
     to: recipient,
+    isAction: kind === 'effect' || undefined,
     channel: slack?.channel?.name,
     toSlack: isOwedInSlack,
     webhook: webhook && { name: webhook.name, type: webhook.type },

@@ -1,7 +1,7 @@
 import type { Instant } from '../../base/shared/brand';
 import { SAME_BATCH_MS } from './channel';
 import { LINKED_SINCE } from './misdelivered';
-import { type Notification, SLACK_COPY } from './model';
+import type { Notification } from './model';
 
 /** Whether Slack, a product or the email service accepted the message before `limit`, with its subject visible. */
 export function arrivedBefore(row: Notification, limit: Instant): boolean {
@@ -15,15 +15,6 @@ function isAccepted({ kind, progress, slack, misdelivered }: Notification): bool
   if (progress.status === 'fallen-back' && kind !== 'channel-request') return true;
   // A posted message has arrived, even if its last update failed.
   return !misdelivered && (progress.status === 'sent' || slack?.posted !== undefined);
-}
-
-/**
- * Whether an open request has failed on every route, or is waiting for an admin to upgrade the email plan. Failures
- * caused by the reader's lack of access are excluded, because they have a separate notice.
- */
-export function isUndelivered(row: Notification): boolean {
-  const hasFailed = row.progress.status === 'dead' || row.waitsFor === 'mail-plan-used';
-  return hasFailed && row.asks && !row.hidden && row.topic !== SLACK_COPY && !isAccepted(row);
 }
 
 /** Whether the post in a channel notified the reader of this request. A later edit notifies no one. */

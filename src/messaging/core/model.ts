@@ -93,6 +93,17 @@ export type Planned = {
   readonly isKept?: true;
   /** Marks the email copy of a Slack message, for a reader who gets both. */
   readonly isCopy?: true;
+  /** Only for a notice that reports a failure. It is not part of the row's key. */
+  readonly failure?: FailureDetails;
+};
+
+/** What a notice says about the row that failed. It is a copy, so that the text stays the same across attempts. */
+export type FailureDetails = {
+  readonly round: number;
+  readonly recipient?: PersonId;
+  readonly reason: Reason;
+  readonly fallback?: Reason;
+  readonly explanation?: string;
 };
 
 /** The topic of the Slack request that a person without an account gets in addition to the email. */
@@ -135,6 +146,11 @@ export type Notification = Planned & {
   readonly progress: Progress;
   /** The message with which the service refused the last attempt. Only for people who can open the subject. */
   readonly explanation?: string;
+  /**
+   * Set once the people who can act on this row's failure have their notices. `asks` is the row's value at that time.
+   * `held` lists those who get it in the next hourly bundle instead.
+   */
+  readonly reported?: { readonly at: Instant; readonly asks: boolean; readonly held?: readonly AccountId[] };
   /** Attempts since the last success or change of route. */
   readonly attempts: number;
   /** When the next attempt is due, if one is needed. */
@@ -189,6 +205,18 @@ export type Notification = Planned & {
 
 export const isInOutbox = ({ kind, progress }: Notification): boolean =>
   kind === 'webhook' && progress.status === 'pending';
+
+const REPORTED_KINDS: readonly Kind[] = ['request', 'reminder', 'notice', 'effect', 'outcome-comment'];
+
+/** Whether the row has failed on every route, or is waiting for an admin to upgrade the email plan. */
+export const hasFailed = ({ kind, progress, waitsFor, slack, misdelivered }: Notification): boolean =>
+  REPORTED_KINDS.includes(kind) &&
+  (progress.status === 'dead' || (progress.status === 'pending' && waitsFor === 'mail-plan-used')) &&
+  (slack?.posted === undefined || misdelivered === true);
+
+/** The write that stores a failure also makes the row due, so the sweep sends the notice after a crash. */
+export const awaitsReport = (row: Notification): boolean =>
+  hasFailed(row) && (row.reported === undefined || (row.asks && !row.reported.asks));
 
 /** The placeholder record ID for digest rows, which have no record. */
 export const DIGEST_RECORD = 'digest';

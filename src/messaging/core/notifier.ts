@@ -49,10 +49,10 @@ export type Snapshot = {
   principalsOf?(planned: Pick<Planned, 'kind' | 'step' | 'recipient'>): readonly PersonId[];
   /** The notice to send, once, if the reader of this request cannot open the subject. */
   accessNoticeFor?(request: Planned): Planned | undefined;
-  /** The notice to send, once, if this request could not be delivered. */
-  failureNoticeFor?(request: Planned): Planned | undefined;
   /** Whether the matter is over for this person. If they were asked by email, they then get a closing email. */
   isOverFor?(person: PersonId): boolean;
+  /** The notices for the people who can act on this row's failure. Each is sent once. */
+  failureNoticesFor?(failed: Notification): readonly Planned[] | Promise<readonly Planned[]>;
   /** When work on the subject started. No transition runs if the subject has been closed since then. */
   readonly start?: Start;
   readonly texts: Texts;

@@ -156,6 +156,7 @@ export const markClaimed = (row: Notification, doing: Operation, at: Instant): N
   claim: takeClaim(doing, at),
   waitsFor: undefined,
   explanation: undefined,
+  reported: undefined,
   attempts: row.attempts + 1,
 });
 

@@ -6,10 +6,10 @@ import { replacesLost, revive, suppress } from './progress';
 
 /** Creates a row. It starts out suppressed if the notification is no longer needed. */
 export function newNotification(
-  { kind, step, recipient, round, topic, isKept, isCopy }: Planned,
+  { kind, step, recipient, round, topic, isKept, isCopy, failure }: Planned,
   { key, snapshot, at }: { key: string; snapshot: Snapshot; at: Instant },
 ): Notification {
-  const planned = { kind, step, recipient, round, topic, isKept, isCopy };
+  const planned = { kind, step, recipient, round, topic, isKept, isCopy, failure };
   const row: Notification = {
     ...planned,
     key,

@@ -12,7 +12,6 @@ import { describeError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import type { MailApi } from '../../clients/mail/mail-api';
 import type { People } from '../../site/people/core/model';
-import { isUndelivered } from '../core/arrival';
 import {
   type Candidate,
   channelRequest,
@@ -42,6 +41,7 @@ import { missingClosingEmails } from './closing-emails';
 import { createRowDelivery, type Deps as RowDeps } from './deliver-row';
 import { toDeliveryTasks } from './due';
 import { missingEmailCopies } from './email-copies';
+import { planFailureReports } from './failure-reports';
 import type { Outages } from './outages';
 import { type PreferenceStore, quietHoursEnd } from './preferences';
 import { replaceEarlier } from './replace-earlier';
@@ -149,13 +149,15 @@ export function createBatchDelivery(deps: Deps) {
       const fresh = results.flatMap((row) => (row?.kind === 'reminder' && !stored(row)?.slack?.posted ? [row] : []));
       const replaced = await inParallel(AT_ONCE, fresh, (row) => replaceEarlier(deps, row));
       for (const { key } of replaced.flat()) retries.set(key, clock.now());
+      const reports = await planFailureReports(deps, snapshot, results);
       const following = [
         ...(await missingAccessNotices(deps, snapshot, results)),
-        ...failureNotices(snapshot, results),
+        ...reports.notices,
         ...(await missingEmailCopies(deps, record, results)),
         ...(await missingClosingEmails(deps, snapshot, results)),
       ];
       if (following.length > 0) await deliverBatch(snapshot, following, { mayCreate: true });
+      await reports.markReported();
     } finally {
       await pushRetries(record, retries);
     }
@@ -285,12 +287,6 @@ export function createBatchDelivery(deps: Deps) {
     const reach = account === undefined ? undefined : known.get(account)?.slack;
     return reach?.type === 'unresolved' ? at + reach.retryAfterMs : at;
   }
-}
-
-/** The failure notices to send, deduplicated because several failed requests may share one. */
-function failureNotices(snapshot: Snapshot, results: readonly (Notification | undefined)[]): readonly Planned[] {
-  const notices = results.flatMap((row) => (row && isUndelivered(row) ? (snapshot.failureNoticeFor?.(row) ?? []) : []));
-  return [...new Map(notices.map((each) => [notificationKey(snapshot.record, each), each])).values()];
 }
 
 type KeyOf = (request: Planned) => string;

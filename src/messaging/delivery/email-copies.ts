@@ -24,12 +24,13 @@ export async function missingEmailCopies(
 export const needsCopy = ({ route, progress: { status }, hidden, unanswered }: Notification): boolean =>
   route === 'both' && (status === 'sent' || status === 'updated') && !hidden && !unanswered;
 
-const copyOf = ({ kind, step, recipient, round, topic, isKept }: Planned): Planned => ({
+const copyOf = ({ kind, step, recipient, round, topic, isKept, failure }: Planned): Planned => ({
   kind,
   step,
   recipient,
   round,
   topic,
   isKept,
+  failure,
   isCopy: true,
 });

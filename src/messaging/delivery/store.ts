@@ -9,7 +9,15 @@ import { readOrThrow } from '../../base/shared/parse';
 import { NEVER } from '../../base/time/instant';
 import { SUBJECT_KINDS } from '../../site/subjects/core/model';
 import { ROUTES } from '../core/mechanism';
-import { isInOutbox, KINDS, type Notification, OPERATIONS, type Planned, type Status } from '../core/model';
+import {
+  awaitsReport,
+  isInOutbox,
+  KINDS,
+  type Notification,
+  OPERATIONS,
+  type Planned,
+  type Status,
+} from '../core/model';
 import type { Group } from '../core/notifier';
 import { nextDueAt } from '../core/progress';
 import { IN_OUTBOX } from './due';
@@ -76,6 +84,16 @@ const data = z.object({
     z.object({ status: z.enum(['suppressed', 'dead']), reason, fallback: z.optional(reason) }),
   ]),
   explanation: z.optional(z.string()),
+  failure: optionalLazy(() =>
+    z.object({
+      round: z.number(),
+      recipient: z.optional(z.pipe(z.string(), z.transform(toPersonId))),
+      reason,
+      fallback: z.optional(reason),
+      explanation: z.optional(z.string()),
+    }),
+  ),
+  reported: optionalLazy(() => z.object({ at: z.number(), asks: z.boolean(), held: z.optional(accounts) })),
   attempts: z.number(),
   retryAt: z.number(),
   waitsFor: z.optional(reason),
@@ -244,10 +262,15 @@ export function toWrite(notification: Notification): EntityWrite {
       recipient: (rest.kind === 'webhook' ? rest.topic : rest.recipient) ?? 'nobody',
       inbox: listOf(notification),
       step: `${record}#${rest.step}`,
-      dueAt: isInOutbox(notification) ? IN_OUTBOX : (nextDueAt(notification) ?? NEVER),
+      dueAt: dueAtOf(notification),
       data: { v: 1, ...rest, kind: toStoredKind(rest.kind), approvalId: record, astray: misdelivered },
     },
   };
+}
+
+function dueAtOf(each: Notification): number {
+  if (isInOutbox(each)) return IN_OUTBOX;
+  return awaitsReport(each) ? each.createdAt : (nextDueAt(each) ?? NEVER);
 }
 
 function listOf(each: Notification): string {

@@ -222,6 +222,7 @@ export function givenBridge(setting: Setting = {}) {
     changesAsked: async () => undefined,
   });
   const clicks = createApprovalClicks({
+    retryAction: () => Promise.reject(new Error('no action has failed')),
     clock,
     approvals: {
       async load(id) {

@@ -246,7 +246,7 @@ describe('the lists of notifications', () => {
     expect([requestOf(0, BEN), requestOf(1, ADA)]).toEqual([undefined, undefined]);
   });
 
-  it('contain due attempts and expired claims', async () => {
+  it('contain due attempts, expired claims and unreported failures', async () => {
     const keyOf = (n: number) => `apr-1:${String(n).repeat(24)}`;
     const { store, rows } = given();
     const all: Partial<Notification>[] = [
@@ -255,7 +255,8 @@ describe('the lists of notifications', () => {
       { key: keyOf(2), claim: { doing: 'post', until: START } },
       { key: keyOf(3), claim: { doing: 'post', until: START + 1 } },
       { key: keyOf(4), progress: { status: 'sent' }, shown: 2, retryAt: 0 },
-      { key: keyOf(5), progress: { status: 'dead', reason: 'no-email' }, retryAt: 0 },
+      { key: keyOf(5), progress: { status: 'dead', reason: 'no-email' }, reported: { at: START, asks: true } },
+      { key: keyOf(6), progress: { status: 'dead', reason: 'no-email' }, retryAt: 0 },
     ];
     for (const each of all) await rows.create(notification(each));
 
@@ -264,6 +265,7 @@ describe('the lists of notifications', () => {
     expect(due.rows).toEqual([
       { key: keyOf(0), record: 'apr-1' },
       { key: keyOf(2), record: 'apr-1' },
+      { key: keyOf(6), record: 'apr-1' },
     ]);
   });
 

@@ -22,9 +22,3 @@ export function accessNoticeFor(
   const round = approvers.length > MAX_NOTICES ? WHOLE_STEP : index + 1;
   return noticeRow('approver-no-access', { step, recipient: requester, round });
 }
-
-/** Tells the requester that this request could not be delivered. */
-export function failureNoticeFor(approval: Approval, request: Planned): Planned | undefined {
-  const notice = accessNoticeFor(approval, request);
-  return notice && noticeRow('not-delivered', notice);
-}

@@ -1,5 +1,7 @@
 import type { AccountId } from '../../../base/shared/brand';
 import { type Part, type Phrase, phrase } from '../../../messaging/templates/phrase';
+import type { Planned } from '../../../messaging/core/model';
+import { failureLines } from '../../../messaging/delivery/failure-text';
 import type { Assignment, AssignmentEvent } from '../../assignment-schema';
 import { spaceKeyOf } from '../../core/assignment';
 import { workCatalog } from '../catalog';
@@ -68,3 +70,8 @@ export function refused(assignment: Assignment, event: AssignmentEvent, reader: 
   const next = assignment.search === undefined ? 'Choose someone else.' : 'Baton started looking for someone else.';
   return say('refused', { to: who === reader ? ['You'] : who, obstacle: problems[because] ?? 'isn’t available', next });
 }
+
+export const notReached = ({ failure }: Planned): WorkContent<never> => ({
+  ...say('not-reached', { to: failure?.recipient }),
+  ...failureLines(failure),
+});

@@ -82,6 +82,7 @@ export const healthTexts = {
     seeFailed: 'See failed messages',
     names: { slack: 'Slack', mail: 'Email service' },
     states: { working: 'Working', unsure: 'Last attempt failed', down: 'Not working', 'not-set-up': 'Not connected' },
+    unreached: (count: number): string => plural(count, '# person not reached', '# people not reached'),
     since: (outage: string, time: string): string => `${outage} since ${time}`,
     emailed: (count: number): string =>
       plural(count, '# message went by email since then.', '# messages went by email since then.'),

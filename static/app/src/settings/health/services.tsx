@@ -18,9 +18,13 @@ const OUTAGE_MARGIN_MS = 30_000;
 export const Services = ({ services }: { services: readonly ServiceView[] }): ReactElement => (
   <section className={`card ${styles.services}`}>
     <h2>{texts.title}</h2>
-    {services.map(({ service, state }) => (
+    {services.map(({ service, state, unreached }) => (
       <p key={service}>
-        {texts.names[service]} <Status tone={TONES[state]} label={texts.states[state]} />
+        {texts.names[service]}{' '}
+        <Status
+          tone={TONES[state]}
+          label={unreached === undefined ? texts.states[state] : texts.unreached(unreached)}
+        />
       </p>
     ))}
   </section>

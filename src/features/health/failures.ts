@@ -1,0 +1,151 @@
+import * as z from 'zod/mini';
+import { defineDocument } from '../../base/ledger/define-document';
+import { pagesOf } from '../../base/ledger/paging';
+import type { Ports } from '../../base/ports';
+import type { AccountId } from '../../base/shared/brand';
+import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
+import { describeError } from '../../base/shared/errors';
+import { list, plural } from '../../base/shared/format';
+import { shortNameOf } from '../../messaging/blocks/elements';
+import { detailsOf, isMissed } from '../../messaging/core/failure';
+import type { Notification } from '../../messaging/core/model';
+import type { Notifier } from '../../messaging/core/notifier';
+import type { Alert } from '../../messaging/delivery/alerts';
+import { causeText } from '../../messaging/delivery/failure-text';
+import type { NotificationStore } from '../../messaging/delivery/store';
+import type { SubjectAccess } from '../../site/subjects/access';
+
+type Deps = Pick<Ports, 'store' | 'clock' | 'log'> & {
+  rows: Pick<NotificationStore, 'parse' | 'loadAll' | 'replace'>;
+  access: Pick<SubjectAccess, 'accessOf'>;
+  loadSnapshot: Notifier['snapshot'];
+};
+
+/** Returns false if no route can reach the person. */
+export type SendAlert = (to: AccountId, alert: Alert) => Promise<boolean>;
+
+export type Failures = {
+  /** The rows that failed recently, newest first. */
+  recent(maxPages?: number): Promise<readonly Notification[]>;
+  /** Sends each person one message about the failures that got no notice of their own. */
+  sendBundles(failed: readonly Notification[], send: SendAlert): Promise<void>;
+  /** Sends the contacts the failures since the last summary, at most once a day. */
+  sendSummary(
+    failed: readonly Notification[],
+    contacts: () => Promise<readonly AccountId[]>,
+    send: SendAlert,
+  ): Promise<void>;
+};
+
+const RECENT_MS = 7 * DAY_MS;
+const MAX_PAGES = 20;
+const MAX_NAMED = 10;
+const MAX_CAUSES = 3;
+/** Newer failures are left for the next summary, because the index may not list them all yet. */
+const LAG_MS = MINUTE_MS;
+
+/** `until` is the end of the period that the last summary covered. */
+const lastSummary = defineDocument({
+  entity: 'lease',
+  key: 'failure-summary',
+  schema: z.object({ v: z.literal(1), until: z.number() }),
+  initial: { v: 1, until: 0 },
+});
+
+/** Finds failures in the stored notifications, so that an outage doesn't make every delivery write to one row. */
+export function createFailures({ store, clock, log, rows, access, loadSnapshot }: Deps): Failures {
+  async function withStatus(status: 'dead' | 'pending', maxPages: number): Promise<readonly Notification[]> {
+    const range = { from: clock.now() - RECENT_MS, to: clock.now() };
+    const query = { entity: 'notification', index: 'by-status', partition: [status], range, descending: true } as const;
+    const found: Notification[][] = [];
+    for await (const page of pagesOf(store, query)) {
+      if (found.push(page.map(({ key, value }) => rows.parse(key, value))) >= maxPages) break;
+    }
+    return found.flat();
+  }
+
+  async function namesFor(reader: AccountId, records: readonly string[]): Promise<readonly string[]> {
+    const names = new Set<string>();
+    for (const record of records.slice(0, MAX_NAMED)) {
+      const subject = (await loadSnapshot(record))?.subject;
+      if (subject !== undefined && (await access.accessOf(subject, reader)) === 'yes') names.add(shortNameOf(subject));
+    }
+    return [...names];
+  }
+
+  async function sendBundle(reader: AccountId, listed: readonly Notification[], send: SendAlert): Promise<void> {
+    // The index can lag, so only the row itself says whether the reader is still waiting.
+    const loaded = await rows.loadAll(listed.map(({ key }) => key));
+    const held = loaded.filter(({ reported }) => reported?.held?.includes(reader));
+    if (held.length === 0) return;
+    const records = [...new Set(held.map(({ record }) => record))];
+    const names = await namesFor(reader, records);
+    const about =
+      names.length === 0 ? '' : ` This affects ${list(records.length > names.length ? [...names, 'more'] : names)}.`;
+    const text = `More has failed since Baton’s last notice: ${countsOf(held)}.${about} ${causesOf(held)} Contact the people or make the changes yourself, and ask an admin to check Health in Baton’s settings.`;
+    if (!(await send(reader, { key: 'failure-bundle', subject: 'Baton: more didn’t go through', text }))) return;
+    for (const { reported, ...row } of held) {
+      await rows.replace({
+        ...row,
+        reported: reported && { ...reported, held: reported.held?.filter((each) => each !== reader) },
+      });
+    }
+  }
+
+  return {
+    recent: async (maxPages = MAX_PAGES) =>
+      (await Promise.all([withStatus('dead', maxPages), withStatus('pending', maxPages)])).flat().filter(isMissed),
+
+    async sendSummary(failed, contacts, send) {
+      if (failed.length === 0) return;
+      const until = clock.now() - LAG_MS;
+      const { version, data } = await lastSummary.load(store);
+      const news = failed.filter(({ reported }) => reported && data.until < reported.at && reported.at <= until);
+      if (news.length === 0 || until - data.until < DAY_MS) return;
+      // Stored after sending, because a repeated summary is better than none.
+      const arrived = await Promise.all((await contacts()).map((to) => send(to, summaryOf(news))));
+      if (arrived.includes(true)) await lastSummary.save(store, { version, data: { v: 1, until } });
+    },
+
+    async sendBundles(failed, send) {
+      for (const reader of new Set(failed.flatMap(({ reported }) => reported?.held ?? []))) {
+        const theirs = failed.filter(({ reported }) => reported?.held?.includes(reader));
+        await sendBundle(reader, theirs, send).catch((error: unknown) =>
+          log.warn('alert-not-sent', describeError(error)),
+        );
+      }
+    },
+  };
+}
+
+/** The contacts' daily summary. It names no subject, because a contact may not be allowed to open it. */
+function summaryOf(failed: readonly Notification[]): Alert {
+  const unaware = failed.some(({ failure }) => failure !== undefined)
+    ? ' Baton couldn’t warn every requester or lead either.'
+    : '';
+  return {
+    key: 'failure-summary',
+    subject: 'Baton: daily summary of failures',
+    text: `Baton’s daily summary of failures: ${countsOf(failed)}.${unaware} ${causesOf(failed)} To see each one, open History in Baton’s settings and choose Failed.`,
+  };
+}
+
+function countsOf(failed: readonly Notification[]): string {
+  const messages = failed.filter(({ recipient }) => recipient !== undefined).length;
+  const changes = failed.length - messages;
+  return list([
+    ...(messages === 0 ? [] : [plural(messages, '# message didn’t arrive', '# messages didn’t arrive')]),
+    ...(changes === 0
+      ? []
+      : [
+          plural(
+            changes,
+            '# change to a work item or page wasn’t made',
+            '# changes to work items or pages weren’t made',
+          ),
+        ]),
+  ]);
+}
+
+const causesOf = (failed: readonly Notification[]): string =>
+  `Why: ${[...new Set(failed.map((row) => causeText(detailsOf(row))))].slice(0, MAX_CAUSES).join(' ')}`;

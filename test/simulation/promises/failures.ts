@@ -1,0 +1,76 @@
+import { accountOf, emailOf, handleOf } from '../cast';
+import type { Day } from '../day-log';
+import type { StoredRow } from '../records';
+import { messagesIn, workMessagesIn } from '../slack-message';
+import { type Evidence, isMailed, postsOf } from './evidence';
+import { isUnsure } from './notices';
+
+const WARNING = /Request not delivered|Assignee not reached|Access needed/;
+const SUMMARY = /daily summary of failures/;
+/** Two hourly runs, because the first may come right after the failure. */
+const SUMMARY_WITHIN_MS = 2 * 3_600_000;
+
+/** The requests of people who have to act, and whom nothing has reached. */
+const unaskedIn = ({ records }: Evidence): readonly StoredRow[] =>
+  records.rows.filter(
+    (row) =>
+      row.kind === 'approval-request' &&
+      row.status === 'dead' &&
+      row.asks &&
+      postsOf(row) === 0 &&
+      row.topic !== 'slack-copy',
+  );
+
+/** No one who has to act is left unasked without the requester or the lead being told. */
+export const unaskedPromises = (evidence: Evidence): string[] =>
+  unaskedIn(evidence).flatMap((row) => {
+    const responsible = responsibleFor(row, evidence).filter((each) => each !== row.recipient);
+    return responsible.length === 0 || responsible.some((each) => isWarned(each, row, evidence))
+      ? []
+      : [`failures: ${handleOf(row.recipient ?? '')} wasn’t reached by ${row.key}, and no one was told`];
+  });
+
+/** Failures that no one else could be told about, including failed warnings, reach the contacts. */
+export function summaryPromises({ records, day }: Evidence): string[] {
+  const owed = records.rows.filter(
+    ({ status, reported, isCopy, topic }) =>
+      status === 'dead' &&
+      !isCopy &&
+      topic !== 'slack-copy' &&
+      reported &&
+      reported.at < day.stage.now() - SUMMARY_WITHIN_MS,
+  );
+  return owed.length === 0 || summariesIn(day) > 0 ? [] : [`failures: the contacts never heard of ${owed[0]?.key}`];
+}
+
+export const summariesIn = (day: Day): number => received(day).filter(({ text }) => SUMMARY.test(text)).length;
+
+/** A delegate who wasn't reached holds up nothing, because the approver is asked too. */
+function responsibleFor({ approvalId, step, recipient }: StoredRow, { cases, day }: Evidence): readonly string[] {
+  const approval = cases.find(({ kept }) => kept.key === approvalId)?.kept.approval;
+  if (approval !== undefined) {
+    const isApprover = approval.steps[step]?.approvers.some(({ id, decision }) => id === recipient && !decision);
+    return isApprover ? [approval.requester] : [];
+  }
+  const leads = day.routing.pools.map(({ lead }) => accountOf(lead));
+  return leads.includes(recipient ?? '') ? [] : leads;
+}
+
+/** A warning counts if it arrived, may have arrived, waits for the hourly bundle, or has failed and goes to the contacts. */
+function isWarned(account: string, failed: StoredRow, { records, day }: Evidence): boolean {
+  if (failed.reported?.held?.includes(account)) return true;
+  const handle = handleOf(account);
+  const hasArrived = received(day).some(({ to, text }) => [handle, emailOf(handle)].includes(to) && WARNING.test(text));
+  return records.rows
+    .filter(({ approvalId, recipient }) => approvalId === failed.approvalId && recipient === account)
+    .filter(({ topic = '' }) => ['not-delivered', 'approver-no-access', 'not-reached'].includes(topic))
+    .some((row) => row.status === 'dead' || isUnsure(row) || isMailed(row) || (postsOf(row) > 0 && hasArrived));
+}
+
+function received({ stage: { sandbox } }: Day): readonly { to: string; text: string }[] {
+  const posts = [...messagesIn(sandbox), ...workMessagesIn(sandbox)];
+  return [
+    ...posts.flatMap((seen) => seen.versions().map(({ text }) => ({ to: seen.handle, text }))),
+    ...sandbox.mail.all().map(({ to, subject }) => ({ to: to.address ?? '', text: subject })),
+  ];
+}
