@@ -168,6 +168,7 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'notifications/get': true,
   'notifications/preview-replay': true,
   'notifications/replay': true,
+  'notifications/resolve': true,
   'notifications/preview-slack': true,
   'notifications/send-to-slack': true,
   'settings/changes': true,

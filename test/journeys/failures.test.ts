@@ -141,3 +141,32 @@ it.each([
     expect.stringMatching(new RegExp(`${about}.*couldn’t reach Ana.*Jira doesn’t allow`, 's')),
   ]);
 });
+
+describe('an email that Jira answers with 503', () => {
+  async function unconfirmed(): Promise<string> {
+    await story.define('Go', [step(['dev'])]);
+    refuse(NOTIFY, 503, 1);
+    await story.start('Go');
+    const [{ key = '' } = {}] = await story.history('dead');
+    expect(accepted(await story.admin('notifications/get', { key })).isUnconfirmed).toBe(true);
+    return key;
+  }
+
+  it('can be sent anyway, once', async () => {
+    const choice = { key: await unconfirmed(), choice: 'send' };
+
+    accepted(await story.admin('notifications/resolve', choice));
+    await story.settle(1);
+
+    expect(story.mailsTo('dev')).toHaveLength(1);
+    expect(await story.admin('notifications/resolve', choice)).toMatchObject({ ok: false });
+  });
+
+  it('can be dismissed, which clears Health', async () => {
+    accepted(await story.admin('notifications/resolve', { key: await unconfirmed(), choice: 'dismiss' }));
+    await story.settle(1);
+
+    expect(story.mailsTo('dev')).toEqual([]);
+    expect(accepted(await story.admin('health/services'))[0]).toMatchObject({ state: 'working' });
+  });
+});

@@ -217,3 +217,50 @@ it('stores Slack tokens and secrets only in the secret store', async () => {
   expect(rows).toContainEqual({ key: 'slack', value: '(secret)' });
   expect(JSON.stringify(rows)).not.toMatch(new RegExp(`xox[a-z]-|${clientSecret}|${signingSecret}`));
 });
+
+it('names the disconnected workspace as the reason for an email', async () => {
+  const story = await openRetail();
+  await story.define('Go', [step(['ben'])]);
+  story.sandbox.clock.advance(60_000);
+  story.sandbox.slack.revoke(TEAM);
+  await story.settle(2);
+
+  await story.start('Go');
+
+  expect(await story.history('fallen-back')).toMatchObject([
+    { reason: expect.stringContaining('disconnected from Lighthouse') },
+  ]);
+});
+
+it('warns as soon as Slack refuses a post because the channel is archived', async () => {
+  const story = await openStory();
+  accepted(await story.admin('slack/set-channel', { teamId: TEAM, channel: RELEASES }));
+  await story.define('Go', [step(['ben'], { delivery: { mode: 'channel' } })]);
+  await story.settle(2);
+  story.sandbox.faults.add([
+    { at: 'slack:chat.postMessage', kind: 'slack-error', error: 'is_archived' },
+    { at: 'slack:conversations.info', kind: 'slack-error', error: 'is_archived', times: 9 },
+  ]);
+
+  await story.start('Go');
+
+  expect(accepted(await story.admin('slack/get')).warnings).toMatchObject([
+    { text: expect.stringContaining('can’t post in #releases') },
+  ]);
+});
+
+it('shows a new workspace as not checked until Slack confirms its token', async () => {
+  const story = await openStory();
+  await saveApp(story);
+  const { url, attempt, token } = accepted(await story.admin('slack/begin'));
+  const back = story.sandbox.slack.authorize(url, { team: RETAIL, user: 'U0ADA0002', allow: true });
+  await story.sandbox.webTrigger(back, { method: 'GET' });
+  story.sandbox.faults.add([{ at: 'slack:auth.test', kind: 'server-error' }]);
+  const isUnchecked = async () => accepted(await story.admin('slack/get')).connections[1]?.isUnchecked;
+
+  accepted(await story.admin('slack/claim', { attempt, token }));
+  expect(await isUnchecked()).toBe(true);
+
+  await story.hours(25);
+  expect(await isUnchecked()).toBeUndefined();
+});

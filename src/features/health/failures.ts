@@ -94,7 +94,9 @@ export function createFailures({ store, clock, log, rows, access, loadSnapshot }
 
   return {
     recent: async (maxPages = MAX_PAGES) =>
-      (await Promise.all([withStatus('dead', maxPages), withStatus('pending', maxPages)])).flat().filter(isMissed),
+      (await Promise.all([withStatus('dead', maxPages), withStatus('pending', maxPages)]))
+        .flat()
+        .filter((row) => isMissed(row) && !row.isDismissed),
 
     async sendSummary(failed, contacts, send) {
       if (failed.length === 0) return;

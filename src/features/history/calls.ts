@@ -21,12 +21,14 @@ import type {
 } from './contract';
 import { type Filter, filterInput, toRowFilter } from './filter';
 import type { Replay } from './replay';
+import { CHOICES, type Resolve } from './unconfirmed';
 import { type ReasonTexts, toNotificationView, withExplanation } from './view';
 
 type Deps = {
   rows: Pick<NotificationStore, 'list'>;
   search: (search: Search) => Promise<SearchResult>;
   replay: Replay;
+  resolve: Resolve;
   digestNoteOn: (account: AccountId) => Promise<string>;
   engine: EngineHistory;
   names: ViewerNames;
@@ -128,6 +130,7 @@ export function createHistoryCalls(deps: Deps) {
       ...view,
       obstacle: obstacle && OBSTACLES[obstacle],
       canResend: obstacle === undefined,
+      isUnconfirmed: obstacle === 'may-have-arrived' && !row.isDismissed,
       advice: adviceFor(row),
       firstReason: progress.status === 'dead' && progress.fallback ? words.reason(progress.fallback) : undefined,
       sent: sent && { at: sent.at, ...(await toTranscriptView(sent, view)) },
@@ -200,6 +203,16 @@ export function createHistoryCalls(deps: Deps) {
           ...(await detailOf(checked.row, view, checked.obstacle)),
           canSendToSlack: checked.canSendToSlack,
         });
+      },
+    }),
+
+    /** Sends or dismisses a message that may have arrived. */
+    'notifications/resolve': call({
+      access: 'admin',
+      input: z.object({ key, choice: z.enum(CHOICES) }),
+      async run({ key, choice }, { accountId }): Promise<Answer<{ queued: number }>> {
+        const refusal = await deps.resolve(key, choice, accountId);
+        return refusal === undefined ? answered({ queued: choice === 'send' ? 1 : 0 }) : refused(refusal);
       },
     }),
 

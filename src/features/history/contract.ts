@@ -13,6 +13,8 @@ export type NotificationView = {
   status: NotificationStatus;
   /** A readable explanation of why the notification wasn't delivered the usual way. */
   reason?: string;
+  /** An admin has marked the failure as handled. */
+  isDismissed?: boolean;
   attempts: number;
   /** Missing for channel messages and for changes to the subject. */
   recipient?: string;
@@ -80,6 +82,8 @@ export type TranscriptView = { text?: readonly (string | { person: string })[]; 
 
 export type NotificationDetail = CheckedRow & {
   canResend: boolean;
+  /** The message may have arrived, so an admin can send it anyway or dismiss it. */
+  isUnconfirmed?: boolean;
   /** True for an open request or offer that went by email during an outage. */
   canSendToSlack: boolean;
   advice?: string;

@@ -9,6 +9,7 @@ import { createHistoryCalls } from './calls';
 import type { EngineWithTrail } from './engine';
 import { REASONS } from './reasons';
 import { createReplay } from './replay';
+import { createResolve } from './unconfirmed';
 
 /** Creates the calls for the notification history, which covers all record types. */
 export async function openHistoryCalls(services: Services, engines: readonly EngineWithTrail[]) {
@@ -32,13 +33,15 @@ export async function openHistoryCalls(services: Services, engines: readonly Eng
     productOf: (row) => byPrefix(types, row.record)?.productOf?.(row) ?? 'jira',
   };
 
+  const loadSnapshot = async (record: string) => (await services.delivery()).loadSnapshot(record);
   return createHistoryCalls({
     rows: services.rows,
     search: (search) => searchRows(services, search),
     replay: createReplay({
       ...services,
-      loadSnapshot: async (record) => (await services.delivery()).loadSnapshot(record),
+      loadSnapshot,
     }),
+    resolve: createResolve({ ...services, loadSnapshot }),
     digestNoteOn: async (account) => digestNote(await createPreferences(services).load(account)),
     engine,
     names,

@@ -42,6 +42,7 @@ export function toNotificationView(
     surface: surfaceOf(row),
     status: statusOf(row),
     reason: about.reason === undefined ? withSlackNote(row, ownReason) : words.reason(about.reason),
+    isDismissed: row.isDismissed,
     attempts: row.attempts,
     recipient: row.recipient,
     channel: row.slack?.channel?.name,

@@ -35,6 +35,8 @@ export type ConnectionView = {
   /** The account that connected the workspace. Missing for old connections. */
   installedBy?: string;
   state: 'healthy' | 'revoked' | 'uninstalled' | 'broken';
+  /** Slack didn't answer when Baton checked the token. Baton uses it anyway. */
+  isUnchecked?: boolean;
   defaultChannel?: { id: string; name: string };
 };
 

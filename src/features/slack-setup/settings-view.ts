@@ -38,7 +38,7 @@ export function toSlackView(
       .filter(({ validUntil }) => validUntil === undefined || at < validUntil)
       .map(({ since, validUntil }) => ({ since, isOld: isOld(since, at), validUntil })),
     connections: connections.map(
-      ({ team, teamName, name, isDefault, installedAt, installedBy, state, defaultChannel }) => ({
+      ({ team, teamName, name, isDefault, installedAt, installedBy, state, isUnchecked, defaultChannel }) => ({
         teamId: team,
         teamName,
         name,
@@ -46,6 +46,7 @@ export function toSlackView(
         installedAt,
         installedBy,
         state: state.status,
+        isUnchecked: state.status === 'healthy' ? isUnchecked : undefined,
         defaultChannel,
       }),
     ),

@@ -1,7 +1,7 @@
 import { createAudit } from '../../base/ledger/audit';
 import type { Ports } from '../../base/ports';
 import type { AccountId, SlackTeamId } from '../../base/shared/brand';
-import { MAX_DELAY_SECONDS } from '../../base/shared/durations';
+import { MAX_DELAY_SECONDS, MINUTE_MS } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';
 import { inChunks, inParallel } from '../../base/shared/parallel';
 import { ok } from '../../base/shared/result';
@@ -60,6 +60,15 @@ export function createWorkspaceMaintenance(deps: Deps) {
 
   const checkChannels = createChannelCheck({ log, connections, clientOf: plainClientOf, channelsOf });
 
+  /** An archived channel gets its warning right away. A burst of refused posts causes one check a minute. */
+  async function checkRefusal(connection: Connection, code: string): Promise<void> {
+    if (code !== 'is_archived') return health.checkRefusal(connection, code);
+    const key = `channels-checked:${connection.team}:${Math.floor(clock.now() / MINUTE_MS)}`;
+    if ((await store.getMany([{ key }])).has(key)) return;
+    await store.setMany([{ key, value: true }], MINUTE_MS / 1_000);
+    await checkChannels(connection.team);
+  }
+
   /** Called after every authorization. Must not throw, because the workspace is already connected. */
   async function connected(team: SlackTeamId): Promise<void> {
     await health.checkNew(team);
@@ -108,6 +117,7 @@ export function createWorkspaceMaintenance(deps: Deps) {
   }
 
   async function daily(): Promise<void> {
+    await health.checkUnchecked();
     await health.notifyAll();
     await forEachWorkspace(checkChannels);
   }
@@ -134,7 +144,17 @@ export function createWorkspaceMaintenance(deps: Deps) {
     }
   }
 
-  return { ...health, connected, contacts, channelsOf, checkChannels, daily, repairMessages, handleEvent };
+  return {
+    ...health,
+    checkRefusal,
+    connected,
+    contacts,
+    channelsOf,
+    checkChannels,
+    daily,
+    repairMessages,
+    handleEvent,
+  };
 }
 
 export type WorkspaceMaintenance = ReturnType<typeof createWorkspaceMaintenance>;

@@ -19,6 +19,8 @@ export type Delivery = {
 export type Site = {
   readonly mode: DeliveryMode;
   readonly mechanism?: MechanismPolicy;
+  /** The names of the workspaces that have to be authorized again. */
+  readonly disconnected?: readonly string[];
   /** The usable workspaces, with the default one first. */
   readonly workspaces: readonly {
     readonly team: SlackTeamId;

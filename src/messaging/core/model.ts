@@ -200,6 +200,8 @@ export type Notification = Planned & {
   readonly unanswered?: true;
   /** Set from when an admin sends an emailed request to Slack until that post ends. The row stays `fallen-back`. */
   readonly isOwedInSlack?: true;
+  /** An admin has marked the failure as handled, so Health no longer counts it. */
+  readonly isDismissed?: true;
   readonly replayed?: { readonly at: Instant; readonly by: string };
 };
 

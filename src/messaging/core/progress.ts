@@ -157,6 +157,7 @@ export const markClaimed = (row: Notification, doing: Operation, at: Instant): N
   waitsFor: undefined,
   explanation: undefined,
   reported: undefined,
+  isDismissed: undefined,
   attempts: row.attempts + 1,
 });
 

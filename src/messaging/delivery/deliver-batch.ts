@@ -29,6 +29,7 @@ import {
   withThread,
 } from '../core/channel';
 import { preferredWorkspace, type Site } from '../core/delivery';
+import { blameDisconnected } from '../core/disconnected';
 import { type Mechanism, routeFor } from '../core/mechanism';
 import type { Audience, ChannelMessage, Notification, Operation, Planned } from '../core/model';
 import type { Snapshot } from '../core/notifier';
@@ -323,7 +324,7 @@ function createAddresser(
   if (each.kind === 'channel-outcome') return (row) => withThread(row, existing(parentRequestOf(each)));
 
   const [account] = accountsIn([each.recipient]);
-  const person = account === undefined ? undefined : peopleFor(each).get(account);
+  const person = account === undefined ? undefined : blameDisconnected(peopleFor(each).get(account), site.disconnected);
   const group = snapshot.groupOf(each.step);
   const request = group && channelRequest(group, each.step);
   const stored = request && existing(request);

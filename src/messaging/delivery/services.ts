@@ -51,7 +51,8 @@ export function createDeliveryServices(
       isUnconfirmed: (id: string) => !mayReadTitles(each, id),
       isInShadow: (id: string) => isInShadow(each, id),
     }));
-    return { mode: settings.delivery, mechanism, workspaces };
+    const disconnected = all.filter((each) => !isUsable(each)).map(({ name }) => name);
+    return { mode: settings.delivery, mechanism, disconnected, workspaces };
   }
 
   const email = createEmailSurface({ jira, mail, subjects });

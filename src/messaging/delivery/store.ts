@@ -123,6 +123,7 @@ const data = z.object({
   revealedAt: z.optional(z.number()),
   unanswered: z.optional(z.literal(true)),
   isOwedInSlack: z.optional(z.literal(true)),
+  isDismissed: z.optional(z.literal(true)),
   replayed: z.optional(z.object({ at: z.number(), by: z.string() })),
 });
 const row = z.object({ version: z.number(), createdAt: z.number(), data });

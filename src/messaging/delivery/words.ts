@@ -1,3 +1,4 @@
+import { disconnectedText } from '../core/disconnected';
 import type { Reason } from '../core/model';
 import { mailRefusalText } from './mail-refusals';
 
@@ -88,6 +89,6 @@ const REASON_TEXTS: Record<string, string> = {
 export const createReasonText =
   (remedyFor: (code: string) => string | undefined) =>
   (reason: Reason): string => {
-    const remedy = REASON_TEXTS[reason] ?? mailRefusalText(reason) ?? remedyFor(reason);
+    const remedy = REASON_TEXTS[reason] ?? mailRefusalText(reason) ?? disconnectedText(reason) ?? remedyFor(reason);
     return remedy === undefined ? `It was refused: ${reason}.` : remedy;
   };

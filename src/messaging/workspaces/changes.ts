@@ -81,6 +81,7 @@ export function changeWorkspace(
       | 'confirmedChannels'
       | 'titleChannels'
       | 'lastToldAt'
+      | 'isUnchecked'
     >
   >,
 ): ChangeResult {
@@ -182,7 +183,13 @@ export function noteWorking(secrets: SlackSecrets, { team, token, scopes }: Work
   const present = secrets.connections.find((each) => each.team === team && each.botToken === token);
   if (present === undefined) return secrets;
   const known = scopes.length > 0 ? scopes : present.scopes;
-  const working: Connection = { ...present, scopes: known, state: { status: 'healthy' }, lastToldAt: undefined };
+  const working: Connection = {
+    ...present,
+    scopes: known,
+    state: { status: 'healthy' },
+    lastToldAt: undefined,
+    isUnchecked: undefined,
+  };
   return { ...secrets, connections: secrets.connections.map((each) => (each === present ? working : each)) };
 }
 

@@ -82,9 +82,24 @@ export function createConnectionHealth({ clock, log, connections, clientOf, cont
     try {
       const code = await refusalOf(connection);
       if (code !== undefined) await mark(connection, { status: 'broken', code, since: clock.now() });
+      else if (connection.isUnchecked) await noteUnchecked(team, undefined);
     } catch (error) {
       log.warn('slack-connection-not-looked-at', { team, ...describeError(error) });
+      await noteUnchecked(team, true);
     }
+  }
+
+  /** Must not throw, because the workspace is connected either way. */
+  async function noteUnchecked(team: SlackTeamId, isUnchecked: true | undefined): Promise<void> {
+    try {
+      await connections.change((present) => changeWorkspace(present, team, { isUnchecked }));
+    } catch (error) {
+      log.warn('slack-connection-not-marked', { team, ...describeError(error) });
+    }
+  }
+
+  async function checkUnchecked(): Promise<void> {
+    for (const { team, isUnchecked } of (await connections.all()).connections) if (isUnchecked) await checkNew(team);
   }
 
   async function mark({ team, botToken: token }: Connection, state: LostState): Promise<void> {
@@ -139,7 +154,7 @@ export function createConnectionHealth({ clock, log, connections, clientOf, cont
     for (const each of all) await notifyContacts(each);
   }
 
-  return { handleLoss, checkRefusal, checkNew, notifyAll };
+  return { handleLoss, checkRefusal, checkNew, checkUnchecked, notifyAll };
 }
 
 const isNotificationDue = (connection: Connection, at: Instant): boolean =>

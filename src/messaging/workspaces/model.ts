@@ -56,6 +56,8 @@ const connection = z.object({
   /** Maps the former ID of a channel to its current one, for channels whose ID Slack has changed. */
   movedChannels: z.optional(z.record(z.string(), z.string())),
   state,
+  /** Set if Slack didn't answer the check of a new token. */
+  isUnchecked: z.optional(z.literal(true)),
   /** When the contacts were last alerted that this connection doesn't work. */
   lastToldAt: z.optional(z.number()),
 });

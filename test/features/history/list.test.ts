@@ -16,6 +16,7 @@ function given(
 ) {
   const queries: unknown[] = [];
   const calls = createHistoryCalls({
+    resolve: async () => undefined,
     rows: {
       async list(query) {
         queries.push(query);

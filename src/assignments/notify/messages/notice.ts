@@ -1,7 +1,7 @@
 import type { AccountId } from '../../../base/shared/brand';
-import { type Part, type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Planned } from '../../../messaging/core/model';
 import { failureLines } from '../../../messaging/delivery/failure-text';
+import { type Part, type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { Assignment, AssignmentEvent } from '../../assignment-schema';
 import { spaceKeyOf } from '../../core/assignment';
 import { workCatalog } from '../catalog';

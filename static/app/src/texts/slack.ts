@@ -76,6 +76,7 @@ export const slackTexts = {
     noneText: 'Until then, requests arrive by email.',
     setUp: 'Set up Slack',
     needsCredentials: 'To connect another one, enter the credentials of your Slack app below.',
+    unchecked: 'Not checked',
     states: { healthy: 'Connected', revoked: 'Access revoked', uninstalled: 'App removed', broken: 'Refused by Slack' },
     isDefault: 'Default',
     inSlack: (name: string) => `Called ${name} in Slack.`,

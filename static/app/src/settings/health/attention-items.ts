@@ -139,7 +139,9 @@ function mailItems(mail: MailView, now: number): AttentionItem[] {
 }
 
 function undeliveredItems(dead: readonly ListedNotification[], now: number): AttentionItem[] {
-  const recent = dead.filter(({ createdAt, recipient }) => recipient !== undefined && now - createdAt < RECENT_MS);
+  const recent = dead.filter(
+    ({ createdAt, recipient, isDismissed }) => recipient !== undefined && !isDismissed && now - createdAt < RECENT_MS,
+  );
   if (recent.length === 0) return [];
   const people = new Set(recent.map(({ recipient }) => recipient)).size;
   const link = { route: 'history/status=dead', label: texts.openFailed };

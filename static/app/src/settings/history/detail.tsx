@@ -2,7 +2,7 @@ import Button from '@atlaskit/button/new';
 import Modal, { ModalBody, ModalFooter, ModalHeader, ModalTitle, ModalTransition } from '@atlaskit/modal-dialog';
 import { type ReactElement, type ReactNode, useState } from 'react';
 import type { NotificationDetail } from '../../../../../src/app/contract';
-import { useAnswer } from '../../api';
+import { useAnswer, useChange } from '../../api';
 import { History } from '../../approval/history';
 import { usePeople } from '../../people/people';
 import { historyTexts } from '../../texts/history';
@@ -40,6 +40,7 @@ export function Detail({ rowKey, showSubject }: Props): ReactElement {
                   {historyTexts.replay.emailed.open}
                 </Button>
               ) : null}
+              {row.isUnconfirmed ? <Unconfirmed rowKey={row.key} /> : null}
               {row.subjectFilter === undefined ? null : (
                 <Button onClick={() => showSubject(row.subjectFilter ?? '')}>{texts.related}</Button>
               )}
@@ -52,6 +53,27 @@ export function Detail({ rowKey, showSubject }: Props): ReactElement {
         </section>
       )}
     </Answered>
+  );
+}
+
+function Unconfirmed({ rowKey: key }: Pick<Props, 'rowKey'>): ReactElement {
+  const resolve = useChange('notifications/resolve', {
+    outdates: ['notifications/search', 'notifications/get', 'notifications/list', 'health/services'],
+  });
+  return (
+    <>
+      <Button
+        appearance="primary"
+        isDisabled={resolve.isPending}
+        onClick={() => resolve.mutate({ key, choice: 'send' })}
+      >
+        {texts.sendAnyway}
+      </Button>
+      <Button isDisabled={resolve.isPending} onClick={() => resolve.mutate({ key, choice: 'dismiss' })}>
+        {texts.dismiss}
+      </Button>
+      <Outcome change={resolve} what={texts.notResolved} />
+    </>
   );
 }
 

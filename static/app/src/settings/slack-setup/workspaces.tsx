@@ -56,7 +56,7 @@ export function Workspaces({ slack: { connections, most, client } }: { slack: Sl
 type WorkspaceProps = { connection: ConnectionView; authorize: (() => void) | false };
 
 function Workspace({ connection, authorize }: WorkspaceProps): ReactElement {
-  const { teamId, name, teamName, installedAt, installedBy, isDefault, state } = connection;
+  const { teamId, name, teamName, installedAt, installedBy, isDefault, state, isUnchecked } = connection;
   const [open, setOpen] = useState<'rename' | 'remove'>();
   const makeDefault = useSlackChange('slack/set-default', texts.madeDefault(name));
   const check = useChange('slack/check', { outdates: ['slack/get'] });
@@ -66,7 +66,11 @@ function Workspace({ connection, authorize }: WorkspaceProps): ReactElement {
     <article className="card" aria-label={name}>
       <div className={styles.line}>
         <h3>{name}</h3>
-        <Lozenge appearance={state === 'healthy' ? 'success' : 'removed'}>{texts.states[state]}</Lozenge>
+        {isUnchecked ? (
+          <Lozenge appearance="moved">{texts.unchecked}</Lozenge>
+        ) : (
+          <Lozenge appearance={state === 'healthy' ? 'success' : 'removed'}>{texts.states[state]}</Lozenge>
+        )}
         {isDefault && <Lozenge>{texts.isDefault}</Lozenge>}
         <p className="subtle">
           {texts.since(formatInstant(installedAt), installedBy && nameOf(installedBy))}{' '}

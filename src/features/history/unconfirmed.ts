@@ -1,0 +1,41 @@
+import type { Ports } from '../../base/ports';
+import type { AccountId } from '../../base/shared/brand';
+import type { Notification } from '../../messaging/core/model';
+import type { Notifier } from '../../messaging/core/notifier';
+import { markReplayed, obstacleToReplay } from '../../messaging/core/replay';
+import type { NotificationStore } from '../../messaging/delivery/store';
+import { toReplayWrite } from './replay-log';
+
+type Deps = Pick<Ports, 'clock' | 'queue' | 'correlation'> & {
+  rows: Pick<NotificationStore, 'load' | 'replace'>;
+  loadSnapshot: Notifier['snapshot'];
+};
+
+export const CHOICES = ['send', 'dismiss'] as const;
+
+/** Applies an admin's choice. Returns the reason if it was refused. */
+export type Resolve = (key: string, choice: (typeof CHOICES)[number], by: AccountId) => Promise<string | undefined>;
+
+const CHANGED = 'This message has changed in the meantime. Check its status.';
+
+/** Lets an admin decide about a message that may have arrived, which Baton never repeats by itself. */
+export function createResolve({ clock, queue, correlation, rows, loadSnapshot }: Deps): Resolve {
+  async function send(row: Notification, by: AccountId): Promise<string | undefined> {
+    const snapshot = await loadSnapshot(row.record);
+    if (snapshot === undefined || snapshot.settledReason(row) !== undefined || snapshot.isStale?.(row)) {
+      return 'The message is no longer needed. Select Dismiss instead.';
+    }
+    const at = clock.now();
+    const entry = toReplayWrite(row, snapshot.subject, { at, actor: by, correlation });
+    if ((await rows.replace(markReplayed(row, by, at), [entry])) === undefined) return CHANGED;
+    await queue.push('delivery', { record: row.record, rows: [row.key] });
+    return undefined;
+  }
+
+  return async function resolve(key, choice, by) {
+    const row = await rows.load(key);
+    if (row === undefined || obstacleToReplay(row, undefined) !== 'may-have-arrived') return CHANGED;
+    if (choice === 'send') return send(row, by);
+    return (await rows.replace({ ...row, isDismissed: true })) === undefined ? CHANGED : undefined;
+  };
+}

@@ -1,0 +1,16 @@
+import { list } from '../../base/shared/format';
+import type { Person } from '../../site/people/core/model';
+import type { Reason } from './model';
+
+const PREFIX = 'disconnected:';
+
+/** A person who is in none of the working workspaces may be in a disconnected one, so the reason names those. */
+export function blameDisconnected(person: Person | undefined, names: readonly string[] = []): Person | undefined {
+  if (names.length === 0 || person?.slack.type !== 'none' || person.slack.reason !== 'no-slack-user') return person;
+  return { ...person, slack: { type: 'none', reason: `${PREFIX}${list(names, { conjunction: 'or' })}` } };
+}
+
+export const disconnectedText = (reason: Reason): string | undefined =>
+  reason.startsWith(PREFIX)
+    ? `Baton was disconnected from ${reason.slice(PREFIX.length)}, and found this person in no other Slack workspace. Connect it again in Baton’s settings, under Slack and email.`
+    : undefined;
