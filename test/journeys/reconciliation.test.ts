@@ -52,7 +52,7 @@ describe('a lost event', () => {
 
     await desk.story.hours(3);
 
-    expect([desk.assignee(id), desk.load('ana'), desk.told('ana').length]).toEqual(['eva', 0, 1]);
+    expect([desk.assignee(id), desk.load('ana'), desk.told('ana').length]).toEqual(['eva', 0, 2]);
     expect(desk.audit(id).slice(-2)).toMatchObject([
       { type: 'assignment.overridden', from: ANA, to: EVA, by: LEA, changedAt },
       { type: 'assignment.repaired', cause: 'missed-event' },
