@@ -50,16 +50,18 @@ it('reads the list of workspaces again only after 30 seconds', async () => {
     await sidebar.getByRole('button', { name }).click();
     await frame.getByRole('heading', { name, level: 1 }).waitFor();
   }
-  await page.clock.setFixedTime(Date.now());
   await open('Slack and email');
-  await expect.poll(() => reads, { timeout: 20_000 }).toBe(1);
+  await frame.getByRole('heading', { level: 2 }).first().waitFor();
 
   await open('History');
+  await frame.getByRole('button', { name: 'Refresh' }).waitFor();
   await open('Slack and email');
+  await frame.getByRole('heading', { name: 'Workspaces' }).waitFor();
   expect(reads).toBe(1);
 
-  await page.clock.setFixedTime(Date.now() + 31_000);
   await open('History');
+  await frame.getByRole('button', { name: 'Refresh' }).waitFor();
+  await page.clock.fastForward(31_000);
   await open('Slack and email');
   await expect.poll(() => reads, { timeout: 20_000 }).toBe(2);
 });

@@ -68,7 +68,9 @@ export function Resend(props: Props): ReactElement {
 function Preview({ which, filter, close }: Props & { close: () => void }): ReactElement {
   const words = textsFor({ which, filter });
   const replay = useReplay(which);
-  const list = usePages([CALLS[which].preview, 'pages', filter], (cursor) => ask(CALLS[which].preview, { ...filter, cursor }));
+  const list = usePages([CALLS[which].preview, 'pages', filter], (cursor) =>
+    ask(CALLS[which].preview, { ...filter, cursor }),
+  );
   const rows = list.data?.pages.flatMap((page) => (page.ok ? page.value.rows : [])) ?? [];
   const missed = rows.filter(({ obstacle }) => obstacle === undefined);
   return (
