@@ -78,11 +78,12 @@ const finished =
       const posted = story.messages(person).length;
       const mailed = story.mailsTo(person).filter(({ subject }) => subject.startsWith('Approval requested')).length;
       const closings = story.mailsTo(person).length - mailed;
-      const isReported = rows.some(
-        ({ recipient, reason, status }) =>
-          status === 'dead' && recipient === PEOPLE[person].accountId && reason === MAYBE_SENT,
+      const unsure = rows.filter(
+        ({ recipient, reason }) => recipient === PEOPLE[person].accountId && reason === MAYBE_SENT,
       );
-      return posted <= 1 && mailed <= 1 && closings <= mailed && (posted + mailed > 0 || isReported);
+      const isReported = unsure.some(({ status }) => status === 'dead');
+      const mayBeMailed = mailed > 0 || unsure.length > 0;
+      return posted <= 1 && mailed <= 1 && closings <= Number(mayBeMailed) && (posted + mailed > 0 || isReported);
     };
     return {
       approvals: approvals.map(({ data, owedSince }) => [approvalRecord.parse(data).approval.status, owedSince]),

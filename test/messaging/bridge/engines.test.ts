@@ -135,9 +135,11 @@ describe('the tasks of all engines', () => {
     const { text, blocks } = renderDigest(content);
     const mail = renderDigestMail(content);
 
-    expect(text).toBe('Waiting for you: 1 approval and 1 errand. Waiting for others: 1 errand that you started.');
+    expect(text).toBe(
+      'Waiting for you: 1 approval and 1 errand. Waiting for others: 1 errand that you started. OPS-1 Open the new bridge: Release. Travel policy: Water the plants. rita counts on you.',
+    );
     expect(textsOf(blocks)).toContain('Waiting for you: 1 approval and 1 errand');
     expect(mail.subject).toBe('Waiting for you: 1 approval and 1 errand');
-    expect(mail.text).toContain('- Travel policy: Water the plants, requested by rita');
+    expect(mail.text).toContain('- Travel policy\n  Water the plants, requested by rita');
   });
 });

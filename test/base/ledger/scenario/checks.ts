@@ -8,7 +8,7 @@ import { isAwaited } from '../../../../src/approvals/notify/planning/settled';
 import type { StoredApproval } from '../../../../src/approvals/store';
 import { auditKey } from '../../../../src/base/ledger/audit';
 import type { Instant } from '../../../../src/base/shared/brand';
-import type { Notification } from '../../../../src/messaging/core/model';
+import { CLOSING_EMAIL, type Notification } from '../../../../src/messaging/core/model';
 import { workItem } from '../../../support/builders';
 import type { Outcome, Scenario } from './scenario';
 
@@ -91,8 +91,12 @@ export function auditOf({ history, stored }: Outcome): Readonly<Record<string, u
 }
 
 /** Whether the fallback email is missing. A message with a lost response needs none once a click has located it. */
-const isUnmailed = ({ progress }: Notification, { mails, found }: { mails: number; found: number }): boolean =>
-  progress.status === 'fallen-back' && mails !== 1 && !(progress.reason === 'answer-not-seen' && found === 1);
+const isUnmailed = ({ progress, topic }: Notification, { mails, found }: { mails: number; found: number }): boolean =>
+  (progress.status === 'sent' && topic === CLOSING_EMAIL && mails !== 1) ||
+  (progress.status === 'fallen-back' && mails !== 1 && !(progress.reason === 'answer-not-seen' && found === 1));
+
+/** A message that could not be updated is replaced by another. A closing email is never posted. */
+const postsOf = ({ topic, lost = [] }: Notification): number => (topic === CLOSING_EMAIL ? 0 : 1 + lost.length);
 
 /** Problems with the messages to one reader. */
 export function messageProblems(row: Notification, { outside, approval }: Outcome): readonly string[] {
@@ -100,10 +104,9 @@ export function messageProblems(row: Notification, { outside, approval }: Outcom
   const mails = outside.mails.filter((each) => each === row.key).length;
   const doubtful = outside.unseen.has(row.key) || 'reason' in row.progress;
   const known = messages.filter(({ at }) => at.posted?.ts === row.slack?.posted?.ts);
-  const { progress, lost = [] } = row;
+  const { progress } = row;
   const updatable = row.kind === 'request' && progress.status !== 'dead';
-  // A message that could not be updated is replaced by another.
-  const expected = 1 + lost.length;
+  const expected = postsOf(row);
   const problems: [boolean, string][] = [
     [progress.status === 'pending' || row.claim !== undefined, 'is not at rest'],
     [messages.length > expected, 'was posted twice'],
