@@ -130,7 +130,9 @@ function mailPromises(handle: string, { rows, cases, day }: WorkEvidence): strin
   const own = rows.filter(({ recipient }) => recipient === accountOf(handle));
   const mails = day.stage.sandbox.mail
     .all()
-    .filter(({ to, subject }) => to.address === emailOf(handle) && ABOUT_WORK.test(subject));
+    .filter(({ to, subject }) => to.address === emailOf(handle) && ABOUT_WORK.test(subject))
+    // The closing email of a reassigned approver has the same subject.
+    .filter(({ text }) => !text.includes('This approval was reassigned'));
   const sure = own.filter((row) => {
     const at = row.sent?.at ?? 0;
     return (
