@@ -18,7 +18,7 @@ it('lets an external approver ask a question, read the answer sent from the pane
   }
   await storyOf(sandbox).start('Supplier contract');
 
-  await followEmail('Approval requested');
+  await followEmail('Lighthouse requests your approval');
   await page.getByText('Ada Brook from Lighthouse needs your approval.').waitFor();
   const version = String(await page.getByRole('definition').last().textContent());
   await tabTo(page.locator('summary'));
