@@ -6,6 +6,7 @@ import { type Evidence, isMailed, postsOf } from './evidence';
 import { isUnsure } from './notices';
 
 const WARNING = /Request not delivered|Assignee not reached|Access needed/;
+const BUNDLE = /More has failed since|more didn’t go through/;
 const SUMMARY = /daily summary of failures/;
 /** Two hourly runs, because the first may come right after the failure. */
 const SUMMARY_WITHIN_MS = 2 * 3_600_000;
@@ -56,11 +57,16 @@ function responsibleFor({ approvalId, step, recipient }: StoredRow, { cases, day
   return leads.includes(recipient ?? '') ? [] : leads;
 }
 
-/** A warning counts if it arrived, may have arrived, waits for the hourly bundle, or has failed and goes to the contacts. */
+/**
+ * A warning counts if it arrived, may have arrived, or has failed and goes to the contacts. One that was held for the
+ * hourly bundle counts while it waits, and once a bundle has arrived.
+ */
 function isWarned(account: string, failed: StoredRow, { records, day }: Evidence): boolean {
   if (failed.reported?.held?.includes(account)) return true;
   const handle = handleOf(account);
-  const hasArrived = received(day).some(({ to, text }) => [handle, emailOf(handle)].includes(to) && WARNING.test(text));
+  const theirs = received(day).filter(({ to }) => [handle, emailOf(handle)].includes(to));
+  if (failed.reported?.held !== undefined && theirs.some(({ text }) => BUNDLE.test(text))) return true;
+  const hasArrived = theirs.some(({ text }) => WARNING.test(text));
   return records.rows
     .filter(({ approvalId, recipient }) => approvalId === failed.approvalId && recipient === account)
     .filter(({ topic = '' }) => ['not-delivered', 'approver-no-access', 'not-reached'].includes(topic))
