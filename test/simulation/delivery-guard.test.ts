@@ -50,7 +50,7 @@ testDefects([
   {
     name: 'leaves the button on an answered question',
     often: [start],
-    from: 39,
+    from: 61,
     sign: /needs no answer, and still has its button/,
     change: { calls: pretended(/chat\.update$/, /asked a question/) },
   },

@@ -31,7 +31,7 @@ testDefects([
   { name: 'never sweeps', from: 2, sign: /./, change: () => withoutSweep },
   {
     name: 'accepts unsigned clicks',
-    from: 16,
+    from: 29,
     sign: /answered 200 instead of 401/,
     change: () => ({ slackInteractions: () => ({ statusCode: 200, headers: {}, body: '' }) }),
   },

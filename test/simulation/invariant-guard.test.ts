@@ -34,7 +34,7 @@ testDefects([
   {
     name: 'accepts decisions from people who cannot open the subject',
     often: [start, decideWithoutAccess],
-    from: 4,
+    from: 16,
     sign: /Entitled: .* without access/,
     change: { calls: showAllWorkItems },
   },
@@ -56,7 +56,7 @@ testDefects([
   {
     name: 'treats a request that was never posted as delivered',
     often: [waitForDeadline],
-    from: 7,
+    from: 20,
     sign: /Asked: .* who were not reached/,
     change: { calls: pretended(/chat\.postMessage$/, /./) },
   },

@@ -129,7 +129,7 @@ testDefects(
     {
       name: 'leaves messages stale after Slack is connected again',
       often: [closeWithoutSlack],
-      from: 62,
+      from: 81,
       sign: /is settled, and still has buttons/,
       change: {
         calls: (call) => (call.body.includes('updates-late') ? rewritten('asg-', 'asg-0')(call) : call.send()),
