@@ -39,7 +39,11 @@ async function grant({ id, name, url }: WebhookDraft): Promise<void> {
     description: texts.grant(name),
     configured: [{ domain: new URL(url).origin, type: [BACKEND] }],
   };
-  await permissions.egress.set({ egresses: [group] }).finally(() => queries.invalidateQueries(EGRESS_QUERY));
+  try {
+    await permissions.egress.set({ egresses: [group] });
+  } finally {
+    await queries.invalidateQueries(EGRESS_QUERY);
+  }
 }
 
 /** Also releases hosts that were allowed for a webhook that was never saved. */
