@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { isContentField, watchedParts } from '../../src/site/subjects/core/watched';
+import { isContentField } from '../../src/base/shared/fields';
+import { watchedParts } from '../../src/site/subjects/core/watched';
 import { type Form, newForm, newStep, type Step } from '../../static/app/src/settings/definitions/form';
 import {
   isWatchable,

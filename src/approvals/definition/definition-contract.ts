@@ -228,9 +228,6 @@ export function readableParts(written: unknown): DraftParts {
 
 export const MAX_STEPS = 50;
 
-/** The editor offers only the details that a definition may have. */
-export { isShowable, MAX_DETAILS } from '../core/details';
-
 function hasTooManySteps(written: unknown): boolean {
   const { steps } = recordOf(written);
   return Array.isArray(steps) && steps.length > MAX_STEPS;

@@ -7,11 +7,11 @@ import {
   type Faults,
   faultIf,
 } from '../../../base/shared/faults';
+import { isShowable, MAX_DETAILS } from '../../../base/shared/fields';
 import { checkFieldId, checkLabel } from '../../../base/shared/shapes';
 import { checkCalendar } from '../../../base/time/check-calendar';
 import type { Effect } from '../../../site/subjects/core/model';
 import type { ChangePolicy, Terms } from '../../core/definition';
-import { isShowable, MAX_DETAILS } from '../../core/details';
 import { checkDelivery } from './step';
 
 const MAX_PARTS = 50;

@@ -1,7 +1,7 @@
+import { isContentField } from '../../../base/shared/fields';
 import type { WorkItem } from '../../../clients/atlassian/jira-work-items';
 import { formatValue } from '../core/format-value';
 import type { Content } from '../core/model';
-import { isContentField } from '../core/watched';
 import { fieldTree } from './field-tree';
 import type { Tree } from './tree';
 import { treeText } from './tree-text';

@@ -1,6 +1,6 @@
 import type { ReactElement } from 'react';
 import type { Choice } from '../../../../../src/app/contract';
-import { isShowable, MAX_DETAILS } from '../../../../../src/approvals/definition/definition-contract';
+import { isShowable, MAX_DETAILS } from '../../../../../src/base/shared/fields';
 import { TextsField, useFields } from '../../form/fields';
 import { member, type Part } from '../../form/part';
 import { definitionTexts } from '../../texts/definitions';

@@ -1,4 +1,11 @@
-import { isContentField } from '../../site/subjects/core/watched';
+/** Fields that change without changing what is being approved. */
+const NON_CONTENT_FIELDS = new Set([
+  ...['status', 'statuscategorychangedate', 'statusCategory', 'resolution', 'resolutiondate', 'created', 'updated'],
+  ...['lastViewed', 'creator', 'project', 'votes', 'watches', 'workratio', 'progress', 'aggregateprogress'],
+  ...['timespent', 'aggregatetimespent', 'timeestimate', 'aggregatetimeestimate', 'timetracking'],
+]);
+
+export const isContentField = (field: string): boolean => !NON_CONTENT_FIELDS.has(field);
 
 /** Slack shows at most 10 fields in one section. */
 export const MAX_DETAILS = 10;
