@@ -128,7 +128,7 @@ export const healthTexts = {
     save: 'Save',
     saved: 'Contacts saved',
     notSaved: 'Couldn’t save the contacts',
-    lead: 'If Slack or your email service stops working, Baton tells these people once a day through the other one.',
+    lead: 'Once a day, Baton tells these people about failed messages and actions, and about outages of Slack or your email service.',
   },
 
   personalData: {
