@@ -192,7 +192,7 @@ export interface Log {
 }
 
 /** Keys of the web triggers in the manifest. */
-type WebTriggerKey =
+export type WebTriggerKey =
   | 'slack-interactions'
   | 'slack-commands'
   | 'slack-events'

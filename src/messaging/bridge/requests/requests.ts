@@ -1,5 +1,4 @@
-import type { RequestSource } from '../../../base/ledger/refused-request';
-import type { Clock, Log } from '../../../base/ports';
+import type { Clock, Log, WebTriggerKey } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
 import { describeError } from '../../../base/shared/errors';
 import { parseJson } from '../../../base/shared/http-answer';
@@ -70,13 +69,13 @@ export function createRequests({
   /** Records an answer that Slack has stopped waiting for, so it delays no acknowledgement. */
   late: (seen: { at: Instant; ms: number }) => Promise<void>;
 }) {
-  async function logRefusal(source: RequestSource, reason: string, { body }: SlackRequest): Promise<void> {
+  async function logRefusal(source: WebTriggerKey, reason: string, { body }: SlackRequest): Promise<void> {
     const { describeRefusal } = await import('../../../base/ledger/refused-request');
     log.warn('slack-request-refused', describeRefusal(source, reason, body));
   }
 
   async function verifyRequest(
-    source: RequestSource,
+    source: WebTriggerKey,
     request: SlackRequest,
   ): Promise<Result<RequestContext, SlackAnswer>> {
     const startedAt = clock.now();
@@ -91,7 +90,7 @@ export function createRequests({
     return err(answer(401, `signature: ${verified.error}`));
   }
 
-  async function respond(source: RequestSource, route: Route, request: SlackRequest): Promise<SlackAnswer> {
+  async function respond(source: WebTriggerKey, route: Route, request: SlackRequest): Promise<SlackAnswer> {
     const verified = await verifyRequest(source, request);
     if (!verified.ok) return verified.error;
     const given = (await refuseIfOversized(request.body)) ?? (await route(request.body, verified.value));
@@ -100,7 +99,7 @@ export function createRequests({
     return given;
   }
 
-  return (source: RequestSource, route: Route) =>
+  return (source: WebTriggerKey, route: Route) =>
     async (request: SlackRequest): Promise<SlackAnswer> => {
       const given = await respond(source, route, request);
       if (given.status === 400 || given.status === 413)
