@@ -8,19 +8,16 @@ import { LongestFirst } from './test/support/sequencer.ts';
  */
 const MAIN_JOURNEYS = [
   'admin/get-started',
-  'admin/health',
   'approvals/automatic-start',
   'approvals/delegation',
   'approvals/external-approver',
   'approvals/gate',
-  'approvals/manage-approval',
   'approvals/release-approval',
   'approvals/vote',
   'assignments/bug-finds-owner',
   'assignments/work-clicks',
   'confluence/policy-page',
   'content/content-changes',
-  'content/product-events',
   'messages/approval-messages',
   'messages/channels',
   'messages/digest',
@@ -32,9 +29,9 @@ const MAIN_SCENARIOS = ['test/assignments/router/situations.test.ts'];
 const MAIN_MODEL = ['test/model/explorer/all-actions.test.ts'];
 const MAIN_BROWSER = ['test/browser/amount-story.test.ts'];
 
-/** `npm test` and `npm run simulate` spread their days over two cores. The first eight include routing and a restart. */
+/** `npm test` and `npm run simulate` spread their days over two cores. Day 7 routes, and day 8 restarts. */
 const DAY_FILES = ['test/simulation/even-days.test.ts', 'test/simulation/odd-days.test.ts'];
-const DAYS = { main: { first: 1, count: 8 }, any: { first: 1, count: 120 } };
+const DAYS = { main: { first: 7, count: 2 }, any: { first: 1, count: 120 } };
 
 /** These stand beside the unit tests, but each plays hours of work in the whole sandbox. They run with the journeys. */
 const ROUTER_SCENARIOS = ['test/assignments/router/*.test.ts', 'test/assignments/slack/bundles/bulk-change.test.ts'];

@@ -12,20 +12,22 @@ const ENTRIES = {
   'from-slack': './src/from-slack.ts',
   index: './src/index.ts',
   sweep: './src/sweep.ts',
-  bolt: './bench/bolt-app.ts',
 };
+const BOLT_ENTRY = { bolt: './bench/bolt-app.ts' };
 
 /** Folders with the bundled Slack functions of Baton and the bundled Bolt app. */
 export type Bundles = { readonly folder: string; readonly files: Readonly<Record<'baton' | 'bolt', string>> };
 
 /** Bundles Baton and the Bolt app as `forge deploy` does, and removes the bundles after `use`. */
-export async function withBundles<T>(use: (bundles: Bundles) => Promise<T>): Promise<T> {
+export async function withBundles<T>(use: (bundles: Bundles) => Promise<T>, { withBolt = true } = {}): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), 'bench-'));
   try {
     if (!existsSync(`${BUNDLER}/node_modules`)) {
-      execFileSync('npm', ['ci', '--ignore-scripts', '--prefix', BUNDLER], { stdio: 'inherit' });
+      execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--prefix', BUNDLER], { stdio: 'inherit' });
     }
-    const entries = Object.entries(ENTRIES).map(([name, file]) => `${name}=${file}`);
+    const entries = Object.entries({ ...ENTRIES, ...(withBolt && BOLT_ENTRY) }).map(
+      ([name, file]) => `${name}=${file}`,
+    );
     execFileSync(process.execPath, [`${BUNDLER}/bundle.cjs`, folder, ...entries], { stdio: 'inherit' });
     return await use({ folder, files: { baton: join(folder, 'from-slack.cjs'), bolt: join(folder, 'bolt.cjs') } });
   } finally {

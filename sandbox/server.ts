@@ -11,7 +11,7 @@ import type { Host } from './forge/host';
 import { withoutPoints } from './forge/product-calls';
 import type { Sandbox } from './model';
 import type { PartsDeps } from './parts';
-import { ROOT, readStatic } from './static-files';
+import { ROOT, readStatic, toFileResponse } from './static-files';
 import { type Caller, NotEmulatedError } from './twin';
 
 export type RunningServer = { url: string; close(): Promise<void> };
@@ -143,7 +143,7 @@ const viewerOf = (c: Context<Env>): Viewer => viewer.parse(c.req.query());
 
 function page(path: string): Response {
   const file = readStatic(`${ROOT}/sandbox/ui/dist`, path === '' ? 'index.html' : path);
-  if (file !== undefined) return new Response(file.body, { headers: { 'content-type': file.type } });
+  if (file !== undefined) return toFileResponse(file, path);
   const status = path === '' ? 200 : 404;
   return new Response(path === '' ? NOT_BUILT : 'Not found', { status, headers: { 'content-type': 'text/plain' } });
 }

@@ -29,5 +29,11 @@ export function readStatic(folder: string, path: string): StaticFile | undefined
   }
 }
 
+/** The build names each asset after its content, so a browser can keep it. */
+export function toFileResponse({ body, type }: StaticFile, path: string): Response {
+  const caching = path.startsWith('assets/') ? 'max-age=31536000, immutable' : 'no-cache';
+  return new Response(body, { headers: { 'content-type': type, 'cache-control': caching } });
+}
+
 const isMissing = (error: unknown): boolean =>
   error instanceof Error && 'code' in error && (error.code === 'ENOENT' || error.code === 'EISDIR');

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { type CSPDetails, CSPInjectionService, ExternalCspType } from '@forge/csp';
-import { ROOT, readStatic } from '../static-files';
+import { ROOT, readStatic, toFileResponse } from '../static-files';
 import type { Manifest } from './manifest';
 
 const BRIDGE = `${ROOT}/sandbox/forge/bridge-client.js`;
@@ -26,7 +26,7 @@ export function createCustomUi({ manifest, siteUrl }: Deps) {
     }
     const file = readStatic(`${ROOT}/${folder}`, path === '' ? 'index.html' : path);
     if (file === undefined) return text(404, `There is no ${folder}/${path || 'index.html'}. Build it: npm run build`);
-    if (!file.type.startsWith('text/html')) return new Response(file.body, { headers: { 'content-type': file.type } });
+    if (!file.type.startsWith('text/html')) return toFileResponse(file, path);
     return new Response(withBridge(file.body.toString('utf8')), {
       headers: { 'content-type': file.type, 'content-security-policy': csp, 'cache-control': 'no-store' },
     });

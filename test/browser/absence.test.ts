@@ -7,7 +7,6 @@ import { addressOf, pageForEach } from './page';
 
 let checkout: Checkout;
 const opened = pageForEach({
-  path: '/mail',
   async open() {
     checkout = await openCheckout({ port: 0, log: () => undefined });
     return checkout.sandbox;

@@ -4,7 +4,7 @@ import { pageForEach } from './page';
 import { openBusyCompany } from './screens';
 import { DISTINCT_SCREENS, openExternalPage, THEMES, viewsOf, WIDTHS } from './views';
 
-const opened = pageForEach({ path: '/mail', open: async () => (await openBusyCompany()).sandbox });
+const opened = pageForEach({ open: async () => (await openBusyCompany()).sandbox });
 
 const OVERFLOW = 'document.documentElement.scrollWidth - innerWidth';
 

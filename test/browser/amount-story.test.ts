@@ -4,6 +4,7 @@ import { routingWorld } from '../../sandbox/world/checkout';
 import { openChapter, pageForEach, press, startApproval } from './page';
 
 const opened = pageForEach({
+  path: '/',
   open: () => createSandbox({ world: routingWorld, clock: 'running', port: 0, log: () => undefined }),
 });
 

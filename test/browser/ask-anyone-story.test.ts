@@ -17,7 +17,7 @@ async function openFreshInstallation(): Promise<Sandbox> {
   return sandbox;
 }
 
-const opened = pageForEach({ open: openFreshInstallation });
+const opened = pageForEach({ path: '/', open: openFreshInstallation });
 
 it('plays “Ask anyone”: an author without Jira gets a page approved, and the macro and space page show a later edit', async () => {
   const { page, sandbox } = opened;

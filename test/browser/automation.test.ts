@@ -7,7 +7,7 @@ import { PEOPLE, storyOf } from '../support/story';
 import { activate, button, pressOn, typeInto } from './keys';
 import { addressOf, focusOn, pageForEach, pressKeys } from './page';
 
-const opened = pageForEach({ path: '/mail' });
+const opened = pageForEach();
 
 it('saves the values typed into an Automation action’s form', async () => {
   const { page, sandbox } = opened;

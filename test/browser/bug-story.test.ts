@@ -14,7 +14,7 @@ async function open(): Promise<Sandbox> {
   return sandbox;
 }
 
-const opened = pageForEach({ open });
+const opened = pageForEach({ path: '/', open });
 
 const slackOf = (name: string): Locator => opened.page.getByRole('region', { name: `Slack of ${name}` });
 const reach = (hint: string): Promise<void> => opened.page.locator('[aria-current="step"]').getByText(hint).waitFor();

@@ -9,7 +9,7 @@ import { addressOf, choose, pageForEach, press } from './page';
 /** The space that Jira's sidebar and top bar leave in a 1280 × 800 window. */
 const FRAME = { width: 1048, height: 752 };
 
-const opened = pageForEach({ path: '/mail' });
+const opened = pageForEach();
 
 const button = (name: string): Locator => opened.page.getByRole('button', { name, exact: true });
 const focused = (control: Locator): Locator => control.and(opened.page.locator(':focus'));

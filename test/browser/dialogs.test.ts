@@ -5,7 +5,7 @@ import { addWebhook } from '../support/webhooks';
 import { activate, button, pickInMenu } from './keys';
 import { addressOf, dialogOn, pageForEach, pressKeys } from './page';
 
-const opened = pageForEach({ path: '/mail' });
+const opened = pageForEach();
 
 const openSettings = (route: string) =>
   opened.page.goto(`${addressOf('administration', opened.sandbox, 'ada')}#/${route}`);

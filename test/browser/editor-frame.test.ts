@@ -9,7 +9,6 @@ import { addressOf, choose, focusOn, pageForEach, press } from './page';
 
 let checkout: Checkout;
 const opened = pageForEach({
-  path: '/mail',
   async open() {
     checkout = await openCheckout({ port: 0, log: () => undefined });
     return checkout.sandbox;

@@ -3,7 +3,7 @@ import { PEOPLE, storyOf } from '../support/story';
 import { activate, tabTo } from './keys';
 import { addressOf, pageForEach, press } from './page';
 
-const opened = pageForEach({ path: '/mail', allowed: /status of 422/ });
+const opened = pageForEach({ allowed: /status of 422/ });
 
 it('lets an external approver ask a question, read the answer sent from the panel, and decide, by keyboard alone', async () => {
   const { page, sandbox } = opened;

@@ -5,7 +5,7 @@ import { addressOf, focusOn, pageForEach, startApproval } from './page';
 
 const FINISH = { project: 'SHOP', transition: '21' };
 
-const opened = pageForEach({ path: '/mail' });
+const opened = pageForEach();
 
 it('adds a workflow rule that blocks the transition until the chosen definition is approved', async () => {
   const { page, sandbox } = opened;

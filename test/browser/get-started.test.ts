@@ -5,7 +5,7 @@ import { seriousFaults } from './axe';
 import { activate, tabTo } from './keys';
 import { addressOf, pageForEach } from './page';
 
-const opened = pageForEach({ path: '/mail' });
+const opened = pageForEach();
 /** The page ignores a click right after another one in the same place. */
 const READING_MS = 1_000;
 

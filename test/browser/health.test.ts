@@ -4,7 +4,7 @@ import { PEOPLE, SHOP_2, step, storyOf } from '../support/story';
 import { activate, button, pressOn, typeInto } from './keys';
 import { addressOf, focusOn, pageForEach } from './page';
 
-const opened = pageForEach({ path: '/mail' });
+const opened = pageForEach();
 
 it('shows an outage and the day’s message counts, and saves the retention period by keyboard', async () => {
   const { page, sandbox } = opened;

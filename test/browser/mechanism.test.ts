@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { accepted, storyOf } from '../support/story';
 import { addressOf, pageForEach, press } from './page';
 
-const opened = pageForEach({ path: '/mail' });
+const opened = pageForEach();
 
 it('undoes the switch to Slack, and lets a person choose among the delivery methods that the admin allows', async () => {
   const { page, sandbox } = opened;

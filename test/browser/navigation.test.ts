@@ -7,7 +7,6 @@ import { addressOf, focusOn, pageForEach } from './page';
 
 let company: Checkout;
 const opened = pageForEach({
-  path: '/mail',
   async open() {
     company = await openCheckout({ port: 0, log: () => undefined });
     return company.sandbox;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { storyOf } from '../support/story';
 import { pageForEach, press, startApproval } from './page';
 
-const opened = pageForEach();
+const opened = pageForEach({ path: '/' });
 
 it('plays “Slack is down”: Ben gets one email, and the admin sees why', async () => {
   const { page, sandbox } = opened;

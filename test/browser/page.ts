@@ -5,6 +5,7 @@ import { accountId } from '../../sandbox/world/world';
 
 type Opened = { readonly sandbox: Sandbox; readonly page: Page };
 type Options = {
+  /** Where the page starts. Without it, the page is blank. */
   readonly path?: string;
   readonly open?: () => Promise<Sandbox>;
   /** Errors that the console may show. */
@@ -14,7 +15,7 @@ type Options = {
 const openSandbox = () => createSandbox({ clock: 'running', port: 0, log: () => undefined });
 
 /** Opens a new sandbox and a new page for each test. A test fails when its page reports an error. */
-export function pageForEach({ path = '/', open = openSandbox, allowed = /^$/ }: Options = {}): Opened {
+export function pageForEach({ path, open = openSandbox, allowed = /^$/ }: Options = {}): Opened {
   let browser: Browser;
   let opened: Opened;
   beforeAll(async () => {
@@ -31,7 +32,7 @@ export function pageForEach({ path = '/', open = openSandbox, allowed = /^$/ }: 
       if (message.type() === 'error' && !allowed.test(message.text())) errors.push(message.text());
     });
     page.on('pageerror', (error) => errors.push(error.message));
-    await page.goto(`${sandbox.url}${path}`);
+    if (path !== undefined) await page.goto(`${sandbox.url}${path}`);
     opened = { sandbox, page };
     return async () => {
       await page.close();

@@ -7,7 +7,6 @@ import { measureScreen, openBusyCompany, SCREENS, stopPolling } from './screens'
 
 let company: Checkout;
 const opened = pageForEach({
-  path: '/mail',
   async open() {
     company = await openBusyCompany();
     return company.sandbox;

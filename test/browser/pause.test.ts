@@ -4,7 +4,7 @@ import { seriousFaults } from './axe';
 import { addressOf, dialogOn, pageForEach, press } from './page';
 import { openBusyCompany, openScreen, SCREENS } from './screens';
 
-const opened = pageForEach({ path: '/mail', open: async () => (await openBusyCompany()).sandbox });
+const opened = pageForEach({ open: async () => (await openBusyCompany()).sandbox });
 
 const PAUSED = /^Baton is paused until \d+:\d\d\s[AP]M$/;
 const DETAILS = 'shared by all sites that use Baton';

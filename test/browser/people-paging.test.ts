@@ -21,7 +21,7 @@ async function open() {
   return sandbox;
 }
 
-const opened = pageForEach({ path: '/mail', open });
+const opened = pageForEach({ open });
 
 it('loads more people, and continues the search for a person’s approvals', async () => {
   const { page, sandbox } = opened;

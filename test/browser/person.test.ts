@@ -4,7 +4,7 @@ import { seriousFaults } from './axe';
 import { activate, pressOn } from './keys';
 import { addressOf, choose, pageForEach, press } from './page';
 
-const opened = pageForEach({ path: '/mail' });
+const opened = pageForEach();
 
 it('finds a deactivated person, reassigns their approval, and names a delegate for the successor', async () => {
   const { page, sandbox } = opened;

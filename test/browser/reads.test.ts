@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { addressOf, pageForEach } from './page';
 
-const opened = pageForEach({ path: '/mail', allowed: /ERR_FAILED/ });
+const opened = pageForEach({ allowed: /ERR_FAILED/ });
 
 it('retries failed reads automatically, then shows a single "Try again" button that reloads everything', async () => {
   const { page, sandbox } = opened;

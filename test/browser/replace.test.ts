@@ -3,7 +3,7 @@ import { PEOPLE, SHOP_2, step, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { addressOf, choose, pageForEach, press } from './page';
 
-const opened = pageForEach({ path: '/mail' });
+const opened = pageForEach();
 
 it('previews a replacement, refuses to replace a person with themselves, and applies only the selected changes', async () => {
   const { page, sandbox } = opened;

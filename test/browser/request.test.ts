@@ -10,7 +10,6 @@ import { button } from './keys';
 import { addressOf, choose, dialogOn, focusOn, pageForEach, press, pressKeys } from './page';
 
 const opened = pageForEach({
-  path: '/mail',
   allowed: /net::ERR_FAILED/,
   open: () => createSandbox({ world: withAuthor(defaultWorld), clock: 'running', port: 0, log: () => undefined }),
 });

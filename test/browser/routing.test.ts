@@ -10,7 +10,6 @@ import { addressOf, choose, dialogOn, focusOn, pageForEach, press } from './page
 
 let checkout: Checkout;
 const opened = pageForEach({
-  path: '/mail',
   async open() {
     checkout = await openCheckout({ port: 0, log: () => undefined });
     return checkout.sandbox;

@@ -12,7 +12,6 @@ const BEN = PEOPLE.ben.slack;
 let bodies: string[] = [];
 
 const opened = pageForEach({
-  path: '/mail',
   // The app of this test has no pages of its own.
   allowed: /^Failed to load resource/,
   open() {

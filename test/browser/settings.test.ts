@@ -6,7 +6,7 @@ import { addressOf, focusOn, pageForEach } from './page';
 
 const RETAIL = { team: 'T0RETAIL1', user: 'U0ADA0002' };
 
-const opened = pageForEach({ path: '/mail' });
+const opened = pageForEach();
 
 const tab = (name: string) => opened.page.getByRole('tab', { name, exact: true });
 

@@ -5,7 +5,7 @@ import { storyOf, TEAM } from '../support/story';
 import { activate, tabTo } from './keys';
 import { addressOf, pageForEach, press } from './page';
 
-const opened = pageForEach();
+const opened = pageForEach({ path: '/' });
 
 async function openSettings(): Promise<{ sidebar: Locator; frame: FrameLocator }> {
   const { page } = opened;

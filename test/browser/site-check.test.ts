@@ -8,7 +8,6 @@ import { addressOf, pageForEach, press } from './page';
 import { THEMES, WIDTHS } from './views';
 
 const opened = pageForEach({
-  path: '/mail',
   open: () => createSandbox({ clock: 'running', port: 0, env: { COUNT_API_USE: 'on' }, log: () => undefined }),
 });
 
@@ -175,6 +174,7 @@ describe('with the sandbox’s controls', () => {
   });
 
   it('follows a pause from its banner to its end', async () => {
+    await opened.page.clock.install();
     const { page, sandbox, settings } = await openSandboxPage();
     await press(page, 'Nearly use up the quota');
     await expect.poll(() => sandbox.quota.state().remaining).toBeLessThanOrEqual(3_250);
@@ -186,6 +186,8 @@ describe('with the sandbox’s controls', () => {
     await banner.waitFor();
 
     await press(page, 'Move the clock past the reset');
+    await expect.poll(() => sandbox.quota.state().remaining).toBeGreaterThan(0);
+    await page.clock.fastForward(30_000);
     await banner.waitFor({ state: 'detached', timeout: 60_000 });
     await press(settings, 'Check this site');
     await reads(settings, PEOPLE_CHECK, 'Works');

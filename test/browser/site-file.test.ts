@@ -5,7 +5,6 @@ import { activate, tabTo } from './keys';
 import { addressOf, pageForEach } from './page';
 
 const opened = pageForEach({
-  path: '/mail',
   open: async () => (await openStory({ world: routingWorld, clock: 'running', port: 0 })).sandbox,
 });
 

@@ -7,7 +7,6 @@ import { button } from './keys';
 import { addressOf, choose, focusOn, openInConfluence, pageForEach, press } from './page';
 
 const opened = pageForEach({
-  path: '/mail',
   open: () => createSandbox({ port: 0, log: () => undefined, world: worldWithSpaceAdmins }),
 });
 

@@ -6,7 +6,6 @@ import { addressOf, focusOn, pageForEach } from './page';
 
 let story: WorkStory;
 const opened = pageForEach({
-  path: '/mail',
   async open() {
     story = await openWorkStory({ options: { port: 0 } });
     return story.sandbox;

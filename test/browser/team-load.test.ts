@@ -9,7 +9,6 @@ let desk: Awaited<ReturnType<typeof openHelpDesk>>;
 
 /** Two days of work. The last work item, SHOP-7, is still on offer. */
 const opened = pageForEach({
-  path: '/mail',
   async open() {
     desk = await openHelpDesk({ port: 0 });
     await desk.rules([{ pool: await desk.pool({ hours: OFFICE_HOURS, capacity: 4 }), acceptMinutes: 30 }]);

@@ -7,7 +7,6 @@ import { openBusyCompany } from './screens';
 
 let company: Checkout;
 const opened = pageForEach({
-  path: '/mail',
   async open() {
     company = await openBusyCompany();
     return company.sandbox;

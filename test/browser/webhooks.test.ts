@@ -4,7 +4,7 @@ import { addWebhook, DEPLOYS, eventsAt } from '../support/webhooks';
 import { activate, button, confirm, pickInMenu, pressOn, typeInto } from './keys';
 import { addressOf, focusOn, pageForEach, press } from './page';
 
-const opened = pageForEach({ path: '/mail', allowed: /status of 400/ });
+const opened = pageForEach({ allowed: /status of 400/ });
 const open = () => opened.page.goto(`${addressOf('administration', opened.sandbox, 'ada')}#/automation/webhooks`);
 
 it('adds a webhook only with consent, shows its secret once, tests it, and removes its allowed host on deletion', async () => {

@@ -4,6 +4,7 @@ import { companyWorld } from '../../sandbox/world/service-desk';
 import { choose, pageForEach, press } from './page';
 
 const opened = pageForEach({
+  path: '/',
   open: () => createSandbox({ world: companyWorld, clock: 'running', port: 0, log: () => undefined }),
 });
 

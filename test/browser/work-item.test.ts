@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { chooseDefinition, dialogOn, openChapter, pageForEach, startApproval } from './page';
 
-const opened = pageForEach();
+const opened = pageForEach({ path: '/' });
 
 const panel = () => opened.page.frameLocator('iframe[title="Approvals"]');
 const slackOf = (name: string) => opened.page.getByRole('region', { name: `Slack of ${name}` });

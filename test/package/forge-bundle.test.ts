@@ -14,8 +14,10 @@ it('builds every handler in the manifest with the bundler that `forge deploy` us
   const handlers = readManifest().functions.map(({ handler }) => handler);
   const files = [...new Set(handlers.map((handler) => handler.split('.')[0]))];
 
-  const built = await withBundles(async ({ folder }) =>
-    files.flatMap((file) => exportsOf(join(folder, `${file}.cjs`)).map((name) => `${file}.${name}`)),
+  const built = await withBundles(
+    async ({ folder }) =>
+      files.flatMap((file) => exportsOf(join(folder, `${file}.cjs`)).map((name) => `${file}.${name}`)),
+    { withBolt: false },
   );
 
   expect(built.toSorted()).toEqual(handlers.toSorted());

@@ -16,7 +16,12 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 /** PATH without the folders that `npm run` adds, so that commands use the machine's own Node. */
 const path = (process.env.PATH ?? '').split(delimiter).filter((part) => !/node_modules|node-gyp/.test(part));
-const env = { ...process.env, PATH: path.join(delimiter) };
+const env = {
+  ...process.env,
+  PATH: path.join(delimiter),
+  npm_config_audit: 'false',
+  npm_config_prefer_offline: 'true',
+};
 
 async function pack(): Promise<string> {
   await run('npm', ['pack', '--pack-destination', folder], { cwd: checkout, env });
