@@ -76,3 +76,19 @@ it('asks before it reassigns someone into a second step, in the panel and in bul
   await press(page, 'Reassign anyway');
   await page.getByText('Reassigned 2 approvals to Cleo Dale.').waitFor();
 });
+
+it('warns a voter that an option which rejects would end another approval', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  await story.define('Launch', [
+    step(['ben'], { vote: { options: [{ name: 'Go' }, { name: 'Stop', rejects: true }] } }),
+  ]);
+  await story.start('Launch');
+  accepted(await story.decide('ben', 'vote', { options: [0] }));
+  await story.start('Launch');
+  await page.goto(addressOf('approval-context', sandbox, 'ben', { issueKey: 'SHOP-1' }));
+
+  await page.getByRole('button', { name: /^Vote/ }).press('Enter');
+
+  await dialogOn(page).getByText('A rejection also ends the approval from').waitFor();
+});

@@ -126,6 +126,25 @@ describe('an admin of a space', () => {
     expect(await story.approval('ben', WARE_1)).toMatchObject({ state: 'pending' });
   });
 
+  it('can’t get a place to a former requester through a delegation', async () => {
+    const { id } = await givenApproval([
+      step(['ben'], { name: 'First' }),
+      step([], { asks: { type: 'external', emails: [PRIVATE] } }),
+    ]);
+    const replacement = { person: dev.accountId, to: ada.accountId, reason: 'Changed teams', requestId: 'replace-1' };
+    accepted(await story.admin('replacement/start', { ...replacement, places: [{ kind: 'approval', id }] }));
+    await story.settle(5);
+    expect(accepted(await story.decide('ben', 'approve')).requester).toBe(ada.accountId);
+    const now = story.sandbox.clock.now();
+    const rule = { to: [dev.accountId], from: now, until: now + 86_400_000, definitions: 'all' };
+    accepted(await story.own('delegations/save', 'cleo', rule));
+
+    accepted(await story.act('ben', reassign(`mailto:${PRIVATE}`, 'cleo', { step: 1 })));
+
+    expect((await story.decide('dev', 'approve')).ok).toBe(false);
+    expect(accepted(await story.decide('cleo', 'approve')).state).toBe('approved');
+  });
+
   it('reassigns in bulk only in the spaces that they administer, in either order', async () => {
     const inShop = await givenApproval([step(['cleo'])]);
     const inWare = await story.start('Finance', { by: 'dev', place: WARE_1 });
