@@ -7,10 +7,10 @@ export interface Clock {
 }
 
 /**
- * Waits for a random time between `mostMs / 2` and `mostMs`, so that competing writers do not collide again. The wait
+ * Waits for a random time between `maxMs / 2` and `maxMs`, so that competing writers do not collide again. The wait
  * counts toward the invocation's time limit.
  */
-export type Wait = (mostMs: number) => Promise<void>;
+export type Wait = (maxMs: number) => Promise<void>;
 
 export interface Ids {
   /** Returns an id such as `def-4f0b…`, made of letters, digits and `-`. */

@@ -25,7 +25,7 @@ export function isMacroOfVisitor(context: unknown): boolean {
   return asRecord(extension).type === 'macro' && (accountId === ANONYMOUS || isUnlicensed(accountType));
 }
 
-/** The answer has no version, so a visitor's macro doesn't poll. */
+/** Answers an anonymous or unlicensed visitor. The answer omits the version that the macro would poll with. */
 export async function answerVisitor(app: App, context: unknown) {
   const view = await (await app.macro()).forVisitor(placeIn(context));
   return answered({ view: { ...view, names: {} } });

@@ -39,4 +39,4 @@ export function createLog(correlation: string): Log {
   };
 }
 
-export const wait: Wait = (mostMs) => scheduler.wait((mostMs * (1 + Math.random())) / 2);
+export const wait: Wait = (maxMs) => scheduler.wait((maxMs * (1 + Math.random())) / 2);

@@ -59,7 +59,7 @@ describe('a platform error', () => {
 
   it('is retried twice if it is a rate limit', async () => {
     const waits: number[] = [];
-    const { store, faults } = givenForge({ wait: async (mostMs) => void waits.push(mostMs) });
+    const { store, faults } = givenForge({ wait: async (maxMs) => void waits.push(maxMs) });
     faults.add([{ at: 'kvs:entity/set', kind: 'rate-limited', times: 2 }]);
     const row = { version: 1, name: 'a', state: 'active', data: {} };
 

@@ -17,7 +17,7 @@ export function applyFacts(
   lookups: readonly StaffCommand[] = [],
 ): ApprovalRun {
   if (reading === undefined) return applyAll(run, [{ type: 'note-access', isReadable: false }, ...lookups]);
-  const after = applyAll(beforeLookups(run, reading), [
+  const after = applyAll(applyFactsBeforeLookups(run, reading), [
     ...lookups,
     observationOf(run.approval, reading),
     { type: 'note-access', isReadable: true },
@@ -28,7 +28,7 @@ export function applyFacts(
 }
 
 /** Applies the facts that determine which steps are open, and therefore which need an approver lookup. */
-export function beforeLookups(run: ApprovalRun, reading: SubjectReading): ApprovalRun {
+export function applyFactsBeforeLookups(run: ApprovalRun, reading: SubjectReading): ApprovalRun {
   const { subject, facts, content, isClosed, closedSince } = reading.state;
   const { definedSteps: steps } = reading;
   const followConditions = { type: 'follow-conditions', facts, content } as const;

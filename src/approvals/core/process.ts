@@ -2,7 +2,7 @@ import type { Instant } from '../../base/shared/brand';
 import { err, type Result } from '../../base/shared/result';
 import type { ActorRights } from '../../site/subjects/core/rights';
 import { isDenial } from '../../site/subjects/core/rights';
-import { applyFacts, beforeLookups } from './apply-facts';
+import { applyFacts, applyFactsBeforeLookups } from './apply-facts';
 import type { ApprovalCommand, ApprovalRefusal } from './command';
 import { checksSeen, seenOf } from './content/seen';
 import { isExpired } from './deadlines/due';
@@ -87,7 +87,8 @@ function handle(run: ApprovalRun, call: DirectCall, fresh: FreshApprovalFacts): 
  * A step that starts over in another space needs a new lookup. Otherwise, the people it dropped would be added back.
  */
 function stillValidLookups(run: ApprovalRun, { lookups, reading }: FreshApprovalFacts): FreshApprovalFacts['lookups'] {
-  const events = reading === undefined ? [] : eventsOf(beforeLookups(run, reading)).slice(eventsOf(run).length);
+  const events =
+    reading === undefined ? [] : eventsOf(applyFactsBeforeLookups(run, reading)).slice(eventsOf(run).length);
   return lookups.filter(({ step }) => !events.some((each) => each.type === 'steps.moved' && each.steps.includes(step)));
 }
 

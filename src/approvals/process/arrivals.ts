@@ -1,6 +1,6 @@
 import { type Instant, isExternal, type PersonId } from '../../base/shared/brand';
 import { range } from '../../base/shared/range';
-import { arrivalOf, isMentionedIn } from '../../messaging/core/arrival';
+import { arrivalOf, mentionsRecipientOf } from '../../messaging/core/arrival';
 import { type Notification, type PlannedNotification, SLACK_COPY } from '../../messaging/core/model';
 import { MAX_REMINDERS, requestRoundOf } from '../../messaging/core/replaced';
 import { type NotificationStore, notificationKey } from '../../messaging/delivery/store';
@@ -28,7 +28,7 @@ export async function arrivalsIn(
 
   const posts = found.filter(({ kind }) => kind === 'channel-request');
   const mentionsOf = (row: Notification) =>
-    row.kind === 'request' ? posts.filter((post) => post.round >= row.round && isMentionedIn(post, row)) : [];
+    row.kind === 'request' ? posts.filter((post) => post.round >= row.round && mentionsRecipientOf(post, row)) : [];
   const arrivals = readers.flatMap(({ recipient, round }) => {
     const times = found
       .filter((row) => row.recipient === recipient && requestRoundOf(row) === round)

@@ -21,7 +21,7 @@ import { stepConditionText } from '../notify/words/step-condition';
 import type { ApproverLookup } from './approver-lookup';
 
 const MAX_CONCURRENT = 4;
-const MOST_CHECKED = 25;
+const MAX_CHECKED = 25;
 
 /** Shows what a definition would do on a subject. Looks everything up, but stores and sends nothing. */
 export function createDryRun({
@@ -91,7 +91,7 @@ export function createDryRun({
    * Each check counts toward a rate limit shared by all customers, so only the first people in a long list are checked.
    */
   async function withoutAccess(people: Staffing['people'], subject: Subject): Promise<readonly AccountId[]> {
-    const accounts = people.flatMap(({ id }) => (isExternal(id) ? [] : [id])).slice(0, MOST_CHECKED);
+    const accounts = people.flatMap(({ id }) => (isExternal(id) ? [] : [id])).slice(0, MAX_CHECKED);
     const found = await inParallel(MAX_CONCURRENT, accounts, async (id) =>
       (await access.accessOf(subject, id)) === 'no' ? [id] : [],
     );

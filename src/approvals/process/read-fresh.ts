@@ -11,7 +11,7 @@ import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerpri
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { ActorRights } from '../../site/subjects/core/rights';
 import type { Subjects } from '../../site/subjects/subjects';
-import { beforeLookups } from '../core/apply-facts';
+import { applyFactsBeforeLookups } from '../core/apply-facts';
 import { currentContent, lastComparedVersion } from '../core/approval';
 import { JIRA_ADMIN } from '../core/authority';
 import type { ApprovalRefusal } from '../core/command';
@@ -75,7 +75,8 @@ export function createReadFresh(deps: FreshDeps) {
     const { at, commands, call } = request;
     const state = request.state ?? (await readSubject(stored.state));
     const reading = state && (await readingOf(stored.state, state));
-    const approval = reading === undefined ? stored.state : beforeLookups(startRun(stored, at), reading).approval;
+    const approval =
+      reading === undefined ? stored.state : applyFactsBeforeLookups(startRun(stored, at), reading).approval;
     const rightsOf = lazilyFor((person: PersonId) =>
       rights.rightsOf(state?.subject, person, call && person === actorIdOf(call.command) ? call.proof : undefined),
     );

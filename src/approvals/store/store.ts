@@ -58,7 +58,7 @@ function listOf(approval: Approval): ApprovalListName {
 }
 
 /** The maximum number of a person's open approvals that are read from each list. */
-const MOST_LISTED = 1_000;
+const MAX_LISTED = 1_000;
 
 const PENDING = ['open', 'stuck'] as const satisfies readonly ApprovalListName[];
 
@@ -82,7 +82,7 @@ export function createApprovalQueries(store: Store) {
     } as const;
     for await (const rows of pagesOf(store, newest)) {
       found.push(...(await exactly(rows)).map(({ state }) => state).filter(({ status }) => status === 'pending'));
-      if (found.length >= MOST_LISTED) break;
+      if (found.length >= MAX_LISTED) break;
     }
     return found;
   }

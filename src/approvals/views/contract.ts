@@ -218,7 +218,7 @@ export type AllowedActionsView = {
   resubmit?: { step: number };
   /** The IDs of the questions that the viewer may answer. */
   answer?: readonly number[];
-  /** `inPlace` is set if the viewer acts as an administrator instead of the moderator. */
+  /** `inPlace` is true if the viewer is an administrator standing in for the moderator. */
   closeVote?: { step: number; tied: readonly TiedOption[]; inPlace: boolean; content?: string };
   remind: readonly number[];
   reassign: readonly { step: number; from: string }[];
@@ -300,7 +300,10 @@ export type ApprovalView = {
   steps: readonly StepView[];
   questions?: readonly QuestionView[];
   may: AllowedActionsView;
-  /** Set if an admin could do more than `may` says, and the viewer's rights weren't checked. `approvals/get` checks them. */
+  /**
+   * Set if the viewer's permissions weren't checked and an admin would have more actions than `may` lists.
+   * `approvals/get` runs the check.
+   */
   isUnchecked?: true;
 };
 

@@ -45,7 +45,7 @@ type Page = { readonly approvals: readonly ApprovalAnswer[]; readonly cursor?: s
 export type ApprovalLister = (input: FilterInput, token: ApiToken, caller: ScriptCaller) => Promise<ApiOutcome<Page>>;
 
 /** Baton can't read as a token's creator, so each check needs a separate call. */
-const MOST_CHECKED = 2 * PAGE_SIZE;
+const MAX_CHECKED = 2 * PAGE_SIZE;
 
 const MAX_CONCURRENT = 4;
 
@@ -141,7 +141,7 @@ export function createApprovalLister(deps: Deps): ApprovalLister {
     const { found, after } = await findListed(deps, asAnswered, {
       limit: input.limit ?? PAGE_SIZE,
       after: opened?.slice(mark.length),
-      mostChecked: MOST_CHECKED,
+      maxChecked: MAX_CHECKED,
       async open(approvals) {
         const subjects = approvals.map(({ subject }) => subject);
         const isVisible = await visibility.cached(token, subjects);

@@ -149,7 +149,7 @@ export function createOperations(deps: Deps) {
 
   /** Turns email addresses and Slack IDs into accounts. An address without an account is refused. */
   async function findChosen(given: EnteredChoices): Promise<ApiOutcome<EnteredChoices>> {
-    // A list that is too long is refused later, without a search for each entry.
+    // Skip the lookups if the list is too long. Starting the approval refuses it anyway.
     if (given.flatMap(({ people }) => people).length > MAX_PEOPLE) return ok(given);
     const found: EnteredChoices[number][] = [];
     for (const { step, people } of given) {

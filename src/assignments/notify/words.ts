@@ -78,7 +78,7 @@ export function departureText(departure: Departure, assignment: Assignment): str
   return texts[departure];
 }
 
-export const forbiddenText = ({ item }: Assignment): string =>
+export const missingPermissionText = ({ item }: Assignment): string =>
   `Baton can’t change assignees in ${spaceKeyOf(item)}. Give Baton the “Assign issues” permission.`;
 
 export const DEACTIVATED = 'Your Atlassian account is deactivated, so your decision doesn’t count.';

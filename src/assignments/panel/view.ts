@@ -15,7 +15,7 @@ import { isInCharge, refusalOf } from '../core/decide';
 import { changeText } from '../notify/change-words';
 import { deferralSummary } from '../notify/deferral-words';
 import { shiftEndNotes } from '../notify/shift-words';
-import { departureText, forbiddenText, newRoundText, obstacleText, releaseText } from '../notify/words';
+import { departureText, missingPermissionText, newRoundText, obstacleText, releaseText } from '../notify/words';
 import type { Assignment, Holder, HolderSearch, Withdrawal } from '../schema/assignment-schema';
 import type { AssignmentAction, AssignmentView, Phrase } from './contract';
 import { type AssignmentResolvedEvent, toExplanation } from './explanation';
@@ -196,7 +196,7 @@ function problemOf(state: Assignment): Phrase | undefined {
   const { postponed, write, escalation, holder } = state;
   if (postponed?.isHidden) return ['Baton can’t open this work item. Ask a Jira admin to let Baton browse it.'];
   if (postponed !== undefined) return phrase`Baton couldn’t reach Jira, and tries again ${{ at: postponed.until }}.`;
-  if (write?.status === 'forbidden') return [forbiddenText(state)];
+  if (write?.status === 'forbidden') return [missingPermissionText(state)];
   if (escalation?.departure === undefined || holder === undefined) return undefined;
   return phrase`${{ person: holder.id }} ${departureText(escalation.departure, state)} with this work in progress. ${{ person: escalation.to }} chooses who continues.`;
 }

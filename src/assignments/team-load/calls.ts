@@ -24,8 +24,8 @@ type Deps = SettingsDeps & {
 
 const MAX_DAYS = 90;
 /** The limit applies to waiting and offered work separately. Each work item costs a REST point. */
-const MOST_LISTED = 25;
-const MOST_OPEN_READ = 500;
+const MAX_LISTED = 25;
+const MAX_OPEN_READ = 500;
 
 const nowInput = z.object({ pool: poolId });
 const figuresInput = z.object({
@@ -53,7 +53,7 @@ export function createTeamLoadCalls(deps: Deps) {
       members.map(({ id }) => id),
     );
     const ids = new Set([...workers.values()].flatMap(({ open }) => open.map(assignmentId)));
-    if (ids.size > MOST_OPEN_READ) return undefined;
+    if (ids.size > MAX_OPEN_READ) return undefined;
     const all = (await queries.byIds([...ids])).map(({ state }) => state);
     return Object.fromEntries(
       [...workers].map(([id, { open }]) => {
@@ -69,9 +69,9 @@ export function createTeamLoadCalls(deps: Deps) {
     { id: pool }: Pool,
   ): Promise<Pick<LoadView, 'waiting' | 'isWaitingCut'>> {
     const lists = await Promise.all(
-      (['waiting', 'offered'] as const).map((list) => queries.idsIn(list, { pool }, MOST_LISTED + 1)),
+      (['waiting', 'offered'] as const).map((list) => queries.idsIn(list, { pool }, MAX_LISTED + 1)),
     );
-    const found = await queries.byIds([...new Set(lists.flatMap((ids) => ids.slice(0, MOST_LISTED)))]);
+    const found = await queries.byIds([...new Set(lists.flatMap((ids) => ids.slice(0, MAX_LISTED)))]);
     const visible = await jira.workItemsAsUser(
       found.map(({ state }) => state.item.id),
       ['summary'],
@@ -84,7 +84,7 @@ export function createTeamLoadCalls(deps: Deps) {
     });
     return {
       waiting: waiting.sort((a, b) => b.ageMs - a.ageMs),
-      isWaitingCut: lists.some((ids) => ids.length > MOST_LISTED),
+      isWaitingCut: lists.some((ids) => ids.length > MAX_LISTED),
     };
   }
 

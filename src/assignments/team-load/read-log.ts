@@ -30,10 +30,10 @@ export async function completeUntil(store: Store, now: Instant): Promise<Instant
   return range.to;
 }
 
-/** Reads about `most` entries of the audit log and returns their samples. */
-export async function readSamples(store: Store, span: Span, most: number): Promise<Batch> {
-  const repairs = await readEntries(store, 'repair', span, most);
-  const { entries, until } = await readEntries(store, 'assignment', { ...span, until: repairs.until }, most);
+/** Reads about `maxEntries` entries of the audit log and returns their samples. */
+export async function readSamples(store: Store, span: Span, maxEntries: number): Promise<Batch> {
+  const repairs = await readEntries(store, 'repair', span, maxEntries);
+  const { entries, until } = await readEntries(store, 'assignment', { ...span, until: repairs.until }, maxEntries);
   const { samples, matches } = await findingsIn(store, entries);
   const isInSpan = ({ at }: { at: Instant }): boolean => at >= span.from && at < until;
   return {
@@ -73,7 +73,7 @@ async function readEntries(
   store: Store,
   list: 'assignment' | 'repair',
   { from, until }: Span,
-  most: number,
+  maxEntries: number,
 ): Promise<{ entries: readonly AuditEntry[]; until: Instant }> {
   const entries: AuditEntry[] = [];
   if (until <= from) return { entries, until };
@@ -81,7 +81,7 @@ async function readEntries(
   for await (const rows of pagesOf(store, { entity: 'audit', index: 'by-list', partition: [list], range })) {
     entries.push(...rows.map(({ value }) => parseEntry(value)));
     const reached = entries.at(-1)?.at ?? from;
-    if (entries.length >= most && reached !== entries[0]?.at)
+    if (entries.length >= maxEntries && reached !== entries[0]?.at)
       return { entries: entries.filter(({ at }) => at < reached), until: reached };
   }
   return { entries, until };

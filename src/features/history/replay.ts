@@ -10,8 +10,8 @@ import {
   isEmailedInOutage,
   markOwedInSlack,
   markReplayed,
-  obstacleToReplay,
   type ReplayObstacle,
+  replayBlocker,
 } from '../../messaging/core/replay';
 import { toDeliveryTasks } from '../../messaging/delivery/due';
 import type { NotificationStore } from '../../messaging/delivery/store';
@@ -53,7 +53,7 @@ export function createReplay({ clock, queue, log, correlation, rows, loadSnapsho
         row.progress.status === 'dead' || isEmailedInOutage(row) ? await snapshotOf(row.record) : undefined;
       return {
         row,
-        obstacle: obstacleToReplay(row, snapshot),
+        obstacle: replayBlocker(row, snapshot),
         canSendToSlack: canSendToSlack(row, snapshot),
         on: row.webhook?.subject ?? snapshot?.subject,
       };

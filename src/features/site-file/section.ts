@@ -35,7 +35,7 @@ export type ImportPlan = {
   readonly notes?: readonly string[];
   /** What the import would newly turn on, such as “routing in SHOP”. */
   readonly turnsOn?: string;
-  /** What gets turned on because the item uses it, unless another imported item names it in `keepsOff`. */
+  /** Dependencies that are turned on along with this item, unless another imported item lists them in `keepsOff`. */
   readonly alsoTurnsOn?: readonly string[];
   readonly keepsOff?: string;
   save(): Promise<Answer<unknown>>;

@@ -18,7 +18,7 @@ function isAccepted({ kind, progress, slack, misdelivered }: Notification): bool
 }
 
 /** Whether the post in a channel notified the reader of this request. A later edit notifies no one. */
-export function isMentionedIn({ audience, sent, createdAt }: Notification, request: Notification): boolean {
+export function mentionsRecipientOf({ audience, sent, createdAt }: Notification, request: Notification): boolean {
   const { recipient, hidden, misdelivered, former = [], directly } = request;
   const isWrongUser = misdelivered || former.length > 0 || directly === LINKED_SINCE;
   if (hidden || isWrongUser || request.createdAt - (sent?.at ?? createdAt) > SAME_BATCH_MS) return false;

@@ -76,7 +76,7 @@ describe('the subject index', () => {
       if (operation !== 'getEntity') await quiet.enter(SUBJECT, approval(n));
       return effect();
     });
-    const subjectIndex = createSubjectIndex({ store, wait: async (mostMs) => void waits.push(mostMs) });
+    const subjectIndex = createSubjectIndex({ store, wait: async (maxMs) => void waits.push(maxMs) });
 
     await expect(subjectIndex.enter(SUBJECT, approval(99))).rejects.toBeInstanceOf(ConflictError);
 

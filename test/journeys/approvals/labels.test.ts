@@ -190,7 +190,7 @@ describe('a copy that no event names', () => {
 });
 
 describe.each([ITEM, PAGE])(
-  'a mark on a $place.kind that Baton can’t remove',
+  'when Baton can’t remove what marks a $place.kind as approved',
   ({ place, writes, removes, retitle, property, propertyMark }) => {
     const refuse = (at: string) => story.sandbox.faults.add([{ at, kind: 'server-error', status: 403, times: 99 }]);
     const warningsTo = (who: PersonName) =>

@@ -48,7 +48,9 @@ it('serves every panel during 2,000 unrelated edits with 100 automatic definitio
   expect(story.stored('approval')).toHaveLength(1);
 });
 
-it('starts every approval once after 2,000 edits of a field that conditions read', { timeout: 240_000 }, async () => {
+it('starts each approval exactly once after 2,000 edits to a field used in conditions', {
+  timeout: 240_000,
+}, async () => {
   const story = await bulkEdit((item, round) => ({ labels: [`team-${item % 100}`, `round-${round}`] }));
 
   expect(story.stored('approval')).toHaveLength(ITEMS);

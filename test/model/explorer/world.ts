@@ -3,7 +3,7 @@
  * arrives at once, and Baton notices every edit, move, absence, and leaver at once.
  */
 
-import { beforeLookups } from '../../../src/approvals/core/apply-facts';
+import { applyFactsBeforeLookups } from '../../../src/approvals/core/apply-facts';
 import { start } from '../../../src/approvals/core/commands/start';
 import { seenOf } from '../../../src/approvals/core/content/seen';
 import { nextRequesterCheckAt, nextTickAt } from '../../../src/approvals/core/deadlines/clock';
@@ -92,7 +92,7 @@ export function createWorld(setup: Setup, core: Core) {
     const reading = read(world);
     const { state } = stored;
     // A command finds the approval up to date with its subject.
-    const approval = action ? state : beforeLookups(startRun(stored, world.at), reading).approval;
+    const approval = action ? state : applyFactsBeforeLookups(startRun(stored, world.at), reading).approval;
     const indexes = (which: (step: Step) => boolean) => indexesOf(approval.steps, which);
     const isLookedUp = (step: Step) =>
       action?.do === 'undo' ? 'openedAt' in step : step.status === 'open' || step.status === 'resolving';

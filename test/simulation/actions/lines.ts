@@ -14,7 +14,7 @@ import { sendForm } from './slack';
 /** Several approvals of one line, and rounds that end in silence. The workflow rule is tried after each story. */
 
 const MINUTE = 60_000;
-const MOST_IN_A_LINE = 4;
+const MAX_IN_A_LINE = 4;
 
 const known = (day: Day): readonly Known[] =>
   latestPolls(day).filter(({ plan, poll }) => !poll.isDeleted && here(day, [plan.place]).length > 0);
@@ -42,7 +42,7 @@ function onApproval(
   };
 }
 
-const hasRoom = (each: Known, day: Day) => lineOf(day, each).length < MOST_IN_A_LINE;
+const hasRoom = (each: Known, day: Day) => lineOf(day, each).length < MAX_IN_A_LINE;
 const isAwaiting = ({ poll }: Known) => awaitedIn(poll).length > 0;
 
 export const startAnother = onApproval(8, hasRoom, async (day, each) => {

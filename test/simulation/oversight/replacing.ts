@@ -12,8 +12,8 @@ import { storedPoolsIn } from './records';
 
 /** An admin previews Replace everywhere, and starts it. */
 
-const MOST_REPLACEMENTS = 3;
-const MOST_PREVIEWS = 4;
+const MAX_REPLACEMENTS = 3;
+const MAX_PREVIEWS = 4;
 
 /** The admins who own the definitions stay, and each person is replaced at most once. */
 const replaceableAmong = (day: Day, people: readonly string[]): readonly string[] =>
@@ -54,7 +54,7 @@ async function preview(day: Day, { by, from }: Pick<Replacement, 'by' | 'from'>)
   const all = listed.ok ? readAnswer(found, listed).places.filter((place) => !isLed(place)) : [];
   const isCareful = stage.random.chance(0.65);
   let choice: Choice | undefined;
-  for (const to of stage.random.some(successorsFor(day, from), MOST_PREVIEWS)) {
+  for (const to of stage.random.some(successorsFor(day, from), MAX_PREVIEWS)) {
     if (!isCareful) return { to, places: all };
     const checked = await ask('check', { to: accountOf(to), places: all });
     if (!checked.ok) break;
@@ -98,7 +98,7 @@ function replacing(weight: number, peopleIn: (day: Day) => readonly string[]): A
   const candidates = (day: Day) => replaceableAmong(day, peopleIn(day));
   return {
     weight,
-    isPossible: (day) => day.oversight.replacements.length < MOST_REPLACEMENTS && candidates(day).length > 0,
+    isPossible: (day) => day.oversight.replacements.length < MAX_REPLACEMENTS && candidates(day).length > 0,
     run: (day) => replace(day, day.stage.random.pick(candidates(day))),
   };
 }

@@ -5,7 +5,7 @@ import { type IndexedStage, listedSubject, type Space } from '../../core/verdict
 import { LIST_STATES, type ListState, matchesRecord, STATE_STAGES } from '../search/filter';
 import { createStageReader } from '../search/stage-reader';
 import type { ViewerVisibility } from '../search/visibility';
-import { MOST_COUNTED, toCount } from '../search/visibility';
+import { MAX_COUNTED, toCount } from '../search/visibility';
 import type { ListCounts } from './contract';
 
 type Deps = { store: Pick<Store, 'query'>; visibility: Pick<ViewerVisibility, 'countShown'> };
@@ -40,7 +40,7 @@ function createPartReader(store: Deps['store'], stages: readonly IndexedStage[],
   /** A query returns 100 rows at most, so the spare ones come from the other end of the first stage. */
   async function readFirst(): Promise<readonly Approval[]> {
     const fromOldest = stages.slice(0, 1).map((stage) => createStageReader(store, stage, { space }).read(SPARE));
-    const [newest = [], oldest = []] = await Promise.all([largest?.read(MOST_COUNTED), ...fromOldest]);
+    const [newest = [], oldest = []] = await Promise.all([largest?.read(MAX_COUNTED), ...fromOldest]);
     const haveMet = oldest.some(({ id }) => newest.some((each) => each.id === id));
     if (haveMet) readers = readers.slice(1);
     return [...newest, ...oldest];
@@ -50,9 +50,9 @@ function createPartReader(store: Deps['store'], stages: readonly IndexedStage[],
     const isFirst = largest?.isStarted() === false;
     const approvals = isFirst ? [...(await readFirst())] : [];
     for (const reader of readers) {
-      const room = MOST_COUNTED + SPARE - approvals.length;
+      const room = MAX_COUNTED + SPARE - approvals.length;
       const isWanted = isFirst ? !reader.isStarted() : room > 0 && reader.hasMore();
-      if (isWanted) approvals.push(...(await reader.read(Math.min(Math.max(room, 1), MOST_COUNTED))));
+      if (isWanted) approvals.push(...(await reader.read(Math.min(Math.max(room, 1), MAX_COUNTED))));
     }
     return approvals;
   }
@@ -100,7 +100,7 @@ export async function countListed(
 
   await countRound(parts, exact);
   for (let round = 1; round < MAX_ROUNDS; round += 1) {
-    const short = LIST_STATES.filter((state) => shownIn(state) < MOST_COUNTED).flatMap(partsOf);
+    const short = LIST_STATES.filter((state) => shownIn(state) < MAX_COUNTED).flatMap(partsOf);
     await countRound(
       [...new Set(short)].filter((part) => part.hasMore()),
       [],

@@ -23,9 +23,9 @@ export type ListRowDeps = {
 };
 
 /** A hidden subject costs no REST points, so a search for a viewer with few spaces can skip many. */
-const MOST_CHECKED = 500;
+const MAX_CHECKED = 500;
 /** A search also reads subjects that the viewer can open, only to find that their names don't match. */
-const MOST_SEARCHED = 100;
+const MAX_SEARCHED = 100;
 /** The position prefix for a search that reads every title. */
 const BY_CURRENT_NAME = 'current:';
 const WORK_ITEM_KEY = /^[a-z]\w*-\d+$/i;
@@ -68,7 +68,7 @@ export function createRowSearch({ store, queries, storedOn, names, spaces, visib
       limit,
       after,
       open: openFor(filter),
-      mostChecked: isSearch ? MOST_SEARCHED : MOST_CHECKED,
+      maxChecked: isSearch ? MAX_SEARCHED : MAX_CHECKED,
     });
   }
 

@@ -32,20 +32,20 @@ type CountResult = { readonly count: number; readonly missing: readonly string[]
 export type SubjectReader = {
   /** Takes up to 100 subjects, and returns the ones that the viewer can open. */
   read(subjects: readonly Subject[]): Promise<readonly ViewedSubject[]>;
-  readonly mostPointsPerRead: number;
+  readonly maxPointsPerRead: number;
   /** Returns the subjects that must not be passed to `count`, because it could include hidden ones. */
   uncountable?(subjects: readonly Subject[]): Promise<readonly Subject[]>;
   /** Counts the subjects at a cost of about one point. Undefined if the product can't count them. */
   count(subjects: readonly Subject[]): Promise<CountResult | undefined>;
-  readonly mostPerCount: number;
+  readonly maxPerCount: number;
 };
 
 const MAX_CONCURRENT = 8;
 const FIELDS = ['summary', 'project', 'security'];
 /** The maximum number of values in a JQL list. */
-const MOST_IN_JQL = 1_000;
+const MAX_IN_JQL = 1_000;
 /** The IDs must fit in Confluence's search URL. */
-const MOST_IN_CQL = 200;
+const MAX_IN_CQL = 200;
 
 const idsOf = (subjects: readonly Subject[]): readonly string[] => subjects.map(({ id }) => id);
 
@@ -79,8 +79,8 @@ export function createReaders(
   }
 
   const workItems: SubjectReader = {
-    mostPerCount: MOST_IN_JQL,
-    mostPointsPerRead: 1,
+    maxPerCount: MAX_IN_JQL,
+    maxPointsPerRead: 1,
     read: async (subjects) =>
       withLive(subjects, await ask('jira', jira.workItemsAsUser(idsOf(subjects), FIELDS))).map(toWorkItem),
     count: (subjects) =>
@@ -123,8 +123,8 @@ export function createReaders(
    * access restrictions.
    */
   const workItemsFromConfluence: SubjectReader = {
-    mostPerCount: MOST_IN_JQL,
-    mostPointsPerRead: 4,
+    maxPerCount: MAX_IN_JQL,
+    maxPointsPerRead: 4,
     async read(subjects) {
       const ids = idsOf(await inSpaces(mayBrowse, subjects));
       const found = withLive(subjects, await ask('jira', jira.workItems(ids, FIELDS)));
@@ -150,8 +150,8 @@ export function createReaders(
   };
 
   const pages: SubjectReader = {
-    mostPerCount: MOST_IN_CQL,
-    mostPointsPerRead: 1,
+    maxPerCount: MAX_IN_CQL,
+    maxPointsPerRead: 1,
     read: async (subjects) =>
       withLive(subjects, await ask('confluence', confluence.pagesAsUser(idsOf(subjects)))).map(({ stored, live }) => ({
         ...stored,

@@ -14,7 +14,7 @@ type SubjectOpener<Shown> = (approvals: readonly Approval[]) => Promise<readonly
 type Limits = {
   readonly limit: number;
   /** The maximum number of approvals to check access for. Must be larger than `limit`. */
-  readonly mostChecked?: number;
+  readonly maxChecked?: number;
 };
 
 type Search<Shown> = Limits & { readonly after?: string; readonly open: SubjectOpener<Shown> };
@@ -28,8 +28,8 @@ export type Hit<Shown> = { readonly approval: Approval; readonly subject: Shown;
  */
 export type FoundRows<Row> = { readonly found: readonly Row[]; readonly after?: string; readonly isCut: boolean };
 
-const MOST_CHECKED = 125;
-const MOST_AT_ONCE = 100;
+const MAX_CHECKED = 125;
+const MAX_CONCURRENT = 100;
 
 /** Finds one page of approvals in the given stages. */
 export function findListed<Shown extends SubjectName>(
@@ -48,24 +48,24 @@ export function findListed<Shown extends SubjectName>(
 export async function findPage<Row extends { readonly position: string }>(
   scan: Scan,
   confirm: (approvals: readonly Approval[]) => Promise<readonly Row[]>,
-  { limit, mostChecked = MOST_CHECKED }: Limits,
+  { limit, maxChecked = MAX_CHECKED }: Limits,
 ): Promise<FoundRows<Row>> {
   const found: Row[] = [];
   for (let checked = 0; ; ) {
     const wanted = batchSize(limit + 1 - found.length, checked, found.length);
-    const { approvals, reached, isEnd, isCut } = await scan.next(Math.min(wanted, mostChecked - checked));
+    const { approvals, reached, isEnd, isCut } = await scan.next(Math.min(wanted, maxChecked - checked));
     found.push(...(await confirm(approvals)));
     checked += approvals.length;
     if (found.length > limit) return { found: found.slice(0, limit), after: found[limit - 1]?.position, isCut: false };
     if (isEnd) return { found, isCut: false };
-    if (isCut || checked >= mostChecked) return { found, after: reached, isCut: true };
+    if (isCut || checked >= maxChecked) return { found, after: reached, isCut: true };
   }
 }
 
 /** A visible subject costs REST points even if the page has no room for it, so batches grow only as rows drop out. */
 function batchSize(missing: number, checked: number, found: number): number {
   const expected = Math.ceil((missing * checked) / Math.max(found, 1));
-  return Math.min(Math.max(missing, Math.min(expected, checked)), MOST_AT_ONCE);
+  return Math.min(Math.max(missing, Math.min(expected, checked)), MAX_CONCURRENT);
 }
 
 /** Keeps the approvals that the reader can see, and that still match when they are read by key. */

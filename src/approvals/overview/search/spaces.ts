@@ -35,7 +35,7 @@ type Spaces = { readonly spaces: readonly KnownSpace[]; readonly isCut: boolean 
 
 const NONE: Spaces = { spaces: [], isCut: false };
 /** In Confluence, each Jira space needs a separate access check. */
-const MOST_PROJECTS: Readonly<Record<Product, number>> = { jira: 300, confluence: 50 };
+const MAX_PROJECTS: Readonly<Record<Product, number>> = { jira: 300, confluence: 50 };
 /** Leaves out personal spaces, because a site has one per person. */
 const SPACE_TYPES = ['global', 'collaboration', 'knowledge_base'] as const;
 const MAX_CONCURRENT = 8;
@@ -83,7 +83,7 @@ export function createViewerSpaces({ store, clock, jira, confluence }: SpaceDeps
 
   async function inJira(keys?: string): Promise<Spaces> {
     const as = shownIn === 'jira' ? 'asUser' : 'asApp';
-    const found = await ask('jira', jira.listProjects(as, { limit: MOST_PROJECTS[shownIn], keys }));
+    const found = await ask('jira', jira.listProjects(as, { limit: MAX_PROJECTS[shownIn], keys }));
     if (found === undefined) return NONE;
     const spaces = await inParallel(MAX_CONCURRENT, found.projects, async (each) =>
       as === 'asUser' || (await mayBrowse(each.key)) ? [{ ...each, product: 'jira' as const }] : [],

@@ -17,15 +17,15 @@ const PER_READ = 100;
 /** The REST points to spend on reading subjects one by one, if a product can't count them. */
 const POINTS_FOR_READS = 100;
 /** The maximum number of searches that `shownAmong` runs to find hidden subjects. */
-const MOST_SEARCHES = 80;
+const MAX_SEARCHES = 80;
 
 /** Counts are capped at this number. */
-export const MOST_COUNTED = 100;
+export const MAX_COUNTED = 100;
 
 /** Exactly 100 is also shown as "100+", so that the plus sign doesn't reveal a hidden subject. */
 export const toCount = (value: number, hasMore: boolean): { value: number; isCut: boolean } => ({
-  value: Math.min(value, MOST_COUNTED),
-  isCut: hasMore || value >= MOST_COUNTED,
+  value: Math.min(value, MAX_COUNTED),
+  isCut: hasMore || value >= MAX_COUNTED,
 });
 
 const distinct = (subjects: readonly Subject[]): readonly Subject[] => [
@@ -76,7 +76,7 @@ export function createVisibility(
   function batchesOf(subjects: readonly Subject[], size?: number) {
     return SUBJECT_KINDS.flatMap((kind) => {
       const ofKind = subjects.filter((each) => each.kind === kind);
-      return inChunks(size ?? readers[kind].mostPerCount, ofKind).map((batch) => ({ kind, batch }));
+      return inChunks(size ?? readers[kind].maxPerCount, ofKind).map((batch) => ({ kind, batch }));
     });
   }
 
@@ -95,9 +95,9 @@ export function createVisibility(
   }
 
   async function readInstead(kind: Subject['kind'], subjects: readonly Subject[]): Promise<Tally> {
-    const { mostPointsPerRead } = readers[kind];
-    const some = subjects.slice(0, Math.floor(pointsLeft / mostPointsPerRead));
-    pointsLeft -= some.length * mostPointsPerRead;
+    const { maxPointsPerRead } = readers[kind];
+    const some = subjects.slice(0, Math.floor(pointsLeft / maxPointsPerRead));
+    pointsLeft -= some.length * maxPointsPerRead;
     await read(some);
     return { count: knownShown(some).length, isComplete: some.length === subjects.length };
   }
@@ -126,7 +126,7 @@ export function createVisibility(
       const unknown = groups.map((group) => unknownAmong(group).filter((each) => each.kind === kind));
       const batch = distinct(unknown.flat());
       const isWorthIt = unknown.filter(({ length }) => length > 0).length > 1;
-      if (isWorthIt && batch.length <= readers[kind].mostPerCount) await search({ kind, batch });
+      if (isWorthIt && batch.length <= readers[kind].maxPerCount) await search({ kind, batch });
     }
   }
 
@@ -149,7 +149,7 @@ export function createVisibility(
       for (const each of unknown) isShown.set(subjectRef(each), left > 0);
       return;
     }
-    if (searches >= MOST_SEARCHES) return;
+    if (searches >= MAX_SEARCHES) return;
     const [first = [], second = []] = inChunks(Math.ceil(unknown.length / 2), unknown);
     const tally = await countOnce(first);
     if (!tally.isComplete) return;

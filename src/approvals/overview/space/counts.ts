@@ -3,7 +3,7 @@ import type { Subject } from '../../../site/subjects/core/model';
 import type { Approval } from '../../core/model';
 import { listedSubject, type Space } from '../../core/verdict/listing';
 import type { ListQueries } from '../../store/list-queries';
-import { MOST_COUNTED, toCount, type ViewerVisibility } from '../search/visibility';
+import { MAX_COUNTED, toCount, type ViewerVisibility } from '../search/visibility';
 import type { Count, SpaceCount } from './contract';
 import { isIn, RANGES, type RankRange } from './filter';
 
@@ -31,19 +31,19 @@ export async function countRows(
     let [value, asked] = [0, 0];
     let cursor: string | undefined;
     do {
-      const page = await listed.byRank(space, range, { limit: MOST_COUNTED, cursor });
+      const page = await listed.byRank(space, range, { limit: MAX_COUNTED, cursor });
       const subjects = [...known, ...page.approvals.filter(({ id }) => !isExact.has(id))].map(listedSubject);
       for (const subject of subjects) pages.set(subject.id, subject);
       value += await countShown(subjects);
       [known, cursor, asked] = [[], page.cursor, asked + 1];
-    } while (cursor !== undefined && value < MOST_COUNTED && asked < MAX_QUERIES);
+    } while (cursor !== undefined && value < MAX_COUNTED && asked < MAX_QUERIES);
     return toCount(value, cursor !== undefined);
   }
 
   async function countPages(isAnyCut: boolean): Promise<Count> {
-    const chunks = inChunks(MOST_COUNTED, [...pages.values()]);
+    const chunks = inChunks(MAX_COUNTED, [...pages.values()]);
     let value = 0;
-    for (const chunk of chunks.slice(0, MAX_SEARCHES)) if (value < MOST_COUNTED) value += await countShown(chunk);
+    for (const chunk of chunks.slice(0, MAX_SEARCHES)) if (value < MAX_COUNTED) value += await countShown(chunk);
     return toCount(value, isAnyCut || chunks.length > MAX_SEARCHES);
   }
 

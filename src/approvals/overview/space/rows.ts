@@ -25,9 +25,9 @@ type Deps = {
 type RankedRow = { readonly row: SpaceRow; readonly position: string; readonly rank: string };
 
 const MAX_QUERIES = 5;
-const MOST_PER_QUERY = 100;
+const MAX_PER_QUERY = 100;
 /** Each page that the viewer can open costs a REST point. */
-const MOST_CHECKED = 100;
+const MAX_CHECKED = 100;
 
 /** Finds the rows that the viewer may see in one space. Create one instance per call. */
 export function createRowSearch({ clock, listed, queries, visibility, catchUp }: Deps, space: Space) {
@@ -98,8 +98,8 @@ export function createRowSearch({ clock, listed, queries, visibility, catchUp }:
     // `!` sorts before every character of a rank.
     const range = { ...filter.range, from: after < filter.range.from ? filter.range.from : `${after}!` };
     if (range.from > range.to) return { found: [], isCut: false };
-    const scan = scanRanks(range, filter, filter.scans ? MOST_PER_QUERY : Math.min(MOST_PER_QUERY, 2 * (limit + 1)));
-    const page = await findPage(scan, (batch) => confirm(batch, filter), { limit, mostChecked: MOST_CHECKED });
+    const scan = scanRanks(range, filter, filter.scans ? MAX_PER_QUERY : Math.min(MAX_PER_QUERY, 2 * (limit + 1)));
+    const page = await findPage(scan, (batch) => confirm(batch, filter), { limit, maxChecked: MAX_CHECKED });
     return {
       ...page,
       found: page.found.toSorted((one, other) => (one.rank < other.rank ? -1 : 1)).map(({ row }) => row),

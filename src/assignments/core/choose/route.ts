@@ -61,7 +61,7 @@ export type RoutingChoice = {
 /** A head start fades out over this period. Ending it abruptly would only postpone the flood of work. */
 const HEAD_START_MS = 5 * 86_400_000;
 
-/** How many more open work items a person may have and still be preferred for a component or a reporter. */
+/** A person stays preferred for a component or a reporter even with this many more open work items than the others. */
 const PREFERRED_EXTRA = 2;
 
 /** Chooses a person. The same facts always produce the same choice, regardless of the order of the pool's members. */

@@ -15,18 +15,18 @@ export function withNotices(schedule: Schedule, added: readonly ScheduleNotice[]
   return { ...schedule, notices: all.filter((notice) => !dropped.includes(notice)) };
 }
 
-/** One notice for each member, except the editor, who gains or loses a shift that begins within `span`. */
+/** Returns one notice per member who gains or loses a shift starting within `span`. The editor isn't notified. */
 export function changeNotices(
   before: Schedule,
   after: Schedule,
   { by, span }: { readonly by: AccountId; readonly span: TimeSpan },
   { at, sequence, zones, crew }: ScheduleContext,
 ): readonly ScheduleNotice[] {
-  const shownAccess = { from: Math.max(at, span.from), until: daysFrom(span.until, LOOKAHEAD_DAYS).until };
+  const lookahead = { from: Math.max(at, span.from), until: daysFrom(span.until, LOOKAHEAD_DAYS).until };
   const dutiesOf = (schedule: Schedule): readonly Duty[] =>
-    toRota(schedule, zones(schedule.timeZone)).duties(shownAccess);
+    toRota(schedule, zones(schedule.timeZone)).duties(lookahead);
   const [old, present] = [dutiesOf(before), dutiesOf(after)];
-  const moved = splitBy(shownAccess, [...old, ...present])
+  const moved = splitBy(lookahead, [...old, ...present])
     .map((part) => ({ ...part, former: firstIn(old, part), person: firstIn(present, part) }))
     .filter(({ former, person }) => former !== person);
 

@@ -39,8 +39,8 @@ export function readPool(input: unknown, { isTimeZone }: WorkingTime): Result<Po
       `must fit into ${MAX_POOL_KIB} KiB. Use the pool’s working hours for more people, or split the pool`,
     );
 
-  const tooMany = checkPoolSize('people', lengthOf(input, 'people'));
-  if (tooMany.length > 0) return err(tooMany);
+  const sizeProblems = checkPoolSize('people', lengthOf(input, 'people'));
+  if (sizeProblems.length > 0) return err(sizeProblems);
   return read<PoolDraft>(poolDraft, input, checkSize, ({ name, lead, people, groups, capacity, hours, channel }) => [
     ...checkName('name', name),
     ...checkAccount('lead', lead),
@@ -78,12 +78,12 @@ export function readTable(input: unknown, pools: readonly string[]): Result<Tabl
       `must fit into ${MAX_TABLE_KIB} KiB. Remove rules, or shorten their conditions`,
     );
 
-  const tooMany = faultIf(
+  const sizeProblems = faultIf(
     lengthOf(input, 'rules') > MAX_RULES,
     'rules',
     `must be at most ${MAX_RULES}. Combine or remove some`,
   );
-  if (tooMany.length > 0) return err(tooMany);
+  if (sizeProblems.length > 0) return err(sizeProblems);
   return read<TableDraft>(tableDraft, input, checkSize, ({ rules, statusMap }) => [
     ...faultIf(
       rules.length === 0 || rules.at(-1)?.when !== undefined,

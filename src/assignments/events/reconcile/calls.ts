@@ -18,7 +18,7 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> & {
 };
 
 const COUNTED_MS = 30 * 86_400_000;
-const MOST_PAGES = 5;
+const MAX_PAGES = 5;
 const NAMED = 3;
 
 export function createReconciliationCalls(deps: Deps) {
@@ -30,7 +30,7 @@ export function createReconciliationCalls(deps: Deps) {
     const from = clock.now() - COUNTED_MS;
     const repairs: AuditEntry[] = [];
     let cursor: string | undefined;
-    for (let pages = 0; pages < MOST_PAGES; pages += 1) {
+    for (let pages = 0; pages < MAX_PAGES; pages += 1) {
       const page = await audit.latest('repair', 100, cursor);
       repairs.push(...page.entries.filter(({ at }) => at >= from));
       if (page.cursor === undefined || page.entries.some(({ at }) => at < from)) return { repairs, countedFrom: from };

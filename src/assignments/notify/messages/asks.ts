@@ -10,7 +10,7 @@ import { shiftEndNotes } from '../shift-words';
 import {
   choiceReasonTextsInRound,
   departureText,
-  forbiddenText,
+  missingPermissionText,
   newRoundText,
   obstacleText,
   poolNameOf,
@@ -202,7 +202,8 @@ function heldText(assignment: Assignment, holder: Holder, reader: Reader): Phras
 function holderText(assignment: Assignment, { id }: Holder, reader: Reader): Phrase {
   const status = assignment.write?.status ?? 'done';
   if (status === 'done') return phrase`${id === reader ? 'You’re' : phrase`${{ person: id }} is`} now the assignee.`;
-  const delay = status === 'owed' ? 'Updating Jira…' : `Jira doesn’t show this yet. ${forbiddenText(assignment)}`;
+  const delay =
+    status === 'owed' ? 'Updating Jira…' : `Jira doesn’t show this yet. ${missingPermissionText(assignment)}`;
   return id === reader ? [delay] : phrase`${{ person: id }} has this work item. ${delay}`;
 }
 

@@ -226,9 +226,9 @@ describe('the outcome of a successful post while the store refuses writes', () =
     const waits: number[] = [];
     const messenger = givenMessenger({
       snapshot: alone,
-      wait: async (mostMs) => {
-        waits.push(mostMs);
-        messenger.clock.advance(mostMs);
+      wait: async (maxMs) => {
+        waits.push(maxMs);
+        messenger.clock.advance(maxMs);
       },
       around: async ({ operation, keys }, effect) => {
         if (operation === 'commit' && keys.includes(messenger.keyFor(ADA)) && --left >= 0) {

@@ -5,7 +5,7 @@ import { bulkTexts as texts } from '../../texts/all-approvals';
 import { formatAge } from '../duration';
 import type { BulkJob } from './run';
 
-const MOST_NAMED = 4;
+const MAX_NAMED = 4;
 
 export const shortNameOf = ({ subject: { key, title } }: ApprovalRow): string => key || texts.quoted(title);
 
@@ -28,7 +28,7 @@ export function describeResults(
 
 function namesIn(group: readonly BulkResult[], rows: readonly ApprovalRow[]): string {
   const names = rows.filter((row) => group.some(({ approvalId }) => approvalId === row.approvalId)).map(shortNameOf);
-  const named = names.length > MOST_NAMED ? names.slice(0, MOST_NAMED - 1) : names;
+  const named = names.length > MAX_NAMED ? names.slice(0, MAX_NAMED - 1) : names;
   return list(named === names ? names : [...named, texts.more(names.length - named.length)]);
 }
 
