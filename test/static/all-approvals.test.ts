@@ -89,7 +89,7 @@ describe('the headline of Where time goes', () => {
     decided,
     open: 0,
     medianMs: decided === 0 ? undefined : days * DAY_MS,
-    maxMs: decided < 10 ? undefined : 2 * days * DAY_MS,
+    mostMs: decided < 10 ? undefined : 2 * days * DAY_MS,
   });
   const headline = (...steps: readonly ReturnType<typeof step>[]) =>
     headlineOf(rowsOf({ definitions: [{ id: toDefinitionId('def-1'), name: 'Purchase', steps }] }));

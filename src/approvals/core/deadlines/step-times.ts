@@ -14,7 +14,7 @@ type StepTimes = {
   readonly open: number;
   readonly medianMs?: number;
   /** The time within which 9 in 10 were decided. */
-  readonly maxMs?: number;
+  readonly mostMs?: number;
 };
 
 export type DefinitionTimes = {
@@ -80,6 +80,6 @@ function summarize({ index, name, durations, open }: Tally, newest: Approval): S
     decided,
     open,
     medianMs: low === undefined || high === undefined ? undefined : (low + high) / 2,
-    maxMs: decided < MIN_FOR_PERCENTILE ? undefined : sorted[Math.ceil((9 * decided) / 10) - 1],
+    mostMs: decided < MIN_FOR_PERCENTILE ? undefined : sorted[Math.ceil((9 * decided) / 10) - 1],
   };
 }

@@ -22,7 +22,7 @@ describe('the time of a step', () => {
       expect(stepsOf(taking(...hours), START)[0]).toMatchObject({
         decided: hours.length,
         medianMs: median * HOUR_MS,
-        maxMs: most && most * HOUR_MS,
+        mostMs: most && most * HOUR_MS,
       });
     },
   );

@@ -21,7 +21,7 @@ export async function exportTimes(choices: TimeChoices, { signal }: ExportProgre
     String(row.index + 1),
     row.name,
     toMinutes(row.medianMs),
-    toMinutes(row.maxMs),
+    toMinutes(row.mostMs),
     String(row.decided),
     String(row.open),
     toIso(since),

@@ -40,7 +40,7 @@ export function headlineOf(rows: readonly StepRow[]): { title: string; aside?: s
     .sort((one, other) => other.medianMs - one.medianMs);
   const [slowest] = decided;
   if (slowest === undefined) return undefined;
-  const { definition, name, medianMs, isDirect } = decided.find(({ maxMs }) => maxMs !== undefined) ?? slowest;
+  const { definition, name, medianMs, isDirect } = decided.find(({ mostMs }) => mostMs !== undefined) ?? slowest;
   const time = formatWait(medianMs);
   return {
     title: isDirect ? texts.headlineOfOnlyStep(definition.name, time) : texts.headline(definition.name, name, time),

@@ -13,7 +13,7 @@ type Props = { rows: readonly StepRow[]; space: string | undefined; isOpenCut: b
 const { columns: titles } = texts;
 
 export function StepTable({ rows, ...links }: Props): ReactElement {
-  const longestMs = Math.max(1, ...rows.map(({ maxMs, medianMs }) => maxMs ?? medianMs ?? 0));
+  const longestMs = Math.max(1, ...rows.map(({ mostMs, medianMs }) => mostMs ?? medianMs ?? 0));
   return (
     <div className={styles.steps}>
       <Table
@@ -65,9 +65,9 @@ const Legend = (): ReactElement => (
 );
 
 /** Decorative, because the next cells have the same figures. */
-function Bar({ row: { medianMs, maxMs }, longestMs }: { row: StepRow; longestMs: number }): ReactNode {
+function Bar({ row: { medianMs, mostMs }, longestMs }: { row: StepRow; longestMs: number }): ReactNode {
   if (medianMs === undefined) return null;
-  const lengthMs = maxMs ?? medianMs;
+  const lengthMs = mostMs ?? medianMs;
   return (
     <span className={`${styles.bar} ${styles.most}`} style={{ width: `${(100 * lengthMs) / longestMs}%` }}>
       <i className={styles.median} style={{ width: `${lengthMs === 0 ? 100 : (100 * medianMs) / lengthMs}%` }} />
@@ -75,9 +75,9 @@ function Bar({ row: { medianMs, maxMs }, longestMs }: { row: StepRow; longestMs:
   );
 }
 
-const Most = ({ row: { maxMs } }: { row: StepRow }): ReactElement => (
-  <span className="secondary" title={maxMs === undefined ? texts.tooFew : undefined}>
-    {maxMs === undefined ? texts.noValue : formatWait(maxMs)}
+const Most = ({ row: { mostMs } }: { row: StepRow }): ReactElement => (
+  <span className="secondary" title={mostMs === undefined ? texts.tooFew : undefined}>
+    {mostMs === undefined ? texts.noValue : formatWait(mostMs)}
   </span>
 );
 
