@@ -5,6 +5,7 @@ import { createPublisher } from '../features/webhooks/publish';
 import type { Notify, Snapshot } from '../messaging/core/notifier';
 import { withCause } from '../messaging/core/trace';
 import { noteLeftOut } from '../messaging/delivery/history/left-out';
+import { redrawAll } from '../messaging/delivery/sending/redraw-all';
 import type { ApprovalEvent } from './core/event';
 import type { Approval } from './core/model';
 import { forScripts } from './core/verdict/for-scripts';
@@ -64,6 +65,7 @@ export function createApprovalRelay(given: ApprovalServices, { store, listeners,
     const present = withCause(stored.owed, snapshot(stored, read));
     const planned = await withAddressNotices(plan(stored.state, owed), stored.state, owed, delegations);
     await notify(present, await withDelegateNotices(planned, stored.state, owed, delegations));
+    if (owed.some(({ event }) => event.type === 'approval.shelved')) await redrawAll(given, present);
     await noteLeftOut(services, present, leftOutBy(stored.state, owed));
     const onSubject = lastRead ?? (await read());
     await publish(approvalPublication(stored, owed, forScripts(stored.state, statesOf(onSubject), clock.now())));

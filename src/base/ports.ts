@@ -140,11 +140,13 @@ export type CommandTask = { readonly [defined]: true };
 /** The task type of each queue. */
 export type QueuedTasks = {
   readonly commands: CommandTask;
-  readonly relay: { readonly id: string | readonly string[] };
+  /** `clicked` is the key of a notification whose message has to be redrawn after a click. */
+  readonly relay: { readonly id: string | readonly string[]; readonly clicked?: string };
   readonly delivery: {
     readonly record: string;
     readonly planned?: readonly object[];
     readonly rows?: readonly string[];
+    readonly clicked?: string;
   };
 };
 export type QueueName = keyof QueuedTasks;

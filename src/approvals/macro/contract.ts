@@ -31,8 +31,10 @@ export type SignOff = {
   links: readonly { label: string; url: string }[];
   /** The definition and the requester. */
   origin: SignOffText;
-  /** `decide` and `resubmit` open the byline's dialog. */
+  /** `decide` opens the byline's dialog. */
   action?: 'decide' | 'resubmit' | 'request';
+  /** The step that `resubmit` submits again. */
+  returned?: { approvalId: string; definitionName: string; step: number };
   /** Whether a person or Baton is expected to change it soon. */
   isAwaiting: boolean;
 };

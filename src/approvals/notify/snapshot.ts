@@ -30,6 +30,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   },
   settledReason: (planned) => settledReason(approval, planned),
   isStale: (planned) => isStale(approval, planned),
+  endCheckOf: (planned) => noticeTypeOf(planned)?.end?.(approval),
   isAwaited: (planned) => isAwaited(approval, planned),
   accountsIn: (all) => accountsIn(approval, all),
   // Access must be checked again before a reader is shown new content or comments.

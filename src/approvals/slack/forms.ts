@@ -21,6 +21,7 @@ import type { SubjectAccess } from '../../site/subjects/access/access';
 import { withoutWaiting } from '../../site/subjects/access/prompt-access';
 import { accessOfReader } from '../../site/subjects/access/reader-access';
 import { unknownAccessText, type View } from '../../site/subjects/core/view';
+import { isDeleted } from '../core/approval';
 import { needsComment } from '../core/commands/checks';
 import { awaitsAnswer, questionAt } from '../core/commands/questions';
 import { hasSeen } from '../core/content/seen';
@@ -159,6 +160,7 @@ async function detailsFor(
   { by, message }: Pick<UserAction, 'by' | 'message'>,
   { at, known, commentsOf, access }: FormContext,
 ): Promise<Result<ModalView, RefusedClick>> {
+  if (isDeleted(approval)) return err(refused('not-found'));
   if (message?.recipient === undefined && !isParticipant(approval, by)) return err(refused('not-involved'));
   const view = await viewFor(approval, by, access);
   if (view.access !== 'yes') return err(accessRefusal(view));
@@ -179,7 +181,11 @@ async function answerForm(
   const view = await viewFor(approval, by, access);
   if (view.access !== 'yes') return err(accessRefusal(view));
   const text = (await commentsOf(approval.id)).get(question.sequence);
-  return ok({
+  return ok(answerView(text));
+}
+
+export function answerView(text: string | undefined): ModalView {
+  return {
     type: 'modal',
     title: title(FORMS['answer-question'].title),
     submit: label('Send answer'),
@@ -188,7 +194,7 @@ async function answerForm(
       { type: 'section', text: plain(`“${text}”`, 3_000) },
       { ...commentInput('Your answer', true), hint: label('It goes by email to someone outside your company.') },
     ],
-  });
+  };
 }
 
 /** Tells a delegate who they are deciding for, and points out if they are also the requester. */
@@ -206,7 +212,7 @@ const SECOND_STEP_INPUT: InputBlock = {
   element: { type: 'checkboxes', action_id: SECOND_STEP, options: [{ text: label('Reassign anyway'), value: 'yes' }] },
 };
 
-const reassignForm = ({ subject, steps }: View<Approval>): ModalView => ({
+export const reassignForm = ({ subject, steps }: View<Approval>): ModalView => ({
   type: 'modal',
   title: title(FORMS['reassign-approval'].title),
   submit: label('Reassign'),
@@ -240,7 +246,7 @@ const COMMENT_LABEL: Record<DecisionKind, string> = {
   vote: 'Comment',
 };
 
-async function decisionForm(
+export async function decisionForm(
   approval: View<Approval>,
   seat: Seat,
   { kind, by, change }: { kind: DecisionKind; by: PersonId; change: ShownChange | undefined },

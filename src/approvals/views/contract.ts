@@ -299,6 +299,8 @@ export type ApprovalView = {
   archived: boolean;
   steps: readonly StepView[];
   questions?: readonly QuestionView[];
+  /** The outcome's actions that Baton couldn't run. `index` is the input of `approvals/retry-action`. */
+  failedActions?: readonly { index: number; text: string; canRetry: boolean }[];
   may: AllowedActionsView;
   /**
    * Set if the viewer's permissions weren't checked and an admin would have more actions than `may` lists.
@@ -334,6 +336,12 @@ export type InboxEntry = {
   /** The requester's note. */
   note?: string;
   noteLabel?: string;
+  /** The version of the page. */
+  version?: number;
+  /** The comments since the viewer's last round. `by` is omitted for the viewer's own. */
+  remarks?: readonly { by?: string; text: string }[];
+  /** The approver whose place was reassigned to the viewer. */
+  formerHolder?: string;
   task: InboxTask;
 };
 

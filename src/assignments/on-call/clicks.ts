@@ -12,7 +12,6 @@ import type {
   ScheduleRefusal,
   ScheduleResult,
 } from '../core/on-call/command';
-import { DELAYED } from '../notify/slack/submissions';
 import type { Schedule, ScheduleEvent, SwapAnswer } from '../schema/schedule-schema';
 import type { StoredSchedule } from '../store/schedule-store';
 
@@ -60,7 +59,7 @@ export async function postponeClicks(deps: Deps, stored: StoredSchedule, error: 
   const { clock, queue, answers } = deps;
   const paused = await pauseCheck(deps, stored, error);
   if (paused === undefined) throw error;
-  for (const click of paused.delayed) await answers.delayed(click, DELAYED);
+  for (const click of paused.delayed) await answers.delayed(click);
   const seconds = Math.ceil((paused.until - clock.now()) / 1_000);
   await queue.push('relay', { id: stored.id }, Math.min(Math.max(seconds, 0), MAX_DELAY_SECONDS));
 }
@@ -68,7 +67,7 @@ export async function postponeClicks(deps: Deps, stored: StoredSchedule, error: 
 /** Reports the delay to people who clicked after the check was postponed. */
 export async function reportNewDelays(deps: Deps, stored: StoredSchedule): Promise<void> {
   for (const click of (await delayClicks(deps, stored, stored.pausedUntil))?.delayed ?? [])
-    await deps.answers.delayed(click, DELAYED);
+    await deps.answers.delayed(click);
 }
 
 const refuse = (next: Schedule, submission: Click, because: ScheduleRefusal): ScheduleChange => ({

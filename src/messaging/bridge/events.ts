@@ -1,6 +1,8 @@
 import * as z from 'zod/mini';
+import { observationRef, observationsIn, observe } from '../../base/ledger/observations';
 import type { Clock, Log, Store } from '../../base/ports';
 import { toSlackTeamId, toSlackUserId } from '../../base/shared/brand';
+import { HOUR_MS } from '../../base/shared/durations';
 import { parseJson } from '../../base/shared/http-answer';
 import type { Enqueue } from './requests/enqueue';
 import { answer, type RequestContext, type SlackAnswer, type SlackRoute } from './requests/requests';
@@ -100,7 +102,7 @@ export function createEvents({ clock, log, store, enqueue }: Deps): SlackRoute {
   ): Promise<SlackAnswer> {
     if (!connections.some((each) => each.team === team)) return answer(200);
     const key = `slack-event:${id}`;
-    const found = await store.getMany([{ key }]);
+    const found = await store.getMany([{ key }, observationRef('slack-event')]);
     const seen = seenEventRow.safeParse(found.get(key)).data;
     if (seen !== undefined && clock.now() < seen.expiresAt) return answer(200);
 
@@ -108,6 +110,8 @@ export function createEvents({ clock, log, store, enqueue }: Deps): SlackRoute {
     await enqueue(task);
     const value = { v: 1, expiresAt: clock.now() + REMEMBERED_SECONDS * 1_000 };
     await store.setMany([{ key, value }], REMEMBERED_SECONDS);
+    const observedAt = observationsIn(found)['slack-event']?.at ?? 0;
+    if (clock.now() - observedAt >= HOUR_MS) await observe({ store, log }, 'slack-event', { at: clock.now() });
     return answer(200);
   }
 }

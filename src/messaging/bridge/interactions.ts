@@ -113,7 +113,7 @@ export function createInteractions({
     const { token, block, clickId: commandId } = click;
     const message = click.kind === 'button' ? click.message : undefined;
     const request = { sender: click, token, block, action: click.action, commandId, deadline, message, to };
-    return (await actionRunner.act(request)).text;
+    return (await actionRunner.act({ ...request, button: opening })).text;
   }
 
   async function submitted(submission: FormSubmission, context: RequestContext): Promise<SlackAnswer> {

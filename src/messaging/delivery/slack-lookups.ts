@@ -21,8 +21,8 @@ export type SlackLookupDeps = {
 /** Looks up people in the connected Slack workspaces. */
 export function createSlackLookups(ports: Ports, { connections, clientOf, pacing }: SlackLookupDeps) {
   const outages = onDemand(async () => {
-    const { noteFailure } = (await import('./failures/outages')).createOutages(ports, 'slack');
-    return { noteFailure };
+    const { noteFailure, noteRefusal } = (await import('./failures/outages')).createOutages(ports, 'slack');
+    return { noteFailure, noteRefusal };
   });
 
   /** The usable workspaces, with the default one first. */
@@ -38,6 +38,7 @@ export function createSlackLookups(ports: Ports, { connections, clientOf, pacing
           .personByEmail(email)
           .catch(async (error: unknown) => {
             await outages.noteFailure(error, each.team);
+            await outages.noteRefusal({ team: each.team, surface: 'direct' }, error);
             throw error;
           }),
       team: each.team,

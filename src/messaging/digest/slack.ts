@@ -74,5 +74,9 @@ export const createDigestPost =
       throw new TransientError('person-not-resolved', { retryAfterMs: reach.retryAfterMs });
     }
     if (reach.type === 'none') throw new PermanentError(reach.reason);
-    await sendDirect(reach, () => renderDigest({ ...content, people: peopleInWorkspace(reach.team, content.people) }));
+    await sendDirect(
+      reach,
+      () => renderDigest({ ...content, people: peopleInWorkspace(reach.team, content.people) }),
+      'digest',
+    );
   };

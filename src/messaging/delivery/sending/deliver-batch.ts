@@ -48,6 +48,7 @@ import { missingClosingEmails } from './closing-emails';
 import { createRowDelivery, type RowDeliveryDeps } from './deliver-row';
 import { missingEmailCopies } from './email-copies';
 import { replaceEarlier } from './replace-earlier';
+import { followStateNotices, stateNoticeRefs } from './state-notices';
 
 export type BatchDeliveryDeps = RowDeliveryDeps & {
   log: Log;
@@ -97,6 +98,8 @@ type Batch = {
 const MAX_CONCURRENT = 4;
 /** No new row is started after this long. The rest of the invocation's 55 seconds is for rows in progress. */
 const START_WINDOW_MS = 15_000;
+/** By then, any invocation that overlapped with this one has ended. */
+const SECOND_LOOK_MS = 60_000;
 const NO_PEOPLE: People = new Map();
 
 /** Brings a record's rows up to date, loading everything they need in a single read. */
@@ -152,7 +155,10 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
       const replaced = await inParallel(MAX_CONCURRENT, fresh, (row) => replaceEarlier(deps, snapshot, row));
       for (const { key } of replaced.flat()) retries.set(key, clock.now());
       const reports = await planFailureReports(deps, snapshot, results);
+      const notices = await followStateNotices(deps, snapshot, results, values);
+      for (const key of notices.unsure) retries.set(key, retries.get(key) ?? clock.now() + SECOND_LOOK_MS);
       const following = [
+        ...notices.changed,
         ...(await missingAccessNotices(deps, snapshot, results)),
         ...reports.notices,
         ...(await forwardedNotices(snapshot, results)),
@@ -181,6 +187,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
         ...reach.flatMap(({ ids, prefer }) => people.refs(ids, prefer)),
         ...preferences.refs(accountsIn(all.map(({ recipient }) => recipient))),
         ...pauses.refs(teams),
+        ...stateNoticeRefs(snapshot),
         WORDING,
       ]),
     );

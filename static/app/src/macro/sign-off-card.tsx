@@ -19,7 +19,7 @@ type Props = {
   people: PeopleNames;
   /** Only the first card can have the primary button. */
   isFirst: boolean;
-  act: (action: SignOff['action']) => void;
+  act: (signOff: SignOff) => void;
 };
 type RowsProps = { rows: readonly SignOffRow[]; people: PeopleNames };
 
@@ -37,7 +37,10 @@ export function SignOffCard({ signOff, people, isFirst, act }: Props): ReactElem
           <span className="secondary">{texts.validUntil(formatFullDate(validUntil))}</span>
         )}
         {action === undefined ? null : (
-          <PlainButton appearance={isFirst && action !== 'request' ? 'primary' : 'default'} onClick={() => act(action)}>
+          <PlainButton
+            appearance={isFirst && action !== 'request' ? 'primary' : 'default'}
+            onClick={() => act(signOff)}
+          >
             {texts.actions[action]}
           </PlainButton>
         )}

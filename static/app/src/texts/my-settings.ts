@@ -94,8 +94,8 @@ export const digestTexts = {
 export const linkTexts = {
   loading: 'your Slack account',
   noSlack: 'Slack isn’t connected, so there is nothing to link.',
-  intro:
-    'If Baton doesn’t recognize you in Slack, type “/baton link” there, then follow the link or enter the code here.',
+  intro: (command: string) =>
+    `If Baton doesn’t recognize you in Slack, type “${command} link” there, then follow the link or enter the code here.`,
   ownCodeOnly: 'Only enter a code that you asked for yourself.',
   code: 'Code',
   codeHint: 'Eight letters and digits. It works once, for ten minutes.',
