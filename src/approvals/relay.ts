@@ -1,4 +1,5 @@
 import { createRelay } from '../base/ledger/relay';
+import { causedBy, pendingCorrelation } from '../base/ledger/tracing';
 import type { Store } from '../base/ports';
 import type { ApprovalListener } from '../features/approval-facts';
 import { createPublisher } from '../features/webhooks/publish';
@@ -35,7 +36,7 @@ type Steps = {
 export async function relayApproval({ load, process, announce }: Steps, id: string): Promise<void> {
   const stored = await load(id);
   if (stored === undefined || (stored.owed.length === 0 && !stored.submitted?.length)) return;
-  const processed = await process(stored);
+  const processed = await causedBy(pendingCorrelation(stored), () => process(stored));
   if ((await announce(processed)) === 'more') await relayApproval({ load, process, announce }, id);
 }
 

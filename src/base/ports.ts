@@ -230,6 +230,8 @@ export type Ports = {
   /** Returns 404 if the site has no Confluence, and 403 if Baton isn't connected to it. */
   readonly confluence: ProductApi;
   readonly log: Log;
+  /** The site's cloud ID, and the type of Forge environment, such as `production`. */
+  tenant(): Promise<{ readonly cloudId: string; readonly environment: string }>;
   /** The public URL of one of the app's web triggers. */
   readonly webTriggerUrl: (key: WebTriggerKey) => Promise<string>;
   /** The path of Baton's page in a product. For links, use `site/subjects/homes.ts`. */

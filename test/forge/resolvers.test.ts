@@ -145,6 +145,8 @@ const USER_CALLS: Record<keyof UserApi, true> = {
   'digest/get': true,
   'digest/save': true,
   'digest/turn-off': true,
+  'quiet-hours/save': true,
+  'quiet-hours/turn-off': true,
 };
 const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   ...ROUTING_CALLS,

@@ -16,6 +16,8 @@ export type SignOffRow = {
   at?: number;
   /** Set while the person's decision is pending and has a deadline. */
   dueAt?: number;
+  /** `YYYY-MM-DD`. Set if the due date has no time. */
+  dueOn?: string;
 };
 
 /** One approval, as it applies to the text on the reader's screen. */

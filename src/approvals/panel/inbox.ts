@@ -23,6 +23,7 @@ import {
 } from '../notify/inbox';
 import { toVoteView } from '../views/approval-view';
 import { toCardView, toDecideView } from '../views/card-view';
+import { dueDateOf } from '../notify/words/due';
 import type { InboxEntry, InboxTask } from '../views/contract';
 import { tiedOptions } from '../views/may-view';
 import type { PanelContext } from './present';
@@ -93,6 +94,7 @@ function toEntry(waiting: View<WaitingApproval>, viewer: Viewer): InboxEntry {
     remarks: card?.remarks.length ? card.remarks.map(({ by, value }) => ({ by, text: value })) : undefined,
     formerHolder: card?.formerHolder,
     task: toTask(waiting, viewer.accountId, card),
+    dueOn: dueDateOf(approval, dueAt),
   };
 }
 

@@ -46,6 +46,7 @@ import {
   earlierFields,
   type ShownChange,
 } from '../notify/words/changed';
+import { dueDayOf } from '../notify/words/due';
 import { peopleInTimeline, renderDetails } from './details';
 
 export type FormContext = {
@@ -269,7 +270,7 @@ export async function decisionForm(
       ...(isExternal(by) ? [] : fieldBlocks(approval, people, earlierFields(approval, approver, change))),
       ...confirmationBlocks(approval, kind, change),
       ...endsBlocks(approval, step, kind),
-      ...context([...facts, ...more, ...dueFacts(step)]),
+      ...context([...facts, ...more, ...dueFacts(approval, step)]),
       ...(kind === 'vote' && step.vote !== undefined ? [optionInput(step.vote, isSingle(seat))] : []),
       commentInput(COMMENT_LABEL[kind], needsComment(step, kind)),
     ],
@@ -315,5 +316,11 @@ function commentInput(name: string, required: boolean): InputBlock {
   };
 }
 
-const dueFacts = ({ clock }: OpenStep) =>
-  clock === undefined ? [] : [mrkdwn(`${clock.overdue ? 'Overdue since' : 'Due'} ${slackDate(clock.dueAt)}`)];
+const dueFacts = (approval: Approval, { clock }: OpenStep) =>
+  clock === undefined
+    ? []
+    : [
+        mrkdwn(
+          `${clock.overdue ? 'Overdue since' : 'Due'} ${dueDayOf(approval, clock.dueAt) ?? slackDate(clock.dueAt)}`,
+        ),
+      ];

@@ -30,6 +30,7 @@ import {
 import { messageButtons, openButton, remindButton } from '../notify/slack/buttons';
 import { blockIdOf } from '../notify/slack/seen';
 import { changeSentences, headingWithVersion } from '../notify/words/changed';
+import { dueDayOf } from '../notify/words/due';
 import { progressText } from '../notify/words/status';
 
 const noun = { one: 'approval', many: 'approvals' };
@@ -65,6 +66,7 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
     progress: [...pageFactsOf(card ?? {}), progressOf(approval, step)].join(' · '),
     since: waitingSince(waiting),
     dueAt: dueOf(waiting),
+    dueDay: dueDayOf(approval, dueOf(waiting)),
     isOverdue: stepOverdueSince(step) !== undefined,
     inPlaceOf: inPlaceOf(waiting, account),
     holdsUp: waiting.type !== 'decide',

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { type CommandId, correlationAfter, createRecords } from '../../base/ledger/record';
 import { storeClick } from '../../base/ledger/stored-clicks';
 import { bodyOf } from '../../base/ledger/task';
+import { noteOnReceipt } from '../../base/ledger/tracing';
 import type { Ports } from '../../base/ports';
 import { type AccountId, type ApprovalId, type Instant, toApprovalId } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
@@ -87,6 +88,7 @@ export function createApprovals(deps: Deps) {
     await subjectIndex.enter(subject, id);
     const { stored, repeated } = await records.create(id, { id: requestId, correlation, token }, started.value);
     await queueRelay(id);
+    if (repeated) noteOnReceipt({ outcome: 'duplicate' });
     if (repeated) await onRepeat?.();
     return ok(stored);
   }

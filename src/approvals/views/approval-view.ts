@@ -17,6 +17,7 @@ import { countVotes } from '../core/steps/vote';
 import { excludedText, REQUESTER_GONE, SUBJECT_CLOSED, stuckText, UNREADABLE } from '../core/words';
 import { cardOf } from '../notify/card';
 import { missingNote } from '../notify/words/conditions';
+import { dueDateOf } from '../notify/words/due';
 import { basisText, closingReason, pendingEffectsText } from '../notify/words/status';
 import { toCardView } from './card-view';
 import type { AllowedActionsView, ApprovalView, ApproverView, ChangeView, DecisionView, StepView } from './contract';
@@ -37,6 +38,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
   const unreadable = approval.unreadable && UNREADABLE[approval.subject.kind];
   const stepContext = {
     ...context,
+    due: approval.due,
     stuck: unreadable ?? (lacksRequester(approval) ? REQUESTER_GONE : undefined),
     awayUntil: (id: PersonId, step: Step) => awayUntil(approval, id, step),
     aboutOf: (decision: Decision) => basisText(approval, decision),
@@ -121,7 +123,7 @@ function closedView(approval: Approval, at: Instant): ClosedView {
 }
 
 /** Extra data for the view that isn't stored in the approval's record. */
-type StepContext = {
+type StepContext = Pick<Approval, 'due'> & {
   readonly at: Instant;
   /** Describes the version of the content that was decided on, if the content has changed since. */
   aboutOf(decision: Decision): string | undefined;
@@ -154,6 +156,7 @@ function toStepView(step: Step, index: number, context: StepContext): StepView {
     excluded: neverAsked(step).map((each) => ({ id: each.id, because: excludedText(each) })),
     vote,
     ...runningView(step, context.stuck),
+    dueOn: step.status === 'open' ? dueDateOf(context, step.clock?.dueAt) : undefined,
     closedBy,
   };
 }

@@ -187,6 +187,8 @@ export type StepView = {
   /** When the step opened. Set only while it is open. */
   openedAt?: number;
   dueAt?: number;
+  /** `YYYY-MM-DD`. Set if the due date has no time. */
+  dueOn?: string;
   /** Why the step is stuck, and what to do. */
   deadlock?: string;
   /** Why the step closed. Not set if it closed by reaching its quorum. */
@@ -332,6 +334,8 @@ export type InboxEntry = {
   stepName: string;
   since: number;
   dueAt?: number;
+  /** `YYYY-MM-DD`. Set if the due date has no time. */
+  dueOn?: string;
   fields?: ApprovalView['fields'];
   /** The requester's note. */
   note?: string;
@@ -376,6 +380,8 @@ export type ListedApproval = Pick<InboxEntry, 'approvalId' | 'definitionName' | 
     /** When the current step opened, or when the approval closed. */
     since: number;
     dueAt?: number;
+    /** `YYYY-MM-DD`. Set if the due date has no time. */
+    dueOn?: string;
   };
 };
 

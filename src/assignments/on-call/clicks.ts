@@ -2,6 +2,7 @@ import { delayClicks, pauseCheck } from '../../base/ledger/delayed-clicks';
 import type { Cause, Records } from '../../base/ledger/record';
 import { hasSubmissions, withoutSubmissions } from '../../base/ledger/stored-clicks';
 import type { Submission } from '../../base/ledger/submission';
+import { causedBy } from '../../base/ledger/tracing';
 import type { Ports } from '../../base/ports';
 import { MAX_DELAY_SECONDS } from '../../base/shared/durations';
 import type { LateAnswers } from '../../messaging/bridge/clicks/late-answers';
@@ -41,7 +42,9 @@ export async function processClicks(
   const changes: (ScheduleChange & { cause: Cause })[] = [];
   const applied: Click[] = [];
   for (const click of stored.submitted ?? []) {
-    const decided = await judge(state, click.command, { at: click.receivedAt, sequence: sequence + 1 });
+    const decided = await causedBy(click.correlation, () =>
+      judge(state, click.command, { at: click.receivedAt, sequence: sequence + 1 }),
+    );
     const change = decided.ok ? decided.value : refuse(state, click, decided.error);
     if (decided.ok) applied.push(click);
     changes.push({ ...change, cause: { correlation: click.correlation } });

@@ -1,6 +1,7 @@
 import { createAlarm, LOOK_AHEAD_MS } from '../../base/ledger/alarm';
 import { createLease, LEASE_MS, ROUTER_LEASE } from '../../base/ledger/lease';
 import { observe } from '../../base/ledger/observations';
+import { causedBy } from '../../base/ledger/tracing';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { ConflictError, describeError, UnreadableError } from '../../base/shared/errors';
 import { NEVER } from '../../base/time/instant';
@@ -17,7 +18,7 @@ import { planSteps, type StoredStep } from './plan';
 import { queueRelays } from './relays';
 import { openRun, type RouterDeps, type RouterRun } from './run';
 import { queueSecondLooks } from './second-looks';
-import { createSync, type Sync } from './sync';
+import { correlationOf, createSync, type Sync } from './sync';
 import { workFor } from './waking';
 
 /** Assignments to process in addition to those that are due. With `reads`, they are compared with Jira. */
@@ -69,7 +70,9 @@ export function createRouter(deps: RouterDeps & { commands: Pick<AssignmentComma
 
     for (let passes = 0; passes < PASSES && left.size > 0; passes += 1) {
       const checked = await deps.commands.processClicks(await loadReadable(run, [...left]), run.isLate);
-      left = await pass(run, sync, checked, { ids: left, reread, done });
+      // A call for several work items at once carries the first correlation ID among them.
+      const correlation = checked.all.map(correlationOf).find(Boolean);
+      left = await causedBy(correlation, () => pass(run, sync, checked, { ids: left, reread, done }));
       if (run.isLate()) break;
     }
     const next = [...done.values()].map(dueAfter);

@@ -26,6 +26,8 @@ export type BlockKitContent = { readonly blocks: readonly KnownBlock[] } | { rea
 
 /** Slack recommends at most 200. */
 const PAGE_SIZE = 200;
+/** The most that Slack allows. It fills a page first, and then leaves out the archived channels. */
+const CHANNEL_PAGE_SIZE = 999;
 const INVALID_TOKEN_CODES = ['token_revoked', 'account_inactive', 'token_expired', 'invalid_auth'];
 
 /** If `team` is given, calls respect the rate limits of `pacing`. `moved` maps former channel IDs to current ones. */
@@ -90,7 +92,7 @@ export function createSlackClient(
 
     async listChannels(cursor?: string) {
       const types = 'public_channel,private_channel';
-      const args = { limit: PAGE_SIZE, cursor, types, exclude_archived: true };
+      const args = { limit: CHANNEL_PAGE_SIZE, cursor, types, exclude_archived: true };
       return readOrThrow(shapes.channels, await read('conversations.list', args), 'conversations.list');
     },
 

@@ -1,4 +1,4 @@
-import { describeRefusal } from '../../base/ledger/refused-request';
+import { describeRefusal } from '../../base/ledger/tracing';
 import type { Clock, Ids, Log, Store, Wait } from '../../base/ports';
 import type { AccountId, SlackTeamId } from '../../base/shared/brand';
 import {

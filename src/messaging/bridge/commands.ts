@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { noteOnReceipt } from '../../base/ledger/tracing';
 import type { Clock, Log } from '../../base/ports';
 import {
   type Instant,
@@ -80,6 +81,7 @@ export function createCommands(deps: Deps): SlackRoute {
   return async function handle(body, context) {
     const { data } = form.safeParse(Object.fromEntries(new URLSearchParams(body)));
     if (data === undefined) {
+      noteOnReceipt({ outcome: 'rejected' });
       log.info('slack-command-ignored');
       return answer(200);
     }
@@ -105,9 +107,11 @@ export function createCommands(deps: Deps): SlackRoute {
     if (!SUBCOMMANDS.includes(word)) return [unknown(word), helpFor(sender.command)];
     try {
       const found = await senders.check(sender, connections);
-      if (!found.ok) return [refusedText(found.error)];
-      return await run(word, rest.join(' '), sender, found.value);
+      if (found.ok) return await run(word, rest.join(' '), sender, found.value);
+      noteOnReceipt({ outcome: 'rejected' });
+      return [refusedText(found.error)];
     } catch (error) {
+      noteOnReceipt({ outcome: 'rejected' });
       log.error('command-failed', { ...describeError(error) });
       return [await failureText()];
     }

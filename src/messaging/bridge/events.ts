@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { observationRef, observationsIn, observe } from '../../base/ledger/observations';
+import { noteOnReceipt } from '../../base/ledger/tracing';
 import type { Clock, Log, Store } from '../../base/ports';
 import { toSlackTeamId, toSlackUserId } from '../../base/shared/brand';
 import { HOUR_MS } from '../../base/shared/durations';
@@ -90,7 +91,7 @@ export function createEvents({ clock, log, store, enqueue }: Deps): SlackRoute {
         return answer(200, parsed.challenge);
       case 'unsupported':
         log.info('slack-event-ignored', { type: parsed.type });
-        return answer(200);
+        return ignore('rejected');
       case 'event':
         return take(parsed, context);
     }
@@ -100,11 +101,12 @@ export function createEvents({ clock, log, store, enqueue }: Deps): SlackRoute {
     { id, team, task }: Extract<SlackEvent, { kind: 'event' }>,
     { connections }: RequestContext,
   ): Promise<SlackAnswer> {
-    if (!connections.some((each) => each.team === team)) return answer(200);
+    noteOnReceipt({ id });
+    if (!connections.some((each) => each.team === team)) return ignore('rejected');
     const key = `slack-event:${id}`;
     const found = await store.getMany([{ key }, observationRef('slack-event')]);
     const seen = seenEventRow.safeParse(found.get(key)).data;
-    if (seen !== undefined && clock.now() < seen.expiresAt) return answer(200);
+    if (seen !== undefined && clock.now() < seen.expiresAt) return ignore('duplicate');
 
     // Mark the event as seen only after queuing, because repeating a task is harmless but losing one is not.
     await enqueue(task);
@@ -114,6 +116,11 @@ export function createEvents({ clock, log, store, enqueue }: Deps): SlackRoute {
     if (clock.now() - observedAt >= HOUR_MS) await observe({ store, log }, 'slack-event', { at: clock.now() });
     return answer(200);
   }
+}
+
+function ignore(outcome: 'duplicate' | 'rejected'): SlackAnswer {
+  noteOnReceipt({ outcome });
+  return answer(200);
 }
 
 const seenEventRow = z.object({ v: z.literal(1), expiresAt: z.number() });

@@ -32,6 +32,8 @@ export type OpenTask = OpenItem & {
   readonly requester?: PersonId;
   readonly since: Instant;
   readonly dueAt?: Instant;
+  /** Shown instead of `dueAt` for a due date without a time. */
+  readonly dueDay?: string;
   /** Set if the task keeps waiting although `dueAt` has passed. */
   readonly isOverdue?: boolean;
   /** Set if the reader acts as this person's delegate. */

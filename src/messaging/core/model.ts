@@ -143,6 +143,8 @@ export type Notification = PlannedNotification & {
   readonly asks: boolean;
   readonly createdAt: Instant;
   readonly cause?: NotificationCause;
+  /** The correlation ID of the event behind the latest update. */
+  readonly updateCause?: string;
   /** `retries` and `rateLimits` are totals over the row's lifetime. */
   readonly retries?: number;
   readonly rateLimits?: number;

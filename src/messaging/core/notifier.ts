@@ -44,6 +44,8 @@ export type Snapshot = {
   isUrgent?(planned: PlannedNotification): boolean;
   /** The time by which the reader has to act. */
   deadlineOf?(planned: PlannedNotification): Instant | undefined;
+  /** The time zone of the deadline, for readers whose own zone is unknown. */
+  timeZoneOf?(planned: PlannedNotification): string | undefined;
   /** When the reader's time to respond ends, if that isn't `deadlineOf`. It doesn't cut quiet hours short. */
   respondBy?(planned: PlannedNotification): Instant | undefined;
   /** When the engine last confirmed with the product that the reader, or the channel, may see the subject. */

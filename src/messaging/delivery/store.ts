@@ -75,6 +75,7 @@ const data = z.object({
   hidden: z.optional(z.literal(true)),
   isAccessUnknown: z.optional(z.literal(true)),
   cause: z.optional(z.object({ at: z.number(), correlation: z.string() })),
+  updateCause: z.optional(z.string()),
   retries: z.optional(z.number()),
   rateLimits: z.optional(z.number()),
   asks: z.boolean(),

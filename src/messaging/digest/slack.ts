@@ -56,7 +56,7 @@ function lineOf(task: OpenTask, { account, people, groups }: DigestContent): str
   const asked = requester === undefined ? 'Waiting' : `Requested by ${nameOf(requester)}, waiting`;
   const facts = [
     `${asked} since ${slackDate(since)}`,
-    ...(dueAt === undefined ? [] : [`${dueWords(task)} ${slackDate(dueAt)}`]),
+    ...(dueAt === undefined ? [] : [`${dueWords(task)} ${task.dueDay ?? slackDate(dueAt)}`]),
     ...(inPlaceOf === undefined ? [] : [`for ${personIn(people, inPlaceOf)}`]),
   ];
   const about = `• ${linkToSubject(task)}: ${escapeMrkdwn(title, 80)}`;

@@ -50,7 +50,7 @@ export type ReaderContext = {
     Partial<Pick<Notification, 'createdAt' | 'progress'>>;
   readonly people: People;
   readonly wording?: Wording;
-  /** The time zone for emails, if the reader has chosen one. */
+  /** The time zone for emails and comments. Defaults to UTC. */
   readonly timeZone?: string;
   /** Set if an admin lets channels see the comments on decisions. */
   readonly commentsInChannels?: boolean;

@@ -11,6 +11,7 @@ import type { Approval, Step } from '../../core/model';
 import { decidedText } from '../../core/words';
 import { cardOf } from '../card';
 import { isForwarded } from '../notices';
+import { duePhrase } from '../words/due';
 import { type ApprovalMessage, decisionsIn, type MessageSource, nameFor, overdueIn, stepFacts } from './message';
 import { alsoAsked, isPersonalFor } from './request';
 import { toReview } from './review';
@@ -68,7 +69,7 @@ function requestFacts(source: MessageSource, step: Step): readonly LabeledFact[]
   const dueAt = step.status === 'open' && overdueIn(source) === undefined ? step.clock?.dueAt : undefined;
   return [
     { label: ['So far'], value: joinPhrases(earlier, '; ') },
-    { label: ['Due'], value: dueAt === undefined ? [] : [{ at: dueAt }] },
+    { label: ['Due'], value: duePhrase(approval, dueAt) ?? [] },
     { label: ['Also asked'], value: alsoAsked(source, step) },
   ];
 }

@@ -15,6 +15,7 @@ import { DECIDED, decidedText } from '../../core/words';
 import { type ApprovalCard, formerHolderOf } from '../card';
 import { approvalCatalog, type MessageType, type Values } from '../catalog';
 import type { OfferedActions } from '../slack/buttons';
+import { duePhrase } from '../words/due';
 import { progressText, tallyText } from '../words/status';
 import { detailsFor } from './details';
 
@@ -75,8 +76,8 @@ export function say(source: MessageSource, type: MessageType, values: Values = {
     requester,
     step: steps.length > 1 ? step?.name : undefined,
     kind: step?.vote === undefined ? 'Approval' : 'Vote',
-    due: step?.status === 'open' && overdueSince === undefined ? dueOf(approval, step.clock?.dueAt) : undefined,
-    overdueSince,
+    due: step?.status === 'open' && overdueSince === undefined ? duePhrase(approval, step.clock?.dueAt) : undefined,
+    overdueSince: duePhrase(approval, overdueSince),
     since: step?.status === 'open' ? step.openedAt : undefined,
   };
   const { version } = approval.basis;
@@ -87,18 +88,6 @@ export function say(source: MessageSource, type: MessageType, values: Values = {
     fieldValues,
     facts: [definition.name],
   };
-}
-
-/** A due date chosen by the requester is shown as a day, such as "Tue, Dec 22", until the deadline is moved. */
-function dueOf({ due }: Approval, at: Instant | undefined): Phrase | Instant | undefined {
-  if (due === undefined || due.at !== at) return at;
-  const format = new Intl.DateTimeFormat('en-US', {
-    weekday: 'short',
-    month: 'short',
-    day: 'numeric',
-    timeZone: due.timeZone,
-  });
-  return [{ at, day: format.format(at) }];
 }
 
 export function stepFacts({ approval: { definition, steps }, row, isEmail }: MessageSource): readonly string[] {

@@ -1,5 +1,6 @@
 import type { ModalView } from '@slack/types';
 import type { ReplyTarget, Submission } from '../../../base/ledger/submission';
+import { noteOnReceipt } from '../../../base/ledger/tracing';
 import type { Clock, Log } from '../../../base/ports';
 import { type Instant, isExternal, type PersonId, type SlackTeamId } from '../../../base/shared/brand';
 import { describeError, UnreadableError } from '../../../base/shared/errors';
@@ -91,6 +92,7 @@ export function createActionRunner(deps: ActionRunnerDeps) {
       return actor.ok ? await actAs(found, actor.value, request) : await refuse(refusedIn(found, actor.error), request);
     } catch (error) {
       const log = await logOf(token);
+      noteOnReceipt({ outcome: 'rejected' });
       log.error('click-failed', { click: commandId, ...describeError(error) });
       return { text: error instanceof UnreadableError ? UNREADABLE : ((await pause.refusal()) ?? FAILED) };
     }
@@ -231,6 +233,7 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     { commandId, sender, token, entries }: ActionRequest,
   ): Promise<ClickAnswer> {
     const log = await logOf(token);
+    noteOnReceipt({ outcome: 'rejected' });
     log.warn('click-refused', { reason: refused.code, click: commandId });
     return { refused, text: await reasonOf(refused, sender, entries === undefined ? knownIn : knownByName) };
   }

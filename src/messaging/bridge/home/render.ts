@@ -109,7 +109,9 @@ function taskBlocks(task: OpenTask, { account, people, behavior, pausedUntil }: 
         : [mrkdwn(`Requested by ${requester === account ? 'you' : personIn(people, requester)}`)]),
       ...(progress === undefined ? [] : [plain(progress, 300)]),
       ...(inPlaceOf === undefined ? [] : [mrkdwn(`*Delegated to you* by ${personIn(people, inPlaceOf)}`)]),
-      ...(dueAt === undefined ? [] : [mrkdwn(`${task.isOverdue ? '*Overdue* since' : 'Due'} ${slackDate(dueAt)}`)]),
+      ...(dueAt === undefined
+        ? []
+        : [mrkdwn(`${task.isOverdue ? '*Overdue* since' : 'Due'} ${task.dueDay ?? slackDate(dueAt)}`)]),
     ]),
     task.click === undefined
       ? { ...actions(buttons(behavior)), block_id: task.blockId }

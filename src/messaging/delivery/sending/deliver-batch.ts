@@ -1,3 +1,4 @@
+import { causedBy } from '../../../base/ledger/tracing';
 import type { Log, Store, StoreRef, TaskQueue } from '../../../base/ports';
 import {
   type AccountId,
@@ -37,6 +38,7 @@ import type { Snapshot } from '../../core/notifier';
 import { withRoute, withSlackUser } from '../../core/progress';
 import { unlessNearDeadline } from '../../core/quiet';
 import { waitLimitOf } from '../../core/stall';
+import { latestCorrelation } from '../../core/trace';
 import { WORDING, wordingIn } from '../../templates/store';
 import { toDeliveryTasks } from '../due';
 import { planFailureReports } from '../failures/failure-reports';
@@ -192,8 +194,10 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
       ]),
     );
     pauses.learn(teams, values);
+    const correlation = snapshot.cause?.correlation ?? latestCorrelation(all.map(rows.existing(record, values))[0]);
     const known = new Map<SlackTeamId | undefined, People>();
-    for (const { ids, prefer } of reach) known.set(prefer, await people.complete(ids, values, prefer));
+    for (const { ids, prefer } of reach)
+      known.set(prefer, await causedBy(correlation, () => people.complete(ids, values, prefer)));
     const isLookupWaiting = [...known.values()].some((some) =>
       [...some.values()].some(({ slack }) => slack.type === 'unresolved'),
     );
@@ -270,7 +274,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
       people: peopleFor(each),
       reader: {
         wording: wordingIn(values, log),
-        timeZone: own?.timeZone,
+        timeZone: own?.timeZone ?? defaultZoneOf(each, batch),
         address: createAddresser(each, batch, own?.mechanism),
         quietUntil:
           own === undefined || snapshot.isUrgent?.(each)
@@ -312,6 +316,11 @@ async function forwardedNotices(
   const all = (await inParallel(1, dropped, async (row) => (await snapshot.forwardedFor?.(row)) ?? [])).flat();
   // Several rows may share a notice.
   return [...new Map(all.map((each) => [notificationKey(snapshot.record, each), each])).values()];
+}
+
+function defaultZoneOf(planned: PlannedNotification, { snapshot, peopleFor }: Batch): string | undefined {
+  const [account] = accountsIn([planned.recipient]);
+  return (account && peopleFor(planned).get(account)?.timeZone) ?? snapshot.timeZoneOf?.(planned);
 }
 
 type KeyOf = (request: PlannedNotification) => string;

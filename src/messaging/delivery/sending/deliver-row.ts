@@ -1,4 +1,5 @@
 import { isAskedToWait, type RetryDecision } from '../../../base/ledger/judge';
+import { causedBy } from '../../../base/ledger/tracing';
 import type { Clock, Log, Wait } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
 import { ConflictError, describeError, UnknownOutcomeError } from '../../../base/shared/errors';
@@ -29,7 +30,7 @@ import { isTooLateToRepeat } from '../../core/repeat';
 import { belongsInInbox, newNotification, suppressIfSettled } from '../../core/settled';
 import { limitWait } from '../../core/stall';
 import { accessIn, type StoredAccess, toStoredAccess } from '../../core/stored-access';
-import { withRetryCounts } from '../../core/trace';
+import { latestCorrelation, withRetryCounts, withUpdateCause } from '../../core/trace';
 import type { Wording } from '../../core/wording';
 import { accessOfReaders, isAccessFresh } from '../hiding/hide-subject';
 import { recordTranscript } from '../history/transcript';
@@ -202,7 +203,7 @@ export function createRowDelivery({
         wording: reader.wording,
         timeZone: reader.timeZone,
       });
-      const tried = await tryDelivering(context);
+      const tried = await causedBy(latestCorrelation(row), () => tryDelivering(context));
       const repeats = attempts - row.attempts;
       if (tried.type !== 'failed') return finish(row, snapshot, tried, { repeats, stamp });
       const { verdict, at, storedAccess, waitsFor, explanation } = tried;
@@ -386,7 +387,10 @@ const withEndedClicks = (row: Notification, snapshot: Snapshot): Notification =>
  */
 function applySnapshot(row: Notification, snapshot: Snapshot): Notification {
   const { sequence } = snapshot;
-  const next = sequence > row.wanted && !hasSameContent(row, snapshot) ? withWantedSequence(row, sequence) : row;
+  const next =
+    sequence > row.wanted && !hasSameContent(row, snapshot)
+      ? withWantedSequence(withUpdateCause(row, snapshot), sequence)
+      : row;
   const asks = sequence >= row.wanted ? belongsInInbox(row, snapshot) : row.asks;
   const present = asks && !row.asks ? reopenDeadRequest(next) : next;
   return suppressIfSettled(asks === row.asks ? present : { ...present, asks }, snapshot);

@@ -1,6 +1,11 @@
 import { plural } from './plural';
 
-export const mySettingsTexts = { away: 'Absence and delegates', digest: 'Daily digest', slack: 'Slack account' };
+export const mySettingsTexts = {
+  away: 'Absence and delegates',
+  quietHours: 'Quiet hours',
+  digest: 'Daily digest',
+  slack: 'Slack account',
+};
 
 export const delegationTexts = {
   loading: 'your absences',
@@ -68,6 +73,24 @@ export const leaveTexts = {
   asked: (names: string) => `Waiting for ${names} to decide.`,
   requested: 'Swap requested',
   askFailed: 'Couldn’t ask for the swap',
+};
+
+export const quietHoursTexts = {
+  loading: 'your quiet hours',
+  intro: 'Baton holds your messages until quiet hours end. Offers, on-call work, and urgent requests still arrive.',
+  hours: (from: string, to: string, zone: string) => `Every day from ${from} to ${to} (${zone}).`,
+  form: 'Quiet hours',
+  setUp: 'Set quiet hours',
+  edit: 'Edit quiet hours',
+  from: 'Quiet from',
+  to: 'Quiet until',
+  zone: 'Your digest and the times in your emails use this time zone too.',
+  turnOff: 'Turn off',
+  save: 'Save',
+  cancel: 'Cancel',
+  saved: 'Your quiet hours are saved',
+  turnedOff: 'Your quiet hours are off',
+  failed: 'Couldn’t change your quiet hours',
 };
 
 export const digestTexts = {
