@@ -1,4 +1,3 @@
-import { openAssumptions } from '../assumptions';
 import type { SandboxClock } from '../clock';
 import type { Documents } from '../documents';
 import type { Faults } from '../faults';
@@ -48,8 +47,7 @@ export function createSlackTwin(deps: Deps): SlackTwin {
   const sender = createSender({ ...deps, app });
   const events = createEvents({ ...deps, store, app, sender });
   const installs = createInstalls({ store, clock, events });
-  const assumptions = openAssumptions(documents);
-  const webApi = createWebApi({ store, clock, limit: createLimit({ store, clock, app }), app, installs, events, assumptions });
+  const webApi = createWebApi({ store, clock, limit: createLimit({ store, clock, app }), app, installs });
   const consent = createConsent({ store, clock, app, installs });
   const responseUrls = createResponseUrls({ store, clock });
   const payloads = createPayloads({ store, clock });

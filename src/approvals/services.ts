@@ -99,16 +99,7 @@ export function createApprovalServices(services: Services) {
   const { inboxOf } = onDemand(async () => {
     const { createInbox } = await import('./notify/inbox');
     const { byIds, openOf } = queries;
-    return {
-      inboxOf: createInbox({
-        clock,
-        rows,
-        byIds,
-        openOf,
-        changesAsked: remarks.changesAsked,
-        commentsIn: remarks.commentsIn,
-      }),
-    };
+    return { inboxOf: createInbox({ clock, rows, byIds, openOf, changesAsked: remarks.changesAsked }) };
   });
   const personReferences = onDemand(async () =>
     (await import('./store/person-references')).createApprovalReferences({ store, queries, definitions }),

@@ -11,8 +11,6 @@ export const externalPage = handleWebRequest(async (app, request) =>
     ? (await webTest(app)).answerLink(request)
     : (await app.integrations()).externalPage(request),
 );
-export const approvalsApi = handleWebRequest(
-  async (app, request) =>
-    WEB_TEST_PARAMETER in request.query ? (await webTest(app)).answerCall(request) : (await app.webApi())(request),
-  'approvals-api',
+export const approvalsApi = handleWebRequest(async (app, request) =>
+  WEB_TEST_PARAMETER in request.query ? (await webTest(app)).answerCall(request) : (await app.webApi())(request),
 );

@@ -111,7 +111,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
   const delivered: Notification[] = [];
   const told: string[] = [];
   const answers = createClickAnswers({
-    delayed: async () => void told.push('(shows the delay)'),
+    delayed: async (_click, text) => void told.push(text),
     confirm: async (_click, text) => void told.push(text(String, String)),
     refuse: async (_click, { text, written }) =>
       void told.push([text(String, String), written ?? []].flat().join('\n')),
@@ -201,15 +201,13 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
     clicks += 1;
     const stored = await load(id);
     const command = slackCommand.parse({ ...decision(by), step: 0, seen: seenOf(stored.state), ...more });
-    const result = await approvals.submit(stored, {
+    return approvals.submit(stored, {
       id: clickId ?? `click-${clicks}`,
       correlation,
       by,
       command,
       ...receipt(clock.now()),
     });
-    if (result.refusal === undefined) await approvals.queueCheck(id);
-    return result;
   }
 
   return {

@@ -92,7 +92,7 @@ testDefects([
   },
   {
     name: 'does not return the comment of a refused decision',
-    from: 61,
+    from: 51,
     often: [start, decideInForm],
     sign: /Answered: .* is lost/,
     change: { calls: pretended(/(chat\.postMessage|views\.update)$/, /Remark \d+/) },

@@ -1,18 +1,15 @@
 import type { Clock } from '../../base/ports';
 import { type AccountId, type ApprovalId, type Instant, type PersonId, toApprovalId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
-import { clickAtHome, type Sentence } from '../../messaging/core/inbox';
+import type { Sentence } from '../../messaging/core/inbox';
 import type { Notification } from '../../messaging/core/model';
-import type { WaitingClick } from '../../messaging/core/notifier';
 import type { NotificationStore } from '../../messaging/delivery/store';
-import { defineView, type View } from '../../site/subjects/core/view';
+import { defineView } from '../../site/subjects/core/view';
 import type { Approval, Approver, OpenStep, ReturnedStep, Step } from '../core/model';
-import { remarkSequences } from '../core/steps/last-round';
 import { type Seat, seatOf, stepRefusal } from '../core/steps/seat';
 import { changeRequestIn } from '../core/steps/steps';
 import { awaitsModerator, lastAnswerAt } from '../core/steps/vote';
 import type { StoredApproval } from '../store/store';
-import { type ApprovalCard, cardOf } from './card';
 import { approvalView } from './hidden';
 
 type Deps = {
@@ -23,7 +20,6 @@ type Deps = {
   openOf: (account: AccountId) => Promise<readonly Approval[]>;
   /** The comment on the request for changes. */
   changesAsked: (id: ApprovalId, step: Step) => Promise<string | undefined>;
-  commentsIn: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
 };
 
 export type ApprovalInbox = {
@@ -38,7 +34,7 @@ export type ApprovalInboxLoader = (account: AccountId) => Promise<ApprovalInbox>
 const MAX_CONCURRENT = 4;
 
 /** Lists a person's tasks. Every surface shows this list through `waitingView`. */
-export function createInbox({ clock, rows, byIds, openOf, changesAsked, commentsIn }: Deps): ApprovalInboxLoader {
+export function createInbox({ clock, rows, byIds, openOf, changesAsked }: Deps): ApprovalInboxLoader {
   return async (account) => {
     const [asked, started] = await Promise.all([loadRequests(account), openOf(account)]);
     const returned = await inParallel(
@@ -56,25 +52,11 @@ export function createInbox({ clock, rows, byIds, openOf, changesAsked, comments
     const asked = await rows.inboxOf(account);
     const stored = await byIds([...new Set(asked.map(({ record }) => toApprovalId(record)))]);
     const approvals = new Map(stored.map(({ state }) => [state.id, state]));
-    const clicks = new Map(stored.map(({ state, submitted }) => [state.id, submitted]));
-    const tasks = tasksFromRows(asked, approvals, { account, at: clock.now() }).map((task) => {
-      const inStep = clicks.get(task.approval.id)?.filter(({ command }) => command.step === task.index);
-      return { ...task, click: clickAtHome(account, inStep) };
-    });
-    return inParallel(MAX_CONCURRENT, tasks, async (each) =>
-      each.type === 'decide' && remarkSequences(each.approval).length > 0
-        ? { ...each, comments: await commentsIn(each.approval.id) }
-        : each,
-    );
+    return tasksFromRows(asked, approvals, { account, at: clock.now() });
   }
 }
 
-type StepRef<S> = {
-  readonly approval: Approval;
-  readonly index: number;
-  readonly step: S;
-  readonly click?: WaitingClick;
-};
+type StepRef<S> = { readonly approval: Approval; readonly index: number; readonly step: S };
 
 /** An action that an approval needs from a person. */
 export type WaitingApproval =
@@ -83,7 +65,6 @@ export type WaitingApproval =
       readonly type: 'decide';
       readonly approver: Approver;
       readonly token: string;
-      readonly comments?: ReadonlyMap<number, string>;
     })
   /** All votes are in, and the person is the moderator. */
   | (StepRef<OpenStep> & { readonly type: 'close-vote' })
@@ -94,17 +75,7 @@ export const waitingView = defineView<WaitingApproval>((waiting, access) => ({
   ...waiting,
   approval: approvalView(waiting.approval, access),
   remark: undefined,
-  comments: undefined,
 }));
-
-/** Undefined for a reader without access. */
-export function cardOfTask(waiting: View<WaitingApproval>, id: AccountId): ApprovalCard | undefined {
-  if (waiting.access !== 'yes') return undefined;
-  return cardOf(
-    waiting.approval,
-    waiting.type === 'decide' ? { id, seat: waiting, comments: waiting.comments } : { id },
-  );
-}
 
 type DecideTask = { type: 'decide' };
 type ResubmitTask = Extract<WaitingApproval, { type: 'resubmit' }>;

@@ -1,4 +1,3 @@
-import type { TaskQueue } from '../../base/ports';
 import type { ApprovalId } from '../../base/shared/brand';
 import { PermanentError, TransientError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
@@ -14,7 +13,6 @@ import type { StoredApproval } from '../store/store';
 
 type MarkDeps = {
   correlation: string;
-  queue: TaskQueue;
   approvals: Pick<Approvals, 'load' | 'records' | 'queueRelay'>;
   marks: Pick<Marks, 'update'>;
 };
@@ -40,15 +38,14 @@ export async function cancelOverruled(
  * rerendered when that changes. `starting` hasn't sent any requests yet.
  */
 export async function markLines(
-  { approvals, marks, queue, correlation }: MarkDeps,
+  { approvals, marks, correlation }: MarkDeps,
   before: readonly Approval[],
   starting?: ApprovalId,
 ): Promise<void> {
   const [first] = before;
   if (first === undefined) return;
   const endsOthers = ({ listing }: Approval) => listing?.ends !== undefined;
-  const after = await marks.update(first.subject);
-  const changed = after.filter((each) =>
+  const changed = (await marks.update(first.subject)).filter((each) =>
     before.some((was) => was.id === each.id && was.id !== starting && endsOthers(was) !== endsOthers(each)),
   );
   await inParallel(1, changed, async ({ id }) => {
@@ -60,13 +57,6 @@ export async function markLines(
     });
     await approvals.queueRelay(id);
   });
-  // A mark adds no event, so delivery has to be asked to resolve the notice about an outdated approval.
-  const isCurrent = ({ listing }: Approval) => listing?.replacedBy === undefined;
-  const outdated = before.filter(
-    (each) => each.status === 'approved' && each.outdatedAt !== undefined && isCurrent(each),
-  );
-  const replaced = after.filter((each) => !isCurrent(each) && outdated.some(({ id }) => id === each.id));
-  await inParallel(1, replaced, ({ id }) => queue.push('delivery', { record: id, rows: [] }));
 }
 
 /** Checks the line before each attempt at an action, because a retry or a replay can come long after the outcome. */

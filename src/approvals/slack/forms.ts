@@ -21,7 +21,6 @@ import type { SubjectAccess } from '../../site/subjects/access/access';
 import { withoutWaiting } from '../../site/subjects/access/prompt-access';
 import { accessOfReader } from '../../site/subjects/access/reader-access';
 import { unknownAccessText, type View } from '../../site/subjects/core/view';
-import { isDeleted } from '../core/approval';
 import { needsComment } from '../core/commands/checks';
 import { awaitsAnswer, questionAt } from '../core/commands/questions';
 import { hasSeen } from '../core/content/seen';
@@ -46,7 +45,6 @@ import {
   earlierFields,
   type ShownChange,
 } from '../notify/words/changed';
-import { dueDayOf } from '../notify/words/due';
 import { peopleInTimeline, renderDetails } from './details';
 
 export type FormContext = {
@@ -161,7 +159,6 @@ async function detailsFor(
   { by, message }: Pick<UserAction, 'by' | 'message'>,
   { at, known, commentsOf, access }: FormContext,
 ): Promise<Result<ModalView, RefusedClick>> {
-  if (isDeleted(approval)) return err(refused('not-found'));
   if (message?.recipient === undefined && !isParticipant(approval, by)) return err(refused('not-involved'));
   const view = await viewFor(approval, by, access);
   if (view.access !== 'yes') return err(accessRefusal(view));
@@ -182,11 +179,7 @@ async function answerForm(
   const view = await viewFor(approval, by, access);
   if (view.access !== 'yes') return err(accessRefusal(view));
   const text = (await commentsOf(approval.id)).get(question.sequence);
-  return ok(answerView(text));
-}
-
-export function answerView(text: string | undefined): ModalView {
-  return {
+  return ok({
     type: 'modal',
     title: title(FORMS['answer-question'].title),
     submit: label('Send answer'),
@@ -195,7 +188,7 @@ export function answerView(text: string | undefined): ModalView {
       { type: 'section', text: plain(`“${text}”`, 3_000) },
       { ...commentInput('Your answer', true), hint: label('It goes by email to someone outside your company.') },
     ],
-  };
+  });
 }
 
 /** Tells a delegate who they are deciding for, and points out if they are also the requester. */
@@ -213,7 +206,7 @@ const SECOND_STEP_INPUT: InputBlock = {
   element: { type: 'checkboxes', action_id: SECOND_STEP, options: [{ text: label('Reassign anyway'), value: 'yes' }] },
 };
 
-export const reassignForm = ({ subject, steps }: View<Approval>): ModalView => ({
+const reassignForm = ({ subject, steps }: View<Approval>): ModalView => ({
   type: 'modal',
   title: title(FORMS['reassign-approval'].title),
   submit: label('Reassign'),
@@ -247,7 +240,7 @@ const COMMENT_LABEL: Record<DecisionKind, string> = {
   vote: 'Comment',
 };
 
-export async function decisionForm(
+async function decisionForm(
   approval: View<Approval>,
   seat: Seat,
   { kind, by, change }: { kind: DecisionKind; by: PersonId; change: ShownChange | undefined },
@@ -270,7 +263,7 @@ export async function decisionForm(
       ...(isExternal(by) ? [] : fieldBlocks(approval, people, earlierFields(approval, approver, change))),
       ...confirmationBlocks(approval, kind, change),
       ...endsBlocks(approval, step, kind),
-      ...context([...facts, ...more, ...dueFacts(approval, step)]),
+      ...context([...facts, ...more, ...dueFacts(step)]),
       ...(kind === 'vote' && step.vote !== undefined ? [optionInput(step.vote, isSingle(seat))] : []),
       commentInput(COMMENT_LABEL[kind], needsComment(step, kind)),
     ],
@@ -316,11 +309,5 @@ function commentInput(name: string, required: boolean): InputBlock {
   };
 }
 
-const dueFacts = (approval: Approval, { clock }: OpenStep) =>
-  clock === undefined
-    ? []
-    : [
-        mrkdwn(
-          `${clock.overdue ? 'Overdue since' : 'Due'} ${dueDayOf(approval, clock.dueAt) ?? slackDate(clock.dueAt)}`,
-        ),
-      ];
+const dueFacts = ({ clock }: OpenStep) =>
+  clock === undefined ? [] : [mrkdwn(`${clock.overdue ? 'Overdue since' : 'Due'} ${slackDate(clock.dueAt)}`)];

@@ -137,7 +137,7 @@ export const toApprovalAnswer = (
     name: approval.definition.name,
     version: approval.definition.version,
   },
-  subject: withoutSpaceName(approval.subject),
+  subject: approval.subject,
   requester: approval.requester,
   follows: approval.follows,
   startedAt: toIso(approval.startedAt),
@@ -210,5 +210,3 @@ function toApprover(
     comment: comments?.get(decision.sequence),
   };
 }
-
-const withoutSpaceName = ({ containerName: _, ...subject }: Approval['subject']): Approval['subject'] => subject;

@@ -91,7 +91,6 @@ export function createSnapshots({
       ...rulesOf(state),
       record: id,
       sequence,
-      submitted: stored.submitted,
       logFields: logFieldsOf(state),
       subject: subjectOf(state),
       groupOf(round) {

@@ -9,7 +9,6 @@ export const OBSERVED = [
   'transition',
   'task',
   'slack-click',
-  'slack-event',
   'late-slack-answer',
   'late-router',
 ] as const;

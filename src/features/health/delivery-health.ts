@@ -6,10 +6,9 @@ import type { Services } from '../module';
 import { webhookAlert } from '../webhooks/alert';
 import { createFailures } from './failures';
 import { createFigures, type HealthFigures } from './figures';
-import { createSlackRefusals, type SlackRefusals } from './refusals';
 import { createServiceChecks, type ServiceChecks } from './services';
 
-export type DeliveryHealth = ServiceChecks & HealthFigures & { dismissRefusal: SlackRefusals['dismiss'] };
+export type DeliveryHealth = ServiceChecks & HealthFigures;
 
 /** Reports outages and delivery figures. Admins are told about a Slack outage by email, and vice versa. */
 export function createDeliveryHealth(services: Services): DeliveryHealth {
@@ -20,10 +19,8 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
   const slackOutage = async () =>
     (await slackOutages.stallIn((await usable()).map(({ team }) => team))) ?? slackOutages.current();
 
-  const refusals = createSlackRefusals({ ...services, outages: slackOutages, usable });
   const checks = createServiceChecks({
     ...services,
-    refusals,
     contacts: async () => (await workspaceMaintenance.contacts()).accounts,
     webhooks: { outages: createOutages(services, 'webhooks'), alert: () => webhookAlert(services) },
     failures: createFailures({
@@ -40,5 +37,5 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
       mail: { outages: createOutages(services, 'mail'), isSetUp: mail.isConfigured, sender: byEmail },
     },
   });
-  return { ...checks, ...createFigures(services), dismissRefusal: refusals.dismiss };
+  return { ...checks, ...createFigures(services) };
 }

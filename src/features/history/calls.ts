@@ -1,9 +1,8 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { type AccountId, isExternal } from '../../base/shared/brand';
-import { asDirect } from '../../clients/slack/remedies';
 import { NOT_ASKED, type Notification, STATUSES, type Transcript } from '../../messaging/core/model';
-import { isMissingInSlack, type ReplayObstacle } from '../../messaging/core/replay';
+import { isEmailedInOutage, type ReplayObstacle } from '../../messaging/core/replay';
 import type { EngineHistory, RetryOutcome } from '../../messaging/delivery/describe';
 import { recordOfToken } from '../../messaging/delivery/due';
 import type { NotificationSearch, SearchResult } from '../../messaging/delivery/history/search';
@@ -20,8 +19,8 @@ import type {
   ReplayableRow,
   TranscriptView,
 } from './contract';
-import { filterInput, type HistoryFilter, statusesOf, toRowFilter } from './filter';
-import { canSendToSlack, type Replay } from './replay';
+import { filterInput, type HistoryFilter, toRowFilter } from './filter';
+import type { Replay } from './replay';
 import { CHOICES, canDismiss, type UnconfirmedResolver } from './unconfirmed';
 import { type ReasonTexts, toNotificationView, withExplanation } from './view';
 
@@ -62,7 +61,7 @@ export function createHistoryCalls(deps: Deps) {
 
   async function pageOf<Row>(
     filter: HistoryFilter,
-    toRows: (found: readonly Notification[], filter: HistoryFilter) => Promise<readonly Row[]>,
+    toRows: (found: readonly Notification[]) => Promise<readonly Row[]>,
     only: (row: Notification) => boolean = () => true,
   ): Promise<Answer<NotificationPage<Row>>> {
     const subject = filter.subject === undefined ? undefined : await names.find(filter.subject);
@@ -70,14 +69,8 @@ export function createHistoryCalls(deps: Deps) {
     const { records, notes = [] } = (subject && (await engine.trailOf(subject, filter.person))) ?? {};
     const matches = toRowFilter(filter, engine.productOf);
     const narrow = (row: Notification) => matches(row) && only(row);
-    const found = await search({
-      ...filter,
-      statuses: statusesOf(filter),
-      records,
-      narrow,
-      isOldestFirst: filter.order === 'oldest',
-    });
-    return answered({ ...found, rows: await toRows(found.rows, filter), notes: (await digestNotes(filter)) ?? notes });
+    const found = await search({ ...filter, records, narrow, isOldestFirst: filter.order === 'oldest' });
+    return answered({ ...found, rows: await toRows(found.rows), notes: (await digestNotes(filter)) ?? notes });
   }
 
   async function digestNotes({ type, person }: HistoryFilter): Promise<readonly string[] | undefined> {
@@ -119,14 +112,9 @@ export function createHistoryCalls(deps: Deps) {
     }));
   }
 
-  async function toSlackPreview(
-    found: readonly Notification[],
-    { withUnconfirmed }: HistoryFilter,
-  ): Promise<readonly ReplayableRow[]> {
+  async function toSlackPreview(found: readonly Notification[]): Promise<readonly ReplayableRow[]> {
     const checked = await replay.check(found.map((row) => row.key));
-    const offered = checked.filter((each) => canSendToSlack(each, withUnconfirmed));
-    const views = await toVisibleRows(offered.map(({ row }) => row));
-    return views.map((view, index) => ({ ...view, isUnconfirmed: offered[index]?.missingPost === 'unconfirmed' }));
+    return toVisibleRows(checked.flatMap(({ row, canSendToSlack }) => (canSendToSlack ? [row] : [])));
   }
 
   async function toTranscriptView({ text, isCut, listed }: Transcript, view: NotificationRow): Promise<TranscriptView> {
@@ -144,10 +132,10 @@ export function createHistoryCalls(deps: Deps) {
       ...view,
       ...(canRetry(row, view) ? { canRetry: true } : { obstacle: obstacle && OBSTACLES[obstacle] }),
       canResend: obstacle === undefined,
+      isUnconfirmed: obstacle === 'may-have-arrived' && !row.isDismissed,
       canDismiss: canDismiss(row),
       advice: adviceFor(row),
-      firstReason:
-        progress.status === 'dead' && progress.fallback ? words.reason(asDirect(progress.fallback)) : undefined,
+      firstReason: progress.status === 'dead' && progress.fallback ? words.reason(progress.fallback) : undefined,
       sent: sent && { at: sent.at, ...(await toTranscriptView(sent, view)) },
       shadow: shadow && (await toTranscriptView(shadow, view)),
       retryAt: view.status === 'pending' && row.retryAt > 0 ? row.retryAt : undefined,
@@ -188,17 +176,16 @@ export function createHistoryCalls(deps: Deps) {
       access: 'admin',
       input: filterInput,
       async run(filter): Promise<Answer<NotificationPage<ReplayableRow>>> {
-        const isWithheld = (filter.result ?? filter.status) === 'suppressed' && filter.type === 'webhook';
-        return pageOf({ ...filter, result: undefined, status: isWithheld ? 'suppressed' : 'dead' }, toReplayPreview);
+        const isWithheld = filter.status === 'suppressed' && filter.type === 'webhook';
+        return pageOf(isWithheld ? filter : { ...filter, status: 'dead' }, toReplayPreview);
       },
     }),
 
-    /** Lists the open requests and offers that were emailed because their post failed. */
+    /** Lists the open requests and offers that were emailed during an outage. */
     'notifications/preview-slack': call({
       access: 'admin',
       input: filterInput,
-      run: async (filter) =>
-        pageOf({ ...filter, result: undefined, status: 'fallen-back' }, toSlackPreview, isMissingInSlack),
+      run: async (filter) => pageOf({ ...filter, status: 'fallen-back' }, toSlackPreview, isEmailedInOutage),
     }),
 
     /**
@@ -207,9 +194,8 @@ export function createHistoryCalls(deps: Deps) {
      */
     'notifications/send-to-slack': call({
       access: 'admin',
-      input: z.extend(replayInput, { withUnconfirmed: z.optional(z.boolean()) }),
-      run: async ({ keys, withUnconfirmed }, { accountId }) =>
-        answered({ queued: await replay.sendToSlack(keys, accountId, withUnconfirmed) }),
+      input: replayInput,
+      run: async ({ keys }, { accountId }) => answered({ queued: await replay.sendToSlack(keys, accountId) }),
     }),
 
     'notifications/get': call({
@@ -221,10 +207,7 @@ export function createHistoryCalls(deps: Deps) {
         if (checked === undefined || view === undefined) return refused('This notification is no longer stored.');
         return answered({
           ...(await detailOf(checked.row, view, checked.obstacle)),
-          canSendToSlack: canSendToSlack(checked),
-          isUnconfirmed:
-            checked.missingPost === 'unconfirmed' ||
-            (checked.obstacle === 'may-have-arrived' && !checked.row.isDismissed),
+          canSendToSlack: checked.canSendToSlack,
         });
       },
     }),

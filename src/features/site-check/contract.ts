@@ -9,8 +9,6 @@ export type SiteCheckId =
   | 'tasks'
   | 'router'
   | 'slack'
-  | 'slack-messages'
-  | 'slack-events'
   | 'links'
   | 'api';
 

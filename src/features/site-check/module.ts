@@ -4,13 +4,8 @@ import type { Module } from '../module';
 export const siteCheck = {
   calls: async (services) => [(await import('./calls')).createSiteCheckCalls(services)],
   async tasks(services) {
-    const { probeTask, validationTask } = await import('./tasks');
-    return [
-      probeTask.handledBy(async ({ queuedAt }) => (await import('./observers')).observeTask(services, queuedAt)),
-      validationTask.handledBy(async ({ from }) =>
-        (await import('./slack-validation')).validateExamples(services, from),
-      ),
-    ];
+    const { probeTask } = await import('./tasks');
+    return [probeTask.handledBy(async ({ queuedAt }) => (await import('./observers')).observeTask(services, queuedAt))];
   },
   jobs: [
     { name: 'site-check', when: 'daily', run: async (services) => (await import('./run')).runSiteCheck(services) },

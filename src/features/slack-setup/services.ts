@@ -16,10 +16,9 @@ export function createSlackSetup(services: Services) {
   const { clock, ids, store, http, log, webTriggerUrl, config, jira } = services;
   const { connections, client, clientOf, plainClientOf, directory, workspaceMaintenance } = services;
 
-  const web = { http, apiUrl: config.slackApiUrl };
   const tokenExchange: Pick<OAuthDeps, 'redirectUrl' | 'exchange'> = {
     redirectUrl: () => webTriggerUrl('slack-oauth'),
-    exchange: (code) => exchangeCode(web, code),
+    exchange: (code) => exchangeCode({ http, apiUrl: config.slackApiUrl }, code),
   };
   const oauth = createOAuth({
     ...services,
@@ -45,8 +44,6 @@ export function createSlackSetup(services: Services) {
   const calls = createSlackCalls({
     store,
     clock,
-    wait: services.wait,
-    web,
     connections,
     oauth,
     addresses,

@@ -12,7 +12,6 @@ import type { Connections } from '../workspaces/connections';
 import type { ConnectionEvent } from '../workspaces/events';
 import type { Connection } from '../workspaces/model';
 import { createActionRunner } from './clicks/action-runner';
-import type { ClickProgressDeps } from './clicks/progress';
 import { createSenders, type LinkedAccount, type RequiredTrust } from './clicks/senders';
 import type { Targets } from './clicks/target';
 import type { LinkCode } from './commands';
@@ -47,9 +46,6 @@ export type BridgeDeps = Pick<AppHomeDeps, 'delegations' | 'preferences' | 'rule
   connections: Pick<Connections, 'all' | 'byTeam'>;
   clientOf: (connection: Connection) => SlackClient;
   reply: SlackReply;
-  replaceOriginal: ClickProgressDeps['replaceOriginal'];
-  oweRedraw: ClickProgressDeps['oweRedraw'];
-  queue: ClickProgressDeps['queue'];
   enqueue: Enqueue;
   pause: PauseTexts;
   /** Returns the account of a Slack user, and how the two were matched. */
@@ -83,7 +79,8 @@ export function createBridge(deps: BridgeDeps) {
       ...deps,
       senders,
       knownIn,
-      progress,
+      tell,
+      actionRunner,
       answers,
       forms,
       home,
@@ -95,19 +92,12 @@ export function createBridge(deps: BridgeDeps) {
   const tell = createAnswerSender({ log, reply, enqueue, followUp });
   const knownIn = async (team: SlackOrigin['team'], ids: readonly PersonId[]) =>
     peopleInWorkspace(team, await known(ids));
-  const progress = onDemand(async () => (await import('./clicks/progress')).createClickProgress(deps));
-  const actionRunner = createActionRunner({
-    ...deps,
-    senders,
-    knownIn,
-    progress,
-    confirm: (...answer): Promise<void> => answers.confirm(...answer),
-  });
+  const actionRunner = createActionRunner({ ...deps, senders, knownIn });
   const answers = onDemand(async () => {
     const { createLateAnswers } = await import('./clicks/late-answers');
     const foundIn: typeof knownIn = async (team, ids) => peopleInWorkspace(team, await deps.lookUp(ids));
     const inWords: typeof actionRunner.inWords = (sentence, to) => actionRunner.inWords(sentence, to, foundIn);
-    return createLateAnswers({ ...deps, inWords, tell, post, followUp, progress });
+    return createLateAnswers({ ...deps, inWords, tell, post, followUp });
   });
   const ownForms = onDemand(async () => {
     const { createOwnForms } = await import('./home/forms');

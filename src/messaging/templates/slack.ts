@@ -45,9 +45,7 @@ export function draftSlackMessage(
   const list = listElements(composed, people);
   // Rich text has no columns, so the fields split it in two.
   const isListApart = fields.length > 0 && list.length > 0;
-  const [text, items] = [bodyElements(composed, people), isListApart ? [] : list];
-  const isListFirst = content.omitsDefaultBody && composed.body.length === 0;
-  const body = isListFirst ? [...items, ...text] : [...text, ...items];
+  const body = [...bodyElements(composed, people), ...(isListApart ? [] : list)];
   const below: KnownBlock[] = isListApart ? [{ type: 'rich_text', elements: list }] : [];
   const headline = oneLine(formatPhrase(composed.headline, plainFormat(people, formatUtc)));
   return {
@@ -67,8 +65,8 @@ function spokenLines(
   return [
     headline,
     ...[...changed, ...body].map(partsOf),
-    ...review.map(partsOf),
     [excerpt],
+    ...review.map(partsOf),
     ...values,
     ...items,
     ...facts,
@@ -84,8 +82,8 @@ function bodyElements({ changed, body, excerpt, review }: ComposedMessage, peopl
   const all: RichTextBlock['elements'] = [
     ...richTextOf(changed, people, MAX_CHARS.changed),
     ...richTextOf(body, people, MAX_CHARS.body),
-    ...richTextOf(review, people, MAX_CHARS.review),
     { ...sectionOf(unstyled([excerpt]), people, MAX_CHARS.excerpt), type: 'rich_text_quote' },
+    ...richTextOf(review, people, MAX_CHARS.review),
   ];
   return all.filter(({ elements }) => elements.length > 0);
 }

@@ -6,14 +6,10 @@ type Deps = {
   log: Log;
   /** Marks the connection as lost if `code` means that it no longer works. */
   check: (connection: Connection, code: string) => Promise<void>;
-  /** Reports a form that Slack refused to show. Must not throw. */
-  formRefused: (connection: Connection, error: PermanentError) => Promise<void>;
 };
 
-const FORM_CALLS: readonly PropertyKey[] = ['openView', 'updateView'];
-
 /** Wraps Slack clients so that a call refused because of its token triggers a connection check. */
-export function createWatch({ log, check, formRefused }: Deps) {
+export function createWatch({ log, check }: Deps) {
   /** Checks in progress, so that concurrent refusals share one check. */
   const running = new Map<string, Promise<void>>();
 
@@ -33,11 +29,6 @@ export function createWatch({ log, check, formRefused }: Deps) {
     }
   }
 
-  async function onRefusal(connection: Connection, call: PropertyKey, error: PermanentError): Promise<void> {
-    await checkOnce(connection, error.code);
-    if (FORM_CALLS.includes(call)) await formRefused(connection, error);
-  }
-
   return function watch<C extends object>(connection: Connection, client: C): C {
     return new Proxy(client, {
       get(target, name) {
@@ -47,7 +38,7 @@ export function createWatch({ log, check, formRefused }: Deps) {
           try {
             return await Reflect.apply(call, target, args);
           } catch (error) {
-            if (error instanceof PermanentError) await onRefusal(connection, name, error);
+            if (error instanceof PermanentError) await checkOnce(connection, error.code);
             throw error;
           }
         };

@@ -54,7 +54,6 @@ function given(personOf = personInSlack, loadSnapshot: () => Promise<Snapshot | 
     loadSnapshot,
     surfaces: {
       ...createSlackSurface({
-        quota: { pausedUntil: async () => undefined },
         outages: UNTRACKED,
         connections: { byTeam: async () => connection() },
         clientOf: () => client,

@@ -108,7 +108,6 @@ async function send(template: Template, subject: Subject, after?: CustomText): P
     },
     surfaces: {
       ...createSlackSurface({
-        quota: { pausedUntil: async () => undefined },
         outages: UNTRACKED,
         connections: { byTeam: async () => connection() },
         clientOf: () => ({ post, update: unused, joinChannel: unused }),

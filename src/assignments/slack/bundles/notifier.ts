@@ -98,10 +98,7 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
     relayFor: async () => relay,
     async snapshot(id) {
       const stored = await records.load(id);
-      if (stored === undefined) return undefined;
-      // A click on a bundle is stored with the members.
-      const members = await loadUntilListIsFull(store, stored.state);
-      return { ...snapshotOf(stored), submitted: members.flatMap(({ submitted = [] }) => submitted) };
+      return stored && snapshotOf(stored);
     },
     async membersChanged(id, assignments) {
       const stored = await records.load(id);

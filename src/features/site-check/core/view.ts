@@ -4,13 +4,7 @@ import { isRunning, resultsOf, type SiteFacts } from './results';
 import { FAULTS, GAPS, TITLES } from './words';
 
 const ORDER: readonly CheckResult['status'][] = ['failed', 'not-checked', 'works'];
-const PASSIVE: readonly SiteCheckId[] = [
-  'transition-edits',
-  'jira-events',
-  'confluence-events',
-  'slack',
-  'slack-events',
-];
+const PASSIVE: readonly SiteCheckId[] = ['transition-edits', 'jira-events', 'confluence-events', 'slack'];
 const TESTS: Partial<Record<SiteCheckId, SiteCheckRow['test']>> = { links: 'link', api: 'command' };
 
 function sortedResults(facts: SiteFacts): readonly (readonly [SiteCheckId, CheckResult])[] {
@@ -30,10 +24,8 @@ function toRow(id: SiteCheckId, result: CheckResult): SiteCheckRow {
   switch (result.status) {
     case 'works':
       return { ...row, status: 'works', evidence: evidenceOf(id, result) };
-    case 'failed': {
-      const words = FAULTS[result.fault];
-      return { ...row, status: 'failed', ...words, effect: `${words.effect} ${result.detail ?? ''}`.trim() };
-    }
+    case 'failed':
+      return { ...row, status: 'failed', ...FAULTS[result.fault] };
     case 'not-checked':
       return { ...row, status: 'not-checked', how: GAPS[result.gap] };
   }

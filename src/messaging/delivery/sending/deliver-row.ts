@@ -1,5 +1,4 @@
 import { isAskedToWait, type RetryDecision } from '../../../base/ledger/judge';
-import { causedBy } from '../../../base/ledger/tracing';
 import type { Clock, Log, Wait } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
 import { ConflictError, describeError, UnknownOutcomeError } from '../../../base/shared/errors';
@@ -11,15 +10,13 @@ import { IN_SHADOW } from '../../core/delivery';
 import { DEACTIVATED } from '../../core/digest';
 import { explanationOf } from '../../core/explanation';
 import type { Notification, Operation, PlannedNotification, SlackMessage } from '../../core/model';
-import { clicksOn, type Snapshot } from '../../core/notifier';
+import type { Snapshot } from '../../core/notifier';
 import {
   markClaimed,
   markDelivered,
   markFailed,
-  needsRedraw,
   nextAction,
   postpone,
-  redrawAfterDelivery,
   reopenDeadRequest,
   settleExpiredClaim,
   suppress,
@@ -30,7 +27,7 @@ import { isTooLateToRepeat } from '../../core/repeat';
 import { belongsInInbox, newNotification, suppressIfSettled } from '../../core/settled';
 import { limitWait } from '../../core/stall';
 import { accessIn, type StoredAccess, toStoredAccess } from '../../core/stored-access';
-import { latestCorrelation, withRetryCounts, withUpdateCause } from '../../core/trace';
+import { withRetryCounts } from '../../core/trace';
 import type { Wording } from '../../core/wording';
 import { accessOfReaders, isAccessFresh } from '../hiding/hide-subject';
 import { recordTranscript } from '../history/transcript';
@@ -160,10 +157,7 @@ export function createRowDelivery({
    * if its content hash matched the message as it was before this update.
    */
   async function latestSnapshot(row: Notification, present: Snapshot): Promise<Snapshot> {
-    const mayBeNewer =
-      row.wanted > present.sequence ||
-      row.redraw !== undefined ||
-      (row.digest !== undefined && row.progress.status !== 'sent');
+    const mayBeNewer = row.wanted > present.sequence || (row.digest !== undefined && row.progress.status !== 'sent');
     return mayBeNewer ? ((await loadSnapshot(present.record)) ?? present) : present;
   }
 
@@ -203,7 +197,7 @@ export function createRowDelivery({
         wording: reader.wording,
         timeZone: reader.timeZone,
       });
-      const tried = await causedBy(latestCorrelation(row), () => tryDelivering(context));
+      const tried = await tryDelivering(context);
       const repeats = attempts - row.attempts;
       if (tried.type !== 'failed') return finish(row, snapshot, tried, { repeats, stamp });
       const { verdict, at, storedAccess, waitsFor, explanation } = tried;
@@ -218,7 +212,6 @@ export function createRowDelivery({
           ...storedAccess,
           waitsFor,
           explanation,
-          slackExplanation: row.claim?.doing === 'post' ? explanation : present.slackExplanation,
           unanswered,
         };
         return limitWait(markFailed(counted, verdict, at, snapshot.isAwaited(row)), limit, at);
@@ -250,7 +243,6 @@ export function createRowDelivery({
           ...withRetryCounts(present, repeats),
           ...stamp(clock.now()),
           ...tried.storedAccess,
-          redraw: redrawAfterDelivery(present, clicksOn(snapshot, row).length > 0),
           revealedAt: revealedAt(row, tried.storedAccess.hidden, clock.now()),
         },
         shown,
@@ -265,7 +257,8 @@ export function createRowDelivery({
     let storedAccess = before;
     const tried = await attempt(clock, row, async (): Promise<Attempt> => {
       if (isTooLateToRepeat(row, clock.now())) throw new UnknownOutcomeError('mail-unanswered');
-      storedAccess = addsOnlyProgress(row, snapshot) ? before : await checkAccess(context);
+      const isKnown = isAccessFresh(snapshot.accessSeenAt?.(row), clock.now());
+      storedAccess = toStoredAccess(isKnown ? 'yes' : await accessOfReaders(access, row, snapshot));
       const isNew = row.claim?.doing === 'post' || row.claim?.doing === 'email';
       if (storedAccess.hidden && isNew && (await snapshot.isReaderGone?.(row))) return { type: 'dropped' };
       return { type: 'arrived', slack: await act({ ...context, row: { ...row, ...storedAccess } }), storedAccess };
@@ -297,11 +290,6 @@ export function createRowDelivery({
     };
   }
 
-  async function checkAccess({ row, snapshot }: DeliveryContext): Promise<StoredAccess> {
-    const isKnown = isAccessFresh(snapshot.accessSeenAt?.(row), clock.now());
-    return toStoredAccess(isKnown ? 'yes' : await accessOfReaders(access, row, snapshot));
-  }
-
   async function act(context: DeliveryContext): Promise<SlackMessage | undefined> {
     const doing = context.row.claim?.doing;
     if (doing === undefined) throw new TypeError(`notification ${context.row.key} is acted on without a claim`);
@@ -322,12 +310,6 @@ export function createRowDelivery({
 
   return deliverRow;
 }
-
-/** Such an update reveals nothing new, so it needs no access check, which would fail while the product is down. */
-const addsOnlyProgress = (row: Notification, snapshot: Snapshot): boolean =>
-  row.claim?.doing === 'update' &&
-  clicksOn(snapshot, row).length > 0 &&
-  (row.shown === snapshot.sequence || (row.digest !== undefined && row.digest === snapshot.contentHash?.(row)));
 
 /** Dead rows that are still being retried need no task, because they can wait for the sweep. */
 const needsTask = ({ retryAt, progress }: Notification, at: Instant): boolean =>
@@ -374,12 +356,9 @@ function waitLimitFor(
 
 /** Applies the snapshot, the address and the quiet hours to a row before anything is sent. */
 function refreshRow(row: Notification, snapshot: Snapshot, { address, quietUntil }: Reader, at: Instant): Notification {
-  const present = applySnapshot(withEndedClicks(settleExpiredClaim(row, at), snapshot), snapshot);
+  const present = applySnapshot(settleExpiredClaim(row, at), snapshot);
   return deferForQuietHours(present.claim === undefined ? address(present, at) : present, quietUntil);
 }
-
-const withEndedClicks = (row: Notification, snapshot: Snapshot): Notification =>
-  row.redraw === 'after-click' && clicksOn(snapshot, row).length === 0 ? { ...row, redraw: 'owed' } : row;
 
 /**
  * Marks the snapshot as the state to show, and removes settled requests from the inbox. Returns the same row if nothing
@@ -387,18 +366,11 @@ const withEndedClicks = (row: Notification, snapshot: Snapshot): Notification =>
  */
 function applySnapshot(row: Notification, snapshot: Snapshot): Notification {
   const { sequence } = snapshot;
-  const next =
-    sequence > row.wanted && !hasSameContent(row, snapshot)
-      ? withWantedSequence(withUpdateCause(row, snapshot), sequence)
-      : row;
+  const next = sequence > row.wanted && !hasSameContent(row, snapshot) ? withWantedSequence(row, sequence) : row;
   const asks = sequence >= row.wanted ? belongsInInbox(row, snapshot) : row.asks;
   const present = asks && !row.asks ? reopenDeadRequest(next) : next;
   return suppressIfSettled(asks === row.asks ? present : { ...present, asks }, snapshot);
 }
 
 const hasSameContent = (row: Notification, { contentHash }: Snapshot): boolean =>
-  row.digest !== undefined &&
-  row.claim === undefined &&
-  row.shown >= row.wanted &&
-  !needsRedraw(row) &&
-  row.digest === contentHash?.(row);
+  row.digest !== undefined && row.claim === undefined && row.shown >= row.wanted && row.digest === contentHash?.(row);

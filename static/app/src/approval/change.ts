@@ -6,12 +6,7 @@ import { withRequestId } from '../request-id';
 import { approvalTexts } from '../texts/approval';
 import { withApproval, withoutApproval } from './approvals';
 
-type ApprovalCall =
-  | 'approvals/start'
-  | 'approvals/decide'
-  | 'approvals/withdraw'
-  | 'approvals/act'
-  | 'approvals/retry-action';
+type ApprovalCall = 'approvals/start' | 'approvals/decide' | 'approvals/withdraw' | 'approvals/act';
 export type PanelCommand = { [C in ApprovalCall]: { call: C } & Omit<Input<C>, 'requestId'> }[ApprovalCall];
 
 /** An action that the viewer took, and the resulting approval. */
@@ -35,8 +30,6 @@ function changeTypeOf(command: PanelCommand): AppliedChange['type'] {
       return command.decision;
     case 'approvals/withdraw':
       return 'undo';
-    case 'approvals/retry-action':
-      return 'retry';
     case 'approvals/act':
       return command.action.type;
   }

@@ -38,8 +38,7 @@ describe('a message about a subject that its recipient may not see', () => {
     await messenger.notify(snapshotOf([ADA, BEN], decision(ADA)), [MADE]);
 
     expect(await messenger.rowOf(BEN)).not.toHaveProperty('hidden');
-    // The requester's notice about the missing access is resolved too.
-    expect(asked).toEqual([BEN, 'rita']);
+    expect(asked).toEqual([BEN]);
   });
 
   it('stays marked as hidden if it could not be sent', async () => {

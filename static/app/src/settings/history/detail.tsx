@@ -11,7 +11,7 @@ import { Fold } from '../../ui/fold';
 import { Instant } from '../../ui/time';
 import styles from './history.module.css';
 import { headingOf, subjectOf } from './labels';
-import { SendAnyway, useReplay } from './replay';
+import { useReplay } from './replay';
 
 const texts = historyTexts.detail;
 
@@ -42,8 +42,7 @@ export function Detail({ rowKey, showSubject }: Props): ReactElement {
                 </Button>
               ) : null}
               {row.canRetry ? <TryAgain rowKey={row.key} /> : null}
-              {row.isUnconfirmed && <SendAnyway rowKey={row.key} />}
-              {row.canDismiss && <Dismiss row={row} />}
+              {row.canDismiss ? <Resolve row={row} /> : null}
               {row.subjectFilter === undefined ? null : (
                 <Button onClick={() => showSubject(row.subjectFilter ?? '')}>{texts.related}</Button>
               )}
@@ -74,12 +73,21 @@ function TryAgain({ rowKey: key }: Pick<Props, 'rowKey'>): ReactElement {
   );
 }
 
-function Dismiss({ row: { key } }: RowProps): ReactElement {
+function Resolve({ row: { key, isUnconfirmed } }: RowProps): ReactElement {
   const resolve = useChange('notifications/resolve', {
     outdates: ['notifications/search', 'notifications/get', 'notifications/list', 'health/services'],
   });
   return (
     <>
+      {isUnconfirmed ? (
+        <Button
+          appearance="primary"
+          isDisabled={resolve.isPending}
+          onClick={() => resolve.mutate({ key, choice: 'send' })}
+        >
+          {texts.sendAnyway}
+        </Button>
+      ) : null}
       <Button isDisabled={resolve.isPending} onClick={() => resolve.mutate({ key, choice: 'dismiss' })}>
         {texts.dismiss}
       </Button>

@@ -20,20 +20,15 @@ const texts = historyTexts.page;
 /** Lists every notification that Baton had to send, with its outcome. */
 export function Notifications({ choices, change, subject }: ChoiceProps & { subject?: string }): ReactElement {
   const filter = toFilter(choices, subject);
-  const search = JSON.stringify({ ...filter, order: undefined });
-  const list = usePages(
-    ['notifications/search', search, filter.order],
-    (cursor) => ask('notifications/search', { ...filter, cursor }),
-    // The table stays while its order changes, so that its header keeps the focus.
-    ([, earlier]) => earlier === search,
+  const list = usePages(['notifications/search', filter], (cursor) =>
+    ask('notifications/search', { ...filter, cursor }),
   );
   const saving = useMutation({ mutationFn: saveCsv });
   return (
     <>
       <HeadingActions>
         <span role="status">{saving.isPending ? texts.preparing : ''}</span>
-        <Resend which="emailed" filter={filter} />
-        <Resend which="failed" filter={filter} />
+        <Resend which={filter.status === 'fallen-back' ? 'emailed' : 'failed'} filter={filter} />
         <Button isLoading={list.isRefetching} onClick={refresh}>
           {texts.refresh}
         </Button>
@@ -53,8 +48,7 @@ export function Notifications({ choices, change, subject }: ChoiceProps & { subj
         {({ pages }) => (
           <>
             <Results
-              key={search}
-              reverse={() => change({ order: filter.order === 'oldest' ? undefined : 'oldest' })}
+              key={JSON.stringify(filter)}
               pages={pages.flatMap((page) => (page.ok ? [page.value] : []))}
               filter={filter}
             />
@@ -66,9 +60,7 @@ export function Notifications({ choices, change, subject }: ChoiceProps & { subj
   );
 }
 
-type ResultsProps = { pages: readonly NotificationPage[]; filter: NotificationFilter; reverse: () => void };
-
-function Results({ pages, filter, reverse }: ResultsProps): ReactNode {
+function Results({ pages, filter }: { pages: readonly NotificationPage[]; filter: NotificationFilter }): ReactNode {
   const last = pages.at(-1);
   if (last === undefined) return null;
   // A work item's results are paged by approval, and approvals can overlap in time, so the rows need sorting.
@@ -88,12 +80,7 @@ function Results({ pages, filter, reverse }: ResultsProps): ReactNode {
       {rows.length === 0 ? (
         <NoRows filter={filter} isFinished={last.cursor === undefined} />
       ) : (
-        <NotificationTable
-          rows={rows}
-          opensUnsent={filter.person !== undefined}
-          isOldestFirst={filter.order === 'oldest'}
-          reverse={reverse}
-        />
+        <NotificationTable rows={rows} opensUnsent={filter.person !== undefined} />
       )}
     </>
   );

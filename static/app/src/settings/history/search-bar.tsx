@@ -24,19 +24,14 @@ export const anyoneNamed = (text: string) => ({
 });
 
 /** The search bar shared by all tabs. The children are a tab's own filters. */
-export function SearchBar({
-  choices,
-  change,
-  personLabel,
-  children,
-}: ChoiceProps & { personLabel?: string; children?: ReactNode }): ReactElement {
+export function SearchBar({ choices, change, children }: ChoiceProps & { children?: ReactNode }): ReactElement {
   function search(q: string): void {
     if (q === (choices.q ?? '')) void outdate(['audit/find', 'audit/trace', 'notifications/search']);
     else change({ q, page: undefined });
   }
   return (
     <FilterBar>
-      <PersonFilter choices={choices} change={change} label={personLabel} />
+      <PersonFilter choices={choices} change={change} />
       {children}
       <div className={styles.search}>
         <SearchFilter
@@ -51,7 +46,7 @@ export function SearchBar({
   );
 }
 
-function PersonFilter({ choices: { person }, change, label }: ChoiceProps & { label?: string }): ReactElement {
+function PersonFilter({ choices: { person }, change }: ChoiceProps): ReactElement {
   const { nameOf } = usePeople([person]);
   const [failure, setFailure] = useState<string>();
 
@@ -67,8 +62,8 @@ function PersonFilter({ choices: { person }, change, label }: ChoiceProps & { la
   return (
     <div className={styles.person}>
       <AsyncSelect<Option>
-        aria-label={label ?? texts.person}
-        placeholder={label ?? texts.anyone}
+        aria-label={texts.person}
+        placeholder={texts.anyone}
         spacing="compact"
         menuPosition="fixed"
         isClearable
