@@ -77,7 +77,7 @@ it('asks before it reassigns someone into a second step, in the panel and in bul
   await page.getByText('Reassigned 2 approvals to Cleo Dale.').waitFor();
 });
 
-it('warns a voter that an option which rejects would end another approval', async () => {
+it('warns a voter that voting to reject would also end an earlier approval', async () => {
   const { page, sandbox } = opened;
   const story = storyOf(sandbox);
   await story.define('Launch', [

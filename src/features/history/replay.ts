@@ -7,11 +7,11 @@ import type { Notification } from '../../messaging/core/model';
 import type { Notifier } from '../../messaging/core/notifier';
 import {
   canSendToSlack,
+  findReplayObstacle,
   isEmailedInOutage,
   markOwedInSlack,
   markReplayed,
   type ReplayObstacle,
-  replayBlocker,
 } from '../../messaging/core/replay';
 import { toDeliveryTasks } from '../../messaging/delivery/due';
 import type { NotificationStore } from '../../messaging/delivery/store';
@@ -53,7 +53,7 @@ export function createReplay({ clock, queue, log, correlation, rows, loadSnapsho
         row.progress.status === 'dead' || isEmailedInOutage(row) ? await snapshotOf(row.record) : undefined;
       return {
         row,
-        obstacle: replayBlocker(row, snapshot),
+        obstacle: findReplayObstacle(row, snapshot),
         canSendToSlack: canSendToSlack(row, snapshot),
         on: row.webhook?.subject ?? snapshot?.subject,
       };

@@ -3,7 +3,7 @@ import type { AccountId } from '../../base/shared/brand';
 import { isFailedChange } from '../../messaging/core/failure';
 import type { Notification } from '../../messaging/core/model';
 import type { Notifier } from '../../messaging/core/notifier';
-import { markReplayed, replayBlocker } from '../../messaging/core/replay';
+import { findReplayObstacle, markReplayed } from '../../messaging/core/replay';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import { toReplayWrite } from './replay-log';
 
@@ -23,7 +23,7 @@ export type UnconfirmedResolver = (
 
 const CHANGED = 'This message has changed in the meantime. Check its status.';
 
-const mayHaveArrived = (row: Notification): boolean => replayBlocker(row, undefined) === 'may-have-arrived';
+const mayHaveArrived = (row: Notification): boolean => findReplayObstacle(row, undefined) === 'may-have-arrived';
 
 export const canDismiss = (row: Notification): boolean =>
   (mayHaveArrived(row) || isFailedChange(row)) && !row.isDismissed;

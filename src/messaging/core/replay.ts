@@ -19,7 +19,7 @@ const NEVER_REPLAYED: Partial<Record<Kind, ReplayObstacle>> = {
 };
 
 /** Why a row must not be sent again. Undefined only if its reader is known to have missed it, and still needs it. */
-export function replayBlocker(
+export function findReplayObstacle(
   row: Notification,
   snapshot: Pick<Snapshot, 'settledReason' | 'isStale'> | undefined,
 ): ReplayObstacle | undefined {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Notification } from '../../../src/messaging/core/model';
-import { type ReplayObstacle, replayBlocker } from '../../../src/messaging/core/replay';
+import { findReplayObstacle, type ReplayObstacle } from '../../../src/messaging/core/replay';
 import { type NotificationSearch, type SearchResult, searchRows } from '../../../src/messaging/delivery/history/search';
 import { MAX_TRANSCRIPT_BYTES, toTranscript } from '../../../src/messaging/delivery/history/transcript';
 import { createNotificationStore } from '../../../src/messaging/delivery/store';
@@ -52,7 +52,7 @@ describe('searchRows', () => {
   });
 });
 
-describe('replayBlocker', () => {
+describe('findReplayObstacle', () => {
   const progress = { status: 'dead', reason: 'jira-403', fallback: 'no-slack-user' } as const;
   const old = { ...progress, fallback: undefined };
   const open = { settledReason: () => undefined };
@@ -79,13 +79,13 @@ describe('replayBlocker', () => {
     ],
     ['an old row with one refused email', { progress: old, attempts: 1 }, undefined],
   ])('returns the obstacle, if any, for %s', (_what, row, obstacle) => {
-    expect(replayBlocker(notification({ progress, ...row }), open)).toBe(obstacle);
+    expect(findReplayObstacle(notification({ progress, ...row }), open)).toBe(obstacle);
   });
 
   it.each([undefined, { ...open, isStale: () => true }])(
     'refuses a deleted record or an outdated message',
     (snapshot) => {
-      expect(replayBlocker(notification({ progress }), snapshot)).toBe('outdated');
+      expect(findReplayObstacle(notification({ progress }), snapshot)).toBe('outdated');
     },
   );
 });

@@ -126,7 +126,7 @@ describe('an admin of a space', () => {
     expect(await story.approval('ben', WARE_1)).toMatchObject({ state: 'pending' });
   });
 
-  it('can’t get a place to a former requester through a delegation', async () => {
+  it('can’t use a delegation to let a former requester decide', async () => {
     const { id } = await givenApproval([
       step(['ben'], { name: 'First' }),
       step([], { asks: { type: 'external', emails: [PRIVATE] } }),

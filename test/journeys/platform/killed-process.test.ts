@@ -38,7 +38,7 @@ async function runBaton(env: Record<string, string> = {}) {
   let url = '';
 
   async function start(): Promise<void> {
-    const started = spawn(process.execPath, ['dist/baton.js'], {
+    const started = spawn(process.execPath, ['--import', 'tsx', 'sandbox/main.ts'], {
       env: { ...process.env, PORT: '0', SANDBOX_DB: join(folder, 'baton.sqlite'), ...env },
       stdio: ['ignore', 'pipe', 'inherit'],
     });

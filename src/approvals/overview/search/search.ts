@@ -29,7 +29,7 @@ export type Hit<Shown> = { readonly approval: Approval; readonly subject: Shown;
 export type FoundRows<Row> = { readonly found: readonly Row[]; readonly after?: string; readonly isCut: boolean };
 
 const MAX_CHECKED = 125;
-const MAX_CONCURRENT = 100;
+const MAX_BATCH_SIZE = 100;
 
 /** Finds one page of approvals in the given stages. */
 export function findListed<Shown extends SubjectName>(
@@ -65,7 +65,7 @@ export async function findPage<Row extends { readonly position: string }>(
 /** A visible subject costs REST points even if the page has no room for it, so batches grow only as rows drop out. */
 function batchSize(missing: number, checked: number, found: number): number {
   const expected = Math.ceil((missing * checked) / Math.max(found, 1));
-  return Math.min(Math.max(missing, Math.min(expected, checked)), MAX_CONCURRENT);
+  return Math.min(Math.max(missing, Math.min(expected, checked)), MAX_BATCH_SIZE);
 }
 
 /** Keeps the approvals that the reader can see, and that still match when they are read by key. */
