@@ -7,7 +7,8 @@ info:
   description: Approvals and assignments for Jira and Confluence. Answers may gain members and values; requests with
     unknown members are refused. Answers name people by Atlassian account ID. Requests may also name them by email
     address or Slack ID. Every answer has a `correlation-id` header, which names the request in Baton’s history and
-    logs.
+    logs. It also has `Baton-Tenant`, the site’s cloud ID, and `Baton-Environment`. A request may send these two, and
+    gets `wrong-tenant` if one differs.
   license: { name: Apache 2.0, identifier: Apache-2.0 }
 servers:
   - url: https://baton.invalid
@@ -807,6 +808,16 @@ webhooks:
           required: true
           description: One signature for each valid secret, separated by spaces.
           schema: { type: string }
+        - name: Baton-Tenant
+          in: header
+          required: true
+          description: The cloud ID of the site.
+          schema: { type: string }
+        - name: Baton-Environment
+          in: header
+          required: true
+          description: "`production`, `staging`, or `development`."
+          schema: { type: string }
       requestBody:
         required: true
         content:
@@ -827,7 +838,8 @@ components:
       name: Idempotency-Key
       in: header
       required: true
-      description: Your own ID for this write. For 7 days, the same token and key get the first answer again.
+      description: Your own ID for this write. For 7 days, the same token and key get the first answer again, unless that was
+        an error.
       schema: { type: string, pattern: "^[ -~]{1,200}$" }
   headers:
     CorrelationId:
@@ -863,7 +875,7 @@ components:
     Failure:
       description: |-
         Codes that all calls share:
-        - 400: `invalid`, `no-json`
+        - 400: `invalid`, `no-json`, `wrong-tenant`
         - 401: `unauthorized`
         - 403: `missing-scope`
         - 404: `no-path`

@@ -18,6 +18,7 @@ const ASSUMPTIONS = {
   tasks: { check: 'tasks', label: 'Background tasks are lost' },
   router: { check: 'router', label: 'A routing run takes 35 seconds' },
   slack: { check: 'slack', label: 'Requests from Slack wait 5 seconds' },
+  blocks: { check: 'slack-messages', label: 'Slack refuses messages that have a header' },
   forms: { check: 'links', label: 'Web triggers drop the fields of forms' },
   authorization: { check: 'api', label: 'Web triggers drop the Authorization header' },
   'raw-bodies': { check: 'api', label: 'Web triggers reformat JSON' },

@@ -6,7 +6,7 @@ import type { Ports } from './base/ports';
 import { lazily, onDemand } from './base/shared/lazily';
 import type { Engine } from './features/engine';
 import type { Services } from './features/module';
-import { createReply } from './messaging/bridge/requests/reply';
+import { createReplaceOriginal, createReply } from './messaging/bridge/requests/reply';
 import { createSlackClients } from './messaging/workspaces/clients';
 import type { SubjectKey } from './site/subjects/core/model';
 
@@ -16,17 +16,26 @@ import type { SubjectKey } from './site/subjects/core/model';
  * including the cold start.
  */
 export function createApp(ports: Ports, config: Config, engines: readonly Engine[] = ENGINES) {
-  const clients = createSlackClients(ports, config, async (...about) =>
-    (await services()).workspaceMaintenance.checkRefusal(...about),
-  );
+  const clients = createSlackClients(ports, config, {
+    check: async (...about) => (await services()).workspaceMaintenance.checkRefusal(...about),
+    async formRefused({ team }, error) {
+      const { createOutages } = await import('./messaging/delivery/failures/outages');
+      await createOutages(ports, 'slack').noteRefusal({ team, surface: 'form' }, error);
+    },
+  });
   const services: () => Promise<Services> = lazily(async () =>
     (await import('./app/services')).createServices(ports, { ...clients, config, engines, bridge: slack }),
   );
-  const reply = createReply({ http: ports.http, log: ports.log, origins: config.slackResponseOrigins });
-  const slack = createSlackBridge(ports, { ...clients, reply, engines, services });
+  // Replies go to a response URL, so they don't get the app's names from a Slack client.
+  const http: Ports['http'] = async (url, init) =>
+    ports.http(url, { ...init, body: await clients.withAppNames(init?.body) });
+  const responses = { http: ports.http, log: ports.log, origins: config.slackResponseOrigins };
+  const [reply, replaceOriginal] = [createReply({ ...responses, http }), createReplaceOriginal(responses)];
+  const slack = createSlackBridge(ports, { ...clients, reply, replaceOriginal, engines, services });
 
   return {
     slack,
+    withAppNames: clients.withAppNames,
     services,
     resolvers: async () => (await import('./app/resolvers')).createResolvers(await services()),
     tasks: onDemand(async () => (await import('./app/tasks')).createDispatch(await services())),

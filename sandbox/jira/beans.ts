@@ -44,7 +44,7 @@ export function createBeans({ store, people, siteUrl }: { store: JiraStore; peop
     avatarUrls: avatarUrls(account.name),
     displayName: account.name,
     active: account.active,
-    timeZone: 'Etc/UTC',
+    timeZone: account.timeZone ?? 'Etc/UTC',
   });
 
   const userById = (accountId: string | undefined): Json | null => {

@@ -77,6 +77,10 @@ const manifest = z.object({
   oauth_config: z.object({ scopes: z.object({ bot: z.array(z.string()) }) }),
 });
 
+const CONFIGURATION_TOKENS = `<h2>Your App Configuration Tokens</h2>
+    <p>At Slack you would select Generate Token. Copy this one into Baton, in the other tab.</p>
+    <dl><dt>Access token</dt><dd><code>xoxe.xoxp-1-sandbox</code></dd></dl>`;
+
 /** Replaces https://api.slack.com/apps. The sandbox's one app already exists. */
 export function newAppPage(app: AppSettings, query: URLSearchParams): string {
   const given = query.get('manifest_json');
@@ -85,9 +89,9 @@ export function newAppPage(app: AppSettings, query: URLSearchParams): string {
   return layout(
     'Your Slack app, in the sandbox',
     `<h1>Your Slack app, in the sandbox</h1>
-    <p>At Slack you would choose a workspace here, and press Create. The sandbox stands in for Slack: its app is made
-    already, and nothing leaves this machine.</p>
-    <p>Copy these into Baton, in the other tab. One click selects a value.</p>
+    <p>The sandbox stands in for Slack, and nothing leaves this machine. One click selects a value.</p>
+    ${given === null ? CONFIGURATION_TOKENS : ''}
+    <p>To set up by hand, copy these into Baton, in the other tab.</p>
     <dl>${[
       ['Client ID', clientId],
       ['Client secret', clientSecret],
@@ -111,6 +115,7 @@ const STYLE = `
   body { background: #f8f8f8; color: #1d1c1d; font: 16px/1.5 system-ui, sans-serif; margin: 0; }
   main { background: #fff; border-radius: 8px; margin: 8vh auto; max-width: 30rem; padding: 2rem; }
   h1 { font-size: 1.4rem; line-height: 1.3; margin: 0 0 1rem; }
+  h2 { font-size: 1rem; }
   select { display: block; font: inherit; margin: .25rem 0 1rem; padding: .4rem; width: 100%; }
   li { margin: .25rem 0; } dt { color: #616061; font-size: .8rem; } dd { margin: 0 0 .75rem; overflow-wrap: anywhere; } dd code { user-select: all; } code { color: #616061; font-size: .8rem; }
   footer { display: flex; gap: .75rem; justify-content: flex-end; margin-top: 1.5rem; }

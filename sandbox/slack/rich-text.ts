@@ -23,7 +23,13 @@ const inline = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('channel'), channel_id: filled, style: mentionStyle }),
   z.strictObject({ type: z.literal('broadcast'), range: z.enum(['here', 'channel', 'everyone']) }),
   z.strictObject({ type: z.literal('emoji'), name: filled }),
-  z.strictObject({ type: z.literal('date'), timestamp: z.number().int(), format: filled, fallback: filled.optional() }),
+  z.strictObject({
+    type: z.literal('date'),
+    timestamp: z.number().int(),
+    format: filled,
+    url: filled.optional(),
+    fallback: filled.optional(),
+  }),
 ]);
 const elements = z.array(inline).min(1);
 const section = z.strictObject({ type: z.literal('rich_text_section'), elements });

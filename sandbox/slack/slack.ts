@@ -1,3 +1,4 @@
+import { openAssumptions } from '../assumptions';
 import type { SandboxClock } from '../clock';
 import type { Documents } from '../documents';
 import type { Faults } from '../faults';
@@ -47,7 +48,8 @@ export function createSlackTwin(deps: Deps): SlackTwin {
   const sender = createSender({ ...deps, app });
   const events = createEvents({ ...deps, store, app, sender });
   const installs = createInstalls({ store, clock, events });
-  const webApi = createWebApi({ store, clock, limit: createLimit({ store, clock, app }), app, installs });
+  const assumptions = openAssumptions(documents);
+  const webApi = createWebApi({ store, clock, limit: createLimit({ store, clock, app }), app, installs, events, assumptions });
   const consent = createConsent({ store, clock, app, installs });
   const responseUrls = createResponseUrls({ store, clock });
   const payloads = createPayloads({ store, clock });

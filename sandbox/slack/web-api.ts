@@ -1,18 +1,30 @@
+import type { Assumptions } from '../assumptions';
 import type { SandboxClock } from '../clock';
 import { NotEmulatedError } from '../twin';
 import type { Workspace } from '../world/world';
 import type { App } from './app-settings';
 import { type Arguments, readArguments, textOf } from './arguments';
+import type { Events } from './events';
 import type { Installs } from './installs';
 import { isSlackMethod } from './known-methods';
+import { CONFIGURATION_METHODS, createManifests } from './manifests';
 import { METHODS, type Method } from './methods';
 import type { Json } from './model';
 import { createExchange } from './oauth';
 import { type Limit, PER_MINUTE } from './rates';
-import { RateLimited, SlackRefusal } from './refusal';
+import { RateLimited, refusalOf, SlackRefusal } from './refusal';
 import type { SlackStore } from './store';
+import { headerProblems, validateBlocks } from './validate';
 
-type Deps = { store: SlackStore; clock: SandboxClock; limit: Limit; app: App; installs: Installs };
+type Deps = {
+  store: SlackStore;
+  clock: SandboxClock;
+  limit: Limit;
+  app: App;
+  installs: Installs;
+  events: Events;
+  assumptions: Assumptions;
+};
 
 /** The only methods emulated for an organization's token. */
 const ORGANIZATION_METHODS = ['auth.test', 'auth.revoke'];
@@ -21,12 +33,29 @@ const ORGANIZATION_METHODS = ['auth.test', 'auth.revoke'];
 export function createWebApi(deps: Deps): (method: string, request: Request) => Promise<Response> {
   const { store, clock, limit, app, installs } = deps;
   const exchangeCode = createExchange(deps);
+  const configureApp = createManifests(deps);
+  const injectedProblems = (args: Arguments) => (deps.assumptions.isBroken('blocks') ? headerProblems(args) : []);
 
   async function answer(method: string, request: Request): Promise<Response> {
     if (method === 'oauth.v2.access') {
       limit(method, PER_MINUTE.tier4);
       return toResponse({ ok: true, ...exchangeCode(request, await readArguments(request, false)) });
     }
+    if (CONFIGURATION_METHODS.includes(method)) {
+      const args = await readArguments(request, true);
+      return toResponse({ ok: true, ...(await configureApp(method, tokenOf(request, args), args)) });
+    }
+    if (method === 'blocks.validate') {
+      // Slack publishes no number for this method.
+      limit(method, PER_MINUTE.tier4);
+      const args = await readArguments(request, true);
+      validateBlocks(args, injectedProblems(args));
+      return toResponse({ ok: true });
+    }
+    return answerWithToken(method, request);
+  }
+
+  async function answerWithToken(method: string, request: Request): Promise<Response> {
     const known = METHODS.get(method);
     if (known === undefined) {
       if (isSlackMethod(method)) throw new NotEmulatedError(`slack ${method}`);
@@ -40,6 +69,8 @@ export function createWebApi(deps: Deps): (method: string, request: Request) => 
     }
     limit(`${workspace.teamId}:${method}`, known.perMinute);
     checkScopes(known, workspace);
+    const problems = injectedProblems(args);
+    if (problems.length > 0) throw refusalOf('invalid_blocks', problems);
 
     const { isClientSecret } = app;
     const by = { method, args, workspace, isOrganization, app: app.now(), isClientSecret, installs };

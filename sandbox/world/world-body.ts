@@ -19,6 +19,7 @@ export const worldBody: z.ZodType<World> = z.object({
       email: z.string(),
       admin: z.boolean(),
       active: z.boolean(),
+      timeZone: z.string().optional(),
       type: z.literal('customer').optional(),
       hasJira: z.boolean().optional(),
     }),

@@ -30,6 +30,7 @@ export type Person = {
   /** A Jira administrator. */
   admin: boolean;
   active: boolean;
+  timeZone?: string;
   /** A help desk customer, who has no Atlassian account. */
   type?: 'customer';
   /** False for a person who has only Confluence. */

@@ -15,11 +15,14 @@ type Deps = SlackClients & Pick<Services, 'config' | 'bridge'> & { engines: read
 /** Builds the services that all modules share. Code that a Slack click doesn't need is loaded on demand. */
 export function createServices(ports: Ports, { engines, ...given }: Deps): Services {
   const modules: readonly Module[] = withFeatures(engines);
-  const { connections, clientOf, pacing } = given;
+  const { connections, clientOf, pacing, withAppNames } = given;
   const recordTypes = modules.flatMap(({ records = [] }) => records);
 
   const products = lazily(async () => (await import('../site/subjects/products')).createProducts(ports, given.config));
-  const jira = onDemand(async () => (await products()).jira);
+  const jira = onDemand<Services['jira']>(async () => {
+    const client = (await products()).jira;
+    return { ...client, notify: async (workItem, to, mail) => client.notify(workItem, to, await withAppNames(mail)) };
+  });
   const confluence = onDemand(async () =>
     (await import('../clients/atlassian/confluence/confluence')).createConfluence((await products()).confluenceApi),
   );
@@ -60,7 +63,11 @@ export function createServices(ports: Ports, { engines, ...given }: Deps): Servi
     rights,
     homes,
     mail: onDemand(async () =>
-      (await import('../messaging/delivery/failures/watched-mail')).createWatchedMail(ports, mailSettings),
+      (await import('../messaging/delivery/failures/watched-mail')).createWatchedMail(
+        ports,
+        mailSettings,
+        withAppNames,
+      ),
     ),
     delegations: onDemand<Services['delegations']>(async () =>
       (await import('../site/people/delegations')).createDelegations(ports),

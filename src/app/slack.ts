@@ -8,7 +8,7 @@ import { type Bridge, type BridgeDeps, createBridge } from '../messaging/bridge/
 import type { SlackEngine } from '../messaging/bridge/engine';
 import { createEnqueue } from '../messaging/bridge/requests/enqueue';
 
-type Deps = Pick<BridgeDeps, 'connections' | 'clientOf' | 'reply'> & {
+type Deps = Pick<BridgeDeps, 'connections' | 'clientOf' | 'reply' | 'replaceOriginal'> & {
   engines: readonly Engine[];
   services: () => Promise<Services>;
 };
@@ -47,6 +47,8 @@ export function createSlackBridge(ports: Ports, { services, connections, clientO
     connections,
     clientOf,
     reply,
+    replaceOriginal: given.replaceOriginal,
+    oweRedraw: async (row) => (await import('../messaging/delivery/redraw')).oweRedraw((await services()).rows, row),
     engines,
     inboxOf: async (...about) => (await inboxOf())(...about),
     find: targets.find,

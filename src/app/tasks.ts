@@ -13,7 +13,7 @@ import { causeOf, causeOfRecord } from './usage';
  * A task queued by the sweep lists several records, and the next sweep picks up any that fail. A task for a single
  * record is retried by Forge.
  */
-const relayTask = z.object({ id: z.union([z.string(), z.array(z.string())]) });
+const relayTask = z.object({ id: z.union([z.string(), z.array(z.string())]), clicked: z.optional(z.string()) });
 
 /** Version 0.1.0 queued these tasks without `type`. Each body has a single key, which is used as the type. */
 const UNTAGGED_TYPES = ['upkeep', 'digests', 'relinked', 'slack'];
@@ -52,8 +52,9 @@ export function createDispatch(services: Services) {
     },
 
     async runRelay(task: unknown): Promise<void> {
-      const { id } = parseOrThrow(relayTask, task, 'relay task');
-      const { notifierOf } = await services.delivery();
+      const { id, clicked } = parseOrThrow(relayTask, task, 'relay task');
+      const { notifierOf, redraw } = await services.delivery();
+      if (clicked !== undefined) await services.bridge.answers.expectRedraw(clicked);
       const relays = recordTypes.map(({ prefix }) => {
         const records = [id].flat().filter((record) => record.startsWith(prefix));
         return { prefix, load: lazily(async () => (await notifierOf(prefix))?.relayFor(records)) };
@@ -61,7 +62,10 @@ export function createDispatch(services: Services) {
       async function relay(record: string): Promise<void> {
         const run = await byPrefix(relays, record)?.load();
         if (run === undefined) return log.error('relay-without-engine', { record });
-        await chargeTo(causeOfRecord(modules, record), () => run(record));
+        await chargeTo(causeOfRecord(modules, record), async () => {
+          await run(record);
+          if (clicked !== undefined) await redraw(record, clicked);
+        });
       }
       await (typeof id === 'string' ? relay(id) : runEach(log, 'relay', id, relay));
     },

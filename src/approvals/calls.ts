@@ -12,6 +12,7 @@ import { createPolledAccess } from '../site/subjects/access/polled-access';
 import { createViewerNames } from '../site/subjects/access/viewer-names';
 import type { Viewer } from '../site/subjects/viewer';
 import { createMessageHistoryLoader } from './history/messages';
+import { retryFailedAction } from './history/retry-action';
 import { createSignOffCalls } from './macro/calls';
 import { createListCalls } from './overview/all/calls';
 import { createVisibility } from './overview/search/visibility';
@@ -46,6 +47,7 @@ function depsOf(services: ApprovalServices) {
     words: REASONS,
     audit: createAudit(services),
     messagesOf: createMessageHistoryLoader(services),
+    retryAction: retryFailedAction.bind(undefined, services),
     names: createViewerNames(services),
     accessToUnread: createMissingSubjectAccessCheck(services.access),
     polledAccess: createPolledAccess(services),

@@ -100,6 +100,7 @@ export const approvals = {
     return inboxItems(await (await own(services)).inboxOf(account), account);
   },
   templates: async () => ({ Approvals: (await import('./notify/catalog')).approvalCatalog }),
+  slackExamples: async ({ clock }) => (await import('./slack/examples')).approvalExamples(clock.now()),
   webhookEvents: async () => (await import('./notify/webhook-events')).APPROVAL_EVENTS,
 
   audit: async (services) => (await import('./history/audit')).createApprovalAudit(await own(services)),

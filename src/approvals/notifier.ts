@@ -41,13 +41,14 @@ export async function createApprovalNotifier(given: ApprovalServices, shared: Se
 
   const contacts = lazily(async () => (await services.workspaceMaintenance.contacts()).accounts);
 
-  function snapshot({ state, sequence }: StoredApproval, read = storedOn): Snapshot {
+  function snapshot({ state, sequence, submitted }: StoredApproval, read = storedOn): Snapshot {
     const texts = createTexts({ ...textDeps, approvalsOf: async (subject) => statesOf(await read(subject)) })(
       state,
       sequence,
     );
     return {
       ...snapshotOf(state, sequence, texts),
+      submitted,
       ...forwardingOf({ profiles: services.profiles, contacts }, state),
       wrongMarkOf: async (failed) =>
         (await import('./notify/subject/wrong-marks')).wrongMarkOf(given, { approval: state, texts }, failed),

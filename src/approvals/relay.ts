@@ -1,10 +1,12 @@
 import { createRelay } from '../base/ledger/relay';
+import { causedBy, pendingCorrelation } from '../base/ledger/tracing';
 import type { Store } from '../base/ports';
 import type { ApprovalListener } from '../features/approval-facts';
 import { createPublisher } from '../features/webhooks/publish';
 import type { Notify, Snapshot } from '../messaging/core/notifier';
 import { withCause } from '../messaging/core/trace';
 import { noteLeftOut } from '../messaging/delivery/history/left-out';
+import { redrawAll } from '../messaging/delivery/sending/redraw-all';
 import type { ApprovalEvent } from './core/event';
 import type { Approval } from './core/model';
 import { forScripts } from './core/verdict/for-scripts';
@@ -34,7 +36,7 @@ type Steps = {
 export async function relayApproval({ load, process, announce }: Steps, id: string): Promise<void> {
   const stored = await load(id);
   if (stored === undefined || (stored.owed.length === 0 && !stored.submitted?.length)) return;
-  const processed = await process(stored);
+  const processed = await causedBy(pendingCorrelation(stored), () => process(stored));
   if ((await announce(processed)) === 'more') await relayApproval({ load, process, announce }, id);
 }
 
@@ -64,6 +66,7 @@ export function createApprovalRelay(given: ApprovalServices, { store, listeners,
     const present = withCause(stored.owed, snapshot(stored, read));
     const planned = await withAddressNotices(plan(stored.state, owed), stored.state, owed, delegations);
     await notify(present, await withDelegateNotices(planned, stored.state, owed, delegations));
+    if (owed.some(({ event }) => event.type === 'approval.shelved')) await redrawAll(given, present);
     await noteLeftOut(services, present, leftOutBy(stored.state, owed));
     const onSubject = lastRead ?? (await read());
     await publish(approvalPublication(stored, owed, forScripts(stored.state, statesOf(onSubject), clock.now())));

@@ -99,7 +99,16 @@ export function createApprovalServices(services: Services) {
   const { inboxOf } = onDemand(async () => {
     const { createInbox } = await import('./notify/inbox');
     const { byIds, openOf } = queries;
-    return { inboxOf: createInbox({ clock, rows, byIds, openOf, changesAsked: remarks.changesAsked }) };
+    return {
+      inboxOf: createInbox({
+        clock,
+        rows,
+        byIds,
+        openOf,
+        changesAsked: remarks.changesAsked,
+        commentsIn: remarks.commentsIn,
+      }),
+    };
   });
   const personReferences = onDemand(async () =>
     (await import('./store/person-references')).createApprovalReferences({ store, queries, definitions }),

@@ -29,6 +29,7 @@ export const handleTasks = ({
   goingAway,
   quota,
   workspaceMaintenance,
+  answers,
 }: AssignmentServices): readonly TaskHandler[] => [
   routingTask.handledBy(async (task) => {
     if (isRoutine(task)) await quota.yieldIfLow();
@@ -36,6 +37,7 @@ export const handleTasks = ({
       await workspaceMaintenance.repairMessages();
       await changes.refreshAll();
     }
+    if (task.type === 'route' && task.clicked !== undefined) await answers.expectRedraw(task.clicked);
     await upkeep.run(task);
     if (task.type !== 'review-routing' || task.scope.person === undefined) return;
     await changes.refreshFor(task.scope.person);

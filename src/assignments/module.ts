@@ -59,6 +59,10 @@ export const assignments = {
     Assignments: (await import('./notify/catalog')).workCatalog,
     'On call': (await import('./on-call/notify/catalog')).onCallCatalog,
   }),
+  slackExamples: async () => [
+    ...(await import('./slack/forms')).exampleForms(),
+    (await import('./on-call/absence/clicks')).exampleCoverForm(),
+  ],
   webhookEvents: async () => (await import('./notify/webhook-events')).ASSIGNMENT_EVENTS,
 
   audit: async (services) => (await import('./history/audit')).createAssignmentAudit(await openAssignments(services)),

@@ -140,11 +140,13 @@ export type CommandTask = { readonly [defined]: true };
 /** The task type of each queue. */
 export type QueuedTasks = {
   readonly commands: CommandTask;
-  readonly relay: { readonly id: string | readonly string[] };
+  /** `clicked` is the key of a notification whose message has to be redrawn after a click. */
+  readonly relay: { readonly id: string | readonly string[]; readonly clicked?: string };
   readonly delivery: {
     readonly record: string;
     readonly planned?: readonly object[];
     readonly rows?: readonly string[];
+    readonly clicked?: string;
   };
 };
 export type QueueName = keyof QueuedTasks;
@@ -228,6 +230,8 @@ export type Ports = {
   /** Returns 404 if the site has no Confluence, and 403 if Baton isn't connected to it. */
   readonly confluence: ProductApi;
   readonly log: Log;
+  /** The site's cloud ID, and the type of Forge environment, such as `production`. */
+  tenant(): Promise<{ readonly cloudId: string; readonly environment: string }>;
   /** The public URL of one of the app's web triggers. */
   readonly webTriggerUrl: (key: WebTriggerKey) => Promise<string>;
   /** The path of Baton's page in a product. For links, use `site/subjects/homes.ts`. */

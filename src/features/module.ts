@@ -8,6 +8,7 @@ import type { Quota } from '../clients/atlassian/quota';
 import type { UsageCause } from '../clients/atlassian/usage';
 import type { MailApi } from '../clients/mail/mail-api';
 import type { MailSettingsStore } from '../clients/mail/mail-settings';
+import type { BlockKitContent } from '../clients/slack/client';
 import type { Bridge } from '../messaging/bridge/bridge';
 import type { SlackButtons, SlackClicks } from '../messaging/bridge/engine';
 import type { WorkspaceMaintenance } from '../messaging/bridge/workspace-maintenance';
@@ -48,6 +49,8 @@ export type Module = {
   readonly approvalChanges?: Lazy<ApprovalListener> | null;
   /** The texts that admins can edit, grouped by their heading on the "Templates" page. */
   readonly templates?: Lazy<Readonly<Record<string, { readonly templates: readonly Template[] }>>>;
+  /** An example of each of the module's Slack views and messages, which the site check has Slack validate. */
+  readonly slackExamples?: Lazy<readonly SlackExample[]>;
   /** Describes changes to the module's settings for the audit log. */
   readonly changeWords?: Lazy<readonly ChangeDescriber[]>;
   /** Returns a person's open items, for App Home, `/baton` and the digest. */
@@ -62,6 +65,8 @@ export type Module = {
   /** The module's secrets that contain account IDs. Erasure needs this list because Forge can't enumerate secrets. */
   readonly secrets?: Lazy<readonly Secret[]>;
 };
+
+export type SlackExample = { readonly name: string } & BlockKitContent;
 
 export type Lazy<T> = (services: Services) => Promise<T>;
 

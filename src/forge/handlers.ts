@@ -4,8 +4,14 @@ import { taskDelaySeconds } from '../base/ledger/judge';
 import { describeError, InvalidInputError, UnreadableError } from '../base/shared/errors';
 import { openInvocation } from './invocation';
 
-export const productEvents = (event: { retryContext?: { retryCount: number } }) =>
-  attempt((app) => app.tasks.productEvent(event), productEventRetrySeconds, event.retryContext?.retryCount);
+/** The retries of an event keep its correlation ID. */
+export const productEvents = (event: { retryContext?: { retryCount: number; retryData?: { correlation?: string } } }) =>
+  attempt(
+    (app) => app.tasks.productEvent(event),
+    productEventRetrySeconds,
+    event.retryContext?.retryCount,
+    event.retryContext?.retryData?.correlation,
+  );
 export const runCommand = (event: AsyncEvent) =>
   consume(event, (app) => app.tasks.runCommand(event.body), { isBackground: true });
 export const runRelay = (event: AsyncEvent) => consume(event, (app) => app.tasks.runRelay(event.body));
@@ -55,8 +61,9 @@ async function attempt(
   work: (app: App) => Promise<void>,
   secondsAfter: (error: unknown, retryCount: number) => number,
   retryCount = 0,
+  firstCorrelation?: string,
 ): Promise<InvocationError | undefined> {
-  const { app, log } = openInvocation();
+  const { app, log, correlation } = openInvocation({}, firstCorrelation);
   try {
     await work(app);
     return undefined;
@@ -71,6 +78,7 @@ async function attempt(
     return new InvocationError({
       retryAfter: secondsAfter(error, retryCount),
       retryReason: InvocationErrorCode.FUNCTION_RETRY_REQUEST,
+      retryData: { correlation },
     });
   }
 }

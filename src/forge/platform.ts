@@ -4,10 +4,6 @@ import type { DelayedTask, Ports, Product, QueueName, TaskQueue } from '../base/
 import { PermanentError, TransientError } from '../base/shared/errors';
 import { retryAfterMs } from '../base/shared/http-answer';
 import { inChunks } from '../base/shared/parallel';
-import { createForgeProduct } from './product';
-
-export const jira = createForgeProduct('requestJira');
-export const confluence = createForgeProduct('requestConfluence');
 
 /** https://developer.atlassian.com/platform/forge/limits-async-events/ */
 const MAX_EVENTS = 50;
@@ -45,6 +41,12 @@ async function globalPagePath(product: Product): Promise<string> {
   return product === 'jira' ? `/jira/apps/${app}` : `/wiki/apps/${app}/approvals`;
 }
 
+const tenant: Ports['tenant'] = async () => {
+  const { installation, environmentType } = getAppContext();
+  const cloudId = installation?.contexts.find((each) => each.cloudId)?.cloudId ?? 'unknown';
+  return { cloudId, environment: environmentType.toLowerCase() };
+};
+
 /** Only paid installations in production have a license. */
 const isLicensed = async (): Promise<boolean> => getAppContext().license?.active !== false;
 
@@ -67,8 +69,10 @@ const reportAccounts: Ports['reportAccounts'] = async (accounts, readAt) => {
 export const host = {
   reportAccounts,
   isLicensed,
+  tenant,
   push,
   pushAll,
   globalPagePath,
   webTriggerUrl: (key) => webTrigger.getUrl(key),
-} satisfies Pick<Ports, 'globalPagePath' | 'isLicensed' | 'reportAccounts' | 'webTriggerUrl'> & Ports['queue'];
+} satisfies Pick<Ports, 'globalPagePath' | 'isLicensed' | 'reportAccounts' | 'tenant' | 'webTriggerUrl'> &
+  Ports['queue'];

@@ -7,8 +7,7 @@ import { createForgeStore } from './store';
 /**
  * The ports must not hold any tenant's data. Most of Forge's SDK loads on demand, so that a Slack modal can open first.
  */
-export function createForgePorts(): Ports {
-  const correlation = randomUUID();
+export function createForgePorts(correlation: string = randomUUID()): Ports {
   const host = onDemand(async () => (await import('./platform')).host);
   return {
     correlation,
@@ -18,10 +17,11 @@ export function createForgePorts(): Ports {
     store: createForgeStore(wait),
     queue: { push: host.push, pushAll: host.pushAll },
     http: (url, init) => fetch(url, init),
-    jira: onDemand(async () => (await import('./platform')).jira),
-    confluence: onDemand(async () => (await import('./platform')).confluence),
+    jira: onDemand(async () => (await import('./product')).createForgeProduct('requestJira', correlation)),
+    confluence: onDemand(async () => (await import('./product')).createForgeProduct('requestConfluence', correlation)),
     log: createLog(correlation),
     isLicensed: host.isLicensed,
+    tenant: host.tenant,
     reportAccounts: host.reportAccounts,
     webTriggerUrl: host.webTriggerUrl,
     globalPagePath: host.globalPagePath,

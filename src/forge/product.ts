@@ -1,4 +1,5 @@
 import api, { assumeTrustedRoute, NeedsAuthenticationError } from '@forge/api';
+import { currentCorrelation } from '../base/ledger/tracing';
 import type { ProductApi, ProductRequest, ProductResponse } from '../base/ports';
 import { TransientError } from '../base/shared/errors';
 import { parseJson } from '../base/shared/http-answer';
@@ -6,9 +7,9 @@ import { parseJson } from '../base/shared/http-answer';
 const PRODUCTS = { requestJira: 'jira', requestConfluence: 'confluence' };
 
 /** Calls a product's REST API through Forge. `send` names the Forge function that sends the requests. */
-export const createForgeProduct = (send: keyof typeof PRODUCTS): ProductApi => ({
-  asApp: (request) => call(PRODUCTS[send], (path, init) => api.asApp()[send](path, init), request),
-  asUser: (request) => call(PRODUCTS[send], (path, init) => api.asUser()[send](path, init), request),
+export const createForgeProduct = (send: keyof typeof PRODUCTS, correlation: string): ProductApi => ({
+  asApp: (request) => call(PRODUCTS[send], (path, init) => api.asApp()[send](path, init), request, correlation),
+  asUser: (request) => call(PRODUCTS[send], (path, init) => api.asUser()[send](path, init), request, correlation),
 });
 
 /** When this error is rethrown to Forge, Jira or Confluence asks the person to let Baton act on their behalf. */
@@ -20,9 +21,15 @@ async function call(
   product: string,
   send: Send,
   { method, path, query, body, language }: ProductRequest,
+  correlation: string,
 ): Promise<ProductResponse> {
   const contentType: Record<string, string> = body === undefined ? {} : { 'content-type': 'application/json' };
-  const headers = { accept: 'application/json', ...contentType, ...languageHeaders(language) };
+  const headers = {
+    accept: 'application/json',
+    'X-Correlation-Id': currentCorrelation() ?? correlation,
+    ...contentType,
+    ...languageHeaders(language),
+  };
   const init = { method, headers, body: body === undefined ? undefined : JSON.stringify(body) };
   try {
     const response = await send(assumeTrustedRoute(toPath(path, query)), init);

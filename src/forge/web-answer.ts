@@ -1,5 +1,7 @@
 import * as z from 'zod/mini';
 import type { App } from '../app';
+import { withReceipt } from '../base/ledger/tracing';
+import type { WebTriggerKey } from '../base/ports';
 import { describeError, InvalidInputError } from '../base/shared/errors';
 import { parseOrThrow } from '../base/shared/parse';
 import { openInvocation } from './invocation';
@@ -34,16 +36,17 @@ const PLAIN = { 'content-type': 'text/plain; charset=utf-8' };
 
 /**
  * Forge passes each header as a list, with its name in the original case, and expects lists in the response.
+ * With a `source`, each request leaves a receipt.
  * https://developer.atlassian.com/platform/forge/events-reference/web-trigger/
  */
 export const handleWebRequest =
-  (work: (app: App, request: WebRequest) => Promise<WebAnswer>) => async (request: unknown) => {
+  (work: (app: App, request: WebRequest) => Promise<WebAnswer>, source?: WebTriggerKey) => async (request: unknown) => {
     const { app, log, correlation } = openInvocation();
     try {
       const { method, userPath, body, headers, queryParameters: query } = parseOrThrow(webRequest, request, 'request');
-      return toResponse(
-        await work(app, { method, path: userPath ?? '', body, headers: byLowerCaseName(headers), query }),
-      );
+      const respond = (): Promise<WebAnswer> =>
+        work(app, { method, path: userPath ?? '', body, headers: byLowerCaseName(headers), query });
+      return toResponse(await (source ? withReceipt(log, { source, id: correlation, body }, respond) : respond()));
     } catch (error) {
       log.error('request-failed', describeError(error));
       const status = error instanceof InvalidInputError ? 400 : 500;

@@ -11,6 +11,8 @@ export const externalPage = handleWebRequest(async (app, request) =>
     ? (await webTest(app)).answerLink(request)
     : (await app.integrations()).externalPage(request),
 );
-export const approvalsApi = handleWebRequest(async (app, request) =>
-  WEB_TEST_PARAMETER in request.query ? (await webTest(app)).answerCall(request) : (await app.webApi())(request),
+export const approvalsApi = handleWebRequest(
+  async (app, request) =>
+    WEB_TEST_PARAMETER in request.query ? (await webTest(app)).answerCall(request) : (await app.webApi())(request),
+  'approvals-api',
 );

@@ -111,7 +111,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
   const delivered: Notification[] = [];
   const told: string[] = [];
   const answers = createClickAnswers({
-    delayed: async (_click, text) => void told.push(text),
+    delayed: async () => void told.push('(shows the delay)'),
     confirm: async (_click, text) => void told.push(text(String, String)),
     refuse: async (_click, { text, written }) =>
       void told.push([text(String, String), written ?? []].flat().join('\n')),
@@ -201,13 +201,15 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
     clicks += 1;
     const stored = await load(id);
     const command = slackCommand.parse({ ...decision(by), step: 0, seen: seenOf(stored.state), ...more });
-    return approvals.submit(stored, {
+    const result = await approvals.submit(stored, {
       id: clickId ?? `click-${clicks}`,
       correlation,
       by,
       command,
       ...receipt(clock.now()),
     });
+    if (result.refusal === undefined) await approvals.queueCheck(id);
+    return result;
   }
 
   return {

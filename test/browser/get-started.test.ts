@@ -33,39 +33,86 @@ async function pickBen(page: Page): Promise<void> {
   await page.locator('input[value="SHOP-1"]').waitFor();
 }
 
-it('takes a visitor from a fresh installation to an approval in Slack in 5 clicks', async () => {
+it('takes a visitor from a fresh installation to an approval in Slack in 6 clicks and 1 paste', async () => {
   const { page, sandbox } = opened;
+  const inputs: string[] = [];
+  await page.context().exposeFunction('countInput', (type: string) => inputs.push(type));
+  await page
+    .context()
+    .addInitScript('for (const type of ["pointerdown", "paste"]) addEventListener(type, () => countInput(type), true)');
   await page.goto(`${sandbox.url}/`);
   await page.frameLocator('iframe').first().getByRole('button', { name: 'Request approval' }).waitFor();
   await page.getByRole('tab', { name: 'Set up Baton' }).click();
   await page.getByRole('button', { name: 'Start with a fresh installation' }).click();
   const baton = page.frameLocator('iframe[title="Baton’s settings"]');
   const button = (name: string): Locator => baton.getByRole('button', { name, exact: true });
-  await baton.getByText('0 of 4 done').waitFor();
-  const frame = page.frame({ url: /administration/ });
-  await frame?.evaluate('clicks = 0; addEventListener("pointerdown", () => clicks++)');
+  await baton.getByText('0 of 3 done').waitFor();
+  // Counts from here, in every frame and tab. Generating and copying the token happens on Slack's own site.
+  inputs.length = 0;
 
-  const app = await popupOf(() => button('Create Slack app').click());
-  for (const value of await app.locator('dd code').all()) {
-    await value.click();
-    await app.keyboard.press('ControlOrMeta+C');
-    await page.keyboard.press('ControlOrMeta+V');
-  }
-  await baton.getByText('✓ Works').last().waitFor();
-  await button('Continue').click();
+  const apps = await popupOf(() => button('Get a token in Slack').click());
+  await apps.getByText('xoxe.xoxp-').selectText();
+  await apps.keyboard.press('ControlOrMeta+C');
+  await page.keyboard.press('ControlOrMeta+V');
+  await button('Create app').click();
   const consent = await popupOf(() => button('Connect a workspace').click());
   await consent.getByRole('button', { name: 'Allow' }).click();
   await baton.getByText('You’re Ada Brook in Slack').waitFor();
-  await button('Continue').click();
   await baton.locator('input[value="SHOP-1"]').waitFor();
   await button('Send test request').click({ delay: READING_MS });
   await baton.getByText('Select Approve in Slack.').waitFor();
   await page.getByRole('button', { name: /^Approve/ }).click();
 
-  await baton.getByText('4 of 4 done').waitFor();
+  await baton.getByText('3 of 3 done').waitFor();
   await page.getByRole('tab', { name: /^✓.*Set up Baton/ }).waitFor();
-  expect(await frame?.evaluate('clicks')).toBe(5);
+  expect(inputs.toSorted()).toEqual(['paste', ...Array(6).fill('pointerdown')]);
   expect(await storyOf(sandbox).panel()).toMatchObject({ allowsDirect: true, definitions: [] });
+});
+
+it('keeps what was typed through every failure, and finishes an app that has no events yet', async () => {
+  const page = await openFresh();
+  const { faults, slack, clock } = opened.sandbox;
+  const token = page.getByLabel('Configuration token');
+  await page.getByLabel('App name').fill('Baton EU');
+  await page.getByLabel('Command').fill('/eu');
+  await token.fill('xoxe-1-refresh');
+  await token.press('Enter');
+  await page.getByText('This is the refresh token.').waitFor();
+  expect(await seriousFaults(page)).toEqual([]);
+
+  faults.add([
+    { at: 'slack:apps.manifest.create', kind: 'slack-error', error: 'token_expired' },
+    { at: 'slack:apps.manifest.create', kind: 'timeout', effect: 'before' },
+    { at: 'slack:apps.manifest.update', kind: 'rate-limited' },
+  ]);
+  await token.fill('xoxe.xoxp-1');
+  await token.press('Enter');
+  await page.getByText('This token has expired.').waitFor();
+  await token.press('Enter');
+  await page.getByText('Slack may have created the app.').waitFor();
+  clock.advance(60_000);
+  await page.getByRole('button', { name: 'Create app again' }).dblclick();
+  await page.getByText('it has no events yet').waitFor();
+  await page.getByText('about once a minute').waitFor();
+  await activate(page, 'Update app');
+
+  await page.getByText('1 of 3 done').waitFor();
+  expect(slack.counts()).toMatchObject({ 'apps.manifest.create': 1, 'apps.manifest.update': 1 });
+  expect(slack.app().commands).toEqual(['/eu']);
+});
+
+it('renames the app with another paste, and then clears the token', async () => {
+  const { page, sandbox } = opened;
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/slack`);
+  await page.getByText('Update or rename').click();
+  const form = page.getByRole('form', { name: 'Update app' });
+  await form.getByLabel('Command').fill('/eu');
+  await form.getByLabel('Configuration token').fill('xoxe.xoxp-1');
+  await activate(page, 'Update app');
+
+  await expect.poll(() => form.getByLabel('Configuration token').inputValue(), { timeout: 20_000 }).toBe('');
+  await expect.poll(() => form.getByLabel('Command').inputValue()).toBe('/eu');
+  expect(sandbox.slack.app().commands).toEqual(['/eu']);
 });
 
 it('explains each mistake and how to fix it, resumes after a reload, and works by keyboard alone', async () => {
@@ -78,6 +125,7 @@ it('explains each mistake and how to fix it, resumes after a reload, and works b
     await page.keyboard.press('Tab');
   }
 
+  await activate(page, 'Set up by hand');
   await enter('Client ID', clientId);
   await enter('Client secret', signingSecret);
   await page.getByText('Slack doesn’t accept this secret.').waitFor();
@@ -90,9 +138,7 @@ it('explains each mistake and how to fix it, resumes after a reload, and works b
   await activate(await connect(), 'Cancel');
   await page.getByText('You cancelled in Slack').waitFor();
   await activate(await connect(), 'Allow');
-  await page.getByText('2 of 4 done').waitFor();
-  await activate(page, 'Continue');
-  await page.getByText('3 of 4 done').waitFor();
+  await page.getByText('2 of 3 done').waitFor();
   await page.reload();
   await page.locator('input[value="SHOP-1"]').waitFor();
 

@@ -24,11 +24,11 @@ it('explains why the chosen person got no message, and keeps the choice in the U
   const { page } = opened;
   await openHistory();
 
-  await pick(page, 'Person', 'Cleo Dale');
+  await pick(page, 'Recipient', 'Cleo Dale');
 
   await page.getByRole('region', { name: 'Details' }).getByText('Baton sent nothing to Cleo Dale').waitFor();
   await page.reload();
-  await page.getByRole('row', { name: /Cleo Dale.*Not sent.*edited the page last/ }).waitFor();
+  await page.getByRole('row', { name: /Cleo Dale.*NOT SENT.*edited the page last/ }).waitFor();
   expect(await page.getByRole('row', { name: 'Ben Castle' }).count()).toBe(0);
 
   await typeInto(page.getByRole('searchbox'), 'SHOP-1');
@@ -64,7 +64,7 @@ it('previews and resends failed messages with two button presses, by keyboard', 
   expect(story.messages('ben')).toHaveLength(1);
   await activate(page, 'Resend 1 message');
 
-  await page.getByRole('row', { name: /SHOP-1.*Ben Castle.*Sent/ }).waitFor();
+  await page.getByRole('row', { name: /SHOP-1.*Ben Castle.*SENT/ }).waitFor();
   expect(story.messages('ben')).toHaveLength(2);
   await focusOn(button(page, 'Resend failed'));
 });

@@ -44,3 +44,20 @@ it('links a Slack account from the reply to /baton link, without typing the code
 
   await app.getByRole('button', { name: 'Remove link' }).waitFor();
 });
+
+it('sets quiet hours, refuses an empty period, and turns them off', async () => {
+  const { page, sandbox } = opened;
+  await page.goto(`${addressOf('my-approvals', sandbox, 'ben')}#/settings`);
+
+  await activate(page, 'Set quiet hours');
+  await page.getByLabel('Quiet until').fill('18:00');
+  await activate(page, 'Save');
+  await page.getByText('Choose an end time that differs').waitFor();
+  await page.getByLabel('Quiet until').fill('07:30');
+  await activate(page, 'Save');
+  await page.getByText(/from 6:00.PM to 7:30.AM/).waitFor();
+  expect(JSON.stringify(await storyOf(sandbox).openHome('ben'))).toContain('Quiet hours: 18:00 to 07:30');
+
+  await activate(page, 'Turn off');
+  await button(page, 'Set quiet hours').waitFor();
+});

@@ -15,7 +15,7 @@ it('plays “Slack is down”: Ben gets one email, and the admin sees why', asyn
   await press(page, 'Open Health 15 minutes later');
   await settings.getByText('Slack hasn’t been reachable since').first().waitFor();
   await press(page, 'Open the history');
-  await settings.getByRole('row', { name: /Ben Castle.*Email instead/ }).waitFor();
+  await settings.getByRole('row', { name: /Ben Castle.*Emailed instead/ }).waitFor();
   await press(page, 'Bring Slack back');
   await page.getByText('That is the whole story.').waitFor();
 

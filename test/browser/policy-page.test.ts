@@ -13,15 +13,14 @@ it('plays the policy story: changes requested, page edited, submitted again and 
   await startApproval(byline, 'Policy page');
   await page.getByRole('button', { name: /^Waiting for \d approver/ }).waitFor();
 
-  await slackOf('Ben Castle').getByLabel('More actions').click();
   await slackOf('Ben Castle')
     .getByRole('button', { name: /^Request changes/ })
     .click();
   const form = slackOf('Ben Castle').getByRole('dialog');
   await form.getByRole('textbox').fill('Sixty days, please');
   await form.getByRole('button', { name: 'Request changes' }).click();
-  await form.getByText('You requested changes').waitFor();
-  await form.getByRole('button', { name: 'Close', exact: true }).click();
+  await form.waitFor({ state: 'detached' });
+  await slackOf('Ben Castle').getByText('You requested changes to').waitFor();
 
   await page.getByRole('button', { name: 'Edit', exact: true }).click();
   await page.getByLabel('Text').fill('Customers may return goods within sixty days.');

@@ -84,7 +84,7 @@ it('requires a default channel before channel delivery can be saved, and tests S
   const lighthouse = page.getByRole('article', { name: 'Lighthouse', exact: true });
   const form = page.getByRole('form', { name: 'Message settings' });
 
-  await form.getByLabel('Show Approve and Reject').uncheck({ force: true });
+  await form.getByLabel('Action buttons').uncheck({ force: true });
   await form.getByRole('radio', { name: 'Both' }).check({ force: true });
   await form.getByRole('button', { name: 'Save' }).click();
   await form.getByRole('alert').getByText('Choose a default channel', { exact: false }).waitFor();
@@ -103,7 +103,7 @@ it('requires a default channel before channel delivery can be saved, and tests S
 
   await openTab('Slack and email');
   await form.waitFor();
-  expect(await form.getByLabel('Show Approve and Reject').isChecked()).toBe(false);
+  expect(await form.getByLabel('Action buttons').isChecked()).toBe(false);
   expect(await form.getByRole('radio', { name: 'Both' }).isChecked()).toBe(true);
 });
 

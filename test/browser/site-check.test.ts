@@ -133,7 +133,7 @@ it('checks the site in Get started, once, and shows what failed', async () => {
   opened.sandbox.assumptions.set('roles', true);
   const page = await open('get-started');
   await page.getByRole('heading', { name: 'checks failed' }).waitFor();
-  expect(await statesIn(page)).toEqual(['Failed']);
+  expect(await statesIn(page)).toEqual(['Failed', 'Not checked']);
   expect(await seriousFaults(page)).toEqual([]);
 
   opened.sandbox.assumptions.set('roles', false);

@@ -10,8 +10,7 @@ const opened = pageForEach({
 
 it('exports a site and imports the file into a new one by keyboard, replacing a missing person', async () => {
   const { page, sandbox } = opened;
-  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/get-started`);
-  await activate(page, 'Export or import the setup');
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/changes/general`);
   const [download] = await Promise.all([page.waitForEvent('download'), activate(page, 'Export setup')]);
   const buffer = Buffer.concat(await (await download.createReadStream()).toArray());
   await sandbox.reinstall();

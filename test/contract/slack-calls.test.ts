@@ -34,6 +34,7 @@ async function everyCall() {
   const client = createSlackClient(web, BOT_TOKEN);
   const asked: readonly Promise<unknown>[] = [
     client.post(USER, MESSAGE, { threadTs: PLACE.ts }),
+    client.postEphemeral(PLACE.channel, USER, MESSAGE),
     client.update(PLACE, MESSAGE),
     client.permalink(PLACE),
     client.openView('1.2.3', { ...VIEW, blocks: [] }),
@@ -50,6 +51,7 @@ async function everyCall() {
     client.enableUserGroup('S1'),
     client.createUserGroup({ name: 'On call', handle: 'on-call', description: 'Now' }),
     client.setUserGroupMembers('S1', [USER]),
+    client.validate({ blocks: [] }),
     client.whoAmI(),
     client.revoke(),
     exchangeCode(web, { clientId: '1.2', clientSecret: 'secret', code: 'code', redirectUri: 'https://a.example' }),
@@ -90,7 +92,11 @@ describe.skipIf(contract === undefined || tiers === undefined)('Baton’s calls 
     const isHeld = (method: string) => METHOD_LIMITS.has(method) || CHANNEL_LIMITS.has(method);
     const isSpecial = (method: string) => /^SpecialTier_/.test(tierOf[method] ?? '');
 
-    expect(made.filter(({ method }) => !isHeld(method) && !isSpecial(method))).toMatchObject([{ method: EXCHANGE }]);
+    // Slack publishes no tier for `blocks.validate`.
+    expect(made.filter(({ method }) => !isHeld(method) && !isSpecial(method))).toMatchObject([
+      { method: 'blocks.validate' },
+      { method: EXCHANGE },
+    ]);
   });
 
   it('are covered by Baton’s scopes', () => {

@@ -42,7 +42,8 @@ it('responds to a click on an approval from a later version without changing it'
     told: expect.stringContaining('Baton cannot read this at the moment'),
   });
   expect(everything()).toEqual(before);
-  expect(written.lines().at(-1)).toMatchObject({ level: 'error', event: 'click-failed', error: 'UnreadableError' });
+  expect(written.lines().at(-1)).toMatchObject({ event: 'request-receipt', outcome: 'rejected' });
+  expect(written.lines().at(-2)).toMatchObject({ level: 'error', event: 'click-failed', error: 'UnreadableError' });
 });
 
 it('refuses to show or decide an approval from a later version in the panel', async () => {

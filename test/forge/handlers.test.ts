@@ -44,7 +44,7 @@ describe('web triggers', () => {
     const answer = await sandbox.webTrigger(url, { headers: shouted, body });
 
     expect(answer.status).toBe(200);
-    expect(story.whispers('ben')).toEqual([expect.stringContaining('Saving your decision')]);
+    expect(story.message('ben').text).toContain('Saving your decision');
   });
 
   it('reject a signature header that is sent twice with different capitalization', async () => {

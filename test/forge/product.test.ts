@@ -18,7 +18,7 @@ async function given(answer: () => Response | Promise<Response> = () => Response
   });
   // The package reads the globals when it is loaded.
   const { createForgeProduct } = await import('../../src/forge/product');
-  return { calls, jira: createForgeProduct('requestJira') };
+  return { calls, jira: createForgeProduct('requestJira', 'run-1') };
 }
 
 describe('a path', () => {

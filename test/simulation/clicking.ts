@@ -29,6 +29,7 @@ export type Click = {
 export type SentClick = { readonly click: Click } & Attempt<number>;
 
 type Payload = {
+  response_url: string;
   user: { id: string; team_id?: string };
   actions: [{ value: string; action_ts: string }];
 };
@@ -103,6 +104,12 @@ const toClick = (kind: Kind, about: Pick<Click, 'on' | 'action' | 'request' | 'm
   kind,
   handle: handleOfSlack(payloadOf(about.request).user.id),
 });
+
+export const responseUrlOf = ({ request }: Click): string => payloadOf(request).response_url;
+
+/** Whether the button acts at once, without a form. */
+export const isCommand = ({ action }: Click): boolean =>
+  /^(approve|reject|request-changes|abstain|withdraw|accept|accept-all|confirm|(accept|decline)-swap)$/.test(action);
 
 const payloadOf = ({ body }: SignedRequest): Payload => JSON.parse(new URLSearchParams(body).get('payload') ?? '{}');
 

@@ -92,7 +92,7 @@ testDefects([
   },
   {
     name: 'does not return the comment of a refused decision',
-    from: 51,
+    from: 61,
     often: [start, decideInForm],
     sign: /Answered: .* is lost/,
     change: { calls: pretended(/(chat\.postMessage|views\.update)$/, /Remark \d+/) },

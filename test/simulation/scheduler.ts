@@ -10,6 +10,8 @@ export type Operation = {
   readonly faults: string[];
   mayDie: boolean;
   mayTimeOut: boolean;
+  /** Whether it has stored a new event in a record, as a run that applies a click does. */
+  hasStoredEvent?: true;
   /** The time spent held while other calls are released one by one, or people act. Forge has no such wait. */
   heldMs: number;
   /** Texts that only this person sees in Slack. */

@@ -56,9 +56,6 @@ const readAll = (sandbox: Sandbox, isMeant: (message: SlackMessage) => boolean):
     return messages.map((message) => read(message, owners.get(message.channel) ?? 'nobody'));
   });
 
-/** The text with which the app acknowledges a click that it hasn't checked yet. */
-export const SAVING = 'Saving your decision…';
-
 /** Returns the app's buttonless replies to one person: ephemeral messages and plain direct messages. */
 export function answersTo(sandbox: Sandbox, team: string, handle: string): readonly SlackMessage[] {
   const user = slackOf(handle, team);
@@ -132,7 +129,9 @@ function read(message: SlackMessage, handle: string): SeenMessage {
   const [title = ''] = texts;
   const at = title.indexOf(': ');
   const [smallPrint = ''] = message.blocks.filter(({ type }) => type === 'context').flatMap(textsOf);
-  const named = smallPrint.split(' · ').find((fact) => !/^Version \d+$/.test(fact));
+  const facts = smallPrint.split(' · ');
+  // A page's space and version come first.
+  const named = facts[facts.findIndex((fact) => /^Version \d+$/.test(fact)) + 1];
   const [plan = '', step = ''] = named?.split(', step ') ?? [];
   const buttons = message.blocks.flatMap(buttonsOf);
   const shown = message.blocks.flatMap(({ block_id }) => /^(?:actions|reminder)-(\d+)/.exec(block_id)?.[1] ?? [])[0];

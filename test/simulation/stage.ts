@@ -1,6 +1,7 @@
 import type { Invocation } from '../../sandbox/forge/meter';
 import { createSandbox, type Sandbox, type SandboxOptions, START } from '../../sandbox/sandbox';
 import { createWorld, TEAMS } from './cast';
+import { type ClickResponse, createClickResponses } from './click-responses';
 import { inSpaces, withShortLine } from './line-plans';
 import type { Plan } from './plan';
 import { createPlans, inChannels, withDetails, withWaiting } from './plans';
@@ -41,6 +42,7 @@ export type Stage = {
   readonly scheduler: Scheduler;
   readonly plans: Plan[];
   readonly runs: readonly Run[];
+  readonly responses: readonly ClickResponse[];
   /** The pauses that Baton has stored because the quota was empty. */
   readonly pauses: readonly Pause[];
   readonly sandbox: Sandbox;
@@ -134,9 +136,12 @@ export async function openStage({
   };
   const listeners: WriteListener[] = [];
   let released: Run | undefined;
+  const responses = createClickResponses(seed, () => released?.operation);
   const open = async (): Promise<Sandbox> =>
-    withStoreListener(await createSandbox(options), async (request, isWrite) => {
+    withStoreListener(responses.watch(await createSandbox(options)), async (request, isWrite) => {
       quota.afterStoreCall(sandbox, request, released?.operation);
+      if (isWrite && released && JSON.stringify(request).includes('"owed":[{'))
+        released.operation.hasStoredEvent = true;
       if (isWrite) for (const listener of listeners) await listener(request, released);
     });
   let sandbox = await open();
@@ -170,11 +175,12 @@ export async function openStage({
       await scheduler.quiet();
       released = undefined;
     });
-    if (waiter.label === 'slack:response_url') recordReplies(waiter.operation);
+    if (/^slack:(response_url|chat\.postEphemeral)$/.test(waiter.label)) recordReplies(waiter.operation);
   }
 
   async function jump(ms: number): Promise<void> {
     for (const operation of scheduler.underWay()) operation.mayTimeOut = true;
+    await responses.deliverLate(now() + ms);
     sandbox.clock.advance(ms);
     await scheduler.quiet();
     story.tell(`${Math.round(ms / 1_000)} s pass`);
@@ -204,6 +210,7 @@ export async function openStage({
     scheduler,
     plans: plans.map(replan),
     runs,
+    responses: responses.all,
     pauses: quota.pauses,
     get sandbox() {
       return sandbox;
@@ -245,6 +252,7 @@ export async function openStage({
       while (scheduler.underWay().length > 0 && scheduler.waiting() > 0) await release();
       scheduler.letPass();
       await scheduler.quiet();
+      await responses.deliverLate();
       await quota.waitForReset(sandbox);
       story.tell('calm');
     },

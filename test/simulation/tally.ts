@@ -15,6 +15,7 @@ import { FORWARDED } from './promises/absent';
 import { PROGRESS } from './promises/channels';
 import { type Case, type Evidence, isGone, isMailed, isResentToSlack, type Kind, postsOf } from './promises/evidence';
 import { summariesIn } from './promises/failures';
+import { clicksOwedAnswer, formsOwedAnswer } from './promises/one-answer';
 import { refusedClicks } from './promises/refusals';
 import { isAutomatic } from './promises/starts';
 import { isPropertyOwed, type StoredEntry, type StoredRow } from './records';
@@ -144,6 +145,18 @@ const INVARIANT_KINDS: readonly Kind[] = [
   ['added approver', 8, (evidence) => eventsOf(evidence, 'approver.added').length],
   ['reassigned place', 3, (evidence) => eventsOf(evidence, 'approver.reassigned').length],
   ['stored click', 35, ({ day }) => storedClicks(day).length],
+  ['click that must get an answer', 10, ({ day }) => clicksOwedAnswer(day).length],
+  ['form that must get an answer', 1, ({ day }) => formsOwedAnswer(day).length],
+  [
+    'progress in a clicked message',
+    20,
+    ({ day }) => day.stage.responses.filter(({ kind }) => kind === 'progress').length,
+  ],
+  [
+    'progress that arrives late',
+    4,
+    ({ day }) => day.stage.responses.filter(({ kind }) => kind === 'late progress').length,
+  ],
   ['stored click that was refused', 30, (evidence) => eventsOf(evidence, 'command.refused').length],
   ['click on a message with old content', 40, clicked(isOnOldContent)],
   ['click just before a deadline', 3, clicked(isAtDeadline)],

@@ -21,6 +21,7 @@ import { invocationPromises } from './promises/invocations';
 import { mechanismPromises } from './promises/mechanism';
 import { isCutOff, messagePromises, unconfirmedMessages } from './promises/messages';
 import { noticePromises } from './promises/notices';
+import { oneAnswerPromises } from './promises/one-answer';
 import { overduePromises, passOverdueDays } from './promises/overdue';
 import { productPromises } from './promises/products';
 import { questionPromises } from './promises/questions';
@@ -159,6 +160,7 @@ async function playAndCheck(
     ...subjectPromises(evidence),
     ...webhookPromises(evidence),
     ...clickPromises(evidence),
+    ...oneAnswerPromises(evidence),
     ...(await homePromises(evidence)),
     ...(await replacementPromises(evidence)),
     ...orderPromises(evidence),

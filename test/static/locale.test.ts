@@ -1,20 +1,28 @@
 import { afterEach, expect, it } from 'vitest';
+import { dueText } from '../../static/app/src/approval/steps';
 import { plural } from '../../static/app/src/texts/plural';
 import { formatInstant } from '../../static/app/src/ui/dates';
-import { dateFormat, setLocale } from '../../static/app/src/ui/locale';
+import { dateFormat, formatNumber, setLocale } from '../../static/app/src/ui/locale';
 
 afterEach(() => setLocale(undefined));
 
 it.each([
-  ['en-US', '12/3/26', '1,200 days'],
-  ['de_DE', '03.12.26', '1.200 days'],
-  ['en_UK', '03/12/2026', '1,200 days'],
-])('formats dates and numbers for the locale %s', (locale, day, count) => {
-  const format = dateFormat({ dateStyle: 'short', timeZone: 'UTC' });
+  ['en-US', '4:30 PM'],
+  ['en-AU', '4:30 PM'],
+  ['de_DE', '16:30'],
+  ['en_UK', '16:30'],
+])('takes only the clock from the locale %s', (locale, time) => {
+  const format = dateFormat({ dateStyle: 'medium', timeStyle: 'short', timeZone: 'UTC' });
 
   setLocale(locale);
 
-  expect([format(Date.UTC(2026, 11, 3)), plural(1_200, '# day', '# days')]).toEqual([day, count]);
+  expect(format(Date.UTC(2026, 11, 3, 16, 30)).replace(/\s/g, ' ')).toBe(`Dec 3, 2026, ${time}`);
+  expect(plural(1_200, '# day', '# days')).toBe('1,200 days');
+  expect(formatNumber(3.3, { style: 'unit', unit: 'day', unitDisplay: 'long' })).toBe('3.3 days');
+});
+
+it('shows a due date without a time as that day', () => {
+  expect(dueText(Date.UTC(2099, 11, 31, 7, 59), '2099-12-30')).toBe('Due Dec 30, 2099');
 });
 
 it('adds the year to a date only outside the current year', () => {

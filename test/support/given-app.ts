@@ -23,6 +23,7 @@ export function givenApp() {
     confluence: { asApp: unreachable, asUser: unreachable },
     reportAccounts: unreachable,
     webTriggerUrl: unreachable,
+    tenant: unreachable,
     globalPagePath: unreachable,
   };
   return { app: createApp(ports, readConfig({})), log, queue };

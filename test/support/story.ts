@@ -12,7 +12,7 @@ import type {
 } from '../../src/app/contract';
 import type { DecisionKind } from '../../src/approvals/core/model';
 import { productEdits } from './product-edits';
-import { clickFor, wordsOf } from './slack-reading';
+import { actionsOf, clickFor, wordsOf } from './slack-reading';
 
 const accountOf = (first: string): string =>
   defaultWorld.people.find(({ name }) => name.startsWith(`${first} `))?.accountId ?? `no account for ${first}`;
@@ -244,10 +244,19 @@ export function storyOf(sandbox: Sandbox) {
     /** Presses the first button with this action in the App Home. */
     async pressAtHome(by: PersonName, actionId: string): Promise<void> {
       const { id: viewId, blocks } = homeOf(by);
-      const block = blocks.find((each) => JSON.stringify(each).includes(`"action_id":"${actionId}"`));
+      const block = blocks.find(
+        (each) =>
+          actionsOf({ blocks: [each] }).includes(actionId) ||
+          JSON.stringify(each).includes(`"action_id":"${actionId}"`),
+      );
       if (block?.block_id === undefined) throw new Error(`the App Home has no button ${actionId}`);
       sandbox.clock.advance(1_000);
-      await sandbox.slack.click({ viewId, user: PEOPLE[by].slack, actionId, blockId: block.block_id });
+      await sandbox.slack.click({
+        viewId,
+        user: PEOPLE[by].slack,
+        ...clickFor({ blocks: [block] }, actionId),
+        blockId: block.block_id,
+      });
       await sandbox.drain();
     },
 

@@ -158,7 +158,6 @@ export function createErrands({ store, clock, queue }: Pick<Ports, 'store' | 'cl
     const { name, requester } = applied.value.stored.state;
     return ok({
       text: (nameOf) => `${DONE[what.type]} “${name}” for ${nameOf(requester)}.`,
-      isShown: what.type !== 'remind',
     });
   }
 
@@ -172,7 +171,6 @@ export function createErrands({ store, clock, queue }: Pick<Ports, 'store' | 'cl
         if (what === undefined) return err(refusedBy('message-unknown'));
         return ok({
           what,
-          queuedText: () => 'Your errand is on its way.',
           run: (command, attempts) => execute(id, what, command, { attempts, current: stored }),
         });
       },
@@ -368,6 +366,7 @@ export const errands = {
   approvalChanges: null,
   onDelegationsChanged: async () => {},
   templates: async () => ({}),
+  slackExamples: async () => [],
   webhookEvents: async () => ({ name: 'Errands', events: {} }),
   audit: async () => ({ recordsOn: none }),
   changeWords: none,

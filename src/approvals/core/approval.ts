@@ -47,6 +47,10 @@ export function hasChangedSinceDecision(approval: Approval): boolean {
 export const isDeleted = (approval: Approval): boolean =>
   approval.status !== 'pending' && approval.shelved?.as === 'deleted';
 
+/** Whether the subject's deletion cancelled the approval, and Baton hasn't seen the subject since. */
+export const awaitsRestore = (approval: Approval): boolean =>
+  approval.status === 'cancelled' && approval.cancelled === 'subject-deleted' && !approval.subjectRestored;
+
 export const TRIAL = toDefinitionId('trial');
 
 /**

@@ -15,6 +15,7 @@ import {
   subjectRef,
 } from '../../site/subjects/core/model';
 import { isInSpace } from '../../site/subjects/core/spaces';
+import { awaitsRestore } from '../core/approval';
 import { isConcernedBy, mayStart } from '../core/content/concern';
 import { type FactHistory, isChangedOnlyByBaton, type Trigger, triggerOf } from '../core/content/trigger';
 import type { Definition } from '../core/definition';
@@ -114,7 +115,8 @@ export function createSubjectChanges(deps: Deps) {
     const affected = known.filter(({ state }) => isConcernedBy(state, edit));
     const candidates = listed.filter((each) => isCandidate(each, { kind: subject.kind, container, containerId }, edit));
     const isMoved = known.some(({ state }) => isListedElsewhere(state, { container, containerId }));
-    if (affected.length === 0 && candidates.length === 0 && !isMoved) return false;
+    const trashed = known.filter(({ state }) => awaitsRestore(state));
+    if (affected.length + candidates.length + trashed.length === 0 && !isMoved) return false;
 
     const lookedAt = clock.now();
     refuseLate();
@@ -124,6 +126,7 @@ export function createSubjectChanges(deps: Deps) {
       refuseLate();
       await upkeep.refresh(stored, story.state);
     });
+    await inParallel(1, trashed, (each) => noteAndRelay(each, { type: 'note-access', isReadable: true }, 'restored'));
     await followMove(story.state.subject, known);
     const { facts } = story.state;
     const matching = candidates.filter(

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { describeRefusal } from '../../base/ledger/refused-request';
+import { describeRefusal } from '../../base/ledger/tracing';
 import type { Log } from '../../base/ports';
 import type { Instant, PersonId } from '../../base/shared/brand';
 import { ConflictError, describeError, PausedError, TransientError } from '../../base/shared/errors';

@@ -1,8 +1,8 @@
 import { type AccountId, emailOf, isExternal, type PersonId } from '../../base/shared/brand';
 import { type Html, html, NOTHING } from '../../base/shared/html';
 import type { PageAnswer } from '../../base/shared/html-page';
-import { formatUtc } from '../../base/time/instant';
 import { companyFromUrl } from '../../messaging/templates/company';
+import { mailTime } from '../../messaging/templates/mail';
 import { partName } from '../../site/subjects/core/change-text';
 import { peopleIn, withNames } from '../../site/subjects/core/person-token';
 import { currentContent, hasChangedSinceDecision } from '../core/approval';
@@ -24,6 +24,7 @@ import {
   type ShownChange,
   SINCE_ASKED,
 } from '../notify/words/changed';
+import { deadlineZoneOf, dueDayOf } from '../notify/words/due';
 import type { StoredApproval } from '../store/store';
 import { type ExternalContent, shownDigest } from './content';
 import { faultAt, hidden, type RejectedForm, renderTypedText } from './form';
@@ -52,7 +53,7 @@ function renderForm(
 ${fault?.at === 'form' ? html`<p class="fault" role="alert">${fault.text}</p>` : NOTHING}
 ${isAsked ? html`<p class="done" role="status">Your question is on its way to ${requester}. You get the answer by email.</p>` : NOTHING}
 ${changeSection(change, context)}
-<p>${requester} from <bdi>${company.name}</bdi> needs your ${kind.toLowerCase()}${dueText(open.step)}.${place}</p>
+<p>${requester} from <bdi>${company.name}</bdi> needs your ${kind.toLowerCase()}${dueText(approval, open.step)}.${place}</p>
 ${facts(context, open.step, versionText(currentContent(approval).version, shownDigest(approval, context.content)))}
 ${contentOf(context)}
 ${ownQuestions(context, open.person)}
@@ -76,9 +77,9 @@ const rejectionWarning = ({ step, kinds }: OpenLinkState, { listing }: Approval)
     ? html`<p><strong>${endsText(listing.ends)}</strong></p>`
     : NOTHING;
 
-function dueText(step: OpenLinkState['step']): string {
+function dueText(approval: Approval, step: OpenLinkState['step']): string {
   if (step.clock === undefined) return '';
-  const due = formatUtc(step.clock.dueAt);
+  const due = dueDayOf(approval, step.clock.dueAt) ?? mailTime(step.clock.dueAt, deadlineZoneOf(approval, step));
   return stepOverdueSince(step) === undefined ? ` by ${due}` : `. It was due ${due}, and you can still decide`;
 }
 
@@ -124,13 +125,14 @@ function changeSection(change: ShownChange | undefined, { nameOf }: ExternalPage
 }
 
 /** The decisions of all steps, without their comments. */
-function decisionsOf({ approval: { steps }, nameOf }: ExternalPageContext, reader: PersonId): Html {
+function decisionsOf({ approval, nameOf }: ExternalPageContext, reader: PersonId): Html {
+  const { steps } = approval;
   // External approvers may be competitors, so they never see each other's addresses.
   const shownAs = (id: PersonId) => (isExternal(id) && id !== reader ? 'Another external approver' : nameOf(id));
   const lines = decisionsIn(steps).map(({ id, decider, decision, step }) => {
     const stepName = steps.length > 1 ? html`<bdi>${step.name}</bdi>: ` : NOTHING;
     const place = decider === id ? NOTHING : html` for <bdi>${shownAs(id)}</bdi>`;
-    return html`<li>${stepName}<bdi>${shownAs(decider)}</bdi> ${decidedText(step.vote, decision)}${place} on ${formatUtc(decision.at)}</li>`;
+    return html`<li>${stepName}<bdi>${shownAs(decider)}</bdi> ${decidedText(step.vote, decision)}${place} on ${mailTime(decision.at, deadlineZoneOf(approval, step))}</li>`;
   });
   return html`<h2>Decisions so far</h2>${lines.length === 0 ? html`<p>None yet.</p>` : html`<ul>${lines}</ul>`}`;
 }
@@ -192,7 +194,7 @@ function renderUsed(
     html`${letterhead(context.company)}<h1>${title}</h1>
 <p dir="auto"><strong>${subjectName(approval)}</strong></p>
 ${fault === undefined ? NOTHING : html`<p class="fault" role="alert">${fault.text}</p>`}
-<p dir="auto">You ${decidedText(step.vote, decision)}${place} on ${formatUtc(decision.at)}. ${AFTER[approval.status]}</p>
+<p dir="auto">You ${decidedText(step.vote, decision)}${place} on ${mailTime(decision.at, deadlineZoneOf(approval, step))}. ${AFTER[approval.status]}</p>
 ${changedSince(approval)}
 ${facts(context, step, isKnown ? versionText(decision.version, decision.basis) : undefined)}
 ${renderTypedText(sent)}
@@ -306,7 +308,7 @@ function ownQuestions(context: ExternalPageContext, person: PersonId): Html {
 
 function renderQuestionAndAnswer({ approval, nameOf, comments }: ExternalPageContext, question: Question): Html {
   const said = (who: string, { at, sequence }: Pick<Question, 'at' | 'sequence'>): Html =>
-    html`<p class="hint"><bdi>${who}</bdi>, ${formatUtc(at)}</p><p dir="auto">${comments.get(sequence) ?? ''}</p>`;
+    html`<p class="hint"><bdi>${who}</bdi>, ${mailTime(at, deadlineZoneOf(approval))}</p><p dir="auto">${comments.get(sequence) ?? ''}</p>`;
   const answer =
     question.answer === undefined
       ? html`<p class="hint">No answer yet.</p>`

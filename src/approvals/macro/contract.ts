@@ -16,6 +16,8 @@ export type SignOffRow = {
   at?: number;
   /** Set while the person's decision is pending and has a deadline. */
   dueAt?: number;
+  /** `YYYY-MM-DD`. Set if the due date has no time. */
+  dueOn?: string;
 };
 
 /** One approval, as it applies to the text on the reader's screen. */
@@ -31,8 +33,10 @@ export type SignOff = {
   links: readonly { label: string; url: string }[];
   /** The definition and the requester. */
   origin: SignOffText;
-  /** `decide` and `resubmit` open the byline's dialog. */
+  /** `decide` opens the byline's dialog. */
   action?: 'decide' | 'resubmit' | 'request';
+  /** The step that `resubmit` submits again. */
+  returned?: { approvalId: string; definitionName: string; step: number };
   /** Whether a person or Baton is expected to change it soon. */
   isAwaiting: boolean;
 };

@@ -54,9 +54,9 @@ function blocksOf(signOff: SignOff, names: Names): readonly (AdfBlock | AdfTable
   ];
 }
 
-function cellsOf({ step, person, inPlaceOf, decision, at, dueAt }: SignOffRow, names: Names): readonly string[] {
+function cellsOf({ step, person, inPlaceOf, decision, at, dueAt, dueOn }: SignOffRow, names: Names): readonly string[] {
   const approver = [person, inPlaceOf].flatMap((id) => (id === undefined ? [] : nameOf(id, names))).join(' for ');
-  const due = dueAt === undefined ? '' : `Due ${timeOf(dueAt)}`;
+  const due = dueAt === undefined ? '' : `Due ${dueOn ? dayOf(Date.parse(dueOn)) : timeOf(dueAt)}`;
   return [step, approver, decision, at === undefined ? due : timeOf(at)];
 }
 

@@ -1,5 +1,6 @@
 import { list } from '../../base/shared/format';
 import type { Approval, Approver, Decision, DecisionKind, Step } from '../core/model';
+import { dueDateOf } from '../notify/words/due';
 import { closingReason } from '../notify/words/status';
 import type { SignOffRow } from './contract';
 
@@ -36,11 +37,12 @@ function decisionText({ vote }: Step, { kind, options = [] }: Decision): string 
   return names.length === 0 ? DECISIONS[kind] : `Voted for ${list(names)}`;
 }
 
-function undecidedRows({ status }: Approval, step: Step): readonly SignOffRow[] {
+function undecidedRows({ status, due }: Approval, step: Step): readonly SignOffRow[] {
   const decision = undecidedText(step);
   if (decision === undefined) return [];
   const people = step.approvers.filter((each) => each.left === undefined && each.decision === undefined);
-  const row = { step: step.name, decision, dueAt: step.status === 'open' ? step.clock?.dueAt : undefined };
+  const dueAt = step.status === 'open' ? step.clock?.dueAt : undefined;
+  const row = { step: step.name, decision, dueAt, dueOn: dueDateOf({ due }, dueAt) };
   if (step.approvers.length === 0) return status === 'pending' ? [row] : [];
   if (people.length > MAX_UNDECIDED) return [{ ...row, decision: `${decision} (${people.length} people)` }];
   return people.map(({ id }) => ({ ...row, person: id }));

@@ -67,7 +67,12 @@ function pendingVerdict(compared: PageComparison<PendingApproval>, context: Sign
   const { decide, closeVote, resubmit } =
     viewer === undefined ? NO_ACTIONS : allowedActionsOf(approval, { id: viewer }, at);
   const action = (decide ?? closeVote) ? 'decide' : resubmit && 'resubmit';
-  const common = { ...sinceRequest(compared, context), layout: 'list', action } as const;
+  const returned = resubmit && {
+    approvalId: approval.id,
+    definitionName: approval.definition.name,
+    step: resubmit.step,
+  };
+  const common = { ...sinceRequest(compared, context), layout: 'list', action, returned } as const;
   if (approval.steps.some(({ status }) => status === 'returned'))
     return { ...common, tone: 'warning', headline: 'Changes requested', notes: [[notApproved(version, context)]] };
   if (approval.outdatedAt !== undefined) {

@@ -13,6 +13,7 @@ export const approvalView = defineView<Approval>((approval, access) => ({
   display: undefined,
   edits: undefined,
   note: undefined,
+  requestedTitle: undefined,
 }));
 
 /** Whether the title, the content or a field has changed since the message was rendered. */

@@ -1,15 +1,18 @@
 import type { Clock } from '../../base/ports';
 import { type AccountId, type ApprovalId, type Instant, type PersonId, toApprovalId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
-import type { Sentence } from '../../messaging/core/inbox';
+import { clickAtHome, type Sentence } from '../../messaging/core/inbox';
 import type { Notification } from '../../messaging/core/model';
+import type { WaitingClick } from '../../messaging/core/notifier';
 import type { NotificationStore } from '../../messaging/delivery/store';
-import { defineView } from '../../site/subjects/core/view';
+import { defineView, type View } from '../../site/subjects/core/view';
 import type { Approval, Approver, OpenStep, ReturnedStep, Step } from '../core/model';
+import { remarkSequences } from '../core/steps/last-round';
 import { type Seat, seatOf, stepRefusal } from '../core/steps/seat';
 import { changeRequestIn } from '../core/steps/steps';
 import { awaitsModerator, lastAnswerAt } from '../core/steps/vote';
 import type { StoredApproval } from '../store/store';
+import { type ApprovalCard, cardOf } from './card';
 import { approvalView } from './hidden';
 
 type Deps = {
@@ -20,6 +23,7 @@ type Deps = {
   openOf: (account: AccountId) => Promise<readonly Approval[]>;
   /** The comment on the request for changes. */
   changesAsked: (id: ApprovalId, step: Step) => Promise<string | undefined>;
+  commentsIn: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
 };
 
 export type ApprovalInbox = {
@@ -34,7 +38,7 @@ export type ApprovalInboxLoader = (account: AccountId) => Promise<ApprovalInbox>
 const MAX_CONCURRENT = 4;
 
 /** Lists a person's tasks. Every surface shows this list through `waitingView`. */
-export function createInbox({ clock, rows, byIds, openOf, changesAsked }: Deps): ApprovalInboxLoader {
+export function createInbox({ clock, rows, byIds, openOf, changesAsked, commentsIn }: Deps): ApprovalInboxLoader {
   return async (account) => {
     const [asked, started] = await Promise.all([loadRequests(account), openOf(account)]);
     const returned = await inParallel(
@@ -52,11 +56,25 @@ export function createInbox({ clock, rows, byIds, openOf, changesAsked }: Deps):
     const asked = await rows.inboxOf(account);
     const stored = await byIds([...new Set(asked.map(({ record }) => toApprovalId(record)))]);
     const approvals = new Map(stored.map(({ state }) => [state.id, state]));
-    return tasksFromRows(asked, approvals, { account, at: clock.now() });
+    const clicks = new Map(stored.map(({ state, submitted }) => [state.id, submitted]));
+    const tasks = tasksFromRows(asked, approvals, { account, at: clock.now() }).map((task) => {
+      const inStep = clicks.get(task.approval.id)?.filter(({ command }) => command.step === task.index);
+      return { ...task, click: clickAtHome(account, inStep) };
+    });
+    return inParallel(MAX_CONCURRENT, tasks, async (each) =>
+      each.type === 'decide' && remarkSequences(each.approval).length > 0
+        ? { ...each, comments: await commentsIn(each.approval.id) }
+        : each,
+    );
   }
 }
 
-type StepRef<S> = { readonly approval: Approval; readonly index: number; readonly step: S };
+type StepRef<S> = {
+  readonly approval: Approval;
+  readonly index: number;
+  readonly step: S;
+  readonly click?: WaitingClick;
+};
 
 /** An action that an approval needs from a person. */
 export type WaitingApproval =
@@ -65,6 +83,7 @@ export type WaitingApproval =
       readonly type: 'decide';
       readonly approver: Approver;
       readonly token: string;
+      readonly comments?: ReadonlyMap<number, string>;
     })
   /** All votes are in, and the person is the moderator. */
   | (StepRef<OpenStep> & { readonly type: 'close-vote' })
@@ -75,7 +94,17 @@ export const waitingView = defineView<WaitingApproval>((waiting, access) => ({
   ...waiting,
   approval: approvalView(waiting.approval, access),
   remark: undefined,
+  comments: undefined,
 }));
+
+/** Undefined for a reader without access. */
+export function cardOfTask(waiting: View<WaitingApproval>, id: AccountId): ApprovalCard | undefined {
+  if (waiting.access !== 'yes') return undefined;
+  return cardOf(
+    waiting.approval,
+    waiting.type === 'decide' ? { id, seat: waiting, comments: waiting.comments } : { id },
+  );
+}
 
 type DecideTask = { type: 'decide' };
 type ResubmitTask = Extract<WaitingApproval, { type: 'resubmit' }>;

@@ -32,6 +32,7 @@ import {
 import { outcomeMessage } from './messages/outcome';
 import { withoutOwnDecision } from './messages/request';
 import { isOverFor, placesOf } from './planning/closing';
+import { ENDS, type NoticeEnd } from './planning/notice-ends';
 
 type Check = (approval: Approval, notice: PlannedNotification) => boolean;
 type AskedPeopleSelector = (approval: Approval, notice: PlannedNotification) => readonly PersonId[];
@@ -41,11 +42,13 @@ type Content = (source: MessageSource, step: Step) => ApprovalMessage;
 type NoticeType = {
   /** Describes the notice in the notification history. */
   readonly label: string;
-  /** Whether the message can be updated after it is sent. */
+  /** Whether the message follows the approval's events after it is sent. */
   readonly isKept: boolean;
   /** Whether an unsent notice is no longer needed. */
   readonly isSettled: Check;
   readonly content: Content;
+  /** Set for a notice about a state. Its message says "Resolved" once that state has ended. */
+  readonly end?: NoticeEnd;
   /** Whether resending the notice after a failure would mislead the reader. */
   readonly isStale?: Check;
   /** Whether Baton itself can't open the subject, in which case "a page you can't open" would be misleading. */
@@ -97,6 +100,7 @@ const NOTICES = {
     isSettled: never,
     isStale: ({ status }) => status === 'pending',
     isOutOfReach: isSubjectDeleted,
+    end: ENDS.deletion,
     content: outcome,
   },
   [CLOSING_EMAIL]: {
@@ -153,6 +157,7 @@ const NOTICES = {
       return step?.status !== 'open' || step.deadlock === undefined;
     },
     asks: requesterAndOwner,
+    end: ENDS.stuck,
     content: withStepName(deadlock),
   },
   overdue: {
@@ -160,6 +165,7 @@ const NOTICES = {
     isKept: false,
     isSettled: ({ steps }, { step }) => stepOverdueSince(steps[step]) === undefined,
     asks: theRequester,
+    end: ENDS.overdue,
     content: withStepName(overdue),
   },
   // The round is the time at which the absence was reported.
@@ -177,6 +183,7 @@ const NOTICES = {
     isSettled: ({ unreadable }) => unreadable === undefined,
     isOutOfReach: always,
     asks: requesterAndOwner,
+    end: ENDS.unreadable,
     content: noAccess,
   },
   'not-delivered': {
@@ -187,6 +194,7 @@ const NOTICES = {
     isStale: always,
     hasDeadline: true,
     asks: theRequester,
+    end: ENDS.undelivered,
     content: withStepName((source) => notDelivered(source, approverIn(source.approval, source.row)?.id)),
   },
   'moderator-not-reached': {
@@ -196,6 +204,7 @@ const NOTICES = {
     isStale: always,
     hasDeadline: true,
     asks: theRequester,
+    end: ENDS.moderatorMissed,
     content: withStepName((source) => ({
       ...say(source, 'moderator-not-reached', { moderator: source.row.failure?.recipient }),
       ...failureLines(source.row.failure),
@@ -206,6 +215,7 @@ const NOTICES = {
     isKept: false,
     isSettled: never,
     asks: requesterAndOwner,
+    end: ENDS.failedAction,
     content: actionFailed,
   },
   'wrong-mark': {
@@ -220,6 +230,7 @@ const NOTICES = {
     isKept: false,
     isSettled: isApproverDone,
     asks: theRequester,
+    end: ENDS.withoutAccess,
     content: withStepName((source) =>
       say(source, 'approver-no-access', { approver: approverIn(source.approval, source.row)?.id }),
     ),
@@ -245,6 +256,7 @@ const NOTICES = {
     isStale: ({ outdatedAt }) => outdatedAt === undefined,
     asks: theRequester,
     causeOf: ({ outdatedAt }) => outdatedAt,
+    end: ENDS.outdated,
     content: outdated,
   },
   'asked-again': {
@@ -319,6 +331,7 @@ function forwarded({
   label,
   isSettled,
   content,
+  end,
   asks,
   isStale,
   isOutOfReach,
@@ -333,6 +346,7 @@ function forwarded({
     label: `${label}, for a deactivated person`,
     isKept: false,
     isSettled: (approval, notice) => isSettled(approval, asSent(approval, notice)),
+    end,
     isStale,
     isOutOfReach,
     hasDeadline,
@@ -380,11 +394,9 @@ export function noticeMessage(source: MessageSource, step: Step): ApprovalMessag
   // An address that is no longer an approver doesn't learn the current title.
   const isOutsider = row.recipient !== undefined && isUnnamedAddress(approval, row.recipient);
   const isUnnamed = (row.hidden && isOutOfReach?.(approval, row)) || (isOutsider && approval.changedFrom !== undefined);
-  return {
-    offers: { remind: isWaiting && row.recipient === approval.requester },
-    ...content(source, step),
-    about: isUnnamed ? approval.definition.name : approval.subject,
-  };
+  const about = isUnnamed ? (source.knownName ?? approval.definition.name) : approval.subject;
+  if (row.isResolved) return { ...say(source, row.topic === 'outcome' ? 'restored' : 'resolved'), about };
+  return { offers: { remind: isWaiting && row.recipient === approval.requester }, ...content(source, step), about };
 }
 
 /** The last email to a person who was asked by email: the outcome, or why they are no longer needed. */

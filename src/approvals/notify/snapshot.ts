@@ -16,6 +16,7 @@ import { failureNoticesFor } from './planning/failure-notices';
 import { isAwaited, settledReason } from './planning/settled';
 import { isStale } from './planning/unsent';
 import { hasComments, messageOf } from './texts';
+import { deadlineZoneOf } from './words/due';
 
 export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): Snapshot => ({
   record: approval.id,
@@ -30,6 +31,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   },
   settledReason: (planned) => settledReason(approval, planned),
   isStale: (planned) => isStale(approval, planned),
+  endCheckOf: (planned) => noticeTypeOf(planned)?.end?.(approval),
   isAwaited: (planned) => isAwaited(approval, planned),
   accountsIn: (all) => accountsIn(approval, all),
   // Access must be checked again before a reader is shown new content or comments.
@@ -49,6 +51,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   isOverFor: (person) => isOverFor(approval, person),
   failureNoticesFor: (failed, mark) => failureNoticesFor(approval, failed, mark),
   deadlineOf: (planned) => deadlineOf(approval, planned),
+  timeZoneOf: ({ step }) => deadlineZoneOf(approval, approval.steps[step]),
   start: { startedAt: approval.startedAt, startedClosed: approval.startedClosed },
   texts,
 });

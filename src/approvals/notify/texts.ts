@@ -26,6 +26,7 @@ import { type ApprovalMessage, byName, decisionsIn, type MessageSource, nameFor,
 import { outcomeComment } from './messages/outcome-comment';
 import { requestMessage } from './messages/request';
 import { showsRemarks } from './messages/review';
+import { unlessShelved } from './messages/shelved';
 import { threadReply } from './messages/thread';
 import { noticeMessage, noticeTypeOf } from './notices';
 import { renderMessage } from './slack/message';
@@ -67,8 +68,17 @@ export const createTexts =
       const remarks = await remarksFor(row);
       const fieldNames = recipient !== undefined && needsFieldNames(approval) ? await loadFieldNames() : undefined;
       const { link, company } = await forExternal(row);
-      const source = { approval: shownTo(row), row, comments, remarks, fieldNames, isEmail, company };
-      const message = isEmail ? withLabeledFacts(messageOf(source), source) : messageOf(source);
+      const source = {
+        approval: shownTo(row),
+        row,
+        comments,
+        remarks,
+        fieldNames,
+        isEmail,
+        company,
+        knownName: nameKnownTo(approval, row),
+      };
+      const message = isEmail ? withLabeledFacts(messageOf(source), source) : unlessShelved(messageOf(source), source);
       return { message, link, company, reading: await withNamedPeople(directory, message, context) };
     }
 
@@ -113,6 +123,13 @@ export const createTexts =
     };
   };
 
+/** A person who took over the request may never have seen the page. */
+const nameKnownTo = (
+  { requester, formerRequesters, requestedTitle }: Approval,
+  { recipient, topic }: Notification,
+): string | undefined =>
+  topic === 'outcome' && recipient === requester && !formerRequesters?.length ? requestedTitle : undefined;
+
 /**
  * Whether there are comments that the message may show. Comments on decisions appear once their step is closed, and with
  * change requests. External approvers never get them, and channels only if the site allows it.
@@ -142,13 +159,13 @@ export function messageOf(source: MessageSource & { readonly approval: View<Appr
 
 /**
  * Says which direct request a message is about, because a subject can have several and they all have the same name. A
- * message that asks for a decision already has the requester, the note and the other approvers. External approvers
- * don't learn who else was asked.
+ * message that asks for a decision already has the requester, the note and the other approvers, and a note is
+ * enough. External approvers don't learn who else was asked.
  */
 function withOrigin(message: ApprovalMessage, { approval, row }: MessageSource): ApprovalMessage {
-  const { facts = [], offers } = message;
+  const { facts = [], offers, review } = message;
   const isOutsider = row.hidden || (row.recipient !== undefined && isExternal(row.recipient));
-  if (!isDirect(approval.definition) || isOutsider || offers?.decide !== undefined) return message;
+  if (!isDirect(approval.definition) || isOutsider || offers?.decide !== undefined || review?.note) return message;
   const requester = nameFor(row.recipient, approval.requester, 'You');
   const asked = namesFor(row.recipient, chosenFor(approval, 0));
   return { ...message, facts: [...facts, byName(phrase`${requester} asked ${asked} (${{ at: approval.startedAt }})`)] };

@@ -17,6 +17,7 @@ import { DECISION_KINDS } from '../schema/submission-schema';
 import type { ApprovalView } from '../views/contract';
 import { approvalId, person, requestId, shownPerson, step } from '../views/inputs';
 import { excludedRefusal, NOT_VISIBLE, refusedText } from '../views/words';
+import { mayRetry } from './failed-actions';
 import type { PanelContext } from './present';
 import { type RestartCause, restart } from './restart';
 import { kindOf, type VisibleApproval, viaOf } from './viewer';
@@ -31,6 +32,7 @@ const decideInput = z.object({
   options: z.optional(z.array(option).check(z.maxLength(MAX_OPTIONS, `must be at most ${MAX_OPTIONS} options`))),
   requestId,
 });
+const retryInput = z.object({ approvalId, index: z.int() });
 const withdrawInput = z.object({ approvalId, step: z.optional(step), requestId });
 
 const reason = z.string().check(z.trim());
@@ -170,6 +172,19 @@ export function createActionCalls(deps: PanelContext) {
           if (stored !== undefined) await deps.approvals.noteRefused(stored, decided, receivedAt);
           throw error;
         }
+      },
+    }),
+
+    'approvals/retry-action': call({
+      access: 'user',
+      input: retryInput,
+      async run(input, viewer): Promise<Answer<ApprovalView>> {
+        const visible = await access.approval(viewer, input.approvalId);
+        if (!visible.ok) return visible.error;
+        const { stored } = visible.value;
+        if (!mayRetry(stored.state, viewer.accountId)) return refused('Ask the requester or an admin to try again.');
+        const tried = await deps.retryAction(stored.state, { by: viewer.accountId, index: input.index });
+        return tried.ok ? showOne(stored, viewer) : refused(tried.error.text);
       },
     }),
 

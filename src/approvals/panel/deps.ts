@@ -1,8 +1,10 @@
 import type { Audit } from '../../base/ledger/audit';
 import type { Clock } from '../../base/ports';
+import type { AccountId } from '../../base/shared/brand';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { ReasonTexts } from '../../features/history/view';
+import type { RetryOutcome } from '../../messaging/delivery/describe';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import type { Connections } from '../../messaging/workspaces/connections';
 import type { ResolvePerson } from '../../site/people/account-search';
@@ -12,6 +14,7 @@ import type { PolledAccess } from '../../site/subjects/access/polled-access';
 import type { ViewerNames } from '../../site/subjects/access/viewer-names';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Subjects } from '../../site/subjects/subjects';
+import type { Approval } from '../core/model';
 import type { Definitions } from '../definition/definitions';
 import type { Confinement } from '../definition/space/confinement';
 import type { MessageHistoryLoader } from '../history/messages';
@@ -45,7 +48,8 @@ export type PanelDeps = RequestDeps & {
   delegations: Pick<Delegations, 'rulesOf' | 'save' | 'remove'>;
   delegationsChanged: DelegationChange;
   upkeep: Pick<ApprovalUpkeep, 'handle' | 'visit'>;
-  rows: Pick<NotificationStore, 'requestsOf'>;
+  rows: Pick<NotificationStore, 'requestsOf' | 'loadAll'>;
+  retryAction: (approval: Approval, retry: { by: AccountId; index: number }) => Promise<RetryOutcome>;
   audit: Pick<Audit, 'read'>;
   messagesOf: MessageHistoryLoader;
   jira: Pick<Jira, 'findPeople'>;

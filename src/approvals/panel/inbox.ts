@@ -6,13 +6,14 @@ import type { InboxSnapshot } from '../../features/first-views/engine';
 import { type Subject, subjectRef } from '../../site/subjects/core/model';
 import type { View } from '../../site/subjects/core/view';
 import type { Viewer } from '../../site/subjects/viewer';
-import { isOffered, needsComment } from '../core/commands/checks';
 import { seenOf } from '../core/content/seen';
 import { isDirect } from '../core/direct';
 import type { Approval } from '../core/model';
-import { isOwnRequest } from '../core/steps/seat';
+import { remarkSequences } from '../core/steps/last-round';
+import type { ApprovalCard } from '../notify/card';
 import {
   type ApprovalInbox,
+  cardOfTask,
   changesAskedBy,
   dueOf,
   inPlaceOf,
@@ -20,11 +21,11 @@ import {
   waitingSince,
   waitingView,
 } from '../notify/inbox';
-import { noteLabel } from '../notify/words/changed';
-import { toFieldsView, toVoteView } from '../views/approval-view';
-import { toShownChangeView } from '../views/change-view';
+import { toVoteView } from '../views/approval-view';
+import { toCardView, toDecideView } from '../views/card-view';
+import { dueDateOf } from '../notify/words/due';
 import type { InboxEntry, InboxTask } from '../views/contract';
-import { KINDS, tiedOptions } from '../views/may-view';
+import { tiedOptions } from '../views/may-view';
 import type { PanelContext } from './present';
 import { toRowSubject } from './viewer';
 
@@ -62,9 +63,11 @@ export function createInboxCalls({
   };
 }
 
-/** A row quotes the note and any edit, so a new edit needs a new check of the viewer's access. */
+/** A row quotes the note, any edit, and the remarks, so a new one needs a new check of the viewer's access. */
 const textOf = (approval: Approval): string | undefined =>
-  approval.edits === undefined ? approval.note?.comment : `${seenOf(approval)} ${approval.note?.comment}`;
+  [approval.edits && seenOf(approval), approval.note?.comment, ...remarkSequences(approval)]
+    .filter(Boolean)
+    .join(' ') || undefined;
 
 export function toInboxSnapshot({ waiting, started }: ApprovalInbox, viewer: Viewer): InboxSnapshot {
   const content = waiting.map((each) => toEntry(waitingView(each, 'yes'), viewer));
@@ -74,8 +77,7 @@ export function toInboxSnapshot({ waiting, started }: ApprovalInbox, viewer: Vie
 function toEntry(waiting: View<WaitingApproval>, viewer: Viewer): InboxEntry {
   const { approval, index, step } = waiting;
   const dueAt = dueOf(waiting);
-  const task = toTask(waiting, viewer.accountId);
-  const change = task.type === 'decide' ? task.change : undefined;
+  const card = cardOfTask(waiting, viewer.accountId);
   return {
     approvalId: approval.id,
     definitionName: approval.definition.name,
@@ -87,32 +89,21 @@ function toEntry(waiting: View<WaitingApproval>, viewer: Viewer): InboxEntry {
     stepName: step.name,
     since: waitingSince(waiting),
     dueAt,
-    fields: toFieldsView(approval, change),
-    note: approval.note?.comment,
-    noteLabel: noteLabel(approval, change),
-    task,
+    ...(card && toCardView(approval, card)),
+    version: card?.version,
+    remarks: card?.remarks.length ? card.remarks.map(({ by, value }) => ({ by, text: value })) : undefined,
+    formerHolder: card?.formerHolder,
+    task: toTask(waiting, viewer.accountId, card),
+    dueOn: dueDateOf(approval, dueAt),
   };
 }
 
-function toTask(waiting: View<WaitingApproval>, viewer: AccountId): InboxTask {
+function toTask(waiting: View<WaitingApproval>, viewer: AccountId, card: ApprovalCard | undefined): InboxTask {
   switch (waiting.type) {
-    case 'decide': {
-      const isHidden = waiting.access !== 'yes';
-      const kinds = isHidden ? [] : KINDS.filter((each) => isOffered(waiting.step, each));
-      const explain = kinds.filter((each) => needsComment(waiting.step, each));
-      return {
-        type: 'decide',
-        content: isHidden ? undefined : seenOf(waiting.approval),
-        wasCleared: waiting.approver.wasCleared,
-        change: isHidden ? undefined : toShownChangeView(waiting.approval, waiting, viewer),
-        ends: waiting.approval.listing?.ends,
-        kinds,
-        explain,
-        inPlaceOf: inPlaceOf(waiting, viewer),
-        isOwnRequest: isOwnRequest(waiting.approval, waiting, viewer) || undefined,
-        vote: isHidden ? undefined : toVoteView(waiting.step),
-      };
-    }
+    case 'decide':
+      return card === undefined
+        ? { type: 'decide', kinds: [], explain: [], inPlaceOf: inPlaceOf(waiting, viewer) }
+        : { type: 'decide', ...toDecideView(waiting.approval, waiting, card), vote: toVoteView(waiting.step) };
     case 'close-vote':
       return {
         type: 'close-vote',

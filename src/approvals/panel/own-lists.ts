@@ -15,6 +15,7 @@ import type { Approval } from '../core/model';
 import { deciderOf } from '../core/steps/steps';
 import { undecidedIn } from '../core/steps/waiting';
 import { approvalView } from '../notify/hidden';
+import { dueDateOf } from '../notify/words/due';
 import type { ApprovalQueries } from '../store/store';
 import type { ListedApproval } from '../views/contract';
 import { toRowSubject } from './viewer';
@@ -117,5 +118,6 @@ function progressOf(approval: Approval): ListedApproval['progress'] {
     waitingFor: undecidedIn(approval),
     since: approval.status === 'pending' ? (open[0]?.openedAt ?? approval.startedAt) : approval.closedAt,
     dueAt: deadlines.length === 0 ? undefined : Math.min(...deadlines),
+    dueOn: dueDateOf(approval, deadlines[0]),
   };
 }

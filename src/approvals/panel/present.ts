@@ -10,6 +10,7 @@ import type { ApprovalView } from '../views/contract';
 import { allowedActionsOf, allowedActionsWithoutRole } from '../views/may-view';
 import { refusedText } from '../views/words';
 import type { PanelDeps } from './deps';
+import { failedActionsOf } from './failed-actions';
 import { createViewerAccess, kindOf } from './viewer';
 
 const MAX_CONCURRENT = 4;
@@ -29,18 +30,21 @@ function createPresentation({ clock, roles, rows, audit, words }: PanelDeps) {
     const at = clock.now();
     return inParallel(MAX_CONCURRENT, stored, async (each) => {
       const { plain, dependsOnRole } = allowedActionsWithoutRole(each.state, viewer, at);
-      const [noticeOf, comments, role] = await Promise.all([
+      const [noticeOf, comments, role, failedActions] = await Promise.all([
         rows.requestsOf(
           each.state.id,
           each.state.steps.map((step) => ({ readers: readersOf(step) })),
         ),
         readComments(each, audit.read),
         checksRights && dependsOnRole ? roles.shownRoleOf(each.state, viewer, each.state.subject) : undefined,
+        failedActionsOf(rows, each.state, viewer),
       ]);
       const may = role === undefined ? plain : allowedActionsOf(each.state, { id: viewer, role }, at);
       const view = toApprovalView(each.state, {
         at,
         may,
+        viewer,
+        failedActions,
         words,
         noticeOf,
         commentOf: (sequence) => comments.get(sequence),

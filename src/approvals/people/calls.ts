@@ -11,6 +11,7 @@ import type { Approval, Step } from '../core/model';
 import { isNeeded, openPlacesIn, type StepRole } from '../core/steps/person-references';
 import { lacksRequester, requesterAwaitedSince } from '../core/steps/stand-in';
 import { exclusionReason } from '../core/steps/steps';
+import { dueDateOf } from '../notify/words/due';
 import type { RefusedCall } from '../process/upkeep';
 import type { ApprovalServices } from '../services';
 import { approvalId, requestId, step } from '../views/inputs';
@@ -117,11 +118,14 @@ const toViews = (approval: Approval, person: AccountId, subject: PlaceSubject): 
       stepName: step.name,
     };
     return [
-      { ...about, ...(role === 'requester' ? requesterPlace(approval) : stepPlace(step, role, person, subject)) },
+      {
+        ...about,
+        ...(role === 'requester' ? requesterPlace(approval) : stepPlace(approval, step, role, person, subject)),
+      },
     ];
   });
 
-type Place = Pick<ApprovalPlaceView, 'role' | 'stage' | 'isNeeded' | 'isStuck' | 'dueAt' | 'canReassign'>;
+type Place = Pick<ApprovalPlaceView, 'role' | 'stage' | 'isNeeded' | 'isStuck' | 'dueAt' | 'dueOn' | 'canReassign'>;
 
 function requesterPlace(approval: Approval): Place {
   const isAwaited = requesterAwaitedSince(approval) !== undefined;
@@ -129,7 +133,13 @@ function requesterPlace(approval: Approval): Place {
   return { role: 'requester', stage, isNeeded: isAwaited, isStuck: lacksRequester(approval), canReassign: false };
 }
 
-function stepPlace(step: Step, role: Exclude<StepRole, 'decided'>, person: AccountId, subject: PlaceSubject): Place {
+function stepPlace(
+  approval: Approval,
+  step: Step,
+  role: Exclude<StepRole, 'decided'>,
+  person: AccountId,
+  subject: PlaceSubject,
+): Place {
   const stage = stageOf(step, role);
   const open = step.status === 'open' && stage === 'open' ? step : undefined;
   const isApprover = role === 'approver' || role === 'vacated';
@@ -139,6 +149,7 @@ function stepPlace(step: Step, role: Exclude<StepRole, 'decided'>, person: Accou
     isNeeded: step.status !== 'left-out' && isNeeded(step, role, person),
     isStuck: open?.deadlock !== undefined,
     dueAt: open?.clock?.dueAt,
+    dueOn: dueDateOf(approval, open?.clock?.dueAt),
     canReassign: isApprover && open !== undefined && subject.url !== undefined,
   };
 }

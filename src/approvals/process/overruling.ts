@@ -1,3 +1,4 @@
+import type { TaskQueue } from '../../base/ports';
 import type { ApprovalId } from '../../base/shared/brand';
 import { PermanentError, TransientError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
@@ -13,6 +14,7 @@ import type { StoredApproval } from '../store/store';
 
 type MarkDeps = {
   correlation: string;
+  queue: TaskQueue;
   approvals: Pick<Approvals, 'load' | 'records' | 'queueRelay'>;
   marks: Pick<Marks, 'update'>;
 };
@@ -38,14 +40,15 @@ export async function cancelOverruled(
  * rerendered when that changes. `starting` hasn't sent any requests yet.
  */
 export async function markLines(
-  { approvals, marks, correlation }: MarkDeps,
+  { approvals, marks, queue, correlation }: MarkDeps,
   before: readonly Approval[],
   starting?: ApprovalId,
 ): Promise<void> {
   const [first] = before;
   if (first === undefined) return;
   const endsOthers = ({ listing }: Approval) => listing?.ends !== undefined;
-  const changed = (await marks.update(first.subject)).filter((each) =>
+  const after = await marks.update(first.subject);
+  const changed = after.filter((each) =>
     before.some((was) => was.id === each.id && was.id !== starting && endsOthers(was) !== endsOthers(each)),
   );
   await inParallel(1, changed, async ({ id }) => {
@@ -57,6 +60,13 @@ export async function markLines(
     });
     await approvals.queueRelay(id);
   });
+  // A mark adds no event, so delivery has to be asked to resolve the notice about an outdated approval.
+  const isCurrent = ({ listing }: Approval) => listing?.replacedBy === undefined;
+  const outdated = before.filter(
+    (each) => each.status === 'approved' && each.outdatedAt !== undefined && isCurrent(each),
+  );
+  const replaced = after.filter((each) => !isCurrent(each) && outdated.some(({ id }) => id === each.id));
+  await inParallel(1, replaced, ({ id }) => queue.push('delivery', { record: id, rows: [] }));
 }
 
 /** Checks the line before each attempt at an action, because a retry or a replay can come long after the outcome. */

@@ -1,5 +1,6 @@
 import { retryOnConflict } from '../../base/ledger/document';
 import { type Cause, type CommandId, correlationAfter } from '../../base/ledger/record';
+import { causedBy } from '../../base/ledger/tracing';
 import type { Clock, Log } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { describeError, PermanentError } from '../../base/shared/errors';
@@ -118,7 +119,9 @@ export function createProcess(deps: ProcessDeps) {
 
     const clicks = submitted.filter(({ id }) => kept?.clicks.some((each) => each.id === id) ?? true);
     const commands = [...clicks, ...(call === undefined ? [] : [call])].map(({ command }) => command);
-    const fresh = kept?.fresh ?? (await readFresh(stored, { ...request, at, commands }));
+    const fresh =
+      kept?.fresh ??
+      (await causedBy((clicks[0] ?? call)?.correlation, () => readFresh(stored, { ...request, at, commands })));
     const hasMore = clicks.length < submitted.length;
     return {
       ...processApproval(startRun(stored, clock.now()), { clicks, call, hasMore }, fresh),

@@ -160,10 +160,10 @@ export function createApprovalUpkeep(deps: Deps) {
     return error instanceof ConflictError ? stored : postpone(stored, waitEndOf(error, againAt));
   }
 
-  /** Tells each person once that their click is delayed. */
+  /** Makes each clicked message say that its click is delayed. */
   async function postpone(stored: StoredApproval, pausedUntil: Instant | undefined): Promise<StoredApproval> {
     const paused = await delayClicks({ records: approvals.records, clock }, stored, pausedUntil);
-    await inParallel(MAX_CONCURRENT, paused?.delayed ?? [], (click) => answers.delayed(click, stored.state));
+    await inParallel(MAX_CONCURRENT, paused?.delayed ?? [], (click) => answers.delayed(click));
     return paused?.stored ?? stored;
   }
 

@@ -311,8 +311,11 @@ const terms = {
     url: z.string(),
     container: z.string(),
     containerId: z.optional(z.string()),
+    containerName: z.optional(z.string()),
   }),
   requester: account,
+  /** The page's title when the requester asked, which they may be shown even after the page is gone. */
+  requestedTitle: z.optional(z.string()),
   /** Requesters who were replaced, in this approval or its predecessor. */
   formerRequesters: z.optional(z.array(account)),
   /** The people who objected before this direct request was restarted. The requester can't remove or replace them. */
@@ -419,6 +422,8 @@ export const approval = z.discriminatedUnion('status', [
     status: outcome,
     closedAt: instant,
     cancelled: z.optional(cancelReason),
+    /** The subject, whose deletion cancelled the approval, is back. */
+    subjectRestored: z.optional(z.literal(true)),
     /** After `finalAt`, decisions can no longer be withdrawn. `settled` is set once the outcome's effects are due. */
     finalAt: instant,
     settled: z.boolean(),

@@ -25,6 +25,7 @@ import { DECIDED, EXCLUDED, excludedText } from '../core/words';
 import { openButton } from '../notify/slack/buttons';
 import { changeBlocks, fieldBlocks, namedInFields } from '../notify/slack/fields';
 import { noteLabel, type ShownChange } from '../notify/words/changed';
+import { dueDayOf } from '../notify/words/due';
 import { closingReason, OUTCOME_LABEL, progressText } from '../notify/words/status';
 
 /** Slack's limit for a modal. */
@@ -75,7 +76,7 @@ export function renderDetails(approval: View<Approval>, timeline: TimelineData, 
     close: label('Close'),
     blocks: [
       ...head,
-      ...timelineOf(approval, timeline, MAX_BLOCKS - head.length - 1).map(textBlock),
+      ...timelineOf(approval, { ...timeline, due: approval.due }, MAX_BLOCKS - head.length - 1).map(textBlock),
       { type: 'actions', elements: [openButton(subject)] },
     ],
   };
@@ -119,6 +120,7 @@ export type TimelineData = {
   readonly people: People;
   readonly comments: ReadonlyMap<number, string>;
   readonly at: Instant;
+  readonly due?: Approval['due'];
 };
 
 const STATUS: Record<Step['status'], string> = {
@@ -174,7 +176,7 @@ function linesOf(step: Step, index: number, timeline: TimelineData, commentChars
   const excluded = step.excluded.filter(({ id }) => !known.has(id));
   const more = excluded.length - SHOWN_EXCLUDED;
   return [
-    headingOf(step, index),
+    headingOf(timeline, step, index),
     ...sortedApprovers(step).map((approver) => `• ${lineOf(step, approver, timeline, commentChars)}`),
     ...excluded
       .slice(0, SHOWN_EXCLUDED)
@@ -183,19 +185,19 @@ function linesOf(step: Step, index: number, timeline: TimelineData, commentChars
   ];
 }
 
-function headingOf(step: Step, index: number): string {
-  const facts = [STATUS[step.status], ...factsOf(step)];
+function headingOf(timeline: TimelineData, step: Step, index: number): string {
+  const facts = [STATUS[step.status], ...factsOf(timeline, step)];
   return `*${index + 1}. ${escapeMrkdwn(step.name, 150)}* ${facts.join(', ')}`;
 }
 
-function factsOf(step: Step): readonly string[] {
+function factsOf(timeline: TimelineData, step: Step): readonly string[] {
   switch (step.status) {
     case 'waiting':
     case 'resolving':
       return [];
     case 'open':
     case 'returned':
-      return [`since ${slackDate(step.openedAt)}`, progressText(step), ...runningFacts(step)];
+      return [`since ${slackDate(step.openedAt)}`, progressText(step), ...runningFacts(timeline, step)];
     case 'approved':
     case 'rejected':
     case 'skipped':
@@ -212,11 +214,16 @@ function factsOf(step: Step): readonly string[] {
   }
 }
 
-function runningFacts({ clock, deadlock, reminders }: Pick<OpenStep, 'clock' | 'deadlock' | 'reminders'>): string[] {
+function runningFacts(
+  timeline: TimelineData,
+  { clock, deadlock, reminders }: Pick<OpenStep, 'clock' | 'deadlock' | 'reminders'>,
+): string[] {
   const escalated = clock?.escalated ?? 0;
   return [
     ...(deadlock === undefined ? [] : ['stuck']),
-    ...(clock === undefined ? [] : [`${clock.overdue ? 'overdue since' : 'due'} ${slackDate(clock.dueAt)}`]),
+    ...(clock === undefined
+      ? []
+      : [`${clock.overdue ? 'overdue since' : 'due'} ${dueDayOf(timeline, clock.dueAt) ?? slackDate(clock.dueAt)}`]),
     ...(reminders === 0 ? [] : [`reminded ${times(reminders)}`]),
     ...(escalated === 0 ? [] : [`escalated ${times(escalated)}`]),
   ];

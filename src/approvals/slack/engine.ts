@@ -8,14 +8,14 @@ import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { Approval } from '../core/model';
 import { actorIdOf, textIn } from '../core/person-command';
 import { readersOf } from '../core/steps/steps';
-import { refused, savingText } from '../notify/slack/answers';
+import { refused, undoneText } from '../notify/slack/answers';
 import type { SlackCommand } from '../schema/submission-schema';
 import type { Approvals } from '../store/approvals';
 import { approvalCodec, type StoredApproval } from '../store/store';
 import { attemptIn, commandFor, queuedCommand } from './commands';
 
 type Deps = {
-  approvals: Pick<Approvals, 'load' | 'submit' | 'noteRefused'>;
+  approvals: Pick<Approvals, 'load' | 'submit' | 'queueCheck' | 'noteRefused'>;
   clock: Clock;
   access: Pick<SubjectAccess, 'accessOf'>;
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */
@@ -37,21 +37,21 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
   ): Promise<ClickOutcome> {
     const by = actorIdOf(command);
     const click = { id, correlation, receivedAt, answerTo, by, command };
-    const { approval, refusal, replaced } = await approvals.submit(stored, click, attempts);
+    const { approval, refusal, isRepeated, replaced, isDone } = await approvals.submit(stored, click, attempts);
     if (refusal === undefined) {
-      return ok({
-        text: () => savingText(command, answerTo.atHome === true, replaced?.command),
-        isShown: replaced === undefined,
-      });
+      const queueCheck = (clicked?: string) => approvals.queueCheck(approval.id, clicked);
+      if (isDone && replaced?.command.type === 'decide')
+        return ok({ queueCheck, text: undoneText(replaced.command.kind) });
+      return ok({ queueCheck, stored: isRepeated ? undefined : click });
     }
     const answer = refused(refusal, { approval, step: command.step, by }, textIn(command));
-    return refusal === 'already-saving' ? ok({ text: answer.text, isShown: true }) : err(answer);
+    return refusal === 'already-saving' ? ok({ text: answer.text }) : err(answer);
   }
 
   function retryCommand(approval: Approval, { by, message }: UserAction): ReturnType<SlackRecord['commandFor']> {
     if (message?.topic !== 'action-failed' || message.failure === undefined) return err(refused('not-found'));
     const what = { type: RETRY, by, index: message.failure.round };
-    return ok({ what, isSlow: true, queuedText: () => 'Checking…', run: () => deps.retryAction(approval, what) });
+    return ok({ what, isSlow: true, run: () => deps.retryAction(approval, what) });
   }
 
   function toRecord(stored: StoredApproval): SlackRecord {
@@ -66,7 +66,6 @@ export function createApprovalClicks(deps: Deps): SlackClicks {
         if (!what.ok) return what;
         return ok({
           what: what.value,
-          queuedText: (atHome) => savingText(what.value, atHome),
           run: (id, attempts, receipt) => submit(stored, what.value, { ...id, ...receipt }, attempts),
         });
       },

@@ -21,6 +21,7 @@ import type { SubjectAccess } from '../../site/subjects/access/access';
 import { withoutWaiting } from '../../site/subjects/access/prompt-access';
 import { accessOfReader } from '../../site/subjects/access/reader-access';
 import { unknownAccessText, type View } from '../../site/subjects/core/view';
+import { isDeleted } from '../core/approval';
 import { needsComment } from '../core/commands/checks';
 import { awaitsAnswer, questionAt } from '../core/commands/questions';
 import { hasSeen } from '../core/content/seen';
@@ -45,6 +46,7 @@ import {
   earlierFields,
   type ShownChange,
 } from '../notify/words/changed';
+import { dueDayOf } from '../notify/words/due';
 import { peopleInTimeline, renderDetails } from './details';
 
 export type FormContext = {
@@ -159,6 +161,7 @@ async function detailsFor(
   { by, message }: Pick<UserAction, 'by' | 'message'>,
   { at, known, commentsOf, access }: FormContext,
 ): Promise<Result<ModalView, RefusedClick>> {
+  if (isDeleted(approval)) return err(refused('not-found'));
   if (message?.recipient === undefined && !isParticipant(approval, by)) return err(refused('not-involved'));
   const view = await viewFor(approval, by, access);
   if (view.access !== 'yes') return err(accessRefusal(view));
@@ -179,7 +182,11 @@ async function answerForm(
   const view = await viewFor(approval, by, access);
   if (view.access !== 'yes') return err(accessRefusal(view));
   const text = (await commentsOf(approval.id)).get(question.sequence);
-  return ok({
+  return ok(answerView(text));
+}
+
+export function answerView(text: string | undefined): ModalView {
+  return {
     type: 'modal',
     title: title(FORMS['answer-question'].title),
     submit: label('Send answer'),
@@ -188,7 +195,7 @@ async function answerForm(
       { type: 'section', text: plain(`“${text}”`, 3_000) },
       { ...commentInput('Your answer', true), hint: label('It goes by email to someone outside your company.') },
     ],
-  });
+  };
 }
 
 /** Tells a delegate who they are deciding for, and points out if they are also the requester. */
@@ -206,7 +213,7 @@ const SECOND_STEP_INPUT: InputBlock = {
   element: { type: 'checkboxes', action_id: SECOND_STEP, options: [{ text: label('Reassign anyway'), value: 'yes' }] },
 };
 
-const reassignForm = ({ subject, steps }: View<Approval>): ModalView => ({
+export const reassignForm = ({ subject, steps }: View<Approval>): ModalView => ({
   type: 'modal',
   title: title(FORMS['reassign-approval'].title),
   submit: label('Reassign'),
@@ -240,7 +247,7 @@ const COMMENT_LABEL: Record<DecisionKind, string> = {
   vote: 'Comment',
 };
 
-async function decisionForm(
+export async function decisionForm(
   approval: View<Approval>,
   seat: Seat,
   { kind, by, change }: { kind: DecisionKind; by: PersonId; change: ShownChange | undefined },
@@ -263,7 +270,7 @@ async function decisionForm(
       ...(isExternal(by) ? [] : fieldBlocks(approval, people, earlierFields(approval, approver, change))),
       ...confirmationBlocks(approval, kind, change),
       ...endsBlocks(approval, step, kind),
-      ...context([...facts, ...more, ...dueFacts(step)]),
+      ...context([...facts, ...more, ...dueFacts(approval, step)]),
       ...(kind === 'vote' && step.vote !== undefined ? [optionInput(step.vote, isSingle(seat))] : []),
       commentInput(COMMENT_LABEL[kind], needsComment(step, kind)),
     ],
@@ -309,5 +316,11 @@ function commentInput(name: string, required: boolean): InputBlock {
   };
 }
 
-const dueFacts = ({ clock }: OpenStep) =>
-  clock === undefined ? [] : [mrkdwn(`${clock.overdue ? 'Overdue since' : 'Due'} ${slackDate(clock.dueAt)}`)];
+const dueFacts = (approval: Approval, { clock }: OpenStep) =>
+  clock === undefined
+    ? []
+    : [
+        mrkdwn(
+          `${clock.overdue ? 'Overdue since' : 'Due'} ${dueDayOf(approval, clock.dueAt) ?? slackDate(clock.dueAt)}`,
+        ),
+      ];

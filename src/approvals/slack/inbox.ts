@@ -5,7 +5,7 @@ import { clip } from '../../messaging/blocks/limits';
 import { partToken } from '../../messaging/bridge/engine';
 import { canDecideInSlack } from '../../messaging/core/delivery';
 import type { InboxEntries, OpenTask, OwnRequest, Sentence } from '../../messaging/core/inbox';
-import { toSentence } from '../../messaging/templates/phrase';
+import { phrase, toSentence } from '../../messaging/templates/phrase';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { unknownAccessText, type View } from '../../site/subjects/core/view';
 import { seenOf } from '../core/content/seen';
@@ -15,9 +15,11 @@ import type { Approval, OpenStep } from '../core/model';
 import { principalsOf } from '../core/steps/seat';
 import { isUndecided } from '../core/steps/steps';
 import { SUBJECT_CLOSED } from '../core/words';
+import { type ApprovalCard, fieldTexts, pageFactsOf } from '../notify/card';
 import { approvalView } from '../notify/hidden';
 import {
   type ApprovalInbox,
+  cardOfTask,
   dueOf,
   inPlaceOf,
   turnLines,
@@ -27,8 +29,8 @@ import {
 } from '../notify/inbox';
 import { messageButtons, openButton, remindButton } from '../notify/slack/buttons';
 import { blockIdOf } from '../notify/slack/seen';
-import { changeFor, changeSentences, earlierFields, headingWithVersion } from '../notify/words/changed';
-import { fieldLines } from '../notify/words/conditions';
+import { changeSentences, headingWithVersion } from '../notify/words/changed';
+import { dueDayOf } from '../notify/words/due';
 import { progressText } from '../notify/words/status';
 
 const noun = { one: 'approval', many: 'approvals' };
@@ -41,7 +43,7 @@ export function inboxItems({ waiting, started }: ApprovalInbox, account: Account
     tasks: waiting.map((each) => ({
       subject: each.approval.subject,
       principals: each.type === 'decide' ? principalsOf(each.approval, each.index, account) : undefined,
-      shownWith: (access) => toTask(waitingView(each, access), account),
+      shownWith: (access) => ({ ...toTask(waitingView(each, access), account), click: each.click }),
     })),
     requests: started
       .filter(({ id }) => !returned.has(id))
@@ -55,36 +57,47 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
   const isUnconfirmed = waiting.type === 'decide' && waiting.access === 'unknown';
   const turn = isUnconfirmed ? [() => unknownAccessText(subject)] : turnLines(waiting);
   const isPaused = approval.subjectClosedAt !== undefined;
-  const asks = waiting.type === 'decide' && waiting.access === 'yes';
-  const change = asks ? changeFor(approval, waiting, account) : undefined;
-  const fields = fieldLines(approval, asks ? earlierFields(approval, waiting.approver, change) : undefined);
-  // All fields share one line, because a list has little room.
-  const lines = [...(change ? [headingWithVersion(change), ...changeSentences(change)] : []), fields.join(' · ')];
+  const card = cardOfTask(waiting, account);
   return {
     noun,
     subject,
-    title: titleOf(approval),
+    title: titleOf(approval, card),
     requester,
-    progress: progressOf(approval, step),
+    progress: [...pageFactsOf(card ?? {}), progressOf(approval, step)].join(' · '),
     since: waitingSince(waiting),
     dueAt: dueOf(waiting),
+    dueDay: dueDayOf(approval, dueOf(waiting)),
     isOverdue: stepOverdueSince(step) !== undefined,
     inPlaceOf: inPlaceOf(waiting, account),
     holdsUp: waiting.type !== 'decide',
     isPaused,
-    lines: [...turn, ...toSentences(lines), ...(isPaused ? [() => SUBJECT_CLOSED[subject.kind]] : [])],
-    changesUrl: change?.url,
+    lines: [
+      ...turn,
+      ...(card ? cardLines(approval, card) : []),
+      ...(isPaused ? [() => SUBJECT_CLOSED[subject.kind]] : []),
+    ],
+    changesUrl: card?.change?.url,
     blockId: waiting.type === 'decide' ? blockIdOf(waiting.token, seenOf(approval)) : undefined,
     buttons: (behavior) =>
-      asks
-        ? messageButtons(
-            subject,
-            waiting.token,
-            { decide: waiting.step, isChanged: change?.isSinceAsked, ends: approval.listing?.ends },
-            behavior,
-          )
+      card?.offers.decide && waiting.type === 'decide'
+        ? messageButtons(subject, waiting.token, card.offers, behavior)
         : [openButton(subject)],
   };
+}
+
+function cardLines(approval: Approval, card: ApprovalCard): readonly Sentence[] {
+  const { change, formerHolder, note, noteLabel = 'Note', remarks } = card;
+  const notes = note === undefined || isNoteTitle(approval, card) ? [] : [{ label: [noteLabel], value: note }];
+  const phrases = [
+    ...(formerHolder === undefined ? [] : [phrase`You decide in place of ${{ person: formerHolder }}.`]),
+    ...[...notes, ...remarks].map(({ label, value }) => phrase`${label}: ${clip(oneLine(value), REMARK_CHARS)}`),
+  ];
+  return [
+    ...toSentences(change ? [headingWithVersion(change), ...changeSentences(change)] : []),
+    ...phrases.map((each) => toSentence(each, slackDate)),
+    // All fields share one line, because a list has little room.
+    ...toSentences([fieldTexts(card).join(' · ')]),
+  ];
 }
 
 const toSentences = (lines: readonly string[]): readonly Sentence[] =>
@@ -100,7 +113,7 @@ export function toRequest(approval: View<Approval>): OwnRequest {
   return {
     noun,
     subject,
-    title: titleOf(approval),
+    title: titleOf(approval, { note: approval.note?.comment }),
     progress: isOpen ? `${progressOf(approval, step)}${overdue}` : undefined,
     isPaused: approval.subjectClosedAt !== undefined,
     waitsForOthers: waitsForOthers(approval),
@@ -114,10 +127,18 @@ export function toRequest(approval: View<Approval>): OwnRequest {
 }
 
 const NOTE_CHARS = 70;
+const REMARK_CHARS = 200;
 
-/** Direct requests all have the same name, so their notes tell them apart. */
-const titleOf = ({ definition, note }: Approval): string =>
-  isDirect(definition) && note !== undefined ? `“${clip(oneLine(note.comment), NOTE_CHARS)}”` : definition.name;
+type CardNote = Pick<ApprovalCard, 'note' | 'noteLabel'>;
+
+/** Direct requests all have the same name, so their notes tell them apart, unless a note is about earlier content. */
+const isNoteTitle = ({ definition }: Approval, { noteLabel }: CardNote): boolean =>
+  isDirect(definition) && noteLabel === undefined;
+
+const titleOf = (approval: Approval, card: CardNote | undefined): string =>
+  card?.note !== undefined && isNoteTitle(approval, card)
+    ? `“${clip(oneLine(card.note), NOTE_CHARS)}”`
+    : approval.definition.name;
 
 const progressOf = ({ definition }: Approval, step: WaitingApproval['step'] | OpenStep): string =>
   isDirect(definition) ? progressText(step) : `Step: ${step.name}, ${progressText(step)}`;

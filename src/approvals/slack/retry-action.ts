@@ -18,6 +18,6 @@ const ANSWERS = {
 export async function retryAction(deps: RetryDeps, approval: Approval, queued: unknown): Promise<ClickOutcome> {
   const tried = await retryFailedAction(deps, approval, readOrThrow(command, queued, 'command to retry an action'));
   return tried.ok
-    ? ok({ text: () => ANSWERS[tried.value], isShown: false })
+    ? ok({ text: () => ANSWERS[tried.value] })
     : err({ code: tried.error.code, text: () => tried.error.text, forEveryone: false });
 }

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { type CommandId, correlationAfter, createRecords } from '../../base/ledger/record';
 import { storeClick } from '../../base/ledger/stored-clicks';
 import { bodyOf } from '../../base/ledger/task';
+import { noteOnReceipt } from '../../base/ledger/tracing';
 import type { Ports } from '../../base/ports';
 import { type AccountId, type ApprovalId, type Instant, toApprovalId } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
@@ -40,6 +41,8 @@ export type StartRequest = CarriedOver & {
 /** Internal commands that need no fresh facts and can't approve anything. */
 type Note =
   | Extract<ApprovalCommand, { type: 'plan-prompts' | 'note-requester' | 'give-up-renewal' | 'stop-loop' }>
+  /** Only for a cancelled approval, whose subject is back. */
+  | { readonly type: 'note-access'; readonly isReadable: true }
   | {
       readonly type: 'cancel';
       readonly by: { readonly type: 'system' };
@@ -50,7 +53,10 @@ type Note =
 type SubmitResult = {
   readonly approval: StoredApproval['state'];
   readonly refusal?: ApprovalRefusal;
+  readonly isRepeated?: true;
   readonly replaced?: ApprovalClick;
+  /** Set if the click only undid `replaced`, which leaves nothing to check. */
+  readonly isDone?: boolean;
 };
 
 const MAX_DELAY_SECONDS = 900;
@@ -82,6 +88,7 @@ export function createApprovals(deps: Deps) {
     await subjectIndex.enter(subject, id);
     const { stored, repeated } = await records.create(id, { id: requestId, correlation, token }, started.value);
     await queueRelay(id);
+    if (repeated) noteOnReceipt({ outcome: 'duplicate' });
     if (repeated) await onRepeat?.();
     return ok(stored);
   }
@@ -89,20 +96,19 @@ export function createApprovals(deps: Deps) {
   const refusalToStart = async (definition: Definition, subject: Subject): Promise<StartRefusal | undefined> =>
     (await isLicensed()) ? definition.space && deps.confinement.refusalToStart(definition, subject) : 'not-licensed';
 
-  /** Stores a click, and queues its check. */
+  /** Stores a click. The caller queues its check. */
   async function submitClick(loaded: StoredApproval, click: ApprovalClick, attempts?: number): Promise<SubmitResult> {
     const result = await storeClick({ records, clock }, loaded, { click, attempts, admit: admitClick(click) });
     const { state: approval } = result;
     switch (result.status) {
       case 'repeated':
-        return { approval };
+        return { approval, isRepeated: true };
       case 'refused':
         return { approval, refusal: result.refusal };
       case 'full':
         return { approval, refusal: 'too-many-clicks' };
       case 'stored':
-        await queueRelay(approval.id);
-        return { approval, replaced: result.admitted.replaced };
+        return { approval, replaced: result.admitted.replaced, isDone: !result.admitted.submitted.includes(click) };
     }
   }
 
@@ -156,6 +162,7 @@ export function createApprovals(deps: Deps) {
     begin,
     refusalToStart,
     submit: submitClick,
+    queueCheck: (id: ApprovalId, clicked?: string): Promise<void> => queue.push('relay', { id, clicked }),
     note,
     noteRefused,
     queueRelay,

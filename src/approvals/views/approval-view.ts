@@ -5,40 +5,40 @@ import type { Notification } from '../../messaging/core/model';
 import { changeText, partName } from '../../site/subjects/core/change-text';
 import type { ContentChange } from '../../site/subjects/core/model';
 import { splitAtPeople, withNames } from '../../site/subjects/core/person-token';
-import { currentFields } from '../core/content/fields';
 import { approvedVersionOf, changesUrl } from '../core/content/page-versions';
 import { overdueSince } from '../core/deadlines/overdue';
 import { isDirect } from '../core/direct';
 import type { Approval, Approver, ClosedStep, Decision, Step } from '../core/model';
 import { extraApprovers, tally } from '../core/steps/quorum';
+import { seatOf } from '../core/steps/seat';
 import { awayUntil, lacksRequester } from '../core/steps/stand-in';
 import { currentApprovers, isUndecided } from '../core/steps/steps';
 import { countVotes } from '../core/steps/vote';
 import { excludedText, REQUESTER_GONE, SUBJECT_CLOSED, stuckText, UNREADABLE } from '../core/words';
-import { noteLabel } from '../notify/words/changed';
-import { fieldLines, missingNote } from '../notify/words/conditions';
+import { cardOf } from '../notify/card';
+import { missingNote } from '../notify/words/conditions';
+import { dueDateOf } from '../notify/words/due';
 import { basisText, closingReason, pendingEffectsText } from '../notify/words/status';
-import type {
-  AllowedActionsView,
-  ApprovalView,
-  ApproverView,
-  ChangeView,
-  DecisionView,
-  ShownChangeView,
-  StepView,
-} from './contract';
+import { toCardView } from './card-view';
+import type { AllowedActionsView, ApprovalView, ApproverView, ChangeView, DecisionView, StepView } from './contract';
 import { asksText, barredText, extraApproversText, leftText, quorumText, tieText, toAwayView } from './words';
 
 export type ApprovalContext = Omit<StepContext, 'aboutOf' | 'awayUntil' | 'stuck'> & {
   readonly may: AllowedActionsView;
+  readonly viewer?: PersonId;
+  readonly failedActions?: ApprovalView['failedActions'];
 };
 
 export function toApprovalView(approval: Approval, context: ApprovalContext): ApprovalView {
   const { basis, changed, askedAgain } = approval;
-  const change = context.may.decide?.change;
+  const { viewer, may } = context;
+  const seat =
+    viewer === undefined || may.decide === undefined ? undefined : seatOf(approval, viewer, { at: context.at });
+  const card = cardOf(approval, { id: viewer, seat: seat?.ok ? seat.value : undefined });
   const unreadable = approval.unreadable && UNREADABLE[approval.subject.kind];
   const stepContext = {
     ...context,
+    due: approval.due,
     stuck: unreadable ?? (lacksRequester(approval) ? REQUESTER_GONE : undefined),
     awayUntil: (id: PersonId, step: Step) => awayUntil(approval, id, step),
     aboutOf: (decision: Decision) => basisText(approval, decision),
@@ -48,14 +48,12 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     definitionId: approval.definition.id,
     definitionName: approval.definition.name,
     isDirect: isDirect(approval.definition) || undefined,
-    note: approval.note?.comment,
-    noteLabel: noteLabel(approval, change),
+    ...toCardView(approval, card),
     dueOn: approval.due && dateFormatterFor(approval.due.timeZone)(approval.due.at),
     state: approval.status,
     outdated: approval.outdatedAt !== undefined,
     setAside: approval.listing?.setAside,
     overdueSince: overdueSince(approval),
-    fields: toFieldsView(approval, change),
     missing: missingNote(approval),
     changes: (changed?.changes ?? []).map(toChangeView),
     askedAgain: askedAgain && { at: askedAgain.at, changes: askedAgain.changes.map(toChangeView) },
@@ -78,7 +76,8 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
       text: context.commentOf(id),
       answer: answer && { at: answer.at, text: context.commentOf(answer.sequence) },
     })),
-    may: context.may,
+    failedActions: context.failedActions,
+    may,
   };
 }
 
@@ -109,10 +108,6 @@ function toChangeView(change: ContentChange): ChangeView {
   };
 }
 
-/** A displayed change already includes the earlier values. */
-export const toFieldsView = (approval: Approval, change?: ShownChangeView): ApprovalView['fields'] =>
-  approval.fields && fieldLines(approval, change && currentFields(approval)).map(splitAtPeople);
-
 type ClosedView = Pick<ApprovalView, 'closedAt' | 'final' | 'validUntil' | 'lapsed' | 'archived'>;
 
 function closedView(approval: Approval, at: Instant): ClosedView {
@@ -128,7 +123,7 @@ function closedView(approval: Approval, at: Instant): ClosedView {
 }
 
 /** Extra data for the view that isn't stored in the approval's record. */
-type StepContext = {
+type StepContext = Pick<Approval, 'due'> & {
   readonly at: Instant;
   /** Describes the version of the content that was decided on, if the content has changed since. */
   aboutOf(decision: Decision): string | undefined;
@@ -161,6 +156,7 @@ function toStepView(step: Step, index: number, context: StepContext): StepView {
     excluded: neverAsked(step).map((each) => ({ id: each.id, because: excludedText(each) })),
     vote,
     ...runningView(step, context.stuck),
+    dueOn: step.status === 'open' ? dueDateOf(context, step.clock?.dueAt) : undefined,
     closedBy,
   };
 }

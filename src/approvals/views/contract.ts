@@ -187,6 +187,8 @@ export type StepView = {
   /** When the step opened. Set only while it is open. */
   openedAt?: number;
   dueAt?: number;
+  /** `YYYY-MM-DD`. Set if the due date has no time. */
+  dueOn?: string;
   /** Why the step is stuck, and what to do. */
   deadlock?: string;
   /** Why the step closed. Not set if it closed by reaching its quorum. */
@@ -299,6 +301,8 @@ export type ApprovalView = {
   archived: boolean;
   steps: readonly StepView[];
   questions?: readonly QuestionView[];
+  /** The outcome's actions that Baton couldn't run. `index` is the input of `approvals/retry-action`. */
+  failedActions?: readonly { index: number; text: string; canRetry: boolean }[];
   may: AllowedActionsView;
   /**
    * Set if the viewer's permissions weren't checked and an admin would have more actions than `may` lists.
@@ -330,10 +334,18 @@ export type InboxEntry = {
   stepName: string;
   since: number;
   dueAt?: number;
+  /** `YYYY-MM-DD`. Set if the due date has no time. */
+  dueOn?: string;
   fields?: ApprovalView['fields'];
   /** The requester's note. */
   note?: string;
   noteLabel?: string;
+  /** The version of the page. */
+  version?: number;
+  /** The comments since the viewer's last round. `by` is omitted for the viewer's own. */
+  remarks?: readonly { by?: string; text: string }[];
+  /** The approver whose place was reassigned to the viewer. */
+  formerHolder?: string;
   task: InboxTask;
 };
 
@@ -368,6 +380,8 @@ export type ListedApproval = Pick<InboxEntry, 'approvalId' | 'definitionName' | 
     /** When the current step opened, or when the approval closed. */
     since: number;
     dueAt?: number;
+    /** `YYYY-MM-DD`. Set if the due date has no time. */
+    dueOn?: string;
   };
 };
 

@@ -2,18 +2,17 @@ import { type Instant, type PersonId, toAccountId, toExternalId } from '../../ba
 import { undoableUntil } from '../core/approval';
 import { JIRA_ADMIN, may } from '../core/authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../core/command';
-import { isOffered, needsComment } from '../core/commands/checks';
 import { seenOf } from '../core/content/seen';
 import { decide } from '../core/decide';
-import type { Approval, CommandCaller, DecisionKind, Step } from '../core/model';
-import { isOwnRequest, seatOf } from '../core/steps/seat';
+import type { Approval, CommandCaller, Step } from '../core/model';
+import { seatOf } from '../core/steps/seat';
 import { currentApprovers, deciderOf } from '../core/steps/steps';
 import { vacatedIn } from '../core/steps/vacancies';
 import { resultOf } from '../core/steps/vote';
-import { toShownChangeView } from './change-view';
+import { cardOf } from '../notify/card';
+import { toDecideView } from './card-view';
 import type { AllowedActionsView, TiedOption } from './contract';
 
-export const KINDS: readonly DecisionKind[] = ['approve', 'reject', 'vote', 'request-changes', 'abstain'];
 /** Placeholders for a person who has yet to be chosen. No account has this ID or address. */
 const PLACEHOLDER = toAccountId('placeholder');
 const EXTERNAL_PLACEHOLDER = toExternalId('placeholder@baton.invalid');
@@ -80,21 +79,8 @@ type CommandPredicate = (command: ApprovalCommand) => boolean;
 function decideView(approval: Approval, { id }: CommandCaller, at: Instant): Pick<AllowedActionsView, 'decide'> {
   const seat = seatOf(approval, id, { at });
   if (!seat.ok || approval.outdatedAt !== undefined) return {};
-  const { index, step, approver } = seat.value;
-  const kinds = KINDS.filter((kind) => isOffered(step, kind));
-  return {
-    decide: {
-      step: index,
-      content: seenOf(approval),
-      kinds,
-      explain: kinds.filter((kind) => needsComment(step, kind)),
-      inPlaceOf: approver.id === id ? undefined : approver.id,
-      wasCleared: approver.wasCleared,
-      ends: approval.listing?.ends,
-      change: toShownChangeView(approval, seat.value, id),
-      isOwnRequest: isOwnRequest(approval, seat.value, id) || undefined,
-    },
-  };
+  const card = cardOf(approval, { id, seat: seat.value });
+  return { decide: { step: seat.value.index, ...toDecideView(approval, seat.value, card) } };
 }
 
 /** The latest decision that can be taken back. */

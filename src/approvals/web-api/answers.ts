@@ -137,7 +137,7 @@ export const toApprovalAnswer = (
     name: approval.definition.name,
     version: approval.definition.version,
   },
-  subject: approval.subject,
+  subject: withoutSpaceName(approval.subject),
   requester: approval.requester,
   follows: approval.follows,
   startedAt: toIso(approval.startedAt),
@@ -210,3 +210,5 @@ function toApprover(
     comment: comments?.get(decision.sequence),
   };
 }
+
+const withoutSpaceName = ({ containerName: _, ...subject }: Approval['subject']): Approval['subject'] => subject;

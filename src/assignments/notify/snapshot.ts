@@ -91,6 +91,7 @@ export function createSnapshots({
       ...rulesOf(state),
       record: id,
       sequence,
+      submitted: stored.submitted,
       logFields: logFieldsOf(state),
       subject: subjectOf(state),
       groupOf(round) {

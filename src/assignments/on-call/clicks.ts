@@ -2,6 +2,7 @@ import { delayClicks, pauseCheck } from '../../base/ledger/delayed-clicks';
 import type { Cause, Records } from '../../base/ledger/record';
 import { hasSubmissions, withoutSubmissions } from '../../base/ledger/stored-clicks';
 import type { Submission } from '../../base/ledger/submission';
+import { causedBy } from '../../base/ledger/tracing';
 import type { Ports } from '../../base/ports';
 import { MAX_DELAY_SECONDS } from '../../base/shared/durations';
 import type { LateAnswers } from '../../messaging/bridge/clicks/late-answers';
@@ -12,7 +13,6 @@ import type {
   ScheduleRefusal,
   ScheduleResult,
 } from '../core/on-call/command';
-import { DELAYED } from '../notify/slack/submissions';
 import type { Schedule, ScheduleEvent, SwapAnswer } from '../schema/schedule-schema';
 import type { StoredSchedule } from '../store/schedule-store';
 
@@ -42,7 +42,9 @@ export async function processClicks(
   const changes: (ScheduleChange & { cause: Cause })[] = [];
   const applied: Click[] = [];
   for (const click of stored.submitted ?? []) {
-    const decided = await judge(state, click.command, { at: click.receivedAt, sequence: sequence + 1 });
+    const decided = await causedBy(click.correlation, () =>
+      judge(state, click.command, { at: click.receivedAt, sequence: sequence + 1 }),
+    );
     const change = decided.ok ? decided.value : refuse(state, click, decided.error);
     if (decided.ok) applied.push(click);
     changes.push({ ...change, cause: { correlation: click.correlation } });
@@ -60,7 +62,7 @@ export async function postponeClicks(deps: Deps, stored: StoredSchedule, error: 
   const { clock, queue, answers } = deps;
   const paused = await pauseCheck(deps, stored, error);
   if (paused === undefined) throw error;
-  for (const click of paused.delayed) await answers.delayed(click, DELAYED);
+  for (const click of paused.delayed) await answers.delayed(click);
   const seconds = Math.ceil((paused.until - clock.now()) / 1_000);
   await queue.push('relay', { id: stored.id }, Math.min(Math.max(seconds, 0), MAX_DELAY_SECONDS));
 }
@@ -68,7 +70,7 @@ export async function postponeClicks(deps: Deps, stored: StoredSchedule, error: 
 /** Reports the delay to people who clicked after the check was postponed. */
 export async function reportNewDelays(deps: Deps, stored: StoredSchedule): Promise<void> {
   for (const click of (await delayClicks(deps, stored, stored.pausedUntil))?.delayed ?? [])
-    await deps.answers.delayed(click, DELAYED);
+    await deps.answers.delayed(click);
 }
 
 const refuse = (next: Schedule, submission: Click, because: ScheduleRefusal): ScheduleChange => ({

@@ -46,7 +46,6 @@ export type ScheduleChanges = {
   apply(poolId: string, command: ScheduleCommand, id?: CommandId): ApplyResult;
   /** Checks pending clicks and then brings the schedule up to date, each only if it is due. */
   reviewIfDue(stored: StoredSchedule): Promise<void>;
-  queueRelay(record: string): Promise<void>;
   /** Tells a member that `by` has marked them as away or, without `until`, as back. */
   reportAbsence(poolId: string, absence: { who: AccountId; by: AccountId; until?: Instant }): Promise<void>;
   /** Triggers a review after the pool has changed. */
@@ -148,7 +147,6 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
     apply,
     handle,
     reviewIfDue,
-    queueRelay,
     async reportAbsence(poolId, absence) {
       await handle(poolId, { type: 'report-absence', ...absence });
     },

@@ -2,6 +2,7 @@ import { delayClicks, pauseCheck } from '../../base/ledger/delayed-clicks';
 import { retryOnConflict } from '../../base/ledger/document';
 import type { Cause, CommandId } from '../../base/ledger/record';
 import { isCheckDue, withoutSubmissions } from '../../base/ledger/stored-clicks';
+import { causedBy, pendingCorrelation } from '../../base/ledger/tracing';
 import type { Ports } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { inChunks, inParallel } from '../../base/shared/parallel';
@@ -91,7 +92,7 @@ export function createCommands(deps: Deps) {
     for (const some of inChunks(MAX_CONCURRENT, due)) {
       const [facts, at] = [openFacts(deps, some), clock.now()];
       await inParallel(MAX_CONCURRENT, some, async (each) => {
-        const checked = await checkClicks(each, facts);
+        const checked = await causedBy(pendingCorrelation(each), () => checkClicks(each, facts));
         processed.set(each.id, checked);
         if (checked.applied === undefined || checked.stored.state.unread !== undefined) return;
         const workItem = await facts.workItemOf(each.state);

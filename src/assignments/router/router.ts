@@ -1,9 +1,11 @@
 import { createAlarm, LOOK_AHEAD_MS } from '../../base/ledger/alarm';
 import { createLease, LEASE_MS, ROUTER_LEASE } from '../../base/ledger/lease';
 import { observe } from '../../base/ledger/observations';
+import { causedBy } from '../../base/ledger/tracing';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { ConflictError, describeError, UnreadableError } from '../../base/shared/errors';
 import { NEVER } from '../../base/time/instant';
+import { recordOfToken } from '../../messaging/delivery/due';
 import { latestAsks, peopleCountedFor } from '../core/assignment';
 import { peopleToUncount } from '../core/step';
 import { nextLookAt, type StoredAssignment } from '../store/store';
@@ -16,11 +18,16 @@ import { planSteps, type StoredStep } from './plan';
 import { queueRelays } from './relays';
 import { openRun, type RouterDeps, type RouterRun } from './run';
 import { queueSecondLooks } from './second-looks';
-import { createSync, type Sync } from './sync';
+import { correlationOf, createSync, type Sync } from './sync';
 import { workFor } from './waking';
 
 /** Assignments to process in addition to those that are due. With `reads`, they are compared with Jira. */
-export type RunRequest = { readonly ids?: readonly string[]; readonly reads?: boolean };
+export type RunRequest = {
+  readonly ids?: readonly string[];
+  readonly reads?: boolean;
+  /** The row of a clicked message, which is redrawn after the run. */
+  readonly clicked?: string;
+};
 
 export type Router = {
   /** Returns the requested ids that the run didn't have time to process. */
@@ -63,7 +70,9 @@ export function createRouter(deps: RouterDeps & { commands: Pick<AssignmentComma
 
     for (let passes = 0; passes < PASSES && left.size > 0; passes += 1) {
       const checked = await deps.commands.processClicks(await loadReadable(run, [...left]), run.isLate);
-      left = await pass(run, sync, checked, { ids: left, reread, done });
+      // A call for several work items at once carries the first correlation ID among them.
+      const correlation = checked.all.map(correlationOf).find(Boolean);
+      left = await causedBy(correlation, () => pass(run, sync, checked, { ids: left, reread, done }));
       if (run.isLate()) break;
     }
     const next = [...done.values()].map(dueAfter);
@@ -81,7 +90,7 @@ export function createRouter(deps: RouterDeps & { commands: Pick<AssignmentComma
         if (!(error instanceof ConflictError)) throw error;
         await alarm.soon([]);
       } finally {
-        await relay(deps, [...done.values()]);
+        await relay(deps, [...done.values()], request.clicked);
         await queueSecondLooks(deps, [...done.values()]);
       }
       return ids.filter((id) => !done.has(id));
@@ -148,7 +157,9 @@ function peopleIn({ transition: { next }, roster }: StoredJob): readonly Account
 }
 
 /** Relays bundles and on-call work first. A bundle is urgent because it notifies a person of many work items. */
-function relay(deps: RouterDeps, steps: readonly StoredStep[]): Promise<void> {
+async function relay(deps: RouterDeps, steps: readonly StoredStep[], clicked: string | undefined): Promise<void> {
+  const own = clicked && recordOfToken(clicked);
+  if (own !== undefined) await deps.queue.push('relay', { id: own, clicked });
   const owing = steps.filter(({ stored, transition }) => stored.owed.length + transition.events.length > 0);
   // A write that is queued behind others is relayed once, when it is done.
   const ready = owing.filter(
@@ -163,7 +174,7 @@ function relay(deps: RouterDeps, steps: readonly StoredStep[]): Promise<void> {
   );
   return queueRelays(
     deps,
-    [...urgent],
-    ready.map(({ stored }) => stored.id).filter((id) => !urgent.has(id)),
+    [...urgent].filter((id) => id !== own),
+    ready.map(({ stored }) => stored.id).filter((id) => !urgent.has(id) && id !== own),
   );
 }

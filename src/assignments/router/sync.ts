@@ -1,5 +1,6 @@
 import { retryAt } from '../../base/ledger/judge';
 import { hasSubmissions } from '../../base/ledger/stored-clicks';
+import { causedBy, pendingCorrelation } from '../../base/ledger/tracing';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import { TransientError } from '../../base/shared/errors';
@@ -158,11 +159,12 @@ export function createSync(run: RouterRun): Sync {
     { stored, transition }: SyncedAssignment,
     sync: () => Promise<SyncedAssignment>,
   ): Promise<void> {
-    try {
-      done.set(keyOf(stored), await sync());
-    } catch (error) {
-      done.set(keyOf(stored), { stored, transition: run.postpone(transition, error, stored.state.postponed?.since) });
-    }
+    const correlation = correlationOf(stored) ?? run.correlation;
+    const synced = await causedBy(correlation, sync).catch((error: unknown) => ({
+      stored,
+      transition: run.postpone(transition, error, stored.state.postponed?.since),
+    }));
+    done.set(keyOf(stored), { ...synced, transition: keepCorrelation(synced.transition, correlation) });
   }
 
   /** Writes the assignee of accepted work. The read lacks the fields that rules need, so it isn't passed on. */
@@ -248,7 +250,11 @@ export function createSync(run: RouterRun): Sync {
   function deferWrite(stored: StoredAssignment): void {
     const { write: owed, unread, search } = stored.state;
     if (owed === undefined || unread !== undefined || search !== undefined) return;
-    const later = { ...owed, retryAt: at + Math.floor((writes - 1) / WRITES_PER_RUN) * WRITE_PAUSE_MS };
+    const later = {
+      ...owed,
+      correlation: correlationOf(stored),
+      retryAt: at + Math.floor((writes - 1) / WRITES_PER_RUN) * WRITE_PAUSE_MS,
+    };
     done.set(keyOf(stored), {
       stored,
       transition: set(unchanged(stored).transition, { write: later, postponed: undefined }),
@@ -274,4 +280,14 @@ export function createSync(run: RouterRun): Sync {
 function withAccessRecheck({ stored, transition }: SyncedAssignment): SyncedAssignment {
   const isWaiting = stored.state.search?.phase.type === 'waiting';
   return { stored, transition: isWaiting ? setSearch(transition, { hiddenFrom: undefined }) : transition };
+}
+
+export const correlationOf = (stored: StoredAssignment): string | undefined =>
+  (isUnwritten(stored.state) ? stored.state.write?.correlation : undefined) ?? pendingCorrelation(stored);
+
+/** A write can be retried after its event has left the record. */
+function keepCorrelation(transition: AssignmentTransition, correlation: string): AssignmentTransition {
+  const { write } = transition.next;
+  if (write === undefined || write.correlation !== undefined || !isUnwritten(transition.next)) return transition;
+  return set(transition, { write: { ...write, correlation } });
 }

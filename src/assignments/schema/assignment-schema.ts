@@ -268,6 +268,8 @@ const write = z.object({
   retryAt: z.optional(instant),
   /** The assignees that the write may replace (null means unassigned). Any other assignee was chosen by a person. */
   replaces: z.array(z.nullable(account)),
+  /** The correlation ID of the event behind a write that has to wait. */
+  correlation: maybeText,
 });
 
 /** Set if Jira refused to write the assignee. Its explanation is only for people who can open the work item. */

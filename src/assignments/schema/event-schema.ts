@@ -41,6 +41,8 @@ export const clickCommand = z.object({
   /** `inBundle` is the bundle whose message was clicked; `bundle` is the one that notifies the new assignee. */
   inBundle: maybeText,
   bundle: maybeText,
+  /** How many of the bundle's work items refused the click at once. */
+  leftOut: z.optional(z.number()),
 });
 export const click = z.object({ ...submissionShape, command: clickCommand });
 

@@ -9,7 +9,7 @@ import type { SlackIdentity } from '../../site/people/trust';
 import { logFieldsOf } from '../core/assignment';
 import { refusalOf } from '../core/decide';
 import { ASSIGNMENT_FORMS, INPUT } from '../notify/slack/actions';
-import { queuedText, refused } from '../notify/slack/answers';
+import { refused } from '../notify/slack/answers';
 import type { Assignment } from '../schema/assignment-schema';
 import type { Assignments } from '../store/assignments';
 import { assignmentCodec, type StoredAssignment } from '../store/store';
@@ -19,7 +19,7 @@ import { createClickSubmit } from './submit';
 
 export type AssignmentClickDeps = {
   clock: Clock;
-  assignments: Pick<Assignments, 'records' | 'wakeRouter'>;
+  assignments: Pick<Assignments, 'records' | 'queueCheck'>;
   accountOf: SlackIdentity['accountOf'];
   forms: WorkForms;
 };
@@ -35,8 +35,8 @@ export function createAssignmentClicks({ assignments, forms, clock }: Assignment
     options?: { attempts: number; current: StoredAssignment },
   ): Promise<ClickOutcome> {
     const outcome = await submit(id, { ...received, by: command.by, command }, options);
-    if (outcome.ok) await assignments.wakeRouter([id]);
-    return outcome.ok ? outcome : err({ ...outcome.error, written: command.reason });
+    if (!outcome.ok) return err({ ...outcome.error, written: command.reason });
+    return ok({ ...outcome.value, queueCheck: (clicked) => assignments.queueCheck([id], clicked) });
   }
 
   async function formFor(state: Assignment, action: UserAction): ReturnType<SlackRecord['formFor']> {
@@ -63,7 +63,6 @@ export function createAssignmentClicks({ assignments, forms, clock }: Assignment
         if (!what.ok) return what;
         return ok({
           what: what.value,
-          queuedText,
           run: (commandId, attempts, receipt) =>
             store(id, what.value, { ...commandId, ...receipt }, { attempts, current }),
         });

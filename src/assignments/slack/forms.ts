@@ -1,5 +1,6 @@
 import type { InputBlock, KnownBlock, ModalView, PlainTextOption } from '@slack/types';
 import type { AccountId } from '../../base/shared/brand';
+import type { SlackExample } from '../../features/module';
 import { label, section, shortNameOf } from '../../messaging/blocks/elements';
 import { input, title } from '../../messaging/bridge/views';
 import { fullNameOf } from '../../messaging/templates/variables';
@@ -151,4 +152,15 @@ function answerInput(): InputBlock {
     options,
     initial_option: accept,
   });
+}
+
+/** Each form, with every input that the forms are made of. */
+export function exampleForms(): readonly SlackExample[] {
+  const choices = [option('example', 'Example')];
+  const who = whoInputs('DEMO-1', choices, option(WHO.next, 'Next person'));
+  const blocks = [itemsInput(choices, choices), ...who, answerInput(), reasonInput(true, SEEN_BY_NEXT)];
+  return Object.values({ ...ASSIGNMENT_FORMS, ...BUNDLE_FORMS }).map((form) => ({
+    name: form.title,
+    view: modal(form, blocks),
+  }));
 }

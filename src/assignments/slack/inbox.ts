@@ -4,7 +4,13 @@ import { inParallel } from '../../base/shared/parallel';
 import { formatUtc } from '../../base/time/instant';
 import { slackDate } from '../../messaging/blocks/elements';
 import { partToken } from '../../messaging/bridge/engine';
-import type { InboxCandidate, InboxEntries, OpenTask, Overview } from '../../messaging/core/inbox';
+import {
+  clickAtHome,
+  type InboxCandidate,
+  type InboxEntries,
+  type OpenTask,
+  type Overview,
+} from '../../messaging/core/inbox';
 import type { Notification } from '../../messaging/core/model';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import { toSentence } from '../../messaging/templates/phrase';
@@ -38,8 +44,10 @@ export async function workOf(deps: Deps, account: AccountId): Promise<InboxEntri
   const led = pools.filter(({ lead }) => lead === account);
   const bundled = await inParallel(MAX_CONCURRENT, recordsIn(rows, BUNDLE_PREFIX), (id) => askedInBundle(deps, id));
   const stored = await deps.queries.byIds([...new Set([...recordsIn(rows, ASSIGNMENT_PREFIX), ...bundled.flat()])]);
-  const tasks = stored.flatMap(({ state }) =>
-    state.asks.filter((ask) => ask.to === account && isAwaited(state, ask)).map((ask) => toEntry(state, ask)),
+  const tasks = stored.flatMap(({ state, submitted }) =>
+    state.asks
+      .filter((ask) => ask.to === account && isAwaited(state, ask))
+      .map((ask) => toEntry(state, ask, clickAtHome(account, submitted))),
   );
   return { tasks, requests: [], overviews: led.length === 0 ? [] : [() => overviewOf(deps, led)] };
 }
@@ -61,10 +69,10 @@ async function askedInBundle(deps: Deps, id: string): Promise<readonly string[]>
   return bundle === undefined ? [] : membersAt(bundle.state, 'open').map((each) => each.id);
 }
 
-const toEntry = (assignment: Assignment, ask: Ask): InboxCandidate<OpenTask> => ({
+const toEntry = (assignment: Assignment, ask: Ask, click: OpenTask['click']): InboxCandidate<OpenTask> => ({
   subject: subjectOf(assignment),
   needsAccess: true,
-  shownWith: (access) => toTask(assignmentView(assignment, access), ask),
+  shownWith: (access) => ({ ...toTask(assignmentView(assignment, access), ask), click }),
 });
 
 function linesOf(view: View<Assignment>, { kind }: Ask): OpenTask['lines'] {

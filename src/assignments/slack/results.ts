@@ -1,12 +1,12 @@
 import type { Ports } from '../../base/ports';
 import { describeError } from '../../base/shared/errors';
 import type { LateAnswers } from '../../messaging/bridge/clicks/late-answers';
-import { logFieldsOf } from '../core/assignment';
-import { confirmation } from '../notify/slack/answers';
-import { DELAYED } from '../notify/slack/submissions';
+import type { Sentence } from '../../messaging/core/inbox';
+import { assignmentId, logFieldsOf } from '../core/assignment';
+import { confirmation, refused } from '../notify/slack/answers';
 import { workItems } from '../notify/words';
 import type { AssignmentClick } from '../schema/event-schema';
-import type { StoredAssignment } from '../store/store';
+import { createAssignmentQueries, type StoredAssignment } from '../store/store';
 import { createBundles } from './bundles/bundles';
 
 export type ResultsDeps = Pick<Ports, 'store' | 'clock' | 'correlation' | 'queue' | 'log'> & { answers: LateAnswers };
@@ -21,7 +21,7 @@ export type ProcessedAssignment = {
 /** A click in a bundle gets one answer for all its work items. Refusals are owed events, so the relay reports them. */
 export async function reportResults(deps: ResultsDeps, all: readonly ProcessedAssignment[]): Promise<void> {
   const { answers, log } = deps;
-  for (const { click } of byClick(all, 'delayed')) await answers.delayed(click, DELAYED);
+  for (const { click } of byClick(all, 'delayed')) await answers.delayed(click);
   for (const { click, records } of byClick(all, 'applied')) {
     const { id, correlation, command } = click;
     const [{ state }] = records;
@@ -29,9 +29,41 @@ export async function reportResults(deps: ResultsDeps, all: readonly ProcessedAs
       const about = { record: each.id, ...logFieldsOf(each.state) };
       log.info('command-applied', { ...about, command: command.type, id, correlation, via: 'slack' });
     }
-    await answers.confirm(click, confirmation(command, command.inBundle ? workItems(records.length) : state.item.key));
-    if (command.inBundle !== undefined) await updateBundle(deps, command.inBundle, records);
+    if (command.inBundle === undefined) await answers.confirm(click, confirmation(command, state.item.key));
+    else {
+      await updateBundle(deps, command.inBundle, records);
+      await answerForBundle(deps, command.inBundle, click).catch((error: unknown) =>
+        log.warn('answer-lost', describeError(error)),
+      );
+    }
   }
+}
+
+/**
+ * Several runs may each check some of the work items, so only the last one answers. The answer goes the way of a refusal,
+ * which is sent once for each click, whether from here or from the relay of a work item that refused it.
+ */
+async function answerForBundle(deps: ResultsDeps, bundle: string, click: AssignmentClick): Promise<void> {
+  const { id, command } = click;
+  const stored = await createBundles(deps).records.load(bundle);
+  const ids = stored?.state.members.map(([item]) => assignmentId(item)) ?? [];
+  const members = (await createAssignmentQueries(deps.store).byIds(ids)).filter(({ commands }) =>
+    commands.includes(id),
+  );
+  if (members.some(({ submitted = [] }) => submitted.some((each) => each.id === id))) return;
+
+  const refusals = members.flatMap(({ state, owed }) =>
+    owed.flatMap(({ event }) =>
+      event.type === 'assignment.refused' && event.submission?.id === id
+        ? [refused(event.because, state, command)]
+        : [],
+    ),
+  );
+  const [refusal] = refusals;
+  const done = confirmation(command, workItems(members.length - refusals.length));
+  const leftOut = command.leftOut === undefined ? '' : `Baton couldn’t change ${workItems(command.leftOut)}.`;
+  const text: Sentence = (...formats) => `${done(...formats)} ${refusal?.text(...formats) ?? leftOut}`.trimEnd();
+  await deps.answers.refuse(click, { text, written: refusal?.written });
 }
 
 function byClick(all: readonly ProcessedAssignment[], result: 'applied' | 'delayed') {

@@ -27,6 +27,9 @@ export function createAssignments(ports: Pick<Ports, 'store' | 'clock' | 'queue'
 
   const wakeRouter = (ids: readonly string[]): Promise<void> => queued(alarm.now(ids));
 
+  const queueCheck = (ids: readonly string[], clicked?: string): Promise<void> =>
+    queue.push('commands', routingTask.of({ type: 'route', ids, clicked }));
+
   /** Makes the router review open work after a pool, a schedule, a table or an absence has changed. With `reads`, it reads the work items from Jira again. */
   const review = (scope: ReviewScope, { reads }: { reads?: boolean } = {}): Promise<void> =>
     queued(queue.push('commands', routingTask.of({ type: 'review-routing', scope, reads }), INDEX_LAG_SECONDS));
@@ -38,7 +41,7 @@ export function createAssignments(ports: Pick<Ports, 'store' | 'clock' | 'queue'
     await records.change(record, commandId, (state, now) => ok(noteRepair(begin(state, now), 'stale-message')));
   }
 
-  return { wakeRouter, review, noteStaleMessage, records, load: records.load };
+  return { wakeRouter, queueCheck, review, noteStaleMessage, records, load: records.load };
 }
 
 export type Assignments = ReturnType<typeof createAssignments>;

@@ -4,7 +4,7 @@ import { defineTask } from '../../base/ledger/task';
 const maybeText = z.optional(z.string());
 
 const routing = z.discriminatedUnion('type', [
-  z.object({ type: z.literal('route'), ids: z.optional(z.array(z.string())) }),
+  z.object({ type: z.literal('route'), ids: z.optional(z.array(z.string())), clicked: maybeText }),
   z.object({
     type: z.literal('review-routing'),
     scope: z.object({ pool: maybeText, space: maybeText, person: maybeText }),

@@ -13,7 +13,7 @@ type DelayResult<S, E, C> = { readonly stored: StoredRecord<S, E, C>; readonly d
 const LONGEST_PAUSE_MS = 5 * 60_000;
 
 /**
- * Marks pending clicks as delayed, so that each person is notified only once. Clicks and deadlines are on hold until
+ * Marks pending clicks as delayed, so that each message is redrawn only once. Clicks and deadlines are on hold until
  * `pausedUntil`. Returns undefined if there is nothing new to store, or if another write came first.
  */
 export async function delayClicks<S, E, C>(

@@ -9,6 +9,7 @@ export const OBSERVED = [
   'transition',
   'task',
   'slack-click',
+  'slack-event',
   'late-slack-answer',
   'late-router',
 ] as const;

@@ -1,6 +1,7 @@
 import type { Log } from '../ports';
 import { type AuditEntry, toAuditWrite } from './audit';
 import type { OwedEvent, Records, StoredRecord } from './record';
+import { causedBy } from './tracing';
 
 /** A commit is limited to 25 writes, and needs one for the record plus one audit entry per event. */
 const EVENTS_PER_COMMIT = 20;
@@ -44,7 +45,7 @@ export function createRelay<S, E, C = never>({
   }
 
   async function relayBatch(stored: StoredRecord<S, E, C>, events: readonly OwedEvent<E>[]): Promise<void> {
-    await dispatchEvents(stored, events);
+    await causedBy(events[0]?.correlation, () => dispatchEvents(stored, events));
     const latest = await records.markRelayed(
       stored,
       new Set(events.map((each) => each.sequence)),

@@ -3,6 +3,7 @@ import type { Instant } from '../shared/brand';
 import type { Result } from '../shared/result';
 import type { Records, StoredRecord } from './record';
 import type { Submission } from './submission';
+import { noteOnReceipt } from './tracing';
 
 // A click is stored in its record, so deadline handling can't miss it. It has no effect until its engine checks it.
 
@@ -40,8 +41,10 @@ export const storeClick = <S, E, C, A extends ClickAdmission<S, E, C>, R>(
     loaded,
     async (stored): Promise<StoreResult<S, A, R> | undefined> => {
       const { state, submitted: waiting = [], commands } = stored;
-      if (commands.includes(click.id) || waiting.some(({ id }) => id === click.id))
+      if (commands.includes(click.id) || waiting.some(({ id }) => id === click.id)) {
+        noteOnReceipt({ outcome: 'duplicate' });
         return { state, status: 'repeated' };
+      }
       const admitted = admit(state, waiting);
       if (!admitted.ok) return { state, status: 'refused', refusal: admitted.error };
       const { submitted, changes } = admitted.value;

@@ -10,8 +10,10 @@ export const answerTo = z.object({
   responseUrl: z.optional(z.string()),
   /** Set for an action in App Home. Baton then republishes App Home to show the reply. */
   atHome: z.optional(z.boolean()),
-  /** The submitted form, which stays open until the person closes it. */
-  form: z.optional(z.object({ id: z.string(), title: z.string() })),
+  /** For a form, which has no response URL: the conversation in which it was opened. */
+  channel: z.optional(z.string()),
+  /** The key of the clicked message's notification, if that message can show the click's progress. */
+  row: z.optional(z.string()),
 });
 
 /** Where to reply to a person in Slack. Never log it, because anyone with the response URL can post. */
@@ -30,7 +32,7 @@ export type Submission<C> = {
   readonly command: C;
   /** Missing for clicks stored by an earlier version of Baton. */
   readonly answerTo?: ReplyTarget;
-  /** Set once the person has been told that the check is delayed. */
+  /** Set once the check has been put off, which the clicked message then says. */
   readonly isDelayed?: true;
 };
 

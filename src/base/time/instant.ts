@@ -14,3 +14,16 @@ export const formatUtc = (at: Instant): string => formatIn('UTC', at);
 /** The time of day in a time zone, as `HH:MM`. */
 export const timeOfDay = (timeZone: string, at: Instant): string =>
   new Intl.DateTimeFormat('en-GB', { timeZone, hourCycle: 'h23', hour: '2-digit', minute: '2-digit' }).format(at);
+
+/** Skips names that this runtime doesn't know, which a profile in Slack or Jira can have. */
+export const firstKnownZone = (...names: readonly (string | undefined)[]): string | undefined =>
+  names.map((name) => (name === 'Etc/UTC' ? 'UTC' : name)).find((name) => name !== undefined && isKnownZone(name));
+
+function isKnownZone(timeZone: string): boolean {
+  try {
+    return timeZone === 'UTC' || Boolean(new Intl.DateTimeFormat('en-US', { timeZone }));
+  } catch (error) {
+    if (error instanceof RangeError) return false;
+    throw error;
+  }
+}

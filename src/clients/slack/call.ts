@@ -10,6 +10,7 @@ import {
   redactError,
   retryAfterMs,
 } from '../../base/shared/http-answer';
+import { asRecord } from '../../base/shared/parse';
 import { classOf, type Repeatability, toFault, unanswered } from './errors';
 import { PacedError, type Pacing } from './rate-pacing';
 import { TIMEOUT_MS } from './timeouts';
@@ -18,6 +19,8 @@ export type SlackWeb = {
   readonly http: HttpFetch;
   readonly apiUrl: string;
   readonly pacing?: Pacing;
+  /** Changes the texts in the arguments of a client's calls. */
+  readonly reword?: <T>(args: T) => Promise<T>;
   /** Lets tests run without waiting. */
   readonly deadline?: (ms: number) => AbortSignal;
 };
@@ -180,6 +183,27 @@ function errorOfResponse(response: Response, text: string, effect: Repeatability
   const isTurnedAway = status === 503 && !(failed.success && classOf(failed.data.error) === 'once-more-unknown');
   if (isTurnedAway) return new TransientError('http-503', { retryAfterMs: wait });
   if (status >= 500) return unclear();
-  if (failed.success) return toFault(failed.data.error, effect, wait);
+  if (failed.success) return toFault(failed.data.error, effect, wait, explanationIn(body));
   return ok && success.safeParse(body).success ? undefined : unclear();
+}
+
+/** What Slack says besides its code. Links are removed, because they can hold a page's title or a secret. */
+function explanationIn(body: unknown): string | undefined {
+  const { errors, response_metadata, needed } = asRecord(body);
+  const problems = [errors, asRecord(response_metadata).messages].flat().map(problemText);
+  const parts = new Set([...problems, typeof needed === 'string' ? `needed: ${needed}` : '']);
+  return (
+    [...parts]
+      .filter(Boolean)
+      .join('; ')
+      .replace(/https?:\/\/\S+/g, '[link]') || undefined
+  );
+}
+
+/** Most methods list problems as strings, and repeat them with a level. `blocks.validate` lists objects. */
+function problemText(problem: unknown): string {
+  if (typeof problem === 'string') return problem.replace(/^\[ERROR\] /, '');
+  const { message, pointer } = asRecord(problem);
+  if (typeof message !== 'string') return '';
+  return typeof pointer === 'string' ? `${message} [json-pointer:${pointer}]` : message;
 }

@@ -22,8 +22,12 @@ export type SlackMessageRef = { readonly channel: string; readonly ts: string };
 /** `hash` is the version of the view. An update with an old hash is rejected. */
 export type OpenedView = { readonly id: string; readonly hash: string };
 
+export type BlockKitContent = { readonly blocks: readonly KnownBlock[] } | { readonly view: HomeView | ModalView };
+
 /** Slack recommends at most 200. */
 const PAGE_SIZE = 200;
+/** The most that Slack allows. It fills a page first, and then leaves out the archived channels. */
+const CHANNEL_PAGE_SIZE = 999;
 const INVALID_TOKEN_CODES = ['token_revoked', 'account_inactive', 'token_expired', 'invalid_auth'];
 
 /** If `team` is given, calls respect the rate limits of `pacing`. `moved` maps former channel IDs to current ones. */
@@ -34,7 +38,8 @@ export function createSlackClient(
   moved: Readonly<Record<string, string>> = {},
 ) {
   const send = createCall(web, { token }, team);
-  const call: SlackApiCall = (method, args, effect, timeoutMs) => {
+  const call: SlackApiCall = async (method, given, effect, timeoutMs) => {
+    const args = web.reword === undefined ? given : await web.reword(given);
     const channel = typeof args.channel === 'string' ? moved[args.channel] : undefined;
     return send(method, channel === undefined ? args : { ...args, channel }, effect, timeoutMs);
   };
@@ -87,7 +92,7 @@ export function createSlackClient(
 
     async listChannels(cursor?: string) {
       const types = 'public_channel,private_channel';
-      const args = { limit: PAGE_SIZE, cursor, types, exclude_archived: true };
+      const args = { limit: CHANNEL_PAGE_SIZE, cursor, types, exclude_archived: true };
       return readOrThrow(shapes.channels, await read('conversations.list', args), 'conversations.list');
     },
 
@@ -120,6 +125,11 @@ export function createSlackClient(
       await call('usergroups.users.update', { usergroup, users: users.join() }, 'repeatable');
     },
 
+    /** Throws if Slack would refuse the content. Shows nothing to anyone. */
+    async validate(content: BlockKitContent): Promise<void> {
+      await read('blocks.validate', content);
+    },
+
     whoAmI: async () => readOrThrow(shapes.identity, await read('auth.test'), 'auth.test'),
 
     /** Returns whether the token is now invalid, even if it already was before the call. */
@@ -146,6 +156,11 @@ function messagesOf(call: SlackApiCall) {
       return posted.data;
     },
 
+    /** Posts a message that only `user` sees. */
+    async postEphemeral(channel: string, user: SlackUserId, message: OneOffMessage): Promise<void> {
+      await call('chat.postEphemeral', { channel, user, ...toArguments(message) }, 'once-only');
+    },
+
     async update(place: SlackMessageRef, message: Message): Promise<void> {
       await call('chat.update', { ...place, ...toArguments(message) }, 'repeatable');
     },
@@ -154,8 +169,13 @@ function messagesOf(call: SlackApiCall) {
 
 /** Calls for views have a shorter time limit, because a person is waiting. A trigger can be used only once. */
 function viewsOf(call: SlackApiCall) {
-  const show = async (method: string, args: Readonly<Record<string, unknown>>, effect: 'once-only' | 'repeatable') => {
-    const opened = shapes.openedView.safeParse(await call(method, args, effect, TIMEOUT_MS.modal));
+  const show = async (
+    method: string,
+    args: Readonly<Record<string, unknown>>,
+    effect: 'once-only' | 'repeatable',
+    timeoutMs: number = TIMEOUT_MS.modal,
+  ) => {
+    const opened = shapes.openedView.safeParse(await call(method, args, effect, timeoutMs));
     if (!opened.success) throw unanswered('answer-unreadable', effect);
     return opened.data.view;
   };
@@ -164,8 +184,8 @@ function viewsOf(call: SlackApiCall) {
       show('views.open', { trigger_id: trigger, view }, 'once-only'),
     updateView: ({ id, hash }: { id: string; hash?: string }, view: ModalView): Promise<OpenedView> =>
       show('views.update', { view_id: id, hash, view }, 'repeatable'),
-    publishHome: (user: SlackUserId, view: HomeView, hash?: string): Promise<OpenedView> =>
-      show('views.publish', { user_id: user, hash, view }, 'repeatable'),
+    publishHome: (user: SlackUserId, view: HomeView, hash?: string, timeoutMs?: number): Promise<OpenedView> =>
+      show('views.publish', { user_id: user, hash, view }, 'repeatable', timeoutMs),
   };
 }
 

@@ -125,8 +125,36 @@ export const classOf = (code: string): SlackErrorClass => CLASS_OF.get(code) ?? 
 export const needsConfirmation = (code: string): boolean =>
   classOf(code) === 'permanent-for-connection' && !INVALID_TOKEN_CODES.includes(code);
 
+/** Refusals that are about one person, one channel, or one existing message or view. */
+const ISOLATED_CODES = [
+  ...CODES['update-lost'],
+  ...words(`
+    user_not_found users_not_found user_not_visible user_disabled user_not_in_channel invalid_user_combination
+    app_access_restricted cannot_dm_bot
+    channel_not_found not_in_channel is_archived channel_is_limited_access too_many_members no_permission
+    ekm_access_denied method_not_supported_for_channel_type restricted_action restricted_action_read_only_channel
+    restricted_action_thread_only_channel restricted_action_non_threadable_channel
+    slack_connect_file_link_sharing_blocked slack_connect_canvas_sharing_blocked slack_connect_lists_sharing_blocked
+    cannot_reply_to_message restricted_action_thread_locked thread_locked thread_not_found
+    expired_trigger_id exchanged_trigger_id hash_conflict not_found view_not_found
+  `),
+];
+
+/** Whether a refusal is likely to hit other messages too. An invalid token is reported as a lost connection instead. */
+export const hasSharedCause = (code: string): boolean =>
+  !ISOLATED_CODES.includes(code) && !INVALID_TOKEN_CODES.includes(code);
+
+/** Whether the refusal comes from how the app is set up in Slack, whatever the message says. */
+export const isAboutSetup = (code: string): boolean =>
+  classOf(code) === 'admin-action' || classOf(code) === 'permanent-for-connection';
+
 /** Converts a Slack error code to the error that the caller gets. https://docs.slack.dev/reference/methods */
-export function toFault(code: string, effect: Repeatability, retryAfterMs = DEFAULT_RETRY_MS): Error {
+export function toFault(
+  code: string,
+  effect: Repeatability,
+  retryAfterMs = DEFAULT_RETRY_MS,
+  explanation?: string,
+): Error {
   switch (classOf(code)) {
     case 'once-more-unknown':
       return unanswered(code, effect);
@@ -138,7 +166,7 @@ export function toFault(code: string, effect: Repeatability, retryAfterMs = DEFA
     case 'admin-action':
     case 'programming-error':
     case 'modal':
-      return new PermanentError(code);
+      return new PermanentError(code, { explanation });
   }
 }
 

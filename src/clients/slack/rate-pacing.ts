@@ -18,6 +18,7 @@ const TIER_4 = perMinute(100);
  */
 export const METHOD_LIMITS: ReadonlyMap<string, RateLimit> = new Map([
   ['auth.revoke', TIER_3],
+  ['chat.postEphemeral', TIER_4],
   ['chat.update', TIER_3],
   ['conversations.info', TIER_3],
   ['conversations.join', TIER_3],

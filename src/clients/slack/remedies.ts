@@ -5,6 +5,11 @@ const SLACK_ADMIN = 'Ask a Slack admin to allow Baton to do this.';
 const CREDENTIALS = 'Copy the client ID and the client secret from the Slack app into Baton’s settings again.';
 const START_AGAIN = 'Start connecting again: Slack’s confirmation was used already, or is older than ten minutes.';
 const MANIFEST = 'Update the Slack app with the app manifest from Baton’s settings';
+const CONTENT =
+  'Slack doesn’t accept the message’s content. If you reworded it, reset it under Message templates. Otherwise, contact Baton’s support.';
+const RELINK =
+  'Slack has no direct message with this person. Check that their Slack user is active, and check their link in Baton’s settings, under People.';
+const ALLOW_DIRECT = 'Ask a Slack admin to let Baton send direct messages to this person.';
 
 /**
  * Instructions for fixing errors, by error code. Covers connection errors, channel errors and errors that need an
@@ -47,6 +52,20 @@ const REMEDIES: Readonly<Record<string, string>> = {
   messages_tab_disabled: `${MANIFEST}, which turns on the Messages tab of its App Home.`,
   not_enabled: `${MANIFEST}, which turns on the Home tab of its App Home.`,
 
+  'direct:channel_not_found': RELINK,
+  'direct:not_in_channel': RELINK,
+  'direct:is_archived': RELINK,
+  'direct:is_inactive': RELINK,
+  'direct:no_permission': ALLOW_DIRECT,
+  'direct:restricted_action': ALLOW_DIRECT,
+  'direct:restricted_action_read_only_channel': ALLOW_DIRECT,
+  'direct:ekm_access_denied': ALLOW_DIRECT,
+
+  invalid_blocks: CONTENT,
+  invalid_blocks_format: CONTENT,
+  msg_too_long: CONTENT,
+  msg_blocks_too_long: CONTENT,
+
   bad_client_secret: CREDENTIALS,
   invalid_client_id: CREDENTIALS,
   invalid_client: CREDENTIALS,
@@ -62,3 +81,6 @@ const REMEDIES: Readonly<Record<string, string>> = {
 
 export const remedyFor = (code: string): string | undefined =>
   Object.hasOwn(REMEDIES, code) ? REMEDIES[code] : undefined;
+
+/** The code to look up for a direct message. Slack refuses one with the codes of a channel, whose remedies don't fit. */
+export const asDirect = (code: string): string => (Object.hasOwn(REMEDIES, `direct:${code}`) ? `direct:${code}` : code);

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import type { Result } from '../../base/shared/result';
+import { loadWallClock } from '../../base/time/wall-clock';
 import type { Preferences } from '../../messaging/core/quiet';
 import type { OwnSettings } from '../../messaging/digest/settings';
 import { outcomeText, pausedText, quietNote } from '../../messaging/digest/words';
@@ -8,8 +9,9 @@ import { call } from '../call';
 import type { DigestView } from './contract';
 
 const INVALID_DAYS = 'must be days of the week, from 1 for Monday to 7 for Sunday';
+const timeOfDay = z.string().check(z.regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'must be a time of day such as 08:00'));
 const saveInput = z.object({
-  at: z.string().check(z.regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'must be a time of day such as 08:00')),
+  at: timeOfDay,
   days: z.array(z.int(INVALID_DAYS).check(z.gte(1, INVALID_DAYS), z.lte(7, INVALID_DAYS))).check(
     z.minLength(1, 'must name at least one day'),
     z.maxLength(7, 'must name each day once'),
@@ -17,10 +19,15 @@ const saveInput = z.object({
   ),
   timeZone: z.string().check(z.maxLength(100, 'must be a time zone such as Europe/Berlin')),
 });
+const quietInput = z.object({ from: timeOfDay, to: timeOfDay, timeZone: saveInput.shape.timeZone });
 const UNKNOWN_TIME_ZONE = 'The time zone is not known. Choose one such as Europe/Berlin.';
 const UTC = 'UTC';
 
-export function createDigestCalls({ ownSettings }: { ownSettings: Pick<OwnSettings, 'load' | 'setDigest'> }) {
+export function createDigestCalls({
+  ownSettings,
+}: {
+  ownSettings: Pick<OwnSettings, 'load' | 'setDigest' | 'setQuietHours'>;
+}) {
   return {
     'digest/get': call({
       access: 'user',
@@ -43,6 +50,26 @@ export function createDigestCalls({ ownSettings }: { ownSettings: Pick<OwnSettin
       async run(_input, { accountId }): Promise<Answer<DigestView>> {
         const timeZone = (await ownSettings.load(accountId))?.timeZone ?? UTC;
         return toAnswer(await ownSettings.setDigest(accountId, { timeZone, plan: undefined }));
+      },
+    }),
+
+    'quiet-hours/save': call({
+      access: 'user',
+      input: quietInput,
+      async run({ from, to, timeZone }, { accountId }): Promise<Answer<DigestView>> {
+        if (from === to) return refused('Choose an end time that differs from the start.', 'to');
+        if (!(await loadWallClock()).isTimeZone(timeZone)) return refused(UNKNOWN_TIME_ZONE, 'timeZone');
+        return answered(toView(await ownSettings.setQuietHours(accountId, { timeZone, quietHours: { from, to } })));
+      },
+    }),
+
+    'quiet-hours/turn-off': call({
+      access: 'user',
+      async run(_input, { accountId }): Promise<Answer<DigestView>> {
+        const own = await ownSettings.load(accountId);
+        const saved =
+          own && (await ownSettings.setQuietHours(accountId, { timeZone: own.timeZone, quietHours: undefined }));
+        return answered(toView(saved));
       },
     }),
   };

@@ -1,3 +1,4 @@
+import * as z from 'zod/mini';
 import type { Host } from '../../base/ports';
 import { type Answer, answered } from '../../base/shared/answer';
 import type { Jira } from '../../clients/atlassian/jira/jira';
@@ -25,6 +26,16 @@ export const createHealthCalls = ({ clock, store, health, checkOwners, jira, unm
     async run(): Promise<Answer<readonly ServiceView[]>> {
       const [services] = await Promise.all([health.check(), checkOwners()]);
       return answered(services);
+    },
+  }),
+
+  /** Removes a refusal by Slack from Health, until it happens again. */
+  'health/dismiss-refusal': call({
+    access: 'admin',
+    input: z.object({ team: z.string(), code: z.string() }),
+    async run(id): Promise<Answer<readonly ServiceView[]>> {
+      await health.dismissRefusal(id);
+      return answered(await health.check());
     },
   }),
 

@@ -4,6 +4,9 @@ import type { UnmatchedName } from '../../site/subjects/core/naming';
 /** The title is worded so that "since" and a time can follow it. */
 export type OutageView = { title: string; since: number; remedy: string };
 
+/** Slack refuses a workspace's messages with `code`. `quote` is what else it said. */
+export type SlackRefusalView = OutageView & { team: string; code: string; quote?: string };
+
 /** `unsure` means that the last call failed, but the failure doesn't count as an outage yet. */
 export type ServiceView = {
   service: 'slack' | 'mail';
@@ -11,6 +14,8 @@ export type ServiceView = {
   outage?: OutageView;
   /** How many people still have to act but weren't reached by this service. If there are any, the state is `unsure`. */
   unreached?: number;
+  /** Omitted if there are none. Otherwise the state is never `working`. */
+  refusals?: readonly SlackRefusalView[];
 };
 
 export type Counts = { sent: number; fallenBack: number; failed: number; retries: number; rateLimits: number };

@@ -6,9 +6,10 @@ import type { Services } from '../module';
 import { webhookAlert } from '../webhooks/alert';
 import { createFailures } from './failures';
 import { createFigures, type HealthFigures } from './figures';
+import { createSlackRefusals, type SlackRefusals } from './refusals';
 import { createServiceChecks, type ServiceChecks } from './services';
 
-export type DeliveryHealth = ServiceChecks & HealthFigures;
+export type DeliveryHealth = ServiceChecks & HealthFigures & { dismissRefusal: SlackRefusals['dismiss'] };
 
 /** Reports outages and delivery figures. Admins are told about a Slack outage by email, and vice versa. */
 export function createDeliveryHealth(services: Services): DeliveryHealth {
@@ -19,8 +20,10 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
   const slackOutage = async () =>
     (await slackOutages.stallIn((await usable()).map(({ team }) => team))) ?? slackOutages.current();
 
+  const refusals = createSlackRefusals({ ...services, outages: slackOutages, usable });
   const checks = createServiceChecks({
     ...services,
+    refusals,
     contacts: async () => (await workspaceMaintenance.contacts()).accounts,
     webhooks: { outages: createOutages(services, 'webhooks'), alert: () => webhookAlert(services) },
     failures: createFailures({
@@ -37,5 +40,5 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
       mail: { outages: createOutages(services, 'mail'), isSetUp: mail.isConfigured, sender: byEmail },
     },
   });
-  return { ...checks, ...createFigures(services) };
+  return { ...checks, ...createFigures(services), dismissRefusal: refusals.dismiss };
 }

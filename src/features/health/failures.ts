@@ -41,6 +41,8 @@ export type Failures = {
   toReport(): Promise<readonly Notification[]>;
   /** Sends each person one message covering the failures that weren't reported individually. */
   sendBundles(failed: readonly Notification[], send: SendAlert): Promise<void>;
+  /** Falls back to Jira's email. Returns whether the alert reached any of the contacts. */
+  tellContacts(contacts: readonly AccountId[], alert: Alert, send: SendAlert): Promise<boolean>;
   /** Sends the contacts the failures since the last summary, at most once a day. */
   sendSummary(
     failed: readonly Notification[],
@@ -177,6 +179,11 @@ export function createFailures({ store, clock, log, rows, access, jira, loadSnap
       return failedSince(from, MAX_PAGES, clock.now() - PROPERTY_AGE_MS);
     },
 
+    async tellContacts(contacts, alert, send) {
+      const arrived = await Promise.all(contacts.map((to) => tell(to, alert, send, () => withAnyItem(to, alert))));
+      return arrived.includes(true);
+    },
+
     async sendSummary(failed, contacts, send) {
       const refused = await refusedWritesIn(store);
       if (failed.length + refused.length === 0) return;
@@ -216,7 +223,7 @@ function summaryOf(failed: readonly Notification[], refusedWrites: number): Aler
   const unaware = failed.some(({ failure }) => failure !== undefined)
     ? ' Baton couldn’t warn every requester or lead either.'
     : '';
-  const aboutRows = `${countsOf(failed)}.${unaware} ${causesOf(failed)} To see each one, open History in Baton’s settings and choose Failed.`;
+  const aboutRows = `${countsOf(failed)}.${unaware} ${causesOf(failed)} To see each one, open History in Baton’s settings and choose FAILED.`;
   const aboutWrites = `Jira refused to change the assignee of ${plural(refusedWrites, '# work item', '# work items')}. The work item’s timeline under History in Baton’s settings shows each refusal. Check the space’s “Assign issues” and “Assignable user” permissions.`;
   const parts = [...(failed.length > 0 ? [aboutRows] : []), ...(refusedWrites > 0 ? [aboutWrites] : [])];
   return {

@@ -15,6 +15,7 @@ import {
 import type { Send } from '../../messaging/delivery/sending/senders';
 import type { OutageView, ServiceView } from './contract';
 import type { Failures, SendAlert } from './failures';
+import type { SlackRefusals } from './refusals';
 
 type MonitoredService = {
   outages: Outages;
@@ -28,12 +29,13 @@ type Deps = Pick<Ports, 'clock' | 'log'> & {
   services: Record<Service, MonitoredService>;
   webhooks: { outages: Pick<Outages, 'claimAlert'>; alert: () => Promise<Alert | undefined> };
   failures: Failures;
+  refusals: SlackRefusals;
   contacts: () => Promise<readonly AccountId[]>;
 };
 
 export type ServiceChecks = {
   check(): Promise<readonly ServiceView[]>;
-  /** Alerts the contacts to lasting outages, failing webhooks and failed notifications, and sends the bundles. */
+  /** Alerts the contacts to lasting outages, refusals, failing webhooks and failed notifications, and sends the bundles. */
   alert(): Promise<void>;
 };
 
@@ -76,7 +78,15 @@ const REFUSED: Readonly<Record<string, OutageText>> = {
 const UTC = new Intl.DateTimeFormat('en-US', { timeZone: 'UTC', dateStyle: 'medium', timeStyle: 'short' });
 
 /** Checks whether Slack and the email service work. */
-export function createServiceChecks({ clock, log, services, webhooks, failures, contacts }: Deps): ServiceChecks {
+export function createServiceChecks({
+  clock,
+  log,
+  services,
+  webhooks,
+  failures,
+  refusals,
+  contacts,
+}: Deps): ServiceChecks {
   async function currentOutage({ outages, probe }: MonitoredService): Promise<Outage | undefined> {
     const known = await outages.current();
     if (known === undefined || probe === undefined || clock.now() - known.lastAt < PROBE_AFTER_MS) return known;
@@ -94,6 +104,11 @@ export function createServiceChecks({ clock, log, services, webhooks, failures, 
     const { since, lastAt, reason } = found;
     const words = REFUSED[reason] ?? (lastAt - since >= MIN_OUTAGE_MS ? UNREACHABLE[service] : undefined);
     return words === undefined ? { service, state: 'unsure' } : { service, state: 'down', outage: { ...words, since } };
+  }
+
+  async function withRefusals(view: ServiceView): Promise<ServiceView> {
+    const found = view.service === 'slack' ? await refusals.list() : [];
+    return found.length === 0 ? view : { ...view, state: view.state === 'down' ? 'down' : 'unsure', refusals: found };
   }
 
   /** If no contact can be reached, the daily alert stays unclaimed, so that a later run can send it. */
@@ -130,12 +145,13 @@ export function createServiceChecks({ clock, log, services, webhooks, failures, 
 
   async function reportFailures(failed: readonly Notification[], views: readonly ServiceView[]): Promise<void> {
     const send: SendAlert = async (to, alert) => sendByAny(await routesTo(to, alert, views));
+    await refusals.alert(async (alert) => failures.tellContacts(await contacts(), alert, send));
     await failures.sendBundles(failed, send);
     await failures.sendSummary(failed, contacts, send);
   }
 
   const viewsOf = (failed: readonly Notification[]): Promise<readonly ServiceView[]> =>
-    Promise.all(SERVICES.map((service) => viewOf(service, failed)));
+    Promise.all(SERVICES.map(async (service) => withRefusals(await viewOf(service, failed))));
 
   return {
     check: async () => viewsOf(await failures.recent()),

@@ -1,8 +1,9 @@
 import * as z from 'zod/mini';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { type AccountId, isExternal } from '../../base/shared/brand';
+import { asDirect } from '../../clients/slack/remedies';
 import { NOT_ASKED, type Notification, STATUSES, type Transcript } from '../../messaging/core/model';
-import { isEmailedInOutage, type ReplayObstacle } from '../../messaging/core/replay';
+import { isMissingInSlack, type ReplayObstacle } from '../../messaging/core/replay';
 import type { EngineHistory, RetryOutcome } from '../../messaging/delivery/describe';
 import { recordOfToken } from '../../messaging/delivery/due';
 import type { NotificationSearch, SearchResult } from '../../messaging/delivery/history/search';
@@ -19,8 +20,8 @@ import type {
   ReplayableRow,
   TranscriptView,
 } from './contract';
-import { filterInput, type HistoryFilter, toRowFilter } from './filter';
-import type { Replay } from './replay';
+import { filterInput, type HistoryFilter, statusesOf, toRowFilter } from './filter';
+import { canSendToSlack, type Replay } from './replay';
 import { CHOICES, canDismiss, type UnconfirmedResolver } from './unconfirmed';
 import { type ReasonTexts, toNotificationView, withExplanation } from './view';
 
@@ -61,7 +62,7 @@ export function createHistoryCalls(deps: Deps) {
 
   async function pageOf<Row>(
     filter: HistoryFilter,
-    toRows: (found: readonly Notification[]) => Promise<readonly Row[]>,
+    toRows: (found: readonly Notification[], filter: HistoryFilter) => Promise<readonly Row[]>,
     only: (row: Notification) => boolean = () => true,
   ): Promise<Answer<NotificationPage<Row>>> {
     const subject = filter.subject === undefined ? undefined : await names.find(filter.subject);
@@ -69,8 +70,14 @@ export function createHistoryCalls(deps: Deps) {
     const { records, notes = [] } = (subject && (await engine.trailOf(subject, filter.person))) ?? {};
     const matches = toRowFilter(filter, engine.productOf);
     const narrow = (row: Notification) => matches(row) && only(row);
-    const found = await search({ ...filter, records, narrow, isOldestFirst: filter.order === 'oldest' });
-    return answered({ ...found, rows: await toRows(found.rows), notes: (await digestNotes(filter)) ?? notes });
+    const found = await search({
+      ...filter,
+      statuses: statusesOf(filter),
+      records,
+      narrow,
+      isOldestFirst: filter.order === 'oldest',
+    });
+    return answered({ ...found, rows: await toRows(found.rows, filter), notes: (await digestNotes(filter)) ?? notes });
   }
 
   async function digestNotes({ type, person }: HistoryFilter): Promise<readonly string[] | undefined> {
@@ -112,9 +119,14 @@ export function createHistoryCalls(deps: Deps) {
     }));
   }
 
-  async function toSlackPreview(found: readonly Notification[]): Promise<readonly ReplayableRow[]> {
+  async function toSlackPreview(
+    found: readonly Notification[],
+    { withUnconfirmed }: HistoryFilter,
+  ): Promise<readonly ReplayableRow[]> {
     const checked = await replay.check(found.map((row) => row.key));
-    return toVisibleRows(checked.flatMap(({ row, canSendToSlack }) => (canSendToSlack ? [row] : [])));
+    const offered = checked.filter((each) => canSendToSlack(each, withUnconfirmed));
+    const views = await toVisibleRows(offered.map(({ row }) => row));
+    return views.map((view, index) => ({ ...view, isUnconfirmed: offered[index]?.missingPost === 'unconfirmed' }));
   }
 
   async function toTranscriptView({ text, isCut, listed }: Transcript, view: NotificationRow): Promise<TranscriptView> {
@@ -132,10 +144,10 @@ export function createHistoryCalls(deps: Deps) {
       ...view,
       ...(canRetry(row, view) ? { canRetry: true } : { obstacle: obstacle && OBSTACLES[obstacle] }),
       canResend: obstacle === undefined,
-      isUnconfirmed: obstacle === 'may-have-arrived' && !row.isDismissed,
       canDismiss: canDismiss(row),
       advice: adviceFor(row),
-      firstReason: progress.status === 'dead' && progress.fallback ? words.reason(progress.fallback) : undefined,
+      firstReason:
+        progress.status === 'dead' && progress.fallback ? words.reason(asDirect(progress.fallback)) : undefined,
       sent: sent && { at: sent.at, ...(await toTranscriptView(sent, view)) },
       shadow: shadow && (await toTranscriptView(shadow, view)),
       retryAt: view.status === 'pending' && row.retryAt > 0 ? row.retryAt : undefined,
@@ -176,16 +188,17 @@ export function createHistoryCalls(deps: Deps) {
       access: 'admin',
       input: filterInput,
       async run(filter): Promise<Answer<NotificationPage<ReplayableRow>>> {
-        const isWithheld = filter.status === 'suppressed' && filter.type === 'webhook';
-        return pageOf(isWithheld ? filter : { ...filter, status: 'dead' }, toReplayPreview);
+        const isWithheld = (filter.result ?? filter.status) === 'suppressed' && filter.type === 'webhook';
+        return pageOf({ ...filter, result: undefined, status: isWithheld ? 'suppressed' : 'dead' }, toReplayPreview);
       },
     }),
 
-    /** Lists the open requests and offers that were emailed during an outage. */
+    /** Lists the open requests and offers that were emailed because their post failed. */
     'notifications/preview-slack': call({
       access: 'admin',
       input: filterInput,
-      run: async (filter) => pageOf({ ...filter, status: 'fallen-back' }, toSlackPreview, isEmailedInOutage),
+      run: async (filter) =>
+        pageOf({ ...filter, result: undefined, status: 'fallen-back' }, toSlackPreview, isMissingInSlack),
     }),
 
     /**
@@ -194,8 +207,9 @@ export function createHistoryCalls(deps: Deps) {
      */
     'notifications/send-to-slack': call({
       access: 'admin',
-      input: replayInput,
-      run: async ({ keys }, { accountId }) => answered({ queued: await replay.sendToSlack(keys, accountId) }),
+      input: z.extend(replayInput, { withUnconfirmed: z.optional(z.boolean()) }),
+      run: async ({ keys, withUnconfirmed }, { accountId }) =>
+        answered({ queued: await replay.sendToSlack(keys, accountId, withUnconfirmed) }),
     }),
 
     'notifications/get': call({
@@ -207,7 +221,10 @@ export function createHistoryCalls(deps: Deps) {
         if (checked === undefined || view === undefined) return refused('This notification is no longer stored.');
         return answered({
           ...(await detailOf(checked.row, view, checked.obstacle)),
-          canSendToSlack: checked.canSendToSlack,
+          canSendToSlack: canSendToSlack(checked),
+          isUnconfirmed:
+            checked.missingPost === 'unconfirmed' ||
+            (checked.obstacle === 'may-have-arrived' && !checked.row.isDismissed),
         });
       },
     }),

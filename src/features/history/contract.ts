@@ -13,6 +13,10 @@ export type NotificationView = {
   status: NotificationStatus;
   /** A readable explanation of why the notification wasn't delivered the usual way. */
   reason?: string;
+  /** A rule kept the request out of the channel, so its fallback is not a failure. */
+  isBypassed?: boolean;
+  /** A mention in a comment on the page took the place of the email. */
+  isMention?: boolean;
   /** An admin has marked the failure as handled. */
   isDismissed?: boolean;
   /** The marker that still shows the subject as "approved" because of this failure. */
@@ -47,6 +51,10 @@ export type NotificationFilter = {
   subject?: string;
   person?: string;
   status?: Status;
+  /** The status that History shows. Each also covers some of the rows that fell back. */
+  result?: 'failed' | 'suppressed';
+  /** Whether Send to Slack also lists the posts that may have arrived. */
+  withUnconfirmed?: boolean;
   from?: number;
   to?: number;
   type?: 'request' | 'reminder' | 'notice' | 'comment' | 'change' | 'webhook' | 'digest';
@@ -77,7 +85,11 @@ export type NotificationPage<Row = NotificationRow> = {
 };
 
 /** `obstacle` explains why a failed notification can't be resent. */
-export type ReplayableRow = NotificationRow & { obstacle?: string };
+export type ReplayableRow = NotificationRow & {
+  obstacle?: string;
+  /** The message may have arrived, so an admin can send it anyway. */
+  isUnconfirmed?: boolean;
+};
 
 /** `text` is set only if the viewer can open every subject that the message mentions. */
 export type TranscriptView = { text?: readonly (string | { person: string })[]; isCut?: boolean };
@@ -88,9 +100,7 @@ export type NotificationDetail = ReplayableRow & {
   canDismiss?: boolean;
   /** True for a failed action on a work item or page that the viewer can open. */
   canRetry?: boolean;
-  /** The message may have arrived, so an admin can send it anyway or dismiss it. */
-  isUnconfirmed?: boolean;
-  /** True for an open request or offer that was emailed during an outage. */
+  /** True for an open request or offer that was emailed because Slack was down or refused it. */
   canSendToSlack: boolean;
   advice?: string;
   /** The reason why Slack wasn't used, if the fallback email also failed. */

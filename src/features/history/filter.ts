@@ -1,9 +1,10 @@
 import * as z from 'zod/mini';
 import { toPersonId } from '../../base/shared/brand';
 import { NEVER } from '../../base/time/instant';
-import { type Kind, NOT_ASKED, type Notification, STATUSES } from '../../messaging/core/model';
+import { type Kind, NOT_ASKED, type Notification, STATUSES, type Status } from '../../messaging/core/model';
 import type { EngineHistory } from '../../messaging/delivery/describe';
 import type { NotificationFilter } from './contract';
+import { isBypassed } from './view';
 
 const text = (maxChars: number): z.ZodMiniString<string> =>
   z.string().check(z.trim(), z.minLength(1), z.maxLength(maxChars));
@@ -14,6 +15,8 @@ export const filterInput = z
     subject: z.optional(text(1_000)),
     person: z.optional(z.pipe(text(320), z.transform(toPersonId))),
     status: z.optional(z.enum(STATUSES)),
+    result: z.optional(z.enum(['failed', 'suppressed'])),
+    withUnconfirmed: z.optional(z.boolean()),
     from: instant,
     to: instant,
     type: z.optional(z.enum(['request', 'reminder', 'notice', 'comment', 'change', 'webhook', 'digest'])),
@@ -40,11 +43,15 @@ const TYPES: Record<Kind, NotificationFilter['type']> = {
   'state-property': 'change',
 };
 
+export const statusesOf = ({ result }: HistoryFilter): readonly Status[] | undefined =>
+  result && [result === 'failed' ? 'dead' : 'suppressed', 'fallen-back'];
+
 /** Returns a predicate for the parts of a filter that no index covers. */
 export const toRowFilter =
-  ({ type, product, workspace, technical = false }: HistoryFilter, productOf: EngineHistory['productOf']) =>
+  ({ type, product, workspace, result, technical = false }: HistoryFilter, productOf: EngineHistory['productOf']) =>
   (row: Notification): boolean =>
     (technical || row.kind !== 'state-property' || row.progress.status === 'dead') &&
     (type === undefined || type === (row.topic === NOT_ASKED ? 'request' : TYPES[row.kind])) &&
+    (result === undefined || row.progress.status !== 'fallen-back' || isBypassed(row) === (result === 'suppressed')) &&
     (product === undefined || product === productOf(row)) &&
     (workspace === undefined || workspace === row.slack?.team);

@@ -6,11 +6,12 @@ import { inParallel } from '../../base/shared/parallel';
 import type { Notification } from '../../messaging/core/model';
 import type { Notifier } from '../../messaging/core/notifier';
 import {
-  canSendToSlack,
   findReplayObstacle,
-  isEmailedInOutage,
+  isMissingInSlack,
+  type MissingPost,
   markOwedInSlack,
   markReplayed,
+  missingPostOf,
   type ReplayObstacle,
 } from '../../messaging/core/replay';
 import { toDeliveryTasks } from '../../messaging/delivery/due';
@@ -27,7 +28,7 @@ type Deps = Pick<Ports, 'clock' | 'queue' | 'log' | 'correlation'> & {
 type ReplayCheck = {
   readonly row: Notification;
   readonly obstacle: ReplayObstacle | undefined;
-  readonly canSendToSlack: boolean;
+  readonly missingPost: MissingPost | undefined;
   readonly on?: SubjectKey;
 };
 
@@ -36,9 +37,12 @@ export type Replay = {
   check(keys: readonly string[]): Promise<readonly ReplayCheck[]>;
   /** Returns the number of notifications that were handed back to delivery. */
   send(keys: readonly string[], by: AccountId): Promise<number>;
-  /** Like `send`, but for open requests and offers that were emailed during an outage. */
-  sendToSlack(keys: readonly string[], by: AccountId): Promise<number>;
+  /** Like `send`, but for open requests and offers that were emailed because their post failed. */
+  sendToSlack(keys: readonly string[], by: AccountId, withUnconfirmed?: boolean): Promise<number>;
 };
+
+export const canSendToSlack = ({ missingPost }: ReplayCheck, withUnconfirmed = false): boolean =>
+  missingPost === 'refused' || (missingPost === 'unconfirmed' && withUnconfirmed);
 
 const MAX_CONCURRENT = 8;
 
@@ -50,11 +54,11 @@ export function createReplay({ clock, queue, log, correlation, rows, loadSnapsho
     const snapshotOf = lazilyFor(loadSnapshot);
     return inParallel(MAX_CONCURRENT, await rows.loadAll([...new Set(keys)]), async (row) => {
       const snapshot =
-        row.progress.status === 'dead' || isEmailedInOutage(row) ? await snapshotOf(row.record) : undefined;
+        row.progress.status === 'dead' || isMissingInSlack(row) ? await snapshotOf(row.record) : undefined;
       return {
         row,
         obstacle: findReplayObstacle(row, snapshot),
-        canSendToSlack: canSendToSlack(row, snapshot),
+        missingPost: missingPostOf(row, snapshot),
         on: row.webhook?.subject ?? snapshot?.subject,
       };
     });
@@ -65,8 +69,8 @@ export function createReplay({ clock, queue, log, correlation, rows, loadSnapsho
     return handBack(missed, markReplayed, by);
   }
 
-  async function sendToSlack(keys: readonly string[], by: AccountId): Promise<number> {
-    const emailed = (await check(keys)).filter((each) => each.canSendToSlack);
+  async function sendToSlack(keys: readonly string[], by: AccountId, withUnconfirmed?: boolean): Promise<number> {
+    const emailed = (await check(keys)).filter((each) => canSendToSlack(each, withUnconfirmed));
     return handBack(emailed, markOwedInSlack, by);
   }
 

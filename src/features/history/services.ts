@@ -41,14 +41,12 @@ export async function openHistoryCalls(services: Services, engines: readonly Eng
   const names = createViewerNames(services);
   const engine = await openEngineHistory(services, engines);
   const loadSnapshot = async (record: string) => (await services.delivery()).loadSnapshot(record);
+  const replay = createReplay({ ...services, loadSnapshot });
   return createHistoryCalls({
     rows: services.rows,
     search: (search) => searchRows(services, search),
-    replay: createReplay({
-      ...services,
-      loadSnapshot,
-    }),
-    resolve: createUnconfirmedResolver({ ...services, loadSnapshot }),
+    replay,
+    resolve: createUnconfirmedResolver({ ...services, loadSnapshot, replay }),
     async retryAction(key, by) {
       const row = await services.rows.load(key);
       if (row?.kind !== 'effect') return undefined;

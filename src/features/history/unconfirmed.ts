@@ -5,11 +5,13 @@ import type { Notification } from '../../messaging/core/model';
 import type { Notifier } from '../../messaging/core/notifier';
 import { findReplayObstacle, markReplayed } from '../../messaging/core/replay';
 import type { NotificationStore } from '../../messaging/delivery/store';
+import type { Replay } from './replay';
 import { toReplayWrite } from './replay-log';
 
 type Deps = Pick<Ports, 'clock' | 'queue' | 'correlation'> & {
   rows: Pick<NotificationStore, 'load' | 'replace'>;
   loadSnapshot: Notifier['snapshot'];
+  replay: Pick<Replay, 'sendToSlack'>;
 };
 
 export const CHOICES = ['send', 'dismiss'] as const;
@@ -38,8 +40,10 @@ export function createUnconfirmedResolver({
   correlation,
   rows,
   loadSnapshot,
+  replay,
 }: Deps): UnconfirmedResolver {
   async function send(row: Notification, by: AccountId): Promise<string | undefined> {
+    if (!mayHaveArrived(row)) return (await replay.sendToSlack([row.key], by, true)) > 0 ? undefined : CHANGED;
     const snapshot = await loadSnapshot(row.record);
     if (snapshot === undefined || snapshot.settledReason(row) !== undefined || snapshot.isStale?.(row)) {
       return 'The message is no longer needed. Select Dismiss instead.';
@@ -53,8 +57,9 @@ export function createUnconfirmedResolver({
 
   return async function resolve(key, choice, by) {
     const row = await rows.load(key);
-    if (row === undefined || !(mayHaveArrived(row) || isFailedChange(row))) return CHANGED;
-    if (choice === 'send') return mayHaveArrived(row) ? send(row, by) : CHANGED;
+    if (row === undefined) return CHANGED;
+    if (choice === 'send') return send(row, by);
+    if (!mayHaveArrived(row) && !isFailedChange(row)) return CHANGED;
     return (await rows.replace({ ...row, isDismissed: true })) === undefined ? CHANGED : undefined;
   };
 }

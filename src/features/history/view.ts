@@ -1,8 +1,10 @@
 import { POST_FAILED } from '../../base/ledger/judge';
+import { asDirect } from '../../clients/slack/remedies';
 import { TOLD_IN_CHANNEL } from '../../messaging/core/channel';
-import { quoteRefusal } from '../../messaging/core/explanation';
+import { isSlackCode, quoteRefusal } from '../../messaging/core/explanation';
 import type { Notification } from '../../messaging/core/model';
 import { startsWithEmail } from '../../messaging/core/progress';
+import { isSlackFailure } from '../../messaging/core/replay';
 import type { NotificationDetails } from '../../messaging/delivery/describe';
 import type { NoticeView, NotificationView } from './contract';
 
@@ -31,7 +33,8 @@ export function toNotificationView(
   about: NotificationDetails = {},
 ): NotificationView {
   const { subject = row.subjectKey, definitionName, topic, label } = about;
-  const ownReason = isEmailedInOutage(row) ? 'Sent by email because Slack was down.' : reasonOf(row, words);
+  const way = isMention(row) ? 'as a mention' : 'by email';
+  const ownReason = isEmailedInOutage(row) ? `Sent ${way} because Slack was down.` : reasonOf(row, words);
   return {
     key: row.key,
     createdAt: row.createdAt,
@@ -42,6 +45,8 @@ export function toNotificationView(
     surface: surfaceOf(row),
     status: statusOf(row),
     reason: about.reason === undefined ? withSlackNote(row, ownReason) : words.reason(about.reason),
+    isBypassed: isBypassed(row) || undefined,
+    isMention: isMention(row) || undefined,
     isDismissed: row.isDismissed,
     wrongMark: row.progress.status === 'dead' ? row.reported?.mark : undefined,
     attempts: row.attempts,
@@ -54,10 +59,28 @@ export function toNotificationView(
 }
 
 /** Adds the service's own message to a reason, for a viewer who can open the subject. */
-export function withExplanation({ progress, explanation }: Notification, text: string | undefined): string | undefined {
-  const quote = progress.status === 'dead' ? quoteRefusal({ reason: progress.reason, explanation }) : undefined;
-  return quote === undefined ? text : `${text} ${quote}`;
+export function withExplanation(
+  { progress, explanation, slackExplanation }: Notification,
+  text: string | undefined,
+): string | undefined {
+  const fallback = progress.status === 'fallen-back' ? progress.reason : 'fallback' in progress && progress.fallback;
+  const quotes = [
+    progress.status === 'dead' && quoteRefusal({ reason: progress.reason, explanation }),
+    fallback && isSlackCode(fallback) && quoteRefusal({ reason: fallback, explanation: slackExplanation }),
+  ];
+  return text && [text, ...quotes].filter(Boolean).join(' ');
 }
+
+export const isBypassed = ({ kind, progress }: Notification): boolean =>
+  kind === 'channel-request' &&
+  progress.status === 'fallen-back' &&
+  !isSlackFailure(progress.reason) &&
+  !OUTAGE_REASONS.includes(progress.reason);
+
+/** Confluence sends no email for apps, so a message that it refused was a mention. */
+const isMention = ({ sent, recipient, progress }: Notification): boolean =>
+  sent?.isMention ??
+  (recipient !== undefined && progress.status === 'dead' && progress.reason.startsWith('confluence-'));
 
 function surfaceOf(row: Notification): NotificationView['surface'] {
   switch (row.kind) {
@@ -113,17 +136,18 @@ const isEmailedInOutage = ({ progress, slack }: Notification): boolean =>
   progress.status === 'fallen-back' && OUTAGE_REASONS.includes(progress.reason) && slack?.channel === undefined;
 
 function reasonOf(
-  { progress, directly, slack, waitsFor, mailRefused, unanswered }: Notification,
+  { progress, directly, slack, waitsFor, mailRefused, unanswered, recipient }: Notification,
   words: ReasonTexts,
 ): string | undefined {
+  const explain = (code: string): string => words.reason(recipient === undefined ? code : asDirect(code));
   if (progress.status === 'dead' && slack?.posted !== undefined) {
-    return `The message was sent, but couldn’t be updated. ${words.reason(progress.reason)}`;
+    return `The message was sent, but couldn’t be updated. ${explain(progress.reason)}`;
   }
-  const ending = 'reason' in progress ? words.reason(progress.reason) : '';
+  const ending = 'reason' in progress ? explain(progress.reason) : '';
   if (mailRefused !== undefined && unanswered) return `${UNCONFIRMED_EMAIL} ${ending}`.trim();
   if (ending !== '') return ending;
   const delays = progress.status === 'pending' ? [progress.fallback ?? [], waitsFor ?? []].flat() : [];
-  if (delays.length > 0) return delays.map((each) => words.reason(each)).join(' ');
+  if (delays.length > 0) return delays.map(explain).join(' ');
   if (mailRefused !== undefined)
     return `This person usually gets email, which didn’t work. ${words.reason(mailRefused)}`;
   return directly === undefined ? undefined : `Told directly instead of in the channel. ${words.reason(directly)}`;

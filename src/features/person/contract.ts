@@ -51,6 +51,8 @@ export type ApprovalPlaceView = {
   isNeeded: boolean;
   isStuck: boolean;
   dueAt?: number;
+  /** `YYYY-MM-DD`. Set if the due date has no time. */
+  dueOn?: string;
   canReassign: boolean;
 };
 

@@ -9,6 +9,8 @@ export type SiteCheckId =
   | 'tasks'
   | 'router'
   | 'slack'
+  | 'slack-messages'
+  | 'slack-events'
   | 'links'
   | 'api';
 

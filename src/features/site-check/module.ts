@@ -4,8 +4,13 @@ import type { Module } from '../module';
 export const siteCheck = {
   calls: async (services) => [(await import('./calls')).createSiteCheckCalls(services)],
   async tasks(services) {
-    const { probeTask } = await import('./tasks');
-    return [probeTask.handledBy(async ({ queuedAt }) => (await import('./observers')).observeTask(services, queuedAt))];
+    const { probeTask, validationTask } = await import('./tasks');
+    return [
+      probeTask.handledBy(async ({ queuedAt }) => (await import('./observers')).observeTask(services, queuedAt)),
+      validationTask.handledBy(async ({ from }) =>
+        (await import('./slack-validation')).validateExamples(services, from),
+      ),
+    ];
   },
   jobs: [
     { name: 'site-check', when: 'daily', run: async (services) => (await import('./run')).runSiteCheck(services) },

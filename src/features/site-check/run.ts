@@ -4,14 +4,16 @@ import { retryOnConflict, writeNext } from '../../base/ledger/document';
 import { type Observation, type Observations, observe } from '../../base/ledger/observations';
 import type { Ports } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
+import { DAY_MS } from '../../base/shared/durations';
 import { describeError, PermanentError, TransientError } from '../../base/shared/errors';
 import { asRecord } from '../../base/shared/parse';
+import { isUsable } from '../../messaging/workspaces/model';
 import type { Services } from '../module';
 import { failed, hasRun, isUnreported, notChecked, works } from './core/results';
 import { readObservations, type SiteFactsDeps } from './facts';
 import { lastSlackClick, type ProbeDeps, probeNames, probePageAccess, probePeople, recentJiraChanges } from './probes';
 import { type CheckedProduct, type CheckResult, checkState, type StoredCheckId, type StoredSiteCheck } from './state';
-import { probeTask } from './tasks';
+import { probeTask, validationTask } from './tasks';
 
 export type RunDeps = ProbeDeps & SiteFactsDeps & Pick<Services, 'queue' | 'wait' | 'log' | 'ids' | 'correlation'>;
 
@@ -50,8 +52,11 @@ export async function runSiteCheck(deps: RunDeps, admin?: AccountId): Promise<vo
   // A live doc is saved all the time, but reported only when an editing session ends.
   const pageChanges = listed?.pages?.flatMap(({ isLiveDoc, editedAt }) => (isLiveDoc ? [] : [editedAt]));
   const observed = await readObservations(deps);
+  const hasSlack = (await deps.connections.all()).connections.some(isUsable);
+  const validationStart = (state: StoredSiteCheck): Instant | undefined =>
+    hasSlack && (admin !== undefined || !isValidated(state, startedAt)) ? startedAt : undefined;
 
-  await checkState.update(deps, 'system', (state) => {
+  const { validatingSince } = await checkState.update(deps, 'system', (state) => {
     const since = state.since ?? startedAt;
     const connectedAt = state.hasConfluence === false ? startedAt : state.connectedAt;
     const merged = (id: StoredCheckId, found: CheckResult | undefined) =>
@@ -78,11 +83,22 @@ export async function runSiteCheck(deps: RunDeps, admin?: AccountId): Promise<vo
       hasConfluence: listed === undefined ? state.hasConfluence : listed.pages !== undefined,
       connectedAt,
       taskQueuedAt: isWaiting ? state.taskQueuedAt : taskQueuedAt,
+      validatingSince: validationStart(state),
       errors,
     };
   });
+  if (validatingSince !== undefined)
+    await attempt('slack-messages', () =>
+      queue.push('commands', validationTask.of({ type: 'validate-blocks', from: 0 })),
+    );
   await expectEvents(deps, observed);
   if (click !== undefined && isNewAndTimely(click, observed)) await observe(deps, 'slack-click', { at: click.at });
+}
+
+/** Validation takes dozens of calls to Slack, so the daily run repeats a passed one only after a week. */
+function isValidated({ results }: StoredSiteCheck, now: Instant): boolean {
+  const last = results['slack-messages'];
+  return last?.status === 'works' && now - last.at < 7 * DAY_MS;
 }
 
 /** Catches each probe's error, so that it can't stop the others. */

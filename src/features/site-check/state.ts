@@ -20,6 +20,7 @@ const fault = z.enum([
   'daily-check-missing',
   'router-slow',
   'slack-slow',
+  'blocks-refused',
   'form-changed',
   'authorization-dropped',
   'body-changed',
@@ -42,6 +43,8 @@ const gap = z.enum([
   'no-routing',
   'no-slack',
   'no-click',
+  'no-slack-answer',
+  'no-slack-event',
   'no-test-link',
   'no-test-call',
 ]);
@@ -53,12 +56,19 @@ const result = z.discriminatedUnion('status', [
     ms: z.optional(z.number()),
     isBelowFolder: z.optional(z.boolean()),
   }),
-  z.object({ status: z.literal('failed'), at: z.number(), fault, ms: z.optional(z.number()) }),
+  z.object({
+    status: z.literal('failed'),
+    at: z.number(),
+    fault,
+    ms: z.optional(z.number()),
+    /** Names the example that Slack refused, and quotes Slack. The report leaves it out. */
+    detail: z.optional(z.string()),
+  }),
   z.object({ status: z.literal('not-checked'), gap }),
 ]);
 
 /** The checks whose results are stored. The others are worked out from observations whenever they are read. */
-const tested = z.enum(['people', 'names', 'page-access', 'index', 'links', 'api']);
+const tested = z.enum(['people', 'names', 'page-access', 'index', 'slack-messages', 'links', 'api']);
 const product = z.enum(['jira', 'confluence']);
 
 const schema = z.object({
@@ -74,6 +84,8 @@ const schema = z.object({
   connectedAt: z.optional(z.number()),
   /** When the oldest outstanding test task was queued. */
   taskQueuedAt: z.optional(z.number()),
+  /** Set while Slack validates the examples. */
+  validatingSince: z.optional(z.number()),
   /** The probes that the last run couldn't finish, with the error's class and HTTP status. */
   errors: z.array(z.object({ probe: z.string(), error: z.string(), status: z.optional(z.number()) })),
 });
@@ -85,7 +97,7 @@ export type StoredCheckId = z.output<typeof tested>;
 export type CheckedProduct = z.output<typeof product>;
 export type StoredSiteCheck = z.output<typeof schema>;
 
-/** Holds only codes, times and durations, so that nothing personal can reach the report. */
+/** Holds no content or account, so that nothing personal can reach the report. */
 export const checkState = defineDocument({
   entity: 'lease',
   key: 'site-check',

@@ -1,3 +1,5 @@
+import { type AppNames, DEFAULT_NAMES } from '../../messaging/workspaces/app-names';
+
 /** The web triggers that Slack calls. */
 export type SlackAddresses = {
   readonly interactions: string;
@@ -33,19 +35,22 @@ export const missingScopes = (granted: readonly string[]): readonly string[] =>
 const EVENTS = ['app_home_opened', 'app_uninstalled', 'tokens_revoked', 'channel_id_changed', 'channel_shared'];
 
 /** https://docs.slack.dev/reference/app-manifest */
-export function appManifest({ interactions, events, commands, oauth }: SlackAddresses) {
+export function appManifest(
+  { interactions, events, commands, oauth }: SlackAddresses,
+  { name, command }: AppNames = DEFAULT_NAMES,
+) {
   return {
     display_information: {
-      name: 'Baton',
+      name,
       description: 'Approvals for Jira and Confluence, in Slack',
       background_color: '#1d3a6b',
     },
     features: {
       app_home: { home_tab_enabled: true, messages_tab_enabled: true, messages_tab_read_only_enabled: true },
-      bot_user: { display_name: 'Baton', always_online: true },
+      bot_user: { display_name: name, always_online: true },
       slash_commands: [
         {
-          command: '/baton',
+          command,
           url: commands,
           description: 'See what’s waiting for you, request approval, or say when you’re away',
           usage_hint: 'list | request SHOP-12 | away until friday | back | link | help',
@@ -65,6 +70,12 @@ export function appManifest({ interactions, events, commands, oauth }: SlackAddr
 }
 
 export type AppManifest = ReturnType<typeof appManifest>;
+
+/** Slack may verify the events URL at once, and Baton can't answer before it has the new app's signing secret. */
+export const withoutEvents = (manifest: AppManifest): object => ({
+  ...manifest,
+  settings: { ...manifest.settings, event_subscriptions: undefined },
+});
 
 export const toJsonText = (manifest: AppManifest): string => JSON.stringify(manifest, null, 2);
 

@@ -8,6 +8,7 @@ import { MAX_CONTACTS } from '../../messaging/workspaces/contacts';
 import * as credentials from '../../messaging/workspaces/credentials';
 import { isUsable, type SlackSecrets } from '../../messaging/workspaces/model';
 import { changedSettings } from '../../messaging/workspaces/settings';
+import { createAppCalls } from './app-calls';
 import { createChannelCalls } from './channel-calls';
 import type { ContactsView, SlackAttemptView, SlackCheckLine, SlackCheckView, SlackView } from './contract';
 import { matching, teamId, text } from './inputs';
@@ -81,6 +82,8 @@ export function createSlackCalls(deps: SlackCallDeps) {
       access: 'admin',
       run: view,
     }),
+
+    ...createAppCalls(deps),
 
     /** Saves the Slack app's credentials. Secrets are never shown again, and an empty field keeps the stored value. */
     'slack/save-app': slackCall({

@@ -29,6 +29,8 @@ const CONNECTION_CHANGES: Record<ConnectionChange, SettingLabels> = {
   'shadow-channel': { label: 'Channel in shadow mode' },
   contacts: { label: 'Contacts for lost connections' },
   'default-workspace': { label: 'Default workspace' },
+  'app-name': { label: 'Name of the Slack app' },
+  command: { label: 'Command in Slack' },
   'client-id': { label: 'Client ID of the Slack app' },
   'client-secret': { label: 'New client secret of the Slack app' },
   'signing-secret': { label: 'New signing secret of the Slack app' },

@@ -1,3 +1,4 @@
+import type { AppNames } from '../../messaging/workspaces/app-names';
 import type { SlackSettings } from '../../messaging/workspaces/settings';
 
 export type { SlackSettings };
@@ -43,6 +44,8 @@ export type ConnectionView = {
 export type SlackWarning = { about: string; text: string; remedy: string; since?: number; isAboutClicks?: true };
 
 export type SlackView = {
+  /** `unfinished` is the step of the app's creation that Slack hasn't confirmed. */
+  app: AppNames & { exists: boolean; unfinished?: 'creation' | 'events' };
   /** The manifest for the site's own Slack app, and a link to Slack's app creation page with the manifest prefilled. */
   manifest: { yaml: string; json: string; createUrl: string };
   scopes: readonly { scope: string; why: string }[];

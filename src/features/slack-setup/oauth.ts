@@ -1,4 +1,4 @@
-import { describeRefusal } from '../../base/ledger/refused-request';
+import { describeRefusal } from '../../base/ledger/tracing';
 import type { Clock, Ids, Log, Store, Wait } from '../../base/ports';
 import type { AccountId, SlackTeamId } from '../../base/shared/brand';
 import {
@@ -110,7 +110,7 @@ export function createOAuth(deps: OAuthDeps) {
   /** Marks the OAuth state as used while holding the connections lease, so that two callbacks can't both use it. */
   async function redeem(state: string): Promise<OAuthAttempt | 'unknown' | 'used'> {
     let redeemed: OAuthAttempt | 'unknown' | 'used' = 'unknown';
-    await retryWhileBusy(() =>
+    await retryWhileBusy(wait, () =>
       connections.exclusively(async () => {
         const found = await attempts.byState(state);
         if (found === undefined) return;
@@ -173,7 +173,7 @@ export function createOAuth(deps: OAuthDeps) {
   async function park(attempt: OAuthAttempt, installed: InstallationDetails): Promise<Result<true, InstallFailure>> {
     const parked = { attempt: attempt.id, until: attempt.expiresAt, installed };
     try {
-      await retryWhileBusy(() =>
+      await retryWhileBusy(wait, () =>
         connections.change((secrets) => ok({ ...secrets, parked: [...secrets.parked, parked] })),
       );
     } catch (error) {
@@ -184,21 +184,6 @@ export function createOAuth(deps: OAuthDeps) {
     const unverified = await deps.checkInstaller(installed, attempt.account);
     await attempts.put({ ...attempt, progress: { type: 'ready', teamName: installed.teamName, again, unverified } });
     return ok(true);
-  }
-
-  /**
-   * Retries `work` while another change holds the lease, because the person in the browser can't retry the callback.
-   */
-  async function retryWhileBusy<T>(work: () => Promise<T>): Promise<T> {
-    for (const waitMs of RETRY_WAITS_MS) {
-      try {
-        return await work();
-      } catch (error) {
-        if (!(error instanceof ConflictError)) throw error;
-        await wait(waitMs);
-      }
-    }
-    return work();
   }
 
   /** Connects the parked installation. Repeating the call returns the same result. */
@@ -291,6 +276,19 @@ export function toInstalled(
   if (orgWide) return err('org-wide');
   const known = { enterprise: enterprise ?? given.enterprise, scopes: scopes.length > 0 ? scopes : given.scopes };
   return ok({ ...given, ...known, team, teamName, botUser, botId });
+}
+
+/** Retries `work` while another change holds the lease, for a step that the person in the browser can't repeat. */
+export async function retryWhileBusy<T>(wait: OAuthDeps['wait'], work: () => Promise<T>): Promise<T> {
+  for (const waitMs of RETRY_WAITS_MS) {
+    try {
+      return await work();
+    } catch (error) {
+      if (!(error instanceof ConflictError)) throw error;
+      await wait(waitMs);
+    }
+  }
+  return work();
 }
 
 const single = (values: readonly string[] = []): string | undefined => (values.length === 1 ? values[0] : undefined);

@@ -16,9 +16,10 @@ export function createSlackSetup(services: Services) {
   const { clock, ids, store, http, log, webTriggerUrl, config, jira } = services;
   const { connections, client, clientOf, plainClientOf, directory, workspaceMaintenance } = services;
 
+  const web = { http, apiUrl: config.slackApiUrl };
   const tokenExchange: Pick<OAuthDeps, 'redirectUrl' | 'exchange'> = {
     redirectUrl: () => webTriggerUrl('slack-oauth'),
-    exchange: (code) => exchangeCode({ http, apiUrl: config.slackApiUrl }, code),
+    exchange: (code) => exchangeCode(web, code),
   };
   const oauth = createOAuth({
     ...services,
@@ -44,6 +45,8 @@ export function createSlackSetup(services: Services) {
   const calls = createSlackCalls({
     store,
     clock,
+    wait: services.wait,
+    web,
     connections,
     oauth,
     addresses,

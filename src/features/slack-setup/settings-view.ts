@@ -1,10 +1,11 @@
 import type { Instant } from '../../base/shared/brand';
 import { remedyFor } from '../../clients/slack/remedies';
+import { DEFAULT_NAMES } from '../../messaging/workspaces/app-names';
 import { lacksChannel } from '../../messaging/workspaces/changes';
 import { channelsInUse } from '../../messaging/workspaces/channels-in-use';
 import { hasChannel, isInShadow, mayReadTitles } from '../../messaging/workspaces/confirmed-channels';
 import type { Connection, SlackSecrets } from '../../messaging/workspaces/connections';
-import { isOfFormerApp } from '../../messaging/workspaces/credentials';
+import { hasApp, isOfFormerApp } from '../../messaging/workspaces/credentials';
 import type { InboundRefusal } from '../../messaging/workspaces/inbound-check';
 import { type Channel, defaultOf, isUsable, MAX_CONNECTIONS } from '../../messaging/workspaces/model';
 import {
@@ -28,9 +29,10 @@ export function toSlackView(
   secrets: SlackSecrets,
   { addresses, at, refused }: { addresses: SlackAddresses; at: Instant; refused: InboundRefusal | undefined },
 ): SlackView {
-  const { client, signingSecrets, connections, settings } = secrets;
-  const manifest = appManifest(addresses);
+  const { client, signingSecrets, connections, settings, appNames = DEFAULT_NAMES } = secrets;
+  const manifest = appManifest(addresses, appNames);
   return {
+    app: { ...appNames, exists: hasApp(secrets), unfinished: secrets.unfinishedApp?.step },
     manifest: { yaml: toYamlText(manifest), json: toJsonText(manifest), createUrl: createAppUrl(manifest) },
     scopes: SCOPES,
     client: client && { id: client.id, changedAt: client.changedAt, isOld: isOld(client.changedAt, at) },
@@ -100,6 +102,7 @@ export function warningsOf(secrets: SlackSecrets, at: Instant, refused?: Inbound
       ? 'Connect it again with the bot token of your Slack app, below the workspaces.'
       : 'Select “Authorize again” for this workspace.';
   return [
+    ...(secrets.unfinishedApp?.step === 'events' ? [NO_EVENTS] : []),
     ...missingChannel(secrets),
     ...refusedRequest(secrets, refused),
     ...connections.flatMap((each) => lostAccess(each, reconnect)),
@@ -188,6 +191,12 @@ function ungrantedScopes(connection: Connection, reconnect: string): readonly Sl
   const text = `These scopes were not granted: ${missing.join(', ')}.`;
   return [{ about, text, remedy: remedyFor('missing_scope') ?? reconnect }];
 }
+
+const NO_EVENTS: SlackWarning = {
+  about: 'Slack app',
+  text: 'It has no events yet, so its Home tab stays empty.',
+  remedy: 'Select “Update app” under Get started.',
+};
 
 const OLD_CLIENT_SECRET: SlackWarning = {
   about: 'Client secret',

@@ -2,6 +2,7 @@ import type { Clock, Store } from '../../base/ports';
 import { type Answer, answered } from '../../base/shared/answer';
 import type { AccountId, Instant, SlackTeamId } from '../../base/shared/brand';
 import type { Result } from '../../base/shared/result';
+import type { SlackWeb } from '../../clients/slack/call';
 import type { SlackClient } from '../../clients/slack/client';
 import type { Connection, Connections } from '../../messaging/workspaces/connections';
 import type { Contacts } from '../../messaging/workspaces/contacts';
@@ -9,7 +10,7 @@ import type { InboundCheck } from '../../messaging/workspaces/inbound-check';
 import type { SlackSecrets } from '../../messaging/workspaces/model';
 import type { SlackAddresses } from './app-manifest';
 import type { SlackView } from './contract';
-import type { OAuth } from './oauth';
+import type { OAuth, OAuthDeps } from './oauth';
 import { type ConnectRefusal, refusedFor } from './refusals';
 import type { SelfCheck } from './self-check';
 import { type NamedChannel, toSlackView } from './settings-view';
@@ -17,6 +18,8 @@ import { type NamedChannel, toSlackView } from './settings-view';
 export type SlackCallDeps = {
   store: Store;
   clock: Clock;
+  wait: OAuthDeps['wait'];
+  web: SlackWeb;
   connections: Connections;
   oauth: Pick<OAuth, 'begin' | 'look' | 'claim'>;
   /** The URLs that Slack uses to call this site. */

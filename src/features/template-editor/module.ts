@@ -7,5 +7,6 @@ const adminCalls = async (services: Services) => (await import('./services')).op
 export const templateEditor = {
   calls: async (services) => [await adminCalls(services)],
   sections: async (services) => [(await import('./site-file')).templateSection(await adminCalls(services))],
+  slackExamples: async (services) => (await import('./slack-examples')).exampleMessages(services),
   changeWords: async () => [(await import('./calls')).templateChangeWords],
 } satisfies Module & ExportedModule;

@@ -41,7 +41,8 @@ const RUNNING = toReply(
 
 /**
  * Runs a write once per idempotency key, and answers repeats with the stored reply. If a run ends without storing a
- * reply, the next repeat runs the write again under the same command ID, which the record recognizes.
+ * reply, the next repeat runs the write again under the same command ID, which the record recognizes. A refusal
+ * changes nothing, so it isn't stored, and frees the key.
  */
 export function createIdempotentRunner(
   ports: Pick<Ports, 'store' | 'clock' | 'ids' | 'wait' | 'log'>,
@@ -78,9 +79,9 @@ export function createIdempotentRunner(
   }
 
   /** If storing the reply fails, the caller still gets it, and the lease expires by itself. */
-  async function finish(key: string, { version, data }: Row, reply: ApiReply | undefined): Promise<void> {
+  async function finish(key: string, { version, data }: Row, result: Partial<Row['data']>): Promise<void> {
     try {
-      await writeNext(store, { entity, key, version }, { data: { ...data, leasedUntil: 0, reply } });
+      await writeNext(store, { entity, key, version }, { data: { ...data, leasedUntil: 0, ...result } });
     } catch (error) {
       log.warn('api-reply-not-stored', describeError(error));
     }
@@ -99,12 +100,18 @@ export function createIdempotentRunner(
     if (!begun.ok) return begun.error;
 
     const first = begun.value.data.commandId;
-    let reply: ApiReply | undefined;
+    let result: Partial<Row['data']> = {};
     try {
-      reply = await work(first);
+      const reply = await work(first);
+      if (reply.status >= 400) {
+        // An earlier run that died may have changed something, so its command ID has to stay.
+        if (first === commandId) result = { expiresAt: 0 };
+        return reply;
+      }
+      result = { reply };
       return first === commandId ? reply : asRepeat(reply);
     } finally {
-      await finish(key, begun.value, reply);
+      await finish(key, begun.value, result);
     }
   };
 }

@@ -1,5 +1,5 @@
-import { describeRefusal } from '../../base/ledger/refused-request';
 import { saveHealthSample } from '../../base/ledger/samples';
+import { describeRefusal, noteOnReceipt, tenantHeaders } from '../../base/ledger/tracing';
 import type { Ports } from '../../base/ports';
 import { describeError, PausedError, TransientError } from '../../base/shared/errors';
 import { knownStateOf } from '../../base/shared/known-states';
@@ -35,7 +35,7 @@ const NO_KEY = fail(
 
 /** Creates the JSON API. Requests need a token that an admin created, and the engines provide the routes. */
 export function createWebApi(
-  ports: Pick<Ports, 'store' | 'clock' | 'ids' | 'wait' | 'log' | 'correlation'>,
+  ports: Pick<Ports, 'store' | 'clock' | 'ids' | 'wait' | 'log' | 'correlation' | 'tenant'>,
   { tokens, routes, unversioned }: Parts,
 ): WebApi {
   const { clock, log, correlation } = ports;
@@ -85,7 +85,6 @@ export function createWebApi(
     return toReply(fail(404, 'no-path', `There is no such path. Use one of ${paths.join(', ')}.`));
   }
 
-  /** A request that is refused here doesn't use up its idempotency key. */
   async function serve(route: ApiRoute, request: ApiRequest, token: ApiToken): Promise<ApiReply> {
     const given =
       refusalIfMissingScope(route.scope, token) ?? readInput(request, parametersIn(request.path, route) ?? {});
@@ -97,6 +96,7 @@ export function createWebApi(
 
     const [key = '', another] = request.headers[KEY_HEADER.toLowerCase()] ?? [];
     if (!KEY_FORMAT.test(key) || another !== undefined) return toReply(NO_KEY);
+    noteOnReceipt({ id: key });
     return once({ tokenId: token.id, key, content: [route.path, prepared.value.input] }, work);
   }
 
@@ -114,11 +114,27 @@ export function createWebApi(
   }
 
   return async (request) => {
-    const { status, headers, body } = await respond(request).catch(failed);
+    const marker = tenantHeaders(await ports.tenant());
+    const { status, headers, body } = refuseOtherTenant(request, marker) ?? (await respond(request).catch(failed));
     if (status === 403) logRefusal('forbidden', request);
-    if (body.repeated === true) await saveHealthSample(ports, { apiRepeats: 1 });
-    return { status, headers: { ...HEADERS, 'correlation-id': correlation, ...headers }, body: JSON.stringify(body) };
+    if (body.repeated === true) {
+      noteOnReceipt({ outcome: 'duplicate' });
+      await saveHealthSample(ports, { apiRepeats: 1 });
+    }
+    return {
+      status,
+      headers: { ...HEADERS, ...marker, 'correlation-id': correlation, ...headers },
+      body: JSON.stringify(body),
+    };
   };
+}
+
+function refuseOtherTenant({ headers }: ApiRequest, marker: Record<string, string>): ApiReply | undefined {
+  for (const [name, own] of Object.entries(marker)) {
+    if (headers[name.toLowerCase()]?.some((sent) => sent.toLowerCase() !== own.toLowerCase()))
+      return toReply(fail(400, 'wrong-tenant', `${name} is ${own} at this address. Check the address.`, name));
+  }
+  return undefined;
 }
 
 const wrongMethod = (allowed: readonly string[]): ApiReply =>

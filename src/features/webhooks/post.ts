@@ -1,4 +1,5 @@
 import { Webhook } from 'standardwebhooks';
+import { tenantHeaders } from '../../base/ledger/tracing';
 import type { Ports } from '../../base/ports';
 import { describeError } from '../../base/shared/errors';
 import { retryAfterMs } from '../../base/shared/http-answer';
@@ -17,7 +18,7 @@ const REFUSED_EVENT = [400, 413, 422];
 
 /** Sends one event, signed according to https://www.standardwebhooks.com. Returns undefined on success. */
 export async function post(
-  { http, clock, log }: Pick<Ports, 'http' | 'clock' | 'log'>,
+  { http, clock, log, tenant }: Pick<Ports, 'http' | 'clock' | 'log' | 'tenant'>,
   { url, secrets, id, body }: Post,
 ): Promise<WebhookFailure | undefined> {
   if (secrets.length === 0) return { reason: 'webhook-no-secret' };
@@ -25,6 +26,7 @@ export async function post(
   const at = clock.now();
   const headers = {
     'content-type': 'application/json',
+    ...tenantHeaders(await tenant()),
     'webhook-id': id,
     'webhook-timestamp': String(Math.floor(at / 1_000)),
     'webhook-signature': secrets.map((secret) => new Webhook(secret).sign(id, new Date(at), text)).join(' '),

@@ -73,7 +73,7 @@ export const sentenceIn = (people: People, sentence: Sentence, quoteChars = 500)
   );
 
 /** Removes the Slack users of other workspaces, because mentioning them wouldn't work in this one. */
-export const peopleInWorkspace = (team: SlackTeamId, people: People): People =>
+export const peopleInWorkspace = (team: SlackTeamId | undefined, people: People): People =>
   new Map(
     [...people].map(([id, person]) => {
       const { slack } = person;

@@ -51,6 +51,13 @@ export const renderNote = (text: string, { title, blocks }: Pick<MessageDraft, '
 export const renderAnswer = (paragraphs: readonly string[], spoken = paragraphs): OneOffMessage =>
   renderOneOff({ blocks: paragraphs.map((each) => ({ type: 'section', text: mrkdwn(each) })), spoken });
 
+/** Gives a rendered message other blocks, and makes screen readers read `status` in place of the hint at buttons. */
+export const withStatus = (text: string, blocks: readonly KnownBlock[], status: string): Message =>
+  ({
+    text: spokenText([text.replace(BUTTON_HINT, ''), status], LIMITS.textBytes),
+    blocks: fitTexts(fitCount(blocks)),
+  }) as unknown as Message;
+
 const paragraph = (text: string, style?: { bold: true }): RichTextBlock['elements'][number] => ({
   type: 'rich_text_section',
   elements: [{ type: 'text', text: clip(text, LIMITS.sectionText), style }],

@@ -4,9 +4,9 @@ import { nameOfSubject, slackDate, spokenName } from './elements';
 import { escapeMrkdwn } from './limits';
 
 /** Renders a list item for screen readers, with names instead of links and mentions. */
-export function spokenTask({ subject, title, dueAt, isOverdue, lines }: OpenTask, people: People): string {
+export function spokenTask({ subject, title, dueAt, dueDay, isOverdue, lines }: OpenTask, people: People): string {
   const about = [nameOfSubject(subject).replace(' · ', ' '), title].filter((each) => each !== '');
-  const due = dueAt === undefined ? '' : `, ${dueWords({ isOverdue })} ${slackDate(dueAt)}`;
+  const due = dueAt === undefined ? '' : `, ${dueWords({ isOverdue })} ${dueDay ?? slackDate(dueAt)}`;
   const explanations = lines.map((line) =>
     line(
       (id) => escapeMrkdwn(spokenName(people, id) ?? 'a colleague', 80),

@@ -12,6 +12,7 @@ import type { Connections } from '../workspaces/connections';
 import type { ConnectionEvent } from '../workspaces/events';
 import type { Connection } from '../workspaces/model';
 import { createActionRunner } from './clicks/action-runner';
+import type { ClickProgressDeps } from './clicks/progress';
 import { createSenders, type LinkedAccount, type RequiredTrust } from './clicks/senders';
 import type { Targets } from './clicks/target';
 import type { LinkCode } from './commands';
@@ -46,6 +47,9 @@ export type BridgeDeps = Pick<AppHomeDeps, 'delegations' | 'preferences' | 'rule
   connections: Pick<Connections, 'all' | 'byTeam'>;
   clientOf: (connection: Connection) => SlackClient;
   reply: SlackReply;
+  replaceOriginal: ClickProgressDeps['replaceOriginal'];
+  oweRedraw: ClickProgressDeps['oweRedraw'];
+  queue: ClickProgressDeps['queue'];
   enqueue: Enqueue;
   pause: PauseTexts;
   /** Returns the account of a Slack user, and how the two were matched. */
@@ -79,8 +83,7 @@ export function createBridge(deps: BridgeDeps) {
       ...deps,
       senders,
       knownIn,
-      tell,
-      actionRunner,
+      progress,
       answers,
       forms,
       home,
@@ -92,12 +95,19 @@ export function createBridge(deps: BridgeDeps) {
   const tell = createAnswerSender({ log, reply, enqueue, followUp });
   const knownIn = async (team: SlackOrigin['team'], ids: readonly PersonId[]) =>
     peopleInWorkspace(team, await known(ids));
-  const actionRunner = createActionRunner({ ...deps, senders, knownIn });
+  const progress = onDemand(async () => (await import('./clicks/progress')).createClickProgress(deps));
+  const actionRunner = createActionRunner({
+    ...deps,
+    senders,
+    knownIn,
+    progress,
+    confirm: (...answer): Promise<void> => answers.confirm(...answer),
+  });
   const answers = onDemand(async () => {
     const { createLateAnswers } = await import('./clicks/late-answers');
     const foundIn: typeof knownIn = async (team, ids) => peopleInWorkspace(team, await deps.lookUp(ids));
     const inWords: typeof actionRunner.inWords = (sentence, to) => actionRunner.inWords(sentence, to, foundIn);
-    return createLateAnswers({ ...deps, inWords, tell, post, followUp });
+    return createLateAnswers({ ...deps, inWords, tell, post, followUp, progress });
   });
   const ownForms = onDemand(async () => {
     const { createOwnForms } = await import('./home/forms');

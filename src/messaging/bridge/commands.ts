@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { noteOnReceipt } from '../../base/ledger/tracing';
 import type { Clock, Log } from '../../base/ports';
 import {
   type Instant,
@@ -38,9 +39,13 @@ type Deps = RequestCommandDeps & {
   linkCode: (team: SlackTeamId, user: SlackUserId) => Promise<LinkCode>;
 };
 
-type Caller = SlackOrigin & { readonly responseUrl?: string; readonly trigger?: string; readonly text: string };
+type Caller = SlackOrigin & {
+  readonly responseUrl?: string;
+  readonly trigger?: string;
+  readonly command: string;
+  readonly text: string;
+};
 
-const COMMAND = '/baton';
 const SUBCOMMANDS = ['list', 'request', 'link', 'away', 'back'];
 const form = z.object({
   command: z.string().check(z.startsWith('/')),
@@ -52,17 +57,18 @@ const form = z.object({
   trigger_id: z.optional(z.string()),
 });
 
-const HELP = [
-  '*What you can type*',
-  `\`${COMMAND}\` or \`${COMMAND} list\` shows what’s waiting for you.`,
-  `\`${COMMAND} request SHOP-12\` asks for approval of a work item. A link to a work item or page works too.`,
-  `\`${COMMAND} away until friday\` or \`until 16 oct\` marks you as away. Name your first day back.`,
-  `\`${COMMAND} away for 1 hour\`, \`until 14:00\`, and \`from monday until friday\` work too.`,
-  `\`${COMMAND} back\` makes you available again. \`${COMMAND} away cancel\` cancels a planned absence.`,
-  `\`${COMMAND} link\` links your Slack user to your Atlassian account.`,
-  `\`${COMMAND} help\` shows this.`,
-  'Baton’s Home tab has your settings and everything waiting for you.',
-].join('\n');
+const helpFor = (command: string): string =>
+  [
+    '*What you can type*',
+    `\`${command}\` or \`${command} list\` shows what’s waiting for you.`,
+    `\`${command} request SHOP-12\` asks for approval of a work item. A link to a work item or page works too.`,
+    `\`${command} away until friday\` or \`until 16 oct\` marks you as away. Name your first day back.`,
+    `\`${command} away for 1 hour\`, \`until 14:00\`, and \`from monday until friday\` work too.`,
+    `\`${command} back\` makes you available again. \`${command} away cancel\` cancels a planned absence.`,
+    `\`${command} link\` links your Slack user to your Atlassian account.`,
+    `\`${command} help\` shows this.`,
+    'Baton’s Home tab has your settings and everything waiting for you.',
+  ].join('\n');
 
 const MAX_WORD_CHARS = 40;
 const unknown = (word: string): string => `Baton does not know “${escapeMrkdwn(word, MAX_WORD_CHARS)}”.`;
@@ -75,6 +81,7 @@ export function createCommands(deps: Deps): SlackRoute {
   return async function handle(body, context) {
     const { data } = form.safeParse(Object.fromEntries(new URLSearchParams(body)));
     if (data === undefined) {
+      noteOnReceipt({ outcome: 'rejected' });
       log.info('slack-command-ignored');
       return answer(200);
     }
@@ -86,6 +93,7 @@ export function createCommands(deps: Deps): SlackRoute {
       enterprise: data.enterprise_id || undefined,
       responseUrl: data.response_url,
       trigger: data.trigger_id,
+      command: escapeMrkdwn(data.command, MAX_WORD_CHARS),
       // Short links are case-sensitive, so this is the text as it was typed.
       text: data.text,
     };
@@ -95,13 +103,15 @@ export function createCommands(deps: Deps): SlackRoute {
 
   async function textFor(typed: string, sender: Caller, { connections }: RequestContext): Promise<readonly string[]> {
     const [word = '', ...rest] = typed.split(' ');
-    if (word === 'help') return [HELP];
-    if (!SUBCOMMANDS.includes(word)) return [unknown(word), HELP];
+    if (word === 'help') return [helpFor(sender.command)];
+    if (!SUBCOMMANDS.includes(word)) return [unknown(word), helpFor(sender.command)];
     try {
       const found = await senders.check(sender, connections);
-      if (!found.ok) return [refusedText(found.error)];
-      return await run(word, rest.join(' '), sender, found.value);
+      if (found.ok) return await run(word, rest.join(' '), sender, found.value);
+      noteOnReceipt({ outcome: 'rejected' });
+      return [refusedText(found.error)];
     } catch (error) {
+      noteOnReceipt({ outcome: 'rejected' });
       log.error('command-failed', { ...describeError(error) });
       return [await failureText()];
     }

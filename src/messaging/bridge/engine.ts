@@ -1,6 +1,6 @@
 import type { ModalView } from '@slack/types';
 import type { CommandId } from '../../base/ledger/record';
-import type { Receipt } from '../../base/ledger/submission';
+import type { Receipt, Submission } from '../../base/ledger/submission';
 import type { EntityName, LogFields } from '../../base/ports';
 import type { AccountId, Instant, PersonId, SlackTeamId } from '../../base/shared/brand';
 import type { Result } from '../../base/shared/result';
@@ -9,6 +9,7 @@ import type { People } from '../../site/people/core/model';
 import type { Reference } from '../../site/subjects/core/reference';
 import type { Sentence } from '../core/inbox';
 import type { Notification } from '../core/model';
+import type { WaitingClick } from '../core/notifier';
 import type { FormEntry, FormSubmission, SlackOrigin } from './requests/parse';
 import type { SlackAnswer } from './requests/requests';
 
@@ -133,8 +134,6 @@ export type SlackRecord = {
 export type ButtonCommand = {
   /** Queued as JSON and later passed to `run`. */
   readonly what: Readonly<Record<string, unknown>>;
-  /** The text that the person sees while the command is queued, in mrkdwn. */
-  readonly queuedText: (atHome: boolean) => string;
   /** Set if the command calls a product or takes longer than Slack's timeout. Such commands are always queued. */
   readonly isSlow?: boolean;
   run(id: CommandId, attempts: number, receipt: Receipt): Promise<ClickOutcome>;
@@ -143,9 +142,14 @@ export type ButtonCommand = {
 export type ClickOutcome = Result<ClickConfirmation, RefusedClick>;
 
 export type ClickConfirmation = {
-  readonly text: Sentence;
-  /** Whether the clicked message already shows the outcome. */
-  readonly isShown: boolean;
+  /** The answer, if it is known already. A stored click gets its answer from the run that checks it. */
+  readonly text?: Sentence;
+  /** The click, if this call has stored it. */
+  readonly stored?: WaitingClick;
+  /** The person's earlier click, if this one took its place and no event reports that. */
+  readonly replaced?: Pick<Submission<unknown>, 'id' | 'answerTo'>;
+  /** Queues the run that checks the record's clicks, and then redraws the row `clicked`. */
+  readonly queueCheck?: (clicked: string | undefined) => Promise<void>;
 };
 
 /** Why an action was refused without changing anything. */

@@ -1,6 +1,9 @@
 import * as z from 'zod/mini';
+import { observationRef, observationsIn, observe } from '../../base/ledger/observations';
+import { noteOnReceipt } from '../../base/ledger/tracing';
 import type { Clock, Log, Store } from '../../base/ports';
 import { toSlackTeamId, toSlackUserId } from '../../base/shared/brand';
+import { HOUR_MS } from '../../base/shared/durations';
 import { parseJson } from '../../base/shared/http-answer';
 import type { Enqueue } from './requests/enqueue';
 import { answer, type RequestContext, type SlackAnswer, type SlackRoute } from './requests/requests';
@@ -88,7 +91,7 @@ export function createEvents({ clock, log, store, enqueue }: Deps): SlackRoute {
         return answer(200, parsed.challenge);
       case 'unsupported':
         log.info('slack-event-ignored', { type: parsed.type });
-        return answer(200);
+        return ignore('rejected');
       case 'event':
         return take(parsed, context);
     }
@@ -98,18 +101,26 @@ export function createEvents({ clock, log, store, enqueue }: Deps): SlackRoute {
     { id, team, task }: Extract<SlackEvent, { kind: 'event' }>,
     { connections }: RequestContext,
   ): Promise<SlackAnswer> {
-    if (!connections.some((each) => each.team === team)) return answer(200);
+    noteOnReceipt({ id });
+    if (!connections.some((each) => each.team === team)) return ignore('rejected');
     const key = `slack-event:${id}`;
-    const found = await store.getMany([{ key }]);
+    const found = await store.getMany([{ key }, observationRef('slack-event')]);
     const seen = seenEventRow.safeParse(found.get(key)).data;
-    if (seen !== undefined && clock.now() < seen.expiresAt) return answer(200);
+    if (seen !== undefined && clock.now() < seen.expiresAt) return ignore('duplicate');
 
     // Mark the event as seen only after queuing, because repeating a task is harmless but losing one is not.
     await enqueue(task);
     const value = { v: 1, expiresAt: clock.now() + REMEMBERED_SECONDS * 1_000 };
     await store.setMany([{ key, value }], REMEMBERED_SECONDS);
+    const observedAt = observationsIn(found)['slack-event']?.at ?? 0;
+    if (clock.now() - observedAt >= HOUR_MS) await observe({ store, log }, 'slack-event', { at: clock.now() });
     return answer(200);
   }
+}
+
+function ignore(outcome: 'duplicate' | 'rejected'): SlackAnswer {
+  noteOnReceipt({ outcome });
+  return answer(200);
 }
 
 const seenEventRow = z.object({ v: z.literal(1), expiresAt: z.number() });

@@ -1,5 +1,5 @@
 import type { ModalView } from '@slack/types';
-import type { Clock, Log } from '../../base/ports';
+import type { Clock } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { describeError, PermanentError } from '../../base/shared/errors';
 import type { OpenedView, SlackClient, SlackMessageRef } from '../../clients/slack/client';
@@ -13,9 +13,8 @@ import type { PauseTexts } from './pause';
 import type { Enqueue, FollowUp } from './requests/enqueue';
 import type { FormSubmission, HomeClick, MessageClick, SlackOrigin } from './requests/parse';
 import { addressOf } from './requests/reply';
-import { answer, jsonAnswer, type SlackAnswer } from './requests/requests';
-import type { SlackTask } from './requests/tasks';
-import { errorsAnswer, formWithError, isGone, loadingView, textView } from './views';
+import { answer, type SlackAnswer } from './requests/requests';
+import { formWithError, isGone, loadingView, textView } from './views';
 import { CLICK_AGAIN, NO_FORM } from './words';
 
 /** A click that opens a modal. */
@@ -40,7 +39,6 @@ export type LoadingForm = {
 
 type Deps = {
   clock: Clock;
-  log: Log;
   logOf: Targets['logOf'];
   requestForm: Pick<RequestForm, 'respond'>;
   engines: readonly Pick<SlackEngine, 'prefix' | 'forms'>[];
@@ -60,7 +58,7 @@ const AT_HOME = '@home';
  * afterward.
  */
 export function createForms(deps: Deps) {
-  const { clock, log, logOf, engines, actionRunner, ownForms, enqueue, followUp, clientOf, pause } = deps;
+  const { clock, logOf, engines, actionRunner, ownForms, enqueue, followUp, clientOf, pause } = deps;
   const engineForm = (callback: string, token: string): FormDeclaration | undefined =>
     formOf(engines, callback.replace(AT_HOME, ''), token);
   const titleOf = (callback: string, token: string): string =>
@@ -160,40 +158,20 @@ export function createForms(deps: Deps) {
     if (callback === REQUEST_FORM) return deps.requestForm.respond(submission, deadline);
     if (isOwnForm(callback)) return ownForms.submit(submission, callback, connection);
     const form = engineForm(callback, token);
-    return form === undefined || form.isReadOnly ? answer(200) : runSubmission(submission, form, deadline);
+    return form === undefined || form.isReadOnly ? answer(200) : runSubmission(submission, deadline);
   }
 
-  /** Runs a submission and shows the response either at the invalid input or in place of the form. */
-  async function runSubmission(
-    submission: FormSubmission,
-    { title }: FormDeclaration,
-    deadline: Instant,
-  ): Promise<SlackAnswer> {
+  /** Closes the form, unless the submission is refused at once. The form then stays open with the reason. */
+  async function runSubmission(submission: FormSubmission, deadline: Instant): Promise<SlackAnswer> {
     const { team, user, entries, submissionId: commandId } = submission;
     const [token = '', seen] = submission.token.split(' ');
     const action = submission.form.replace(AT_HOME, '');
     const atHome = action !== submission.form;
-    const to = { ...addressOf(submission), atHome, form: { id: submission.viewId, title } };
+    const to = { ...addressOf(submission), atHome };
     const request = { sender: submission, token, action, entries, seen, commandId, deadline, to };
-    const { outcome, refused, text } = await actionRunner.act(request);
-    if (atHome && (outcome === 'done' || outcome === 'refused')) await followUp({ type: 'home', team, user });
-
-    if (outcome === 'failed') return formWithError(submission, text);
-    const input = refused?.input;
-    if (input !== undefined && entries.has(input)) return errorsAnswer({ [input]: text });
-    const typed = outcome === 'refused' ? [...entries.values()].flatMap((each) => each.text ?? []) : [];
-    const written = typed.join('\n\n');
-    await returnText({ type: 'refusal', id: commandId, to: addressOf(submission), text, written });
-    return jsonAnswer({ response_action: 'update', view: textView(title, text, written) });
-  }
-
-  /** The form also shows the typed text, but a late response to an earlier submission can replace that view. */
-  async function returnText(task: Extract<SlackTask, { type: 'refusal' }>): Promise<void> {
-    try {
-      if (task.written?.trim()) await enqueue(task);
-    } catch (error) {
-      log.warn('follow-up-not-queued', { task: task.type, ...describeError(error) });
-    }
+    const { refused, text } = await actionRunner.act(request);
+    if (atHome && refused !== undefined && !refused.isTemporary) await followUp({ type: 'home', team, user });
+    return text === undefined ? answer(200) : formWithError(submission, text, refused?.input);
   }
 
   return { openForm, openFilled, fill, submitted };

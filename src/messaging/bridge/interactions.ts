@@ -1,4 +1,5 @@
 import type { ReplyTarget } from '../../base/ledger/submission';
+import { noteOnReceipt } from '../../base/ledger/tracing';
 import type { Log } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
@@ -66,6 +67,7 @@ export function createInteractions({
       case 'form-change':
         return submitted(interaction, context);
       case 'unsupported':
+        noteOnReceipt({ outcome: 'rejected' });
         log.info('slack-payload-ignored', { type: interaction.type });
         return answer(200);
     }
@@ -113,7 +115,7 @@ export function createInteractions({
     const { token, block, clickId: commandId } = click;
     const message = click.kind === 'button' ? click.message : undefined;
     const request = { sender: click, token, block, action: click.action, commandId, deadline, message, to };
-    return (await actionRunner.act(request)).text;
+    return (await actionRunner.act({ ...request, button: opening })).text;
   }
 
   async function submitted(submission: FormSubmission, context: RequestContext): Promise<SlackAnswer> {
@@ -129,14 +131,17 @@ export function createInteractions({
     { connections, sentAt }: RequestContext,
     work: (connection: Connection, deadline: Instant) => Promise<T | string | undefined>,
   ): Promise<T | string | undefined> {
+    noteOnReceipt({ id: 'clickId' in sender ? sender.clickId : sender.viewId });
     try {
       const found = await senders.check(sender, connections);
       if (found.ok) return await work(found.value, sentAt + INLINE_MS);
       const log = await logOf(sender.token);
+      noteOnReceipt({ outcome: 'rejected' });
       log.warn('click-refused', { reason: found.error });
       return refusedText(found.error);
     } catch (error) {
       const log = await logOf(sender.token);
+      noteOnReceipt({ outcome: 'rejected' });
       log.error('interaction-failed', { ...describeError(error) });
       return (await pause.refusal()) ?? FAILED;
     }

@@ -1,9 +1,7 @@
 import type { Instant } from '../../base/shared/brand';
-import { clockTimeInUtc, pausedUntilText, tryAfterPauseText } from '../../base/shared/pause';
+import { pausedUntilText, tryAfterPauseText } from '../../base/shared/pause';
 import type { Quota } from '../../clients/atlassian/quota';
-
-/** Slack shows the time in the reader's zone. */
-const localTime = (at: Instant): string => `<!date^${Math.floor(at / 1_000)}^{time}|${clockTimeInUtc(at)}>`;
+import { localTime } from '../blocks/click-progress';
 
 const textFor = (until: Instant | undefined, next: string): string | undefined =>
   until === undefined ? undefined : `${pausedUntilText(localTime(until))} ${next}`;
@@ -18,12 +16,7 @@ export function createPauseTexts(quota: Pick<Quota, 'pausedUntil' | 'stoppedUnti
     },
     /** For a list whose access checks were blocked by the pause. */
     hiddenItems: async () => textFor(await quota.stoppedUntil(), 'Until then, titles and details are hidden.'),
-    /** For a stored click that has to wait for its check. */
-    waitingClick: async () =>
-      textFor(
-        await quota.pausedUntil(),
-        'Your decision is saved. Baton checks it then, and any deadline waits for it.',
-      ),
+    until: () => quota.pausedUntil(),
   };
 }
 

@@ -51,7 +51,7 @@ async function listFor({ senders, inboxOf, knownIn, pause }: Deps, { team, user 
 
 function lineOf(task: OpenTask, people: People): string {
   const { title, dueAt, lines } = task;
-  const due = dueAt === undefined ? '' : `, ${dueWords(task)} ${slackDate(dueAt)}`;
+  const due = dueAt === undefined ? '' : `, ${dueWords(task)} ${task.dueDay ?? slackDate(dueAt)}`;
   const about = `• ${linkToSubject(task)}: ${escapeMrkdwn(title, 80)}${due}`;
   return [about, ...lines.map((line) => sentenceIn(people, line))].join('\n');
 }

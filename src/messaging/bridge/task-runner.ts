@@ -8,13 +8,12 @@ import { renderAnswer } from '../blocks/render';
 import type { Connections } from '../workspaces/connections';
 import type { ConnectionEvent } from '../workspaces/events';
 import { type Connection, isUsable } from '../workspaces/model';
-import type { ActionRunner } from './clicks/action-runner';
 import type { createLateAnswers } from './clicks/late-answers';
+import type { ClickProgress } from './clicks/progress';
 import { byPrefix, type SlackEngine } from './engine';
 import type { Forms } from './forms';
 import type { AppHome } from './home/home';
 import type { SlackOrigin } from './requests/parse';
-import type { SendAnswer } from './requests/reply';
 import type { SlackTask } from './requests/tasks';
 import { sendTaskList } from './task-list';
 
@@ -24,11 +23,10 @@ type Deps = Parameters<typeof sendTaskList>[0] & {
   engines: readonly SlackEngine[];
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'post'>;
-  tell: SendAnswer;
-  actionRunner: Pick<ActionRunner, 'inWords'>;
-  answers: Pick<ReturnType<typeof createLateAnswers>, 'refuse' | 'sendRefusal'>;
+  progress: Pick<ClickProgress, 'begin'>;
+  answers: Pick<ReturnType<typeof createLateAnswers>, 'confirm' | 'refuse' | 'sendRefusal'>;
   forms: Pick<Forms, 'fill'>;
-  home: Pick<AppHome, 'publish'>;
+  home: Pick<AppHome, 'publish' | 'showDelay'>;
   delegationsChanged: (whose: AccountId) => Promise<void>;
   connectionChanged: (event: ConnectionEvent) => Promise<void>;
 };
@@ -37,8 +35,7 @@ type CommandTask = Extract<SlackTask, { type: 'command' }>;
 
 /** Runs the tasks that the bridge has queued. Slack isn't waiting for them, so this file is loaded on demand. */
 export function createTaskRunner(deps: Deps) {
-  const { clock, log, engines, connections, clientOf, tell, actionRunner, answers, forms, home, connectionChanged } =
-    deps;
+  const { clock, log, engines, connections, clientOf, progress, answers, forms, home, connectionChanged } = deps;
 
   /** Runs a task. Tasks are safe to repeat, and the queue retries any task that throws. */
   async function runTask(task: SlackTask): Promise<void> {
@@ -52,7 +49,7 @@ export function createTaskRunner(deps: Deps) {
       case 'fill':
         return inWorkspace(task.sender.team, (connection) => forms.fill(withSender(task), connection));
       case 'home':
-        return home.publish(task.team, task.user, task.said);
+        return task.showsDelay ? home.showDelay(task.team, task.user) : home.publish(task.team, task.user, task.said);
       case 'list':
         return sendTaskList(deps, task);
       case 'delegations':
@@ -62,14 +59,15 @@ export function createTaskRunner(deps: Deps) {
     }
   }
 
-  /** Tells the person the outcome of a queued command, unless the clicked message shows it. */
   async function runCommand({ record, command, what, to, receivedAt = clock.now() }: CommandTask): Promise<void> {
     const engine = byPrefix(engines, record);
     if (engine === undefined) return log.error('slack-task-dropped', { reason: 'no-engine', record });
     const outcome = await engine.run(record, what, command, { receivedAt, answerTo: to });
-    if (!outcome.ok) return answers.refuse({ id: command.id, answerTo: to }, outcome.error);
-    const { text, isShown } = outcome.value;
-    if (!isShown) await tell(to, await actionRunner.inWords(text, to));
+    // A click that ends here has shown no progress, so its message needs no redraw.
+    const click = { id: command.id, answerTo: { ...to, row: undefined } };
+    if (!outcome.ok) return answers.refuse(click, outcome.error);
+    await progress.begin(outcome.value);
+    if (outcome.value.text !== undefined) await answers.confirm(click, outcome.value.text);
   }
 
   async function post(

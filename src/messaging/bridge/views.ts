@@ -29,17 +29,22 @@ export const textView = (name: string, text: string, kept?: string): ModalView =
 });
 
 /**
- * Keeps the form's values and shows the text as an error on the first input, where Slack renders no markup. A form
- * without inputs is replaced by the text.
+ * Keeps the form's values and shows the text as an error on `block` or the first input, where Slack renders no markup.
+ * A form without inputs is replaced by the text.
  */
-export function formWithError({ entries }: Pick<FormSubmission, 'entries'>, text: string): SlackAnswer {
-  const [first] = entries.keys();
+export function formWithError({ entries }: Pick<FormSubmission, 'entries'>, text: string, block = ''): SlackAnswer {
+  const [first] = entries.has(block) ? [block] : entries.keys();
   return first === undefined
     ? jsonAnswer({ response_action: 'update', view: textView('Not recorded', text) })
     : errorsAnswer({ [first]: withoutMarkup(text) });
 }
 
-const withoutMarkup = (text: string): string => text.replace(/`|<!date[^|]*\|([^>]*)>/g, '$1');
+const withoutMarkup = (text: string): string =>
+  text
+    .replace(/`|<!date[^|]*\|([^>]*)>/g, '$1')
+    .replaceAll('&lt;', '<')
+    .replaceAll('&gt;', '>')
+    .replaceAll('&amp;', '&');
 
 /** The values entered in a form, by block id. */
 export type FormEntries = ReadonlyMap<string, FormEntry>;

@@ -36,6 +36,7 @@ const REFUSED: Record<SlackRefusal, string> = {
 export const UNREADABLE =
   'Baton cannot read this at the moment, so nothing was changed. Tell a Jira admin, and decide later.';
 export const FAILED = 'Something went wrong. Try again in a minute. Your decision can’t count twice.';
+export const REPLACED = 'Your earlier decision wasn’t recorded, because you changed it.';
 export const CLICK_AGAIN = 'Slack did not open the form in time, so nothing was changed. Try again.';
 export const NO_FORM = 'Couldn’t load the form. Close it and try again.';
 

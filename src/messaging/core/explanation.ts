@@ -20,12 +20,16 @@ export function explanationOf(error: unknown): string | undefined {
   );
 }
 
+/** Slack's codes are single words. Every other reason for a failure has a hyphen. */
+export const isSlackCode = (reason: string): boolean => /^\w+$/.test(reason);
+
 /** Quotes the service that refused a notification. Show it only to people who can open the subject. */
 export function quoteRefusal({
   reason,
   explanation,
 }: { reason: string } & Pick<Notification, 'explanation'>): string | undefined {
   if (explanation === undefined) return undefined;
+  if (isSlackCode(reason)) return `Slack said: “${explanation}”`;
   if (reason.startsWith('jira-')) return `Jira said: “${explanation}”`;
   return `${reason.startsWith('confluence-') ? 'Confluence' : 'The service'} said: “${explanation}”`;
 }

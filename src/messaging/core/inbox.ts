@@ -1,8 +1,10 @@
 import type { ActionsBlock } from '@slack/types';
+import type { Submission } from '../../base/ledger/submission';
 import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
 import type { Access } from '../../site/subjects/core/access';
 import type { Subject } from '../../site/subjects/core/model';
 import type { SlackBehavior } from './delivery';
+import type { WaitingClick } from './notifier';
 
 /** A text that can name and quote people. Each surface formats names and quotations in its own way. */
 export type Sentence = (nameOf: (id: PersonId) => string, quote: (text: string) => string) => string;
@@ -30,6 +32,8 @@ export type OpenTask = OpenItem & {
   readonly requester?: PersonId;
   readonly since: Instant;
   readonly dueAt?: Instant;
+  /** Shown instead of `dueAt` for a due date without a time. */
+  readonly dueDay?: string;
   /** Set if the task keeps waiting although `dueAt` has passed. */
   readonly isOverdue?: boolean;
   /** Set if the reader acts as this person's delegate. */
@@ -38,6 +42,8 @@ export type OpenTask = OpenItem & {
   readonly holdsUp?: boolean;
   /** The ID of the block that holds its buttons. Slack sends it back with a click. */
   readonly blockId?: string;
+  /** Shown in place of the buttons. */
+  readonly click?: WaitingClick;
   /** Explains what to do, where the buttons don't make that clear. */
   readonly lines: readonly Sentence[];
   /** A link to the full changes that `lines` describe. */
@@ -78,6 +84,12 @@ export type InboxEntries = Pick<Inbox, 'overviews'> & {
 export type InboxLimits = { readonly tasks: number; readonly requests: number };
 
 export type InboxLoader = (account: AccountId, listed: InboxLimits) => Promise<Inbox>;
+
+/** Only a click in App Home shows there, because no other click publishes App Home again when it ends. */
+export const clickAtHome = <C>(
+  account: AccountId,
+  submitted: readonly Submission<C>[] = [],
+): Submission<C> | undefined => submitted.findLast(({ by, answerTo }) => by === account && answerTo?.atHome === true);
 
 export const EMPTY_INBOX_TEXT = 'Nothing is waiting for you.';
 

@@ -69,6 +69,8 @@ export const STATUSES = ['pending', 'sent', 'updated', 'fallen-back', 'suppresse
 export type Transcript = {
   readonly text: readonly (string | { readonly person: string })[];
   readonly isCut?: true;
+  /** The reader was mentioned in a comment on the page, because the site has no email service. */
+  readonly isMention?: true;
   /** Only if the record has no single subject: the keys of the work items that the message links to. */
   readonly listed?: readonly string[];
   /** The people mentioned in a channel request. Not set for other kinds or in older rows. */
@@ -89,7 +91,7 @@ export type PlannedNotification = {
   readonly round: number;
   /** The engine's code for the type of notice. */
   readonly topic?: string;
-  /** Set on a notice that asks for something, so that it is kept up to date. Other notices don't change once sent. */
+  /** Set on a notice that is kept up to date, because it asks for something or has had to be redrawn. */
   readonly isKept?: true;
   /** Marks the email copy of a Slack message, for a reader who gets both. */
   readonly isCopy?: true;
@@ -141,12 +143,16 @@ export type Notification = PlannedNotification & {
   readonly asks: boolean;
   readonly createdAt: Instant;
   readonly cause?: NotificationCause;
+  /** The correlation ID of the event behind the latest update. */
+  readonly updateCause?: string;
   /** `retries` and `rateLimits` are totals over the row's lifetime. */
   readonly retries?: number;
   readonly rateLimits?: number;
   readonly progress: DeliveryProgress;
   /** The service's error message for the last attempt. Show it only to people who can open the subject. */
   readonly explanation?: string;
+  /** The `explanation` of the last failed post, which is kept during the fallback. */
+  readonly slackExplanation?: string;
   /**
    * Set once the people who can act on this failure have their notices. `asks` is the row's value at that time. `held`
    * lists the people who are notified in the next hourly bundle instead. `mark` describes what is now wrong on the
@@ -175,6 +181,8 @@ export type Notification = PlannedNotification & {
   readonly asking?: number;
   /** Set once a reminder has replaced the message at `ts`. `by` is the link to the reminder. */
   readonly replaced?: { readonly ts: string; readonly by: string };
+  /** Only for a notice about a state: set if that state has ended. */
+  readonly isResolved?: true;
   /** Only for a webhook: its name at the time, and the event. */
   readonly webhook?: {
     readonly name: string;
@@ -193,6 +201,11 @@ export type Notification = PlannedNotification & {
   readonly wanted: number;
   /** A hash of the content that the reader sees, if the engine provides one. */
   readonly digest?: string;
+  /**
+   * A click changes a message without an event. `owed`: the message needs an update that begins from now on. `begun`:
+   * that update has been claimed. `after-click`: the message shows a waiting click, and needs an update when that ends.
+   */
+  readonly redraw?: 'owed' | 'begun' | 'after-click';
   readonly claim?: Claim<Operation>;
   readonly sent?: Transcript & { readonly at: Instant; readonly attempts: number };
   /** The text that would have been posted if the channel were not in shadow mode. */

@@ -1,3 +1,4 @@
+import type { Submission } from '../../base/ledger/submission';
 import type { LogFields } from '../../base/ports';
 import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
 import type { AdfDocument } from '../../clients/atlassian/adf';
@@ -19,6 +20,8 @@ export type Snapshot = {
   readonly sequence: number;
   /** Set while events are relayed. */
   readonly cause?: NotificationCause;
+  /** The clicks that wait for their check. Each is shown in the message that was clicked. */
+  readonly submitted?: readonly WaitingClick[];
   /** Undefined unless the record is about a single work item or page. */
   readonly subject?: Subject;
   /** The subject has left the project or space for which the record's channels were chosen. */
@@ -31,6 +34,8 @@ export type Snapshot = {
   settledReason(planned: PlannedNotification): Reason | undefined;
   /** Whether a failed notification is too old to replay, even though it is not settled. */
   isStale?(planned: PlannedNotification): boolean;
+  /** Undefined unless the notification is a notice about a state that can end. */
+  endCheckOf?(planned: PlannedNotification): EndCheck | undefined;
   /** Whether the notification's reader can still respond. */
   isAwaited(planned: PlannedNotification): boolean;
   /** The readers of these notifications and the accounts that their texts name. */
@@ -39,6 +44,8 @@ export type Snapshot = {
   isUrgent?(planned: PlannedNotification): boolean;
   /** The time by which the reader has to act. */
   deadlineOf?(planned: PlannedNotification): Instant | undefined;
+  /** The time zone of the deadline, for readers whose own zone is unknown. */
+  timeZoneOf?(planned: PlannedNotification): string | undefined;
   /** When the reader's time to respond ends, if that isn't `deadlineOf`. It doesn't cut quiet hours short. */
   respondBy?(planned: PlannedNotification): Instant | undefined;
   /** When the engine last confirmed with the product that the reader, or the channel, may see the subject. */
@@ -75,6 +82,16 @@ export type Snapshot = {
   readonly start?: Start;
   readonly texts: Texts;
 };
+
+export type WaitingClick = Pick<Submission<{ readonly type: string }>, 'command' | 'answerTo' | 'isDelayed'>;
+
+export const clicksOn = ({ submitted = [] }: Snapshot, { key }: Notification): readonly WaitingClick[] =>
+  submitted.filter(({ answerTo }) => answerTo?.row === key);
+/** Whether the state that a notice reports has ended. `load` reads other rows of the record, and omits missing ones. */
+export type EndCheck = (
+  notice: Notification,
+  load: (all: readonly PlannedNotification[]) => Promise<readonly Notification[]>,
+) => boolean | Promise<boolean>;
 
 /** People who are asked the same thing at the same time: each directly, or all of them in a channel. */
 export type ReaderGroup = {

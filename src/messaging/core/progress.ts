@@ -62,7 +62,7 @@ const UNREACHABLE: readonly Reason[] = [...DISCONNECTED, TOO_MANY];
  */
 export const WHEN_CONNECTED: Instant = 8e15;
 /** After a message has been replaced this many times, fall back to email, which is less annoying. */
-const MAX_REPLACED = 3;
+export const MAX_REPLACED = 3;
 /**
  * Products don't report when Baton regains access to a subject, so writing its property is retried for about a month.
  */
@@ -78,7 +78,9 @@ export function nextAction(row: Notification, at: Instant): NextAction {
 /** When the sweep must look at this row again, or undefined if nothing is left to do. */
 export function nextDueAt(row: Notification): Instant | undefined {
   if (row.claim !== undefined) return row.claim.until;
-  return pendingOperation(row) === undefined ? undefined : row.retryAt;
+  if (pendingOperation(row) !== undefined) return row.retryAt;
+  // The run that ends the click may die before it has the message redrawn.
+  return row.redraw === 'after-click' && canBeRedrawn(row) ? (row.updatedAt ?? row.createdAt) : undefined;
 }
 
 /**
@@ -156,6 +158,7 @@ export const postpone = (row: Notification, until: Instant): Notification => ({ 
 export const markClaimed = (row: Notification, doing: Operation, at: Instant): Notification => ({
   ...row,
   claim: takeClaim(doing, at),
+  redraw: row.redraw && 'begun',
   waitsFor: undefined,
   explanation: undefined,
   // A failed property write is retried for weeks, but reported and dismissed only once for each state.
@@ -236,7 +239,8 @@ function leaveRoute(row: Notification, reason: Reason, at: Instant, isAwaited: b
   const { claim, ...rest } = row;
   if (claim?.doing === 'update') return afterUpdateFailure(rest, reason, at, isAwaited);
   if (claim?.doing === 'property') return afterPropertyFailure(rest, reason, at);
-  if (row.progress.status !== 'pending') return { ...rest, shown: row.wanted, attempts: 0, retryAt: 0 };
+  if (row.progress.status !== 'pending')
+    return { ...rest, shown: row.wanted, redraw: undefined, attempts: 0, retryAt: 0 };
   const isDeadEnd = row.progress.fallback !== undefined || (row.lost !== undefined && !isAwaited);
   if (isDeadEnd) return { ...rest, progress: { ...row.progress, status: 'dead', reason } };
   if (row.kind === 'channel-request') return fallBackToDirect(rest, reason, at);
@@ -353,6 +357,17 @@ function progressAfterClick({ progress, claim }: Notification): DeliveryProgress
 export const markOutOfDate = (row: Notification): Notification =>
   row.slack?.posted === undefined ? row : { ...row, shown: 0, attempts: 0, retryAt: 0 };
 
+export const canBeRedrawn = (row: Notification): boolean =>
+  isKeptUpToDate(row) && row.slack?.posted !== undefined && (row.progress.status !== 'dead' || isUpdateLate(row));
+
+export const needsRedraw = ({ redraw }: Notification): boolean => redraw === 'owed' || redraw === 'begun';
+
+/** A redraw that was asked for during a delivery is still owed after it. */
+export function redrawAfterDelivery({ redraw }: Notification, showsClick: boolean): Notification['redraw'] {
+  if (redraw === 'owed') return redraw;
+  return showsClick ? 'after-click' : undefined;
+}
+
 function pendingOperation(row: Notification): Operation | undefined {
   if (row.misdelivered) return 'retract';
   return row.isOwedInSlack ? 'post' : operationFor(row);
@@ -367,7 +382,7 @@ function operationFor(row: Notification): Operation | undefined {
     case 'sent':
     case 'updated':
     case 'fallen-back':
-      return row.shown < row.wanted ? updateOperation(row) : undefined;
+      return row.shown < row.wanted || needsRedraw(row) ? updateOperation(row) : undefined;
     case 'suppressed':
       return undefined;
     case 'dead':

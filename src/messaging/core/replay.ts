@@ -1,8 +1,9 @@
 import { POST_FAILED } from '../../base/ledger/judge';
 import { type AccountId, type Instant, isExternal } from '../../base/shared/brand';
+import { isSlackCode } from './explanation';
 import { type Kind, type Notification, type Reason, WITHHELD } from './model';
 import type { Snapshot } from './notifier';
-import { NOT_SEEN, startsWithEmail } from './progress';
+import { MAX_REPLACED, NOT_SEEN, startsWithEmail } from './progress';
 import { STALLED } from './stall';
 
 export type ReplayObstacle = 'not-failed' | 'not-a-message' | 'digest' | 'arrived' | 'may-have-arrived' | 'outdated';
@@ -54,27 +55,34 @@ export const markReplayed = (row: Notification, by: AccountId, at: Instant): Not
 });
 
 /** Reasons that mean Slack was down or disconnected and no attempt got through. */
-const OUTAGE_REASONS: readonly Reason[] = [
-  POST_FAILED,
-  STALLED,
-  'not-connected',
-  'token_revoked',
-  'token_expired',
-  'account_inactive',
-  'invalid_auth',
-];
+const OUTAGE_REASONS: readonly Reason[] = [POST_FAILED, STALLED, 'not-connected'];
 
-/** Whether this is an open request or offer that went by email because of an outage, and has never been in Slack. */
-export function isEmailedInOutage(row: Notification): boolean {
-  const { kind, asks, progress, slack, lost, former, mailRefused, isOwedInSlack, claim } = row;
-  const isUntouched = [slack?.posted, lost, former, mailRefused, isOwedInSlack, claim].every((each) => !each);
-  const isFallback = progress.status === 'fallen-back' && OUTAGE_REASONS.includes(progress.reason);
-  return kind === 'request' && asks && isFallback && isUntouched;
+/** Whether Slack was down, refused the post, or never confirmed it. */
+export const isSlackFailure = (reason: Reason): boolean =>
+  OUTAGE_REASONS.includes(reason) || isSlackCode(reason) || reason === NOT_SEEN;
+
+/** Whether this is an open request or offer that went by email because its post failed. */
+export function isMissingInSlack(row: Notification): boolean {
+  const { kind, asks, progress, slack, lost = [], former, mailRefused, isOwedInSlack, claim } = row;
+  const isUntouched = [slack?.posted, former, mailRefused, isOwedInSlack, claim].every((each) => !each);
+  const isFallback = progress.status === 'fallen-back' && isSlackFailure(progress.reason);
+  return kind === 'request' && asks && isFallback && isUntouched && lost.length <= MAX_REPLACED;
 }
 
-/** `asks` on the row can lag behind the record, so the snapshot decides whether the request is still open. */
-export const canSendToSlack = (row: Notification, snapshot: Pick<Snapshot, 'isAwaited'> | undefined): boolean =>
-  isEmailedInOutage(row) && snapshot?.isAwaited(row) === true;
+/** An `unconfirmed` post may have arrived, so it is repeated only if an admin asks for exactly that. */
+export type MissingPost = 'refused' | 'unconfirmed';
+
+/**
+ * Undefined unless the row can be sent to Slack. `asks` on the row can lag behind the record, so the snapshot decides
+ * whether the request is still open.
+ */
+export function missingPostOf(
+  row: Notification,
+  snapshot: Pick<Snapshot, 'isAwaited'> | undefined,
+): MissingPost | undefined {
+  if (!isMissingInSlack(row) || !snapshot?.isAwaited(row)) return undefined;
+  return 'reason' in row.progress && row.progress.reason === NOT_SEEN ? 'unconfirmed' : 'refused';
+}
 
 export const markOwedInSlack = (row: Notification, by: AccountId, at: Instant): Notification => ({
   ...row,

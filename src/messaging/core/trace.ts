@@ -8,6 +8,13 @@ export const withCause = ([first]: readonly NotificationCause[], snapshot: Snaps
   cause: first && { at: first.at, correlation: first.correlation },
 });
 
+/** An unsent row is still owed to the event that created it. */
+export const withUpdateCause = (row: Notification, { cause }: Snapshot): Notification =>
+  cause === undefined || row.progress.status === 'pending' ? row : { ...row, updateCause: cause.correlation };
+
+export const latestCorrelation = (row: Notification | undefined): string | undefined =>
+  row?.updateCause ?? row?.cause?.correlation;
+
 export type DeliveryFailure = { readonly verdict: RetryDecision; readonly isRateLimited: boolean };
 
 /** Adds the immediate retries and the final failure, if any, to the counts shown in Health. Zeros are not stored. */

@@ -3,6 +3,7 @@ import type { Host } from '../../base/ports';
 import type { SlackTeamId } from '../../base/shared/brand';
 import { isExternal } from '../../base/shared/brand';
 import type { Jira } from '../../clients/atlassian/jira/jira';
+import type { Quota } from '../../clients/atlassian/quota';
 import type { MailApi } from '../../clients/mail/mail-api';
 import type { Pacing } from '../../clients/slack/rate-pacing';
 import type { Directory } from '../../site/people/directory';
@@ -37,6 +38,7 @@ type Deps = Host &
     mail: MailApi;
     rows: NotificationStore;
     directory: Directory;
+    quota: Pick<Quota, 'pausedUntil'>;
   };
 
 /** Connects delivery to Slack, email and the subjects. `notifierOf` returns undefined if no module owns the record. */
@@ -70,6 +72,14 @@ export function createDeliveryServices(
     return deps.homes.pathOf(row.recipient, kind === 'page' && row.hidden ? undefined : kind);
   }
 
+  const slack = createSlackSurface({
+    connections,
+    clientOf,
+    outages,
+    quota: deps.quota,
+    behavior: async () => (await connections.all()).settings,
+  });
+  const updated = new Set<string>();
   const email = createEmailSurface({ jira, mail, subjects });
   const onSubject = createSubjectSurface(subjects);
   const surfacesOf = async (record: string) => (await notifierOf(record))?.surfaces ?? onSubject;
@@ -85,12 +95,11 @@ export function createDeliveryServices(
     linkTo: createLinkTo({ connections, clientOf }),
     membersIn: createMembership({ connections, clientOf }),
     surfaces: {
-      ...createSlackSurface({
-        connections,
-        clientOf,
-        outages,
-        behavior: async () => (await connections.all()).settings,
-      }),
+      ...slack,
+      async update(context) {
+        await slack.update(context);
+        updated.add(context.row.key);
+      },
       email: async (context) => email({ ...context, pagePath: await pagePathFor(context) }),
       ...onSubject,
       effect: async (context) => (await surfacesOf(context.row.record)).effect(context),
@@ -101,6 +110,10 @@ export function createDeliveryServices(
   return {
     notify,
     runTask,
+    /** Redraws a clicked message, unless this invocation has already updated it. */
+    async redraw(record: string, clicked: string): Promise<void> {
+      if (!updated.has(clicked)) await runTask({ record, clicked });
+    },
     loadSnapshot,
     notifierOf,
     /**

@@ -1,11 +1,11 @@
 import type { Ports } from '../../base/ports';
 import type { SlackUserId } from '../../base/shared/brand';
 import { describeError, PermanentError, TransientError } from '../../base/shared/errors';
-import { onDemand } from '../../base/shared/lazily';
+import { lazilyFor, onDemand } from '../../base/shared/lazily';
 import type { SlackClient } from '../../clients/slack/client';
 import type { Pacing } from '../../clients/slack/rate-pacing';
 import { TIMEOUT_MS } from '../../clients/slack/timeouts';
-import { linkMismatchOf } from '../../site/people/core/identity';
+import { linkMismatchOf, slackUserKey } from '../../site/people/core/identity';
 import type { SlackPair } from '../../site/people/core/model';
 import type { SearchedWorkspace } from '../../site/people/slack-members';
 import type { Connection, Connections } from '../workspaces/connections';
@@ -21,8 +21,8 @@ export type SlackLookupDeps = {
 /** Looks up people in the connected Slack workspaces. */
 export function createSlackLookups(ports: Ports, { connections, clientOf, pacing }: SlackLookupDeps) {
   const outages = onDemand(async () => {
-    const { noteFailure } = (await import('./failures/outages')).createOutages(ports, 'slack');
-    return { noteFailure };
+    const { noteFailure, noteRefusal } = (await import('./failures/outages')).createOutages(ports, 'slack');
+    return { noteFailure, noteRefusal };
   });
 
   /** The usable workspaces, with the default one first. */
@@ -38,6 +38,7 @@ export function createSlackLookups(ports: Ports, { connections, clientOf, pacing
           .personByEmail(email)
           .catch(async (error: unknown) => {
             await outages.noteFailure(error, each.team);
+            await outages.noteRefusal({ team: each.team, surface: 'direct' }, error);
             throw error;
           }),
       team: each.team,
@@ -45,15 +46,15 @@ export function createSlackLookups(ports: Ports, { connections, clientOf, pacing
     }));
   }
 
-  /** Uses the short timeout of a modal, because a person is waiting for the answer. */
-  const workspacesAtClick = async () =>
-    (await workspaces()).map(({ team, userById }) => ({
-      team,
-      userById: (user: SlackUserId) => userById(user, TIMEOUT_MS.modal),
-    }));
+  /** Asks once in an invocation, with the short timeout of a modal, because a person is waiting for the answer. */
+  const memberOf = lazilyFor(
+    async ({ team, user }: SlackPair) =>
+      (await workspaces()).find((each) => each.team === team)?.userById(user, TIMEOUT_MS.modal),
+    slackUserKey,
+  );
 
-  const memberOf = async ({ team, user }: SlackPair) =>
-    (await workspacesAtClick()).find((each) => each.team === team)?.userById(user);
+  const workspacesAtClick = async () =>
+    (await workspaces()).map(({ team }) => ({ team, userById: (user: SlackUserId) => memberOf({ team, user }) }));
 
   /** Returns undefined if Slack doesn't answer, because the person can still be asked by email. */
   async function nameInSlack(email: string): Promise<string | undefined> {

@@ -54,6 +54,7 @@ const accounts = z.array(z.pipe(z.string(), z.transform(toAccountId)));
 const transcript = z.object({
   text: z.array(z.union([z.string(), z.object({ person: z.string() })])),
   isCut: z.optional(z.literal(true)),
+  isMention: z.optional(z.literal(true)),
   listed: z.optional(z.array(z.string())),
   mentioned: z.optional(accounts),
 });
@@ -74,6 +75,7 @@ const data = z.object({
   hidden: z.optional(z.literal(true)),
   isAccessUnknown: z.optional(z.literal(true)),
   cause: z.optional(z.object({ at: z.number(), correlation: z.string() })),
+  updateCause: z.optional(z.string()),
   retries: z.optional(z.number()),
   rateLimits: z.optional(z.number()),
   asks: z.boolean(),
@@ -84,6 +86,7 @@ const data = z.object({
     z.object({ status: z.enum(['suppressed', 'dead']), reason, fallback: z.optional(reason) }),
   ]),
   explanation: z.optional(z.string()),
+  slackExplanation: z.optional(z.string()),
   failure: optionalLazy(() =>
     z.object({
       round: z.number(),
@@ -106,6 +109,7 @@ const data = z.object({
   lost: z.optional(z.array(posted)),
   asking: z.optional(z.number()),
   replaced: z.optional(z.object({ ts: z.string(), by: z.string() })),
+  isResolved: z.optional(z.literal(true)),
   audience: optionalLazy(() => z.object({ members: accounts, others: accounts })),
   webhook: optionalLazy(() =>
     z.object({
@@ -119,6 +123,7 @@ const data = z.object({
   shown: z.number(),
   wanted: z.number(),
   digest: z.optional(z.string()),
+  redraw: z.optional(z.enum(['owed', 'begun', 'after-click'])),
   claim: z.optional(z.object({ doing: z.enum(OPERATIONS), until: z.number() })),
   sent: z.optional(z.object({ ...transcript.shape, at: z.number(), attempts: z.number() })),
   shadow: z.optional(transcript),

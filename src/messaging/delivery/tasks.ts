@@ -19,6 +19,7 @@ export const deliveryTask = z.pipe(
       approvalId: z.optional(z.string()),
       planned: z._default(z.array(planned), []),
       rows: z._default(z.array(z.string()), []),
+      clicked: z.optional(z.string()),
     })
     .check(
       z.refine(({ record, approvalId }) => (record ?? approvalId) !== undefined, {

@@ -51,7 +51,7 @@ function factsOf(task: OpenTask, { account, people, timeZone }: DigestContent): 
     title,
     ...(requester === undefined ? [] : [`requested by ${requester === account ? 'you' : person(requester)}`]),
     `waiting since ${formatIn(timeZone, since)}`,
-    ...(dueAt === undefined ? [] : [`${dueWords(task)} ${formatIn(timeZone, dueAt)}`]),
+    ...(dueAt === undefined ? [] : [`${dueWords(task)} ${task.dueDay ?? formatIn(timeZone, dueAt)}`]),
     ...(inPlaceOf === undefined ? [] : [`for ${person(inPlaceOf)}`]),
   ];
   const more = lines.map((line) =>

@@ -56,7 +56,7 @@ function lineOf(task: OpenTask, { account, people, groups }: DigestContent): str
   const asked = requester === undefined ? 'Waiting' : `Requested by ${nameOf(requester)}, waiting`;
   const facts = [
     `${asked} since ${slackDate(since)}`,
-    ...(dueAt === undefined ? [] : [`${dueWords(task)} ${slackDate(dueAt)}`]),
+    ...(dueAt === undefined ? [] : [`${dueWords(task)} ${task.dueDay ?? slackDate(dueAt)}`]),
     ...(inPlaceOf === undefined ? [] : [`for ${personIn(people, inPlaceOf)}`]),
   ];
   const about = `• ${linkToSubject(task)}: ${escapeMrkdwn(title, 80)}`;
@@ -74,5 +74,9 @@ export const createDigestPost =
       throw new TransientError('person-not-resolved', { retryAfterMs: reach.retryAfterMs });
     }
     if (reach.type === 'none') throw new PermanentError(reach.reason);
-    await sendDirect(reach, () => renderDigest({ ...content, people: peopleInWorkspace(reach.team, content.people) }));
+    await sendDirect(
+      reach,
+      () => renderDigest({ ...content, people: peopleInWorkspace(reach.team, content.people) }),
+      'digest',
+    );
   };

@@ -1,5 +1,5 @@
 import { type AccountId, isExternal } from '../../base/shared/brand';
-import { formatUtc } from '../../base/time/instant';
+import { formatIn } from '../../base/time/instant';
 import {
   type AdfBlock,
   type AdfDocument,
@@ -15,10 +15,15 @@ import {
 import { compose, type MessageContent, type ReaderContext } from './content';
 import { type Paragraph, paragraphsOf, partsOf, type TextSpan } from './fill';
 import { toText } from './mail-body';
-import { formatPart, formatPhrase, nameIn, plainFormat } from './phrase';
+import { type Format, formatPart, formatPhrase, nameIn, plainFormat } from './phrase';
 
 const MARKS = { bold: 'strong', italic: 'em', strike: 'strike', code: 'code' } as const;
 const LINE_BREAK: AdfInline = { type: 'hardBreak' };
+
+const timeFor =
+  ({ timeZone = 'UTC' }: ReaderContext): Format['time'] =>
+  (at) =>
+    formatIn(timeZone, at);
 
 /**
  * Renders a comment. Jira and Confluence email everyone who is mentioned, so people appear as plain names. Only people
@@ -39,7 +44,7 @@ export function renderComment(
       text(words).map((node) => (marks.length === 0 ? node : { ...node, marks }));
     return formatPart(part, {
       text: withMarks,
-      time: (at) => withMarks(formatUtc(at)),
+      time: (at) => withMarks(timeFor(reading)(at)),
       person: (id) =>
         !isExternal(id) && (notified.includes(id) || !people.get(id)?.name)
           ? [mention(id)]
@@ -49,7 +54,7 @@ export function renderComment(
 
   function blockOf({ block, lines }: Paragraph): AdfBlock {
     if (block === 'code')
-      return codeBlock(lines.map((line) => formatPhrase(partsOf(line), plainFormat(people, formatUtc))));
+      return codeBlock(lines.map((line) => formatPhrase(partsOf(line), plainFormat(people, timeFor(reading)))));
     const nodes = lines.flatMap((line, index) => [...(index === 0 ? [] : [LINE_BREAK]), ...line.flatMap(inlineOf)]);
     const content = paragraph(...mergeTextNodes(nodes));
     return block ? { type: 'blockquote', content: [content] } : content;
@@ -80,5 +85,5 @@ export const renderMention = (content: MessageContent, reading: ReaderContext): 
     ...(content.changed === undefined ? [] : [`${content.changed.heading}.`]),
     ...compose(content, reading, 'comment')
       .body.filter((line) => line.length > 0)
-      .map((line) => toText(line, plainFormat(reading.people, formatUtc))),
+      .map((line) => toText(line, plainFormat(reading.people, timeFor(reading)))),
   ].join(' ');

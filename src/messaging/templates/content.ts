@@ -28,6 +28,8 @@ export type MessageContent = Statement & {
   readonly labeled?: readonly LabeledFact[];
   /** Shown before the body. Sites can't customize it. */
   readonly changed?: SubjectChangeNote;
+  /** Set if the default text would only repeat the details. A site's own text is still shown. */
+  readonly omitsDefaultBody?: boolean;
   /** Fixed lines after the body, which sites can't customize. */
   readonly notes?: readonly Phrase[];
   /** Further lines that quote the subject. Channels, comments and people without an account never get them. */
@@ -48,7 +50,7 @@ export type ReaderContext = {
     Partial<Pick<Notification, 'createdAt' | 'progress'>>;
   readonly people: People;
   readonly wording?: Wording;
-  /** The time zone for emails, if the reader has chosen one. */
+  /** The time zone for emails and comments. Defaults to UTC. */
   readonly timeZone?: string;
   /** Set if an admin lets channels see the comments on decisions. */
   readonly commentsInChannels?: boolean;
@@ -67,7 +69,7 @@ export type ComposedMessage = {
   readonly changed: readonly Line[];
   readonly body: readonly Line[];
   readonly excerpt: string;
-  /** Shown after the excerpt. */
+  /** Shown before the excerpt. */
   readonly review: readonly Line[];
   /** The subject's details. An email has them in `labeled` too. */
   readonly fields: Review['fields'];
@@ -111,7 +113,7 @@ export function compose(content: MessageContent, reading: ComposeContext, surfac
   const plainValues = valuesOf({ ...content, about }, visibility, language, row.recipient);
   const values = inLanguage(plainValues, reading, language, surface === 'slack');
   const { label, body } = (surface === 'email' ? custom?.email : undefined) ?? custom ?? template;
-  const lines = fillBody(body, values);
+  const lines = bodyOf(content, body, values);
   // Fall back to the default if a reply or comment turns out empty, because products reject an empty body.
   const bodyLines = lines.length > 0 || hasLabel(template) ? lines : fillBody(template.body, values);
   const title = hasLabel(template) ? fillLabel(label, inLanguage(plainValues, reading, language, false)) : [];
@@ -138,6 +140,9 @@ export function compose(content: MessageContent, reading: ComposeContext, surfac
     ),
   };
 }
+
+const bodyOf = ({ omitsDefaultBody, template }: MessageContent, body: string, values: Values): readonly Line[] =>
+  omitsDefaultBody && body === template.body ? [] : fillBody(body, values);
 
 function visibilityFor(
   { recipient, hidden }: ReaderContext['row'],

@@ -67,6 +67,8 @@ function isNamed({ people, isRichText }: Setting, id: PersonId): boolean {
 export function partIn(setting: Setting, part: PhrasePart): PhrasePart {
   if (typeof part === 'string') return part;
   if ('person' in part) return isNamed(setting, toPersonId(part.person)) ? part : UNNAMED;
+  if (part.date)
+    return new Date(part.date).toLocaleDateString(setting.language, { dateStyle: 'medium', timeZone: 'UTC' });
   return setting.isRichText ? { at: part.at, slackFormat: NUMERIC_SLACK_DATE } : timeIn(setting, part.at);
 }
 

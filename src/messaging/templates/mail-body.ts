@@ -37,7 +37,7 @@ export function toText(line: Line, format: Format): string {
   const texts = line.map(({ part, url }, index) => {
     const text = formatPart(part, format);
     const endsLink = url !== undefined && !isBareLink(text, url) && url !== line[index + 1]?.url;
-    return endsLink ? `${text} (${url.replace(/^mailto:/, '')})` : text;
+    return endsLink ? `${text} (${url.replace(/^(?:mailto|tel):/, '')})` : text;
   });
   return oneLine(texts.join(''));
 }

@@ -61,8 +61,8 @@ export function renderMail(
     preview: text[0],
     parts: [
       { text, html: html`${bodyAsHtml(opening, format)}` },
-      quote(excerpt.split('\n').map(oneLine).filter(Boolean)),
       { text: bodyAsText(review, format), html: html`${bodyAsHtml(review, format)}` },
+      quote(excerpt.split('\n').map(oneLine).filter(Boolean)),
       ...labeled.flatMap(({ label, comment }) => (comment === undefined ? [] : [quote([comment], lineOf(label))])),
       linkList(
         list.map(({ subject: item, note }) => ({ text: oneLine(fullNameOf(item)), url: item.url, note: lineOf(note) })),

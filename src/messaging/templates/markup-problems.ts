@@ -6,7 +6,10 @@ import { isBareLink, OWN_URL, parseMarkup, runsOf, type TextRun } from './markup
  * and `\uFFFB` is `{{url}}`.
  */
 const BROKEN: readonly (readonly [RegExp, (found: string) => string])[] = [
-  [/(?:https?:\/\/|mailto:|<\uFFFB)[^\s|>]*\uFFFC|<\uFFFC\|/, () => 'can’t have a variable in the address of a link'],
+  [
+    /(?:https?:\/\/|mailto:|<tel:|<slack:|<\uFFFB)[^\s|>]*\uFFFC|<\uFFFC\|/,
+    () => 'can’t have a variable in the address of a link',
+  ],
   [/<\uFFFB|\uFFFB[/?#][\w\uFFFC]/, () => 'can’t add anything to {{url}} in a link'],
   [/<[@#!][^<>]*\uFFFC/, () => 'can’t have a variable in a mention. A variable for a person is already a mention'],
   [/<#\w/, () => 'has a channel link that Slack can’t read. Use the channel’s ID, as in <#C0123ABCD|releases>'],
@@ -15,8 +18,11 @@ const BROKEN: readonly (readonly [RegExp, (found: string) => string])[] = [
     /<[@!]\w/,
     () => 'has a mention that Slack can’t read. Write @here, <@U0123ABCD|Ben> or <!subteam^S0123ABCD|support>',
   ],
-  [/\]\((?:https?|mailto):/, () => 'has a Markdown link. Write links as <https://example.com|text>'],
-  [/<(?:https?:|mailto:|[^\s<>|]*\|)/i, () => 'has a broken link. Write links as <https://example.com|text>'],
+  [/\]\((?:https?|mailto|tel|slack):/, () => 'has a Markdown link. Write links as <https://example.com|text>'],
+  [
+    /<(?:https?:|mailto:|tel:|slack:|[^\s<>|]*\|)/i,
+    () => 'has a broken link. Write links as <https://example.com|text>',
+  ],
   [/<\/?[a-z]/i, () => 'has HTML, which Slack can’t show. Write *bold* or _italic_, and &lt; for a < sign'],
   [/&(?!amp;|lt;|gt;)(?:[a-z]{2,8}|#x?[\da-f]+);/, (code) => `has ${code}, which Slack can’t show. Type the character`],
   [/```/, () => 'has ``` without a second ``` to end the code block'],

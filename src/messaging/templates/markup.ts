@@ -1,4 +1,4 @@
-import { readCode, readEmoji, type SlackCode } from './slack-codes';
+import { isLinkAddress, readCode, readEmoji, type SlackCode } from './slack-codes';
 
 export type Style = 'bold' | 'italic' | 'strike' | 'code';
 
@@ -55,7 +55,7 @@ const IN_URL = String.raw`[^\s\p{C}<>|()"“”«»、。，（）\x60\uFFFC]`;
 const TOKEN = new RegExp(
   [
     /(?<![\p{L}\p{N}`])`(?<code>[^`]+)`(?![\p{L}\p{N}])/u.source,
-    /<(?<target>(?:[Hh]ttps?:|mailto:|[@#!\uFFFB])[^<>|]*)(?:\|(?<label>[^<>]*))?>/u.source,
+    /<(?<target>(?:[Hh]ttps?:|mailto:|tel:|slack:|[@#!\uFFFB])[^<>|]*)(?:\|(?<label>[^<>]*))?>/u.source,
     String.raw`(?<web>\uFFFB|(?:[Hh]ttps?://|(?<![\p{L}\p{N}.@\uFFFC])www\.)(?:${IN_URL}|\(${IN_URL}*\))*(?:[\p{L}\p{N}/=]|\(${IN_URL}*\)))`,
     /(?<![\p{L}\p{N}.+'\uFFFC-])(?<mail>[A-Za-z\d][\w.+'-]{0,63}@(?:[A-Za-z\d-]{1,63}\.){1,8}[A-Za-z]{2,24})/u.source,
     /(?<![\p{L}\p{N}\uFFFC])@(?<range>here|channel|everyone)(?![._-]?[\p{L}\p{N}]|\uFFFC)/u.source,
@@ -97,7 +97,7 @@ function runsOfToken(groups: Partial<Record<string, string>>): readonly TextRun[
   if (web) return linkTo(web.replace(/^www\./, 'https://www.'), [{ text: web }]);
   if (mail) return linkTo(`mailto:${mail}`, [{ text: mail }]);
   if (target && !/^[@#!]/.test(target))
-    return linkTo(target, label?.trim() ? runsOf(label) : [{ text: target.replace(/^mailto:/, '') }]);
+    return linkTo(target, label?.trim() ? runsOf(label) : [{ text: target.replace(/^(?:mailto|tel):/, '') }]);
   if (/[\uFFFB\uFFFC]/.test(`${target}${label}`)) return undefined;
   const coded = emoji ? readEmoji(emoji) : readCode(target ?? `!${range}`, label);
   return coded && [coded];
@@ -105,8 +105,7 @@ function runsOfToken(groups: Partial<Record<string, string>>): readonly TextRun[
 
 /** A label keeps its styles, but can't hold a mention or another link. */
 function linkTo(url: string, label: readonly TextRun[]): readonly TextRun[] | undefined {
-  const isValid = /^(?:https?:\/\/|mailto:)[^\s\p{C}\uFFFB\uFFFC]+$/iu.test(url) && URL.canParse(url);
-  return isValid || url === OWN_URL ? label.map(({ text, styles }) => ({ text, styles, url })) : undefined;
+  return isLinkAddress(url) || url === OWN_URL ? label.map(({ text, styles }) => ({ text, styles, url })) : undefined;
 }
 
 /** The marks that open or close a style. If two styles overlap, the one that closes first wins. */
@@ -155,7 +154,7 @@ const isText = ({ url, slack }: TextRun): boolean => url === undefined && slack 
 
 /** Whether a link's text is its address. */
 export const isBareLink = (text: string, url: string): boolean =>
-  ['', 'https://', 'mailto:'].some((scheme) => url === `${scheme}${text}`);
+  ['', 'https://', 'mailto:', 'tel:'].some((scheme) => url === `${scheme}${text}`);
 
 /** Slack has only these three entities. */
 export const decodeEntities = (text: string): string =>

@@ -26,9 +26,9 @@ export type SubjectChangeNote = {
 const toLine = (parts: Phrase, formatting: Omit<TextSpan, 'part'> = {}): Line =>
   parts.map((part) => ({ ...formatting, part }));
 
-const remarkLine = ({ label, value }: Labeled<string>): Line => [
-  ...toLine(phrase`${label}:`, { block: 'quote', styles: ['bold'] }),
-  ...toLine(phrase` ${shortComment(value)}`, { block: 'quote' }),
+const labeledLine = (label: Phrase, text: string): Line => [
+  ...toLine(phrase`${label}:`, { styles: ['bold'] }),
+  ...toLine([` ${text}`]),
 ];
 
 export function changedLines({ heading, sentences, url }: SubjectChangeNote): readonly Line[] {
@@ -40,15 +40,10 @@ export function changedLines({ heading, sentences, url }: SubjectChangeNote): re
 }
 
 /** Leaves out the fields, which each surface lays out in its own way. */
-export function reviewLines({ note = '', noteLabel, remarks }: Review): readonly Line[] {
-  const label = noteLabel === undefined ? [] : toLine([`${noteLabel}:`], { block: 'quote', styles: ['bold'] });
+export function reviewLines({ note = '', noteLabel = 'Note', remarks }: Review): readonly Line[] {
   const noted = note
     .split(/\r\n?|\n/)
     .filter((line) => line.trim() !== '')
-    .map((line, index) =>
-      index === 0 && label.length > 0
-        ? [...label, ...toLine([` ${line}`], { block: 'quote' })]
-        : toLine([line], { block: 'quote' }),
-    );
-  return [...noted, ...(noted.length > 0 && remarks.length > 0 ? [[]] : []), ...remarks.map(remarkLine)];
+    .map((line, index) => (index === 0 ? labeledLine([noteLabel], line) : toLine([line])));
+  return [...noted, ...remarks.map(({ label, value }) => labeledLine(label, shortComment(value)))];
 }

@@ -45,7 +45,9 @@ export function draftSlackMessage(
   const list = listElements(composed, people);
   // Rich text has no columns, so the fields split it in two.
   const isListApart = fields.length > 0 && list.length > 0;
-  const body = [...bodyElements(composed, people), ...(isListApart ? [] : list)];
+  const [text, items] = [bodyElements(composed, people), isListApart ? [] : list];
+  const isListFirst = content.omitsDefaultBody && composed.body.length === 0;
+  const body = isListFirst ? [...items, ...text] : [...text, ...items];
   const below: KnownBlock[] = isListApart ? [{ type: 'rich_text', elements: list }] : [];
   const headline = oneLine(formatPhrase(composed.headline, plainFormat(people, formatUtc)));
   return {
@@ -65,8 +67,8 @@ function spokenLines(
   return [
     headline,
     ...[...changed, ...body].map(partsOf),
-    [excerpt],
     ...review.map(partsOf),
+    [excerpt],
     ...values,
     ...items,
     ...facts,
@@ -82,8 +84,8 @@ function bodyElements({ changed, body, excerpt, review }: ComposedMessage, peopl
   const all: RichTextBlock['elements'] = [
     ...richTextOf(changed, people, MAX_CHARS.changed),
     ...richTextOf(body, people, MAX_CHARS.body),
-    { ...sectionOf(unstyled([excerpt]), people, MAX_CHARS.excerpt), type: 'rich_text_quote' },
     ...richTextOf(review, people, MAX_CHARS.review),
+    { ...sectionOf(unstyled([excerpt]), people, MAX_CHARS.excerpt), type: 'rich_text_quote' },
   ];
   return all.filter(({ elements }) => elements.length > 0);
 }

@@ -4,23 +4,27 @@ import type { SlackTeamId } from '../../base/shared/brand';
 import { onDemand } from '../../base/shared/lazily';
 import type { SlackClient } from '../../clients/slack/client';
 import { createPacing } from '../../clients/slack/rate-pacing';
+import { createWithAppNames } from './app-names';
 import { type Connection, createConnections } from './connections';
 import { createWatch } from './watch';
 
-type Check = Parameters<typeof createWatch>[0]['check'];
+type Listeners = Omit<Parameters<typeof createWatch>[0], 'log'>;
 
 /** The site's workspaces and their Slack clients. `check` runs when Slack refuses a workspace's token. */
-export function createSlackClients(ports: Ports, config: Config, check: Check) {
+export function createSlackClients(ports: Ports, config: Config, listeners: Listeners) {
   const pacing = createPacing(ports);
-  const web = { http: ports.http, apiUrl: config.slackApiUrl, pacing };
-  const watch = createWatch({ log: ports.log, check });
+  const connections = createConnections(ports);
+  const withAppNames = createWithAppNames(async () => (await connections.all()).appNames);
+  const web = { http: ports.http, apiUrl: config.slackApiUrl, pacing, reword: withAppNames };
+  const watch = createWatch({ log: ports.log, ...listeners });
   // Loaded on demand, because a click is answered through its response URL and needs no client.
   const client = (token: string, team?: SlackTeamId, moved?: Connection['movedChannels']): SlackClient =>
     onDemand(async () => (await import('../../clients/slack/client')).createSlackClient(web, token, team, moved));
   const plainClientOf = ({ botToken, team, movedChannels }: Connection) => client(botToken, team, movedChannels);
 
   return {
-    connections: createConnections(ports),
+    connections,
+    withAppNames,
     pacing,
     clientOf: (connection: Connection) => watch(connection, plainClientOf(connection)),
     /** A client that doesn't check for a lost connection when a call is refused. */

@@ -9,7 +9,12 @@ export const OVERLAP_MS = 24 * 3_600_000;
 /** The placeholder client ID for a workspace that was connected with a pasted token. */
 const UNNAMED = 'unnamed';
 
-type AppInput = { clientId: string; clientSecret: string | undefined; signingSecret: string | undefined };
+type AppInput = {
+  clientId: string;
+  clientSecret: string | undefined;
+  signingSecret: string | undefined;
+  appId?: string;
+};
 
 /**
  * Secrets that are undefined keep their stored value. A different client ID means a different app, which needs its own
@@ -28,9 +33,11 @@ export function saveApp(
   if (signingSecret === undefined) return err('signing-secret-missing');
 
   const former = client?.id ?? (isNewest(secrets, signingSecret) ? input.clientId : UNNAMED);
+  const appId = input.appId ?? present?.appId;
   const next = {
     ...secrets,
-    client: present?.secret === secret ? present : { id: input.clientId, secret, changedAt: at },
+    client: present?.secret === secret ? present : { id: input.clientId, secret, changedAt: at, appId },
+    unfinishedApp: undefined,
     connections: secrets.connections.map((each) => ({ ...each, clientId: each.clientId ?? former })),
   };
   return ok(replaceSigningSecret(next, signingSecret, at));
@@ -71,3 +78,6 @@ export const endOverlap = (secrets: SlackSecrets): SlackSecrets => ({
 
 const isNewest = ({ signingSecrets }: SlackSecrets, secret: string): boolean =>
   signingSecrets.at(-1)?.secret === secret;
+
+export const hasApp = ({ client, connections }: SlackSecrets): boolean =>
+  client !== undefined || connections.length > 0;

@@ -94,8 +94,14 @@ export const DEFAULT_BEHAVIOR: SlackBehavior = DEFAULT_SETTINGS;
 
 /** Everything needed to verify Slack's requests and to call Slack, stored together so that one read gets it. */
 const secrets = {
-  /** The credentials of the site's own Slack app. */
-  client: z.optional(z.object({ id: z.string(), secret: z.string(), changedAt: z.number() })),
+  /** The credentials of the site's own Slack app. `appId` is known if Baton created it. */
+  client: z.optional(
+    z.object({ id: z.string(), secret: z.string(), changedAt: z.number(), appId: z.optional(z.string()) }),
+  ),
+  /** Not among `settings`, which can be copied to another site: two sites in one workspace can't share a command. */
+  appNames: z.optional(z.object({ name: z.string(), command: z.string() })),
+  /** The step of the app's creation that has begun, and that Slack hasn't confirmed. */
+  unfinishedApp: z.optional(z.object({ step: z.enum(['creation', 'events']), since: z.number() })),
   /** The newest is last. While a secret is being replaced, the old one stays valid until `validUntil`. */
   signingSecrets: z.array(z.object({ secret: z.string(), since: z.number(), validUntil: z.optional(z.number()) })),
   connections: z.array(connection),

@@ -19,7 +19,7 @@ const setting = <T extends string | boolean>(declared: Setting<T>): Setting<T> =
  */
 export const SLACK_SETTINGS = {
   /** If off, buttons link to the subject, where people sign in. */
-  actWithoutLogin: setting({ schema: z.boolean(), default: true, label: 'Decide from Slack without signing in' }),
+  actWithoutLogin: setting({ schema: z.boolean(), default: true, label: 'Actions without login' }),
   /** If off, messages only link to the approval. */
   actionButtons: setting({ schema: z.boolean(), default: true, label: 'Action buttons' }),
   /** If on, a channel's request shows the comments on the decisions once its step is closed. */

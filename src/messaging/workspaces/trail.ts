@@ -1,4 +1,5 @@
 import { DEFAULT_POLICY } from '../core/mechanism';
+import { DEFAULT_NAMES } from './app-names';
 import type { Channel, Connection, SlackSecrets } from './model';
 import { SETTING_KEYS, type SlackSettings } from './settings';
 
@@ -15,6 +16,8 @@ export type ConnectionChange =
   | 'shadow-channel'
   | 'contacts'
   | 'default-workspace'
+  | 'app-name'
+  | 'command'
   | 'client-id'
   | 'client-secret'
   | 'signing-secret'
@@ -43,6 +46,7 @@ export function changesBetween(before: SlackSecrets, after: SlackSecrets): reado
       return workspaceOf(one, other);
     }),
     ...defaultOf(before, after),
+    ...namesOf(before, after),
     ...credentialsOf(before, after),
     ...(String(before.contacts ?? []) === String(after.contacts ?? []) ? [] : [{ what: 'contacts' } as const]),
   ];
@@ -58,6 +62,14 @@ const mechanismOf = (
 ): readonly ChangeDetails[] => [
   ...difference({ what: 'mechanism' }, before.usual, after.usual),
   ...difference({ what: 'allowed-mechanisms' }, before.allowed.join(), after.allowed.join()),
+];
+
+const namesOf = (
+  { appNames: before = DEFAULT_NAMES }: SlackSecrets,
+  { appNames: after = DEFAULT_NAMES }: SlackSecrets,
+): readonly ChangeDetails[] => [
+  ...difference({ what: 'app-name' }, before.name, after.name),
+  ...difference({ what: 'command' }, before.command, after.command),
 ];
 
 function workspaceOf(before: Connection | undefined, after: Connection | undefined): readonly ChangeDetails[] {

@@ -6,10 +6,14 @@ type Deps = {
   log: Log;
   /** Marks the connection as lost if `code` means that it no longer works. */
   check: (connection: Connection, code: string) => Promise<void>;
+  /** Reports a form that Slack refused to show. Must not throw. */
+  formRefused: (connection: Connection, error: PermanentError) => Promise<void>;
 };
 
+const FORM_CALLS: readonly PropertyKey[] = ['openView', 'updateView'];
+
 /** Wraps Slack clients so that a call refused because of its token triggers a connection check. */
-export function createWatch({ log, check }: Deps) {
+export function createWatch({ log, check, formRefused }: Deps) {
   /** Checks in progress, so that concurrent refusals share one check. */
   const running = new Map<string, Promise<void>>();
 
@@ -29,6 +33,11 @@ export function createWatch({ log, check }: Deps) {
     }
   }
 
+  async function onRefusal(connection: Connection, call: PropertyKey, error: PermanentError): Promise<void> {
+    await checkOnce(connection, error.code);
+    if (FORM_CALLS.includes(call)) await formRefused(connection, error);
+  }
+
   return function watch<C extends object>(connection: Connection, client: C): C {
     return new Proxy(client, {
       get(target, name) {
@@ -38,7 +47,7 @@ export function createWatch({ log, check }: Deps) {
           try {
             return await Reflect.apply(call, target, args);
           } catch (error) {
-            if (error instanceof PermanentError) await checkOnce(connection, error.code);
+            if (error instanceof PermanentError) await onRefusal(connection, name, error);
             throw error;
           }
         };

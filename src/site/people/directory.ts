@@ -3,6 +3,7 @@ import type { Clock, Log, Store } from '../../base/ports';
 import type { AccountId, SlackTeamId } from '../../base/shared/brand';
 import { ConflictError, describeError, TransientError } from '../../base/shared/errors';
 import { inChunks } from '../../base/shared/parallel';
+import { firstKnownZone } from '../../base/time/instant';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { People, Person, SlackLookup } from './core/model';
 import type { Links } from './links';
@@ -54,7 +55,7 @@ const NO_PEOPLE: People = new Map();
 export function createDirectory(deps: Deps) {
   const { store, clock, log, jira, profiles, links, workspaces } = deps;
   const cache = createPersonCache(deps);
-  const { findByEmail, waitMsFor } = createSlackUserSearch(deps);
+  const { findByEmail, waitMsFor, loadZones, zoneOf } = createSlackUserSearch(deps);
   const hold = createLease({ store, clock, log });
   /** Kept for this invocation only. */
   const emails = new Map<AccountId, string>();
@@ -123,12 +124,15 @@ export function createDirectory(deps: Deps) {
     const matched = await matchByEmail(unlinked, all, insist);
     const preferredMatches =
       elsewhere.length === 0 ? NO_LOOKUPS : await matchByEmail(elsewhere, all.slice(0, 1), insist);
+    await loadZones(all, [...linked.values()]);
     // People may have linked themselves in the meantime.
     const newLinks = await linksOf(unlinked, all);
     const people = ids.flatMap((accountId): Person[] => {
       const link = linked.get(accountId) ?? newLinks.get(accountId);
       const slack = chooseLookup(link, matched.get(accountId) ?? preferredMatches.get(accountId), prefer);
-      return slack === undefined ? [] : [{ accountId, slack, name: profile.get(accountId)?.name || undefined }];
+      if (slack === undefined) return [];
+      const { name, timeZone } = profile.get(accountId) ?? {};
+      return [{ accountId, slack, name: name || undefined, timeZone: firstKnownZone(zoneOf(slack), timeZone) }];
     });
     await remember(people, { workspaces: all, prefer, isDefault }, preferredMatches);
     return new Map(people.map((person) => [person.accountId, person]));

@@ -38,6 +38,7 @@ const cachedPerson = z.object({
   v: z.literal(2),
   accountId: z.pipe(z.string(), z.transform(toAccountId)),
   name: z.optional(z.string()),
+  timeZone: z.optional(z.string()),
   pair: z.optional(
     z.object({
       team: z.pipe(z.string(), z.transform(toSlackTeamId)),
@@ -141,6 +142,10 @@ export function createPersonCache({ store, clock }: { store: Pick<Store, 'getMan
     return write(NOT_FOUND_SECONDS, [{ key: matchKey(pair), value: { v: 1, nobody: true, expiresAt } }]);
   };
 
+  /** Stores an unconfirmed match as an expired one, so that the next try only has to confirm it. */
+  const rememberCandidate = (pair: SlackPair, account: AccountId): Promise<void> =>
+    write(NOT_FOUND_SECONDS, [{ key: matchKey(pair), value: { v: 1, account, expiresAt: 0 } }]);
+
   function isKnownMiss(pair: SlackPair, values: ReadonlyMap<string, unknown>): boolean {
     const found = cachedMiss.safeParse(values.get(matchKey(pair)));
     return found.success && found.data.expiresAt > clock.now();
@@ -167,7 +172,18 @@ export function createPersonCache({ store, clock }: { store: Pick<Store, 'getMan
     if (entries.length > 0) await store.setMany(entries, ttlSeconds);
   }
 
-  return { refs, read, remember, refOfUser, accountOf, lastMatch, rememberMiss, isKnownMiss, forget };
+  return {
+    refs,
+    read,
+    remember,
+    refOfUser,
+    accountOf,
+    lastMatch,
+    rememberMiss,
+    rememberCandidate,
+    isKnownMiss,
+    forget,
+  };
 }
 
 export type PersonCache = ReturnType<typeof createPersonCache>;
@@ -199,18 +215,19 @@ const listOf = (teams: readonly string[]) => [...teams].sort().join(' ');
 function fromCache(value: unknown, teams: readonly string[], at: Instant): readonly Person[] {
   const parsed = cachedPerson.safeParse(value);
   if (!parsed.success || parsed.data.expiresAt <= at) return [];
-  const { accountId, name, pair, missing } = parsed.data;
-  const person = { accountId, name };
+  const { accountId, name, timeZone, pair, missing } = parsed.data;
+  const person = { accountId, name, timeZone };
   if (pair !== undefined) return teams.includes(pair.team) ? [{ ...person, slack: { type: 'user', ...pair } }] : [];
   if (missing === undefined || missing.workspaces !== listOf(teams)) return [];
   return [{ ...person, slack: { type: 'none', reason: missing.reason } }];
 }
 
-const toCached = ({ accountId, name, slack }: Person, teams: readonly string[], expiresAt: Instant) => ({
+const toCached = ({ accountId, name, timeZone, slack }: Person, teams: readonly string[], expiresAt: Instant) => ({
   v: 2,
   accountId,
   expiresAt,
   name,
+  timeZone,
   ...(slack.type === 'user' ? { pair: { team: slack.team, user: slack.user } } : {}),
   ...(slack.type === 'none' ? { missing: { reason: slack.reason, workspaces: listOf(teams) } } : {}),
 });

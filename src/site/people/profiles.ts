@@ -12,6 +12,7 @@ export type Profile = {
   readonly active: boolean;
   /** A customer uses only the Jira Service Management portal, and so doesn't count as `active`. */
   readonly isCustomer?: boolean;
+  readonly timeZone?: string;
 };
 
 const profile = z.object({
@@ -19,6 +20,7 @@ const profile = z.object({
   name: z.string(),
   active: z.boolean(),
   isCustomer: z.optional(z.boolean()),
+  timeZone: z.optional(z.string()),
 });
 
 const BATCH_SIZE = 50;

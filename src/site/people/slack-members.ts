@@ -10,7 +10,7 @@ export type SearchedWorkspace = {
   /** Returns how much longer lookups by email are rate limited, or 0 if they are allowed now. */
   waitMs(): Promise<number>;
   personByEmail(email: string): Promise<SlackMember | undefined>;
-  userById(user: SlackUserId): Promise<SlackMember | undefined>;
+  userById(user: SlackUserId, timeoutMs?: number): Promise<SlackMember | undefined>;
   listUsers(cursor?: string): Promise<Page>;
 };
 

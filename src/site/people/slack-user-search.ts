@@ -4,8 +4,9 @@ import type { Clock, Log, Store } from '../../base/ports';
 import type { AccountId, Instant, SlackTeamId } from '../../base/shared/brand';
 import { describeError, PermanentError, TransientError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
-import { mismatchOf, unlessLinkedElsewhere } from './core/identity';
-import type { SlackLookup, SlackMember } from './core/model';
+import { TIMEOUT_MS } from '../../clients/slack/timeouts';
+import { mismatchOf, slackUserKey, unlessLinkedElsewhere } from './core/identity';
+import type { SlackLookup, SlackMember, SlackPair } from './core/model';
 import type { Links } from './links';
 import { type MemberList, readMemberList, type SearchedWorkspace } from './slack-members';
 
@@ -25,6 +26,31 @@ type Deps = { store: Pick<Store, 'getMany' | 'setMany'>; clock: Clock; log: Log;
  */
 export function createSlackUserSearch({ store, clock, log, links }: Deps) {
   const listState = createMemberListState({ store, clock });
+  /** The time zones of the users that this invocation has found. */
+  const zones = new Map<string, string | undefined>();
+
+  function toLookup(member: SlackMember | undefined, { team }: SearchedWorkspace): SlackLookup {
+    if (member === undefined) return { type: 'none', reason: 'no-slack-user' };
+    zones.set(slackUserKey({ team, user: member.id }), member.timeZone);
+    const reason = mismatchOf(member, team);
+    return reason === undefined ? { type: 'user', team, user: member.id } : { type: 'none', reason };
+  }
+
+  /** For linked users, whom no search finds. A crowd is skipped, because clicks depend on the same limit in Slack. */
+  async function loadZones(all: readonly SearchedWorkspace[], users: readonly SlackPair[]): Promise<void> {
+    if (users.length > LOOKUPS_AT_ONCE) return;
+    await inParallel(LOOKUPS_AT_ONCE, users, async (pair) => {
+      try {
+        const member = await all.find(({ team }) => team === pair.team)?.userById(pair.user, TIMEOUT_MS.modal);
+        zones.set(slackUserKey(pair), member?.timeZone);
+      } catch (error) {
+        log.info('slack-time-zone-unknown', describeError(error));
+      }
+    });
+  }
+
+  const zoneOf = (found: SlackLookup): string | undefined =>
+    found.type === 'user' ? zones.get(slackUserKey(found)) : undefined;
 
   /** Returns how long to wait before calling Slack, or undefined if there is no need to wait. */
   async function waitMsFor(workspace: SearchedWorkspace): Promise<number | undefined> {
@@ -88,13 +114,7 @@ export function createSlackUserSearch({ store, clock, log, links }: Deps) {
     return new Map(found);
   }
 
-  return { findByEmail, waitMsFor };
-}
-
-function toLookup(member: SlackMember | undefined, { team }: SearchedWorkspace): SlackLookup {
-  if (member === undefined) return { type: 'none', reason: 'no-slack-user' };
-  const reason = mismatchOf(member, team);
-  return reason === undefined ? { type: 'user', team, user: member.id } : { type: 'none', reason };
+  return { findByEmail, waitMsFor, loadZones, zoneOf };
 }
 
 /** Returns undefined if the error does not say when to retry. */

@@ -28,7 +28,10 @@ type FoundAccount = Result<{ readonly account: AccountId; readonly link?: Link }
 
 type Deps = {
   store: Pick<Store, 'getMany'>;
-  cache: Pick<PersonCache, 'refOfUser' | 'accountOf' | 'lastMatch' | 'rememberMiss' | 'isKnownMiss'>;
+  cache: Pick<
+    PersonCache,
+    'refOfUser' | 'accountOf' | 'lastMatch' | 'rememberMiss' | 'rememberCandidate' | 'isKnownMiss'
+  >;
   find: Directory['find'];
   emailMatcher: EmailMatcher;
   setting: Pick<ActTrustStore, 'ref' | 'mayAct'>;
@@ -36,6 +39,8 @@ type Deps = {
 
 /** Identifies the person behind an action in Slack. */
 export function createSlackIdentity({ store, cache, find, emailMatcher, setting }: Deps) {
+  let retryAfterMs: number | undefined;
+
   async function findAccount(pair: SlackPair, among: readonly AccountId[] = []): Promise<FoundAccount> {
     const key = userKey(pair);
     const values = await store.getMany([refOf(key), cache.refOfUser(pair)]);
@@ -54,6 +59,7 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting 
     const once = cache.lastMatch(pair, values);
     const asked = await searchAmong(pair, once === undefined ? among : [once]);
     if (asked.ok || cache.isKnownMiss(pair, values)) return asked;
+    if (once !== undefined && asked.error === 'still-looking') return asked;
     const found = await searchByEmail(pair);
     return found.ok || found.error === 'still-looking' ? found : asked;
   }
@@ -63,6 +69,7 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting 
     const people = await find(sought, pair.team);
     const found = [...people.values()].find(({ slack }) => slack.type === 'user' && isSamePair(slack, pair));
     if (found !== undefined) return ok({ account: found.accountId });
+    for (const { slack } of people.values()) if (slack.type === 'unresolved') retryAfterMs = slack.retryAfterMs;
     const isSure = sought.every((id) => (people.get(id)?.slack.type ?? 'unresolved') !== 'unresolved');
     return err(isSure ? 'not-linked' : 'still-looking');
   }
@@ -70,9 +77,12 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting 
   /** Finds the account by the Slack user's email, then confirms that the account maps back to the same Slack user. */
   async function searchByEmail(pair: SlackPair): Promise<FoundAccount> {
     const found = await accountByEmail(pair);
-    const confirmed = found.ok && found.value !== undefined ? await searchAmong(pair, [found.value]) : undefined;
-    const outcome = confirmed ?? (found.ok ? err('not-linked' as const) : found);
-    if (!outcome.ok && outcome.error === 'not-linked') await cache.rememberMiss(pair);
+    if (!found.ok) return found;
+    const candidate = found.value;
+    const outcome = await searchAmong(pair, candidate === undefined ? [] : [candidate]);
+    if (outcome.ok) return outcome;
+    if (candidate !== undefined && outcome.error === 'still-looking') await cache.rememberCandidate(pair, candidate);
+    else await cache.rememberMiss(pair);
     return outcome;
   }
 
@@ -81,9 +91,10 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting 
     try {
       return ok(await emailMatcher.accountOf(pair));
     } catch (error) {
-      if (error instanceof TransientError) return err('still-looking');
       if (error instanceof PermanentError) return ok(undefined);
-      throw error;
+      if (!(error instanceof TransientError)) throw error;
+      retryAfterMs = error.retryAfterMs ?? retryAfterMs;
+      return err('still-looking');
     }
   }
 
@@ -123,6 +134,8 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting 
       return found.ok ? ok(found.value.account) : found;
     },
     trustOf,
+    /** After `still-looking`: how long Slack or Jira asked Baton to wait, if they did. */
+    askedWaitMs: async (): Promise<number | undefined> => retryAfterMs,
   };
 }
 

@@ -161,7 +161,7 @@ describe('submitting a decision', () => {
     const { status, body } = await post({ decision: 'reject' });
 
     expect(status).toBe(200);
-    expect(body).toContain('You approved on 2 Mar 2026, 09:00 UTC');
+    expect(body).toContain('You approved on Mon, Mar 2, 2026, 9:00 AM UTC');
     expect(await decided()).toMatchObject({ kind: 'approve' });
   });
 

@@ -308,13 +308,13 @@ describe('two relays', () => {
 });
 
 describe('a product outage', () => {
-  it('delays a click until the product’s retry time, and notifies the person once', async () => {
+  it('delays a click until the product’s retry time, and shows the delay once', async () => {
     const { click, relay, world, clock, calls, told, status, queue } = await given();
     await click();
     world.down = new TransientError('jira 429', { retryAfterMs: 10 * MINUTE_MS });
     await relay();
     await relay();
-    expect([calls, told]).toEqual([['subject'], [expect.stringContaining('Jira isn’t responding')]]);
+    expect([calls, told]).toEqual([['subject'], ['(shows the delay)']]);
     expect(queue.take('relay').at(-1)?.delaySeconds).toBe(600);
 
     world.down = false;

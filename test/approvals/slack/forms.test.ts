@@ -222,8 +222,7 @@ describe('a submitted form', () => {
       { command: { id } },
     ]);
     expect(did.slice(0, 3)).toEqual(['secret', 'read', 'decide']);
-    expect(viewIn(answer)).toContain('Saving your decision…');
-    expect(answer.headers).toEqual({ 'content-type': 'application/json; charset=utf-8' });
+    expect(answer).toEqual({ status: 200, body: '' });
   });
 
   it('records all chosen options', async () => {
@@ -263,7 +262,7 @@ describe('a submitted form', () => {
     expect(JSON.parse(answer.body)).toEqual({ response_action: 'errors', errors: { [block]: expect.any(String) } });
   });
 
-  it('shows the comment again, and sends it back, if the decision comes too late', async () => {
+  it('stays open with the reason, and sends nothing, if the decision comes too late', async () => {
     const late = approvalOf({
       steps: [step({ asks: { type: 'user', people: [BEN, CLEO] } })],
       decisions: [[CLEO, 'reject']],
@@ -272,15 +271,13 @@ describe('a submitted form', () => {
 
     const answer = await submit('decide-approve', { comment: { comment: entered.text('I <!channel> like it') } });
 
-    expect(viewIn(answer)).toContain('Too late: <@U-cleo> rejected');
-    expect(viewIn(answer)).toContain('I <!channel> like it');
+    expect(JSON.parse(answer.body)).toEqual({
+      response_action: 'errors',
+      errors: { comment: expect.stringMatching(/^Too late: cleo rejected this \([^<>]+\)\.$/) },
+    });
     expect(did).toContain('refresh');
-    const sent: { view: { blocks: { text: { type: string } }[] } } = JSON.parse(answer.body);
-    expect(sent.view.blocks.map(({ text }) => text.type)).toEqual(['mrkdwn', 'plain_text', 'plain_text']);
     await drain();
-    expect(posts).toMatchObject([
-      { to: PERSON, message: { text: expect.stringContaining('I &lt;!channel&gt; like it') } },
-    ]);
+    expect(posts).toEqual([]);
   });
 
   it('keeps its content after an unexpected error', async () => {
@@ -321,7 +318,7 @@ describe('a submitted form', () => {
   });
 
   it('confirms the decision even if names cannot be read', async () => {
-    const { check, submit, shown } = givenBridge({
+    const { check, submit, told } = givenBridge({
       approval: approvalOf(),
       peopleFail: new TransientError('store: 503'),
     });
@@ -329,7 +326,7 @@ describe('a submitted form', () => {
     await submit('decide-approve', send);
     await check();
 
-    expect(JSON.stringify(shown)).toContain('You approved OPS-1.');
+    expect(told).toEqual(['You approved OPS-1.']);
   });
 
   it('is queued if time runs out, and its comment is sent back if the decision is refused', async () => {
@@ -341,7 +338,7 @@ describe('a submitted form', () => {
     });
 
     const answer = await submit('decide-reject', send);
-    expect(viewIn(answer)).toContain('Saving your decision…');
+    expect(answer).toEqual({ status: 200, body: '' });
     expect(tasks).toMatchObject([
       { type: 'command', what: { comment: 'Too risky.', round: 0 }, to: { team: TEAM, user: PERSON } },
     ]);
@@ -359,8 +356,8 @@ describe('a submitted form', () => {
     const forged = await submit('decide-reject', send, { private_metadata: 'apr-1:forged' });
 
     expect(handled).toEqual([]);
-    expect(viewIn(stolen)).toContain('These buttons belong to');
-    expect(viewIn(forged)).toContain('does not know this message');
+    expect(JSON.parse(stolen.body).errors.comment).toContain('These buttons belong to');
+    expect(JSON.parse(forged.body).errors.comment).toContain('does not know this message');
   });
 
   it.each(['', 'decide-', 'decide-dance', 'something-else', 'decide-reject-form'])(
@@ -458,9 +455,3 @@ type Input = { block_id: string; optional?: boolean; element: { type: string; op
 
 const inputsOf = (view: { blocks: readonly object[] } | undefined): Input[] =>
   (view?.blocks ?? []).filter((block): block is Input => 'element' in block);
-
-const viewIn = ({ body }: { body: string }): string => {
-  const { view }: { view?: unknown } = JSON.parse(body);
-  expect(checkedView(view)).toEqual([]);
-  return textsOf(view).join('\n');
-};

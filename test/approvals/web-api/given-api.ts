@@ -71,7 +71,8 @@ export async function givenApi(definitions: readonly Definition[] = [RELEASE], f
   });
   const ports = { store, clock, ids, log, wait: noWait, correlation: 'c-1' };
   const visibility = { now: async () => true, cached: async () => [true] };
-  const api = createWebApi(ports, {
+  const withTenant = { ...ports, tenant: async () => ({ cloudId: 'cloud-1', environment: 'production' }) };
+  const api = createWebApi(withTenant, {
     tokens,
     ...createApprovalsApi({ operations, visibility, countRepeat: async () => undefined, read }),
   });

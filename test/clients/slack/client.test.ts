@@ -277,7 +277,7 @@ describe('a channel', () => {
 
     expect(await client.listChannels('a')).toEqual({ items: [releases], cursor: 'b' });
     expect(calls.map(formOf)).toEqual([
-      { limit: '200', cursor: 'a', types: 'public_channel,private_channel', exclude_archived: 'true' },
+      { limit: '999', cursor: 'a', types: 'public_channel,private_channel', exclude_archived: 'true' },
     ]);
   });
 });

@@ -40,6 +40,27 @@ describe('searchRows', () => {
     },
   );
 
+  it.each([true, false])('merges two statuses in order, without gaps (oldest first: %s)', async (isOldestFirst) => {
+    const store = createMemoryStore({ clock: fakeClock() });
+    const rows = createNotificationStore(store);
+    const times = Array.from({ length: 500 }, (_, n) => Math.floor(n / 7));
+    for (const [n, createdAt] of times.entries()) {
+      const progress = { status: n % 4 === 0 ? 'dead' : 'fallen-back', reason: 'no-email' } as const;
+      await rows.create(notification({ key: `apr-1:${n}`, createdAt, progress }));
+    }
+
+    const found: Notification[] = [];
+    let cursor: string | undefined;
+    do {
+      const page = await searchRows({ store, rows }, { statuses: ['dead', 'fallen-back'], isOldestFirst, cursor });
+      found.push(...page.rows);
+      cursor = page.cursor;
+    } while (cursor !== undefined);
+
+    expect(found.map(({ createdAt }) => createdAt)).toEqual(isOldestFirst ? times : times.toReversed());
+    expect(new Set(found.map(({ key }) => key)).size).toBe(times.length);
+  });
+
   it('returns each row exactly once when paging through several records', async () => {
     const search = await givenRows(1_050);
     const records = ['apr-1', 'apr-10'];

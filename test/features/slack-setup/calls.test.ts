@@ -41,6 +41,8 @@ async function givenSettings({
     createSlackCalls({
       store: given.store,
       clock: given.clock,
+      wait: async () => {},
+      web: given.web,
       connections: given.open(),
       oauth: given.oauth(),
       addresses: async () => ADDRESSES,
@@ -104,6 +106,16 @@ describe('Slack settings', () => {
       expect(manifest.yaml).toContain(url);
       expect(decodeURIComponent(manifest.createUrl)).toContain(url);
     }
+  });
+
+  it('store a new app’s credentials without the configuration token', async () => {
+    const { call, store } = await givenSettings();
+
+    await call('slack/create-app', { token: 'xoxe.xoxp-1', name: 'Baton', command: '/baton' });
+
+    const stored = JSON.stringify(await store.getSecret('slack'));
+    expect(stored).toContain(CLIENT_ID);
+    expect(stored).not.toContain('xoxe');
   });
 
   it('never contain a secret', async () => {

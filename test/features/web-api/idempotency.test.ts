@@ -19,7 +19,7 @@ function given(interceptor: StoreInterceptor = async (_call, effect) => effect()
       await during();
       return { status: 202, body: { run } };
     });
-  return { clock, runs, send };
+  return { clock, once, runs, send };
 }
 
 it('runs identical concurrent requests once, and returns the same answer to all of them', async () => {
@@ -72,4 +72,24 @@ it('answers even if the answer cannot be stored', async () => {
   );
 
   expect((await send()).status).toBe(202);
+});
+
+it.each([
+  [404, 'start'],
+  [409, 'start'],
+  [422, 'corrected'],
+])('frees the key after a %i, for the request "%s"', async (status, content) => {
+  const { once, send } = given();
+  await once(WRITE, async () => ({ status, body: {} }));
+
+  expect(await send({ ...WRITE, content })).toEqual({ status: 202, body: { run: 1 } });
+});
+
+it('keeps the command ID of a failed run through a later refusal', async () => {
+  const { once, runs, send } = given();
+  await expect(send(WRITE, () => Promise.reject(new Error('died')))).rejects.toThrow();
+  await once(WRITE, async () => ({ status: 404, body: {} }));
+  await send();
+
+  expect(runs).toEqual([runs[0], runs[0]]);
 });

@@ -28,7 +28,7 @@ const SCHEMAS: Readonly<Record<string, z.ZodMiniType>> = {
 
 /** The errors that any endpoint can return. */
 const COMMON_ERRORS: Endpoint['errors'] = {
-  400: ['invalid', 'no-json'],
+  400: ['invalid', 'no-json', 'wrong-tenant'],
   401: ['unauthorized'],
   403: ['missing-scope'],
   404: ['no-path'],
@@ -134,7 +134,7 @@ export const openApiDocument = {
     title: 'Baton',
     version: '1',
     description:
-      'Approvals and assignments for Jira and Confluence. Answers may gain members and values; requests with unknown members are refused. Answers name people by Atlassian account ID. Requests may also name them by email address or Slack ID. Every answer has a `correlation-id` header, which names the request in Baton’s history and logs.',
+      'Approvals and assignments for Jira and Confluence. Answers may gain members and values; requests with unknown members are refused. Answers name people by Atlassian account ID. Requests may also name them by email address or Slack ID. Every answer has a `correlation-id` header, which names the request in Baton’s history and logs. It also has `Baton-Tenant`, the site’s cloud ID, and `Baton-Environment`. A request may send these two, and gets `wrong-tenant` if one differs.',
     license: { name: 'Apache 2.0', identifier: 'Apache-2.0' },
   },
   servers: [{ url: 'https://baton.invalid', description: 'The address in Baton’s settings, under API and webhooks.' }],
@@ -151,6 +151,8 @@ export const openApiDocument = {
           header('webhook-id', 'The same for every attempt.'),
           header('webhook-timestamp', 'The time of this attempt, in seconds since the epoch.'),
           header('webhook-signature', 'One signature for each valid secret, separated by spaces.'),
+          header('Baton-Tenant', 'The cloud ID of the site.'),
+          header('Baton-Environment', '`production`, `staging`, or `development`.'),
         ],
         requestBody: { required: true, ...json(ref('schemas/WebhookEvent')) },
         responses: {
@@ -168,7 +170,7 @@ export const openApiDocument = {
     parameters: {
       IdempotencyKey: header(
         KEY_HEADER,
-        'Your own ID for this write. For 7 days, the same token and key get the first answer again.',
+        'Your own ID for this write. For 7 days, the same token and key get the first answer again, unless that was an error.',
         KEY_FORMAT.source,
       ),
     },

@@ -82,6 +82,7 @@ const WORK: Partial<Record<SiteCheckId, () => unknown>> = {
   'confluence-events': editPage,
   router: () => story.report(),
   slack: approveInSlack,
+  'slack-events': () => story.sandbox.slack.home({ team: TEAM, user: PEOPLE.ben.slack }),
   links: useLink,
   api: useCommand,
 };
@@ -105,6 +106,7 @@ const FAULTS: Record<Assumption, string> = {
   tasks: 'tasks-lost',
   router: 'router-slow',
   slack: 'slack-slow',
+  blocks: 'blocks-refused',
   forms: 'form-changed',
   authorization: 'authorization-dropped',
   'raw-bodies': 'body-changed',
@@ -132,6 +134,48 @@ it.each(ASSUMPTION_NAMES)('fails only the matching check while "%s" is broken, a
   expect(await idsWith('failed')).toEqual([]);
 });
 
+describe('Slack', () => {
+  const validations = (): number => story.sandbox.slack.counts()['blocks.validate'] ?? 0;
+
+  it('asks for the Home tab until an event has arrived', async () => {
+    const { subscriptions } = story.sandbox.slack.app();
+    async function openHome(events: typeof subscriptions) {
+      story.sandbox.slack.configure({ subscriptions: events });
+      WORK['slack-events']?.();
+      await story.settle(1);
+      return rowOf('slack-events');
+    }
+
+    expect(await openHome([])).toMatchObject({ how: expect.stringContaining('Open Baton’s Home tab') });
+    expect(await openHome(subscriptions)).toMatchObject({ status: 'works' });
+  });
+
+  it('quotes Slack on a refused message, and keeps that result while Slack is down', async () => {
+    story.sandbox.assumptions.set('blocks', true);
+    await run();
+    story.sandbox.faults.add([{ at: 'slack:*', kind: 'server-error' }]);
+    await run();
+
+    expect(await rowOf('slack-messages')).toMatchObject({
+      effect: expect.stringMatching(/refused “.+”.*\/blocks\/0\/type/),
+    });
+  });
+
+  it('continues after a rate limit without starting over, and posts nothing', async () => {
+    const posts = story.sandbox.slack.messages(TEAM).length;
+    await run();
+    const calls = validations();
+    story.sandbox.faults.add([{ at: 'slack:blocks.validate', kind: 'rate-limited', retryAfterSeconds: 30, skip: 5 }]);
+    await run();
+    expect((await read()).isRunning).toBe(true);
+    await story.settle(1);
+
+    expect([validations(), (await read()).isRunning]).toEqual([2 * calls, false]);
+    expect(await rowOf('slack-messages')).toMatchObject({ status: 'works' });
+    expect(story.sandbox.slack.messages(TEAM)).toHaveLength(posts);
+  });
+});
+
 describe('results', () => {
   it('reports "works" only for checks that have evidence', async () => {
     await story.sandbox.reinstall();
@@ -146,10 +190,12 @@ describe('results', () => {
     expect(await rowOf('page-access')).toMatchObject({ evidence: { text: 'Tested, but not in a folder' } });
   });
 
-  it('passes every check on a healthy site, and each check can be broken in the sandbox', async () => {
+  it('passes every check on a healthy site, and each check that can fail can be broken in the sandbox', async () => {
     await useEverything();
 
-    expect(await idsWith('works')).toEqual([...new Set(story.sandbox.assumptions.all().map(({ check }) => check))]);
+    expect((await idsWith('works')).filter((id) => id !== 'slack-events')).toEqual([
+      ...new Set(story.sandbox.assumptions.all().map(({ check }) => check)),
+    ]);
     expect((await read()).checks).toHaveLength((await idsWith('works')).length);
   });
 

@@ -49,7 +49,7 @@ it('never reports an approval to a polling script after a click by a deactivated
   await story.sandbox.drain();
 
   expect((await poll()).state).toBe('pending');
-  expect(story.whispers('ben')).toEqual([expect.stringContaining('Saving'), expect.stringContaining('deactivated')]);
+  expect(story.whispers('ben')).toEqual([expect.stringContaining('deactivated')]);
 });
 
 describe('two relays that check one click while the approver loses access', () => {
@@ -131,7 +131,7 @@ describe('two relays that check one click while the approver loses access', () =
       isLabeled: sandbox.jira.workItem('SHOP-1')?.labels.includes('paid'),
       comments: story.comments().map((each) => JSON.stringify(each)),
       webhooks: eventsAt(sandbox),
-      answers: story.whispers('ben').slice(1),
+      answers: story.whispers('ben'),
     }).toMatchObject(outcome);
   });
 });
@@ -144,17 +144,21 @@ it('names the next approver even if Baton has never looked them up', async () =>
   expect((await story.press('ben', 'approve')).told).toBe('You approved SHOP-1.');
 });
 
-it('says which of several quick clicks will count', async () => {
+it('answers each of several quick clicks once', async () => {
   const { story } = await givenPayment();
 
-  for (const action of ['abstain', 'abstain', 'approve']) await clickOnly(story, action);
+  const { channel, ts } = story.message('ben');
+  const clicks = ['abstain', 'abstain', 'approve'].map((actionId) => {
+    story.sandbox.clock.advance(100);
+    return story.sandbox.slack.requestOfClick({ team: TEAM, channel, ts, user: ben.slack, actionId });
+  });
+  for (const { url, headers, body } of clicks) await story.sandbox.webTrigger(url, { method: 'POST', headers, body });
   await story.sandbox.drain();
 
   expect(story.whispers('ben')).toEqual([
-    'Saving your decision… The message will show the result.',
     'Baton is already saving your decision.',
-    'Saving your decision… “Approve” will count instead of your earlier “Abstain”.',
     'You approved SHOP-1. The approval is complete.',
+    'Your earlier decision wasn’t recorded, because you changed it.',
   ]);
 });
 

@@ -30,7 +30,7 @@ it('asks the delegate too, and names both people in the decision', async () => {
   const [comment] = story.comments();
   expect(adfText(comment?.body)).toContain('Cleo Dale approved for Ben Castle');
   expect(choicesOf(story.message('ben'))).toEqual([]);
-  expect(wordsOf(story.message('ben'))).toContain(`<@${cleo.slack}> (for you)`);
+  expect(wordsOf(story.message('ben'))).toContain(`<@${cleo.slack}> approved for you`);
 });
 
 it('asks the delegate only for as long as the delegation lasts', async () => {

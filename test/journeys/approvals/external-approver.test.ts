@@ -170,7 +170,7 @@ describe('an external approver who is in the Slack workspace', () => {
 
     await submit(story, buttons[0]?.url ?? '', { decision: 'approve' });
 
-    expect(hers().map(wordsOf)).toEqual([expect.stringContaining('Approved by you')]);
+    expect(hers().map(wordsOf)).toEqual([expect.stringMatching(/^Approved: .+\n• You approved/)]);
     const after = hers().flatMap(buttonsOf);
     expect(after).toMatchObject([{ text: { text: 'Open the approval' } }]);
     expect((await visit(story, after[0]?.url ?? '')).html).toContain('The approval is complete.');

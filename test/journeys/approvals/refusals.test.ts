@@ -147,9 +147,7 @@ it('applies a click only once if Slack delivers it twice', async () => {
   await send(story, click);
 
   expect([story.stored('approval'), story.stored('audit')]).toEqual(before);
-  expect(story.whispers('ben').filter((text) => !text.startsWith('Saving'))).toEqual([
-    expect.stringContaining('You approved'),
-  ]);
+  expect(story.whispers('ben')).toEqual([expect.stringContaining('You approved')]);
 });
 
 it('explains why a click after the outcome is too late, and removes the leftover buttons', async () => {

@@ -64,7 +64,9 @@ describe('an approval by two people in Slack', () => {
       const message = story.message(reader);
       expect(story.messages(reader)).toHaveLength(1);
       expect(choicesOf(message)).toEqual([]);
-      expect(message.text).toMatch(/^Approved: .+ Approved by (you and Cleo Dale|Ben Castle and you)\./);
+      expect(message.text).toMatch(
+        /^Approved: .+ 2 of 2 approvals\. (You|Ben Castle) approved .+ (Cleo Dale|You) approved /,
+      );
       for (const words of [`Approved: ${SHOP_1_NAME}`, own, other]) {
         expect(wordsOf(message)).toContain(words);
       }
@@ -169,7 +171,7 @@ it('ends at the first rejection when everyone must approve', async () => {
 
   expect(told).toBe('You rejected SHOP-1. The approval is rejected.');
   expect(choicesOf(story.message('cleo'))).toEqual([]);
-  expect(wordsOf(story.message('cleo'))).toContain(`Rejected by <@${ben.slack}>`);
+  expect(wordsOf(story.message('cleo'))).toContain(`• <@${ben.slack}> rejected`);
   expect(JSON.stringify(story.comments())).toContain(': rejected');
   expect(story.property()).toMatchObject({ state: 'rejected' });
 });
@@ -218,7 +220,7 @@ it('records a decision with the comment from the Slack form', async () => {
   await story.press('ben', 'reject-form');
   await story.submit('ben', { comment: 'Not on a Friday.' });
 
-  expect(wordsOf(story.modal('ben'))).toContain('You rejected SHOP-1.');
+  expect(story.whispers('ben')).toEqual([expect.stringContaining('You rejected SHOP-1.')]);
   expect(choicesOf(story.message('ben'))).toEqual([]);
   expect((await story.approval()).steps[0]?.approvers[0]).toMatchObject({
     decision: { kind: 'reject', comment: 'Not on a Friday.' },

@@ -4,7 +4,7 @@ import { accountId } from '../../../sandbox/world/world';
 import type { Answer, ScheduleView, UserApi } from '../../../src/app/contract';
 import { type Checkout, openCheckout } from '../../support/checkout';
 import { wordsOf } from '../../support/slack-reading';
-import { accepted, PEOPLE } from '../../support/story';
+import { accepted, PEOPLE, storyOf, TEAM } from '../../support/story';
 
 const [BEN, CLEO, TOM] = [accountId('ben'), accountId('cleo'), accountId('tom')];
 /** The story begins on Monday, October 12, at 10:00. Ben has that day, and Cleo the next. */
@@ -101,6 +101,17 @@ describe('a schedule', () => {
     expect(story.slackOf('lena')).toEqual([expect.stringContaining('Nobody on call: Platform')]);
     expect((await view()).shifts[1]).toMatchObject({ isGap: true, missing: { person: CLEO, why: 'away' } });
     expect((await view('ben')).shifts[1]?.missing).toEqual({ person: CLEO });
+  });
+
+  it('names the site’s command to a member who was marked as away, in Slack and by email', async () => {
+    const { admin } = storyOf(story.sandbox);
+    await admin('slack/save-names', { name: 'Baton', command: '/eu' });
+    await admin('mechanism/save', { usual: 'both', allowed: [] });
+    await story.call('lena', 'pools/set-away', { id: poolId, person: TOM, until: Date.UTC(2026, 9, 15) });
+    await story.settle(1);
+
+    expect(JSON.stringify(story.sandbox.slack.messages(TEAM))).toContain('type /eu back');
+    expect(JSON.stringify(story.sandbox.mail.all())).toContain('type /eu back');
   });
 
   it('notifies a member when the lead marks them as away or back', async () => {

@@ -5,7 +5,7 @@ import { accepted, PEOPLE, TEAM } from '../../support/story';
 import { openWorkStory, RELEASE_MANAGERS, readable, type WorkSetup, type WorkStory } from '../../support/work-story';
 
 const [ADA, BEN, CLEO] = [PEOPLE.ada.accountId, PEOPLE.ben.accountId, PEOPLE.cleo.accountId];
-const SAVING = 'Saving your decision…';
+const DELAYED = 'Saving your decision… Jira isn’t responding. Baton keeps trying.';
 const MINUTE_MS = 60_000;
 const BY_GROUP = { members: [], pool: { groups: [RELEASE_MANAGERS] } };
 
@@ -32,12 +32,14 @@ describe('a click on an offer', () => {
   it('changes nothing until it is checked, and is applied once', async () => {
     await offered();
     const api = await openApi(story);
+    // The buttons stay if the progress is lost.
+    story.sandbox.faults.add([{ at: 'slack:response_url', kind: 'server-error' }]);
     await click();
     await click();
     expect((await api.get('/v1/assignments/SHOP-3')).assignment.state).toBe('routed');
 
     await story.settle(1);
-    expect(story.whispers('ben')).toEqual([SAVING, 'Baton is already saving your decision.', 'You accepted SHOP-3.']);
+    expect(story.whispers('ben')).toEqual(['Baton is already saving your decision.', 'You accepted SHOP-3.']);
     expect(assignee()).toBe(BEN);
   });
 
@@ -45,8 +47,12 @@ describe('a click on an offer', () => {
     await offered();
     await story.answer('ben', 'reassign');
     await click();
+    await story.submit('ben', {});
 
-    expect(JSON.stringify(await story.submit('ben', {}))).toContain('instead of your earlier one');
+    expect(story.whispers('ben').toSorted()).toEqual([
+      'You asked Baton to find someone else for SHOP-3.',
+      'Your earlier decision wasn’t recorded, because you changed it.',
+    ]);
     expect([assignee(), story.read('cleo').length]).toEqual([undefined, 1]);
   });
 
@@ -86,7 +92,7 @@ describe('a click on an offer', () => {
     expect([assignee(), lastAnswer()]).toEqual([undefined, 'Too late: the time to accept SHOP-3 was over.']);
   });
 
-  it('keeps the offer from timing out while Jira is rate-limited, and reports the delay once', async () => {
+  it('keeps the offer from timing out while Jira is rate-limited, and shows the delay in the message', async () => {
     await offered();
     story.sandbox.faults.add([
       { at: 'jira:GET /rest/api/3/user/viewissue/search', kind: 'rate-limited', retryAfterSeconds: 420, times: 2 },
@@ -94,13 +100,10 @@ describe('a click on an offer', () => {
     await click();
     await story.settle(13);
     expect([assignee(), story.read('cleo')]).toEqual([undefined, []]);
+    expect(story.read('ben').join()).toContain(DELAYED);
 
     await story.settle(2);
-    expect(story.whispers('ben')).toEqual([
-      SAVING,
-      expect.stringContaining('Jira isn’t responding'),
-      'You accepted SHOP-3.',
-    ]);
+    expect(story.whispers('ben')).toEqual(['You accepted SHOP-3.']);
   });
 
   it.each([
@@ -112,7 +115,7 @@ describe('a click on an offer', () => {
     change();
     await story.answer('ben', 'accept');
 
-    expect(story.whispers('ben')).toEqual([SAVING, expect.stringContaining(text)]);
+    expect(story.whispers('ben')).toEqual([expect.stringContaining(text)]);
     expect(story.read('ben').join()).not.toContain('[accept]');
     expect(story.read('cleo')).toEqual([expect.stringContaining('[accept]')]);
   });
@@ -128,7 +131,7 @@ describe('a click on an offer', () => {
     await change();
     await story.answer('ben', 'accept');
 
-    expect(story.whispers('ben')).toEqual([SAVING, expect.stringContaining(text)]);
+    expect(story.whispers('ben')).toEqual([expect.stringContaining(text)]);
   });
 
   it('is applied for a person who has rejoined the group, even if the cached member list lacks them', async () => {
@@ -152,6 +155,15 @@ describe('a click on an offer', () => {
     expect(JSON.stringify(story.stored('audit'))).not.toMatch(/dentist|answerTo/);
   });
 
+  it('gets one answer for a bundle, even if several runs check its work items', async () => {
+    await offered({ members: ['ben'] }, 5);
+    await click('accept-all');
+    await story.onItem('assignments/act', 'ada', { action: { type: 'reassign' }, requestId: 'the-request' }, '20001');
+    await story.settle(1);
+
+    expect(story.whispers('ben')).toEqual(['You accepted 5 work items.']);
+  });
+
   it('accepts only those work items in a bundle that the person can open', async () => {
     await offered({ members: ['ben'] }, 5);
     story.sandbox.faults.add([{ at: 'event:*', kind: 'lost', times: 2 }]);
@@ -160,9 +172,7 @@ describe('a click on an offer', () => {
     await story.settle(1);
 
     expect(story.whispers('ben')).toEqual([
-      SAVING,
-      'You accepted 3 work items.',
-      expect.stringContaining('can’t open'),
+      expect.stringMatching(/^You accepted 3 work items\. Baton couldn’t change .* can’t open/),
     ]);
   });
 });
@@ -183,7 +193,8 @@ describe('a click on a swap request', () => {
     story.sandbox.faults.add([{ at: 'jira:*', kind: 'rate-limited', retryAfterSeconds: 1_200 }]);
     await click('accept-swap');
     await story.settle(19);
-    expect(story.whispers('ben')).toEqual([SAVING, expect.stringContaining('Jira isn’t responding')]);
+    expect(story.whispers('ben')).toEqual([]);
+    expect(story.read('ben').join()).toContain(DELAYED);
 
     await story.settle(7);
     expect(lastAnswer()).toBe('You accepted the swap.');
@@ -194,6 +205,6 @@ describe('a click on a swap request', () => {
     story.sandbox.jira.setMembers(RELEASE_MANAGERS.id, [CLEO]);
     await story.answer('ben', 'accept-swap');
 
-    expect(story.whispers('ben')).toEqual([SAVING, expect.stringContaining('no longer in this pool')]);
+    expect(story.whispers('ben')).toEqual([expect.stringContaining('no longer in this pool')]);
   });
 });

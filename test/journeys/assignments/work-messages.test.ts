@@ -39,7 +39,7 @@ describe('an offer', () => {
     ).toHaveLength(1);
 
     await story.answer('ben', 'accept');
-    expect(story.whispers('ben')).toEqual(['Saving your decision…', 'You accepted SHOP-3.']);
+    expect(story.whispers('ben')).toEqual(['You accepted SHOP-3.']);
     expect(property()).toEqual({ state: 'claimed', pool: 'Support', rule: 'Everything', version: 1 });
 
     await story.answer('ben', 'reassign', { reason: 'Ask <!channel>' });
@@ -105,9 +105,9 @@ describe('an offer', () => {
     await reported();
     await story.answer('ben', 'reassign');
     await story.settle(35);
-    await story.submit('ben', {});
+    const outcome = await story.submit('ben', {});
 
-    expect(readable(story.modal('ben'))).toContain('Too late: Baton offered SHOP-3 to @cleo on <time>.');
+    expect(JSON.stringify(outcome)).toMatch(/Too late: Baton offered SHOP-3 to Cleo Dale on [\d :-]+ UTC\./);
   });
 
   it.each([

@@ -56,9 +56,8 @@ it('refuses a Slack form opened before an edit, and shows its comment so that it
 
   await story.submit('ben', { comment: 'A fair price' });
 
-  expect(JSON.stringify(story.modal('ben'))).toMatch(/Read the new version.*A fair price/);
+  expect(story.message('ben').text).toMatch(/Read the new version.*A fair price/s);
   expect((await story.approval()).state).toBe('pending');
-  expect(story.message('ben').text).toContain('A fair price');
   const { channel = '', ts = '' } = story.requests('ben')[0] ?? {};
   await story.sandbox.slack.click({ team: TEAM, channel, ts, user: PEOPLE.ben.slack, actionId: 'approve-form' });
   await story.submit('ben', { comment: 'Still fair' });

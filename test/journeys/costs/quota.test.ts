@@ -89,12 +89,12 @@ it.each([429, 503])('waits as long as a %i response asks before retrying a task'
 });
 
 describe('during a pause', () => {
-  it('a click gets one reply, and is applied right after the reset even if the deadline has passed', async () => {
+  it('a click shows the pause in its message, and is applied right after the reset even if the deadline has passed', async () => {
     await pausedWithApproval({ deadline: { dueInMinutes: 15, onExpiry: 'reject' } });
     await story.press('ben', 'approve');
     await travelTo(RESET - 1);
 
-    expect(story.whispers('ben').slice(1)).toEqual([expect.stringContaining(PAUSED_IN_SLACK)]);
+    expect([story.message('ben').text, ...story.whispers('ben')]).toEqual([expect.stringContaining(PAUSED_IN_SLACK)]);
     expect(await story.sandbox.issueStatus('SHOP-1', PEOPLE.ada.accountId)).toMatchObject({
       label: 'Paused until 9:00 AM UTC',
     });
@@ -229,18 +229,21 @@ describe('an offer', () => {
     await story.settle(20);
 
     await work.answer('ben', 'accept');
-    expect(story.whispers('ben').slice(1)).toEqual([expect.stringContaining('Baton is paused until')]);
+    expect([story.message('ben').text, ...story.whispers('ben')]).toEqual([
+      expect.stringContaining('Baton is paused until'),
+    ]);
     await travelTo(WORK_RESET + 5 * MINUTE_MS);
     expect(story.sandbox.jira.workItem('SHOP-3')?.assignee).toBe(PEOPLE.ben.accountId);
   });
 
   it('tells a person about the pause when their click replaces a pending click', async () => {
     const work = await open();
+    await work.answer('ben', 'reassign');
     await work.answer('ben', 'accept');
 
-    await work.answer('ben', 'reassign', {});
+    await story.submit('ben', {});
 
-    expect(JSON.stringify(story.modal('ben'))).toContain('Baton is paused until');
+    expect(story.message('ben').text).toContain('Baton is paused until');
   });
 });
 

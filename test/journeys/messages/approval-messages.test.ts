@@ -40,7 +40,10 @@ describe('a reminder', () => {
 
     await remind(story);
 
-    expect(story.messages('ben').map(choicesOf)).toEqual([[], ['approve', 'reject', 'abstain', 'request-changes']]);
+    expect(story.messages('ben').map(choicesOf)).toEqual([
+      [],
+      ['approve', 'request-changes-form', 'reject', 'abstain'],
+    ]);
     expect(story.requests('ben').flatMap(buttonsOf)).toMatchObject([
       { url: expect.stringContaining(story.message('ben').ts.replace('.', '')) },
     ]);

@@ -253,7 +253,7 @@ describe('an action that Jira refuses', () => {
 
     await story.press('ada', 'retry-action');
     expect(status()).toBe('Done');
-    expect((await story.press('ada', 'retry-action')).told).toBe('This is already done.');
+    expect(story.headlines('ada')).toEqual(Array(2).fill(`Resolved: ${SHOP_1_NAME}`));
   });
 
   it('runs again, once, when an admin selects Try again in History', async () => {

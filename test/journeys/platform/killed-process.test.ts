@@ -194,7 +194,7 @@ it(
     const updates = slack.of(UPDATE).map(({ body }) => new URLSearchParams(body));
     for (const person of APPROVERS) {
       const last = updates.findLast((args) => args.get('channel') === `D-${PEOPLE[person].slack}`);
-      expect(last?.get('text')).toMatch(/Approved by (you and Cleo Dale|Ben Castle and you)/);
+      expect(last?.get('text')).toMatch(/^Approved: .+ 2 of 2 approvals\..* You approved /);
       expect(choicesOf({ blocks: z.array(z.unknown()).parse(JSON.parse(last?.get('blocks') ?? '[]')) })).toEqual([]);
     }
   },

@@ -41,7 +41,7 @@ it('posts to the Slack API at SLACK_API_URL and accepts clicks signed with SLACK
   await story.sandbox.drain();
 
   expect([answer.status, await answer.text()]).toEqual([200, '']);
-  expect(slack.of('/response/1')[1]?.body).toContain('You approved SHOP-1.');
+  expect(slack.of('/response/1')[0]?.body).toContain('You approved SHOP-1.');
   expect(slack.of('/api/chat.update')).toHaveLength(2);
 });
 

@@ -83,11 +83,11 @@ describe('a second engine', () => {
     await drain();
 
     expect(await errand()).toMatchObject({ status: 'done' });
-    expect(told).toEqual(['Your errand is on its way.']);
+    expect(told).toEqual(['You did “Water the plants” for <@U-rita>.']);
   });
 
   it('can open a form', async () => {
-    const { click, submit, errand, shown } = await given();
+    const { click, submit, errand, shown, told } = await given();
 
     await click('decline');
     expect(shown).toMatchObject([{ callback_id: 'decline-errand', private_metadata: ASKS_BEN }]);
@@ -96,7 +96,8 @@ describe('a second engine', () => {
     const send = (reason: string) =>
       submit('decline-errand', { reason: { reason: entered.text(reason) } }, { private_metadata: ASKS_BEN });
     expect(JSON.parse((await send(' ')).body)).toEqual({ response_action: 'errors', errors: { reason: 'Say why.' } });
-    expect((await send('I am allergic.')).body).toContain('You declined');
+    expect((await send('I am allergic.')).body).toBe('');
+    expect(told).toEqual([expect.stringContaining('You declined')]);
     expect(await errand()).toMatchObject({ status: 'declined', reason: 'I am allergic.' });
   });
 
@@ -109,7 +110,7 @@ describe('a second engine', () => {
 
     expect(await errand()).toMatchObject({ reminders: 1 });
     expect(handled).toMatchObject([{ what: { type: 'remind' } }]);
-    expect(tasks).toMatchObject([{ said: expect.stringContaining('Water the plants') }, { said: /OPS-1/ }]);
+    expect(tasks).toMatchObject([{ said: expect.stringContaining('Water the plants') }]);
   });
 });
 

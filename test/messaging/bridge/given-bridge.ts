@@ -121,6 +121,7 @@ export type Setting = {
   /** Runs just before App Home is published for the first time. */
   beforePublished?: () => Promise<unknown>;
   postFails?: Error;
+  ephemeralFails?: Error;
   replies?: boolean;
   /** Another write to the row comes first. */
   rowMoved?: boolean;
@@ -171,7 +172,7 @@ export function givenBridge(setting: Setting = {}) {
   const events: ConnectionEvent[] = [];
   const links = new Map(Object.entries(setting.links ?? { [PERSON]: BEN_LINKED }));
 
-  const client: Pick<SlackClient, 'openView' | 'updateView' | 'publishHome' | 'post' | 'userById'> = {
+  const client: Pick<SlackClient, 'openView' | 'updateView' | 'publishHome' | 'post' | 'postEphemeral' | 'userById'> = {
     async openView(_trigger, view) {
       did.push('open view');
       clock.advance(setting.openMs ?? 0);
@@ -199,6 +200,10 @@ export function givenBridge(setting: Setting = {}) {
       posts.push({ to, message });
       return MESSAGE;
     },
+    async postEphemeral(_channel, _user, { text }) {
+      if (setting.ephemeralFails !== undefined) throw setting.ephemeralFails;
+      told.push(text);
+    },
     async userById(_user, timeoutMs = Number.POSITIVE_INFINITY) {
       did.push(timeoutMs < 3_000 ? 'ask slack' : 'ask slack for too long');
       if (setting.personFails !== undefined) throw setting.personFails;
@@ -220,6 +225,7 @@ export function givenBridge(setting: Setting = {}) {
       [present.state, ...(setting.others ?? [])].filter((each) => ids.includes(each.id)).map((each) => storedOf(each)),
     openOf: async () => setting.started ?? [],
     changesAsked: async () => undefined,
+    commentsIn: async () => new Map(),
   });
   const clicks = createApprovalClicks({
     retryAction: () => Promise.reject(new Error('no action has failed')),
@@ -230,6 +236,7 @@ export function givenBridge(setting: Setting = {}) {
         return id === present.state.id ? present : undefined;
       },
       noteRefused: async () => {},
+      queueCheck: async () => void did.push('queue check'),
       async submit(_stored, click, attempts) {
         const { id, correlation, command: what } = click;
         did.push(what.type);
@@ -281,6 +288,12 @@ export function givenBridge(setting: Setting = {}) {
       told.push([text, ...more].join('\n'));
       return replying;
     },
+    async replaceOriginal() {
+      did.push('show progress');
+      return 'sent';
+    },
+    queue: { push: async () => void did.push('queue redraw') },
+    oweRedraw: async () => {},
     store: {
       ...store,
       async getMany(refs) {

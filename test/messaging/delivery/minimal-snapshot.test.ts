@@ -54,6 +54,7 @@ function given(personOf = personInSlack, loadSnapshot: () => Promise<Snapshot | 
     loadSnapshot,
     surfaces: {
       ...createSlackSurface({
+        quota: { pausedUntil: async () => undefined },
         outages: UNTRACKED,
         connections: { byTeam: async () => connection() },
         clientOf: () => client,

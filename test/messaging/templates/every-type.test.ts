@@ -108,6 +108,7 @@ async function send(template: Template, subject: Subject, after?: CustomText): P
     },
     surfaces: {
       ...createSlackSurface({
+        quota: { pausedUntil: async () => undefined },
         outages: UNTRACKED,
         connections: { byTeam: async () => connection() },
         clientOf: () => ({ post, update: unused, joinChannel: unused }),

@@ -64,13 +64,13 @@ it.each([
 });
 
 it('searches all pages, and reports when the results are truncated', async () => {
-  const names = Array.from({ length: 450 }, (_, n) => `team-${String(n).padStart(3, '0')}`);
+  const names = Array.from({ length: 2_100 }, (_, n) => `team-${String(n).padStart(3, '0')}`);
   const { search, slack } = givenChannels(SCOPES, names);
 
   const all = await search('team');
-  const one = await search('team-449');
+  const one = await search('team-2099');
 
   expect([all.channels.length, all.complete]).toEqual([20, false]);
-  expect(one).toMatchObject({ channels: [{ name: 'team-449' }], complete: true });
+  expect(one).toMatchObject({ channels: [{ name: 'team-2099' }], complete: true });
   expect(slack.counts()['conversations.list']).toBe(3);
 });

@@ -75,7 +75,7 @@ async function givenHealth({
             }
           : undefined,
     });
-  const watch = createWatch({ log, check: (...about) => health().checkRefusal(...about) });
+  const watch = createWatch({ log, formRefused: async () => {}, check: (...about) => health().checkRefusal(...about) });
   const state = async () => (await open().all()).connections[0]?.state;
   return { clock, log, health, watch, state, told, open, asked: () => asked };
 }

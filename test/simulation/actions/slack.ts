@@ -87,10 +87,11 @@ export const spoiltClick: Action = {
 /** Submits a form that a click has opened. */
 export const sendForm: Action = {
   weight: 6,
-  isPossible: ({ stage }) => formsIn(stage).length > 0,
-  async run({ stage, forms }) {
+  isPossible: (day) => formsToSend(day).length > 0,
+  async run(day) {
+    const { stage, forms } = day;
     const { random, sandbox } = stage;
-    const { view, handle, user } = random.pick(formsIn(stage));
+    const { view, handle, user } = random.pick(formsToSend(day));
     const text = `Remark ${forms.length} from Slack`;
     const values = Object.fromEntries(view.blocks.flatMap((block) => valueFor(block, text, random)));
     async function call() {
@@ -109,6 +110,12 @@ export const sendForm: Action = {
     );
   },
 };
+
+/** A refused form stays open, and its person gives up after the second try. */
+const formsToSend = ({ stage, forms }: Day) =>
+  formsIn(stage).filter(
+    ({ view }) => forms.filter(({ viewId, answer }) => viewId === view.id && answer === 'not accepted').length < 2,
+  );
 
 const formsIn = ({ sandbox }: Day['stage']) =>
   TEAMS.flatMap((team) =>

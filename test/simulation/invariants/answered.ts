@@ -1,11 +1,11 @@
 import { slackOf } from '../cast';
-import type { SentClick } from '../clicking';
+import { isCommand, type SentClick } from '../clicking';
 import type { Day, SentForm } from '../day-log';
 import { keepsWaiting } from '../plan';
 import { brokenOf } from '../routing/evidence';
 import { mayHaveHitFault } from '../scheduler';
 import { askSettings } from '../settings';
-import { answersTo, kindOfChoice, SAVING, stepNameIn } from '../slack-message';
+import { answersTo, kindOfChoice, stepNameIn } from '../slack-message';
 import { clicksFor, decisionsOnlyIn, isClickOn, type Observed } from './observed';
 
 /**
@@ -21,14 +21,15 @@ export async function answered(day: Day, all: readonly Observed[]): Promise<stri
 }
 
 /**
- * Returns the clicks that the app stored. Excludes repeated deliveries, and clicks that hit a fault and so may only
- * have reached the queue.
+ * Returns the clicks that the app didn't refuse at once. Excludes repeated deliveries, and clicks that hit a fault and
+ * so may only have reached the queue.
  */
 export const storedClicks = ({ clicks }: Day): readonly SentClick[] =>
   clicks
     .filter((sent) => clicks.find(({ click }) => click === sent.click) === sent)
     .filter(
-      ({ operation }) => !mayHaveHitFault(operation) && operation.replies.some((text) => text.startsWith(SAVING)),
+      ({ click, answer, operation }) =>
+        isCommand(click) && answer === 200 && !mayHaveHitFault(operation) && operation.replies.length === 0,
     );
 
 function unanswered(day: Day, all: readonly Observed[], sent: SentClick): string[] {
@@ -36,7 +37,7 @@ function unanswered(day: Day, all: readonly Observed[], sent: SentClick): string
   const own = all.filter(({ plan }) => plan.name === click.on.plan);
   if (own.some((each) => isApplied(each, sent))) return [];
   const answers = answersTo(day.stage.sandbox, click.on.team, click.handle).filter(
-    ({ postedAt, text }) => postedAt >= sentAt && !text.startsWith(SAVING),
+    ({ postedAt }) => postedAt >= sentAt,
   );
   if (isReplaced(day, sent) && own.some((each) => hasDecidedSince(each, sent))) return [];
   const isTimely = own.some((each) => isClickOn(each, click) && isBeforeDeadline(each, sent));
@@ -89,7 +90,7 @@ function isBeforeDeadline({ plan, polls }: Observed, { click, sentAt, answeredAt
 }
 
 /** Slack accepts no message from an app that has lost the workspace, or that the workspace's admins have restricted. */
-const isUnreachable = ({ connectionChanges, stage }: Day, team: string, since: number): boolean =>
+export const isUnreachable = ({ connectionChanges, stage }: Day, team: string, since: number): boolean =>
   connectionChanges.some((each) => each.type === 'lost' && each.team === team) ||
   stage.runs.some(
     ({ begunAt, operation }) =>

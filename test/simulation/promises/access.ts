@@ -15,7 +15,8 @@ export function accessPromises(evidence: Evidence): string[] {
       const naming = versions.find(({ text }) => isNamedIn(text, place));
       return naming === undefined ||
         mayHaveSeen(day.world, { place, ...seen, at: naming.from }) ||
-        isReplyOn(place, seen, evidence)
+        isReplyOn(place, seen, evidence) ||
+        isOwnTrashedPage(evidence, place, seen.handle, naming.text)
         ? []
         : [
             `access: ${seen.handle}, who may not see it, is told the name of ${place.title}: ${naming.text.slice(0, 100)}`,
@@ -29,6 +30,11 @@ export function accessPromises(evidence: Evidence): string[] {
   });
   return [...direct, ...quotePromises(evidence), ...mailPromises(evidence), ...channelPromises(evidence)];
 }
+
+/** No one can open a page in the trash, so its requester is told the title under which they asked. */
+const isOwnTrashedPage = ({ cases }: Pick<Evidence, 'cases'>, place: Place, handle: string, text: string): boolean =>
+  text.includes('The page was deleted.') &&
+  cases.some(({ plan, kept }) => plan.place === place && kept.approval.requester === accountOf(handle));
 
 /** Prefixes of the replies that may mention a subject: each button's confirmation, and refusals that quote a change. */
 const CONFIRMATIONS: Readonly<Record<string, RegExp>> = {
@@ -109,12 +115,15 @@ function quotePromises({ day: { stage, world }, messages }: Evidence): string[] 
 }
 
 /** The mail service doesn't check access, so the app must not email a subject's name to a person who can't see it. */
-const mailPromises = ({ day: { stage, world } }: Evidence): string[] =>
+const mailPromises = ({ cases, day: { stage, world } }: Evidence): string[] =>
   stage.sandbox.mail.all().flatMap(({ to, at, subject, text }) => {
     const handle = PEOPLE.find((each) => emailOf(each) === to.address);
     if (handle === undefined) return [];
     return PLACES.filter(
-      (place) => isNamedIn(`${subject} ${text}`, place) && !mayHaveSeen(world, { place, handle, at }),
+      (place) =>
+        isNamedIn(`${subject} ${text}`, place) &&
+        !mayHaveSeen(world, { place, handle, at }) &&
+        !isOwnTrashedPage({ cases }, place, handle, text),
     ).map(({ title }) => `access: ${handle}, who may not see it, is emailed the name of ${title}`);
   });
 

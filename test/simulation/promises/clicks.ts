@@ -35,7 +35,7 @@ function dueStatus(kind: SentClick['click']['kind'], ageMs: number): number {
 const replyPromises = ({ click, operation }: SentClick): string[] =>
   operation.replies.flatMap((text) => (click.kind !== 'genuine' && ACCEPTED.test(text) ? [`told "${text}"`] : []));
 
-const ACCEPTED = /^(You (approved|rejected|requested changes|abstained|voted)|Saving your decision)/;
+const ACCEPTED = /^You (approved|rejected|requested changes|abstained|voted)/;
 
 function unexplained({ entries, plan }: Case, { clicks, forms }: Evidence['day']): string[] {
   const decisions = entries.filter(({ event }) => event.type === 'decision.made' && event.via === 'slack');

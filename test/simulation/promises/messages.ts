@@ -53,6 +53,8 @@ const HEADLINES: Readonly<Record<string, string>> = {
   rejected: 'Rejected',
   expired: 'Expired',
   cancelled: 'Cancelled',
+  archived: 'Archived',
+  deleted: 'Deleted',
 };
 
 type Known = { readonly kind: string; readonly key: string; readonly step: number; readonly round: number };
@@ -78,7 +80,7 @@ function stalePromises(seen: SeenMessage, each: Case, known: Known): string[] {
 
 /** A message offers no decision on a subject that its reader may not see. */
 function hiddenPromises(seen: SeenMessage, { kept: { approval } }: Case): string[] {
-  const headline = HEADLINES[approval.status] ?? seen.headline;
+  const headline = HEADLINES[approval.shelved?.as ?? approval.status] ?? seen.headline;
   return [
     ...buttonPromises(seen, []),
     ...(seen.headline === headline ? [] : [`says "${seen.headline}" and is ${approval.status}`]),
@@ -101,7 +103,7 @@ export function headlinePromises(
   { kept: { approval }, plan }: Case,
   known: Pick<Known, 'kind' | 'step' | 'round'>,
 ): string[] {
-  const headline = HEADLINES[approval.status];
+  const headline = HEADLINES[approval.shelved?.as ?? approval.status];
   const asks = askingHeadlines(plan.steps[known.step]?.vote === undefined ? 'Approval' : 'Vote', known);
   const isLive = offeredBy(seen).length > 0;
   const isAsking = isLive ? asks.includes(seen.headline) : !ASKING.test(seen.headline);
@@ -110,7 +112,11 @@ export function headlinePromises(
   );
   const said = isVote && seen.headline === 'Vote closed' ? 'Approved' : seen.headline;
   const isTrue = headline === undefined ? isAsking : said === headline;
-  return isTrue ? [] : [`says "${seen.headline}" and is ${approval.status}`];
+  const leftOver = approval.shelved === undefined ? [] : seen.buttons.filter((id) => id !== 'open');
+  return [
+    ...(isTrue ? [] : [`says "${seen.headline}" and is ${approval.shelved?.as ?? approval.status}`]),
+    ...leftOver.map((id) => `is ${approval.shelved?.as} and offers ${id}`),
+  ];
 }
 
 const ASKING = /^(Approval|Vote) (requested|still needed)/;

@@ -34,7 +34,7 @@ type Attempt = {
 
 const BUTTONS = ['approve', 'reject', 'abstain'];
 const NO_REFUSAL =
-  /^(You (approved|rejected|requested changes|abstained|voted)|Your decision on .+ is undone|Saving your decision…|Baton is already saving|Your earlier decision|Something went|Slack did)/;
+  /^(You (approved|rejected|requested changes|abstained|voted)|Your decision on .+ is undone|Baton is already saving|Your earlier decision|Something went|Slack did)/;
 
 export function refusedClicks({ day, cases }: Evidence): Attempt[] {
   return day.clicks.flatMap((sent: SentClick) => {

@@ -86,6 +86,7 @@ export type ApiCall = { readonly write: ApiWrite } & Attempt<{ readonly status: 
 export const isFinal = ({ answer }: ApiCall): boolean =>
   answer !== undefined && answer.status <= 422 && !answer.text.includes('still-running');
 
+export const isConfirmed = ({ answer }: ApiCall): boolean => answer !== undefined && answer.status < 300;
 export const isRepeat = ({ answer }: ApiCall): boolean => answer?.text.includes('"repeated":true') === true;
 
 /** Every routing action that people took. On days without routing, all lists are empty. */

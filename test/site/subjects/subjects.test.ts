@@ -45,7 +45,7 @@ const commentsOn = (site: ReturnType<typeof given>, subject: Subject) =>
 
 describe.each([
   ['a work item', ITEM],
-  ['a page', PAGE],
+  ['a page', { ...PAGE, containerName: 'Policies' }],
 ])('%s', (_kind, subject) => {
   it('is the same for the viewer and the app', async () => {
     const { subjects } = given();

@@ -85,7 +85,7 @@ function policy(sandbox: SandboxView): Step[] {
     },
     {
       title: 'Request changes as Ben',
-      hint: 'In Ben’s message, open the menu beside the buttons, choose “Request changes…” and say what is missing.',
+      hint: 'In Ben’s message, select “Request changes…” and say what is missing.',
       done:
         isAskedAgain || messagesTo(sandbox, 'Ada', approval).some(({ text }) => text.startsWith('Changes requested')),
     },

@@ -33,7 +33,7 @@ export function outageChapter(sandbox: SandboxView): Chapter {
       { title: 'See the outage', hint: 'Health tells admins what is down, and since when.', ...health },
       {
         title: 'Find out what Ben got',
-        hint: 'His row says “Email instead”, and why. The email is in the mailbox at the bottom.',
+        hint: 'His row says “Emailed instead”, and why. The email is in the mailbox at the bottom.',
         ...visiting(sandbox, { label: 'Open the history', href: hrefOfSettings('history'), as: 'Ada' }),
       },
       {

@@ -22,12 +22,12 @@ export function setupChapter(sandbox: SandboxView): Chapter {
       },
       {
         title: 'Connect Slack',
-        hint: 'Below, press “Create Slack app” and copy its three values. Then connect a workspace, and press “Allow”.',
+        hint: 'Below, press “Get a token in Slack”, paste the token, and press “Create app”. Then connect a workspace, and press “Allow”.',
         done: isReinstalled && workspaces.some(({ authorized }) => authorized),
       },
       {
         title: 'Send a test',
-        hint: 'Keep direct messages, and press “Send test request”.',
+        hint: 'Press “Send test request”.',
         done: tests.some((test) => messagesTo(sandbox, 'Ada', test).length > 0),
       },
       {

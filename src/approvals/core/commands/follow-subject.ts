@@ -1,6 +1,7 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import { isClosedAfter } from '../../../site/subjects/core/closure';
+import { awaitsRestore } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { Approval } from '../model';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
@@ -41,6 +42,8 @@ export function noteAccess(
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const { unreadable, ...readable } = approval;
   if (isReadable) {
+    if (readable.status === 'cancelled' && awaitsRestore(approval))
+      return ok({ next: { ...readable, subjectRestored: true }, events: [{ type: 'subject.readable' }] });
     if (unreadable === undefined) return err('unchanged');
     return ok(reevaluateSteps({ next: readable, events: [{ type: 'subject.readable' }] }, { at, by: SYSTEM }));
   }

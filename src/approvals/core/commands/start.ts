@@ -56,6 +56,7 @@ export function start(
     subject,
     onlySpace: hasOneSpace(definition.scope) ? subject.containerId : undefined,
     requester,
+    requestedTitle: subject.kind === 'page' && !automatic && follows === undefined ? subject.title : undefined,
     formerRequesters: about.formerRequesters,
     objectors: about.objectors,
     startedAt: at,

@@ -9,7 +9,7 @@ import { changeForAll } from '../words/changed';
 import { type ApprovalMessage, listOf, type MessageSource, say, stepFacts } from './message';
 import { stepResult } from './outcome';
 import { closureNotes, decisionsSoFar, overdueNotes, sharedState } from './request';
-import { toChanged, versionFacts } from './review';
+import { cardIn, toChanged } from './review';
 
 /** The limit for delegates, and for approvers outside the channel. Those left out get a direct message. */
 const MAX_NAMED = 10;
@@ -26,7 +26,8 @@ export function channelMessage(source: MessageSource, step: Step): ApprovalMessa
     details: row.round < roundOf(step) ? [] : decisionsSoFar(source, step),
     ...message,
     changed: change && toChanged(change),
-    facts: [...(row.hidden ? [] : versionFacts(change)), ...stepFacts(source)],
+    page: cardIn(source),
+    facts: stepFacts(source),
     offers: message.offers && { ...message.offers, isChanged: change?.isSinceAsked },
   };
 }

@@ -9,10 +9,12 @@ import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/p
 import { isDirect } from '../../core/direct';
 import type { Approval, Step } from '../../core/model';
 import { decidedText } from '../../core/words';
+import { cardOf } from '../card';
 import { isForwarded } from '../notices';
+import { duePhrase } from '../words/due';
 import { type ApprovalMessage, decisionsIn, type MessageSource, nameFor, overdueIn, stepFacts } from './message';
 import { alsoAsked, isPersonalFor } from './request';
-import { fieldFacts } from './review';
+import { toReview } from './review';
 
 const MAX_DECISIONS = 10;
 
@@ -30,10 +32,13 @@ export function withLabeledFacts(message: ApprovalMessage, source: MessageSource
     // The key means nothing to a person outside the company, so it moves from the title to the facts.
     isKeyOmitted: isOutsider,
     review:
-      message.template.id === 'approval.approved' ? { remarks: [], fields: fieldFacts(approval) } : message.review,
+      message.template.id === 'approval.approved'
+        ? { remarks: [], fields: toReview(cardOf(approval, {})).fields }
+        : message.review,
     facts: facts.filter((fact) => fact !== name),
     details: decisions === undefined ? details : [],
     labeled: [
+      ...pageFacts(message),
       ...(name === undefined ? [] : nameFacts(source, name !== approval.definition.name)),
       { label: ['Reference'], value: phrase`${isOutsider && isNamed ? approval.subject.key : ''}` },
       ...(message.labeled ?? []),
@@ -42,6 +47,11 @@ export function withLabeledFacts(message: ApprovalMessage, source: MessageSource
     ],
   };
 }
+
+const pageFacts = ({ page }: ApprovalMessage): readonly LabeledFact[] => [
+  { label: ['Space'], value: phrase`${page?.space ?? ''}` },
+  { label: ['Version'], value: phrase`${String(page?.version ?? '')}` },
+];
 
 const nameFacts = ({ approval, row }: MessageSource, withStep: boolean): readonly LabeledFact[] => [
   { label: ['Approval'], value: isDirect(approval.definition) ? [] : [approval.definition.name] },
@@ -59,7 +69,7 @@ function requestFacts(source: MessageSource, step: Step): readonly LabeledFact[]
   const dueAt = step.status === 'open' && overdueIn(source) === undefined ? step.clock?.dueAt : undefined;
   return [
     { label: ['So far'], value: joinPhrases(earlier, '; ') },
-    { label: ['Due'], value: dueAt === undefined ? [] : [{ at: dueAt }] },
+    { label: ['Due'], value: duePhrase(approval, dueAt) ?? [] },
     { label: ['Also asked'], value: alsoAsked(source, step) },
   ];
 }

@@ -34,14 +34,14 @@ export const needsFieldNames = ({ status, basis }: Approval): boolean =>
   status === 'pending' && fieldsIn(basis).some((part) => !Object.hasOwn({ ...namesIn(basis), ...FIELD_NAMES }, part));
 
 /**
- * The first lines of the content under approval, without parts that may have changed since Baton read them. Without
- * `hasText`, only the watched fields. `quoted` are the changes that the message shows instead.
+ * The first lines of the content under approval, without parts that may have changed since Baton read them.
+ * `quoted` are the changes that the message shows instead.
  */
 export function excerptOf(
   { basis, changed, terms, startedAt, fields: shown }: Approval,
   askedAt: Instant = startedAt,
   names: FieldNames = {},
-  { hasText = true, quoted = [] }: { hasText?: boolean; quoted?: readonly ContentChange[] } = {},
+  quoted: readonly ContentChange[] = [],
 ): string {
   if (terms.changes.onChange === 'ignore' && askedAt - startedAt > FRESH_MS) return '';
   const linesOf = (part: string): readonly string[] => {
@@ -60,5 +60,5 @@ export function excerptOf(
     const value = linesOf(part).join(', ');
     return value === '' || peopleIn(value).length > 0 ? [] : [`${name}: ${value}`];
   });
-  return [...(hasText ? TEXTS : []).flatMap(linesOf).map(withoutNames), ...fields.slice(0, MAX_FIELDS)].join('\n');
+  return [...TEXTS.flatMap(linesOf).map(withoutNames), ...fields.slice(0, MAX_FIELDS)].join('\n');
 }

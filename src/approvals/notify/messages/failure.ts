@@ -1,7 +1,7 @@
 import type { PersonId } from '../../../base/shared/brand';
 import { failureLines } from '../../../messaging/delivery/failures/failure-text';
-import type { Effect } from '../../../site/subjects/core/model';
 import { effectsOf } from '../../core/approval';
+import { actionText } from '../words/status';
 import { type ApprovalMessage, type MessageSource, say } from './message';
 
 /** `approver` is undefined if the notice covers a whole step. */
@@ -24,18 +24,3 @@ export const wrongMark = (source: MessageSource): ApprovalMessage => ({
   ...say(source, 'wrong-mark', { mark: source.row.failure?.mark }),
   ...failureLines(source.row.failure),
 });
-
-function actionText(effect: Effect | undefined): string {
-  switch (effect?.type) {
-    case 'transition':
-      return `change the status to ${effect.to}`;
-    case 'add-label':
-      return `add the label “${effect.label}”`;
-    case 'set-field':
-      return 'set a field';
-    case 'comment':
-      return 'add a comment';
-    case undefined:
-      return 'run an action';
-  }
-}

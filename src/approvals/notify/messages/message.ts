@@ -12,8 +12,10 @@ import type { Approval, Step } from '../../core/model';
 import { tally } from '../../core/steps/quorum';
 import type { DecidedApprover } from '../../core/steps/steps';
 import { DECIDED, decidedText } from '../../core/words';
+import { type ApprovalCard, formerHolderOf } from '../card';
 import { approvalCatalog, type MessageType, type Values } from '../catalog';
 import type { OfferedActions } from '../slack/buttons';
+import { duePhrase } from '../words/due';
 import { progressText, tallyText } from '../words/status';
 import { detailsFor } from './details';
 
@@ -36,10 +38,16 @@ export type MessageSource = {
   readonly isEmail?: boolean;
   /** Set for an external approver. */
   readonly company?: string;
+  /** The subject's name at the time of the request. Set only for the person who made the request. */
+  readonly knownName?: string;
 };
 
 /** A message's content, independent of where it is shown, and the actions that it offers the reader. */
-export type ApprovalMessage = MessageContent & { readonly offers?: OfferedActions };
+export type ApprovalMessage = MessageContent & {
+  readonly offers?: OfferedActions;
+  /** Leads the small print in Slack, and the table of facts in an email. */
+  readonly page?: Pick<ApprovalCard, 'space' | 'version'>;
+};
 
 /** The step without the decisions that were made after `at`. */
 export const asOf = (step: Step, at: Instant): Step => ({
@@ -68,8 +76,8 @@ export function say(source: MessageSource, type: MessageType, values: Values = {
     requester,
     step: steps.length > 1 ? step?.name : undefined,
     kind: step?.vote === undefined ? 'Approval' : 'Vote',
-    due: step?.status === 'open' && overdueSince === undefined ? dueOf(approval, step.clock?.dueAt) : undefined,
-    overdueSince,
+    due: step?.status === 'open' && overdueSince === undefined ? duePhrase(approval, step.clock?.dueAt) : undefined,
+    overdueSince: duePhrase(approval, overdueSince),
     since: step?.status === 'open' ? step.openedAt : undefined,
   };
   const { version } = approval.basis;
@@ -80,18 +88,6 @@ export function say(source: MessageSource, type: MessageType, values: Values = {
     fieldValues,
     facts: [definition.name],
   };
-}
-
-/** A due date chosen by the requester is shown as a day, such as "Tue, Dec 22", until the deadline is moved. */
-function dueOf({ due }: Approval, at: Instant | undefined): Phrase | Instant | undefined {
-  if (due === undefined || due.at !== at) return at;
-  const format = new Intl.DateTimeFormat('en-US', {
-    weekday: 'short',
-    month: 'short',
-    day: 'numeric',
-    timeZone: due.timeZone,
-  });
-  return [{ at, day: format.format(at) }];
 }
 
 export function stepFacts({ approval: { definition, steps }, row, isEmail }: MessageSource): readonly string[] {
@@ -154,12 +150,6 @@ export const decisionsIn = (steps: readonly Step[]): readonly StepDecision[] =>
       ),
     )
     .sort((one, other) => one.decision.sequence - other.decision.sequence);
-
-/** The original holder of the place that has since been reassigned to `id`. */
-export function formerHolderOf({ approvers }: Pick<Step, 'approvers'>, id: PersonId): PersonId | undefined {
-  const giver = approvers.findLast(({ left }) => left?.to === id);
-  return giver && (formerHolderOf({ approvers: approvers.filter((each) => each !== giver) }, giver.id) ?? giver.id);
-}
 
 /** "Cleo approved for Ben". */
 export function decisionPhrase({ id, decider, decision, step }: StepDecision, reader?: PersonId): Phrase {

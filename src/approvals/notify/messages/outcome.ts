@@ -6,13 +6,13 @@ import type { Approval, ClosedApproval, ClosedStep, Step } from '../../core/mode
 import { isEscalatedTo } from '../../core/steps/steps';
 import { countVotes, resultOf } from '../../core/steps/vote';
 import { CHANGED_SINCE, noConsentText } from '../../core/words';
+import { formerHolderOf } from '../card';
 import { missingNote } from '../words/conditions';
 import { itemOf } from '../words/status';
 import {
   type ApprovalMessage,
   decisionLines,
   decisionsIn,
-  formerHolderOf,
   listOf,
   type MessageSource,
   nameFor,
@@ -20,10 +20,11 @@ import {
   type StepDecision,
   say,
 } from './message';
+import { cardIn } from './review';
 
 type Reader = PersonId | undefined;
 
-/** The outcome, worded the same way in the requester's notice and in every request. */
+/** The outcome, as notices and emails announce it. */
 export function outcomeMessage(source: MessageSource, approval: ClosedApproval): ApprovalMessage {
   const { row, comments } = source;
   const steps = decisiveSteps(approval);
@@ -40,9 +41,19 @@ export function outcomeMessage(source: MessageSource, approval: ClosedApproval):
   const missing = missingNote(approval);
   return {
     ...message,
+    page: cardIn(source),
     notes: [...(missing === undefined ? [] : [[missing]]), ...changedSinceNotes(approval), ...overruledNotes(approval)],
     details: only === undefined ? decisionLines(source, all) : [],
   };
+}
+
+/** A request lists its decisions, so the sentence about the result is left out unless it says more than they do. */
+export function outcomeInRequest(source: MessageSource, approval: ClosedApproval): ApprovalMessage {
+  const message = outcomeMessage(source, approval);
+  const [step] = decisiveSteps(approval);
+  const isEvident = approval.steps.length === 1 && step?.because === 'quorum' && step.vote === undefined;
+  if (!isEvident || source.row.hidden || source.isEmail) return message;
+  return { ...message, omitsDefaultBody: true, details: decisionLines(source, decisionsIn(approval.steps)) };
 }
 
 /**

@@ -4,11 +4,11 @@ import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { undoableUntil } from '../../core/approval';
 import { withdraw } from '../../core/commands/withdraw';
 import type { Approval, Decision, Step } from '../../core/model';
-import { decisionOf, isOwnRequest, principalOf, readerSeat, type Seat } from '../../core/steps/seat';
+import { decisionOf, principalOf, readerSeat, type Seat } from '../../core/steps/seat';
 import { changeRequestIn, currentApprovers, isEscalatedTo, isUndecided, readersOf } from '../../core/steps/steps';
 import { awaitsModerator } from '../../core/steps/vote';
 import { DECIDED, SUBJECT_CLOSED } from '../../core/words';
-import { changeFor, type ShownChange } from '../words/changed';
+import { type ApprovalCard, cardOf } from '../card';
 import { excerptOf } from './excerpt';
 import {
   type ApprovalMessage,
@@ -24,8 +24,8 @@ import {
   sayChanged,
   stepFacts,
 } from './message';
-import { changedSinceNotes, outcomeMessage, stepResult } from './outcome';
-import { reviewOf, toChanged, versionFacts } from './review';
+import { changedSinceNotes, outcomeInRequest, stepResult } from './outcome';
+import { toChanged, toReview } from './review';
 
 /** A request or reminder to one person, showing the current state. It offers only actions that its reader may take. */
 export function requestMessage(source: MessageSource, step: Step, reader: PersonId): ApprovalMessage {
@@ -52,10 +52,13 @@ function closedRequest(source: MessageSource, step: Step, reader: PersonId): App
   const isLatest = isLatestFor(source, step, reader);
   const undoable = isLatest ? undoableDecision(source, step, reader) : undefined;
   const until = undoable && 'closedAt' in step ? undoableUntil(approval, undoable) : undefined;
+  const card = cardOf(approval, { id: reader });
   return {
     details: isLatest ? decisionsSoFar(source, step) : [],
     notes: isLatest && approval.status === 'pending' ? [...resultNotes(step, reader), ...pendingNotes(approval)] : [],
     ...noDecisionMessage(source, step, reader),
+    review: isLatest ? { ...toReview(card), fields: [] } : undefined,
+    page: card,
     facts: [
       ...stepFacts(source),
       ...(until === undefined ? [] : [phrase`You can undo your decision until ${{ at: until }}`]),
@@ -97,15 +100,12 @@ function hiddenRequest(source: MessageSource, step: Step, reader: PersonId): App
 
 function openRequest(source: MessageSource, seat: Seat, reader: PersonId): ApprovalMessage {
   const { approval } = source;
-  const { step, approver } = seat;
+  const { step } = seat;
   const { requester } = approval;
-  const change = changeFor(approval, seat, reader);
-  const message = question(source, seat, reader, change);
-  const review = reviewOf(source, approver, reader, change);
-  const excerpt = excerptOf(approval, source.row.createdAt, source.fieldNames, {
-    hasText: review.remarks.length === 0 && review.note === undefined,
-    quoted: change?.changes,
-  });
+  const card = cardOf(approval, { id: reader, seat, comments: source.remarks });
+  const { change, formerHolder } = card;
+  const message = question(source, seat, reader, card);
+  const excerpt = excerptOf(approval, source.row.createdAt, source.fieldNames, change?.changes);
   const others = source.isEmail ? [] : alsoAsked(source, step);
   const isRequesterKnown = !isPersonalFor(approval, reader) || message.template.body.includes('{{requester}}');
   return {
@@ -114,22 +114,23 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
     notes: [
       ...overdueNotes(source),
       ...(message.notes ?? []),
-      ...(isOwnRequest(approval, seat, reader) ? [['This is your own request.']] : []),
+      ...(formerHolder === undefined ? [] : [phrase`You decide in place of ${{ person: formerHolder }}.`]),
+      ...(card.isOwnRequest ? [['This is your own request.']] : []),
       // External approvers get no quotes, so a note names the parts that changed.
       ...(isExternal(reader) && change?.changes.length ? [phrase`The ${changedParts(change.changes)} changed.`] : []),
       ...closureNotes(approval),
     ],
-    review,
+    review: toReview(card),
+    page: card,
     // External approvers see the content only through their link, because a link expires and a message doesn't.
     excerpt: isExternal(reader) ? undefined : excerpt,
     facts: [
-      ...versionFacts(change),
       ...stepFacts(source),
       ...(others.length === 0 ? [] : [phrase`Also asked: ${byName(others)}`]),
       ...(isRequesterKnown ? [] : [phrase`Requested by ${{ person: requester }}`]),
     ],
     details: decisionsSoFar(source, step),
-    offers: { decide: step, reassign: approver.id === reader, isChanged: change?.isSinceAsked },
+    offers: card.offers,
   };
 }
 
@@ -147,12 +148,11 @@ function question(
   source: MessageSource,
   { step, approver }: Seat,
   reader: PersonId,
-  change: ShownChange | undefined,
+  { change, principal }: ApprovalCard,
 ): ApprovalMessage {
   const { approval, row } = source;
-  const represented = approver.id === reader ? undefined : approver.id;
-  if (row.kind === 'reminder') return say(source, 'reminder', { approver: represented });
-  if (represented !== undefined) return say(source, 'request-delegate', { approver: represented });
+  if (row.kind === 'reminder') return say(source, 'reminder', { approver: principal });
+  if (principal !== undefined) return say(source, 'request-delegate', { approver: principal });
   if (isEscalatedTo(step, approver)) return say(source, 'request-escalated');
   const isReassigned = step.approvers.some(({ left }) => left?.to === reader && left.at >= step.openedAt);
   if (approver.called !== undefined && (row.round === 0 || isReassigned)) {
@@ -193,7 +193,7 @@ export const decisionsSoFar = (source: MessageSource, step: Step): ApprovalMessa
 /** Returns the message if the current state looks the same to every reader, and undefined otherwise. */
 export function sharedState(source: MessageSource, step: Step): ApprovalMessage | undefined {
   const { approval, row } = source;
-  if (approval.status !== 'pending') return outcomeMessage(source, approval);
+  if (approval.status !== 'pending') return outcomeInRequest(source, approval);
   if (approval.outdatedAt !== undefined) {
     return sayChanged(source, 'request-outdated', approval.changed?.changes);
   }

@@ -186,7 +186,7 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
     notice: (_event, { definition }) => ({ topic: 'loop-stopped', step: 0, to: [definition.owner] }),
   },
   'line.changed': { steps: allOpened },
-  'approval.shelved': {},
+  'approval.shelved': { steps: allOpened },
 };
 
 /** The cast is needed because TypeScript can't match a union of events to their rules. */

@@ -3,7 +3,7 @@ import { range } from '../../../base/shared/range';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
 import { MAX_REMINDERS } from '../../../messaging/core/replaced';
-import { effectsOf } from '../../core/approval';
+import { awaitsRestore, effectsOf } from '../../core/approval';
 import { isSecondCause } from '../../core/content/outdated';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval, Step } from '../../core/model';
@@ -69,6 +69,7 @@ const areAfterOutcome = (approval: Approval, events: readonly NumberedEvent[]): 
       event.type === 'content.changed' ||
       event.type === 'steps.missing' ||
       event.type === 'subject.readable' ||
+      event.type === 'approval.shelved' ||
       stepsChangedBy(approval, event).length === 0,
   );
 
@@ -111,6 +112,7 @@ function countOlderRounds(events: readonly NumberedEvent[], step: number): numbe
       event.type === 'approval.closed' ||
       event.type === 'approval.settled' ||
       event.type === 'approval.reopened' ||
+      event.type === 'approval.shelved' ||
       (event.type === 'step.staffed' && event.step === step),
   );
   return needsAllRounds ? Number.POSITIVE_INFINITY : events.filter(({ event }) => startsNewRound(event, step)).length;
@@ -184,7 +186,7 @@ const noticesOf = (approval: Approval, { sequence, event }: NumberedEvent): read
 
 /** A deleted subject gets no updates. */
 function subjectUpdates(approval: Approval, events: readonly NumberedEvent[]): readonly PlannedNotification[] {
-  if (approval.status === 'cancelled' && approval.cancelled === 'subject-deleted') return [];
+  if (awaitsRestore(approval)) return [];
   const property: PlannedNotification = { kind: 'state-property', step: 0, round: 0 };
   if (!isSettledBy(approval, events)) return [property];
 

@@ -9,7 +9,6 @@ import { decisionOf } from '../../core/steps/seat';
 import { deciderOf, isUndecided } from '../../core/steps/steps';
 import { DECISION_LABEL } from '../../core/verdict/labels';
 import { DECIDED } from '../../core/words';
-import type { SlackCommand } from '../../schema/submission-schema';
 import { changesText, refusalText, staleText } from '../words/refusals';
 
 type ClickRefusal = ApprovalRefusal | 'not-found' | 'not-involved' | 'details-hidden';
@@ -18,27 +17,11 @@ const NOT_INVOLVED = 'Only the requester and approvers can see these details.';
 
 const NO_ACCESS = 'Baton shows the details only to people with access. Open the work item or page to see them.';
 
-const SAVING: Record<SlackCommand['type'], string> = {
-  decide: 'Saving your decision…',
-  withdraw: 'Undoing your decision…',
-  'reassign-in-slack': 'Reassigning…',
-  remind: 'Sending your reminder…',
-  answer: 'Sending your answer…',
-};
-
-/** The text shown while a click is being checked. `replaced` is the person's earlier click, which won't count. */
-export function savingText(command: SlackCommand, atHome: boolean, replaced?: SlackCommand): string {
-  if (replaced?.type === 'decide') {
-    return command.type === 'decide'
-      ? `${SAVING.decide} “${DECISION_LABEL[command.kind]}” will count instead of your earlier “${DECISION_LABEL[replaced.kind]}”.`
-      : `Your decision “${DECISION_LABEL[replaced.kind]}” is undone and won’t count. You can decide again.`;
-  }
-  const isInMessage = !atHome && command.type !== 'remind' && command.type !== 'answer';
-  return `${SAVING[command.type]} ${isInMessage ? 'The message will show the result.' : 'You’ll see the result here.'}`;
-}
-
-export const delayedText = (subject: Approval['subject']): string =>
-  `${productOf(subject)} isn’t responding, so Baton can’t check this yet. It keeps trying, and any deadline waits for it. You don’t need to do anything.`;
+/** The answer to an undo of a decision that was still waiting for its check. */
+export const undoneText =
+  (kind: DecisionKind): Sentence =>
+  () =>
+    `Your decision “${DECISION_LABEL[kind]}” is undone and won’t count. You can decide again.`;
 
 function refusedText(refusal: ClickRefusal): string {
   if (refusal === 'not-found') return 'Baton can’t find this approval. Check in Jira or Confluence.';

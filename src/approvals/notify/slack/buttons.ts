@@ -14,13 +14,13 @@ import { CONFIRM_TITLE, confirmText } from '../words/changed';
 import { BUTTONS, type ButtonId } from './actions';
 
 /** In display order. */
-const MAIN: readonly DecisionKind[] = ['approve', 'vote', 'reject', 'abstain'];
-const IN_MENU: readonly DecisionKind[] = ['request-changes'];
+const DECISIONS: readonly DecisionKind[] = ['approve', 'vote', 'request-changes', 'reject', 'abstain'];
 
 const OPEN = 'open';
 
-/** Whether the decision needs a choice of options or a comment. */
-const needsForm = (step: Step, kind: DecisionKind): boolean => kind === 'vote' || needsComment(step, kind);
+/** Whether the decision needs a choice of options or a comment. A request for changes always asks which ones. */
+const needsForm = (step: Step, kind: DecisionKind): boolean =>
+  kind === 'vote' || kind === 'request-changes' || needsComment(step, kind);
 
 /** The actions that a message offers, besides opening the subject and the details. */
 export type OfferedActions = {
@@ -34,30 +34,32 @@ export type OfferedActions = {
   readonly remind?: boolean;
   readonly retry?: boolean;
   readonly checkAccess?: boolean;
+  /** Leaves only the link to the subject. */
+  readonly isLinkOnly?: boolean;
   /** The link to the message that replaces this one. */
   readonly newer?: string;
 };
 
-/** The buttons always have the same order: the main decisions, the link to the subject, and a menu with the rest. */
+/** The buttons always have the same order: the decisions, the link to the subject, and a menu with the rest. */
 export function messageButtons(
   subject: Subject,
   token: string,
-  { decide: step, isChanged, ends, reassign, answer, undo, remind, retry, newer }: OfferedActions,
+  { decide: step, isChanged, ends, reassign, answer, undo, remind, retry, newer, isLinkOnly }: OfferedActions,
   behavior: SlackBehavior = DEFAULT_BEHAVIOR,
 ): ActionsBlock['elements'] {
   if (newer !== undefined) return [{ type: 'button', action_id: 'newer', text: label('Go to message'), url: newer }];
   if (!behavior.actionButtons) return [approvalLink(subject)];
+  if (isLinkOnly) return [openButton(subject)];
   const details = button('view', token, `View the approval of ${shortNameOf(subject)}`);
-  const offered = (kinds: readonly DecisionKind[]): DecisionKind[] =>
-    kinds.filter((kind) => step !== undefined && isOffered(step, kind));
+  const offered = DECISIONS.filter((kind) => step !== undefined && isOffered(step, kind));
   if (!canDecideInSlack(behavior))
-    return [...offered(MAIN).map((kind) => decisionLink(subject, kind)), openButton(subject), details];
+    return [...offered.map((kind) => decisionLink(subject, kind)), openButton(subject), details];
 
   const toButton = (kind: DecisionKind): Button =>
     decisionButton(subject, { kind, token, form: step !== undefined && needsForm(step, kind), isChanged, ends });
-  const rest = [...offered(IN_MENU).map(toButton), ...(reassign ? [button('reassign-approval', token)] : [])];
+  const rest = [...commentButtons(step, token), ...(reassign ? [button('reassign-approval', token)] : [])];
   return [
-    ...offered(MAIN).map(toButton),
+    ...offered.map(toButton),
     ...(answer ? [button('answer-question', token)] : []),
     ...(undo ? [button('withdraw', token, `Undo your decision on ${shortNameOf(subject)}`)] : []),
     ...(retry ? [button('retry-action', token)] : []),
@@ -66,6 +68,10 @@ export function messageButtons(
     rest.length === 0 ? details : menuOf([...rest, details]),
   ];
 }
+
+/** If a comment is required, Approve itself opens the form. */
+const commentButtons = (step: Step | undefined, token: string): readonly Button[] =>
+  step && isOffered(step, 'approve') && !needsForm(step, 'approve') ? [button('approve-with-comment', token)] : [];
 
 /** Renders a button handled by the approval engine. Screen readers announce `description`. */
 function button(id: ButtonId, token: string, description?: string): Button {

@@ -5,7 +5,7 @@ import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
 import { type ApprovalClick, textIn } from '../../core/person-command';
 import { decisionOf } from '../../core/steps/seat';
-import { delayedText, doneText, refused } from './answers';
+import { doneText, refused } from './answers';
 
 const MAX_CONCURRENT = 4;
 
@@ -27,7 +27,7 @@ export function createClickAnswers(slack: LateAnswers) {
       );
     },
 
-    delayed: (click: ApprovalClick, { subject }: Approval): Promise<void> => slack.delayed(click, delayedText(subject)),
+    delayed: (click: ApprovalClick): Promise<void> => slack.delayed(click),
 
     async refusals(approval: Approval, owed: readonly OwedEvent<ApprovalEvent>[]): Promise<void> {
       await inParallel(MAX_CONCURRENT, owed, async ({ event }) => {
@@ -35,8 +35,6 @@ export function createClickAnswers(slack: LateAnswers) {
         const { submission, because, step, by } = event;
         const { command } = submission;
         const written = textIn(command);
-        // Don't reply: the reply to the newer click has already said which click counts.
-        if (because === 'replaced' && !written) return;
         const seen = command.type === 'decide' ? command.seen : undefined;
         await slack.refuse(submission, refused(because, { approval, step, by, seen }, written));
       });

@@ -8,6 +8,7 @@ import type { RenderContext } from '../../../messaging/core/notifier';
 import { renderSlackMessage } from '../../../messaging/templates/slack';
 import type { People } from '../../../site/people/core/model';
 import type { Subject } from '../../../site/subjects/core/model';
+import { pageFactsOf } from '../card';
 import type { ApprovalMessage } from '../messages/message';
 import {
   approvalPageButton,
@@ -34,7 +35,7 @@ export function renderMessage(message: ApprovalMessage, rendering: RenderContext
   const people = rendering.row.recipient === undefined ? mentionable(rendering) : rendering.people;
   const { commentsInChannels } = options.behavior;
   return renderSlackMessage(
-    message,
+    { ...message, facts: [...pageFactsOf(message.page ?? {}), ...(message.facts ?? [])] },
     { ...rendering, people, commentsInChannels },
     controlsOf(rendering.row, { ...message.offers, ends: options.ends }, options),
   );

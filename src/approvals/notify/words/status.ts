@@ -33,6 +33,8 @@ export function countText(step: Step): string {
 /** Counts a closed step's decisions, as in "2 approved, 1 abstained, 1 didn’t decide". Empty if there are none. */
 export function tallyText(step: Step): readonly string[] {
   const approvers = currentApprovers(step);
+  const isUnanimous = approvers.length > 1 && approvers.every(({ decision }) => decision?.kind === 'approve');
+  if (isUnanimous) return [`${approvers.length} of ${approvals(approvers.length)}`];
   const counts = Object.entries(DECIDED).flatMap(([kind, decided]) => {
     const count = approvers.filter(({ decision }) => decision?.kind === kind).length;
     return count === 0 ? [] : [`${count} ${decided}`];
@@ -86,4 +88,19 @@ export function basisText(approval: Approval, decision: Decision): string | unde
   const older = olderContentOf(approval, decision);
   if (older === undefined) return undefined;
   return older.version === undefined ? 'about the content before it was changed' : `about version ${older.version}`;
+}
+
+export function actionText(effect: Effect | undefined): string {
+  switch (effect?.type) {
+    case 'transition':
+      return `change the status to ${effect.to}`;
+    case 'add-label':
+      return `add the label “${effect.label}”`;
+    case 'set-field':
+      return 'set a field';
+    case 'comment':
+      return 'add a comment';
+    case undefined:
+      return 'run an action';
+  }
 }

@@ -26,6 +26,8 @@ export type OpenProgress = {
   steps: readonly { index: number; name: Step['name'] }[];
   stepCount: number;
   dueAt?: number;
+  /** `YYYY-MM-DD`. Set if the due date has no time. */
+  dueOn?: string;
   overdueSince?: number;
 };
 

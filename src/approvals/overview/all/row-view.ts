@@ -8,6 +8,7 @@ import type { Approval, ApprovalOutcome, ClosedApproval, DecisionKind, PendingAp
 import { awaitedPeopleOf, isRunning } from '../../core/steps/waiting';
 import { listedSubject, rankedStageOf, spaceRef, stageOf } from '../../core/verdict/listing';
 import { verdictOf } from '../../core/verdict/verdict';
+import { dueDateOf } from '../../notify/words/due';
 import { stuckReasonOf } from '../../views/stuck';
 import { isBehind } from '../search/catch-up';
 import type { ApprovalRow, OpenProgress } from './contract';
@@ -71,6 +72,7 @@ function openProgressOf(approval: PendingApproval): OpenProgress {
     steps: approval.steps.flatMap((step, index) => (isRunning(step) ? [{ index, name: step.name }] : [])),
     stepCount: approval.steps.length,
     dueAt: deadlines.length === 0 ? undefined : Math.min(...deadlines),
+    dueOn: dueDateOf(approval, deadlines[0]),
     overdueSince: overdueSince(approval),
   };
 }

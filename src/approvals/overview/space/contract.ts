@@ -20,7 +20,7 @@ export type SpaceRow = {
   /** The page's latest edit, if it came after the version that the approval is about. */
   edit?: { by?: string; at: number };
   /** Set while the approval is pending. `version` is the one to decide on. */
-  open?: { version?: number; waitingFor: readonly string[]; dueAt?: number };
+  open?: { version?: number; waitingFor: readonly string[]; dueAt?: number; dueOn?: string };
   /** Why the approval is stuck: deactivated people, or else a sentence. */
   stuck?: { deactivated: readonly string[]; text: string };
   /** Set if the approval was rejected or has expired. */

@@ -7,6 +7,7 @@ import type { Approval, PendingApproval } from '../../core/model';
 import { undecidedIn } from '../../core/steps/waiting';
 import { type RankedStage, rankedStageOf } from '../../core/verdict/listing';
 import { verdictOf } from '../../core/verdict/verdict';
+import { dueDateOf } from '../../notify/words/due';
 import { stuckReasonOf } from '../../views/stuck';
 import type { SpaceRow } from './contract';
 
@@ -59,6 +60,7 @@ function openProgressOf(approval: PendingApproval): SpaceRow['open'] {
     version: currentContent(approval).version,
     waitingFor: undecidedIn(approval),
     dueAt: deadlines.length === 0 ? undefined : Math.min(...deadlines),
+    dueOn: dueDateOf(approval, deadlines[0]),
   };
 }
 

@@ -1,16 +1,16 @@
-import { type AccountId, type SlackUserId, toSlackUserId } from '../../../base/shared/brand';
+import { type AccountId, type Instant, toSlackUserId } from '../../../base/shared/brand';
 import { TransientError } from '../../../base/shared/errors';
-import { inParallel } from '../../../base/shared/parallel';
+import { inChunks, inParallel } from '../../../base/shared/parallel';
 import { err, ok, type Result } from '../../../base/shared/result';
-import type { SlackClient } from '../../../clients/slack/client';
 import type { Services } from '../../../features/module';
 import { createSenders } from '../../../messaging/bridge/clicks/senders';
 import type { SlackOrigin } from '../../../messaging/bridge/requests/parse';
 import { mismatchOf } from '../../../site/people/core/identity';
+import type { SlackPair } from '../../../site/people/core/model';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import type { Reference } from '../../../site/subjects/core/reference';
 
-type Deps = Pick<Services, 'clientOf' | 'connections' | 'people' | 'jira' | 'subjects' | 'rights'>;
+type Deps = Pick<Services, 'clock' | 'clientOf' | 'connections' | 'people' | 'jira' | 'subjects' | 'rights'>;
 
 /** A subject that the requester can open. */
 export type AccessibleSubject = { readonly requester: AccountId; readonly state: SubjectState };
@@ -26,8 +26,13 @@ const notFound = ({ kind }: Reference): string =>
     ? 'Baton can’t find this page, or you can’t open it. Check the link, or request approval in Confluence.'
     : 'Baton can’t find this work item, or you can’t open it. Check the key, or request approval in Jira.';
 
-/** The error names Jira, so that the person is told that Jira isn't responding. */
-const stillLooking = (): TransientError => new TransientError('jira person-not-resolved');
+/** Throws the reason for an unanswered lookup: a rate limit, a failure of Slack, or else one of Jira. */
+async function throwLookupFailure({ people }: Deps, pair: SlackPair): Promise<never> {
+  const retryAfterMs = await people.trust.askedWaitMs();
+  if (retryAfterMs !== undefined) throw new TransientError('lookup ratelimited', { retryAfterMs });
+  await people.memberOf(pair);
+  throw new TransientError('jira person-not-resolved');
+}
 
 /** Checks the sender's account, and that it can open the subject. The refusal is mrkdwn. */
 export async function admit(
@@ -52,10 +57,11 @@ export async function admit(
   return mayOpen ? ok({ requester, state }) : err(notFound(reference));
 }
 
-async function accountOfSender({ clientOf, people }: Deps, sender: SlackOrigin): Promise<Result<AccountId, string>> {
+async function accountOfSender(deps: Deps, sender: SlackOrigin): Promise<Result<AccountId, string>> {
+  const { clientOf, people } = deps;
   const { linkOf, accountOf, trustOf } = people.trust;
   const found = await accountOf(sender.team, sender.user);
-  if (!found.ok && found.error === 'still-looking') throw stillLooking();
+  if (!found.ok && found.error === 'still-looking') return throwLookupFailure(deps, sender);
   if (!found.ok) return err(NOT_LINKED);
   const trusted = await createSenders({ clientOf, linkOf, accountOf, trustOf }).trusted(sender, found.value);
   if (trusted.ok) return found;
@@ -64,17 +70,22 @@ async function accountOfSender({ clientOf, people }: Deps, sender: SlackOrigin):
 
 const MAX_CONCURRENT = 5;
 
-export type RequesterWorkspace = { readonly team: SlackOrigin['team']; readonly client: Pick<SlackClient, 'userById'> };
+/** No lookup begins after `until`. Matches are cached, so another run continues where this one stopped. */
+export type ChosenLookup = { readonly team: SlackOrigin['team']; readonly until: Instant };
 
 /** Finds the accounts of the chosen Slack users. Fails with a plain-text message naming anyone who can't be asked. */
 export async function accountsOfChosen(
-  deps: Pick<Deps, 'people'>,
-  workspace: RequesterWorkspace,
+  deps: Deps,
+  { team, until }: ChosenLookup,
   users: readonly string[],
 ): Promise<Result<readonly AccountId[], string>> {
-  const found = await inParallel(MAX_CONCURRENT, users, (user) =>
-    accountOfChosen(deps, workspace, toSlackUserId(user)),
-  );
+  const found: Result<AccountId, string>[] = [];
+  for (const some of inChunks(MAX_CONCURRENT, users)) {
+    if (deps.clock.now() > until) throw new TransientError('lookups-unfinished', { retryAfterMs: 0 });
+    const pairs = some.map((user) => ({ team, user: toSlackUserId(user) }));
+    found.push(...(await inParallel(MAX_CONCURRENT, pairs, (pair) => accountOfChosen(deps, pair))));
+    if (found.filter((each) => !each.ok).length >= MAX_NAMED) break;
+  }
   const problems = found.flatMap((each) => (each.ok ? [] : [each.error]));
   if (problems.length === 0) return ok(found.flatMap((each) => (each.ok ? [each.value] : [])));
   return err(`${[...new Set(problems)].slice(0, MAX_NAMED).join(' ')} Choose someone else.`);
@@ -82,22 +93,19 @@ export async function accountsOfChosen(
 
 const MAX_NAMED = 3;
 
-async function accountOfChosen(
-  { people }: Pick<Deps, 'people'>,
-  { team, client }: RequesterWorkspace,
-  user: SlackUserId,
-): Promise<Result<AccountId, string>> {
-  const member = await client.userById(user);
+/** A person whom Baton knows costs no call to Slack. */
+async function accountOfChosen(deps: Deps, pair: SlackPair): Promise<Result<AccountId, string>> {
+  const { team, user } = pair;
+  const found = await deps.people.trust.accountOf(team, user);
+  if (found.ok) return found;
+  if (found.error === 'still-looking') return throwLookupFailure(deps, pair);
+
+  const member = await deps.people.memberOf(pair);
   if (member === undefined) return err('Baton can’t find one of these people in Slack.');
   const name = member.fullName ?? member.name ?? 'One of these people';
   const mismatch = mismatchOf(member, team);
   if (mismatch === 'slack-bot') return err(`${name} is an app, and can’t approve.`);
   if (mismatch === 'slack-deactivated') return err(`${name} is deactivated, and can’t approve.`);
-
-  // A guest has an account only through a link.
-  const found = await people.trust.accountOf(team, user);
-  if (found.ok) return found;
-  if (found.error === 'still-looking') throw stillLooking();
   if (mismatch === 'slack-elsewhere') return err(`${name} isn’t a member of this workspace.`);
   return err(
     mismatch === 'slack-guest'

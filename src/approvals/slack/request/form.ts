@@ -1,6 +1,8 @@
 import type { ModalView } from '@slack/types';
+import { taskDelaySeconds } from '../../../base/ledger/judge';
+import type { CommandTask } from '../../../base/ports';
 import { type Instant, toDefinitionId } from '../../../base/shared/brand';
-import { describeError, NotConnectedError, TransientError } from '../../../base/shared/errors';
+import { describeError, NotConnectedError, PausedError, TransientError } from '../../../base/shared/errors';
 import { parseJson } from '../../../base/shared/http-answer';
 import { failureText } from '../../../base/shared/known-states';
 import { inParallel } from '../../../base/shared/parallel';
@@ -20,7 +22,7 @@ import { DIRECT } from '../../core/direct';
 import type { DryRunStep } from '../../core/dry-run';
 import { checkRequest } from '../../process/request';
 import type { ApprovalServices } from '../../services';
-import { type AccessibleSubject, accountsOfChosen, admit, type RequesterWorkspace } from './checks';
+import { type AccessibleSubject, accountsOfChosen, admit, type ChosenLookup } from './checks';
 import { ANY_DEFINITION, absenceLines, loadContent } from './content';
 import { chosenIn, prepare, type RequestFormRefusal, start } from './start';
 import {
@@ -37,10 +39,16 @@ type Outcome = Result<string, RequestFormRefusal | { readonly failure: string }>
 
 const NOTHING_OFFERED =
   'No approval can be requested here yet. Ask a Jira admin to turn on direct requests, or to add a definition for this space.';
-const SENDING = 'Sending your request… If nothing changes in a minute, check “Requested by you” in Baton’s Home tab.';
+const SENDING =
+  'Sending your request… If nothing changes in a few minutes, check “Requested by you” in Baton’s Home tab.';
 
 const REFUSED = 'Your request for approval wasn’t sent.';
 const UNCONFIRMED = 'Your request for approval may not have been sent. Check “Requested by you” in Baton’s Home tab.';
+
+/** Leaves half of a task's 55 seconds for the rest of its work. */
+const LOOKUP_MS = 25_000;
+const MAX_WAITS = 10;
+const MAX_WAIT_SECONDS = 120;
 
 /** The `/baton request` form. Every step checks the person and their access again. */
 export function createRequestForm(services: ApprovalServices) {
@@ -56,6 +64,20 @@ export function createRequestForm(services: ApprovalServices) {
     if (!(error instanceof NotConnectedError)) log.error('command-failed', describeError(error));
     const paused = await createPauseTexts(services.quota).refusal();
     return paused ?? failureText(error, 'Try again in a minute.', correlation);
+  }
+
+  /** Queues the task again if the error asks for a short wait. Returns false if the person has to be told instead. */
+  async function retryLater<T extends { waits?: number }>(
+    error: unknown,
+    task: T,
+    toBody: (next: T) => CommandTask,
+  ): Promise<boolean> {
+    if (!(error instanceof TransientError) || error instanceof PausedError || error.retryAfterMs === undefined)
+      return false;
+    const [seconds, waits] = [taskDelaySeconds(error, 0), (task.waits ?? 0) + 1];
+    if (seconds > MAX_WAIT_SECONDS || waits > MAX_WAITS) return false;
+    await queue.push('commands', toBody({ ...task, waits }), seconds);
+    return true;
   }
 
   /** Returns false if the modal was closed, or has changed since `hash`. */
@@ -74,10 +96,12 @@ export function createRequestForm(services: ApprovalServices) {
     const client = await clientFor(task.sender);
     if (client === undefined) return;
     const content = await viewFor(client, task).catch(async (error: unknown) => {
+      if (await retryLater(error, task, (next) => fillRequestTask.of({ ...next, type: 'fill-request' })))
+        return undefined;
       const failure = await explain(error);
       return task.before === undefined ? textView(REQUEST_TITLE, failure) : viewAfter(err({ failure }), task.before);
     });
-    await show(client, task.view, content);
+    if (content !== undefined) await show(client, task.view, content);
   }
 
   async function viewFor(client: SlackClient, { sender, reference, before }: FormToFill): Promise<ModalView> {
@@ -90,15 +114,18 @@ export function createRequestForm(services: ApprovalServices) {
 
     const { kind, id } = admitted.value.state.subject;
     const state = { subject: { kind, id }, definitionId: content.selected?.id ?? DIRECT, kept: inputsToKeep(draft) };
-    const steps = await chosenSteps({ team: sender.team, client }, reader, state.definitionId, draft).catch(
-      noStepsForNow,
-    );
+    const steps = await chosenSteps(
+      { team: sender.team, until: clock.now() + LOOKUP_MS },
+      reader,
+      state.definitionId,
+      draft,
+    ).catch(noStepsForNow);
     return formView(formBlocks({ ...content, absences: await absenceLines(services, steps, reader) }), state, draft);
   }
 
   /** The steps with the people chosen so far. Invalid choices are reported when the form is submitted. */
   async function chosenSteps(
-    workspace: RequesterWorkspace,
+    lookup: ChosenLookup,
     admitted: AccessibleSubject,
     definitionId: string,
     draft: SlackRequestDraft,
@@ -106,7 +133,7 @@ export function createRequestForm(services: ApprovalServices) {
     const picked = chosenIn(draft).filter(({ users }) => users.length > 0);
     if (picked.length === 0) return [];
     const chosen = await inParallel(1, picked, async ({ step, users }) => {
-      const found = await accountsOfChosen(services, workspace, users);
+      const found = await accountsOfChosen(services, lookup, users);
       return { step, people: found.ok ? found.value : [] };
     });
     const checked = await checkRequest(services, {
@@ -134,7 +161,7 @@ export function createRequestForm(services: ApprovalServices) {
     if (form === undefined || client === undefined) return answer(200);
     if (submission.kind === 'form-change') return refill(form, submission.hash);
     if (selectedDefinitionId(form) !== form.state.definitionId) return refuseUnseen(form);
-    const outcome = await orFailure(startOrQueue(client, form, deadline));
+    const outcome = await orFailure(form, startOrQueue(client, form, deadline));
     return outcome === 'queued' ? update(textView(REQUEST_TITLE, SENDING)) : answerWith(outcome, form);
   }
 
@@ -157,22 +184,31 @@ export function createRequestForm(services: ApprovalServices) {
     deadline: Instant,
   ): Promise<Outcome | 'queued'> {
     const leftMs = deadline - clock.now();
-    const prepared = leftMs > 0 ? await withTimeout(leftMs, prepare(services, client, form)) : undefined;
+    const prepared = leftMs > 0 ? await withTimeout(leftMs, prepare(services, client, form, deadline)) : undefined;
     if (prepared?.ok === false) return prepared;
     if (prepared !== undefined && clock.now() < deadline) return start(services, prepared.value, form);
     await queue.push('commands', submitRequestTask.of({ type: 'submit-request', ...form }));
     return 'queued';
   }
 
-  const orFailure = <T>(work: Promise<T>): Promise<T | Outcome> =>
-    work.catch(async (error: unknown) => err({ failure: await explain(error) }));
+  const orFailure = (form: SubmittedForm, work: Promise<Outcome | 'queued'>): Promise<Outcome | 'queued'> =>
+    work.catch(async (error: unknown) => {
+      const isQueued = await retryLater(error, form, (next) =>
+        submitRequestTask.of({ ...next, type: 'submit-request' }),
+      );
+      return isQueued ? 'queued' : err({ failure: await explain(error) });
+    });
 
   async function runSubmit(form: SubmittedForm): Promise<void> {
     const client = await clientFor(form.sender);
     if (client === undefined) return;
     const outcome = await orFailure(
-      prepare(services, client, form).then((found) => (found.ok ? start(services, found.value, form) : found)),
+      form,
+      prepare(services, client, form, clock.now() + LOOKUP_MS).then((found) =>
+        found.ok ? start(services, found.value, form) : found,
+      ),
     );
+    if (outcome === 'queued') return;
     if ((await show(client, form.view, viewAfter(outcome, form))) || outcome.ok) return;
     // A person who has closed the modal would otherwise assume that the request was made.
     const text = `${'failure' in outcome.error ? UNCONFIRMED : REFUSED} ${reasonOf(outcome.error)}`;

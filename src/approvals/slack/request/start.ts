@@ -1,4 +1,4 @@
-import { toDefinitionId } from '../../../base/shared/brand';
+import { type Instant, toDefinitionId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { SlackClient } from '../../../clients/slack/client';
 import { escapeUrl } from '../../../messaging/blocks/elements';
@@ -24,6 +24,7 @@ export async function prepare(
   services: ApprovalServices,
   client: Client,
   { sender, state: shown, draft }: SubmittedForm,
+  until: Instant,
 ): Promise<Result<PreparedRequest, RequestFormRefusal>> {
   const admitted = await admit(services, sender, shown.subject);
   if (!admitted.ok) return err({ closed: admitted.error });
@@ -31,7 +32,7 @@ export async function prepare(
   const chosen: { step: number; people: readonly string[] }[] = [];
   const faults: Record<string, string> = {};
   for (const { step, users } of chosenIn(draft)) {
-    const found = await accountsOfChosen(services, { team: sender.team, client }, users);
+    const found = await accountsOfChosen(services, { team: sender.team, until }, users);
     if (found.ok) chosen.push({ step, people: found.value });
     else faults[chosenField(step)] = found.error;
   }

@@ -23,6 +23,9 @@ export type SlackRequestDraft = z.output<typeof draft>;
 const formState = z.object({ subject, definitionId: z.string(), kept: draft });
 export type FormState = z.output<typeof formState>;
 
+/** How often the task has been queued again to wait for a limit. */
+const waits = z.optional(z.number());
+
 /** `blocks` are Baton's own, as Slack returned them. They let Baton show the form again while Jira is down. */
 export const submittedForm = z.object({
   sender,
@@ -30,11 +33,12 @@ export const submittedForm = z.object({
   state: formState,
   blocks: z.array(z.custom<KnownBlock>((block) => typeof Object(block).type === 'string')),
   draft,
+  waits,
 });
 export type SubmittedForm = z.output<typeof submittedForm>;
 
 /** `before` is set if the person has switched to another definition. */
-const formToFill = z.object({ sender, view, reference: subject, before: z.optional(submittedForm) });
+const formToFill = z.object({ sender, view, reference: subject, before: z.optional(submittedForm), waits });
 export type FormToFill = z.output<typeof formToFill>;
 
 /** Fills the `/baton request` modal. */

@@ -1,4 +1,5 @@
 import type { InputBlock, KnownBlock, ModalView, PlainTextOption } from '@slack/types';
+import { plural } from '../../../base/shared/format';
 import { REQUEST_FORM } from '../../../messaging/blocks/actions';
 import { context, label, mrkdwn, plain, section, slackDate } from '../../../messaging/blocks/elements';
 import { REQUEST_TITLE } from '../../../messaging/bridge/request-command';
@@ -111,12 +112,13 @@ function definitionFields(
   const first = all.slice(0, MAX_OPTIONS);
   const listed = first.some((each) => each.id === id) ? first : [...first.slice(0, -1), { id, name }];
   const options = listed.map((each) => option(each.id, each.name));
+  const more = `Slack can list only ${MAX_OPTIONS} of the ${all.length} definitions. For the others, request approval on the work item or page.`;
   return [
     field(
       FIELD.definition,
       'Definition',
       { type: 'static_select', options, initial_option: option(id, name) },
-      { dispatch_action: true },
+      { dispatch_action: true, hint: all.length > MAX_OPTIONS ? plain(more, LABEL_CHARS) : undefined },
     ),
     ...context(
       open
@@ -153,6 +155,8 @@ const stepBlock = (heading: string, text: string): KnownBlock => ({
 export type Problems = { readonly faults?: FormFaults; readonly failure?: string };
 
 const PROBLEM = 'problem:';
+/** Each takes a block, and Slack allows 100. */
+const MAX_FAULTS = 10;
 
 export const isProblem = ({ block_id }: KnownBlock): boolean => block_id?.startsWith(PROBLEM) === true;
 
@@ -171,9 +175,13 @@ export function formView(
 ): ModalView {
   const warning = (id: string, text: ReturnType<typeof plain | typeof mrkdwn>): KnownBlock[] =>
     context([mrkdwn(':warning:'), text]).map((block) => ({ ...block, block_id: `${PROBLEM}${id}` }));
+  const unplaced = Object.keys(faults).filter((id) => !hasField(blocks, id));
+  const faulty = [...unplaced, ...blocks.flatMap(({ block_id: id = '' }) => (id in faults ? [id] : []))];
+  const omitted = faulty.slice(MAX_FAULTS);
+  const more = `The first ${MAX_FAULTS} problems are marked. ${plural(omitted.length, 'There is # more', 'There are # more')}.`;
   const faultAt = (id = ''): KnownBlock[] => {
     const text = faults[id];
-    return text === undefined ? [] : warning(id, plain(text, LABEL_CHARS));
+    return text === undefined || omitted.includes(id) ? [] : warning(id, plain(text, LABEL_CHARS));
   };
   return {
     type: 'modal',
@@ -184,7 +192,8 @@ export function formView(
     close: label('Cancel'),
     blocks: [
       ...(failure === undefined ? [] : warning('form', mrkdwn(failure))),
-      ...Object.keys(faults).flatMap((id) => (hasField(blocks, id) ? [] : faultAt(id))),
+      ...(omitted.length === 0 ? [] : warning('more', mrkdwn(more))),
+      ...unplaced.flatMap((id) => faultAt(id)),
       ...blocks.flatMap((block) => (isProblem(block) ? [] : [filledIn(block, draft), ...faultAt(block.block_id)])),
     ],
   };

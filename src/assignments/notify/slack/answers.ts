@@ -9,9 +9,6 @@ import type { ClickCommand } from '../../schema/event-schema';
 import { refusalText } from '../words';
 import { INPUT } from './actions';
 
-export const queuedText = (atHome: boolean): string =>
-  `Baton is working on it. ${atHome ? 'This page' : 'The message'} will show the result in a moment.`;
-
 /** `name` is the key of a work item, or a count such as "3 work items". */
 export const confirmation = (command: ClickCommand, name: string): Sentence =>
   toSentence(doneText(command, name), slackDate);

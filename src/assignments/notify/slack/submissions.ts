@@ -4,14 +4,9 @@ import { storeClick } from '../../../base/ledger/stored-clicks';
 import type { Submission } from '../../../base/ledger/submission';
 import type { Clock } from '../../../base/ports';
 import { err, ok } from '../../../base/shared/result';
-import type { ClickConfirmation, ClickOutcome, RefusedClick } from '../../../messaging/bridge/engine';
+import type { ClickOutcome, RefusedClick } from '../../../messaging/bridge/engine';
 import { refusedBy } from '../../../messaging/bridge/words';
 
-export const SAVING = 'Saving your decision…';
-export const DELAYED = 'Jira isn’t responding. Baton has your decision, and checks it as soon as Jira is back.';
-
-const SAVED: ClickConfirmation = { text: () => SAVING, isShown: true };
-const REPLACED: ClickConfirmation = { text: () => 'Saving this decision instead of your earlier one…', isShown: false };
 const ALREADY_SAVING: RefusedClick = {
   code: 'already-saving',
   text: () => 'Baton is already saving your decision.',
@@ -31,8 +26,11 @@ type Rules<S, C> = {
   replaces(later: C, earlier: C): boolean;
 };
 
-/** Stores clicks with their assignment or schedule, and builds the initial response. */
-export function createSubmit<S, E, C>(deps: { records: Records<S, E, C>; clock: Clock }, rules: Rules<S, C>) {
+/** Stores clicks with their assignment or schedule. The caller queues their check. */
+export function createSubmit<S, E, C extends { readonly type: string }>(
+  deps: { records: Records<S, E, C>; clock: Clock },
+  rules: Rules<S, C>,
+) {
   const admitting = (click: Submission<C>) => (state: S, waiting: readonly Submission<C>[]) => {
     const earlier = waiting.find(({ by, command }) => by === click.by && rules.replaces(click.command, command));
     if (isDeepStrictEqual(earlier?.command, JSON.parse(JSON.stringify(click.command)))) return err(ALREADY_SAVING);
@@ -42,7 +40,7 @@ export function createSubmit<S, E, C>(deps: { records: Records<S, E, C>; clock: 
       submitted: [...waiting.filter((each) => each !== earlier), click],
       // An empty change makes the record remember the click's ID.
       changes: [{ next: state, events: [], cause: click }],
-      done: earlier === undefined ? SAVED : REPLACED,
+      replaced: earlier,
     });
   };
 
@@ -56,13 +54,13 @@ export function createSubmit<S, E, C>(deps: { records: Records<S, E, C>; clock: 
     const result = await storeClick(deps, loaded, { click, attempts, admit: admitting(click) });
     switch (result.status) {
       case 'repeated':
-        return ok(SAVED);
+        return ok({});
       case 'refused':
         return err(result.refusal);
       case 'full':
         return err(NO_ROOM);
       case 'stored':
-        return ok(result.admitted.done);
+        return ok({ stored: click, replaced: result.admitted.replaced });
     }
   };
 }

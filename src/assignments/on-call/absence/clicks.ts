@@ -1,7 +1,9 @@
+import type { ModalView, PlainTextOption } from '@slack/types';
 import * as z from 'zod/mini';
 import type { CommandId } from '../../../base/ledger/record';
 import { toAccountId } from '../../../base/shared/brand';
 import { err, ok } from '../../../base/shared/result';
+import type { SlackExample } from '../../../features/module';
 import { label } from '../../../messaging/blocks/elements';
 import type { ClickOutcome, RefusedClick, SlackRecord, UserAction } from '../../../messaging/bridge/engine';
 import { input, title } from '../../../messaging/bridge/views';
@@ -46,11 +48,11 @@ export function createLeaveClicks({ goingAway, profiles }: AbsenceClickDeps) {
     const cause = { ...id, via: 'slack' } as const;
     if (command.type === 'hand-over-work') {
       const text = handedOverText(await goingAway.handOver(command.person, command.pool, cause));
-      return ok({ text: () => text, isShown: false });
+      return ok({ text: () => text });
     }
     const asked = await goingAway.askToCover(command, command.to, id);
     if (!asked.ok) return err(refusal(asked.error, REFUSALS[asked.error]));
-    return ok({ text: () => 'Baton asked your colleague, and tells you what they decide.', isShown: false });
+    return ok({ text: () => 'Baton asked your colleague, and tells you what they decide.' });
   }
 
   function commandFor(schedule: Schedule, action: UserAction): ReturnType<SlackRecord['commandFor']> {
@@ -62,7 +64,7 @@ export function createLeaveClicks({ goingAway, profiles }: AbsenceClickDeps) {
       to: action.entries?.get(COLLEAGUE)?.chosen[0],
     });
     if (what === undefined) return err(NO_SHIFTS);
-    return ok({ what, isSlow: true, queuedText: () => 'Asking your colleagues…', run: (id) => run(what, id) });
+    return ok({ what, isSlow: true, run: (id) => run(what, id) });
   }
 
   async function formFor(schedule: Schedule, action: UserAction): ReturnType<SlackRecord['formFor']> {
@@ -74,21 +76,29 @@ export function createLeaveClicks({ goingAway, profiles }: AbsenceClickDeps) {
       .sort(([, one], [, other]) => one.name.localeCompare(other.name, 'en'))
       .slice(0, MAX_OPTIONS)
       .map(([id, { name }]) => option(id, name));
-    if (options.length === 0) return err(NO_COLLEAGUE);
-    const select = {
-      type: 'static_select',
-      action_id: COLLEAGUE,
-      options,
-      placeholder: label('Choose a person'),
-    } as const;
-    return ok({
-      type: 'modal',
-      title: title(SCHEDULE_FORMS['ask-to-cover'].title),
-      submit: label('Ask'),
-      close: label('Cancel'),
-      blocks: [input(COLLEAGUE, 'Who should cover your shifts?', select)],
-    });
+    return options.length === 0 ? err(NO_COLLEAGUE) : ok(coverForm(options));
   }
 
   return { run, commandFor, formFor };
 }
+
+function coverForm(options: PlainTextOption[]): ModalView {
+  const select = {
+    type: 'static_select',
+    action_id: COLLEAGUE,
+    options,
+    placeholder: label('Choose a person'),
+  } as const;
+  return {
+    type: 'modal',
+    title: title(SCHEDULE_FORMS['ask-to-cover'].title),
+    submit: label('Ask'),
+    close: label('Cancel'),
+    blocks: [input(COLLEAGUE, 'Who should cover your shifts?', select)],
+  };
+}
+
+export const exampleCoverForm = (): SlackExample => ({
+  name: SCHEDULE_FORMS['ask-to-cover'].title,
+  view: coverForm([option('example', 'Example')]),
+});

@@ -47,7 +47,7 @@ export function createScheduleNotifier(deps: Deps): Notifier {
   const nameOf = async (record: string): Promise<string> =>
     (await pools.load(poolIdOf(record)))?.name ?? 'Archived pool';
 
-  function snapshotOf({ id, sequence, state }: StoredSchedule, name: string): Snapshot {
+  function snapshotOf({ id, sequence, state, submitted }: StoredSchedule, name: string): Snapshot {
     const at = clock.now();
     const said = (planned: PlannedNotification): ScheduleContent | undefined =>
       noticeTypeOf(planned)?.content(state, planned, at);
@@ -76,6 +76,7 @@ export function createScheduleNotifier(deps: Deps): Notifier {
     return {
       record: id,
       sequence,
+      submitted,
       groupOf: () => undefined,
       settledReason: (planned) => (isSettled(planned) ? 'settled-before-sent' : undefined),
       isAwaited,

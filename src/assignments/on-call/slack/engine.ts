@@ -7,24 +7,23 @@ import type { ClickOutcome, CommandSource, SlackEngine, SlackRecord } from '../.
 import { refusedBy } from '../../../messaging/bridge/words';
 import { swapFor } from '../../core/on-call/swaps';
 import type { SCHEDULE_BUTTONS } from '../../notify/slack/schedule-buttons';
-import { createSubmit, SAVING } from '../../notify/slack/submissions';
+import { createSubmit } from '../../notify/slack/submissions';
 import { type SwapAnswer, swapAnswer } from '../../schema/schedule-schema';
 import { type StoredSchedule, scheduleCodec } from '../../store/schedule-store';
 import { type AbsenceClickDeps, createLeaveClicks, leaveCommand } from '../absence/clicks';
 import { REFUSALS } from '../notify/refusals';
-import type { ScheduleChanges } from '../schedule-changes';
 
 const ANSWERS: Record<Exclude<CommandSource<typeof SCHEDULE_BUTTONS>, 'hand-over-work'>, SwapAnswer['answer']> = {
   'accept-swap': 'accepted',
   'decline-swap': 'declined',
 };
 
-type Deps = Pick<Ports, 'store' | 'clock'> & AbsenceClickDeps & { changes: Pick<ScheduleChanges, 'queueRelay'> };
+type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> & AbsenceClickDeps;
 type ScheduleClicks = Pick<SlackEngine, 'run'> & { parse(stored: unknown): Promise<SlackRecord> };
 
 /** Handles the buttons in swap requests and absence messages. */
 export function createScheduleClicks(deps: Deps): ScheduleClicks {
-  const { changes } = deps;
+  const { queue } = deps;
   const leaves = createLeaveClicks(deps);
   const submit = createSubmit(
     { records: createRecords({ ...deps, codec: scheduleCodec }), clock: deps.clock },
@@ -45,8 +44,9 @@ export function createScheduleClicks(deps: Deps): ScheduleClicks {
   ): Promise<ClickOutcome> {
     const command = readOrThrow(swapAnswer, what, 'Slack command');
     const outcome = await submit(id, { ...received, by: command.by, command }, options);
-    if (outcome.ok) await changes.queueRelay(id);
-    return outcome;
+    return outcome.ok
+      ? ok({ ...outcome.value, queueCheck: (clicked) => queue.push('relay', { id, clicked }) })
+      : outcome;
   }
 
   async function parse(stored: unknown): Promise<SlackRecord> {
@@ -64,7 +64,6 @@ export function createScheduleClicks(deps: Deps): ScheduleClicks {
         const what = { type: 'answer-swap', id: message.round, by, answer };
         return ok({
           what,
-          queuedText: () => SAVING,
           run: (commandId, attempts, receipt) => store(id, what, { ...commandId, ...receipt }, { attempts, current }),
         });
       },

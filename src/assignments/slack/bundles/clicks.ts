@@ -15,10 +15,9 @@ import type {
 import { refusedBy } from '../../../messaging/bridge/words';
 import { unknownAccessText, type View } from '../../../site/subjects/core/view';
 import { nomineeOf } from '../../core/assignment';
+import { refusalOf } from '../../core/decide';
 import { BUNDLE_FORMS, INPUT } from '../../notify/slack/actions';
-import { queuedText, refused } from '../../notify/slack/answers';
-import { SAVING } from '../../notify/slack/submissions';
-import { workItems } from '../../notify/words';
+import { refused } from '../../notify/slack/answers';
 import { createAssignmentQueries, type StoredAssignment } from '../../store/store';
 import type { AssignmentClickDeps } from '../engine';
 import { ALL_ITEMS, order, parseQueuedCommand, type QueuedCommand, withAccount } from '../queued-commands';
@@ -98,22 +97,25 @@ export function createBundleClicks(
     const stored = await createAssignmentQueries(store).byIds([...rounds.keys()]);
     if (!named.ok) return err(refused(named.error, stored[0]?.state, given));
     const bundleOf = await bundlesFor(named.value, stored);
-    const outcomes = await inParallel(MAX_AT_ONCE, stored, (current) => {
-      const { id } = current;
-      const command = { ...named.value, round: rounds.get(id) ?? given.round, inBundle, bundle: bundleOf.get(id) };
-      return submit(id, { ...received, by: given.by, command }, { current });
+    const commandFor = (id: string) => ({
+      ...named.value,
+      round: rounds.get(id) ?? given.round,
+      inBundle,
+      bundle: bundleOf.get(id),
     });
+    const leftOut =
+      stored.filter(({ id, state }) => refusalOf(state, commandFor(id)) !== undefined).length || undefined;
+    const outcomes = await inParallel(MAX_AT_ONCE, stored, (current) =>
+      submit(current.id, { ...received, by: given.by, command: { ...commandFor(current.id), leftOut } }, { current }),
+    );
 
     const refusals = outcomes.flatMap((each) => (each.ok ? [] : [each.error]));
     const saved = outcomes.find((each) => each.ok);
     if (saved === undefined) {
       return err({ ...(refusals.find(({ forEveryone }) => !forEveryone) ?? TOO_LATE), written: given.reason });
     }
-    await assignments.wakeRouter(stored.filter((_, index) => outcomes[index]?.ok).map(({ id }) => id));
-    const failed = refusals.filter(({ code }) => code !== 'already-saving').length;
-    return failed === 0
-      ? saved
-      : ok({ text: () => `${SAVING} Baton couldn’t change ${workItems(failed)}.`, isShown: false });
+    const waiting = stored.filter((_, index) => outcomes[index]?.ok).map(({ id }) => id);
+    return ok({ ...saved.value, queueCheck: (clicked) => assignments.queueCheck(waiting, clicked) });
   }
 
   async function formFor(stored: StoredBundle, action: string): ReturnType<SlackRecord['formFor']> {
@@ -137,7 +139,6 @@ export function createBundleClicks(
       const isSlow = members.length > MAX_AT_ONCE || what.other !== undefined;
       return ok({
         what,
-        queuedText,
         isSlow,
         run: (commandId, _attempts, receipt) => submitAll(stored.id, what, { ...commandId, ...receipt }),
       });

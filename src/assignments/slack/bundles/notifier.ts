@@ -98,7 +98,10 @@ export function createBundleNotifier(deps: Deps): BundleNotifier {
     relayFor: async () => relay,
     async snapshot(id) {
       const stored = await records.load(id);
-      return stored && snapshotOf(stored);
+      if (stored === undefined) return undefined;
+      // A click on a bundle is stored with the members.
+      const members = await loadUntilListIsFull(store, stored.state);
+      return { ...snapshotOf(stored), submitted: members.flatMap(({ submitted = [] }) => submitted) };
     },
     async membersChanged(id, assignments) {
       const stored = await records.load(id);

@@ -73,7 +73,7 @@ const attachment = z.pipe(
   z.object({ id: z.string(), title: z.string(), version: z.object({ number: z.number() }) }),
   z.transform(({ id, title, version }) => ({ id, name: title, version: version.number })),
 );
-const space = z.object({ key: z.string() });
+const space = z.object({ name: z.optional(z.string()), key: z.string() });
 
 type PageVersion = Readonly<z.output<typeof version>>;
 
@@ -83,6 +83,7 @@ export type ConfluencePage = {
   readonly id: string;
   readonly title: string;
   readonly spaceKey: string;
+  readonly spaceName?: string;
   readonly spaceId: string;
   readonly url: string;
   readonly isArchived: boolean;
@@ -130,12 +131,13 @@ export function confluencePages(calls: ProductCalls) {
     const { status, title, spaceId, labels, _links, ...found } = readOrThrow(page, body, 'confluence page');
     if (DELETED_STATUSES.includes(status)) return undefined;
 
-    const spaceKey = await spaceKeyOf(ask, spaceId, known);
+    const { key: spaceKey, name: spaceName } = (await spaceOf(ask, spaceId, known)) ?? {};
     if (spaceKey === undefined) return undefined;
     return {
       id: found.id,
       title,
       spaceKey,
+      spaceName,
       spaceId,
       url: `${_links.base}${_links.webui}`,
       isArchived: status === 'archived',
@@ -149,9 +151,13 @@ export function confluencePages(calls: ProductCalls) {
     };
   }
 
-  async function spaceKeyOf(ask: SendRequest, id: string, known?: KnownSpace): Promise<string | undefined> {
+  async function spaceOf(
+    ask: SendRequest,
+    id: string,
+    known?: KnownSpace,
+  ): Promise<z.output<typeof space> | undefined> {
     const body = known?.id === id ? known : await ask(getConfluence(['spaces', id]));
-    return body === undefined ? undefined : readOrThrow(space, body, 'confluence space').key;
+    return body === undefined ? undefined : readOrThrow(space, body, 'confluence space');
   }
 
   const allAttachments = (id: string, ask: SendRequest = calls.asApp) =>
@@ -191,7 +197,7 @@ export function confluencePages(calls: ProductCalls) {
         'confluence page',
       );
       if (DELETED_STATUSES.includes(found.status)) return undefined;
-      const spaceKey = await spaceKeyOf(calls.asUserIfVisible, found.spaceId, known);
+      const spaceKey = (await spaceOf(calls.asUserIfVisible, found.spaceId, known))?.key;
       return spaceKey === undefined
         ? undefined
         : { spaceKey, spaceId: found.spaceId, title: found.title, version: found.version.number };

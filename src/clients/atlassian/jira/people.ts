@@ -19,6 +19,7 @@ const user = z.object({
   displayName: z._default(z.string(), ''),
   active: z.optional(z.boolean()),
   accountType: z._default(z.string(), 'atlassian'),
+  timeZone: z.nullish(z.string()),
 });
 const licensed = z.object({ applicationRoles: z.object({ size: z.number() }) });
 const grants = z.object({ globalPermissions: z.array(z.string()) });
@@ -116,9 +117,10 @@ export function jiraPeople(calls: ProductCalls) {
       if (former.length === ids.length) return former;
       const body = await calls.asApp(bulk(['user', 'bulk'], ids));
       const { values } = readOrThrow(z.object({ values: z.array(user) }), body, 'jira users');
-      const known = values.map(({ accountId, displayName, active, accountType }) => ({
+      const known = values.map(({ accountId, displayName, active, accountType, timeZone }) => ({
         accountId,
         name: displayName,
+        timeZone: timeZone ?? undefined,
         active: active === true && !NOT_MEMBERS.includes(accountType),
         isCustomer: (active === true && accountType === 'customer') || undefined,
       }));

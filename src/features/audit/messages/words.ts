@@ -1,4 +1,5 @@
 import { list } from '../../../base/shared/format';
+import { asDirect } from '../../../clients/slack/remedies';
 import type { NotificationDetails, RecordHistory } from '../../../messaging/delivery/describe';
 import { type Evidence, evidenceIn } from '../../../messaging/delivery/history/evidence';
 import { REASONS } from '../../history/reasons';
@@ -16,6 +17,7 @@ const WAYS: Record<Evidence['ways'][number], string> = {
   direct: 'by direct message',
   channel: 'in a channel',
   email: 'by email',
+  mention: 'as a mention in a comment',
 };
 const RESULTS: Record<Evidence['type'], string> = {
   'message.sent': 'Sent',
@@ -46,7 +48,9 @@ function describe(evidence: Evidence, about: NotificationDetails = {}): Descript
   const context = on === undefined ? about.subject : about.definitionName;
   const what = `Message “${topic ? `${label}: ${topic}` : label}”${context ? ` (${context})` : ''}`;
   const result = `${RESULTS[type]} ${list(ways.map((way) => WAYS[way]))}`.trim();
-  const notes = [...reasons.map(REASONS.reason), ...(hidden && ways.length > 0 ? [HIDDEN] : [])];
+  // If a direct message arrived, the reasons are about the channel that it replaced.
+  const codes = to === undefined || ways.includes('direct') ? reasons : reasons.map(asDirect);
+  const notes = [...codes.map(REASONS.reason), ...(hidden && ways.length > 0 ? [HIDDEN] : [])];
   return {
     kind: 'message',
     on,

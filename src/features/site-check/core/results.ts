@@ -39,15 +39,16 @@ export const hasRun = (queuedAt: Instant, task: Observation | undefined): boolea
 const waitingSince = ({ state: { taskQueuedAt }, observed }: SiteFacts): Instant | undefined =>
   taskQueuedAt === undefined || hasRun(taskQueuedAt, observed.task) ? undefined : taskQueuedAt;
 
-export function isRunning(facts: SiteFacts): boolean {
-  const since = waitingSince(facts);
-  return since !== undefined && facts.now - since <= MAX_TASK_DELAY_MS;
-}
+const mayStillReport = (since: Instant | undefined, now: Instant): boolean =>
+  since !== undefined && now - since <= MAX_TASK_DELAY_MS;
+
+export const isRunning = (facts: SiteFacts): boolean =>
+  [waitingSince(facts), facts.state.validatingSince].some((since) => mayStillReport(since, facts.now));
 
 function tasksResult(facts: SiteFacts): CheckResult {
   const { now, state, observed } = facts;
   const [since, { task }] = [waitingSince(facts), observed];
-  if (since !== undefined) return isRunning(facts) ? notChecked('task-waiting') : failed('tasks-lost', since);
+  if (since !== undefined) return mayStillReport(since, now) ? notChecked('task-waiting') : failed('tasks-lost', since);
   if (state.checkedAt !== undefined && now - state.checkedAt > OVERDUE_MS)
     return failed('daily-check-missing', state.checkedAt);
   if (task === undefined) return notChecked('not-run');
@@ -79,6 +80,8 @@ export function resultsOf(facts: SiteFacts): Record<SiteCheckId, CheckResult> {
   const { state, observed, routerRun, hasSlack } = facts;
   const { results } = state;
   const inConfluence = (result: CheckResult) => (state.hasConfluence === false ? notChecked('no-confluence') : result);
+  const inSlack = (result: CheckResult) => (hasSlack ? result : notChecked('no-slack'));
+  const slackEvent = observed['slack-event'];
   const needsAdmin = notChecked(state.checkedAt === undefined ? 'not-run' : 'needs-admin');
   return {
     people: results.people ?? notChecked('not-run'),
@@ -90,9 +93,11 @@ export function resultsOf(facts: SiteFacts): Record<SiteCheckId, CheckResult> {
     index: results.index ?? notChecked('not-run'),
     tasks: tasksResult(facts),
     router: timingResult(routerRun, observed['late-router'], 'router-slow', 'no-routing'),
-    slack: hasSlack
-      ? timingResult(observed['slack-click'], observed['late-slack-answer'], 'slack-slow', 'no-click')
-      : notChecked('no-slack'),
+    slack: inSlack(timingResult(observed['slack-click'], observed['late-slack-answer'], 'slack-slow', 'no-click')),
+    'slack-messages': inSlack(
+      results['slack-messages'] ?? notChecked(state.validatingSince ? 'task-waiting' : 'not-run'),
+    ),
+    'slack-events': inSlack(slackEvent ? works(slackEvent.at) : notChecked('no-slack-event')),
     links: results.links ?? notChecked('no-test-link'),
     api: results.api ?? notChecked('no-test-call'),
   };

@@ -4,7 +4,13 @@ import { isRunning, resultsOf, type SiteFacts } from './results';
 import { FAULTS, GAPS, TITLES } from './words';
 
 const ORDER: readonly CheckResult['status'][] = ['failed', 'not-checked', 'works'];
-const PASSIVE: readonly SiteCheckId[] = ['transition-edits', 'jira-events', 'confluence-events', 'slack'];
+const PASSIVE: readonly SiteCheckId[] = [
+  'transition-edits',
+  'jira-events',
+  'confluence-events',
+  'slack',
+  'slack-events',
+];
 const TESTS: Partial<Record<SiteCheckId, SiteCheckRow['test']>> = { links: 'link', api: 'command' };
 
 function sortedResults(facts: SiteFacts): readonly (readonly [SiteCheckId, CheckResult])[] {
@@ -24,8 +30,10 @@ function toRow(id: SiteCheckId, result: CheckResult): SiteCheckRow {
   switch (result.status) {
     case 'works':
       return { ...row, status: 'works', evidence: evidenceOf(id, result) };
-    case 'failed':
-      return { ...row, status: 'failed', ...FAULTS[result.fault] };
+    case 'failed': {
+      const words = FAULTS[result.fault];
+      return { ...row, status: 'failed', ...words, effect: `${words.effect} ${result.detail ?? ''}`.trim() };
+    }
     case 'not-checked':
       return { ...row, status: 'not-checked', how: GAPS[result.gap] };
   }

@@ -12,6 +12,8 @@ export const TITLES: Record<SiteCheckId, string> = {
   tasks: 'Running background tasks',
   router: 'Routing work within 30 seconds',
   slack: 'Answering Slack within 3 seconds',
+  'slack-messages': 'Sending messages to Slack',
+  'slack-events': 'Receiving events from Slack',
   links: 'Opening external links',
   api: 'Calling the API',
 };
@@ -104,6 +106,11 @@ export const FAULTS: Record<SiteFault, { effect: string; remedy: string; link?: 
       'Send a test message under Slack and email, and select its button. If this stays, ask people to decide in Jira or Confluence.',
     link: STATUS_PAGE,
   },
+  'blocks-refused': {
+    effect: 'People get email instead of a message that Slack refuses, and a refused form doesn’t open.',
+    remedy:
+      'If you reworded the message, reset it under Message templates. Otherwise, send this text to Baton’s support.',
+  },
   'form-changed': {
     effect: 'External approvers can’t send their decisions.',
     remedy: 'Try the test link in another browser. If this stays, copy the report and send it to Baton’s support.',
@@ -135,6 +142,9 @@ export const GAPS: Record<Gap, string> = {
   'no-routing': 'Create a work item in a space that has routing turned on, then check again.',
   'no-slack': 'Slack isn’t connected. To use it, connect it under Slack and email.',
   'no-click': 'Send a test message under Slack and email, and select its button.',
+  'no-slack-answer': 'Slack didn’t check the messages. Check again later.',
+  'no-slack-event':
+    'Open Baton’s Home tab in Slack. If this stays, turn on Event Subscriptions in the Slack app, and verify its request URL.',
   'no-test-link': 'Open the test link and send its form.',
   'no-test-call': 'Run the test call in a terminal.',
 };

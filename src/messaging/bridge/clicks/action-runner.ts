@@ -1,12 +1,13 @@
 import type { ModalView } from '@slack/types';
-import type { ReplyTarget } from '../../../base/ledger/submission';
+import type { ReplyTarget, Submission } from '../../../base/ledger/submission';
+import { noteOnReceipt } from '../../../base/ledger/tracing';
 import type { Clock, Log } from '../../../base/ports';
 import { type Instant, isExternal, type PersonId, type SlackTeamId } from '../../../base/shared/brand';
 import { describeError, UnreadableError } from '../../../base/shared/errors';
 import { err } from '../../../base/shared/result';
 import type { SlackMessageRef } from '../../../clients/slack/client';
 import type { People } from '../../../site/people/core/model';
-import { sentenceIn } from '../../blocks/elements';
+import { peopleInWorkspace, sentenceIn } from '../../blocks/elements';
 import type { SlackBehavior } from '../../core/delivery';
 import { canDecideInSlack } from '../../core/delivery';
 import { namedIn, type Sentence } from '../../core/inbox';
@@ -17,6 +18,7 @@ import type { FormEntry, SlackOrigin } from '../requests/parse';
 import { textView } from '../views';
 import { FAILED, refusedBy, type SlackRefusal, UNREADABLE } from '../words';
 import { type ClickActor, createActorOf, identifiedAs } from './actor';
+import type { ClickedButton, ClickProgress } from './progress';
 import type { Senders } from './senders';
 import type { ClickTarget, Targets } from './target';
 
@@ -35,16 +37,14 @@ export type ActionRequest = {
   /** The message that was clicked; undefined for a form or App Home. */
   readonly message?: SlackMessageRef;
   readonly to: ReplyTarget;
+  /** Undefined for a form. */
+  readonly button?: ClickedButton;
 };
 
 type ReceivedRequest = ActionRequest & { readonly receivedAt: Instant };
 
-/** The outcome of a request. `text` is mrkdwn for the person who made it. */
-export type ClickAnswer = {
-  readonly outcome: 'done' | 'queued' | 'refused' | 'failed';
-  readonly refused?: RefusedClick;
-  readonly text: string;
-};
+/** `text` says in mrkdwn why the request was refused or has failed. An accepted request is answered separately. */
+export type ClickAnswer = { readonly refused?: RefusedClick; readonly text?: string };
 
 /** A request for the content of a form. */
 export type FormRequest = {
@@ -69,6 +69,8 @@ export type ActionRunnerDeps = {
   /** Reads only what Baton has stored, because a click must not wait for Jira or Confluence. */
   knownIn: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
   enqueue: Enqueue;
+  progress: Pick<ClickProgress, 'begin'>;
+  confirm: (click: Pick<Submission<unknown>, 'id' | 'answerTo'>, text: Sentence) => Promise<void>;
   pause: Pick<PauseTexts, 'refusal'>;
 };
 
@@ -77,7 +79,7 @@ const INLINE_ATTEMPTS = 2;
 
 /** Checks who clicked and whether they may act, runs the engine's command, and returns the answer. */
 export function createActionRunner(deps: ActionRunnerDeps) {
-  const { clock, correlation, log, logOf, find, senders, behavior, knownIn, enqueue, pause } = deps;
+  const { clock, correlation, log, logOf, find, senders, behavior, knownIn, enqueue, progress, confirm, pause } = deps;
   const actorOf = createActorOf(senders);
 
   async function act(given: ActionRequest): Promise<ClickAnswer> {
@@ -90,11 +92,9 @@ export function createActionRunner(deps: ActionRunnerDeps) {
       return actor.ok ? await actAs(found, actor.value, request) : await refuse(refusedIn(found, actor.error), request);
     } catch (error) {
       const log = await logOf(token);
+      noteOnReceipt({ outcome: 'rejected' });
       log.error('click-failed', { click: commandId, ...describeError(error) });
-      return {
-        outcome: 'failed',
-        text: error instanceof UnreadableError ? UNREADABLE : ((await pause.refusal()) ?? FAILED),
-      };
+      return { text: error instanceof UnreadableError ? UNREADABLE : ((await pause.refusal()) ?? FAILED) };
     }
   }
 
@@ -127,11 +127,21 @@ export function createActionRunner(deps: ActionRunnerDeps) {
   }
 
   async function perform(found: ClickTarget, command: ButtonCommand, request: ReceivedRequest): Promise<ClickAnswer> {
-    const outcome = await runOrQueue(found.record.id, command, request);
-    if (outcome === 'queued') return { outcome, text: command.queuedText(request.to.atHome === true) };
-    if (outcome.ok) return { outcome: 'done', text: await inWords(outcome.value.text, request.sender) };
-    await found.refresh(outcome.error);
-    return refuse(outcome.error, request);
+    const { record, message, row } = found;
+    const { button, commandId } = request;
+    const channel = button === undefined ? message?.slack?.posted?.channel : undefined;
+    const to = { ...request.to, channel };
+    const outcome = await runOrQueue(record.id, command, { ...request, to: { ...to, row } });
+    if (outcome === 'queued') return {};
+    if (!outcome.ok) {
+      await found.refresh(outcome.error);
+      return refuse(outcome.error, request);
+    }
+    // The clicked copy may be older, and still show a subject that the message now hides.
+    const screen = message?.hidden ? undefined : button;
+    await progress.begin(outcome.value, screen && { ...screen, isShared: message?.kind === 'channel-request' });
+    if (outcome.value.text !== undefined) await confirm({ id: commandId, answerTo: to }, outcome.value.text);
+    return {};
   }
 
   /** Returns `queued` if the deadline has passed or the store fails. The queue then runs the same command. */
@@ -218,16 +228,23 @@ export function createActionRunner(deps: ActionRunnerDeps) {
     }
   }
 
-  async function refuse(refused: RefusedClick, { commandId, sender, token }: ActionRequest): Promise<ClickAnswer> {
+  async function refuse(
+    refused: RefusedClick,
+    { commandId, sender, token, entries }: ActionRequest,
+  ): Promise<ClickAnswer> {
     const log = await logOf(token);
+    noteOnReceipt({ outcome: 'rejected' });
     log.warn('click-refused', { reason: refused.code, click: commandId });
-    return { outcome: refused.isTemporary ? 'failed' : 'refused', refused, text: await reasonOf(refused, sender) };
+    return { refused, text: await reasonOf(refused, sender, entries === undefined ? knownIn : knownByName) };
   }
 
+  /** An error in a form is plain text, where a mention would show as an ID. */
+  const knownByName: typeof knownIn = async (team, ids) => peopleInWorkspace(undefined, await knownIn(team, ids));
+
   /** These refusals only mean that a lookup failed, so a pause is the better explanation. */
-  async function reasonOf({ code, text }: RefusedClick, sender: SlackOrigin): Promise<string> {
+  async function reasonOf({ code, text }: RefusedClick, sender: SlackOrigin, read = knownIn): Promise<string> {
     const isUnanswered = code === 'still-looking' || code === 'access-unknown';
-    return (isUnanswered ? await pause.refusal() : undefined) ?? inWords(text, sender);
+    return (isUnanswered ? await pause.refusal() : undefined) ?? inWords(text, sender, read);
   }
 
   return { act, formFor, actorOf, refusalToAct, inWords };

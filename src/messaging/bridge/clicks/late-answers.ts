@@ -1,28 +1,27 @@
 import { createHash } from 'node:crypto';
-import type { ModalView } from '@slack/types';
 import * as z from 'zod/mini';
 import { writeNext } from '../../../base/ledger/document';
 import type { ReplyTarget, Submission } from '../../../base/ledger/submission';
 import type { Clock, Log, Store } from '../../../base/ports';
-import { describeError, PermanentError, TransientError } from '../../../base/shared/errors';
+import { describeError, PermanentError, TransientError, UnknownOutcomeError } from '../../../base/shared/errors';
 import type { SlackClient } from '../../../clients/slack/client';
+import { renderAnswer } from '../../blocks/render';
 import type { Sentence } from '../../core/inbox';
 import type { Connections } from '../../workspaces/connections';
 import type { Connection } from '../../workspaces/model';
 import type { RefusedClick } from '../engine';
-import type { PauseTexts } from '../pause';
 import type { Enqueue, FollowUp } from '../requests/enqueue';
 import { addressOf, type SendAnswer, type SlackReply } from '../requests/reply';
 import type { SlackTask } from '../requests/tasks';
-import { textView } from '../views';
 import type { ActionRunner } from './action-runner';
+import type { ClickProgress } from './progress';
 
 type Deps = {
   clock: Clock;
   log: Log;
   store: Store;
   connections: Pick<Connections, 'byTeam'>;
-  clientOf: (connection: Connection) => Pick<SlackClient, 'updateView'>;
+  clientOf: (connection: Connection) => Pick<SlackClient, 'postEphemeral'>;
   inWords: ActionRunner['inWords'];
   reply: SlackReply;
   tell: SendAnswer;
@@ -30,7 +29,7 @@ type Deps = {
   post: (to: ReplyTarget, text: string, refusal: RefusalTask) => Promise<void>;
   enqueue: Enqueue;
   followUp: FollowUp;
-  pause: Pick<PauseTexts, 'waitingClick'>;
+  progress: Pick<ClickProgress, 'redraw'>;
 };
 
 type StoredClick = Pick<Submission<unknown>, 'id' | 'answerTo'>;
@@ -40,25 +39,33 @@ const CLAIM_SECONDS = 30;
 
 const claimRow = z.object({ version: z.number(), data: z.object({ until: z.number(), isSent: z.boolean() }) });
 
-/** Sends the responses to clicks that were acknowledged before they were checked. */
+/** Answers the clicks that were acknowledged before they were checked, and has their messages redrawn. */
 export function createLateAnswers(deps: Deps) {
-  const { clock, log, store, connections, clientOf, inWords, reply, tell, post, enqueue, followUp, pause } = deps;
+  const { clock, log, store, connections, clientOf, inWords, reply, tell, post, enqueue, followUp, progress } = deps;
+  const expected = new Set<string>();
 
-  /**
-   * Never throws. A person who has closed their form sees the result in the message, and gets a separate answer only if
-   * `isNews` is set.
-   */
-  async function confirm({ answerTo: to }: StoredClick, sentence: Sentence, isNews = false): Promise<void> {
-    if (to === undefined) return;
-    const text = await inWords(sentence, to);
-    if (await showInPlace(to, text)) return;
-    if (isNews || to.form === undefined) await tell(addressOf(to), text);
+  /** Announces that the current task ends with a redraw of this row, which then needs no task of its own. */
+  async function expectRedraw(row: string): Promise<void> {
+    expected.add(row);
   }
 
-  /** Tells the person that checking their click is delayed. `outage` is the text for any cause other than a pause. */
-  async function delayed(click: StoredClick, outage: string): Promise<void> {
-    const text = (await pause.waitingClick()) ?? outage;
-    await confirm(click, () => text, true);
+  async function redraw({ row }: ReplyTarget): Promise<void> {
+    if (row !== undefined && !expected.has(row)) await progress.redraw(row);
+  }
+
+  /** Never throws. */
+  async function confirm({ answerTo: to }: StoredClick, sentence: Sentence): Promise<void> {
+    if (to === undefined) return;
+    await redraw(to);
+    const text = await inWords(sentence, to);
+    if (!(await showInPlace(to, text))) await tell(addressOf(to), text);
+  }
+
+  /** Shows the delay where the person clicked, and sends nothing. */
+  async function delayed({ answerTo: to }: StoredClick): Promise<void> {
+    if (to === undefined) return;
+    await redraw(to);
+    if (to.atHome === true) await followUp({ type: 'home', team: to.team, user: to.user, showsDelay: true });
   }
 
   /** Returns once the person has been told or a task to tell them is queued. Calling it again sends no duplicate. */
@@ -79,7 +86,7 @@ export function createLateAnswers(deps: Deps) {
 
   /** If another run holds the claim, checks again later, because that run may crash before it answers. */
   async function sendRefusal(task: RefusalTask): Promise<void> {
-    const { id, to, text, written } = task;
+    const { id, to } = task;
     const ref = { entity: 'request', key: `refusal:${createHash('sha256').update(id).digest('hex')}` } as const;
     const { version = 0, data } = claimRow.safeParse(await store.getEntity(ref.entity, ref.key)).data ?? {};
     if (data?.isSent) return;
@@ -88,39 +95,39 @@ export function createLateAnswers(deps: Deps) {
     const isFree = data === undefined || data.until <= clock.now();
     if (!isFree || !(await writeNext(store, { ...ref, version }, { data: claim }))) return enqueue(task, CLAIM_SECONDS);
 
-    const isShown = await showInPlace(to, text, task);
-    // Forms, App Home and ephemeral answers disappear, so any text that the person typed is sent back in a message.
-    if (!isShown || written !== undefined) await post(to, text, task);
+    await redraw(to);
+    await showRefusal(task);
     await writeNext(store, { ...ref, version: version + 1 }, { data: { ...claim, isSent: true } });
   }
 
-  /** Returns false if the answer can no longer be shown where the person clicked. */
-  async function showInPlace(
-    { team, user, responseUrl, atHome, form }: ReplyTarget,
-    text: string,
-    refusal?: RefusalTask,
-  ): Promise<boolean> {
-    if (atHome === true) await followUp({ type: 'home', team, user, said: text });
-    const isShown =
-      form === undefined
-        ? await reply(responseUrl, text, { mustArrive: refusal !== undefined })
-        : await showInForm(team, form.id, textView(form.title, text, refusal?.written));
-    return isShown || atHome === true;
+  /** Answers in App Home and ephemeral ones disappear, so any text that the person typed is sent back in a message. */
+  async function showRefusal(task: RefusalTask): Promise<void> {
+    const { to, text, written } = task;
+    if (written === undefined && (await showInPlace(to, text, true))) return;
+    if (to.atHome === true) await followUp({ type: 'home', team: to.team, user: to.user });
+    await post(to, text, task);
   }
 
-  async function showInForm(team: ReplyTarget['team'], id: string, view: ModalView): Promise<boolean> {
+  /** Returns false if the answer can no longer be shown where the person clicked. */
+  async function showInPlace(to: ReplyTarget, text: string, mustArrive = false): Promise<boolean> {
+    const { team, user, responseUrl, atHome, channel } = to;
+    if (atHome === true) {
+      await followUp({ type: 'home', team, user, said: text });
+      return true;
+    }
+    if (channel === undefined) return reply(responseUrl, text, { mustArrive });
     try {
       const connection = await connections.byTeam(team);
       if (connection === undefined) throw new PermanentError('not-connected');
-      await clientOf(connection).updateView({ id }, view);
+      await clientOf(connection).postEphemeral(channel, user, renderAnswer([text]));
       return true;
     } catch (error) {
-      log.info('modal-gone', describeError(error));
-      return false;
+      log.warn('reply-lost', describeError(error));
+      return !mustArrive && error instanceof UnknownOutcomeError;
     }
   }
 
-  return { confirm, delayed, refuse, sendRefusal };
+  return { expectRedraw, confirm, delayed, refuse, sendRefusal };
 }
 
 export type LateAnswers = Pick<ReturnType<typeof createLateAnswers>, 'confirm' | 'delayed' | 'refuse'>;

@@ -1,6 +1,6 @@
 import type { Log, LogFields, Store } from '../../../base/ports';
 import type { Notification, SlackMessage } from '../../core/model';
-import { markOutOfDate, withClickedMessage } from '../../core/progress';
+import { canBeRedrawn, markOutOfDate, withClickedMessage } from '../../core/progress';
 import { recordOfToken } from '../../delivery/due';
 import type { NotificationStore } from '../../delivery/store';
 import { byPrefix, type RefusedClick, readPartToken, type SlackEngine, type SlackRecord } from '../engine';
@@ -18,6 +18,8 @@ export type TargetDeps = {
 export type ClickTarget = {
   readonly record: SlackRecord;
   readonly message?: Notification;
+  /** The key of the message's row, if Baton can update that message. */
+  readonly row?: string;
   /** The part of the record that the button is about. */
   readonly step: number;
   /** Stores the message's location if Slack's response to the post was lost. */
@@ -60,7 +62,7 @@ export function createTargets({ log, store, engines, rows, refreshRow }: TargetD
     logFields.set(key, record.logFields);
     if (part !== undefined) return { record, step: part.step, ...WITHOUT_MESSAGE };
     const message = rows.parse(token, stored.get(token));
-    return { record, message, step: message.step, ...repairs(message) };
+    return { record, message, row: canBeRedrawn(message) ? token : undefined, step: message.step, ...repairs(message) };
   }
 
   const repairs = (row: Notification): Pick<ClickTarget, 'heal' | 'refresh'> => ({

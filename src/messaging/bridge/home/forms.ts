@@ -164,7 +164,7 @@ const LOG_IN_TO_DELEGATE =
   'Decisions are made in Jira and Confluence here, so nothing was changed. Delegate there, under Baton’s My settings.';
 const NO_ZONE = 'Baton doesn’t know your Slack time zone. Choose another one in Slack’s preferences.';
 
-const quietHoursForm = (now: Preferences | undefined): ModalView => ({
+export const quietHoursForm = (now: Preferences | undefined): ModalView => ({
   type: 'modal',
   callback_id: SETTINGS_FORM,
   title: title('Your settings'),

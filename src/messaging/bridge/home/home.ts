@@ -1,5 +1,5 @@
 import type { HomeView } from '@slack/types';
-import type { Clock, Log } from '../../../base/ports';
+import type { Clock, Log, Store } from '../../../base/ports';
 import type { AccountId, PersonId, SlackTeamId, SlackUserId } from '../../../base/shared/brand';
 import { describeError, PermanentError } from '../../../base/shared/errors';
 import type { SlackClient } from '../../../clients/slack/client';
@@ -7,6 +7,7 @@ import type { DelegationRule } from '../../../site/people/core/delegation';
 import { BACK, DIGEST, DIGEST_FORM, END_DELEGATION, REFRESH, SETTINGS, SETTINGS_FORM } from '../../blocks/actions';
 import type { SlackBehavior } from '../../core/delivery';
 import { type Inbox, type InboxLoader, peopleIn } from '../../core/inbox';
+import { createOutages } from '../../delivery/failures/outages';
 import type { Connections } from '../../workspaces/connections';
 import type { Connection } from '../../workspaces/model';
 import type { Senders } from '../clicks/senders';
@@ -26,6 +27,7 @@ const CORRECTIONS = 3;
 export type AppHomeDeps = Pick<HomeFormDeps, 'delegations' | 'preferences' | 'knownIn' | 'rulesOf'> & {
   clock: Clock;
   log: Log;
+  store: Store;
   senders: Pick<Senders, 'linkOf'>;
   behavior: () => Promise<SlackBehavior>;
   inboxOf: InboxLoader;
@@ -33,7 +35,7 @@ export type AppHomeDeps = Pick<HomeFormDeps, 'delegations' | 'preferences' | 'kn
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => Client;
   followUp: FollowUp;
-  pause: Pick<PauseTexts, 'hiddenItems'>;
+  pause: Pick<PauseTexts, 'hiddenItems' | 'until'>;
   forms: Pick<Forms, 'openForm' | 'openFilled'>;
   ownForms: Pick<OwnForms, 'decidingAccount'>;
 };
@@ -48,12 +50,20 @@ export function createHome(deps: AppHomeDeps) {
     const connection = await connections.byTeam(team);
     if (connection === undefined) return;
     try {
-      await show(clientOf(connection), user, async () => renderHome(await contentFor({ team, user }, said)));
+      await createOutages(deps, 'slack').watchRefusals({ team, surface: 'home' }, () =>
+        show(clientOf(connection), user, async () => renderHome(await contentFor({ team, user }, said))),
+      );
     } catch (error) {
       // Don't retry: after a conflict, the other writer corrects the page, and other permanent errors would recur.
       if (!(error instanceof PermanentError)) throw error;
       if (error.code !== 'hash_conflict') log.warn('home-not-published', { ...describeError(error) });
     }
+  }
+
+  /** Does nothing once the click has ended, so that a late task doesn't remove the answer. */
+  async function showDelay(team: SlackTeamId, user: SlackUserId): Promise<void> {
+    const content = await contentFor({ team, user });
+    if (content.linked && hasDelayedClick(content.inbox)) await publish(team, user);
   }
 
   /** Another invocation may publish while this view is being rendered, so the last writer reloads the data. */
@@ -92,6 +102,7 @@ export function createHome(deps: AppHomeDeps) {
       people: await knownIn(team, namesIn(inbox, delegating)),
       behavior: how,
       paused: await pause.hiddenItems(),
+      pausedUntil: hasDelayedClick(inbox) ? await pause.until() : undefined,
     };
   }
 
@@ -126,10 +137,12 @@ export function createHome(deps: AppHomeDeps) {
     return 'Removed.';
   }
 
-  return { publish, clicked, openDelegation };
+  return { publish, showDelay, clicked, openDelegation };
 }
 
 export type AppHome = ReturnType<typeof createHome>;
+
+const hasDelayedClick = ({ tasks }: Inbox): boolean => tasks.some(({ click }) => click?.isDelayed);
 
 const namesIn = ({ tasks }: Inbox, delegations: readonly DelegationRule[]): readonly (PersonId | AccountId)[] => [
   ...new Set([...peopleIn(tasks.slice(0, SHOWN_TASKS)), ...delegations.flatMap(({ to }) => to)]),

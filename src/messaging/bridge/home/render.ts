@@ -4,6 +4,7 @@ import { isActiveAbsence } from '../../../site/people/core/absence';
 import type { DelegationRule } from '../../../site/people/core/delegation';
 import type { People } from '../../../site/people/core/model';
 import { BACK, DELEGATE, DIGEST, END_DELEGATION, REFRESH, SETTINGS } from '../../blocks/actions';
+import { delayText, progressBlock } from '../../blocks/click-progress';
 import {
   actions,
   context,
@@ -34,6 +35,8 @@ export type HomeContent =
       readonly said?: string;
       /** Explains, in mrkdwn, that a pause hides the titles. */
       readonly paused?: string;
+      /** The end of the pause for which a click waits. */
+      readonly pausedUntil?: Instant;
       readonly account: AccountId;
       readonly trust: RequiredTrust;
       readonly at: Instant;
@@ -91,7 +94,7 @@ const overflowBlocks = (shown: number, all: readonly unknown[]): KnownBlock[] =>
 
 const nameOf = ({ subject, title }: OpenItem): string => nameOfSubject(subject) || title;
 
-function taskBlocks(task: OpenTask, { account, people, behavior }: LinkedContent): KnownBlock[] {
+function taskBlocks(task: OpenTask, { account, people, behavior, pausedUntil }: LinkedContent): KnownBlock[] {
   const { title, requester, progress, inPlaceOf, dueAt, lines, buttons } = task;
   const name = nameOf(task);
   return [
@@ -106,9 +109,13 @@ function taskBlocks(task: OpenTask, { account, people, behavior }: LinkedContent
         : [mrkdwn(`Requested by ${requester === account ? 'you' : personIn(people, requester)}`)]),
       ...(progress === undefined ? [] : [plain(progress, 300)]),
       ...(inPlaceOf === undefined ? [] : [mrkdwn(`*Delegated to you* by ${personIn(people, inPlaceOf)}`)]),
-      ...(dueAt === undefined ? [] : [mrkdwn(`${task.isOverdue ? '*Overdue* since' : 'Due'} ${slackDate(dueAt)}`)]),
+      ...(dueAt === undefined
+        ? []
+        : [mrkdwn(`${task.isOverdue ? '*Overdue* since' : 'Due'} ${task.dueDay ?? slackDate(dueAt)}`)]),
     ]),
-    { ...actions(buttons(behavior)), block_id: task.blockId },
+    task.click === undefined
+      ? { ...actions(buttons(behavior)), block_id: task.blockId }
+      : progressBlock(task.click, task.click.isDelayed && delayText(task.subject, pausedUntil)),
   ];
 }
 

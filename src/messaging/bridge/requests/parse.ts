@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import type { KnownBlock } from '@slack/types';
 import * as z from 'zod/mini';
 import { type SlackTeamId, type SlackUserId, toSlackTeamId, toSlackUserId } from '../../../base/shared/brand';
 import { parseJson } from '../../../base/shared/http-answer';
@@ -32,10 +33,15 @@ export type MessageClick = ButtonClick & {
   /** Whether the message is in a thread, where an ephemeral reply is easily missed. */
   readonly inThread: boolean;
   readonly responseUrl: string | undefined;
+  /** The message as it was at the click. */
+  readonly shown?: { readonly text: string; readonly blocks: readonly KnownBlock[] };
 };
 
 /** A click on a button in App Home. */
-export type HomeClick = ButtonClick & { readonly kind: 'home-button' };
+export type HomeClick = ButtonClick & {
+  readonly kind: 'home-button';
+  readonly shown?: { readonly hash: string; readonly blocks: readonly KnownBlock[] };
+};
 
 export type FormEntry = {
   readonly text: string | undefined;
@@ -93,6 +99,11 @@ const chosenInMenu = z.pipe(
   }),
 );
 const action = z.union([pressedButton, chosenInMenu]);
+
+/** Baton's own blocks, which it only sends back to Slack. */
+const blocks = z.array(z.custom<KnownBlock>((block) => typeof Object(block).type === 'string'));
+const shownMessage = z.object({ message: z.object({ text: z.string(), blocks }) });
+const shownHome = z.lazy(() => z.object({ view: z.object({ hash: z.string(), blocks }) }));
 
 const blockActions = z.object({
   ...sent,
@@ -183,13 +194,21 @@ function toClick(payload: unknown): MessageClick | undefined {
     message,
     inThread: container.thread_ts != null && container.thread_ts !== message.ts,
     responseUrl,
+    shown: shownMessage.safeParse(payload).data?.message,
   };
 }
 
 function toHomeClick(payload: unknown): HomeClick | undefined {
   const { data } = homeActions.safeParse(payload);
   const sender = data && senderOf(data);
-  return data && sender && { kind: 'home-button', ...buttonClick(data, sender, data.view.id) };
+  return (
+    data &&
+    sender && {
+      kind: 'home-button',
+      ...buttonClick(data, sender, data.view.id),
+      shown: shownHome.safeParse(payload).data?.view,
+    }
+  );
 }
 
 function toSubmission(payload: unknown): FormSubmission | undefined {

@@ -2,53 +2,72 @@ import type { ReplyTarget } from '../../../base/ledger/submission';
 import type { HttpFetch, Log } from '../../../base/ports';
 import { describeError } from '../../../base/shared/errors';
 import { neverSent } from '../../../base/shared/http-answer';
+import type { Message } from '../../../clients/slack/client';
 import { renderAnswer } from '../../blocks/render';
 import type { Enqueue, FollowUp } from './enqueue';
 
 /** Kept short because a click must be acknowledged within three seconds, even if the reply hasn't arrived yet. */
-const REPLY_TIMEOUT_MS = 1_000;
+export const REPLY_TIMEOUT_MS = 1_000;
 
 /** `more` holds further paragraphs. `spoken` replaces all paragraphs for screen readers. */
 type ReplyOptions = { more?: readonly string[]; spoken?: readonly string[]; mustArrive?: boolean };
 
+type ResponseDeps = { http: HttpFetch; log: Log; origins: readonly string[] };
+
+/** After a timeout, the outcome is `unknown`: the response may still arrive. */
+type ResponseOutcome = 'sent' | 'not-sent' | 'unknown';
+
+/** Calls only Slack's own host. https://docs.slack.dev/interactivity/handling-user-interaction */
+async function respond(
+  { http, log, origins }: ResponseDeps,
+  responseUrl: string | undefined,
+  body: object,
+): Promise<ResponseOutcome> {
+  if (responseUrl === undefined) return 'not-sent';
+  if (!origins.includes(originOf(responseUrl))) {
+    log.warn('reply-refused', { reason: 'foreign-host' });
+    return 'not-sent';
+  }
+
+  try {
+    const response = await http(responseUrl, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify(body),
+      redirect: 'error',
+      signal: AbortSignal.timeout(REPLY_TIMEOUT_MS),
+    });
+    if (!response.ok) log.warn('reply-lost', { status: response.status });
+    return response.ok ? 'sent' : 'not-sent';
+  } catch (error) {
+    log.warn('reply-lost', { ...describeError(error) });
+    return neverSent(error) ? 'not-sent' : 'unknown';
+  }
+}
+
 /**
- * Posts an answer that only the person who clicked sees. Returns false if Slack certainly did not accept it. After a
- * timeout the answer may still arrive, and a duplicate would be more confusing than no answer, so a timeout counts as a
- * failure only with `mustArrive`. Calls only Slack's own host.
- * https://docs.slack.dev/interactivity/handling-user-interaction
+ * Posts an answer that only the person who clicked sees. Returns false if Slack certainly did not accept it. A duplicate
+ * would be more confusing than no answer, so a timeout counts as a failure only with `mustArrive`.
  */
-export function createReply({ http, log, origins }: { http: HttpFetch; log: Log; origins: readonly string[] }) {
+export function createReply(deps: ResponseDeps) {
   return async function reply(
     responseUrl: string | undefined,
     text: string,
     { more = [], spoken, mustArrive = false }: ReplyOptions = {},
   ): Promise<boolean> {
-    if (responseUrl === undefined) return false;
-    if (!origins.includes(originOf(responseUrl))) {
-      log.warn('reply-refused', { reason: 'foreign-host' });
-      return false;
-    }
-
-    try {
-      const response = await http(responseUrl, {
-        method: 'POST',
-        headers: { 'content-type': 'application/json' },
-        body: JSON.stringify({
-          response_type: 'ephemeral',
-          replace_original: false,
-          ...renderAnswer([text, ...more], spoken),
-        }),
-        redirect: 'error',
-        signal: AbortSignal.timeout(REPLY_TIMEOUT_MS),
-      });
-      if (!response.ok) log.warn('reply-lost', { status: response.status });
-      return response.ok;
-    } catch (error) {
-      log.warn('reply-lost', { ...describeError(error) });
-      return !mustArrive && !neverSent(error);
-    }
+    const body = { response_type: 'ephemeral', replace_original: false, ...renderAnswer([text, ...more], spoken) };
+    const outcome = await respond(deps, responseUrl, body);
+    return outcome === 'sent' || (outcome === 'unknown' && !mustArrive);
   };
 }
+
+/** Replaces the clicked message for everyone who sees it. */
+export type ReplaceOriginal = (responseUrl: string | undefined, message: Message) => Promise<ResponseOutcome>;
+
+export const createReplaceOriginal =
+  (deps: ResponseDeps): ReplaceOriginal =>
+  (responseUrl, message) =>
+    respond(deps, responseUrl, { replace_original: true, ...message });
 
 /** Returns an empty string for a URL with credentials, which Slack never sends. */
 function originOf(address: string): string {

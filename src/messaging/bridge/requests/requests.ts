@@ -70,7 +70,7 @@ export function createRequests({
   late: (seen: { at: Instant; ms: number }) => Promise<void>;
 }) {
   async function logRefusal(source: WebTriggerKey, reason: string, { body }: SlackRequest): Promise<void> {
-    const { describeRefusal } = await import('../../../base/ledger/refused-request');
+    const { describeRefusal } = await import('../../../base/ledger/tracing');
     log.warn('slack-request-refused', describeRefusal(source, reason, body));
   }
 

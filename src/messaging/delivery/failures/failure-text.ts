@@ -1,4 +1,4 @@
-import { remedyFor } from '../../../clients/slack/remedies';
+import { asDirect, remedyFor } from '../../../clients/slack/remedies';
 import { quoteRefusal } from '../../core/explanation';
 import type { FailureDetails } from '../../core/model';
 import { createReasonText } from './words';
@@ -7,7 +7,7 @@ const reasonText = createReasonText(remedyFor);
 
 /** Explains a failure without the service's own message, so it reveals nothing about the subject. */
 export const causeText = ({ fallback, reason }: FailureDetails): string =>
-  [...new Set([fallback ?? reason, reason])].map(reasonText).join(' ');
+  [...new Set([fallback ?? reason, reason])].map(asDirect).map(reasonText).join(' ');
 
 /** The lines that explain a failure in its notice. A reader who can't open the subject doesn't get `quotes`. */
 export function failureLines(failure: FailureDetails | undefined): { notes: string[][]; quotes: string[][] } {

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { defineDocument, type Versioned } from '../../../base/ledger/define-document';
+import { retryOnConflict } from '../../../base/ledger/document';
 import { isRateLimit } from '../../../base/ledger/judge';
 import type { Ports, StoreRef } from '../../../base/ports';
 import type { Instant, SlackTeamId } from '../../../base/shared/brand';
@@ -7,6 +8,14 @@ import { DAY_MS } from '../../../base/shared/durations';
 import { describeError, PermanentError, TransientError, UnknownOutcomeError } from '../../../base/shared/errors';
 import { PacedError } from '../../../clients/slack/rate-pacing';
 import { isOngoing, STALLED, type Stall, stallAfterPost, stallAfterRefusal } from '../../core/stall';
+import {
+  afterAcceptance,
+  afterRefusal,
+  isSharedRefusal,
+  type SharedRefusal,
+  type SlackTraffic,
+  sharedRefusal,
+} from './slack-refusals';
 
 export const SERVICES = ['slack', 'mail'] as const;
 export type Service = (typeof SERVICES)[number];
@@ -19,8 +28,10 @@ const schema = z.object({
   toldAt: z.optional(z.number()),
   /** By Slack workspace. Only an accepted post ends a stall, because Slack limits each method separately. */
   stalls: z.optional(z.record(z.string(), stall)),
+  refusals: z.optional(z.array(sharedRefusal)),
 });
 type State = z.output<typeof schema>;
+type RefusalChange = (all: SharedRefusal[]) => SharedRefusal[];
 type StoredOutages = Versioned<State>;
 
 /** The failures of a service since its last success. */
@@ -39,6 +50,14 @@ export type Outages = {
   watch<T>(call: () => Promise<T>, postingTo?: SlackTeamId): Promise<T>;
   /** Records only a failure. Use it for calls whose success doesn't prove that messages can be sent. */
   noteFailure(error: unknown, postingTo?: SlackTeamId): Promise<void>;
+  /** Runs the call, and records whether Slack accepts this kind of message. Its result or error is passed on unchanged. */
+  watchRefusals<T>(sent: SlackTraffic, call: () => Promise<T>): Promise<T>;
+  /** Uses the store only if the error is a refusal with a shared cause. */
+  noteRefusal(sent: SlackTraffic, error: unknown): Promise<void>;
+  noteAccepted(sent: SlackTraffic): Promise<void>;
+  refusals(): Promise<readonly SharedRefusal[]>;
+  /** Writes nothing if `change` returns the same list. */
+  changeRefusals(change: RefusalChange): Promise<void>;
   current(): Promise<Outage | undefined>;
   /**
    * When the workspace's stall began. Without `team`, returns the latest start across all workspaces. Uses only state
@@ -54,7 +73,10 @@ export type Outages = {
 };
 
 /** For test messages, which neither start nor end an outage. */
-export const UNTRACKED: Pick<Outages, 'watch'> = { watch: (call) => call() };
+export const UNTRACKED: Pick<Outages, 'watch' | 'watchRefusals'> = {
+  watch: (call) => call(),
+  watchRefusals: (_, call) => call(),
+};
 
 /** Admins are alerted to outages that last this long. */
 export const LASTING_MS = 30 * 60_000;
@@ -95,9 +117,29 @@ export function createOutages(
       stalls = after.stalls;
       if (after.outage !== present.data.outage || after.stalls !== present.data.stalls) await write(present, after);
     } catch (error) {
-      log.warn('outage-not-noted', { service, ...describeError(error) });
+      logNotNoted(error);
     }
   }
+
+  const logNotNoted = (error: unknown): void => log.warn('outage-not-noted', { service, ...describeError(error) });
+
+  /** Unlike `record`, this retries after a lost race, because no second message of the kind may follow. */
+  async function changeRefusals(change: RefusalChange): Promise<void> {
+    await retryOnConflict(ref.key, async () => {
+      const present = await load();
+      const before = present.data.refusals ?? [];
+      const refusals = change(before);
+      return refusals === before || (await write(present, { refusals })) || undefined;
+    });
+  }
+
+  async function noteRefusal(sent: SlackTraffic, error: unknown): Promise<void> {
+    if (isSharedRefusal(error))
+      await changeRefusals((all) => afterRefusal(all, sent, error, clock.now())).catch(logNotNoted);
+  }
+
+  const noteAccepted = (sent: SlackTraffic): Promise<void> =>
+    changeRefusals((all) => afterAcceptance(all, sent)).catch(logNotNoted);
 
   function addFailure(before: Outage | undefined, reason: string): Outage {
     const at = clock.now();
@@ -161,6 +203,20 @@ export function createOutages(
         throw error;
       }
     },
+    async watchRefusals(sent, call) {
+      try {
+        const result = await call();
+        await noteAccepted(sent);
+        return result;
+      } catch (error) {
+        await noteRefusal(sent, error);
+        throw error;
+      }
+    },
+    noteRefusal,
+    noteAccepted,
+    changeRefusals,
+    refusals: async () => (await load()).data.refusals ?? [],
     current: async () => (await load()).data.outage,
     async claimAlert() {
       const present = await load();

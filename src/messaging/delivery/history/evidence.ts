@@ -21,7 +21,7 @@ const evidence = z.object({
   round: z.number(),
   to: z.optional(z.pipe(z.string(), z.transform(toPersonId))),
   channel: z.optional(z.string()),
-  ways: z.array(z.enum(['direct', 'channel', 'email'])),
+  ways: z.array(z.enum(['direct', 'channel', 'email', 'mention'])),
   /** Why each route was abandoned, in the order they were tried. */
   reasons: z.array(z.string()),
   sentAt: z.optional(z.number()),
@@ -81,7 +81,7 @@ function deliveryMethodsOf(row: Notification): DeliveryMethod[] {
   const { progress, recipient } = row;
   if (progress.status === 'suppressed' && progress.reason === TOLD_IN_CHANNEL) return ['channel'];
   const inSlack: DeliveryMethod[] = wasInSlack(row) ? [recipient === undefined ? 'channel' : 'direct'] : [];
-  return wasEmailed(row) ? [...inSlack, 'email'] : inSlack;
+  return wasEmailed(row) ? [...inSlack, row.sent?.isMention ? 'mention' : 'email'] : inSlack;
 }
 
 const isSent = ({ progress }: Notification): boolean => progress.status === 'sent' || progress.status === 'updated';

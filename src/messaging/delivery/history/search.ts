@@ -1,7 +1,9 @@
+import * as z from 'zod/mini';
 import type { EntityQuery, Store } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
+import { parseJson } from '../../../base/shared/http-answer';
 import { NEVER } from '../../../base/time/instant';
-import type { Notification, Status } from '../../core/model';
+import { type Notification, STATUSES, type Status } from '../../core/model';
 import type { NotificationStore } from '../store';
 
 export type NotificationSearch = {
@@ -9,6 +11,8 @@ export type NotificationSearch = {
   readonly records?: readonly string[];
   readonly person?: string;
   readonly status?: Status;
+  /** Finds the rows that have any of these. Use it instead of `status`. */
+  readonly statuses?: readonly Status[];
   readonly from?: Instant;
   readonly to?: Instant;
   readonly isOldestFirst?: boolean;
@@ -31,8 +35,52 @@ const ENOUGH_ROWS = 50;
 const PAGE = { entity: 'notification', limit: 100 } as const;
 
 /** Reads at most ten pages of the narrowest index that fits. */
-export const searchRows = (deps: Deps, search: NotificationSearch): Promise<SearchResult> =>
-  search.records === undefined ? searchByTime(deps, search) : searchByRecords(deps, search.records, search);
+export function searchRows(deps: Deps, search: NotificationSearch): Promise<SearchResult> {
+  const { records, statuses, person } = search;
+  if (records !== undefined) return searchByRecords(deps, records, search);
+  return statuses === undefined || person !== undefined
+    ? searchByTime(deps, search)
+    : searchByStatuses(deps, statuses, search);
+}
+
+/** Where each unfinished status continues. Its rows up to the rank `after` have been returned. */
+const positions = z
+  .array(z.object({ status: z.enum(STATUSES), cursor: z.optional(z.string()), after: z.number() }))
+  .check(z.maxLength(STATUSES.length));
+
+/** Merges the lists of several statuses. A page ends at the time that every list has reached, so it has no gaps. */
+async function searchByStatuses(
+  deps: Deps,
+  statuses: readonly Status[],
+  search: NotificationSearch,
+): Promise<SearchResult> {
+  const rankOf = (at: Instant): number => (search.isOldestFirst ? at : -at);
+  const starts: z.output<typeof positions> =
+    positions.safeParse(parseJson(search.cursor ?? '')).data ?? statuses.map((status) => ({ status, after: -NEVER }));
+  const lists = await Promise.all(
+    starts.map(async (start) => {
+      const narrow = (row: Notification): boolean =>
+        rankOf(row.createdAt) > start.after && search.narrow?.(row) !== false;
+      const found = await searchByTime(deps, { ...search, status: start.status, cursor: start.cursor, narrow });
+      const lastAt = found.searchedTo ?? found.rows.at(-1)?.createdAt;
+      const lastRank = lastAt === undefined ? start.after : rankOf(lastAt);
+      return { ...found, start, reached: found.cursor === undefined ? NEVER : lastRank };
+    }),
+  );
+  const end = Math.min(...lists.map(({ reached }) => reached));
+  const isOnPage = ({ createdAt }: Notification): boolean => rankOf(createdAt) <= end;
+  const next = lists.flatMap(({ start, rows, cursor }) => {
+    if (!rows.every(isOnPage)) return [{ ...start, after: Math.max(start.after, end) }];
+    return cursor === undefined ? [] : [{ ...start, cursor }];
+  });
+  return {
+    rows: lists
+      .flatMap(({ rows }) => rows.filter(isOnPage))
+      .sort((one, other) => rankOf(one.createdAt - other.createdAt)),
+    cursor: next.length === 0 ? undefined : JSON.stringify(next),
+    searchedTo: lists.find(({ reached }) => reached === end)?.searchedTo,
+  };
+}
 
 async function searchByTime(deps: Deps, search: NotificationSearch): Promise<SearchResult> {
   const { from = 0, to = NEVER, isOldestFirst } = search;
@@ -85,9 +133,13 @@ async function read({ store, rows }: Deps, query: EntityQuery): Promise<SearchRe
   return { rows: page.rows.map(({ key, value }) => rows.parse(key, value)), cursor: page.cursor };
 }
 
-const matches = (row: Notification, { person, status, from = 0, to = NEVER, narrow }: NotificationSearch): boolean =>
+const matches = (
+  row: Notification,
+  { person, status, statuses, from = 0, to = NEVER, narrow }: NotificationSearch,
+): boolean =>
   (person === undefined || row.recipient === person) &&
   (status === undefined || row.progress.status === status) &&
+  statuses?.includes(row.progress.status) !== false &&
   row.createdAt >= from &&
   row.createdAt <= to &&
   narrow?.(row) !== false;

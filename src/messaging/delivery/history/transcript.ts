@@ -26,12 +26,13 @@ export function recordTranscript(context: DeliveryContext): Recording {
     people.find((each) => each.accountId === id || (each.slack.type === 'user' && each.slack.user === id))?.name ??
     'someone';
 
-  function capture<T>(message: T, textOf: (message: T) => string): T {
+  function capture<T>(message: T, textOf: (message: T) => string, isMention?: true): T {
     // Redact links: an admin could use an external reader's link to decide on that reader's behalf.
     const hasSecret = row.recipient !== undefined && isExternal(row.recipient);
     const text = hasSecret ? textOf(message).replace(/https?:\/\/\S+/g, '[link]') : textOf(message);
     transcript = {
       ...toTranscript(text.trim(), people),
+      isMention,
       listed: snapshot.subject ? undefined : workItemsIn(message),
       mentioned: row.kind === 'channel-request' ? mentionsIn(message, people) : undefined,
     };
@@ -42,7 +43,7 @@ export function recordTranscript(context: DeliveryContext): Recording {
     ...snapshot.texts,
     slack: async (...rendering) => capture(await slack(...rendering), ({ blocks }) => plainText(blocks, nameOf)),
     email: async (rendering) => capture(await email(rendering), ({ subject, text }) => `${subject}\n\n${text}`),
-    mention: mention && ((rendering) => capture(mention(rendering), String)),
+    mention: mention && ((rendering) => capture(mention(rendering), String, true)),
     comment: comment && ((rendering) => capture(comment(rendering), ({ content }) => plainText(content, nameOf))),
   };
   return {

@@ -1,3 +1,4 @@
+import { causedBy } from '../../../base/ledger/tracing';
 import type { Log, Store, StoreRef, TaskQueue } from '../../../base/ports';
 import {
   type AccountId,
@@ -37,6 +38,7 @@ import type { Snapshot } from '../../core/notifier';
 import { withRoute, withSlackUser } from '../../core/progress';
 import { unlessNearDeadline } from '../../core/quiet';
 import { waitLimitOf } from '../../core/stall';
+import { latestCorrelation } from '../../core/trace';
 import { WORDING, wordingIn } from '../../templates/store';
 import { toDeliveryTasks } from '../due';
 import { planFailureReports } from '../failures/failure-reports';
@@ -48,6 +50,7 @@ import { missingClosingEmails } from './closing-emails';
 import { createRowDelivery, type RowDeliveryDeps } from './deliver-row';
 import { missingEmailCopies } from './email-copies';
 import { replaceEarlier } from './replace-earlier';
+import { followStateNotices, stateNoticeRefs } from './state-notices';
 
 export type BatchDeliveryDeps = RowDeliveryDeps & {
   log: Log;
@@ -97,6 +100,8 @@ type Batch = {
 const MAX_CONCURRENT = 4;
 /** No new row is started after this long. The rest of the invocation's 55 seconds is for rows in progress. */
 const START_WINDOW_MS = 15_000;
+/** By then, any invocation that overlapped with this one has ended. */
+const SECOND_LOOK_MS = 60_000;
 const NO_PEOPLE: People = new Map();
 
 /** Brings a record's rows up to date, loading everything they need in a single read. */
@@ -152,7 +157,10 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
       const replaced = await inParallel(MAX_CONCURRENT, fresh, (row) => replaceEarlier(deps, snapshot, row));
       for (const { key } of replaced.flat()) retries.set(key, clock.now());
       const reports = await planFailureReports(deps, snapshot, results);
+      const notices = await followStateNotices(deps, snapshot, results, values);
+      for (const key of notices.unsure) retries.set(key, retries.get(key) ?? clock.now() + SECOND_LOOK_MS);
       const following = [
+        ...notices.changed,
         ...(await missingAccessNotices(deps, snapshot, results)),
         ...reports.notices,
         ...(await forwardedNotices(snapshot, results)),
@@ -181,12 +189,15 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
         ...reach.flatMap(({ ids, prefer }) => people.refs(ids, prefer)),
         ...preferences.refs(accountsIn(all.map(({ recipient }) => recipient))),
         ...pauses.refs(teams),
+        ...stateNoticeRefs(snapshot),
         WORDING,
       ]),
     );
     pauses.learn(teams, values);
+    const correlation = snapshot.cause?.correlation ?? latestCorrelation(all.map(rows.existing(record, values))[0]);
     const known = new Map<SlackTeamId | undefined, People>();
-    for (const { ids, prefer } of reach) known.set(prefer, await people.complete(ids, values, prefer));
+    for (const { ids, prefer } of reach)
+      known.set(prefer, await causedBy(correlation, () => people.complete(ids, values, prefer)));
     const isLookupWaiting = [...known.values()].some((some) =>
       [...some.values()].some(({ slack }) => slack.type === 'unresolved'),
     );
@@ -263,7 +274,7 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
       people: peopleFor(each),
       reader: {
         wording: wordingIn(values, log),
-        timeZone: own?.timeZone,
+        timeZone: own?.timeZone ?? defaultZoneOf(each, batch),
         address: createAddresser(each, batch, own?.mechanism),
         quietUntil:
           own === undefined || snapshot.isUrgent?.(each)
@@ -305,6 +316,11 @@ async function forwardedNotices(
   const all = (await inParallel(1, dropped, async (row) => (await snapshot.forwardedFor?.(row)) ?? [])).flat();
   // Several rows may share a notice.
   return [...new Map(all.map((each) => [notificationKey(snapshot.record, each), each])).values()];
+}
+
+function defaultZoneOf(planned: PlannedNotification, { snapshot, peopleFor }: Batch): string | undefined {
+  const [account] = accountsIn([planned.recipient]);
+  return (account && peopleFor(planned).get(account)?.timeZone) ?? snapshot.timeZoneOf?.(planned);
 }
 
 type KeyOf = (request: PlannedNotification) => string;

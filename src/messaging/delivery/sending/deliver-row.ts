@@ -1,4 +1,5 @@
 import { isAskedToWait, type RetryDecision } from '../../../base/ledger/judge';
+import { causedBy } from '../../../base/ledger/tracing';
 import type { Clock, Log, Wait } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
 import { ConflictError, describeError, UnknownOutcomeError } from '../../../base/shared/errors';
@@ -10,13 +11,15 @@ import { IN_SHADOW } from '../../core/delivery';
 import { DEACTIVATED } from '../../core/digest';
 import { explanationOf } from '../../core/explanation';
 import type { Notification, Operation, PlannedNotification, SlackMessage } from '../../core/model';
-import type { Snapshot } from '../../core/notifier';
+import { clicksOn, type Snapshot } from '../../core/notifier';
 import {
   markClaimed,
   markDelivered,
   markFailed,
+  needsRedraw,
   nextAction,
   postpone,
+  redrawAfterDelivery,
   reopenDeadRequest,
   settleExpiredClaim,
   suppress,
@@ -27,7 +30,7 @@ import { isTooLateToRepeat } from '../../core/repeat';
 import { belongsInInbox, newNotification, suppressIfSettled } from '../../core/settled';
 import { limitWait } from '../../core/stall';
 import { accessIn, type StoredAccess, toStoredAccess } from '../../core/stored-access';
-import { withRetryCounts } from '../../core/trace';
+import { latestCorrelation, withRetryCounts, withUpdateCause } from '../../core/trace';
 import type { Wording } from '../../core/wording';
 import { accessOfReaders, isAccessFresh } from '../hiding/hide-subject';
 import { recordTranscript } from '../history/transcript';
@@ -157,7 +160,10 @@ export function createRowDelivery({
    * if its content hash matched the message as it was before this update.
    */
   async function latestSnapshot(row: Notification, present: Snapshot): Promise<Snapshot> {
-    const mayBeNewer = row.wanted > present.sequence || (row.digest !== undefined && row.progress.status !== 'sent');
+    const mayBeNewer =
+      row.wanted > present.sequence ||
+      row.redraw !== undefined ||
+      (row.digest !== undefined && row.progress.status !== 'sent');
     return mayBeNewer ? ((await loadSnapshot(present.record)) ?? present) : present;
   }
 
@@ -197,7 +203,7 @@ export function createRowDelivery({
         wording: reader.wording,
         timeZone: reader.timeZone,
       });
-      const tried = await tryDelivering(context);
+      const tried = await causedBy(latestCorrelation(row), () => tryDelivering(context));
       const repeats = attempts - row.attempts;
       if (tried.type !== 'failed') return finish(row, snapshot, tried, { repeats, stamp });
       const { verdict, at, storedAccess, waitsFor, explanation } = tried;
@@ -212,6 +218,7 @@ export function createRowDelivery({
           ...storedAccess,
           waitsFor,
           explanation,
+          slackExplanation: row.claim?.doing === 'post' ? explanation : present.slackExplanation,
           unanswered,
         };
         return limitWait(markFailed(counted, verdict, at, snapshot.isAwaited(row)), limit, at);
@@ -243,6 +250,7 @@ export function createRowDelivery({
           ...withRetryCounts(present, repeats),
           ...stamp(clock.now()),
           ...tried.storedAccess,
+          redraw: redrawAfterDelivery(present, clicksOn(snapshot, row).length > 0),
           revealedAt: revealedAt(row, tried.storedAccess.hidden, clock.now()),
         },
         shown,
@@ -257,8 +265,7 @@ export function createRowDelivery({
     let storedAccess = before;
     const tried = await attempt(clock, row, async (): Promise<Attempt> => {
       if (isTooLateToRepeat(row, clock.now())) throw new UnknownOutcomeError('mail-unanswered');
-      const isKnown = isAccessFresh(snapshot.accessSeenAt?.(row), clock.now());
-      storedAccess = toStoredAccess(isKnown ? 'yes' : await accessOfReaders(access, row, snapshot));
+      storedAccess = addsOnlyProgress(row, snapshot) ? before : await checkAccess(context);
       const isNew = row.claim?.doing === 'post' || row.claim?.doing === 'email';
       if (storedAccess.hidden && isNew && (await snapshot.isReaderGone?.(row))) return { type: 'dropped' };
       return { type: 'arrived', slack: await act({ ...context, row: { ...row, ...storedAccess } }), storedAccess };
@@ -290,6 +297,11 @@ export function createRowDelivery({
     };
   }
 
+  async function checkAccess({ row, snapshot }: DeliveryContext): Promise<StoredAccess> {
+    const isKnown = isAccessFresh(snapshot.accessSeenAt?.(row), clock.now());
+    return toStoredAccess(isKnown ? 'yes' : await accessOfReaders(access, row, snapshot));
+  }
+
   async function act(context: DeliveryContext): Promise<SlackMessage | undefined> {
     const doing = context.row.claim?.doing;
     if (doing === undefined) throw new TypeError(`notification ${context.row.key} is acted on without a claim`);
@@ -310,6 +322,12 @@ export function createRowDelivery({
 
   return deliverRow;
 }
+
+/** Such an update reveals nothing new, so it needs no access check, which would fail while the product is down. */
+const addsOnlyProgress = (row: Notification, snapshot: Snapshot): boolean =>
+  row.claim?.doing === 'update' &&
+  clicksOn(snapshot, row).length > 0 &&
+  (row.shown === snapshot.sequence || (row.digest !== undefined && row.digest === snapshot.contentHash?.(row)));
 
 /** Dead rows that are still being retried need no task, because they can wait for the sweep. */
 const needsTask = ({ retryAt, progress }: Notification, at: Instant): boolean =>
@@ -356,9 +374,12 @@ function waitLimitFor(
 
 /** Applies the snapshot, the address and the quiet hours to a row before anything is sent. */
 function refreshRow(row: Notification, snapshot: Snapshot, { address, quietUntil }: Reader, at: Instant): Notification {
-  const present = applySnapshot(settleExpiredClaim(row, at), snapshot);
+  const present = applySnapshot(withEndedClicks(settleExpiredClaim(row, at), snapshot), snapshot);
   return deferForQuietHours(present.claim === undefined ? address(present, at) : present, quietUntil);
 }
+
+const withEndedClicks = (row: Notification, snapshot: Snapshot): Notification =>
+  row.redraw === 'after-click' && clicksOn(snapshot, row).length === 0 ? { ...row, redraw: 'owed' } : row;
 
 /**
  * Marks the snapshot as the state to show, and removes settled requests from the inbox. Returns the same row if nothing
@@ -366,11 +387,18 @@ function refreshRow(row: Notification, snapshot: Snapshot, { address, quietUntil
  */
 function applySnapshot(row: Notification, snapshot: Snapshot): Notification {
   const { sequence } = snapshot;
-  const next = sequence > row.wanted && !hasSameContent(row, snapshot) ? withWantedSequence(row, sequence) : row;
+  const next =
+    sequence > row.wanted && !hasSameContent(row, snapshot)
+      ? withWantedSequence(withUpdateCause(row, snapshot), sequence)
+      : row;
   const asks = sequence >= row.wanted ? belongsInInbox(row, snapshot) : row.asks;
   const present = asks && !row.asks ? reopenDeadRequest(next) : next;
   return suppressIfSettled(asks === row.asks ? present : { ...present, asks }, snapshot);
 }
 
 const hasSameContent = (row: Notification, { contentHash }: Snapshot): boolean =>
-  row.digest !== undefined && row.claim === undefined && row.shown >= row.wanted && row.digest === contentHash?.(row);
+  row.digest !== undefined &&
+  row.claim === undefined &&
+  row.shown >= row.wanted &&
+  !needsRedraw(row) &&
+  row.digest === contentHash?.(row);

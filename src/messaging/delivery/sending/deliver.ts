@@ -16,6 +16,7 @@ import { mayNeedUpdate } from '../../core/progress';
 import { replacementOf } from '../../core/replaced';
 import { newNotification } from '../../core/settled';
 import { type DeliveryTask, PER_TASK } from '../due';
+import { oweRedraw } from '../redraw';
 import { notificationKey } from '../store';
 import { deliveryTask } from '../tasks';
 import { type BatchDeliveryDeps, createBatchDelivery } from './deliver-batch';
@@ -90,7 +91,9 @@ export function createDelivery(deps: Deps) {
   }
 
   async function runTask(body: unknown): Promise<void> {
-    const { record, planned, rows: keys } = parseOrThrow(deliveryTask, body, 'delivery task');
+    const { record, planned, rows: listed, clicked } = parseOrThrow(deliveryTask, body, 'delivery task');
+    if (clicked !== undefined) await oweRedraw(rows, clicked);
+    const keys = listed.concat(clicked ?? []);
     const snapshot = await loadSnapshot(record);
     if (snapshot === undefined) return log.error('delivery-without-record', { record });
 

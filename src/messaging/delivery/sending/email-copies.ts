@@ -21,8 +21,8 @@ export async function missingEmailCopies(
 }
 
 /** Hidden messages get no copy, because Jira doesn't email people who can't open the work item. */
-export const needsCopy = ({ route, progress: { status }, hidden, unanswered }: Notification): boolean =>
-  route === 'both' && (status === 'sent' || status === 'updated') && !hidden && !unanswered;
+export const needsCopy = ({ route, progress: { status }, hidden, unanswered, isResolved }: Notification): boolean =>
+  route === 'both' && (status === 'sent' || status === 'updated') && !hidden && !unanswered && !isResolved;
 
 const copyOf = ({
   kind,

@@ -1,4 +1,4 @@
-import { type AccountId, emailOf, isExternal, type PersonId, type SlackTeamId } from '../../../base/shared/brand';
+import { type AccountId, emailOf, isExternal, type PersonId } from '../../../base/shared/brand';
 import { PermanentError } from '../../../base/shared/errors';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
@@ -7,13 +7,14 @@ import type { OneOffMessage, SlackClient, SlackMessageRef } from '../../../clien
 import type { SlackPair } from '../../../site/people/core/model';
 import { type Connection, type Connections, createClientFor } from '../../workspaces/connections';
 import type { Outages } from '../failures/outages';
+import type { SlackTraffic } from '../failures/slack-refusals';
 
 export type MessageClient = Pick<SlackClient, 'post' | 'update' | 'joinChannel'>;
 
 export type SlackSenderDeps = {
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => MessageClient;
-  outages: Pick<Outages, 'watch'>;
+  outages: Pick<Outages, 'watch' | 'watchRefusals'>;
 };
 
 /** Sends notifications, digests and alerts to Slack. Every post and update records whether Slack is reachable. */
@@ -21,12 +22,12 @@ export function createSlackSender({ connections, clientOf, outages }: SlackSende
   const untrackedClientFor = createClientFor({ connections, clientOf });
 
   /** Throws if the workspace is not connected. */
-  async function clientFor(team: SlackTeamId): Promise<MessageClient> {
-    const { post, update, joinChannel } = await untrackedClientFor(team);
+  async function clientFor(sent: SlackTraffic): Promise<MessageClient> {
+    const { post, update, joinChannel } = await untrackedClientFor(sent.team);
     return {
       joinChannel,
-      post: (...args) => outages.watch(() => post(...args), team),
-      update: (...args) => outages.watch(() => update(...args)),
+      post: (...args) => outages.watch(() => outages.watchRefusals(sent, () => post(...args)), sent.team),
+      update: (...args) => outages.watch(() => outages.watchRefusals(sent, () => update(...args))),
     };
   }
 
@@ -34,8 +35,9 @@ export function createSlackSender({ connections, clientOf, outages }: SlackSende
   async function sendDirect(
     to: SlackPair,
     render: () => OneOffMessage | Promise<OneOffMessage>,
+    kind?: string,
   ): Promise<SlackMessageRef> {
-    const client = await clientFor(to.team);
+    const client = await clientFor({ team: to.team, surface: 'direct', kind });
     return client.post(to.user, await render());
   }
 

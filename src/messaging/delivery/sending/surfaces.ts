@@ -1,13 +1,15 @@
 import { type AccountId, isExternal, type PersonId, type SlackTeamId } from '../../../base/shared/brand';
 import { PermanentError, TransientError } from '../../../base/shared/errors';
+import type { Quota } from '../../../clients/atlassian/quota';
 import type { Message, SlackClient, SlackMessageRef } from '../../../clients/slack/client';
 import { writeProperties } from '../../../site/subjects/properties';
 import type { Subjects } from '../../../site/subjects/subjects';
+import { delayText, withProgress } from '../../blocks/click-progress';
 import { peopleInWorkspace } from '../../blocks/elements';
 import { renderNote } from '../../blocks/render';
 import type { SlackBehavior } from '../../core/delivery';
 import type { Notification, SlackMessage } from '../../core/model';
-import type { RenderContext, Snapshot } from '../../core/notifier';
+import { clicksOn, type RenderContext, type Snapshot } from '../../core/notifier';
 import { accessIn } from '../../core/stored-access';
 import { type Connection, type Connections, createClientFor } from '../../workspaces/connections';
 import {
@@ -45,8 +47,9 @@ const RETRACTION = renderNote('Please ignore this message.', { title: 'Sent by m
 /** Posts and updates direct messages and channel messages in Slack. */
 export function createSlackSurface({
   behavior,
+  quota,
   ...deps
-}: SlackSenderDeps & { behavior: () => Promise<SlackBehavior> }): Pick<
+}: SlackSenderDeps & { behavior: () => Promise<SlackBehavior>; quota: Pick<Quota, 'pausedUntil'> }): Pick<
   Surfaces,
   'post' | 'draft' | 'update' | 'retract'
 > {
@@ -54,14 +57,24 @@ export function createSlackSurface({
   const renderFor = async ({ snapshot, ...rendering }: DeliveryContext, team: SlackTeamId) =>
     snapshot.texts.slack({ ...rendering, people: peopleInWorkspace(team, rendering.people) }, await behavior());
 
+  async function withClicks(message: Message, { row, snapshot }: DeliveryContext): Promise<Message> {
+    const clicks = clicksOn(snapshot, row);
+    if (clicks.length === 0) return message;
+    const isDelayed = clicks.some((each) => each.isDelayed);
+    const delay = isDelayed ? delayText(snapshot.subject, await quota.pausedUntil()) : undefined;
+    return withProgress(message, clicks, { isShared: row.kind === 'channel-request', delay });
+  }
+
   return {
     async post(context) {
       const { slack } = context.row;
       if (slack === undefined) throw notAddressed(context);
 
       const render = () => renderFor(context, slack.team);
-      if (slack.channel === undefined) return { ...slack, posted: await sendDirect(slack, render) };
-      return { ...slack, posted: await postInChannel(await clientFor(slack.team), slack, await render()) };
+      const kind = kindOf(context.row);
+      if (slack.channel === undefined) return { ...slack, posted: await sendDirect(slack, render, kind) };
+      const client = await clientFor({ team: slack.team, surface: 'channel', kind });
+      return { ...slack, posted: await postInChannel(client, slack, await render()) };
     },
 
     async draft(context) {
@@ -71,15 +84,20 @@ export function createSlackSurface({
 
     async update(context) {
       const { team, posted } = requirePostedMessage(context.row);
-      await (await clientFor(team)).update(posted, await renderFor(context, team));
+      const client = await clientFor({ team, surface: 'update', kind: kindOf(context.row) });
+      await client.update(posted, await withClicks(await renderFor(context, team), context));
     },
 
     async retract({ row }) {
       const { team, posted } = requirePostedMessage(row);
-      await (await clientFor(team)).update(posted, RETRACTION);
+      await (await clientFor({ team, surface: 'update' })).update(posted, RETRACTION);
     },
   };
 }
+
+/** The prefix of the record's ID tells an approval request from an offer. */
+const kindOf = ({ record, kind, topic = '' }: Notification): string =>
+  `${record.split('-')[0]} ${kind} ${topic}`.trim();
 
 export function createLinkTo(deps: {
   connections: Pick<Connections, 'byTeam'>;
@@ -116,12 +134,12 @@ async function postInChannel(
   }
 }
 
-/** If Slack refuses the join, throws the original `not_in_channel` error, so that the history shows that reason. */
+/** If Slack refuses the join, throws the original `not_in_channel` error, unless an invitation wouldn't help. */
 async function join(client: MessageClient, channel: string, notInChannel: PermanentError): Promise<void> {
   try {
     await client.joinChannel(channel);
   } catch (error) {
-    throw error instanceof PermanentError ? notInChannel : error;
+    throw error instanceof PermanentError && error.code !== 'is_archived' ? notInChannel : error;
   }
 }
 

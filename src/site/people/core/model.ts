@@ -4,6 +4,8 @@ import type { AccountId, Instant, SlackTeamId, SlackUserId } from '../../../base
 export type Person = {
   readonly accountId: AccountId;
   readonly name?: string;
+  /** From the person's profile in Slack, or else from their Atlassian profile. */
+  readonly timeZone?: string;
   readonly slack:
     | { readonly type: 'user'; readonly team: SlackTeamId; readonly user: SlackUserId }
     /** `reason` is a code for the notification history: either one of Baton's codes or a Slack error code. */
@@ -40,6 +42,7 @@ export type SlackMember = {
   /** The display name. */
   readonly name?: string | undefined;
   readonly fullName?: string | undefined;
+  readonly timeZone?: string | undefined;
   readonly picture?: string | undefined;
   readonly email: string | undefined;
   readonly emailConfirmed: boolean;

@@ -15,6 +15,8 @@ export type Subject = {
   readonly container: string;
   /** The project or space ID, which survives a key change. Not set in older records. */
   readonly containerId?: string;
+  /** The name of a page's space. Not set in older records. */
+  readonly containerName?: string;
 };
 
 export type SubjectName = Pick<Subject, 'key' | 'title'>;

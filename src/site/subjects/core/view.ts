@@ -22,6 +22,7 @@ export const hiddenTitle = (kind: Subject['kind'], access: Access): string =>
 export const hiddenSubject = (subject: Subject, access: Access): Subject => ({
   ...subject,
   key: '',
+  containerName: undefined,
   title: hiddenTitle(subject.kind, access),
   url: subject.url.replace(/(\/pages\/\d+)\/.*$/, '$1'),
 });

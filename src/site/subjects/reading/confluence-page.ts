@@ -49,7 +49,16 @@ export async function toPageState(page: ConfluencePage): Promise<SubjectState> {
   const { pageContent } = await import('../content/page-content');
   const { id, title, spaceKey, spaceId, url, version, isArchived } = page;
   return {
-    subject: { kind: 'page', id, key: '', title, url, container: spaceKey, containerId: spaceId },
+    subject: {
+      kind: 'page',
+      id,
+      key: '',
+      title,
+      url,
+      container: spaceKey,
+      containerId: spaceId,
+      containerName: page.spaceName,
+    },
     facts: pageFacts(page),
     isClosed: isArchived,
     involved: version.author === undefined ? {} : { 'last-editor': version.author },

@@ -10,7 +10,7 @@ import { Outcome } from '../ui/feedback';
 import { Menu } from '../ui/menu';
 import { PageLinks } from '../ui/page-links';
 import { PlainButton } from '../ui/plain-button';
-import { Status } from '../ui/status';
+import { Message, Status } from '../ui/status';
 import styles from './approval.module.css';
 import { badgeOf, headingOf } from './approvals';
 import { showChange } from './change';
@@ -85,6 +85,21 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
         </p>
       ))}
       {approval.paused && <p className={styles.note}>{approval.paused}</p>}
+      {approval.failedActions?.map(({ index, text, canRetry }) => (
+        <Message key={index} tone="warning" title={texts.actionFailed}>
+          <p>{text}</p>
+          {canRetry && (
+            <div className="actions">
+              <PlainButton
+                isBusy={mutation.isPending}
+                onClick={() => mutation.mutate({ call: 'approvals/retry-action', approvalId: id, index })}
+              >
+                {texts.tryAgain}
+              </PlainButton>
+            </div>
+          )}
+        </Message>
+      ))}
       <Outcome change={mutation} what={texts.failed} />
       <ShownChange change={approval.may.decide?.change} />
       {approval.note && (

@@ -6,7 +6,12 @@ import { withRequestId } from '../request-id';
 import { approvalTexts } from '../texts/approval';
 import { withApproval, withoutApproval } from './approvals';
 
-type ApprovalCall = 'approvals/start' | 'approvals/decide' | 'approvals/withdraw' | 'approvals/act';
+type ApprovalCall =
+  | 'approvals/start'
+  | 'approvals/decide'
+  | 'approvals/withdraw'
+  | 'approvals/act'
+  | 'approvals/retry-action';
 export type PanelCommand = { [C in ApprovalCall]: { call: C } & Omit<Input<C>, 'requestId'> }[ApprovalCall];
 
 /** An action that the viewer took, and the resulting approval. */
@@ -30,6 +35,8 @@ function changeTypeOf(command: PanelCommand): AppliedChange['type'] {
       return command.decision;
     case 'approvals/withdraw':
       return 'undo';
+    case 'approvals/retry-action':
+      return 'retry';
     case 'approvals/act':
       return command.action.type;
   }

@@ -1,6 +1,6 @@
 import type { ApproverView, DecisionView, StepView } from '../../../../src/app/contract';
 import { approvalTexts, stepTexts as texts } from '../texts/approval';
-import { formatDay, formatInstant, formatTime, isToday } from '../ui/dates';
+import { formatDay, formatInstant, formatIsoDate, formatTime, isToday } from '../ui/dates';
 import type { Badge, Tone } from '../ui/tone';
 
 const isFinished = (state: StepView['state']): boolean => !['waiting', 'resolving', 'open', 'returned'].includes(state);
@@ -10,10 +10,10 @@ export function progressOf({ state, approved, needed, vote }: StepView): string 
   return (vote === undefined ? texts.approved : texts.voted)(approved, needed);
 }
 
-export const dueText = (dueAt: number): string =>
-  (dueAt < Date.now() ? approvalTexts.wasDue : approvalTexts.due)(
-    isToday(dueAt) ? approvalTexts.today(formatTime(dueAt)) : formatInstant(dueAt),
-  );
+export function dueText(dueAt: number, dueOn?: string): string {
+  const time = isToday(dueAt) ? approvalTexts.today(formatTime(dueAt)) : formatInstant(dueAt);
+  return (dueAt < Date.now() ? approvalTexts.wasDue : approvalTexts.due)(dueOn ? formatIsoDate(dueOn) : time);
+}
 
 const DECISION_TONES: Record<DecisionView['kind'], Tone> = {
   approve: 'good',

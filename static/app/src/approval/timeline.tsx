@@ -62,7 +62,7 @@ function Step({ step, people, viewer, startedAt }: Props & { step: StepView }): 
       <Facts
         items={[
           openedAt !== undefined && openedAt !== startedAt && approvalTexts.waitingSince(formatInstant(openedAt)),
-          dueAt !== undefined && dueText(dueAt),
+          dueAt !== undefined && dueText(dueAt, step.dueOn),
           // Omit the rule if everyone must approve, since the approver list and the count already make that clear.
           (asked.length === 0 || asked.length !== step.needed) && texts.asks(asks, quorum),
           closedBy,

@@ -35,14 +35,14 @@ const commonFields = ({
 });
 
 export function toRequested(listed: ListedApproval, nameOf: NameOf): FollowedItem {
-  const { waitingFor = [], since = listed.startedAt, dueAt } = listed.progress ?? {};
+  const { waitingFor = [], since = listed.startedAt, dueAt, dueOn } = listed.progress ?? {};
   const named = waitingFor.slice(0, MAX_NAMES).map(nameOf);
   return {
     ...commonFields(listed),
     facts: [
       listed.definitionName,
       named.length > 0 && texts.waitingFor(named, waitingFor.length - named.length),
-      dueAt !== undefined && dueText(dueAt),
+      dueAt !== undefined && dueText(dueAt, dueOn),
     ],
     at: listed.startedAt,
     when: texts.since(formatInstant(since)),

@@ -63,7 +63,7 @@ export function ApprovalRow(
       />
     ),
     notice: <ShownChange change={changeIn(entry.task)} />,
-    when: entry.dueAt === undefined ? texts.since(formatInstant(entry.since)) : dueText(entry.dueAt),
+    when: entry.dueAt === undefined ? texts.since(formatInstant(entry.since)) : dueText(entry.dueAt, entry.dueOn),
     actions: controls
       .filter(isButton)
       .map((each) => (

@@ -1,7 +1,7 @@
 import type { ApprovalView, InboxEntry, InboxView, OfferView } from '../../../../src/app/contract';
 import { peopleIn as namedIn } from '../approval/history-text';
 import { ownDecisionBadge } from '../approval/steps';
-import { canApproveAtOnce, changeIn, fieldsOf, type ShownDecisionKind, taskNotes } from '../approval/turns';
+import { canApproveAtOnce, fieldsOf, type ShownDecisionKind, taskNotes } from '../approval/turns';
 import { approvalTexts } from '../texts/approval';
 import { inboxTexts as texts } from '../texts/inbox';
 import type { Badge } from '../ui/tone';
@@ -23,7 +23,7 @@ export function tasksIn({ approvals, offers }: InboxView, nameOf: (id: string) =
 function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): ApprovalTask {
   const { approvalId, definitionName, subject, requester, step, stepName, dueAt, task } = entry;
   const inPlaceOf = task.type === 'decide' ? task.inPlaceOf : undefined;
-  const version = changeIn(task)?.version;
+  const { version, formerHolder } = entry;
   return {
     key: [approvalId, step, task.type, inPlaceOf].join(' '),
     kind: 'approval',
@@ -34,13 +34,21 @@ function toApprovalTask(entry: InboxEntry, nameOf: (id: string) => string): Appr
       !entry.isDirect && stepName,
       ...fieldsOf(entry, nameOf),
       task.type !== 'resubmit' && approvalTexts.requestedBy(nameOf(requester)),
+      formerHolder !== undefined && approvalTexts.inPlaceOf(nameOf(formerHolder)),
       ...taskNotes(task, nameOf),
       entry.isAccessUnknown ? texts.unknownAccess : isHidden(entry) && texts.noAccess(nameOf(requester)),
     ],
-    note: task.type === 'resubmit' ? undefined : entry.note && approvalTexts.note(entry.note, entry.noteLabel),
+    note: task.type === 'resubmit' ? undefined : noteOf(entry, nameOf),
     dueAt,
     entry,
   };
+}
+
+/** A row has room for one quote, so the latest remark takes the note's place. */
+function noteOf({ note, noteLabel, remarks }: InboxEntry, nameOf: (id: string) => string): string | undefined {
+  const latest = remarks?.at(-1);
+  if (latest === undefined) return note && approvalTexts.note(note, noteLabel);
+  return approvalTexts.remark(latest.text, latest.by && nameOf(latest.by));
 }
 
 const toWorkTask = (offer: OfferView): WorkTask => ({
@@ -53,7 +61,9 @@ const toWorkTask = (offer: OfferView): WorkTask => ({
 });
 
 export const peopleIn = ({ approvals }: InboxView): readonly (string | undefined)[] =>
-  approvals.flatMap(({ requester, task, fields = [] }) => [
+  approvals.flatMap(({ requester, task, fields = [], remarks, formerHolder }) => [
+    remarks?.at(-1)?.by,
+    formerHolder,
     ...fields.flatMap((text) => namedIn({ text })),
     requester,
     task.type === 'decide' ? task.inPlaceOf : undefined,

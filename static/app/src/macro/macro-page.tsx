@@ -2,6 +2,7 @@ import type { ComponentType, ReactElement, ReactNode } from 'react';
 import type { SignOff, SignOffText } from '../../../../src/app/contract';
 import type { ModuleContext } from '../api';
 import { announce } from '../api';
+import type { AppliedChange } from '../approval/change';
 import { openDialog } from '../dialog/open-dialog';
 import { usePeople } from '../people/people';
 import { HeldNote } from '../polling/held-note';
@@ -69,17 +70,18 @@ function Published({ content }: { content: Content }): ReactElement {
 
 const reload = (): void => void reloadWatched(CALL);
 
+function finish(change: AppliedChange | undefined): void {
+  if (change) announce(approvalTexts.done[change.type](change.approval.definitionName, change.approval.isDirect));
+  reload();
+}
+
 function SignOffs({ view: { signOffs, names }, content }: { view: Views[typeof CALL]; content: Content }): ReactNode {
   const people = usePeople(signOffs.flatMap(peopleIn), names);
 
-  function act(action: SignOff['action']): void {
-    if (action !== 'request') openDialog('byline', {}, reload);
-    else
-      openDialog('start', { pageId: content.id }, (result) => {
-        const started = result?.change?.approval;
-        if (started) announce(approvalTexts.done.start(started.definitionName, started.isDirect));
-        reload();
-      });
+  function act({ action, returned }: SignOff): void {
+    if (action === 'request') openDialog('start', { pageId: content.id }, (result) => finish(result?.change));
+    else if (action === 'resubmit' && returned) openDialog('resubmit', returned, finish);
+    else openDialog('byline', {}, reload);
   }
 
   return (

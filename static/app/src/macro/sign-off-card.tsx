@@ -3,7 +3,7 @@ import type { SignOff, SignOffRow, SignOffText } from '../../../../src/app/contr
 import type { PeopleNames } from '../people/people';
 import { PersonLine } from '../people/person-line';
 import { macroTexts as texts } from '../texts/macro';
-import { DATE, formatDate, TIME } from '../ui/dates';
+import { DATE, formatDate, formatIsoDate, TIME } from '../ui/dates';
 import { dateFormat } from '../ui/locale';
 import { PageLinks } from '../ui/page-links';
 import { PlainButton } from '../ui/plain-button';
@@ -19,7 +19,7 @@ type Props = {
   people: PeopleNames;
   /** Only the first card can have the primary button. */
   isFirst: boolean;
-  act: (action: SignOff['action']) => void;
+  act: (signOff: SignOff) => void;
 };
 type RowsProps = { rows: readonly SignOffRow[]; people: PeopleNames };
 
@@ -37,7 +37,10 @@ export function SignOffCard({ signOff, people, isFirst, act }: Props): ReactElem
           <span className="secondary">{texts.validUntil(formatFullDate(validUntil))}</span>
         )}
         {action === undefined ? null : (
-          <PlainButton appearance={isFirst && action !== 'request' ? 'primary' : 'default'} onClick={() => act(action)}>
+          <PlainButton
+            appearance={isFirst && action !== 'request' ? 'primary' : 'default'}
+            onClick={() => act(signOff)}
+          >
             {texts.actions[action]}
           </PlainButton>
         )}
@@ -121,9 +124,9 @@ const RowList = ({ rows, people }: RowsProps): ReactElement => (
 const stepOf = ({ step }: SignOffRow, rows: RowsProps['rows']): readonly string[] =>
   rows.every((each) => each.step === step) ? [] : [step];
 
-function progressOf({ person, decision, at, dueAt }: SignOffRow): string {
+function progressOf({ person, decision, at, dueAt, dueOn }: SignOffRow): string {
   if (at !== undefined) return person === undefined ? decision : texts.decided(decision, formatDate(at));
   if (dueAt === undefined) return decision;
-  const due = (dueAt < Date.now() ? texts.wasDue : texts.due)(formatDate(dueAt));
+  const due = (dueAt < Date.now() ? texts.wasDue : texts.due)(dueOn ? formatIsoDate(dueOn) : formatDate(dueAt));
   return person === undefined ? `${decision} · ${due}` : due;
 }

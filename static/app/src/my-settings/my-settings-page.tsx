@@ -4,6 +4,7 @@ import { mySettingsTexts as texts } from '../texts/my-settings';
 import { Delegations } from './delegations';
 import { Digest } from './digest';
 import styles from './my-settings.module.css';
+import { QuietHours } from './quiet-hours';
 import { SlackLink, useLinkedCode } from './slack-link';
 
 export function MySettingsPage(): ReactElement {
@@ -20,6 +21,9 @@ export function MySettingsPage(): ReactElement {
         <Delegations />
       </Card>
       <DeliveryChoice />
+      <Card title={texts.quietHours}>
+        <QuietHours />
+      </Card>
       <Card title={texts.digest}>
         <Digest />
       </Card>

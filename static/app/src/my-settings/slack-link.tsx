@@ -30,6 +30,7 @@ export const SlackLink = (): ReactElement => (
 );
 
 function CodeForm(): ReactElement {
+  const { data: names } = useAnswer('slack/names');
   const check = useChange('link/look');
   const [code, setCode] = useState(useLinkedCode() ?? '');
   if (check.data?.ok) return <ConfirmOwner owner={check.data.value} code={code} back={check.reset} />;
@@ -40,7 +41,7 @@ function CodeForm(): ReactElement {
   }
   return (
     <form onSubmit={send}>
-      <p className="secondary">{texts.intro}</p>
+      <p className="secondary">{names?.ok && texts.intro(names.value.command)}</p>
       <TextField
         label={texts.code}
         width="medium"

@@ -47,7 +47,7 @@ const PAGES: readonly [FramePage, ...FramePage[]] = [
     hasOwnHeading: true,
     load: async () => (await import('./template-editor/templates')).Templates,
   },
-  { route: 'slack', title: titles.slack, load: async () => (await import('./slack-setup/slack')).Slack },
+  { route: 'slack', title: titles.slack, load: async () => (await import('./slack-setup/slack-page')).SlackPage },
   {
     route: 'automation',
     title: titles.automation,

@@ -2,7 +2,7 @@ import type { SpaceRow } from '../../../../src/app/contract';
 import { joined, namesOf } from '../lists/names';
 import type { PeopleNames } from '../people/people';
 import { spaceTexts as texts } from '../texts/space';
-import { formatDate } from '../ui/dates';
+import { formatDate, formatIsoDate } from '../ui/dates';
 import type { Badge, Tone } from '../ui/tone';
 
 type Names = Pick<PeopleNames, 'nameOf'>;
@@ -60,11 +60,11 @@ export function causeOf(row: SpaceRow, people: Names): string {
 }
 
 function progressOf({ state, open }: SpaceRow, people: Names): string {
-  const { version, dueAt, waitingFor = [] } = open ?? {};
+  const { version, dueAt, dueOn, waitingFor = [] } = open ?? {};
   const isOverdue = state === 'overdue';
   return joined(
     isOverdue && waitingFor.length > 0 && texts.waitingFor(namesOf(waitingFor, people)),
     !isOverdue && version !== undefined && texts.version(version),
-    dueAt !== undefined && (isOverdue ? texts.wasDue : texts.due)(formatDate(dueAt)),
+    dueAt !== undefined && (isOverdue ? texts.wasDue : texts.due)(dueOn ? formatIsoDate(dueOn) : formatDate(dueAt)),
   );
 }

@@ -33,6 +33,10 @@ export const approvalTexts = {
 
   changed: (parts: string) => `Changed since: ${parts}`,
   note: (note: string, label?: string) => (label === undefined ? note : `${label}: ${note}`),
+  remark: (text: string, name = 'You') => `${name}: ${text}`,
+  inPlaceOf: (name: string) => `In place of ${name}`,
+  actionFailed: 'Action failed',
+  tryAgain: 'Try again',
   reply: (name: string, note: string) => `${name} submitted again: “${note}”`,
   askedAgain: (isPage: boolean) => `Requested again because the ${isPage ? 'page' : 'work item'} changed`,
   outdatedHint: 'Restart the approval, or undo the change.',
@@ -94,6 +98,7 @@ export const approvalTexts = {
     start: (name: string, isDirect?: boolean) => (isDirect ? 'You requested approval' : `“${name}” has started`),
     cancel: (name: string) => `You cancelled “${name}”`,
     restart: (name: string) => `You restarted “${name}”`,
+    retry: () => 'Baton is trying again, and will tell you if it fails',
     resubmit: (name: string) => `You submitted “${name}” again`,
     reassign: (name: string) => `You reassigned “${name}”`,
     'add-approver': (name: string) => `You added an approver to “${name}”`,

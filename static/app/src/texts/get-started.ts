@@ -2,7 +2,7 @@ import { plural } from './plural';
 
 export const setupTexts = {
   title: 'Set up Baton',
-  lead: 'Takes about 5 minutes. You can leave and come back.',
+  lead: 'You can leave and come back.',
   finished: 'You can change each step at any time.',
   what: 'the setup',
   progress: (done: number, all: number) => `${done} of ${all} done`,
@@ -16,8 +16,10 @@ export const setupTexts = {
   useEmail: 'Use email only',
   emailOnly: 'Requests arrive by email.',
   useSlack: 'Set up Slack too',
-  otherSite: 'More than one site?',
-  toFile: 'Export or import the setup',
+  noToken: 'Can’t get a token?',
+  byHand: 'Set up by hand',
+  hasToken: 'Have a configuration token?',
+  useToken: 'Set up with a token',
   app: { title: 'Create your Slack app', done: 'Slack app created' },
   workspace: {
     title: 'Connect your workspace',
@@ -25,18 +27,12 @@ export const setupTexts = {
     intro: 'Slack asks you to allow Baton. Then come back here.',
     lost: (name: string) => `Baton no longer has access to ${name}. Connect it again.`,
     linked: (name: string) => `You’re ${name} in Slack`,
-    missing: 'Baton didn’t find you in Slack by your email address. Type /baton link in Slack, then check again.',
-    isInstaller: (name: string) =>
-      `Baton didn’t find you in Slack by your email address. ${name} allowed Baton there. If that isn’t you, type /baton link in Slack.`,
+    missing: (command: string) =>
+      `Baton didn’t find you in Slack by your email address. Type ${command} link in Slack, then check again.`,
+    isInstaller: (name: string, command: string) =>
+      `Baton didn’t find you in Slack by your email address. ${name} allowed Baton there. If that isn’t you, type ${command} link in Slack.`,
     linkMe: (name: string) => `I’m ${name}`,
     checkAgain: 'Check again',
-  },
-  delivery: {
-    title: 'Choose where requests arrive',
-    direct: 'Requests arrive as direct messages',
-    channel: (name: string) => `Requests arrive in #${name}`,
-    both: (name: string) => `Requests arrive as direct messages and in #${name}`,
-    needsChannel: 'Choose a channel below.',
   },
   definition: {
     title: 'Pick your first approval',

@@ -21,6 +21,8 @@ export const healthTexts = {
     allWorks: 'Messages arrive, and every open approval has someone who can decide.',
     nothingElse: 'Nothing else was found.',
     open: 'Open',
+    dismiss: 'Dismiss',
+    notDismissed: 'Couldn’t dismiss this',
     openNamed: (name: string): string => `Open ${name}`,
     since: (time: string): string => `Since ${time}`,
     more: (count: number): string => `and ${count} more`,
@@ -154,6 +156,7 @@ export const healthTexts = {
       failed: 'Check failed',
       'not-checked': 'Not checked',
     },
+    refusing: 'Refusing messages',
     unreached: (count: number): string => plural(count, '# person not reached', '# people not reached'),
     since: (outage: string, time: string): string => `${outage} since ${time}`,
     emailed: (count: number): string =>

@@ -9,6 +9,7 @@ export const historyTexts = {
     label: 'Search by key, page title, or name',
     placeholder: 'Key, page title, or name',
     person: 'Person',
+    recipient: 'Recipient',
     anyone: 'Anyone',
     what: 'the matches',
     whatPages: 'the matching work items and pages',
@@ -51,17 +52,11 @@ export const historyTexts = {
     noSubject: 'No longer stored',
     onSubject: 'The work item or page',
     noChannel: 'No channel',
-    sending: 'Sending',
-    sentDirectly: 'Sent directly instead',
-    /** The filter lists the results in this order, with problems first. */
-    results: {
-      dead: 'Failed',
-      'fallen-back': 'Email instead',
-      suppressed: 'Not sent',
-      pending: 'Waiting',
-      sent: 'Sent',
-      updated: 'Updated',
-    },
+    instead: { direct: 'Sent directly instead', email: 'Emailed instead', mention: 'Mentioned instead' },
+    mention: 'Mention in a comment',
+    results: { sent: 'SENT', updated: 'UPDATED', failed: 'FAILED', suppressed: 'NOT SENT', pending: 'WAITING' },
+    /** Health links to these. The filter lists one only while it is chosen. */
+    narrowResults: { dead: 'FAILED, not delivered', 'fallen-back': 'Sent another way' },
     types: {
       request: 'Requests and offers',
       reminder: 'Reminders',
@@ -97,15 +92,14 @@ export const historyTexts = {
   },
 
   filters: {
-    result: 'Result',
-    anyResult: 'Any result',
-    period: 'Period',
+    result: 'Status',
+    anyResult: 'Any status',
+    period: 'Date range',
     anyTime: 'Any time',
     periods: { '1': 'Today', '7': 'Last 7 days', '30': 'Last 30 days' },
     anyDay: 'Any day',
     from: 'From',
     to: 'To',
-    order: 'Order',
     type: 'Type',
     anyType: 'Any type',
     product: 'Product',
@@ -117,9 +111,9 @@ export const historyTexts = {
 
   table: {
     message: 'Message',
-    to: 'To',
+    to: 'Recipient',
     time: 'Time',
-    result: 'Result',
+    result: 'Status',
     dismissed: 'Dismissed by an admin',
     attempts: (count: number): string => plural(count, '# attempt', '# attempts'),
   },
@@ -142,6 +136,7 @@ export const historyTexts = {
       failed: 'What to do',
       leftOut: (name?: string): string => (name === undefined ? 'Baton sent nothing' : `Baton sent nothing to ${name}`),
       waiting: 'Still on its way',
+      mentioned: (name: string): string => `${name} was mentioned in a comment instead`,
       emailed: (name: string): string => `${name} got an email instead`,
     },
     hidden: 'The text is hidden, because you can’t open everything it’s about.',
@@ -188,6 +183,8 @@ export const historyTexts = {
     message: 'Message',
     resend: 'Resend',
     yes: 'Yes',
+    withUnconfirmed: 'Include those that may have arrived',
+    mayHaveArrived: 'May have arrived',
     withheld: {
       open: 'Resend events',
       confirm: (count: number): string => plural(count, 'Resend # event', 'Resend # events'),
@@ -199,8 +196,8 @@ export const historyTexts = {
       open: 'Send to Slack',
       confirm: (count: number): string => plural(count, 'Send # message', 'Send # messages'),
       title: 'Send open requests to Slack',
-      none: 'No open requests or offers that went by email during an outage were found.',
-      lead: 'These people got an email because Slack wasn’t working. Each gets the message in Slack once, and no second email.',
+      none: 'No open requests or offers that Slack refused were found.',
+      lead: 'These people got an email because Slack wasn’t working. Each gets one new message in Slack, and no second email.',
     },
     nothingLeft: 'Nothing was left to resend',
     failed: 'Couldn’t resend all messages',
@@ -210,6 +207,16 @@ export const historyTexts = {
   },
 
   csv: {
+    /** Scripts read these, so they differ from the statuses on the page. */
+    results: {
+      dead: 'Failed',
+      'fallen-back': 'Email instead',
+      suppressed: 'Not sent',
+      pending: 'Waiting',
+      sending: 'Sending',
+      sent: 'Sent',
+      updated: 'Updated',
+    },
     columns: ['Time', 'About', 'Message', 'To', 'Channel', 'Result', 'Reason', 'Attempts', 'ID'],
     cut: (rows: number): string =>
       `The file has only the first ${formatNumber(rows)} rows. Choose dates to download the rest.`,

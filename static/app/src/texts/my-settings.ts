@@ -1,6 +1,11 @@
 import { plural } from './plural';
 
-export const mySettingsTexts = { away: 'Absence and delegates', digest: 'Daily digest', slack: 'Slack account' };
+export const mySettingsTexts = {
+  away: 'Absence and delegates',
+  quietHours: 'Quiet hours',
+  digest: 'Daily digest',
+  slack: 'Slack account',
+};
 
 export const delegationTexts = {
   loading: 'your absences',
@@ -70,6 +75,24 @@ export const leaveTexts = {
   askFailed: 'Couldn’t ask for the swap',
 };
 
+export const quietHoursTexts = {
+  loading: 'your quiet hours',
+  intro: 'Baton holds your messages until quiet hours end. Offers, on-call work, and urgent requests still arrive.',
+  hours: (from: string, to: string, zone: string) => `Every day from ${from} to ${to} (${zone}).`,
+  form: 'Quiet hours',
+  setUp: 'Set quiet hours',
+  edit: 'Edit quiet hours',
+  from: 'Quiet from',
+  to: 'Quiet until',
+  zone: 'Your digest and the times in your emails use this time zone too.',
+  turnOff: 'Turn off',
+  save: 'Save',
+  cancel: 'Cancel',
+  saved: 'Your quiet hours are saved',
+  turnedOff: 'Your quiet hours are off',
+  failed: 'Couldn’t change your quiet hours',
+};
+
 export const digestTexts = {
   loading: 'your daily digest',
   intro: 'A daily summary of what’s waiting for you. Skipped when there’s nothing to do.',
@@ -94,8 +117,8 @@ export const digestTexts = {
 export const linkTexts = {
   loading: 'your Slack account',
   noSlack: 'Slack isn’t connected, so there is nothing to link.',
-  intro:
-    'If Baton doesn’t recognize you in Slack, type “/baton link” there, then follow the link or enter the code here.',
+  intro: (command: string) =>
+    `If Baton doesn’t recognize you in Slack, type “${command} link” there, then follow the link or enter the code here.`,
   ownCodeOnly: 'Only enter a code that you asked for yourself.',
   code: 'Code',
   codeHint: 'Eight letters and digits. It works once, for ten minutes.',

@@ -2,7 +2,8 @@ import { plural } from './plural';
 
 /** The texts about links between accounts and Slack users. */
 export const accountTexts = {
-  lead: 'Baton finds people in Slack by their email address. Anyone else can type /baton link there.',
+  lead: (command: string) =>
+    `Baton finds people in Slack by their email address. Anyone else can type ${command} link there.`,
   user: (user: string, workspace: string) => `@${user} in ${workspace}`,
   unreachable: 'Gets email instead',
   unknown: 'Not known right now',

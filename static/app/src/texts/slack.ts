@@ -1,4 +1,5 @@
 export const slackTexts = {
+  tabs: { general: 'General', history: 'Notification History' },
   what: 'the Slack connection',
   attention: 'Something needs your attention',
   save: 'Save',
@@ -13,7 +14,7 @@ export const slackTexts = {
     finish: 'Two settings in Slack',
     finishNote: 'For App Home, and for more workspaces',
     events:
-      'For Baton’s Home tab in Slack, open Event Subscriptions in your Slack app, verify the request URL, and turn on Delayed Events.',
+      'For your Slack app’s Home tab, open its Event Subscriptions, check that the request URL is verified, and turn on Delayed Events.',
     distribution:
       'For more than one workspace, activate public distribution under Manage Distribution. This lists the app nowhere.',
     manifest: 'App manifest',
@@ -104,16 +105,16 @@ export const slackTexts = {
     buttons: 'Buttons and comments',
     switches: {
       actionButtons: {
-        label: 'Show Approve and Reject in Slack',
-        note: 'Off: messages only link to the approval.',
+        label: 'Action buttons',
+        note: 'Messages have Approve and Reject, not just a link.',
       },
       actWithoutLogin: {
-        label: 'Decide from Slack without signing in',
-        note: 'Off: buttons open Jira or Confluence instead.',
+        label: 'Actions without login',
+        note: 'A click decides in Slack, without opening Jira or Confluence.',
       },
       commentsInChannels: {
-        label: 'Show approvers’ comments in channels',
-        note: 'On: everyone in the channel, including guests, can read them once a step closes.',
+        label: 'Comments in channels',
+        note: 'Everyone in the channel, including guests, can read approvers’ comments once a step closes.',
       },
     },
     sendTo: 'Send requests to',

@@ -42,6 +42,8 @@ export const templatesTexts = {
   editor: {
     product: 'Product',
     specialCases,
+    defaultCases: (names: readonly string[]): string =>
+      `These special cases still have the default text: ${names.join(', ')}. Open them from the menu beside the title.`,
     caseTitle: (main: string, name: string): string => `${main}: ${name}`,
     caseItem: (name: string, isEdited: boolean): string => (isEdited ? `${name} (edited)` : name),
     sameAsJira: 'Same as Jira',

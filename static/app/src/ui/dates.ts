@@ -1,4 +1,4 @@
-// The date style of all pages: "Oct 12, 10:04 AM" in the viewer's locale, with the year only if it isn't this year.
+// The date style of all pages: "Oct 12, 10:04 AM" with the viewer's clock, with the year only if it isn't this year.
 import { dateFormat } from './locale';
 
 export const DATE = { month: 'short', day: 'numeric' } as const;
@@ -27,6 +27,11 @@ const formatUtcDate = withYearIfNeeded({ ...DATE, timeZone: 'UTC' });
 
 /** Formats a `YYYY-MM-DD` date as "Oct 12", whatever the viewer's time zone. */
 export const formatIsoDate = (date: string): string => formatUtcDate(Date.parse(date));
+
+const formatUtcTime = dateFormat({ ...TIME, timeZone: 'UTC' });
+
+/** Formats an `HH:MM` time as "10:04 AM". */
+export const formatTimeOfDay = (time: string): string => formatUtcTime(Date.parse(`1970-01-01T${time}Z`));
 
 const formatUtcMoment = withYearIfNeeded({ weekday: 'short', ...DATE, ...TIME, timeZone: 'UTC' });
 

@@ -64,15 +64,17 @@ const WideRow = ({ span, children }: { span: number; children: ReactNode }): Rea
     </tr>
   ) : null;
 
-/** Loads the first page, and further pages on request. */
+/** Loads the first page, and further pages on request. The pages of an earlier key stay meanwhile if `keeps` says so. */
 export const usePages = <T extends { cursor?: string }>(
   queryKey: QueryKey,
   load: PagedListProps<T>['load'],
+  keeps?: (earlier: QueryKey) => boolean,
 ): UseInfiniteQueryResult<InfiniteData<Answer<T>>> =>
   useInfiniteQuery({
     queryKey,
     queryFn: ({ pageParam }) => load(pageParam),
     ...RARELY_RELOADED,
+    placeholderData: (pages, earlier) => (earlier && keeps?.(earlier.queryKey) ? pages : undefined),
     initialPageParam: undefined as string | undefined,
     getNextPageParam: (page: Answer<T>) => (page.ok ? page.value.cursor : undefined),
   });

@@ -35,7 +35,15 @@ describe('a request in a channel', () => {
     expect(wordsOf(message)).toContain('Waiting for <@U-ben>');
     expect(wordsOf(message)).toContain('<@U-cleo> approved');
     expect(wordsOf(message)).toContain('1 of 2 approvals');
-    expect(actionsOf(message)).toEqual(['approve', 'reject', 'abstain', 'open', 'request-changes', 'view']);
+    expect(actionsOf(message)).toEqual([
+      'approve',
+      'request-changes-form',
+      'reject',
+      'abstain',
+      'open',
+      'approve-with-comment',
+      'view',
+    ]);
   });
 
   it.each([14, 100])('mentions all %i approvers', (count) => {

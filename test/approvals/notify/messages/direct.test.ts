@@ -21,14 +21,14 @@ const asDirect = (approval: Approval): Approval => ({
 describe('the requester’s note', () => {
   const approval = withNote(approvalOf());
 
-  it('is quoted as typed, instead of the description', async () => {
+  it('is shown as typed, before the description', async () => {
     const blocks = JSON.stringify(inSlack(approval).blocks);
     const { text, html } = await inMail(approval);
 
-    expect(blocks).toContain('"rich_text_quote","elements":[{"type":"text","text":"The *quote* is <b>attached</b>."}');
-    expect(text).toContain('> The *quote* is <b>attached</b>.\n> @here Thanks');
+    expect(blocks).toContain('{"type":"text","text":" The *quote* is <b>attached</b>."}');
+    expect(text).toContain('Note: The *quote* is <b>attached</b>.\n@here Thanks');
     expect(html).not.toContain('<b>attached');
-    expect(`${blocks}${text}`).not.toContain('On Monday');
+    for (const each of [blocks, text]) expect(each).toMatch(/Thanks.*On Monday/s);
   });
 
   it('reaches no channel, page comment, external approver or reader without access', async () => {

@@ -46,7 +46,7 @@ const headlineOf = (message: Message) => wordsOf(message).split('\n')[0];
 const made = (what: Definition | readonly StepDefinition[], ...commands: readonly Dated[]): Approval =>
   played(what, ...commands).next;
 
-const DECIDES = ['approve', 'reject', 'abstain', 'request-changes'];
+const DECIDES = ['approve', 'request-changes-form', 'reject', 'abstain'];
 /** Headlines of messages in which the reader can decide. */
 const REQUEST_HEADLINES = ['Approval requested', 'Approval requested again'];
 const BOTH_APPROVED: Terms = { decisions: [BEN, CLEO].map((by) => [by, 'approve']) };
@@ -96,6 +96,7 @@ it('shows no buttons for a closed step even if a later step asks the same person
 it('puts only the token in its buttons, and names the work item for screen readers', () => {
   expect(buttonsOf(inSlack(approvalOf()))).toMatchObject([
     { value: 'apr-1:token', accessibility_label: 'Approve OPS-1' },
+    { value: 'apr-1:token', accessibility_label: 'Request changes OPS-1' },
     { value: 'apr-1:token', accessibility_label: 'Reject OPS-1' },
     { value: 'apr-1:token', accessibility_label: 'Abstain OPS-1' },
     { accessibility_label: 'Open OPS-1 in Jira' },

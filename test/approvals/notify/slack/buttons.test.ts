@@ -28,19 +28,32 @@ describe('the row of buttons', () => {
       each.type === 'overflow' ? each.options.map(({ value }) => value) : 'action_id' in each && each.action_id,
     );
 
-  it('has Approve, Reject, Abstain if allowed, Open and a menu, in that order', () => {
-    expect(shownOf({ allow: NEITHER })).toEqual(['approve', 'reject', 'open', ['reassign-approval t', 'view t']]);
+  it('has the allowed decisions, Open and a menu, in that order', () => {
+    expect(shownOf({ allow: NEITHER })).toEqual([
+      'approve',
+      'reject',
+      'open',
+      ['approve-with-comment t', 'reassign-approval t', 'view t'],
+    ]);
     expect(shownOf({})).toEqual([
       'approve',
+      'request-changes-form',
       'reject',
       'abstain',
       'open',
-      ['request-changes t', 'reassign-approval t', 'view t'],
+      ['approve-with-comment t', 'reassign-approval t', 'view t'],
     ]);
   });
 
   it('has links and no menu if deciding requires a login', () => {
-    expect(shownOf({}, false)).toEqual(['approve-link', 'reject-link', 'abstain-link', 'open', 'view']);
+    expect(shownOf({}, false)).toEqual([
+      'approve-link',
+      'request-changes-link',
+      'reject-link',
+      'abstain-link',
+      'open',
+      'view',
+    ]);
   });
 
   it.each([workItem(), page()])('is one link to the $kind if action buttons are off', (subject) => {
@@ -55,31 +68,47 @@ describe('the row of buttons', () => {
 
 describe('the buttons of a step', () => {
   it.each<[string, Partial<StepDefinition>, readonly string[]]>([
-    ['Approve and Reject for a simple step', { allow: NEITHER }, ['approve: Approve', 'reject: Reject']],
+    [
+      'Approve and Reject for a simple step',
+      { allow: NEITHER },
+      ['approve: Approve', 'reject: Reject', 'approve-with-comment: Approve with a comment…'],
+    ],
     [
       'all four decisions if the step allows them',
       {},
-      ['approve: Approve', 'reject: Reject', 'abstain: Abstain', 'request-changes: Request changes'],
+      [
+        'approve: Approve',
+        'request-changes-form: Request changes…',
+        'reject: Reject',
+        'abstain: Abstain',
+        'approve-with-comment: Approve with a comment…',
+      ],
     ],
     ['only the voting form for a simple vote', { vote: vote(), allow: NEITHER }, ['vote-form: Vote…']],
     [
       'Request changes and Abstain in a vote that allows them',
       { vote: vote() },
-      ['vote-form: Vote…', 'abstain: Abstain', 'request-changes: Request changes'],
+      ['vote-form: Vote…', 'request-changes-form: Request changes…', 'abstain: Abstain'],
     ],
     [
       'forms for rejecting and requesting changes if those require a comment',
       { comment: 'on-reject' },
-      ['approve: Approve', 'reject-form: Reject…', 'abstain: Abstain', 'request-changes-form: Request changes…'],
+      [
+        'approve: Approve',
+        'request-changes-form: Request changes…',
+        'reject-form: Reject…',
+        'abstain: Abstain',
+        'approve-with-comment: Approve with a comment…',
+      ],
     ],
     [
       'a form for every decision if all require a comment',
       { comment: 'always' },
       [
         'approve-form: Approve…',
+        'request-changes-form: Request changes…',
         'reject-form: Reject…',
         'abstain-form: Abstain…',
-        'request-changes-form: Request changes…',
       ],
     ],
   ])('offer %s', (_how, more, expected) => {

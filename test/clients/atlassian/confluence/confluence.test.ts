@@ -157,6 +157,7 @@ describe('a page', () => {
       title: 'Return policy',
       isArchived: false,
       spaceKey: SPACE.key,
+      spaceName: 'Policies',
       spaceId: SPACE.id,
       url: PAGE.url,
       createdAt: Date.parse('2026-03-02T09:00:00.000Z'),

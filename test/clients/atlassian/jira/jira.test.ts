@@ -285,8 +285,8 @@ describe('a bulk lookup', () => {
       [BEN, 'ben@lighthouse.example'],
     ]);
     expect(await jira.profiles([ada, ben])).toEqual([
-      { accountId: ADA, name: 'Ada Brook', active: true },
-      { accountId: BEN, name: 'Ben Castle', active: true },
+      { accountId: ADA, name: 'Ada Brook', active: true, timeZone: 'Etc/UTC' },
+      { accountId: BEN, name: 'Ben Castle', active: true, timeZone: 'Etc/UTC' },
     ]);
   });
 

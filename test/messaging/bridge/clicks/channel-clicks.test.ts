@@ -38,7 +38,7 @@ describe('a click on a message in a channel', () => {
     await check();
 
     expect(handled).toMatchObject([{ what: { type: 'decide', by: BEN, kind: 'approve', step: 0, round: 0 } }]);
-    expect(told.slice(1)).toEqual(['You approved OPS-1.']);
+    expect(told).toEqual(['You approved OPS-1.']);
   });
 
   it('records a delegate’s decision on behalf of the approver', async () => {

@@ -22,8 +22,6 @@ const UNKNOWN = 'Baton does not know this message, so nothing was changed. Open 
 const press = (action: string) => ({ actions: [button({ action_id: action })] });
 const DATE = '<!date^';
 
-const PROCESSING = 'Saving your decision… The message will show the result.';
-
 describe('a click by the person who was asked', () => {
   it.each<[string, string, Terms, string]>([
     ['approves', 'approve', {}, 'You approved OPS-1.'],
@@ -50,15 +48,15 @@ describe('a click by the person who was asked', () => {
   ])('%s, and the reply says what happens next', async (_claim, action, before, text) => {
     const { check, click, handled, told, did } = givenBridge({ approval: approvalOf(before) });
 
-    const answer = await click(press(action));
+    const answer = await click({ ...press(action), message: { text: 'Approve?', blocks: [] } });
 
     expect(answer).toEqual({ status: 200, body: '' });
     expect(handled).toMatchObject([
       { what: { type: 'decide', by: BEN, kind: action, via: 'slack', step: 0, round: 0 } },
     ]);
-    expect(did).toEqual(['secret', 'read', 'decide', 'reply']);
+    expect(did).toEqual(['secret', 'read', 'decide', 'show progress', 'queue check']);
     await check();
-    expect(told).toEqual([PROCESSING, text]);
+    expect(told).toEqual([text]);
   });
 
   it('gets a reply that doesn’t name pending approvers, because it is never updated', async () => {
@@ -68,7 +66,7 @@ describe('a click by the person who was asked', () => {
     await click();
     await check();
 
-    expect(told).toEqual([PROCESSING, 'You approved OPS-1.']);
+    expect(told).toEqual(['You approved OPS-1.']);
   });
 
   it('keeps the same command ID when it is delivered again', async () => {
@@ -83,9 +81,10 @@ describe('a click by the person who was asked', () => {
 
   it('gets a reply with the title escaped', async () => {
     const title = '<!channel> *now* & <https://evil.example|Jira>';
-    const { click, told } = givenBridge({ approval: approvalOf({ subject: { kind: 'page', title, key: '' } }) });
+    const { check, click, told } = givenBridge({ approval: approvalOf({ subject: { kind: 'page', title, key: '' } }) });
 
     await click();
+    await check();
 
     expect(told[0]?.replace('<@U-cleo>', '')).not.toMatch(/[<>]/);
   });
@@ -167,7 +166,7 @@ describe('a click that is slow or fails to save', () => {
     record: 'apr-1',
     command: { id: CLICK_ID, correlation: 'correlation-1' },
     what: { type: 'decide', by: BEN, kind: 'approve', via: 'slack', step: 0, round: 0 },
-    to: { team: TEAM, user: PERSON, responseUrl: RESPONSE_URL },
+    to: { team: TEAM, user: PERSON, responseUrl: RESPONSE_URL, row: TOKEN },
   };
 
   it.each<[string, Setting, readonly string[]]>([
@@ -186,13 +185,13 @@ describe('a click that is slow or fails to save', () => {
     expect(did.filter((each) => each === 'decide' || each.startsWith('enqueue'))).toEqual(done);
   });
 
-  it('queues the same command and replies that the decision is being saved', async () => {
+  it('queues the same command and leaves the reply to its task', async () => {
     const { click, tasks, told } = givenBridge({ readMs: 2_000 });
 
     await click();
 
     expect(tasks).toEqual([{ ...task, receivedAt: NOW, what: { ...task.what, seen: approvalOf().basis.digest } }]);
-    expect(told).toEqual([PROCESSING]);
+    expect(told).toEqual([]);
   });
 
   it('can be read in the queue format of earlier versions', async () => {
@@ -205,7 +204,7 @@ describe('a click that is slow or fails to save', () => {
     expect(handled).toMatchObject([{ what: task.what, command: task.command }]);
   });
 
-  it('is processed from the queue, with a second reply only if it is refused', async () => {
+  it('is processed from the queue, which replies only if it is refused', async () => {
     const fine = givenBridge({ readMs: 2_000 });
     const late = givenBridge({ readMs: 2_000, meanwhile: approvalOf({ decisions: [[CLEO, 'reject']] }) });
 
@@ -214,8 +213,8 @@ describe('a click that is slow or fails to save', () => {
     await late.click();
     await late.drain();
 
-    expect(fine.told).toEqual([PROCESSING]);
-    expect(late.told).toEqual([PROCESSING, expect.stringContaining('Too late: <@U-cleo> rejected')]);
+    expect(fine.told).toEqual([]);
+    expect(late.told).toEqual([expect.stringContaining('Too late: <@U-cleo> rejected')]);
   });
 
   it('prompts the person to try again if queuing also fails', async () => {
@@ -245,7 +244,7 @@ describe('the reply to a click', () => {
     await check();
     await drain();
 
-    expect(posts.slice(1)).toMatchObject([{ to: PERSON, message: { text: 'You approved OPS-1.' } }]);
+    expect(posts).toMatchObject([{ to: PERSON, message: { text: 'You approved OPS-1.' } }]);
   });
 
   it('is retried only if it definitely wasn’t posted', async () => {
@@ -434,7 +433,7 @@ describe('withdrawing a decision', () => {
     await check();
 
     expect(handled).toMatchObject([{ what: { type: 'withdraw', by: BEN, step: 0 }, command: { id: CLICK_ID } }]);
-    expect(told.slice(1)).toEqual(['Your decision on OPS-1 is undone. You can decide again.']);
+    expect(told).toEqual(['Your decision on OPS-1 is undone. You can decide again.']);
   });
 
   it('is refused after the undo period', async () => {
@@ -466,23 +465,21 @@ describe('sending a reminder', () => {
     await check();
 
     expect(handled).toMatchObject([{ what: { type: 'remind', by: { id: RITA }, step: 0 } }]);
-    expect(told.slice(1)).toEqual(['Reminder sent to <@U-ben> and <@U-cleo> about OPS-1.']);
+    expect(told).toEqual(['Reminder sent to <@U-ben> and <@U-cleo> about OPS-1.']);
   });
 
-  it('is confirmed twice: when it is queued and when it is sent', async () => {
+  it('is confirmed once, even if it was queued', async () => {
     const { check, click, told, drain } = givenBridge({
       row: { kind: 'notice', topic: 'content-changed', recipient: RITA },
       links: {},
       readMs: 2_000,
     });
 
-    const ON_ITS_WAY = 'Sending your reminder… You’ll see the result here.';
-
     await click(press('remind'));
     await drain();
     await check();
 
-    expect(told).toEqual([ON_ITS_WAY, 'Reminder sent to <@U-ben> and <@U-cleo> about OPS-1.']);
+    expect(told).toEqual(['Reminder sent to <@U-ben> and <@U-cleo> about OPS-1.']);
   });
 
   it('is not allowed for approvers', async () => {

@@ -4,7 +4,7 @@ import { RESPONSE_URL } from '../../../support/slack-requests';
 import { givenBridge, refused, type Setting, team, user } from '../given-bridge';
 
 const BUTTON = { id: 'click-1', answerTo: { team, user, responseUrl: RESPONSE_URL } };
-const FORM = { id: 'form-1', answerTo: { team, user, form: { id: 'V1', title: 'Reject' } } };
+const FORM = { id: 'form-1', answerTo: { team, user, channel: 'D1' } };
 const text = () => 'Too late.';
 
 it('reports a refusal once, even if several relays deliver it', async () => {
@@ -35,12 +35,12 @@ it.each([new TransientError('slack-429'), new UnknownOutcomeError('slack-503')])
   },
 );
 
-it('sends a refusal, but no confirmation, to a person who has closed the form', async () => {
-  const { bridge, posts, drain } = givenBridge({ updateFails: refused('not_found') });
+it('answers a form in a direct message if Slack refuses an ephemeral one', async () => {
+  const { bridge, posts, drain } = givenBridge({ ephemeralFails: refused('user_not_in_channel') });
 
   await bridge.answers.confirm(FORM, () => 'You approved.');
   await bridge.answers.refuse(FORM, { text });
   await drain();
 
-  expect(posts.map(({ message }) => message.text)).toEqual(['Too late.']);
+  expect(posts.map(({ message }) => message.text)).toEqual(['Too late.', 'You approved.']);
 });

@@ -68,7 +68,14 @@ describe('App Home', () => {
     const view = renderHome(content({ waiting: [item(), item(approvalOf({ subject: page() }))] }));
 
     expect(textsOf(view)).toEqual(expect.arrayContaining(['OPS-1 · Open the new bridge', 'Travel policy']));
-    expect(actionsIn(view).slice(0, 5)).toEqual(['approve', 'reject', 'abstain', 'open', 'more']);
+    expect(actionsIn(view).slice(0, 6)).toEqual([
+      'approve',
+      'request-changes-form',
+      'reject',
+      'abstain',
+      'open',
+      'more',
+    ]);
   });
 
   it('marks delegated tasks', () => {
@@ -128,7 +135,11 @@ describe('App Home', () => {
   });
 
   it.each([
-    ['decisions need a login', { actWithoutLogin: false, actionButtons: true }, ['approve-link', 'reject-link']],
+    [
+      'decisions need a login',
+      { actWithoutLogin: false, actionButtons: true },
+      ['approve-link', 'request-changes-link', 'reject-link'],
+    ],
     ['action buttons are off', { actWithoutLogin: true, actionButtons: false }, ['open']],
   ])('shows no decision or reminder buttons if %s', (_how, behavior, expected) => {
     const found = actionsIn(renderHome(content({ behavior, started: [approvalOf()] })));
@@ -189,7 +200,7 @@ describe('handling App Home events and actions', () => {
     await check();
     await drain();
 
-    expect(textsOf(homes[1]?.view)[0]).toBe('You approved OPS-1.');
+    expect(textsOf(homes[0]?.view)[0]).toBe('You approved OPS-1.');
     expect(told).toEqual([]);
   });
 
@@ -201,10 +212,7 @@ describe('handling App Home events and actions', () => {
     await check();
     await drain();
 
-    expect(homes.map(({ view }) => textsOf(view)[0])).toEqual([
-      'Saving your decision… You’ll see the result here.',
-      'You approved OPS-1.',
-    ]);
+    expect(homes.map(({ view }) => textsOf(view)[0])).toEqual(['You approved OPS-1.']);
     expect(posts).toEqual([]);
   });
 
@@ -216,8 +224,10 @@ describe('handling App Home events and actions', () => {
     await drain();
     await drain();
 
-    expect(textsOf(homes.at(-1)?.view)[0]).toContain('Too late: the deadline');
-    expect(posts.map(({ message }) => message.text)).toEqual([expect.stringContaining('Fine.')]);
+    expect(textsOf(homes.at(-1)?.view)[0]).toBe('Waiting for you');
+    expect(posts.map(({ message }) => message.text)).toEqual([
+      expect.stringMatching(/^Too late: the deadline.*Fine\./s),
+    ]);
   });
 
   it('publishes App Home directly if the queue is full', async () => {
@@ -230,9 +240,11 @@ describe('handling App Home events and actions', () => {
     await button.check();
     const sent = await form.submit('decide-approve@home', { comment: { comment: entered.text('Fine.') } });
     const answer = await neither.pressAtHome('approve');
+    await form.check();
+    await neither.check();
 
-    expect(textsOf(button.homes[1]?.view)[0]).toBe('You approved OPS-1.');
-    expect(sent.body).toContain('Saving your decision…');
+    expect(textsOf(button.homes[0]?.view)[0]).toBe('You approved OPS-1.');
+    expect(sent.body).toBe('');
     expect(form.homes).toHaveLength(1);
     expect(answer).toEqual({ status: 200, body: '' });
     expect(neither.log.events()).toEqual(expect.arrayContaining(['follow-up-not-queued', 'follow-up-lost']));
@@ -254,14 +266,17 @@ describe('handling App Home events and actions', () => {
 
   it('opens a form, and publishes App Home after the form is submitted', async () => {
     const approval = approvalOf({ steps: [step({ asks: { type: 'user', people: [BEN] }, comment: 'always' })] });
-    const { pressAtHome, submit, shown, tasks, drain } = givenBridge({ approval });
+    const { check, pressAtHome, submit, shown, tasks, drain } = givenBridge({ approval });
 
     await pressAtHome('approve-form');
     await drain();
     expect(shown).toMatchObject([{ callback_id: 'decide-approve@home' }]);
 
     await submit('decide-approve@home', { comment: { comment: entered.text('Fine.') } });
-    expect(tasks).toEqual([{ type: 'home', team: TEAM, user: PERSON }]);
+    await check();
+    expect(tasks).toEqual([
+      { type: 'home', team: TEAM, user: PERSON, said: 'You approved OPS-1. The approval is complete.' },
+    ]);
   });
 
   it('shows each approval once, and omits settled and outdated ones', async () => {
@@ -298,8 +313,8 @@ describe('handling App Home events and actions', () => {
     await bridge.runTask(home);
 
     const isListed = homes.map(({ view }) => actionsIn(view).some((each) => each === 'approve'));
-    expect(isListed).toEqual([false, false, true, false]);
-    expect(homes.map(({ hash }) => hash)).toEqual([undefined, undefined, undefined, '2.3']);
+    expect(isListed).toEqual([false, true, false]);
+    expect(homes.map(({ hash }) => hash)).toEqual([undefined, undefined, '2.2']);
   });
 
   it('logs that Slack refused the home tab', async () => {
@@ -319,9 +334,7 @@ describe('handling App Home events and actions', () => {
     await check();
 
     expect(handled).toMatchObject([{ what: { type: 'remind', by: { id: RITA }, step: 0 } }]);
-    expect(tasks.slice(1)).toMatchObject([
-      { type: 'home', said: 'Reminder sent to <@U-ben> and <@U-cleo> about OPS-1.' },
-    ]);
+    expect(tasks).toMatchObject([{ type: 'home', said: 'Reminder sent to <@U-ben> and <@U-cleo> about OPS-1.' }]);
   });
 
   it('allows only reminders if the token doesn’t belong to a message', async () => {
@@ -336,7 +349,7 @@ describe('handling App Home events and actions', () => {
     expect(textsOf(shown).join('\n')).toContain('Only the requester and approvers');
   });
 
-  it('reports a reminder as queued, then as sent', async () => {
+  it('reports a queued reminder only once it is sent', async () => {
     const setting: Setting = {
       links: { [PERSON]: { account: RITA, trust: 'verified' } },
       handleFails: new TransientError('store-busy'),
@@ -350,7 +363,7 @@ describe('handling App Home events and actions', () => {
     await check();
     await drain();
 
-    expect(said).toEqual(['Sending your reminder… You’ll see the result here.']);
+    expect(said).toEqual([]);
     expect(textsOf(homes.at(-1)?.view)[0]).toBe('Reminder sent to <@U-ben> and <@U-cleo> about OPS-1.');
   });
 

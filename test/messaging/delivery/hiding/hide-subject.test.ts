@@ -38,7 +38,8 @@ describe('a message about a subject that its recipient may not see', () => {
     await messenger.notify(snapshotOf([ADA, BEN], decision(ADA)), [MADE]);
 
     expect(await messenger.rowOf(BEN)).not.toHaveProperty('hidden');
-    expect(asked).toEqual([BEN]);
+    // The requester's notice about the missing access is resolved too.
+    expect(asked).toEqual([BEN, 'rita']);
   });
 
   it('stays marked as hidden if it could not be sent', async () => {

@@ -25,6 +25,7 @@ function given({
   const { clientOf, slack } = givenTwin({ workspaces: [workspace({ scopes })] });
   const calls: string[] = [];
   const surface = createSlackSurface({
+    quota: { pausedUntil: async () => undefined },
     outages: UNTRACKED,
     connections: { byTeam: async () => connection() },
     clientOf(each) {
@@ -85,6 +86,13 @@ describe('a request in a channel', () => {
       'COUT',
       given({ joining: () => Promise.reject(new PermanentError('too_many_members')) }),
       'not_in_channel',
+      ['post', 'join'],
+    ],
+    [
+      'fails with is_archived if that is why Baton can’t join',
+      'COUT',
+      given({ joining: () => Promise.reject(new PermanentError('is_archived')) }),
+      'is_archived',
       ['post', 'join'],
     ],
     [

@@ -1,7 +1,7 @@
 import type { Action } from '../../actions/action';
 import { accountOf, PEOPLE } from '../../cast';
 import type { Day } from '../../day-log';
-import { type ApiCall, type ApiWrite, isFinal, liveTickets } from '../log';
+import { type ApiCall, type ApiWrite, isConfirmed, isFinal, liveTickets } from '../log';
 import { assignmentOf } from '../records';
 import { post } from '../web-api';
 
@@ -38,7 +38,7 @@ const repeatable = ({ routing: { calls }, stage, begunAt }: Day): readonly ApiCa
   stage.now() < begunAt + REPEATED_MS ? calls.filter(({ write }) => !write.reusesKey) : [];
 
 /**
- * Repeats a request, usually one that has failed. Sometimes sends a different request with a finished request's key
+ * Repeats a request, usually one that has failed. Sometimes sends a different request with a successful request's key
  * instead.
  */
 export const repeatWrite: Action = {
@@ -49,6 +49,6 @@ export const repeatWrite: Action = {
     const { random } = day.stage;
     const call = random.weighted(repeatable(day).map((each) => ({ ...each, weight: isFinal(each) ? 1 : 5 })));
     const other = { ...call.write, verb: 'release', body: { reason: 'Another request' }, reusesKey: true } as const;
-    return post(day, isFinal(call) && random.chance(0.3) ? other : call.write);
+    return post(day, isConfirmed(call) && random.chance(0.3) ? other : call.write);
   },
 };

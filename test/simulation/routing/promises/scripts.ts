@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { handleOf } from '../../cast';
 import { mayHaveHitFault } from '../../scheduler';
 import { brokenOf, inEachCase, type WorkEvent, type WorkEvidence } from '../evidence';
-import { type ApiCall, type ApiWrite, isFinal, isRepeat } from '../log';
+import { type ApiCall, type ApiWrite, isConfirmed, isFinal, isRepeat } from '../log';
 
 /** Checks that a web API write takes effect once per idempotency key, and that a repeat gets the original response. */
 export const scriptPromises = (work: WorkEvidence): string[] =>
@@ -25,7 +25,6 @@ export const scriptPromises = (work: WorkEvidence): string[] =>
     });
   });
 
-const isConfirmed = ({ answer }: ApiCall): boolean => answer !== undefined && answer.status < 300;
 const isRefused = (call: ApiCall): boolean => isFinal(call) && !isConfirmed(call);
 
 function isEffectOf({ verb, body }: ApiWrite, { token, type, by, reason }: WorkEvent): boolean {
@@ -36,7 +35,9 @@ function isEffectOf({ verb, body }: ApiWrite, { token, type, by, reason }: WorkE
   return type !== 'reassigned' && reason === body.reason;
 }
 
-function answerPromises({ reusesKey }: ApiWrite, calls: readonly ApiCall[]): string[] {
+function answerPromises({ reusesKey }: ApiWrite, all: readonly ApiCall[]): string[] {
+  // A refusal leaves the key free, so the answer is fixed only by a success.
+  const calls = all.filter((call, index) => reusesKey || !isRefused(call) || all.slice(0, index).some(isConfirmed));
   // Skip the calls that hit a fault, because their response may not have been stored.
   const unharmed = calls.filter(({ operation }) => !mayHaveHitFault(operation));
   const answers = unharmed

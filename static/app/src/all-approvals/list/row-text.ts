@@ -2,7 +2,7 @@ import type { ApprovalRow, OpenProgress } from '../../../../../src/app/contract'
 import { joined, namesOf } from '../../lists/names';
 import type { PeopleNames } from '../../people/people';
 import { allApprovalsTexts as texts } from '../../texts/all-approvals';
-import { formatDate, formatTime, isToday } from '../../ui/dates';
+import { formatDate, formatIsoDate, formatTime, isToday } from '../../ui/dates';
 import type { Badge, Tone } from '../../ui/tone';
 
 const TONES: Record<ApprovalRow['state'], Tone> = {
@@ -36,7 +36,8 @@ export function taskOf({ task, steps, stepCount }: OpenProgress): string {
   return stepCount > 1 ? joined(...steps.map(({ index, name }) => texts.stepName(index, name))) : '';
 }
 
-function dayOf(at: number, now: number): string {
+function dayOf(at: number, now: number, date?: string): string {
+  if (date) return formatIsoDate(date);
   return isToday(at, now) ? texts.today(formatTime(at)) : formatDate(at);
 }
 
@@ -49,16 +50,16 @@ export const stateOf = ({ state, change }: ApprovalRow): Badge =>
 /** Shows the state, or the due date if that is more informative. */
 export function badgeOf(row: ApprovalRow, now: number): Badge {
   const { state, open } = row;
-  const { dueAt, overdueSince } = open ?? {};
+  const { dueAt, dueOn, overdueSince } = open ?? {};
   const tone = TONES[state];
   if (state === 'overdue' && overdueSince !== undefined)
-    return { tone, label: texts.overdueSince(dayOf(overdueSince, now)) };
+    return { tone, label: texts.overdueSince(dayOf(overdueSince, now, dueOn)) };
   if (state !== 'waiting') return stateOf(row);
   if (dueAt === undefined) return { tone, label: texts.noDueDate };
   // The sweep takes a few minutes to act on a deadline.
   return dueAt < now
-    ? { tone: 'warning', label: texts.wasDue(dayOf(dueAt, now)) }
-    : { tone, label: texts.due(dayOf(dueAt, now)) };
+    ? { tone: 'warning', label: texts.wasDue(dayOf(dueAt, now, dueOn)) }
+    : { tone, label: texts.due(dayOf(dueAt, now, dueOn)) };
 }
 
 /** The line below the state. */
@@ -68,7 +69,7 @@ export const detailsOf = (row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>)
 const alsoOverdueOf = ({ state, open }: ApprovalRow): string | undefined =>
   state === 'overdue' || open?.overdueSince === undefined
     ? undefined
-    : texts.overdueSince(formatDate(open.overdueSince));
+    : texts.overdueSince(open.dueOn ? formatIsoDate(open.dueOn) : formatDate(open.overdueSince));
 
 function causeOf(
   { state, stuck, change, closed }: ApprovalRow,

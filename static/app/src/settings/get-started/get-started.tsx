@@ -1,6 +1,6 @@
 import Button from '@atlaskit/button/new';
 import SectionMessage from '@atlaskit/section-message';
-import type { ReactElement } from 'react';
+import { type ReactElement, useState } from 'react';
 import { useAnswer, useChange } from '../../api';
 import { useNavigation } from '../../frame/navigation';
 import { PageHeading } from '../../frame/page-heading';
@@ -15,6 +15,7 @@ import { isConnected, type Setup, stepsOf, usesSlack } from './progress';
 import { StepList } from './step-list';
 
 export function GetStarted(): ReactElement {
+  const [isByHand, setByHand] = useState(false);
   const reads = [
     useAnswer('slack/get'),
     useAnswer('setup/get'),
@@ -31,6 +32,7 @@ export function GetStarted(): ReactElement {
           definitions: definitions.value,
           allowsDirect: direct.value.isOn,
           trial: trial.value,
+          isByHand,
         }
       : undefined;
   const steps = setup ? stepsOf(setup) : [];
@@ -48,8 +50,8 @@ export function GetStarted(): ReactElement {
           <StepList setup={setup} />
           {done === steps.length && <SetupComplete setup={setup} />}
           {setup.choices.isEmailOnly && <SwitchedToSlack />}
-          <Alternatives setup={setup} />
-          <FirstCheck />
+          {!isConnected(setup.slack) && <Alternatives setup={setup} setByHand={setByHand} />}
+          <FirstCheck hasSlack={isConnected(setup.slack)} />
         </div>
       )}
       {unanswered && (
@@ -77,30 +79,27 @@ function SetupComplete({ setup }: { setup: Setup }): ReactElement {
   );
 }
 
-function Alternatives({
-  setup: {
-    slack,
-    choices: { isEmailOnly },
-  },
-}: {
-  setup: Setup;
-}): ReactElement {
-  const { goTo } = useNavigation();
+type AlternativesProps = { setup: Setup; setByHand: (isByHand: boolean) => void };
+
+function Alternatives({ setup, setByHand }: AlternativesProps): ReactElement {
+  const { isByHand } = setup;
+  const { isEmailOnly } = setup.choices;
+  const needsApp = stepsOf(setup).some(({ id, isDone }) => id === 'app' && !isDone);
   const choose = useChange('setup/choose', { updates: 'setup/get' });
   return (
     <div className={styles.otherWays}>
-      {!isConnected(slack) && (
+      {needsApp && (
         <p>
-          {isEmailOnly ? texts.emailOnly : texts.noSlack}{' '}
-          <button type="button" className="link" onClick={() => choose.mutate({ isEmailOnly: !isEmailOnly })}>
-            {isEmailOnly ? texts.useSlack : texts.useEmail}
+          {isByHand ? texts.hasToken : texts.noToken}{' '}
+          <button type="button" className="link" onClick={() => setByHand(!isByHand)}>
+            {isByHand ? texts.useToken : texts.byHand}
           </button>
         </p>
       )}
       <p>
-        {texts.otherSite}{' '}
-        <button type="button" className="link" onClick={() => goTo('changes/general')}>
-          {texts.toFile}
+        {isEmailOnly ? texts.emailOnly : texts.noSlack}{' '}
+        <button type="button" className="link" onClick={() => choose.mutate({ isEmailOnly: !isEmailOnly })}>
+          {isEmailOnly ? texts.useSlack : texts.useEmail}
         </button>
       </p>
       <Outcome change={choose} what={texts.notSaved} />

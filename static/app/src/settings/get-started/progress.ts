@@ -13,11 +13,13 @@ export type Setup = {
   definitions: readonly DefinitionSummary[];
   allowsDirect: boolean;
   trial: TrialView;
+  /** The admin creates the Slack app without a configuration token. */
+  isByHand: boolean;
 };
 
 export type StepProps = { setup: Setup; close: () => void };
 
-export type StepId = 'app' | 'workspace' | 'delivery' | 'definition' | 'trial';
+export type StepId = 'app' | 'workspace' | 'definition' | 'trial';
 
 /** The title of a completed step describes its result. */
 export type SetupStep = { id: StepId; title: string; isDone: boolean };
@@ -35,10 +37,10 @@ export function stepsOf(setup: Setup): readonly SetupStep[] {
   const definition = definitionSteps(setup);
   if (!usesSlack(setup)) return [...definition, step('trial', texts.trial.titleByEmail, trialResult(setup))];
   const workspace = isConnected(slack) ? workspaceOf(slack) : undefined;
+  const hasApp = (slack.client ?? workspace) !== undefined && slack.app.unfinished !== 'events';
   return [
-    step('app', texts.app.title, (slack.client ?? workspace) && texts.app.done),
+    step('app', texts.app.title, hasApp ? texts.app.done : undefined),
     step('workspace', texts.workspace.title, workspace && texts.workspace.done(workspace.name)),
-    step('delivery', texts.delivery.title, workspace && deliveryResult(setup, workspace)),
     ...definition,
     step('trial', texts.trial.title, workspace && trialResult(setup)),
   ];
@@ -56,16 +58,6 @@ const step = (id: StepId, task: string, result: string | undefined): SetupStep =
   title: result ?? task,
   isDone: result !== undefined,
 });
-
-function deliveryResult(
-  { slack, choices, definitions }: Setup,
-  { defaultChannel }: ConnectionView,
-): string | undefined {
-  const { delivery } = slack.settings;
-  if (delivery !== 'direct') return defaultChannel && texts.delivery[delivery](defaultChannel.name);
-  // If the site already has definitions, the default delivery counts as chosen.
-  return choices.isDeliveryChosen || definitions.length > 0 ? texts.delivery.direct : undefined;
-}
 
 function trialResult(setup: Setup): string | undefined {
   const { trial, slack } = setup;

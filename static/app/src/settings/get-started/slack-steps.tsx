@@ -1,23 +1,28 @@
 import Button from '@atlaskit/button/new';
 import ExternalIcon from '@atlaskit/icon/core/link-external';
 import SectionMessage from '@atlaskit/section-message';
-import { type ReactElement, useState } from 'react';
-import { useAnswer, useChange, whenAccepted } from '../../api';
+import type { ReactElement } from 'react';
+import { useAnswer, useChange } from '../../api';
 import { setupTexts as texts } from '../../texts/get-started';
 import { slackTexts } from '../../texts/slack';
 import { Outcome } from '../../ui/feedback';
-import { refusalAt } from '../../ui/refusals';
-import { DeliveryModeField } from '../slack-setup/behavior';
-import { DefaultChannel } from '../slack-setup/channel-field';
+import { AppForm, NamesFold } from '../slack-setup/app-form';
 import { useConnectFlow } from '../slack-setup/connect';
 import { CredentialsForm } from '../slack-setup/credentials-form';
-import { TextForm } from '../text-form';
 import styles from './get-started.module.css';
 import { type StepProps, workspaceOf } from './progress';
 
-export const AppStep = ({ setup, close }: StepProps): ReactElement => (
-  <CredentialsForm slack={setup.slack} submit={texts.next} close={close} />
-);
+export function AppStep({ setup: { slack, isByHand }, close }: StepProps): ReactElement {
+  if (!isByHand) return <AppForm app={slack.app} />;
+  return (
+    <>
+      <div className={styles.names}>
+        <NamesFold app={slack.app} />
+      </div>
+      <CredentialsForm slack={slack} submit={texts.next} close={close} />
+    </>
+  );
+}
 
 export function WorkspaceStep({ setup }: StepProps): ReactElement {
   const { begin, isBusy, status } = useConnectFlow();
@@ -41,7 +46,7 @@ export function WorkspaceStep({ setup }: StepProps): ReactElement {
  * Always asks before linking the installer's Slack user, because the admin may have forwarded the consent page to a
  * colleague who can install apps.
  */
-export function OwnSlackUser(): ReactElement | null {
+export function OwnSlackUser({ command }: { command: string }): ReactElement | null {
   const { data, refetch, isFetching } = useAnswer('setup/me');
   const link = useChange('setup/link-me', { updates: 'setup/me' });
   if (!data?.ok || data.value.state === 'unknown') return null;
@@ -50,7 +55,7 @@ export function OwnSlackUser(): ReactElement | null {
   return (
     <div className={styles.remedy}>
       <SectionMessage appearance="warning">
-        <p>{installer ? texts.workspace.isInstaller(installer) : texts.workspace.missing}</p>
+        <p>{installer ? texts.workspace.isInstaller(installer, command) : texts.workspace.missing(command)}</p>
         <div className="actions">
           {installer && (
             <Button isLoading={link.isPending} onClick={() => link.mutate()}>
@@ -64,31 +69,5 @@ export function OwnSlackUser(): ReactElement | null {
       </SectionMessage>
       <Outcome change={link} what={texts.notSaved} />
     </div>
-  );
-}
-
-export function DeliveryStep({ setup: { slack }, close }: StepProps): ReactElement {
-  const [delivery, setDelivery] = useState(slack.settings.delivery);
-  const save = useChange('slack/save-settings', { updates: 'slack/get' });
-  const choose = useChange('setup/choose', { updates: 'setup/get' });
-  const workspace = workspaceOf(slack);
-  const needsChannel = delivery !== 'direct' && workspace?.defaultChannel === undefined;
-  const finish = (): void => choose.mutate({ isDeliveryChosen: true }, whenAccepted(close));
-  return (
-    <TextForm
-      label={texts.delivery.title}
-      submit={texts.next}
-      isSending={save.isPending || choose.isPending}
-      send={() => save.mutate({ ...slack.settings, delivery }, whenAccepted(finish))}
-    >
-      <DeliveryModeField
-        error={needsChannel && refusalAt(save.data, 'delivery') ? texts.delivery.needsChannel : undefined}
-        value={delivery}
-        onChange={setDelivery}
-      />
-      {delivery !== 'direct' && workspace && <DefaultChannel connection={workspace} />}
-      <Outcome change={save} what={texts.notSaved} inputs={['delivery']} />
-      <Outcome change={choose} what={texts.notSaved} />
-    </TextForm>
   );
 }

@@ -6,19 +6,18 @@ import { setupTexts as texts } from '../../texts/get-started';
 import { FirstDefinition } from './first-definition';
 import styles from './get-started.module.css';
 import { type Setup, type SetupStep, type StepId, type StepProps, stepsOf } from './progress';
-import { AppStep, DeliveryStep, OwnSlackUser, WorkspaceStep } from './slack-steps';
+import { AppStep, OwnSlackUser, WorkspaceStep } from './slack-steps';
 import { Trial } from './trial';
 
 const STEP_COMPONENTS: Record<StepId, ComponentType<StepProps>> = {
   app: AppStep,
   workspace: WorkspaceStep,
-  delivery: DeliveryStep,
   definition: FirstDefinition,
   trial: Trial,
 };
 
 /** For each step, the settings page where the admin can change its result later. */
-const PAGES: Partial<Record<StepId, string>> = { workspace: 'slack', definition: 'approvals' };
+const PAGES: Partial<Record<StepId, string>> = { app: 'slack', workspace: 'slack', definition: 'approvals' };
 
 /** Opens the first incomplete step, and moves the focus to the next one when it is done. */
 export function StepList({ setup }: { setup: Setup }): ReactElement {
@@ -52,7 +51,7 @@ export function StepList({ setup }: { setup: Setup }): ReactElement {
               <h2 ref={isOpen ? heading : undefined} tabIndex={-1}>
                 {title}
               </h2>
-              {isDone && id === 'workspace' && <OwnSlackUser />}
+              {isDone && id === 'workspace' && <OwnSlackUser command={setup.slack.app.command} />}
               {isDone && <ChangeButton {...step} isOpen={isOpen} change={() => change(id)} />}
             </div>
             {isOpen && (

@@ -15,4 +15,6 @@ export type AttentionItem = {
   subjects?: readonly { id: string; label: string; url: string }[];
   /** Undefined if Baton has no page for the fix. */
   link?: Link;
+  /** Set for a refusal by Slack, which an admin can dismiss. */
+  refusal?: { team: string; code: string };
 };

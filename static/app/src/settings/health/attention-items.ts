@@ -6,6 +6,7 @@ import type {
   MailView,
   PeopleAttention,
   RetentionView,
+  ServiceView,
   SiteCheckRow,
   SlackView,
   UnmatchedNamesView,
@@ -25,6 +26,7 @@ const texts = healthTexts.findings;
 
 /** The results of the health checks. A member is undefined if it could not be loaded. */
 export type Findings = {
+  services?: readonly ServiceView[];
   stuck?: readonly AttentionEntry[];
   shutOut?: readonly AttentionEntry[];
   people?: PeopleAttention;
@@ -49,6 +51,7 @@ const RECENT_MS = 7 * DAY_MS;
 /** Sorts the items with the widest impact first, and individual approvals last. */
 export const toItems = (
   {
+    services = [],
     siteChecks = [],
     missingPermissions = [],
     stuck = [],
@@ -66,6 +69,7 @@ export const toItems = (
   now: number,
   nameOf: (id: string) => string,
 ): AttentionItem[] => [
+  ...services.flatMap(refusalItems),
   ...siteChecks.flatMap(failedCheckItems),
   ...missingPermissions.filter((name) => !namesPermission(siteChecks, name)).map(permissionItem),
   ...(slack === undefined ? [] : slackItems(slack)),
@@ -95,6 +99,17 @@ export const toItems = (
 /** When a person has left, their row covers the approvals and definitions that stopped because of them. */
 const isStoppedBy = ({ inactive }: PeopleAttention, id: string): boolean =>
   inactive.some(({ stopped }) => stopped.includes(id));
+
+const refusalItems = ({ refusals = [] }: ServiceView): AttentionItem[] =>
+  refusals.map(({ team, code, title, since, remedy, quote = '' }) => ({
+    id: `refusal ${team} ${code}`,
+    title,
+    context: code,
+    since,
+    text: `${remedy} ${quote}`,
+    link: { route: 'history/messages/status=failed', label: texts.openHistory },
+    refusal: { team, code },
+  }));
 
 function failedCheckItems(check: SiteCheckRow): AttentionItem[] {
   if (check.status !== 'failed') return [];

@@ -1,10 +1,11 @@
 import Button from '@atlaskit/button/new';
 import type { ReactElement } from 'react';
-import { openTab } from '../../api';
+import { openTab, useChange } from '../../api';
 import { useOpen } from '../../frame/app-link';
 import { useNavigation } from '../../frame/navigation';
 import { healthTexts } from '../../texts/health';
 import { formatInstant } from '../../ui/dates';
+import { Outcome } from '../../ui/feedback';
 import { OutsideLink } from '../../ui/outside-link';
 import type { AttentionItem } from './attention-item';
 import styles from './health.module.css';
@@ -34,7 +35,7 @@ export const AttentionList = ({ items, isAllClear }: Props): ReactElement => (
   </section>
 );
 
-function Item({ title, context, since, text, remedy, subjects, link }: AttentionItem): ReactElement {
+function Item({ title, context, since, text, remedy, subjects, link, refusal }: AttentionItem): ReactElement {
   const facts = [context, since && texts.since(formatInstant(since))].filter(Boolean).join(' · ');
   return (
     <li>
@@ -46,8 +47,21 @@ function Item({ title, context, since, text, remedy, subjects, link }: Attention
         {subjects && <Subjects subjects={subjects} />}
         {facts === '' ? null : <p className="subtle">{facts}</p>}
       </div>
+      {refusal && <Dismiss refusal={refusal} />}
       {link && <OpenButton title={title} link={link} />}
     </li>
+  );
+}
+
+function Dismiss({ refusal }: Required<Pick<AttentionItem, 'refusal'>>): ReactElement {
+  const dismiss = useChange('health/dismiss-refusal', { updates: 'health/services' });
+  return (
+    <>
+      <Outcome change={dismiss} what={texts.notDismissed} />
+      <Button appearance="subtle" isLoading={dismiss.isPending} onClick={() => dismiss.mutate(refusal)}>
+        {texts.dismiss}
+      </Button>
+    </>
   );
 }
 

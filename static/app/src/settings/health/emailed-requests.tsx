@@ -10,10 +10,10 @@ const texts = healthTexts.services;
 /** Older requests can be found in History. */
 const RECENT_MS = 7 * DAY_MS;
 
-/** Offers to resend open requests in Slack if they were emailed during an outage. */
+/** Offers to resend open requests in Slack if they were emailed because their post failed. */
 export function EmailedRequests({ now }: { now: number }): ReactNode {
   const [filter] = useState({ from: now - RECENT_MS });
-  const { data } = useAnswer('notifications/preview-slack', filter);
+  const { data } = useAnswer('notifications/preview-slack', { ...filter, withUnconfirmed: true });
   if (!data?.ok || data.value.rows.length === 0) return null;
   return (
     <SectionMessage title={texts.stillOpen(data.value.rows.length, data.value.cursor !== undefined)}>

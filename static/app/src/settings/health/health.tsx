@@ -81,6 +81,7 @@ export function Health(): ReactElement {
 
   const items = toItems(
     {
+      services: answerOf(services),
       stuck: rowsOf(stuck.data?.pages),
       shutOut: withoutAccess,
       people: answerOf(people),

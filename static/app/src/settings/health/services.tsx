@@ -32,13 +32,9 @@ export function Services({ services, checks = [] }: Props): ReactElement {
   return (
     <section className={`card ${styles.services}`}>
       <h2>{texts.title}</h2>
-      {services.map(({ service, state, unreached }) => (
-        <p key={service}>
-          {texts.names[service]}{' '}
-          <Status
-            tone={TONES[state]}
-            label={unreached === undefined ? texts.states[state] : texts.unreached(unreached)}
-          />
+      {services.map((each) => (
+        <p key={each.service}>
+          {texts.names[each.service]} <Status tone={TONES[each.state]} label={labelOf(each)} />
         </p>
       ))}
       {productStates(checks, isPaused).map(({ product, state }) => (
@@ -48,6 +44,11 @@ export function Services({ services, checks = [] }: Props): ReactElement {
       ))}
     </section>
   );
+}
+
+function labelOf({ state, unreached, refusals }: ServiceView): string {
+  if (unreached !== undefined) return texts.unreached(unreached);
+  return refusals !== undefined && state !== 'down' ? texts.refusing : texts.states[state];
 }
 
 export function Outage({ service, outage }: ServiceView): ReactNode {

@@ -3,7 +3,7 @@ import { knownKey } from '../../frame/address';
 import { historyTexts } from '../../texts/history';
 import { startOf, toDay } from '../../ui/days';
 
-const { orders, products, results, types } = historyTexts.row;
+const { orders, products, results, narrowResults, types } = historyTexts.row;
 
 /** The search that all tabs share. `q` is the typed text, and `page` the ID of the page that was chosen for it. */
 export type HistorySearch = { q?: string; page?: string; person?: string };
@@ -13,18 +13,19 @@ export type HistorySearch = { q?: string; page?: string; person?: string };
  * are in the viewer's time zone.
  */
 export type HistoryChoices = HistorySearch &
-  Partial<Record<Exclude<keyof NotificationFilter, 'subject'> | 'days', string>>;
+  Partial<Record<Exclude<keyof NotificationFilter, 'subject' | 'result' | 'withUnconfirmed'> | 'days', string>>;
 
 export type ChoiceProps = { choices: HistoryChoices; change: (changed: HistoryChoices) => void };
 
 /** `subject` is what the search has found. Leaves out values that the page doesn't offer. */
 export function toFilter(choices: HistoryChoices, subject: string | undefined): NotificationFilter {
   const days = knownKey(historyTexts.filters.periods, choices.days);
+  const status = knownKey({ ...results, ...narrowResults }, choices.status);
   return {
     subject,
     person: choices.person,
     workspace: choices.workspace,
-    status: knownKey(results, choices.status),
+    ...(status === 'failed' || status === 'suppressed' ? { result: status } : { status }),
     type: knownKey(types, choices.type),
     product: knownKey(products, choices.product),
     order: knownKey(orders, choices.order),

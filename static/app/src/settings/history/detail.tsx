@@ -11,7 +11,7 @@ import { Fold } from '../../ui/fold';
 import { Instant } from '../../ui/time';
 import styles from './history.module.css';
 import { headingOf, subjectOf } from './labels';
-import { useReplay } from './replay';
+import { SendAnyway, useReplay } from './replay';
 
 const texts = historyTexts.detail;
 
@@ -42,7 +42,8 @@ export function Detail({ rowKey, showSubject }: Props): ReactElement {
                 </Button>
               ) : null}
               {row.canRetry ? <TryAgain rowKey={row.key} /> : null}
-              {row.canDismiss ? <Resolve row={row} /> : null}
+              {row.isUnconfirmed && <SendAnyway rowKey={row.key} />}
+              {row.canDismiss && <Dismiss row={row} />}
               {row.subjectFilter === undefined ? null : (
                 <Button onClick={() => showSubject(row.subjectFilter ?? '')}>{texts.related}</Button>
               )}
@@ -73,21 +74,12 @@ function TryAgain({ rowKey: key }: Pick<Props, 'rowKey'>): ReactElement {
   );
 }
 
-function Resolve({ row: { key, isUnconfirmed } }: RowProps): ReactElement {
+function Dismiss({ row: { key } }: RowProps): ReactElement {
   const resolve = useChange('notifications/resolve', {
     outdates: ['notifications/search', 'notifications/get', 'notifications/list', 'health/services'],
   });
   return (
     <>
-      {isUnconfirmed ? (
-        <Button
-          appearance="primary"
-          isDisabled={resolve.isPending}
-          onClick={() => resolve.mutate({ key, choice: 'send' })}
-        >
-          {texts.sendAnyway}
-        </Button>
-      ) : null}
       <Button isDisabled={resolve.isPending} onClick={() => resolve.mutate({ key, choice: 'dismiss' })}>
         {texts.dismiss}
       </Button>

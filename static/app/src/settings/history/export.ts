@@ -4,7 +4,7 @@ import { ask, load } from '../../api';
 import { loadPeople } from '../../people/people';
 import { historyTexts } from '../../texts/history';
 import { saveFile } from '../../ui/save-file';
-import { recipientLabel, resultOf, subjectOf, surfaceLabel, typeOf } from './labels';
+import { fallbackOf, recipientLabel, subjectOf, surfaceLabel, typeOf } from './labels';
 
 const texts = historyTexts.csv;
 
@@ -35,7 +35,7 @@ export async function saveCsv(filter: NotificationFilter): Promise<Answer<undefi
         typeOf(row),
         recipientLabel(row, nameOf),
         surfaceLabel(row),
-        resultOf(row),
+        ((row.surface !== 'email' || row.isMention) && fallbackOf(row)) || texts.results[row.status],
         row.reason ?? '',
         String(row.attempts),
         row.key,

@@ -1,5 +1,6 @@
 import { type ReactElement, useState } from 'react';
 import { useAnswer } from '../../api';
+import { knownKey } from '../../frame/address';
 import { historyTexts } from '../../texts/history';
 import { DateField } from '../../ui/date-field';
 import { Filter } from '../../ui/filter';
@@ -10,17 +11,19 @@ import { SearchBar } from './search-bar';
 
 const texts = historyTexts.filters;
 
-const { orders, products, results, types } = historyTexts.row;
+const { products, results, narrowResults, types } = historyTexts.row;
 
 /** The shared search, with the filters that only messages have. */
 export function Filters(props: ChoiceProps): ReactElement {
-  const { from, to, type, product, workspace, order } = props.choices;
-  const more = [from, to, type, product, workspace, order].filter(Boolean).length;
+  const { from, to, type, product, workspace, status } = props.choices;
+  const more = [from, to, type, product, workspace].filter(Boolean).length;
+  const narrow = knownKey(narrowResults, status);
+  const statuses = narrow === undefined ? results : { ...results, [narrow]: narrowResults[narrow] };
   const [isExpanded, setExpanded] = useState(more > 0);
   return (
     <>
-      <SearchBar {...props}>
-        <ChoiceFilter {...props} name="status" label={texts.result} anyLabel={texts.anyResult} labels={results} />
+      <SearchBar {...props} personLabel={historyTexts.search.recipient}>
+        <ChoiceFilter {...props} name="status" label={texts.result} anyLabel={texts.anyResult} labels={statuses} />
         <ChoiceFilter
           choices={props.choices}
           change={(changed) => props.change({ ...changed, from: undefined, to: undefined })}
@@ -55,13 +58,6 @@ function MoreFilters(props: ChoiceProps): ReactElement {
         label={texts.workspace}
         anyLabel={texts.anyWorkspace}
         labels={workspaces}
-      />
-      <ChoiceFilter
-        {...props}
-        name="order"
-        label={texts.order}
-        anyLabel={orders.newest}
-        labels={{ oldest: orders.oldest }}
       />
     </div>
   );

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import { knownKey, paramsOf } from '../../frame/address';
+import { knownKey, paramsOf, routeWith } from '../../frame/address';
 import { AppLink } from '../../frame/app-link';
 import { to } from '../../frame/destinations';
 import { useNavigation } from '../../frame/navigation';
@@ -20,13 +20,29 @@ type Tab = keyof typeof tabs;
 
 /** The History page, with three tabs that share one search. */
 export function HistoryPage(): ReactElement {
-  const { below, goTo, replace } = useNavigation();
+  const { below, goTo } = useNavigation();
   // Default to the Messages tab, because the timeline is empty until there is a search.
   const tab = knownKey(tabs, below[0]) ?? 'messages';
+  const { q, page, person }: HistoryChoices = paramsOf(below.slice(1));
+  return (
+    <Tabs
+      label={texts.title}
+      tabs={Object.entries(tabs).map(([id, label]) => ({ id, label }))}
+      open={tab}
+      onOpen={(id) => goTo(to.history(id as Tab, { q, page, person }).route)}
+    >
+      <HistoryTab tab={tab} route={to.history(tab).route} />
+    </Tabs>
+  );
+}
+
+/** A search with its results. The viewer's choices are kept in the address, after `route`. */
+export function HistoryTab({ tab, route }: { tab: Tab; route: string }): ReactElement {
+  const { below, goTo, replace } = useNavigation();
   const choices: HistoryChoices = paramsOf(below.slice(1));
-  const { q, page, person } = choices;
-  const routeWith = (changed: HistoryChoices): string => to.history(tab, { ...choices, ...changed }).route;
-  const props = { choices, change: (changed: HistoryChoices) => goTo(routeWith(changed)) };
+  const { person } = choices;
+  const routeAfter = (changed: HistoryChoices): string => routeWith(route, { ...choices, ...changed });
+  const props = { choices, change: (changed: HistoryChoices) => goTo(routeAfter(changed)) };
 
   function content({ subject, correlation }: HistoryMatch): ReactElement {
     if (tab === 'timeline') return <Trace text={subject?.query ?? correlation} person={person} />;
@@ -36,17 +52,12 @@ export function HistoryPage(): ReactElement {
   }
 
   return (
-    <Tabs
-      label={texts.title}
-      tabs={Object.entries(tabs).map(([id, label]) => ({ id, label }))}
-      open={tab}
-      onOpen={(id) => goTo(to.history(id as Tab, { q, page, person }).route)}
-    >
+    <>
       {tab === 'messages' ? <Filters {...props} /> : <SearchBar {...props} />}
-      <Matches search={choices} choose={props.change} correct={(changed) => replace(routeWith(changed))}>
+      <Matches search={choices} choose={props.change} correct={(changed) => replace(routeAfter(changed))}>
         {content}
       </Matches>
-    </Tabs>
+    </>
   );
 }
 

@@ -4,8 +4,10 @@ import { historyTexts } from '../../texts/history';
 const texts = historyTexts.row;
 
 /** Returns an empty string if no delivery was attempted. */
-export const surfaceLabel = ({ status, surface }: NotificationView): string =>
-  status === 'suppressed' && surface !== 'slack-channel' ? '' : texts.surfaces[surface];
+export function surfaceLabel({ status, surface, isMention }: NotificationView): string {
+  if (isMention) return texts.mention;
+  return status === 'suppressed' && surface !== 'slack-channel' ? '' : texts.surfaces[surface];
+}
 
 export const subjectOf = ({ subject }: NotificationView): string => subject || texts.noSubject;
 
@@ -27,6 +29,7 @@ export function headingOf(row: NotificationDetail, name: string | undefined): st
   const { headings } = historyTexts.detail;
   if (row.shadow !== undefined) return headings.shadow;
   const delivered = row.sent === undefined ? headings.delivered : headings.sent;
+  const instead = row.isMention ? headings.mentioned : headings.emailed;
   switch (row.status) {
     case 'dead':
       return name !== undefined && row.canResend ? headings.missed(name) : headings.failed;
@@ -36,14 +39,22 @@ export function headingOf(row: NotificationDetail, name: string | undefined): st
     case 'sending':
       return headings.waiting;
     case 'fallen-back':
-      return name !== undefined && row.surface === 'email' ? headings.emailed(name) : delivered;
+      return name !== undefined && row.surface === 'email' ? instead(name) : delivered;
     case 'sent':
     case 'updated':
       return delivered;
   }
 }
 
-export function resultOf({ surface, status }: NotificationView): string {
-  if (status === 'sending') return texts.sending;
-  return surface === 'slack-channel' && status === 'fallen-back' ? texts.sentDirectly : texts.results[status];
+export function resultOf({ status, isBypassed }: NotificationView): keyof typeof texts.results {
+  if (isBypassed) return 'suppressed';
+  if (status === 'sending') return 'pending';
+  return status === 'dead' || status === 'fallen-back' ? 'failed' : status;
+}
+
+/** Says how a message that fell back has reached its readers. */
+export function fallbackOf({ status, surface, isMention }: NotificationView): string | undefined {
+  if (status !== 'fallen-back') return undefined;
+  if (surface === 'slack-channel') return texts.instead.direct;
+  return isMention ? texts.instead.mention : texts.instead.email;
 }

@@ -1,6 +1,8 @@
+import ArrowDownIcon from '@atlaskit/icon/core/arrow-down';
+import ArrowUpIcon from '@atlaskit/icon/core/arrow-up';
 import { type ReactElement, useState } from 'react';
 import { flushSync } from 'react-dom';
-import type { NotificationRow, NotificationStatus } from '../../../../../src/app/contract';
+import type { NotificationRow } from '../../../../../src/app/contract';
 import { to } from '../../frame/destinations';
 import { useNavigation } from '../../frame/navigation';
 import { usePeople } from '../../people/people';
@@ -12,16 +14,14 @@ import { Instant } from '../../ui/time';
 import type { Tone } from '../../ui/tone';
 import { Detail } from './detail';
 import styles from './history.module.css';
-import { recipientLabel, resultOf, subjectOf, surfaceLabel, typeOf } from './labels';
+import { fallbackOf, recipientLabel, resultOf, subjectOf, surfaceLabel, typeOf } from './labels';
 
 const texts = historyTexts.table;
 
-const TONES: Record<NotificationStatus, Tone> = {
-  dead: 'bad',
-  'fallen-back': 'warning',
+const TONES: Record<ReturnType<typeof resultOf>, Tone> = {
+  failed: 'bad',
   suppressed: 'quiet',
   pending: 'waiting',
-  sending: 'waiting',
   sent: 'good',
   updated: 'good',
 };
@@ -30,13 +30,15 @@ type Props = {
   rows: readonly NotificationRow[];
   /** Initially expands the first row that wasn't delivered normally. */
   opensUnsent: boolean;
+  isOldestFirst: boolean;
+  reverse: () => void;
 };
 
 const firstUnsent = (rows: readonly NotificationRow[]): NotificationRow | undefined =>
   rows.find(({ kind, status }) => kind !== 'digest' && ['dead', 'suppressed', 'pending'].includes(status)) ??
   rows.find(({ status }) => status === 'fallen-back');
 
-export function NotificationTable({ rows, opensUnsent }: Props): ReactElement {
+export function NotificationTable({ rows, opensUnsent, isOldestFirst, reverse }: Props): ReactElement {
   const { goTo } = useNavigation();
   const { nameOf } = usePeople(rows.map(({ recipient }) => recipient));
   const [open, setOpen] = useState(opensUnsent ? firstUnsent(rows)?.key : undefined);
@@ -51,6 +53,7 @@ export function NotificationTable({ rows, opensUnsent }: Props): ReactElement {
     window.scrollBy(0, button.getBoundingClientRect().top - top);
   }
 
+  const OrderIcon = isOldestFirst ? ArrowUpIcon : ArrowDownIcon;
   const message = (row: NotificationRow): ReactElement => (
     <button
       type="button"
@@ -77,7 +80,17 @@ export function NotificationTable({ rows, opensUnsent }: Props): ReactElement {
               </>
             ),
           },
-          { title: texts.time, cell: ({ createdAt }) => <Instant at={createdAt} /> },
+          {
+            title: texts.time,
+            order: isOldestFirst ? 'ascending' : 'descending',
+            header: (
+              <button type="button" className={`link ${styles.order}`} onClick={reverse}>
+                {texts.time}
+                <OrderIcon label="" size="small" />
+              </button>
+            ),
+            cell: ({ createdAt }) => <Instant at={createdAt} />,
+          },
           { title: texts.result, cell: (row) => <Result row={row} /> },
         ]}
         below={({ key }) =>
@@ -90,7 +103,8 @@ export function NotificationTable({ rows, opensUnsent }: Props): ReactElement {
 
 const Result = ({ row }: { row: NotificationRow }): ReactElement => (
   <>
-    <Status tone={TONES[row.status]} label={resultOf(row)} />
+    <Status tone={TONES[resultOf(row)]} label={historyTexts.row.results[resultOf(row)]} />
+    {row.status === 'fallen-back' ? <p>{fallbackOf(row)}</p> : null}
     {row.reason === undefined ? null : <p className={layout.note}>{row.reason}</p>}
     {row.isDismissed ? <p className="subtle">{texts.dismissed}</p> : null}
     {row.attempts > 1 ? <p className="subtle">{texts.attempts(row.attempts)}</p> : null}

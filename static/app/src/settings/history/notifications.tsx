@@ -20,15 +20,20 @@ const texts = historyTexts.page;
 /** Lists every notification that Baton had to send, with its outcome. */
 export function Notifications({ choices, change, subject }: ChoiceProps & { subject?: string }): ReactElement {
   const filter = toFilter(choices, subject);
-  const list = usePages(['notifications/search', filter], (cursor) =>
-    ask('notifications/search', { ...filter, cursor }),
+  const search = JSON.stringify({ ...filter, order: undefined });
+  const list = usePages(
+    ['notifications/search', search, filter.order],
+    (cursor) => ask('notifications/search', { ...filter, cursor }),
+    // The table stays while its order changes, so that its header keeps the focus.
+    ([, earlier]) => earlier === search,
   );
   const saving = useMutation({ mutationFn: saveCsv });
   return (
     <>
       <HeadingActions>
         <span role="status">{saving.isPending ? texts.preparing : ''}</span>
-        <Resend which={filter.status === 'fallen-back' ? 'emailed' : 'failed'} filter={filter} />
+        <Resend which="emailed" filter={filter} />
+        <Resend which="failed" filter={filter} />
         <Button isLoading={list.isRefetching} onClick={refresh}>
           {texts.refresh}
         </Button>
@@ -48,7 +53,8 @@ export function Notifications({ choices, change, subject }: ChoiceProps & { subj
         {({ pages }) => (
           <>
             <Results
-              key={JSON.stringify(filter)}
+              key={search}
+              reverse={() => change({ order: filter.order === 'oldest' ? undefined : 'oldest' })}
               pages={pages.flatMap((page) => (page.ok ? [page.value] : []))}
               filter={filter}
             />
@@ -60,7 +66,9 @@ export function Notifications({ choices, change, subject }: ChoiceProps & { subj
   );
 }
 
-function Results({ pages, filter }: { pages: readonly NotificationPage[]; filter: NotificationFilter }): ReactNode {
+type ResultsProps = { pages: readonly NotificationPage[]; filter: NotificationFilter; reverse: () => void };
+
+function Results({ pages, filter, reverse }: ResultsProps): ReactNode {
   const last = pages.at(-1);
   if (last === undefined) return null;
   // A work item's results are paged by approval, and approvals can overlap in time, so the rows need sorting.
@@ -80,7 +88,12 @@ function Results({ pages, filter }: { pages: readonly NotificationPage[]; filter
       {rows.length === 0 ? (
         <NoRows filter={filter} isFinished={last.cursor === undefined} />
       ) : (
-        <NotificationTable rows={rows} opensUnsent={filter.person !== undefined} />
+        <NotificationTable
+          rows={rows}
+          opensUnsent={filter.person !== undefined}
+          isOldestFirst={filter.order === 'oldest'}
+          reverse={reverse}
+        />
       )}
     </>
   );

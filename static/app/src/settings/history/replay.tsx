@@ -1,13 +1,15 @@
 import Button from '@atlaskit/button/new';
+import { Checkbox } from '@atlaskit/checkbox';
 import { type UseMutationResult, useMutation } from '@tanstack/react-query';
 import { type ReactElement, type ReactNode, useState } from 'react';
 import type { Answer, NotificationFilter, ReplayableRow } from '../../../../../src/app/contract';
-import { announce, ask, outdate, whenAccepted } from '../../api';
+import { announce, ask, outdate, useChange, whenAccepted } from '../../api';
 import { usePeople } from '../../people/people';
 import { historyTexts } from '../../texts/history';
 import { Loaded, Outcome } from '../../ui/feedback';
 import { FormDialog } from '../../ui/form-dialog';
 import { Table, usePages } from '../../ui/table';
+import styles from './history.module.css';
 import { recipientLabel, subjectOf, typeOf } from './labels';
 import { MoreRows } from './more-rows';
 
@@ -15,9 +17,9 @@ const texts = historyTexts.replay;
 
 type Props = { which: Which; filter: NotificationFilter };
 
-function textsFor({ which, filter: { status, type } }: Props): typeof texts.withheld {
+function textsFor({ which, filter: { result, type } }: Props): typeof texts.withheld {
   if (which === 'emailed') return texts.emailed;
-  return status === 'suppressed' && type === 'webhook' ? texts.withheld : texts;
+  return result === 'suppressed' && type === 'webhook' ? texts.withheld : texts;
 }
 
 const KEYS_PER_CALL = 50;
@@ -27,26 +29,29 @@ const REFRESH_DELAY_MS = 3_000;
 export const refresh = (): Promise<unknown> =>
   outdate(['notifications/search', 'notifications/get', 'notifications/preview-replay', 'notifications/preview-slack']);
 
-/** Failed messages are resent by their first route. Requests that were emailed during an outage go to Slack. */
+/** Failed messages are resent by their first route. Requests that were emailed instead go to Slack. */
 const CALLS = {
   failed: { preview: 'notifications/preview-replay', send: 'notifications/replay' },
   emailed: { preview: 'notifications/preview-slack', send: 'notifications/send-to-slack' },
 } as const;
 type Which = keyof typeof CALLS;
 
-export const useReplay = (which: Which): UseMutationResult<Answer<number>, Error, readonly string[]> =>
+export const useReplay = (
+  which: Which,
+  withUnconfirmed?: boolean,
+): UseMutationResult<Answer<number>, Error, readonly string[]> =>
   useMutation({
-    mutationFn: (keys) => replayAll(which, keys),
+    mutationFn: (keys) => replayAll(which, keys, withUnconfirmed),
     onSettled() {
       void refresh();
       setTimeout(refresh, REFRESH_DELAY_MS);
     },
   });
 
-async function replayAll(which: Which, keys: readonly string[]): Promise<Answer<number>> {
+async function replayAll(which: Which, keys: readonly string[], withUnconfirmed?: boolean): Promise<Answer<number>> {
   let queued = 0;
   for (let from = 0; from < keys.length; from += KEYS_PER_CALL) {
-    const answer = await ask(CALLS[which].send, { keys: keys.slice(from, from + KEYS_PER_CALL) });
+    const answer = await ask(CALLS[which].send, { keys: keys.slice(from, from + KEYS_PER_CALL), withUnconfirmed });
     if (!answer.ok) return answer;
     queued += answer.value.queued;
   }
@@ -67,9 +72,10 @@ export function Resend(props: Props): ReactElement {
 /** Previews the notifications to resend. Only the rows shown are resent. */
 function Preview({ which, filter, close }: Props & { close: () => void }): ReactElement {
   const words = textsFor({ which, filter });
-  const replay = useReplay(which);
-  const list = usePages([CALLS[which].preview, 'pages', filter], (cursor) =>
-    ask(CALLS[which].preview, { ...filter, cursor }),
+  const [withUnconfirmed, setWithUnconfirmed] = useState<boolean>();
+  const replay = useReplay(which, withUnconfirmed);
+  const list = usePages([CALLS[which].preview, 'pages', filter, withUnconfirmed], (cursor) =>
+    ask(CALLS[which].preview, { ...filter, withUnconfirmed, cursor }),
   );
   const rows = list.data?.pages.flatMap((page) => (page.ok ? page.value.rows : [])) ?? [];
   const missed = rows.filter(({ obstacle }) => obstacle === undefined);
@@ -88,6 +94,15 @@ function Preview({ which, filter, close }: Props & { close: () => void }): React
       }
       close={close}
     >
+      {which === 'emailed' ? (
+        <div className={styles.notes}>
+          <Checkbox
+            label={texts.withUnconfirmed}
+            isChecked={withUnconfirmed === true}
+            onChange={({ currentTarget }) => setWithUnconfirmed(currentTarget.checked)}
+          />
+        </div>
+      ) : null}
       <Loaded query={list} what={texts.what}>
         {() => (
           <>
@@ -116,11 +131,39 @@ function Recipients({ rows }: { rows: readonly ReplayableRow[] }): ReactNode {
             <>
               {subjectOf(row)}
               <p className="subtle">{typeOf(row)}</p>
+              {row.isUnconfirmed ? <p className="subtle">{texts.mayHaveArrived}</p> : null}
             </>
           ),
         },
-        { title: texts.resend, cell: ({ obstacle }) => (obstacle === undefined ? texts.yes : texts.no(obstacle)) },
+        { title: texts.resend, cell: (row) => <Choice row={row} /> },
       ]}
     />
+  );
+}
+
+function Choice({ row: { key, obstacle, isUnconfirmed } }: { row: ReplayableRow }): ReactNode {
+  if (isUnconfirmed) return <SendAnyway rowKey={key} />;
+  return obstacle === undefined ? texts.yes : texts.no(obstacle);
+}
+
+/** Sends one message that may have arrived. */
+export function SendAnyway({ rowKey: key }: { rowKey: string }): ReactElement {
+  const resolve = useChange('notifications/resolve', {
+    done: ({ queued }) => texts.done(queued),
+    outdates: [
+      'notifications/search',
+      'notifications/get',
+      'notifications/list',
+      'notifications/preview-slack',
+      'health/services',
+    ],
+  });
+  return (
+    <>
+      <Button isLoading={resolve.isPending} onClick={() => resolve.mutate({ key, choice: 'send' })}>
+        {historyTexts.detail.sendAnyway}
+      </Button>
+      <Outcome change={resolve} what={historyTexts.detail.notResent} />
+    </>
   );
 }

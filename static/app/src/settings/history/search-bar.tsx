@@ -24,14 +24,19 @@ export const anyoneNamed = (text: string) => ({
 });
 
 /** The search bar shared by all tabs. The children are a tab's own filters. */
-export function SearchBar({ choices, change, children }: ChoiceProps & { children?: ReactNode }): ReactElement {
+export function SearchBar({
+  choices,
+  change,
+  personLabel,
+  children,
+}: ChoiceProps & { personLabel?: string; children?: ReactNode }): ReactElement {
   function search(q: string): void {
     if (q === (choices.q ?? '')) void outdate(['audit/find', 'audit/trace', 'notifications/search']);
     else change({ q, page: undefined });
   }
   return (
     <FilterBar>
-      <PersonFilter choices={choices} change={change} />
+      <PersonFilter choices={choices} change={change} label={personLabel} />
       {children}
       <div className={styles.search}>
         <SearchFilter
@@ -46,7 +51,7 @@ export function SearchBar({ choices, change, children }: ChoiceProps & { childre
   );
 }
 
-function PersonFilter({ choices: { person }, change }: ChoiceProps): ReactElement {
+function PersonFilter({ choices: { person }, change, label }: ChoiceProps & { label?: string }): ReactElement {
   const { nameOf } = usePeople([person]);
   const [failure, setFailure] = useState<string>();
 
@@ -62,8 +67,8 @@ function PersonFilter({ choices: { person }, change }: ChoiceProps): ReactElemen
   return (
     <div className={styles.person}>
       <AsyncSelect<Option>
-        aria-label={texts.person}
-        placeholder={texts.anyone}
+        aria-label={label ?? texts.person}
+        placeholder={label ?? texts.anyone}
         spacing="compact"
         menuPosition="fixed"
         isClearable

@@ -3,7 +3,7 @@ import { type ReactElement, type ReactNode, useState } from 'react';
 import type { AccountView, ApprovalPlaceView } from '../../../../../src/app/contract';
 import { firstNameOf, isInactive } from '../../people/account';
 import { personTexts } from '../../texts/person';
-import { formatInstant } from '../../ui/dates';
+import { formatInstant, formatIsoDate } from '../../ui/dates';
 import { Status } from '../../ui/status';
 import { useNow } from '../../ui/time';
 import { labelOf, PlaceList, PlaceRow, SubjectLink } from './place-list';
@@ -52,7 +52,7 @@ export function OpenApprovals({ person, places }: Props): ReactElement {
 
 function Effect({ person, place }: { person: AccountView; place: ApprovalPlaceView }): ReactNode {
   const now = useNow();
-  const { role, stage, isNeeded, isStuck, dueAt } = place;
+  const { role, stage, isNeeded, isStuck, dueAt, dueOn } = place;
   if (role === 'again') return texts.again;
   if (role === 'owner') return texts.owner(firstNameOf(person));
   if (role === 'requester' && !isNeeded) return texts.requester;
@@ -61,9 +61,8 @@ function Effect({ person, place }: { person: AccountView; place: ApprovalPlaceVi
   if (stage !== 'open') return texts.stages[stage];
   if (!isNeeded) return texts.othersCan;
   if (dueAt === undefined) return texts.needs(firstNameOf(person));
-  return dueAt > now ? (
-    texts.due(formatInstant(dueAt))
-  ) : (
-    <Status tone="warning" label={texts.overdue(formatInstant(dueAt))} />
-  );
+  const due = formatDue(dueAt, dueOn);
+  return dueAt > now ? texts.due(due) : <Status tone="warning" label={texts.overdue(due)} />;
 }
+
+const formatDue = (at: number, date?: string): string => (date ? formatIsoDate(date) : formatInstant(at));

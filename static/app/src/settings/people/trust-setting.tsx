@@ -9,12 +9,13 @@ import { Fold } from '../../ui/fold';
 const texts = accountTexts.trust;
 
 export function TrustSetting(): ReactElement {
+  const { data: names } = useAnswer('slack/names');
   const save = useChange('people/save-settings', { done: texts.saved, updates: 'people/settings' });
   return (
     <Answered query={useAnswer('people/settings')} what={texts.what}>
       {({ actTrust: saved }) => (
         <Fold title={texts.label} note={texts.options.find(({ value }) => value === saved)?.label}>
-          <p className="secondary">{accountTexts.lead}</p>
+          <p className="secondary">{names?.ok && accountTexts.lead(names.value.command)}</p>
           <SelectField<LinkTrust>
             label={texts.label}
             hint={texts.hint}

@@ -8,8 +8,8 @@ import styles from './site-check.module.css';
 import { Summary } from './summary';
 import { useSiteCheck } from './use-site-check';
 
-/** The site check in Get started. It runs by itself unless there is a recent result, and lists only failures. */
-export function FirstCheck(): ReactElement {
+/** The site check in Get started. It runs by itself unless there is a recent result, and lists only failures and Slack's events. */
+export function FirstCheck({ hasSlack }: { hasSlack: boolean }): ReactElement {
   const { goTo } = useNavigation();
   const { results, view, run, isRunning } = useSiteCheck();
   const isDue = run.isIdle && view !== undefined && !isRunning && (view.checkedAt ?? 0) < Date.now() - HOUR_MS;
@@ -18,13 +18,28 @@ export function FirstCheck(): ReactElement {
     if (isDue) mutate();
   }, [isDue, mutate]);
 
+  // The admin connects Slack and opens the Home tab in other windows.
+  const awaitsEvent = hasSlack && view?.checks.some(({ id, status }) => id === 'slack-events' && status !== 'works');
+  const { refetch } = results;
+  useEffect(() => {
+    if (!awaitsEvent || isDue || isRunning) return undefined;
+    const reload = (): void => void refetch();
+    reload();
+    window.addEventListener('focus', reload);
+    return () => window.removeEventListener('focus', reload);
+  }, [awaitsEvent, isDue, isRunning, refetch]);
+
   return (
     <Answered query={results} what={texts.what}>
       {(loaded) => (
         <section className={`card ${styles.page}`} aria-label={texts.title}>
           <div>
             <Summary view={loaded} isRunning={isRunning || isDue} />
-            <CheckList checks={loaded.checks.filter(({ status }) => status === 'failed')} />
+            <CheckList
+              checks={loaded.checks.filter(
+                ({ id, status }) => status === 'failed' || (hasSlack && id === 'slack-events'),
+              )}
+            />
           </div>
           <Outcome change={run} what={texts.notRun} />
           <p className="secondary">

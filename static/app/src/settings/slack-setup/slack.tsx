@@ -3,12 +3,14 @@ import { Fragment, type ReactElement } from 'react';
 import type { SlackView } from '../../../../../src/app/contract';
 import { useAnswer } from '../../api';
 import { slackTexts } from '../../texts/slack';
+import { slackAppTexts } from '../../texts/slack-app';
 import { Answered } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
 import layout from '../../ui/layout.module.css';
 import { CopyField } from '../copy-field';
 import { Mail } from '../mail-setup/mail';
 import { Mechanism, SwitchedToSlack } from '../preferences/mechanism';
+import { AppForm, NamesFold } from './app-form';
 import { Behavior } from './behavior';
 import { Credentials, TokenForm } from './credentials';
 import styles from './slack.module.css';
@@ -53,6 +55,11 @@ const Warnings = ({ slack: { warnings } }: Props): ReactElement => (
 const SlackApp = ({ slack }: Props): ReactElement => (
   <section aria-label={texts.title}>
     <h2>{texts.title}</h2>
+    {slack.app.exists && (
+      <Fold title={slackAppTexts.updateTitle} note={slackAppTexts.updateNote} isLazy>
+        <AppForm app={slack.app} isSubtle />
+      </Fold>
+    )}
     <Fold title={texts.credentials} note={slack.client ? texts.client(slack.client.id) : texts.noCredentials}>
       <Credentials slack={slack} />
     </Fold>
@@ -63,6 +70,7 @@ const SlackApp = ({ slack }: Props): ReactElement => (
       </ul>
     </Fold>
     <Fold title={texts.manifest} note={texts.manifestNote}>
+      <NamesFold app={slack.app} />
       <CopyField label={texts.formats.yaml} value={slack.manifest.yaml} isMultiline />
       <CopyField label={texts.formats.json} value={slack.manifest.json} isMultiline />
     </Fold>

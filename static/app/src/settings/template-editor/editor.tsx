@@ -113,6 +113,7 @@ export function Editor({ template, product, all, subjects, setSubjects, back }: 
         ) : (
           <Fields template={template} text={text} faults={refusal?.faults ?? preview.faults} onChange={edit} />
         )}
+        <DefaultCases template={template} product={product} all={all} text={text} />
         {savedRevision > 0 && (
           <Fold title={texts.history} note={texts.historyNote} isLazy>
             <History id={id} initial={initial} restore={edit} />
@@ -188,6 +189,20 @@ function CaseMenu({ template, all }: Pick<Props, 'template' | 'all'>): ReactElem
     .map((each) => ({ label: texts.caseItem(each.name, isEdited(each)), choose: () => goTo(`${route}/${each.id}`) }));
   const label = texts.specialCases(cases.length);
   return <Menu name={label} label={label} items={items} />;
+}
+
+/** A special case doesn't follow its main message, which is easy to miss after rewording that. */
+function DefaultCases({
+  template,
+  product,
+  all,
+  text = template.custom,
+}: Pick<Props, 'template' | 'product' | 'all'> & Pick<Draft, 'text'>): ReactNode {
+  if (text === undefined || isSame(text, template.standard)) return null;
+  const names = casesOf(template, all)
+    .filter((each) => (product === 'confluence' ? !isEdited(each) : each.custom === undefined))
+    .map(({ name }) => name);
+  return names.length > 0 && <SectionMessage>{texts.defaultCases(names)}</SectionMessage>;
 }
 
 const TestResults = ({ answer }: { answer: Answer<readonly TestResult[]> | undefined }): ReactNode =>

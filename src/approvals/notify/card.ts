@@ -1,0 +1,101 @@
+import { isExternal, type PersonId } from '../../base/shared/brand';
+import { phrase } from '../../messaging/templates/phrase';
+import type { Review } from '../../messaging/templates/review';
+import { closingContent } from '../core/content/page-versions';
+import type { Approval, Step } from '../core/model';
+import { isOwnRequest, type Seat } from '../core/steps/seat';
+import type { OfferedActions } from './slack/buttons';
+import { changeFor, earlierFields, noteLabel, type ShownChange } from './words/changed';
+import { fieldEntries } from './words/conditions';
+
+type CardReader = {
+  /** Undefined for a channel. */
+  readonly id?: PersonId;
+  /** The place in which the reader can decide now. */
+  readonly seat?: Seat;
+  /** Comment texts, keyed by sequence number. Without them, the card has no remarks. */
+  readonly comments?: ReadonlyMap<number, string>;
+};
+
+/** One reader's facts and actions for an approval. A surface may shorten it, but keeps the version and the change. */
+export type ApprovalCard = Pick<Review, 'note' | 'noteLabel'> & {
+  /** `by` is undefined for the reader's own remark. */
+  readonly remarks: readonly (Review['remarks'][number] & { readonly by?: PersonId })[];
+  /** Only a page has a space and a version. A closed approval has the version that was decided on. */
+  readonly space?: string;
+  readonly version?: number;
+  readonly change?: ShownChange;
+  readonly fields: ReturnType<typeof fieldEntries>;
+  /** The approver for whom the reader decides as a delegate. */
+  readonly principal?: PersonId;
+  /** The approver whose place was reassigned to the reader. */
+  readonly formerHolder?: PersonId;
+  readonly isOwnRequest?: boolean;
+  readonly offers: OfferedActions;
+};
+
+/** `approval` is the reader's view of it. */
+export function cardOf(approval: Approval, { id, seat, comments }: CardReader): ApprovalCard {
+  const { subject, note, listing } = approval;
+  const showsSpace = subject.kind === 'page' && (id === undefined || !isExternal(id));
+  const card: ApprovalCard = {
+    space: showsSpace ? (subject.containerName ?? subject.container) : undefined,
+    version: closingContent(approval).version,
+    note: note?.comment,
+    noteLabel: noteLabel(approval, undefined),
+    remarks: [],
+    fields: fieldEntries(approval),
+    offers: {},
+  };
+  if (id === undefined || seat === undefined) return card;
+
+  const { step, approver } = seat;
+  const change = changeFor(approval, seat, id);
+  const remarks = remarksOf(approval, seat, { id, comments });
+  const formerHolder = formerHolderOf(step, id);
+  return {
+    ...card,
+    change,
+    // An approver who is asked again has read the note, and gets the newer remarks instead.
+    note: approver.round > 0 && remarks.length > 0 ? undefined : card.note,
+    noteLabel: noteLabel(approval, change),
+    remarks,
+    fields: fieldEntries(approval, earlierFields(approval, approver, change)),
+    principal: approver.id === id ? undefined : approver.id,
+    formerHolder: approver.id === id && formerHolder !== id ? formerHolder : undefined,
+    isOwnRequest: isOwnRequest(approval, seat, id),
+    offers: { decide: step, reassign: approver.id === id, isChanged: change?.isSinceAsked, ends: listing?.ends },
+  };
+}
+
+/** The approver's comment in the last round, and the requester's reply. */
+function remarksOf(
+  { replies }: Approval,
+  { index, approver }: Seat,
+  { id, comments }: CardReader,
+): ApprovalCard['remarks'] {
+  const reply = replies?.find(({ step }) => step === index);
+  return [approver.earlier, reply].flatMap((each) => {
+    const value = each && comments?.get(each.sequence);
+    if (each === undefined || value === undefined) return [];
+    const person = each.by ?? approver.id;
+    const by = person === id ? undefined : person;
+    const author = by === undefined ? 'You' : { person };
+    return [{ by, label: each === reply ? [author] : phrase`${author}, ${{ at: each.at }}`, value }];
+  });
+}
+
+/** The original holder of the place that has since been reassigned to `id`. */
+export function formerHolderOf({ approvers }: Pick<Step, 'approvers'>, id: PersonId): PersonId | undefined {
+  const giver = approvers.findLast(({ left }) => left?.to === id);
+  return giver && (formerHolderOf({ approvers: approvers.filter((each) => each !== giver) }, giver.id) ?? giver.id);
+}
+
+/** "Amount: 50,000 (was 500)". People appear as tokens. */
+export const fieldTexts = ({ fields }: ApprovalCard): readonly string[] =>
+  fields.map(({ name, text }) => `${name}: ${text}`);
+
+export const pageFactsOf = ({ space, version }: Pick<ApprovalCard, 'space' | 'version'>): readonly string[] => [
+  ...(space === undefined ? [] : [space]),
+  ...(version === undefined ? [] : [`Version ${version}`]),
+];

@@ -1,0 +1,63 @@
+import type { Notification, PlannedNotification } from '../../../messaging/core/model';
+import type { EndCheck } from '../../../messaging/core/notifier';
+import { isEscalationExhausted } from '../../core/deadlines/escalate';
+import { stepOverdueSince } from '../../core/deadlines/overdue';
+import type { Approval, Step } from '../../core/model';
+import { isUndecided, readersOf } from '../../core/steps/steps';
+import { awaitsModerator } from '../../core/steps/vote';
+
+/** Says when a notice is resolved. Returns undefined if the notice reports no state of this approval. */
+export type NoticeEnd = (approval: Approval) => EndCheck | undefined;
+
+/** For a state that gets a new notice if it comes back, so that the old one stays resolved. */
+const endsOnce =
+  (hasEnded: (approval: Approval, step: Step | undefined) => boolean): NoticeEnd =>
+  (approval) =>
+  ({ isResolved, step }) =>
+    isResolved ?? hasEnded(approval, approval.steps[step]);
+
+/**
+ * For a notice about the approver at the 1-based position `round`, or about the whole step. It is sent only once, so it
+ * shows the problem again if that comes back.
+ */
+const endsWithRequests =
+  (isFine: (request: Notification) => boolean): NoticeEnd =>
+  ({ steps }) =>
+  async ({ step: index, round }, load) => {
+    const step = steps[index];
+    if (step?.status !== 'open') return true;
+    const rounds = readersOf(step);
+    const requests = step.approvers
+      .filter((each, position) => isUndecided(each) && (round === 0 || round === position + 1))
+      .map(
+        ({ id }): PlannedNotification => ({ kind: 'request', step: index, recipient: id, round: rounds.get(id) ?? 0 }),
+      );
+    const found = await load(requests);
+    return found.length === requests.length && found.every(isFine);
+  };
+
+const isDone = ({ progress: { status } }: Notification): boolean => status !== 'pending' && status !== 'dead';
+
+export const ENDS = {
+  stuck: endsOnce(
+    (_, step) => step?.status !== 'open' || (step.deadlock === undefined && !isEscalationExhausted(step)),
+  ),
+  overdue: endsOnce((_, step) => stepOverdueSince(step) === undefined),
+  outdated: endsOnce(
+    ({ status, outdatedAt, listing }) =>
+      outdatedAt === undefined || (status === 'approved' ? listing?.replacedBy !== undefined : status !== 'pending'),
+  ),
+  unreadable: endsOnce(({ status, unreadable }) => status !== 'pending' || unreadable === undefined),
+  moderatorMissed: endsOnce((approval, step) => step === undefined || !awaitsModerator(approval, step)),
+  undelivered: endsWithRequests(isDone),
+  withoutAccess: endsWithRequests(({ hidden, progress }) => !hidden && progress.status !== 'pending'),
+  failedAction:
+    () =>
+    async ({ failure }, load) =>
+      failure !== undefined && (await load([{ kind: 'effect', step: 0, round: failure.round }])).some(isDone),
+  // Only a page can be restored.
+  deletion: (approval) =>
+    approval.status === 'cancelled' && approval.cancelled === 'subject-deleted' && approval.subject.kind === 'page'
+      ? () => approval.subjectRestored === true
+      : undefined,
+} satisfies Record<string, NoticeEnd>;

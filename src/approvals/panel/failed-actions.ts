@@ -1,0 +1,31 @@
+import type { AccountId } from '../../base/shared/brand';
+import { quoteRefusal } from '../../messaging/core/explanation';
+import { detailsOf } from '../../messaging/core/failure';
+import { causeText } from '../../messaging/delivery/failures/failure-text';
+import { type NotificationStore, notificationKey } from '../../messaging/delivery/store';
+import { effectsOf } from '../core/approval';
+import type { Approval } from '../core/model';
+import { actionText } from '../notify/words/status';
+import type { ApprovalView } from '../views/contract';
+
+/** The people who get the notice about a failed action. Admins try again in History. */
+export const mayRetry = ({ requester, definition }: Approval, viewer: AccountId): boolean =>
+  viewer === requester || viewer === definition.owner;
+
+/** Reads nothing unless the outcome has actions, and is still the current one. */
+export async function failedActionsOf(
+  rows: Pick<NotificationStore, 'loadAll'>,
+  approval: Approval,
+  viewer: AccountId,
+): Promise<ApprovalView['failedActions']> {
+  const effects = effectsOf(approval);
+  if (effects.length === 0 || approval.outdatedAt !== undefined || approval.listing?.replacedBy) return undefined;
+  const keys = effects.map((_, round) => notificationKey(approval.id, { kind: 'effect', step: 0, round }));
+  const failed = (await rows.loadAll(keys)).filter((row) => row.progress.status === 'dead' && !row.isDismissed);
+  if (failed.length === 0) return undefined;
+  return failed.map(detailsOf).map((failure) => ({
+    index: failure.round,
+    text: `Baton couldn’t ${actionText(effects[failure.round])}. ${quoteRefusal(failure) ?? causeText(failure)}`,
+    canRetry: mayRetry(approval, viewer),
+  }));
+}

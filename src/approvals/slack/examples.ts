@@ -1,0 +1,110 @@
+import { type Instant, toAccountId, toApprovalId } from '../../base/shared/brand';
+import type { SlackExample } from '../../features/module';
+import { renderHome } from '../../messaging/bridge/home/render';
+import { renderDigest } from '../../messaging/digest/slack';
+import { DEFAULT_SETTINGS } from '../../messaging/workspaces/settings';
+import type { People } from '../../site/people/core/model';
+import { directDefinition } from '../core/direct';
+import type { Approval, Approver, OpenStep } from '../core/model';
+import { DECISION_LABEL } from '../core/verdict/labels';
+import { approvalView } from '../notify/hidden';
+import { waitingView } from '../notify/inbox';
+import { DECISION_KINDS } from '../schema/submission-schema';
+import { renderDetails } from './details';
+import { answerView, decisionForm, reassignForm } from './forms';
+import { toRequest, toTask } from './inbox';
+import { type FormContent, formBlocks, formView } from './request/view';
+
+const account = toAccountId('example');
+const approver: Approver = { id: account, round: 0, delegates: [] };
+const people: People = new Map();
+const LINK = 'https://example.atlassian.net/browse/DEMO-1';
+
+const openStep = (at: Instant): OpenStep => ({
+  name: 'Review',
+  together: false,
+  asks: { type: 'chosen' },
+  quorum: { type: 'all' },
+  allow: { requestChanges: true, abstain: true },
+  comment: 'on-reject',
+  exclude: [],
+  status: 'open',
+  approvers: [approver],
+  excluded: [],
+  openedAt: at,
+  staffedAt: at,
+  reminders: 0,
+});
+
+function approvalWith(step: OpenStep): Approval {
+  const definition = directDefinition(
+    { details: [], watched: [], version: 1 },
+    { requester: account, mustApprove: 'everyone', people: 1 },
+  );
+  return {
+    id: toApprovalId('apr-example'),
+    status: 'pending',
+    definition,
+    terms: definition.terms,
+    subject: { kind: 'work-item', id: '1', key: 'DEMO-1', title: 'Example', url: LINK, container: 'DEMO' },
+    requester: account,
+    startedAt: step.openedAt,
+    basis: { digest: 'example', parts: {} },
+    steps: [step],
+  };
+}
+
+/** The views about a made-up approval. */
+export async function approvalExamples(at: Instant): Promise<readonly SlackExample[]> {
+  const step = openStep(at);
+  const approval = approvalView(approvalWith(step), 'yes');
+  const vote = { options: [{ name: 'No', rejects: true }], choice: 'single', tie: 'first' } as const;
+  const seat = { index: 0, step: { ...step, vote }, approver };
+  const decisions = DECISION_KINDS.map(async (kind) => ({
+    name: DECISION_LABEL[kind],
+    view: await decisionForm(approval, seat, { kind, by: account, change: undefined }, async () => people),
+  }));
+  return [
+    ...(await Promise.all(decisions)),
+    { name: 'Reassign', view: reassignForm(approval) },
+    { name: 'Answer a question', view: answerView('Why?') },
+    { name: 'View details', view: renderDetails(approval, { people, comments: new Map(), at }) },
+    requestForm(undefined),
+    requestForm({ id: 'example', name: 'Example', steps: [{ name: 'Review', isChosen: false, text: 'Ada Brook' }] }),
+    ...lists(approval, step, at),
+  ];
+}
+
+function requestForm(selected: FormContent['selected']): SlackExample {
+  const blocks = formBlocks({
+    heading: 'DEMO-1',
+    allowsDirect: true,
+    definitions: selected ? [selected] : [],
+    selected,
+  });
+  return {
+    name: 'Request approval',
+    view: formView(blocks, { subject: { kind: 'work-item', id: '1' }, definitionId: '', kept: {} }, {}),
+  };
+}
+
+/** The Home tab also has the buttons of a request. */
+function lists(approval: Approval, step: OpenStep, at: Instant): readonly SlackExample[] {
+  const tasks = [
+    toTask(waitingView({ type: 'decide', approval, index: 0, step, approver, token: approval.id }, 'yes'), account),
+  ];
+  const inbox = { tasks, requests: [toRequest(approvalView(approval, 'yes'))] };
+  const reader = { account, at, people };
+  const settings = { delegations: [], preferences: undefined, behavior: DEFAULT_SETTINGS };
+  const digest = renderDigest({
+    ...reader,
+    ...inbox,
+    timeZone: 'UTC',
+    groups: [{ due: 'whenever', tasks }],
+    pageUrl: LINK,
+  });
+  return [
+    { name: 'Home tab', view: renderHome({ ...reader, ...settings, linked: true, trust: 'verified', inbox }) },
+    { name: 'Daily digest', blocks: digest.blocks },
+  ];
+}

@@ -1,0 +1,119 @@
+import * as z from 'zod/mini';
+import { type Answer, answered, type RefusedAnswer } from '../../base/shared/answer';
+import type { AccountId, Instant } from '../../base/shared/brand';
+import { UnknownOutcomeError } from '../../base/shared/errors';
+import { err, ok, type Result } from '../../base/shared/result';
+import { type CreatedSlackApp, createSlackApp, findAppId, updateSlackApp } from '../../clients/slack/app-configuration';
+import { type AppNames, DEFAULT_NAMES } from '../../messaging/workspaces/app-names';
+import { hasApp, isOfFormerApp, saveApp } from '../../messaging/workspaces/credentials';
+import { isUsable, type SlackSecrets } from '../../messaging/workspaces/model';
+import { call } from '../call';
+import { appManifest, withoutEvents } from './app-manifest';
+import { APP_EXISTS, APP_UNKNOWN, JUST_REQUESTED, refuseOtherToken, toAppRefusal, UNCONFIRMED } from './app-refusals';
+import type { SlackView } from './contract';
+import { matching, text } from './inputs';
+import { retryWhileBusy } from './oauth';
+import { slackCall } from './refusals';
+import { createSlackSettings, type SlackCallDeps } from './settings';
+
+/** Longer than a call can run. */
+const CREATION_MS = 60_000;
+
+/** The lengths are Slack's. https://docs.slack.dev/reference/app-manifest */
+const namesInput = z.object({
+  name: matching(/^[\p{L}\p{N} .-]{1,35}$/u, 'must be 1 to 35 letters, digits, spaces, periods, or hyphens'),
+  command: matching(/^\/[a-z0-9_-]{1,31}$/, 'must be a slash and 1 to 31 lowercase letters, digits, - or _'),
+});
+const appInput = z.object({ ...namesInput.shape, token: text(1_000).check(z.trim()) });
+
+/** Notes the creation before Slack is asked, so that neither a second click nor a lost answer leads to a second app. */
+function beginCreation(
+  present: SlackSecrets,
+  appNames: AppNames,
+  at: Instant,
+  isAnother: boolean,
+): Result<SlackSecrets, RefusedAnswer> {
+  const { unfinishedApp } = present;
+  if (hasApp(present)) return err(APP_EXISTS);
+  if (unfinishedApp !== undefined && at < unfinishedApp.since + CREATION_MS) return err(JUST_REQUESTED);
+  if (unfinishedApp !== undefined && !isAnother) return err(UNCONFIRMED);
+  return ok({ ...present, appNames, unfinishedApp: { step: 'creation', since: at } });
+}
+
+function storeCreated(present: SlackSecrets, app: CreatedSlackApp, at: Instant): Result<SlackSecrets, unknown> {
+  const saved = saveApp(present, app, at);
+  return saved.ok ? ok({ ...saved.value, unfinishedApp: { step: 'events', since: at } }) : saved;
+}
+
+/**
+ * Creates the calls that create, update, and name the site's Slack app. A configuration token can change or delete all
+ * of its owner's apps, so it is never stored, queued, or logged.
+ */
+export function createAppCalls(deps: SlackCallDeps) {
+  const { web, connections, addresses, wait } = deps;
+  const { view, change } = createSlackSettings(deps);
+
+  /** Waits for other changes, because Slack gives its answer only once. */
+  const record: typeof connections.change = (decide, by) => retryWhileBusy(wait, () => connections.change(decide, by));
+
+  async function create(token: string, names: AppNames, isAnother: boolean, by: AccountId): Promise<Answer<SlackView>> {
+    const manifest = withoutEvents(appManifest(await addresses(), names));
+    const begun = await record((present, at) => beginCreation(present, names, at, isAnother), by);
+    if (!begun.ok) return begun.error;
+    let app: CreatedSlackApp;
+    try {
+      app = await createSlackApp(web, token, manifest);
+    } catch (error) {
+      if (error instanceof UnknownOutcomeError) return UNCONFIRMED;
+      await record((present) => ok({ ...present, unfinishedApp: undefined }));
+      return toAppRefusal(error);
+    }
+    await record((present, at) => storeCreated(present, app, at), by);
+    return update(token, names, by);
+  }
+
+  async function update(token: string, appNames: AppNames, by: AccountId): Promise<Answer<SlackView>> {
+    const appId = await ownAppId();
+    if (appId === undefined) return APP_UNKNOWN;
+    const manifest = appManifest(await addresses(), appNames);
+    const refusal = await updateSlackApp(web, token, appId, manifest).catch(toAppRefusal);
+    if (refusal !== undefined) return refusal;
+    await record((present) => ok({ ...present, appNames, unfinishedApp: undefined }), by);
+    return view();
+  }
+
+  /** The ID is never typed in, because an update with a wrong one would overwrite another app. */
+  async function ownAppId(): Promise<string | undefined> {
+    const secrets = await connections.all();
+    const installed = secrets.connections.find((each) => isUsable(each) && !isOfFormerApp(each, secrets));
+    return secrets.client?.appId ?? (installed && findAppId(web, installed.botToken));
+  }
+
+  return {
+    /** With `isAnother`, the admin accepts that an unconfirmed attempt may have left an app in Slack. */
+    'slack/create-app': call({
+      access: 'admin',
+      input: z.object({ ...appInput.shape, isAnother: z.optional(z.boolean()) }),
+      run: async ({ token, isAnother = false, ...names }, { accountId: by }) =>
+        refuseOtherToken(token) ?? create(token, names, isAnother, by),
+    }),
+
+    'slack/update-app': slackCall({
+      access: 'admin',
+      input: appInput,
+      run: async ({ token, ...names }, { accountId: by }) => refuseOtherToken(token) ?? update(token, names, by),
+    }),
+
+    /** Changes the names in Baton's texts and in the manifest, for an app that is set up by hand. */
+    'slack/save-names': slackCall({
+      access: 'admin',
+      input: namesInput,
+      run: (appNames, { accountId: by }) => change(by, (present) => ok({ ...present, appNames })),
+    }),
+
+    'slack/names': call({
+      access: 'shared',
+      run: async (): Promise<Answer<AppNames>> => answered((await connections.all()).appNames ?? DEFAULT_NAMES),
+    }),
+  };
+}

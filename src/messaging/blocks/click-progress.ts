@@ -1,0 +1,55 @@
+import type { KnownBlock } from '@slack/types';
+import type { Instant } from '../../base/shared/brand';
+import { clockTimeInUtc, pausedUntilText } from '../../base/shared/pause';
+import type { Message } from '../../clients/slack/client';
+import type { Subject } from '../../site/subjects/core/model';
+import type { WaitingClick } from '../core/notifier';
+import { mrkdwn, productOf } from './elements';
+import { withStatus } from './render';
+
+/** What a message or App Home shows while a click waits for its check. */
+
+/** By type of command. Any other command saves a decision. */
+const ACTIVITIES: Readonly<Record<string, (whose: string) => string>> = {
+  withdraw: (whose) => `Undoing ${whose} decision…`,
+  remind: (whose) => `Sending ${whose} reminder…`,
+  answer: (whose) => `Sending ${whose} answer…`,
+};
+
+const MAX_SHOWN_CLICKS = 5;
+
+const activityOf = ({ command }: WaitingClick, whose = 'your'): string =>
+  ACTIVITIES[command.type]?.(whose) ?? `Saving ${whose} decision…`;
+
+/** Slack shows the time in the reader's zone. */
+export const localTime = (at: Instant): string => `<!date^${Math.floor(at / 1_000)}^{time}|${clockTimeInUtc(at)}>`;
+
+/** `pausedUntil` is set while Atlassian's quota is used up. A record without a subject belongs to Jira. */
+export const delayText = (subject: Subject | undefined, pausedUntil: Instant | undefined): string =>
+  pausedUntil === undefined
+    ? `${subject === undefined ? 'Jira' : productOf(subject)} isn’t responding. Baton keeps trying.`
+    : `${pausedUntilText(localTime(pausedUntil))} Baton continues then, and any deadline waits.`;
+
+const statusOf = (activities: readonly string[], delay: string | undefined): string =>
+  [...new Set(activities)]
+    .slice(0, MAX_SHOWN_CLICKS)
+    .concat(delay ?? [])
+    .join(' ');
+
+const statusBlock = (status: string): KnownBlock => ({ type: 'section', text: mrkdwn(status) });
+
+/** Takes the place of one item's buttons in App Home. */
+export const progressBlock = (click: WaitingClick, delay?: string): KnownBlock =>
+  statusBlock(statusOf([activityOf(click)], delay));
+
+/** A message in a channel keeps its buttons, because other people need them. */
+export function withProgress(
+  { text, blocks }: Pick<Message, 'text' | 'blocks'>,
+  clicks: readonly WaitingClick[],
+  { isShared, delay }: { isShared: boolean; delay?: string },
+): Message {
+  const activities = clicks.map((each) => activityOf(each, isShared ? `<@${each.answerTo?.user}>’s` : undefined));
+  const status = statusOf(activities, delay);
+  const kept = blocks.filter(({ type }) => isShared || type !== 'actions');
+  return withStatus(text, [...kept, statusBlock(status)], status);
+}

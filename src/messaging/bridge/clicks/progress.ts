@@ -1,0 +1,96 @@
+import type { Log, TaskQueue } from '../../../base/ports';
+import { describeError } from '../../../base/shared/errors';
+import type { SlackClient } from '../../../clients/slack/client';
+import { progressBlock, withProgress } from '../../blocks/click-progress';
+import type { WaitingClick } from '../../core/notifier';
+import { recordOfToken } from '../../delivery/due';
+import type { Connection } from '../../workspaces/model';
+import type { ClickConfirmation } from '../engine';
+import type { Enqueue } from '../requests/enqueue';
+import type { HomeClick, MessageClick } from '../requests/parse';
+import { REPLY_TIMEOUT_MS, type ReplaceOriginal } from '../requests/reply';
+import { REPLACED } from '../words';
+
+export type ClickProgressDeps = {
+  log: Log;
+  queue: Pick<TaskQueue, 'push'>;
+  enqueue: Enqueue;
+  replaceOriginal: ReplaceOriginal;
+  clientOf: (connection: Connection) => Pick<SlackClient, 'publishHome'>;
+  /** Leaves the redraw of a row to the sweep. */
+  oweRedraw: (row: string) => Promise<void>;
+};
+
+/** The button that was clicked, while Slack still waits for the acknowledgment. */
+export type ClickedButton = { readonly click: MessageClick | HomeClick; readonly connection: Connection };
+
+type Screen = ClickedButton & { readonly isShared: boolean };
+
+export type ClickProgress = {
+  /** Shows that a click is being saved, and only then queues its check, so that the result comes last. Never throws. */
+  begin(accepted: ClickConfirmation, screen?: Screen): Promise<void>;
+  /** Has a clicked message redrawn. Never throws. */
+  redraw(row: string, delaySeconds?: number): Promise<void>;
+};
+
+/** By then, an update that timed out has arrived if it ever does. */
+const LATE_UPDATE_SECONDS = 30;
+
+export function createClickProgress({
+  log,
+  queue,
+  enqueue,
+  replaceOriginal,
+  clientOf,
+  oweRedraw,
+}: ClickProgressDeps): ClickProgress {
+  async function begin({ stored, replaced, queueCheck }: ClickConfirmation, screen?: Screen): Promise<void> {
+    const row = stored?.answerTo?.row;
+    const mayArriveLate = stored !== undefined && screen !== undefined && (await show(stored, screen));
+    await orLeaveToSweep(queueCheck?.(row), row);
+    if (mayArriveLate && row !== undefined) await redraw(row, LATE_UPDATE_SECONDS);
+    if (replaced?.answerTo === undefined) return;
+    const { id, answerTo: to } = replaced;
+    await orLeaveToSweep(enqueue({ type: 'refusal', id, to, text: REPLACED }), to.row);
+  }
+
+  /** Returns whether the progress may still arrive, and overwrite the result. In App Home, the hash prevents that. */
+  async function show(stored: WaitingClick, { click, connection, isShared }: Screen): Promise<boolean> {
+    if (click.kind === 'home-button') {
+      await showAtHome(stored, click, connection);
+      return false;
+    }
+    if (click.shown === undefined || stored.answerTo?.row === undefined) return false;
+    return (await replaceOriginal(click.responseUrl, withProgress(click.shown, [stored], { isShared }))) === 'unknown';
+  }
+
+  async function showAtHome(
+    stored: WaitingClick,
+    { user, block, shown }: HomeClick,
+    connection: Connection,
+  ): Promise<void> {
+    if (shown === undefined) return;
+    const blocks = shown.blocks.map((each) => (each.block_id === block ? progressBlock(stored) : each));
+    try {
+      await clientOf(connection).publishHome(user, { type: 'home', blocks }, shown.hash, REPLY_TIMEOUT_MS);
+    } catch (error) {
+      log.info('progress-not-shown', describeError(error));
+    }
+  }
+
+  const redraw = (row: string, delaySeconds?: number): Promise<void> =>
+    orLeaveToSweep(queue.push('delivery', { record: recordOfToken(row) ?? '', clicked: row }, delaySeconds), row);
+
+  /** The sweep finds a stored click by itself, but a message only if its row is due. */
+  async function orLeaveToSweep(push: Promise<void> | undefined, row: string | undefined): Promise<void> {
+    const warn = (error: unknown): void => log.warn('relay-not-queued', { notification: row, ...describeError(error) });
+    try {
+      await push;
+    } catch (error) {
+      warn(error);
+      if (row !== undefined) await oweRedraw(row).catch(warn);
+    }
+  }
+
+  return { begin, redraw };
+}

@@ -1,0 +1,54 @@
+import * as z from 'zod/mini';
+import type { Store, StoreRef } from '../../../base/ports';
+import type { Notification, PlannedNotification } from '../../core/model';
+import type { Snapshot } from '../../core/notifier';
+import { markOutOfDate } from '../../core/progress';
+import { type NotificationStore, notificationKey } from '../store';
+
+type Deps = { store: Pick<Store, 'setMany'>; rows: NotificationStore };
+
+/** A record doesn't know its notices, and queries lag, so the keys of its latest notices about a state are listed. */
+const listKey = (record: string): string => `state-notices:${record}`;
+const storedKeys = z.array(z.string());
+const MAX_LISTED = 50;
+const TTL_SECONDS = 365 * 86_400;
+
+export const stateNoticeRefs = ({ record, endCheckOf }: Snapshot): readonly StoreRef[] =>
+  endCheckOf === undefined ? [] : [{ key: listKey(record) }];
+
+type StateNotices = {
+  /** The notices that have to be redrawn. They are already due, so the sweep finds them after a crash. */
+  readonly changed: readonly Notification[];
+  /** The keys of the notices that need a second look, because another invocation may have interfered. */
+  readonly unsure: readonly string[];
+};
+
+/** Lists the batch's notices about a state, and marks the listed ones whose state has ended or come back. */
+export async function followStateNotices(
+  { store, rows }: Deps,
+  snapshot: Snapshot,
+  delivered: readonly (Notification | undefined)[],
+  values: ReadonlyMap<string, unknown>,
+): Promise<StateNotices> {
+  const { record, endCheckOf } = snapshot;
+  const listed = storedKeys.safeParse(values.get(listKey(record))).data ?? [];
+  const added = delivered.flatMap((row) =>
+    row?.slack?.posted && endCheckOf?.(row) && !listed.includes(row.key) ? [row.key] : [],
+  );
+  const keys = [...listed, ...added].slice(-MAX_LISTED);
+  if (keys.length === 0) return { changed: [], unsure: [] };
+  if (added.length > 0) await store.setMany([{ key: listKey(record), value: keys }], TTL_SECONDS);
+
+  const load = (all: readonly PlannedNotification[]) => rows.loadAll(all.map((each) => notificationKey(record, each)));
+  const changed: Notification[] = [];
+  const unsure = [...added];
+  // A snapshot that is older than a notice can't tell whether its state has ended.
+  for (const row of (await rows.loadAll(keys)).filter(({ wanted }) => wanted <= snapshot.sequence)) {
+    const isResolved = (await endCheckOf?.(row)?.(row, load)) || undefined;
+    if (isResolved === row.isResolved) continue;
+    const stored = row.claim ? undefined : await rows.replace(markOutOfDate({ ...row, isResolved, isKept: true }));
+    if (stored === undefined) unsure.push(row.key);
+    else changed.push(stored);
+  }
+  return { changed, unsure };
+}

@@ -1,0 +1,132 @@
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { accepted, openStory, PEOPLE, RETURN_POLICY, type Story, step, TEAM } from '../../support/story';
+
+let story: Story;
+beforeEach(async () => {
+  story = await openStory();
+  await story.define('Launch', [step(['ben'])]);
+});
+afterEach(() => story.sandbox.close());
+
+const refuse = (error: string, method = 'chat.postMessage'): void =>
+  story.sandbox.faults.add([{ at: `slack:${method}`, kind: 'slack-error', error, times: 999 }]);
+const slack = async () => accepted(await story.admin('health/services'))[0];
+const failed = async () => accepted(await story.admin('notifications/search', { result: 'failed' })).rows;
+const offered = async (withUnconfirmed?: boolean) =>
+  accepted(await story.admin('notifications/preview-slack', { withUnconfirmed })).rows.map(({ key }) => key);
+const alerts = (): number =>
+  story.sandbox.mail.all().filter(({ subject }) => subject.includes('Slack has refused')).length;
+const WORKING = { service: 'slack', state: 'working' };
+
+it.each(['invalid_blocks', 'missing_scope', 'messages_tab_disabled', 'a_new_code'])(
+  'reports %s in Health, an alert, History, and Send to Slack, until Slack accepts a request',
+  async (code) => {
+    refuse(code);
+    await story.start('Launch');
+    expect(await slack()).toMatchObject({ state: 'unsure', refusals: [{ team: TEAM, code }] });
+    await story.settle(61);
+    const keys = await offered();
+    expect([alerts(), keys.length, (await failed()).map(({ key }) => key)]).toEqual([1, 1, keys]);
+
+    story.sandbox.faults.clear();
+    await story.admin('notifications/send-to-slack', { keys });
+    await story.settle(1);
+
+    expect([await slack(), story.messages('ben').length, story.mailsTo('ben').length]).toEqual([WORKING, 1, 1]);
+  },
+);
+
+it('alerts once a day until an admin dismisses the refusal', async () => {
+  refuse('missing_scope');
+  await story.start('Launch');
+  await story.hours(23);
+  expect(alerts()).toBe(1);
+  await story.hours(3);
+  expect(alerts()).toBe(2);
+
+  await story.admin('health/dismiss-refusal', { team: TEAM, code: 'missing_scope' });
+
+  expect(await slack()).toEqual(WORKING);
+});
+
+it('quotes Slack’s errors, and keeps the refusal while Slack accepts only other messages', async () => {
+  const quote = 'Slack said: “unsupported type: header [json-pointer:/blocks/0/type]”';
+  story.sandbox.assumptions.set('blocks', true);
+  await story.start('Launch');
+  story.sandbox.assumptions.set('blocks', false);
+  await story.decide('ben', 'approve');
+  await story.settle(10);
+
+  expect(story.message('ada').text).toContain('Approved');
+  expect(await slack()).toMatchObject({ refusals: [{ quote }] });
+  expect((await failed())[0]?.reason).toContain(quote);
+});
+
+it.each([
+  ['channel_not_found', 'under People'],
+  ['is_archived', 'under People'],
+  ['restricted_action', 'send direct messages'],
+])('treats %s for a direct message as one person’s problem', async (code, advice) => {
+  refuse(code);
+  await story.start('Launch');
+
+  expect([await slack(), (await offered()).length]).toEqual([WORKING, 1]);
+  expect((await failed())[0]?.reason).toContain(advice);
+});
+
+it('reports a refused Home tab until Slack accepts one', async () => {
+  async function openHome() {
+    story.sandbox.slack.home({ team: TEAM, user: PEOPLE.ben.slack });
+    await story.settle(1);
+    return slack();
+  }
+  refuse('not_enabled', 'views.publish');
+  expect(await openHome()).toMatchObject({ refusals: [{ title: expect.stringContaining('Home tab') }] });
+
+  story.sandbox.faults.clear();
+  expect(await openHome()).toEqual(WORKING);
+});
+
+it.each([
+  ['invalid_arguments', 'unsure'],
+  ['expired_trigger_id', 'working'],
+])('judges a form that gets %s as "%s", until the site check passes', async (code, state) => {
+  await story.start('Launch');
+  refuse(code, 'views.open');
+  await story.press('ben', 'view');
+  expect((await slack())?.state).toBe(state);
+
+  await story.admin('site-check/run');
+  await story.settle(1);
+  expect(await slack()).toEqual(WORKING);
+});
+
+it.each(['Send anyway', 'Send to Slack'])('repeats a post that got 502 only through %s, and once', async (way) => {
+  story.sandbox.faults.add([{ at: 'slack:chat.postMessage', kind: 'server-error', status: 502, times: 999 }]);
+  await story.start('Launch');
+  await story.settle(15);
+  story.sandbox.faults.clear();
+  await story.settle(15);
+  const [key = ''] = await offered(true);
+  expect([await offered(), story.messages('ben')]).toEqual([[], []]);
+  expect(accepted(await story.admin('notifications/get', { key })).isUnconfirmed).toBe(true);
+
+  for (const _ of [1, 2]) {
+    if (way === 'Send anyway') await story.admin('notifications/resolve', { key, choice: 'send' });
+    else await story.admin('notifications/send-to-slack', { keys: [key], withUnconfirmed: true });
+    await story.settle(1);
+  }
+
+  expect([story.messages('ben').length, story.mailsTo('ben').length]).toEqual([1, 1]);
+});
+
+it('tells a mention in a page’s comment from an email', async () => {
+  await story.sandbox.close();
+  story = await openStory({ prepare: false });
+  await story.define('Launch', [step(['ben'])]);
+  await story.start('Launch', { place: RETURN_POLICY });
+
+  expect(accepted(await story.admin('notifications/search', { type: 'request' })).rows).toMatchObject([
+    { isMention: true },
+  ]);
+});

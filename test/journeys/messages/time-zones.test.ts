@@ -1,0 +1,67 @@
+import { afterEach, expect, it } from 'vitest';
+import { defaultWorld } from '../../../sandbox/world/world';
+import { DIRECT } from '../../../src/approvals/core/direct';
+import { wordsOf } from '../../support/slack-reading';
+import { accepted, openStory, PEOPLE, type Story, step } from '../../support/story';
+
+let story: Story;
+afterEach(() => story.sandbox.close());
+
+const LOS_ANGELES = 'America/Los_Angeles';
+/** Friday, October 16, at 0:30 UTC. */
+const deadline = { dueInMinutes: 88.5 * 60, timeZone: LOS_ANGELES };
+
+async function openInTokyo(): Promise<void> {
+  const workspaces = defaultWorld.workspaces.map((each) => ({
+    ...each,
+    members: each.members.map((member) => ({ ...member, tz: 'Asia/Tokyo' })),
+  }));
+  const people = defaultWorld.people.map((each) => ({ ...each, timeZone: 'America/New_York' }));
+  story = await openStory({ world: { ...defaultWorld, workspaces, people } });
+  accepted(await story.admin('mechanism/save', { usual: 'both', allowed: ['slack', 'email', 'both'] }));
+}
+
+it('uses the reader’s setting, then their Slack profile, then their Atlassian profile', async () => {
+  await openInTokyo();
+  accepted(await story.own('own-mechanism/save', 'cleo', { mechanism: 'email', timeZone: 'Europe/Berlin' }));
+  await story.define('Go', [step(['ben', 'cleo', 'dev'], { deadline })]);
+  await story.start('Go');
+
+  expect(story.mailsTo('cleo')[0]?.text).toContain('Due: Fri, Oct 16, 2:30 AM CEST');
+  expect(story.mailsTo('ben')[0]?.text).toContain('Due: Fri, Oct 16, 9:30 AM GMT+9');
+  expect(story.mailsTo('dev')[0]?.text).toContain('Due: Thu, Oct 15, 8:30 PM EDT');
+});
+
+it('uses the deadline’s zone in an external approver’s email and page', async () => {
+  story = await openStory();
+  await story.define('Go', [step([], { asks: { type: 'external', emails: ['eve@partner.example'] }, deadline })]);
+  await story.start('Go');
+
+  const text = story.sandbox.mail.all()[0]?.text ?? '';
+  const page = await story.sandbox.webTrigger(/https:\S+\/public\/\S+/.exec(text)?.[0] ?? '', { method: 'GET' });
+
+  expect(text).toContain('Thu, Oct 15, 5:30 PM PDT');
+  expect(await page.text()).toContain('by Thu, Oct 15, 2026, 5:30 PM PDT');
+});
+
+it('shows a due date without a time as the same day everywhere', async () => {
+  await openInTokyo();
+  const [dueOn, chosen] = ['2026-12-30', [{ step: 0, people: [PEOPLE.ben.accountId] }]];
+  accepted(
+    await story.onItem('approvals/start', 'ada', {
+      definitionId: DIRECT,
+      requestId: 'request-1',
+      chosen,
+      dueOn,
+      timeZone: LOS_ANGELES,
+    }),
+  );
+  await story.sandbox.drain();
+
+  expect(story.mailsTo('ben')[0]?.text.match(/Dec \d+/g)).toEqual(['Dec 30', 'Dec 30']);
+  expect(wordsOf(await story.openHome('ben'))).toContain('Due Wed, Dec 30');
+  expect(await story.command('ben', 'list')).toContain('due Wed, Dec 30');
+  expect([...(await story.inbox('ben')), ...(await story.approval()).steps]).toMatchObject([{ dueOn }, { dueOn }]);
+  await story.press('ben', 'view');
+  expect(wordsOf(story.modal('ben'))).toContain('due Wed, Dec 30');
+});

@@ -1,0 +1,28 @@
+import { start } from './actions/panel';
+import { click } from './actions/slack';
+import { pretended, twice } from './defects';
+import { testDefects } from './guarding';
+
+testDefects([
+  {
+    name: 'answers a click twice',
+    often: [start, click],
+    from: 13,
+    sign: /answers: .* gets several answers/,
+    change: { calls: twice(/hooks\.slack\.com/) },
+  },
+  {
+    name: 'doesn’t confirm a decision',
+    often: [start, click],
+    from: 16,
+    sign: /answers: .* gets no answer/,
+    change: { calls: pretended(/hooks\.slack\.com/, /"ephemeral".*You approved/) },
+  },
+  {
+    name: 'doesn’t replace the progress with the result',
+    often: [start, click],
+    from: 16,
+    sign: /answers: .* is left saying "Saving/,
+    change: { calls: pretended(/chat\.update$/, /You approved/) },
+  },
+]);
