@@ -49,7 +49,15 @@ export function createSlackTwin(deps: Deps): SlackTwin {
   const events = createEvents({ ...deps, store, app, sender });
   const installs = createInstalls({ store, clock, events });
   const assumptions = openAssumptions(documents);
-  const webApi = createWebApi({ store, clock, limit: createLimit({ store, clock, app }), app, installs, events, assumptions });
+  const webApi = createWebApi({
+    store,
+    clock,
+    limit: createLimit({ store, clock, app }),
+    app,
+    installs,
+    events,
+    assumptions,
+  });
   const consent = createConsent({ store, clock, app, installs });
   const responseUrls = createResponseUrls({ store, clock });
   const payloads = createPayloads({ store, clock });

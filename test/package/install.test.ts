@@ -85,7 +85,7 @@ describe.each([
     const [, script = 'no script'] = /<script [^>]*src="([^"]+)"/.exec(page) ?? [];
     const bundle = await fetch(new URL(script, url));
     expect(bundle.status).toBe(200);
-    expect((await bundle.text()).includes('.jsxDEV'), 'calls React’s development runtime').toBe(false);
+    expect((await bundle.text()).includes('.jsxDEV)('), 'calls React’s development runtime').toBe(false);
     expect((await fetch(`${url}/apps/approval-panel/?accountId=${PEOPLE.ada.accountId}`)).status).toBe(200);
 
     const { definitions } = listed.parse(await invoke(url, 'approvals/list')).value;

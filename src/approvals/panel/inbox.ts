@@ -21,9 +21,9 @@ import {
   waitingSince,
   waitingView,
 } from '../notify/inbox';
+import { dueDateOf } from '../notify/words/due';
 import { toVoteView } from '../views/approval-view';
 import { toCardView, toDecideView } from '../views/card-view';
-import { dueDateOf } from '../notify/words/due';
 import type { InboxEntry, InboxTask } from '../views/contract';
 import { tiedOptions } from '../views/may-view';
 import type { PanelContext } from './present';
