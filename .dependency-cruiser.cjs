@@ -10,7 +10,7 @@ const SHARED_FEATURES = ['privacy', 'site-file', 'webhooks', 'history', 'slack-s
  */
 const LAYERS = [
   '^src/base/shared/',
-  '^src/base/(?:ports|config)\\.ts$',
+  '^src/base/(?:ports|config|app-names)\\.ts$',
   '^src/base/time/',
   '^src/base/ledger/',
   '^(src/clients/[^/]+/)',
@@ -108,7 +108,7 @@ module.exports = {
           '^src/base/ledger/(claim|judge)\\.ts$',
           '^src/base/time/instant\\.ts$',
           '^src/base/shared/',
-          '^src/base/ports\\.ts$',
+          '^src/base/(?:ports|app-names)\\.ts$',
         ],
         dependencyTypesNot: ['type-only'],
       },

@@ -5,9 +5,6 @@ import { type Handler, toResolvers } from '../features/call';
 import type { Services } from '../features/module';
 import { causeOf } from './usage';
 
-/** Files and templates are returned exactly as they are stored. */
-const VERBATIM_CALLS = /\/export|^templates\//;
-
 /** Groups the calls of all modules by the resolver that serves them. */
 export async function createResolvers(services: Services) {
   async function isAdmin({ accountId }: Administrator): Promise<boolean> {
@@ -32,7 +29,7 @@ export async function createResolvers(services: Services) {
         name,
         async (caller, payload) => {
           const answer = await chargeTo(causeOfCall(name, payload), () => handler(caller, payload));
-          return VERBATIM_CALLS.test(name) ? answer : services.withAppNames(answer);
+          return services.withAppNames(answer);
         },
       ]),
     );

@@ -1,6 +1,6 @@
 import { start } from './actions/panel';
 import { click } from './actions/slack';
-import { pretended, twice } from './defects';
+import { forgetting, pretended, twice } from './defects';
 import { testDefects } from './guarding';
 
 testDefects([
@@ -24,5 +24,11 @@ testDefects([
     from: 16,
     sign: /answers: .* is left saying "Saving/,
     change: { calls: pretended(/chat\.update$/, /You approved/) },
+  },
+  {
+    name: 'sends a message for each approval of a bulk action',
+    hasBursts: true,
+    sign: /many at once: .* gets \d+ messages/,
+    change: { calls: forgetting(/"listTries":\d/g, '"listTries":9') },
   },
 ]);

@@ -17,6 +17,7 @@ import * as slack from './actions/slack';
 import * as slackApp from './actions/slack-app';
 import * as spaces from './actions/spaces';
 import * as world from './actions/world';
+import { playBurst, playCalmBurst } from './bursts';
 import { PEOPLE } from './cast';
 import { catchUp } from './catch-up';
 import type { Day } from './day-log';
@@ -82,6 +83,8 @@ export type Emphasis = {
   readonly routes: boolean;
   /** People also replace someone everywhere, and use All approvals. */
   readonly oversees?: boolean;
+  /** One definition is requested many times, and an admin acts on all of its approvals at once. */
+  readonly hasBursts?: boolean;
   /** Actions that are far more frequent than usual. */
   readonly often?: readonly Action[];
   /** Replaces the day's random actions and faults. */
@@ -122,7 +125,7 @@ export async function playDay(
   return day;
 }
 
-async function playAtRandom(day: Day, { routes, oversees, often = [] }: Emphasis): Promise<void> {
+async function playAtRandom(day: Day, { routes, oversees, hasBursts, often = [] }: Emphasis): Promise<void> {
   const { stage } = day;
   if (stage.random.chance(IN_TWO_WORKSPACES)) await connectOther(day);
   if (routes) {
@@ -137,6 +140,7 @@ async function playAtRandom(day: Day, { routes, oversees, often = [] }: Emphasis
   const ofOversight = oversees ? await beginOversight(day) : [];
   for (const plan of stage.plans.filter(asksCrowd)) day.asked.push(await startPlan(day, plan));
   await startEarly(day);
+  if (hasBursts) await playBurst(day);
   if (beginsWithOutage(stage, routes)) await messages.askDuringOutage.run(day);
   const frequent = often.map((action) => ({ ...action, weight: 15 }));
   const ofApprovals = [...actionsOn(stage), ...choices, ...ofOversight, ...frequent];
@@ -144,6 +148,16 @@ async function playAtRandom(day: Day, { routes, oversees, often = [] }: Emphasis
   else await live(day, [...ofApprovals, ...Object.values(outcomes)], stage.random.int(20, 50));
   await stage.calm();
   stage.sandbox.receiver.answer(204);
+  if (hasBursts) await playAfterCalm(day);
+}
+
+/** Without faults, nothing excuses too many messages or a missing answer. */
+async function playAfterCalm(day: Day): Promise<void> {
+  await playCalmBurst(day);
+  for (const action of [slack.click, slack.click, slack.click, slack.sendForm]) {
+    await day.stage.sandbox.travel(1_000);
+    if (action.isPossible(day)) await action.run(day);
+  }
 }
 
 /** Random starts come too late in the day for a whole line, or for what a space's admin does. */

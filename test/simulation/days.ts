@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, inject, it, onTestFinished } from 'vitest';
 import { LINE_KINDS, SPACE_KINDS } from './line-tally';
+import { BURST_KINDS } from './message-tally';
 import { OVERSIGHT_KINDS, POOL_KINDS } from './oversight/tally';
 import { rareActionsFor } from './rare-actions';
 import { REQUEST_KINDS } from './request-tally';
@@ -33,6 +34,8 @@ const overseesOn = (seed: number): boolean => seed % 13 < 2;
 const stressesLinesOn = (seed: number): boolean => seed % 17 < 4;
 /** On four of every nineteen days, spaces have admins and definitions. Routing days move work items in their own way. */
 const stressesSpacesOn = (seed: number): boolean => (seed + 14) % 19 < 4 && seed % ROUTES_EVERY !== 0;
+/** On two of every twenty-three days without routing, people get many messages at once. */
+const hasBurstsOn = (seed: number): boolean => seed % 23 < 2 && seed % ROUTES_EVERY !== 0;
 /** In a run with fewer days than this, a required situation may be missing purely by chance. */
 export const ENOUGH_DAYS = 60;
 const MAX_EXTRA_DAYS = 150;
@@ -75,6 +78,7 @@ export function testSeeds(seeds: readonly number[], tallyDays?: number): void {
       stressesSpaces: stressesSpacesOn(seed),
       choosesPeople: choosesPeopleOn(seed),
       oversees: overseesOn(seed),
+      hasBursts: hasBurstsOn(seed),
       ...emphasis,
     };
     const { oversees } = options;
@@ -97,6 +101,7 @@ export function testSeeds(seeds: readonly number[], tallyDays?: number): void {
         often: more > EXTRA_DAYS_BY_CHANCE ? rareActionsFor(missing()) : undefined,
         choosesPeople: lacks(REQUEST_KINDS),
         oversees: lacks([...OVERSIGHT_KINDS, ...POOL_KINDS]),
+        hasBursts: !routes && lacks(BURST_KINDS),
         stressesLines: lacks(LINE_KINDS),
         stressesSpaces: !routes && lacks(SPACE_KINDS),
       });

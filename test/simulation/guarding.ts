@@ -30,6 +30,7 @@ export type Defect = {
   readonly stressesLines?: boolean;
   readonly stressesSpaces?: boolean;
   readonly oversees?: boolean;
+  readonly hasBursts?: boolean;
   /** Changes the app itself, or its outgoing calls. */
   readonly change: ((app: App) => App) | { readonly calls: Tamper };
 };

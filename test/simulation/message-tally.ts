@@ -1,6 +1,8 @@
 import { isEmailedInOutage } from './promises/after-outage';
 import { commentsInChannels, readingsOf, roundsWithNote } from './promises/details';
 import { isResentToSlack, type Kind, postsOf } from './promises/evidence';
+import { bulkActionsIn, emailedLists, listsInSlack } from './promises/many-at-once';
+import { formsOwedAnswer } from './promises/one-answer';
 import type { StoredRow } from './records';
 
 /** The lines of the tally that the days which stress messages must fill. */
@@ -18,6 +20,14 @@ export const MESSAGE_KINDS: readonly Kind[] = [
   ['request sent to Slack after an outage', 5, sentToSlack(/^apr-/)],
   ['closed request selected for Slack', 2, selectedForSlack((row) => isEmailedInOutage(row) && !row.asks)],
   ['posted request selected for Slack again', 3, selectedForSlack((row) => isResentToSlack(row) && postsOf(row) > 0)],
+];
+
+/** The lines that the days with many messages at once must fill. */
+export const BURST_KINDS: readonly Kind[] = [
+  ['list in Slack', 4, (evidence) => listsInSlack(evidence).length],
+  ['list by email', 1, (evidence) => emailedLists(evidence).length],
+  ['action on more than four approvals', 1, (evidence) => bulkActionsIn(evidence).length],
+  ['form that must get an answer', 1, ({ day }) => formsOwedAnswer(day).length],
 ];
 
 function postsFailedWith(answer: string): Kind[2] {

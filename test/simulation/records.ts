@@ -89,6 +89,7 @@ const row = z.object({
       .optional(),
     audience: z.object({ members: z.array(z.string()) }).optional(),
     lost: z.array(posted).default([]),
+    list: z.object({ posted: posted.optional() }).optional(),
     isCopy: z.boolean().default(false),
     hidden: z.boolean().default(false),
     unanswered: z.boolean().default(false),

@@ -7,7 +7,7 @@ import { hasLabel } from './invariants/current';
 import { couldOpen, isSameContent } from './invariants/facts';
 import { approvalsOf, type Observed, observedOn } from './invariants/observed';
 import { LINE_KINDS, SPACE_KINDS } from './line-tally';
-import { MESSAGE_KINDS, sentToSlack } from './message-tally';
+import { BURST_KINDS, MESSAGE_KINDS, sentToSlack } from './message-tally';
 import type { LinkUse } from './outsiders';
 import { OVERSIGHT_KINDS, POOL_KINDS } from './oversight/tally';
 import type { Facts } from './plan';
@@ -15,7 +15,7 @@ import { FORWARDED } from './promises/absent';
 import { PROGRESS } from './promises/channels';
 import { type Case, type Evidence, isGone, isMailed, isResentToSlack, type Kind, postsOf } from './promises/evidence';
 import { summariesIn } from './promises/failures';
-import { clicksOwedAnswer, formsOwedAnswer } from './promises/one-answer';
+import { clicksOwedAnswer } from './promises/one-answer';
 import { refusedClicks } from './promises/refusals';
 import { isAutomatic } from './promises/starts';
 import { isPropertyOwed, type StoredEntry, type StoredRow } from './records';
@@ -146,7 +146,6 @@ const INVARIANT_KINDS: readonly Kind[] = [
   ['reassigned place', 3, (evidence) => eventsOf(evidence, 'approver.reassigned').length],
   ['stored click', 35, ({ day }) => storedClicks(day).length],
   ['click that must get an answer', 10, ({ day }) => clicksOwedAnswer(day).length],
-  ['form that must get an answer', 1, ({ day }) => formsOwedAnswer(day).length],
   [
     'progress in a clicked message',
     20,
@@ -275,6 +274,7 @@ const ROUTING_KINDS: readonly Kind[] = [
 const KINDS = [
   ...APPROVAL_KINDS,
   ...MESSAGE_KINDS,
+  ...BURST_KINDS,
   ...REQUEST_KINDS,
   ...LINE_KINDS,
   ...SPACE_KINDS,

@@ -18,6 +18,7 @@ import { erasurePromises } from './promises/erasure';
 import { type Evidence, gather, nameOf } from './promises/evidence';
 import { summaryPromises, unaskedPromises } from './promises/failures';
 import { invocationPromises } from './promises/invocations';
+import { manyAtOncePromises } from './promises/many-at-once';
 import { mechanismPromises } from './promises/mechanism';
 import { isCutOff, messagePromises, unconfirmedMessages } from './promises/messages';
 import { noticePromises } from './promises/notices';
@@ -96,10 +97,17 @@ const stoppedEarly = (broken: readonly string[]): DayResult => ({ broken, tally:
 
 async function playAndCheck(
   stage: Stage,
-  { database, routes, oversees, often, scenario, stopsAt }: DayOptions,
+  { database, routes, oversees, hasBursts, often, scenario, stopsAt }: DayOptions,
 ): Promise<DayResult> {
   const isEnough = (broken: readonly string[]): boolean => broken.some((text) => stopsAt?.test(text));
-  const day = await playDay(stage, { mayRestart: database !== undefined, routes, oversees, often, scenario });
+  const day = await playDay(stage, {
+    mayRestart: database !== undefined,
+    routes,
+    oversees,
+    hasBursts,
+    often,
+    scenario,
+  });
   const calmAt = stage.now();
   const duringPauses = quotaPromises(stage);
   const rest = await waitUntilIdle(day);
@@ -161,6 +169,7 @@ async function playAndCheck(
     ...webhookPromises(evidence),
     ...clickPromises(evidence),
     ...oneAnswerPromises(evidence),
+    ...manyAtOncePromises(evidence),
     ...(await homePromises(evidence)),
     ...(await replacementPromises(evidence)),
     ...orderPromises(evidence),

@@ -25,10 +25,13 @@ export const lacksFields = ({ fields }: Approval, { shown }: Pick<Notification, 
   shown < (fields?.shownFrom ?? 0);
 
 /** Whether a template could now show this person a display value that is newer than their message. */
-export const lacksDisplay = (
+const lacksDisplay = (
   { display }: Approval,
   { shown, recipient }: Pick<Notification, 'shown' | 'recipient'>,
 ): boolean => recipient !== undefined && shown < (display?.shownFrom ?? 0);
+
+export const hasUnshownContent = (approval: Approval, row: Pick<Notification, 'shown' | 'recipient'>): boolean =>
+  hasChangedSinceShown(approval, row) || lacksFields(approval, row) || lacksDisplay(approval, row);
 
 /**
  * The view for replies that can't wait for an access check. It reveals no more than the clicked message already shows,

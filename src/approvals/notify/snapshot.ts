@@ -7,12 +7,13 @@ import { expiryOf } from '../core/deadlines/overdue';
 import type { Approval } from '../core/model';
 import { principalsOf } from '../core/steps/seat';
 import { readersOf, roundOf } from '../core/steps/steps';
-import { approvalView, hasChangedSinceShown, lacksDisplay, lacksFields } from './hidden';
+import { approvalView, hasUnshownContent } from './hidden';
 import { showsRemarks } from './messages/review';
 import { noticeTypeOf } from './notices';
 import { accessNoticeFor } from './planning/access-notices';
 import { isOverFor } from './planning/closing';
 import { failureNoticesFor } from './planning/failure-notices';
+import { listEntryIn } from './planning/list-entry';
 import { isAwaited, settledReason } from './planning/settled';
 import { isStale } from './planning/unsent';
 import { hasComments, messageOf } from './texts';
@@ -34,11 +35,10 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   endCheckOf: (planned) => noticeTypeOf(planned)?.end?.(approval),
   isAwaited: (planned) => isAwaited(approval, planned),
   accountsIn: (all) => accountsIn(approval, all),
+  hasUnshownContent: (row) => hasUnshownContent(approval, row),
   // Access must be checked again before a reader is shown new content or comments.
   isAccessInDoubt: ({ kind, step, recipient, shown }) =>
-    hasChangedSinceShown(approval, { shown }) ||
-    lacksFields(approval, { shown }) ||
-    lacksDisplay(approval, { shown, recipient }) ||
+    hasUnshownContent(approval, { shown, recipient }) ||
     shown < (approval.lastDenial ?? 0) ||
     showsRemarks(approval, { recipient }) ||
     hasComments(approval, { kind, step, recipient }),
@@ -50,6 +50,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
   accessNoticeFor: (request) => accessNoticeFor(approval, request),
   isOverFor: (person) => isOverFor(approval, person),
   failureNoticesFor: (failed, mark) => failureNoticesFor(approval, failed, mark),
+  listEntryOf: (planned) => listEntryIn(approval, planned),
   deadlineOf: (planned) => deadlineOf(approval, planned),
   timeZoneOf: ({ step }) => deadlineZoneOf(approval, approval.steps[step]),
   start: { startedAt: approval.startedAt, startedClosed: approval.startedClosed },

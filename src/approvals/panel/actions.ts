@@ -3,6 +3,7 @@ import { type Answer, answered, type RefusedAnswer, refused } from '../../base/s
 import { type AccountId, type ApprovalId, isExternal } from '../../base/shared/brand';
 import { normalizeText } from '../../base/shared/names';
 import { call } from '../../features/call';
+import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
 import type { ShownSubject } from '../../site/subjects/core/model';
 import type { Viewer } from '../../site/subjects/viewer';
 import { seenOf } from '../core/content/seen';
@@ -30,6 +31,8 @@ const decideInput = z.object({
   seen: z.optional(z.string()),
   comment: z.optional(z.string()),
   options: z.optional(z.array(option).check(z.maxLength(MAX_OPTIONS, `must be at most ${MAX_OPTIONS} options`))),
+  /** How many approvals the person decides with this one action. */
+  batchSize: z.optional(z.int()),
   requestId,
 });
 const retryInput = z.object({ approvalId, index: z.int() });
@@ -61,6 +64,7 @@ const findInput = z.object({
   text: z.string().check(z.overwrite(normalizeText), z.maxLength(255, 'must be at most 255 characters')),
 });
 
+type CallRef = { readonly requestId: string; readonly batchSize?: number };
 type Action = z.output<typeof approvalAction>;
 /** An action that always becomes one command. */
 type PlainAction = Exclude<Action, { type: 'restart' | 'move-due-date' }>;
@@ -73,7 +77,7 @@ export function createActionCalls(deps: PanelContext) {
 
   async function apply(
     viewer: Viewer,
-    input: { readonly approvalId: ApprovalId; readonly requestId: string },
+    input: CallRef & { readonly approvalId: ApprovalId },
     commandOn: (approval: Approval) => ApprovalPersonCommand,
   ): Promise<Answer<ApprovalView>> {
     const visible = await access.approval(viewer, input.approvalId);
@@ -85,7 +89,7 @@ export function createActionCalls(deps: PanelContext) {
     viewer: Viewer,
     { stored, state }: VisibleApproval,
     what: ApprovalPersonCommand,
-    input: { readonly requestId: string },
+    input: CallRef,
   ): Promise<Answer<ApprovalView>> {
     const { definition } = stored.state;
     if (definition.space && addsAddress(what) && (await deps.confinement.bansExternal(definition)))
@@ -95,9 +99,10 @@ export function createActionCalls(deps: PanelContext) {
   }
 
   /** The command ID stays the same when a call is repeated, and differs between viewers. */
-  const causeOf = (viewer: Viewer, { subject }: ShownSubject, input: { readonly requestId: string }): RestartCause => ({
+  const causeOf = (viewer: Viewer, { subject }: ShownSubject, input: CallRef): RestartCause => ({
     id: `${viaOf(viewer)}:${viewer.accountId}:${input.requestId}`,
     correlation,
+    isBulk: (input.batchSize ?? 1) > MAX_SINGLE_MESSAGES,
     proof: 'read-as-person',
     present: subject,
   });

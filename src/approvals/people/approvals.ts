@@ -108,12 +108,12 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
 
     namesOf: async (ids) => namesOf((await queries.byIds(ids.map(toApprovalId))).map(({ state }) => state)),
 
-    async apply(place, { id, by, from, to, reason }) {
+    async apply(place, { id, by, from, to, reason, isBulk }) {
       const stored = await approvals.load(place);
       if (stored === undefined) return 'gone';
       if (await isAskedLater(stored.state, { from, to })) return 'has-place';
       const command = { type: 'replace', by: { id: by }, from, to, reason } as const;
-      const handled = await upkeep.handle(stored, command, { id, correlation });
+      const handled = await upkeep.handle(stored, command, { id, correlation, isBulk });
       if (!handled.ok) return resultOf(handled.error, to);
       // An earlier attempt may have died before it queued the relay.
       if (stored.commands.includes(id) && stored.owed.length > 0) await approvals.queueRelay(stored.state.id);

@@ -2,6 +2,7 @@ import type { Clock, TaskQueue } from '../../base/ports';
 import { type ApprovalId, type PersonId, toApprovalId } from '../../base/shared/brand';
 import { ConflictError, TransientError } from '../../base/shared/errors';
 import { inChunks } from '../../base/shared/parallel';
+import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import { approversTask } from '../store/tasks';
 import type { ApprovalUpkeep } from './upkeep';
@@ -33,9 +34,9 @@ export function createDelegationChange({ clock, rows, queue, upkeep }: Deps) {
    * The delegation is already saved and the lookup can be retried, so a failed lookup must not make the call look
    * refused.
    */
-  async function tryRefresh(id: ApprovalId): Promise<boolean> {
+  async function tryRefresh(id: ApprovalId, isBulk: boolean): Promise<boolean> {
     try {
-      await upkeep.refreshApprovers([id]);
+      await upkeep.refreshApprovers([id], isBulk);
       return true;
     } catch (error) {
       if (error instanceof TransientError || error instanceof ConflictError) return false;
@@ -49,7 +50,8 @@ export function createDelegationChange({ clock, rows, queue, upkeep }: Deps) {
     await queueAll(ids.slice(INLINE.approvals));
     const first = ids.slice(0, INLINE.approvals);
     for (const [index, id] of first.entries()) {
-      if (clock.now() > until || !(await tryRefresh(id))) return queueAll(first.slice(index));
+      if (clock.now() > until || !(await tryRefresh(id, ids.length > MAX_SINGLE_MESSAGES)))
+        return queueAll(first.slice(index));
     }
   };
 }

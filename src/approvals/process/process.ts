@@ -46,6 +46,7 @@ export type ProcessRequest = {
   readonly state?: SubjectState;
   /** The open steps whose approvers may have changed. */
   readonly looksUp?: (step: Step) => boolean;
+  readonly isBulk?: CommandId['isBulk'];
 };
 
 /** `refusal` is set if the call was refused. `state` is the subject, if it was read. */
@@ -88,7 +89,7 @@ export function createProcess(deps: ProcessDeps) {
       stored = extended;
       const plan = await planFor(stored, request, kept).catch((error: unknown) => giveUp(stored, request, error));
       kept = plan.read;
-      const saved = await write(stored, plan, given.call);
+      const saved = await write(stored, plan, given);
       return saved && { stored: saved, refusal: plan.refusal, state: plan.read?.fresh.reading?.state };
     }
 
@@ -171,12 +172,16 @@ export function createProcess(deps: ProcessDeps) {
   }
 
   /** Returns undefined if another write got there first. */
-  async function write(stored: StoredApproval, { run, read, unchecked = [] }: Plan, call: ProcessRequest['call']) {
+  async function write(
+    stored: StoredApproval,
+    { run, read, unchecked = [] }: Plan,
+    { call, isBulk = call?.isBulk }: ProcessRequest,
+  ) {
     const clicks = read?.clicks ?? unchecked;
     if (run.transitions.length === 0) return stored;
 
     const commands: readonly Cause[] = [...clicks, ...(call === undefined ? [] : [call])];
-    const own = { correlation: commands[0]?.correlation ?? correlationAfter(stored, correlation) };
+    const own = { correlation: commands[0]?.correlation ?? correlationAfter(stored, correlation), isBulk };
     const changes = run.transitions.map((each) => ({
       ...each,
       cause: commands.find(({ id }) => id === each.command) ?? own,

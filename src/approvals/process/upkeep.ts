@@ -10,6 +10,7 @@ import { inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import { loadWorkingTime } from '../../base/time/calendar';
 import type { Quota } from '../../clients/atlassian/quota';
+import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../core/command';
 import { isOnlyRoutineDue, MAX_REQUESTER_REMINDERS, nextRequesterCheckAt } from '../core/deadlines/clock';
@@ -187,10 +188,13 @@ export function createApprovalUpkeep(deps: Deps) {
   }
 
   /** Called when accounts or delegations have changed. */
-  async function refreshApprovers(ids: readonly ApprovalId[]): Promise<void> {
+  async function refreshApprovers(
+    ids: readonly ApprovalId[],
+    isBulk = ids.length > MAX_SINGLE_MESSAGES,
+  ): Promise<void> {
     await inParallel(MAX_CONCURRENT, ids, async (id) => {
       const stored = await approvals.load(id);
-      if (stored !== undefined) await processAndRelay(stored, { looksUp: () => true });
+      if (stored !== undefined) await processAndRelay(stored, { looksUp: () => true, isBulk });
     });
   }
 

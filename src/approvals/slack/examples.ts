@@ -1,6 +1,7 @@
 import { type Instant, toAccountId, toApprovalId } from '../../base/shared/brand';
 import type { SlackExample } from '../../features/module';
 import { renderHome } from '../../messaging/bridge/home/render';
+import { listContent, renderListMessage } from '../../messaging/digest/list-message';
 import { renderDigest } from '../../messaging/digest/slack';
 import { DEFAULT_SETTINGS } from '../../messaging/workspaces/settings';
 import type { People } from '../../site/people/core/model';
@@ -103,8 +104,14 @@ function lists(approval: Approval, step: OpenStep, at: Instant): readonly SlackE
     groups: [{ due: 'whenever', tasks }],
     pageUrl: LINK,
   });
+  const list = renderListMessage(
+    listContent('request', [{ reader: account, kind: 'request', subject: approval.subject, dueAt: at }], at),
+    { row: { recipient: account }, people },
+    { team: 'T0EXAMPLE', appId: 'A0EXAMPLE' },
+  );
   return [
     { name: 'Home tab', view: renderHome({ ...reader, ...settings, linked: true, trust: 'verified', inbox }) },
+    { name: 'List of requests', blocks: list.blocks },
     { name: 'Daily digest', blocks: digest.blocks },
   ];
 }

@@ -265,6 +265,15 @@ const ENTRIES = {
     body: 'Baton couldn’t reach {{to}} about this work. Tell them yourself, or choose another assignee.',
     example: OPEN,
   },
+  resolved: {
+    name: 'Problem resolved',
+    reader: 'Assignee, lead',
+    variables: [],
+    label: 'Resolved',
+    body: 'There’s nothing more to do.',
+    only: 'slack',
+    example: OPEN,
+  },
   forbidden: {
     name: 'Baton can’t assign',
     reader: 'Admin',

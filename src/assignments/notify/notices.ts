@@ -30,6 +30,8 @@ type NoticeType = {
   readonly isUrgent?: (assignment: Assignment) => boolean;
   /** Whether an unsent notice is no longer needed. */
   readonly isSettled: (assignment: Assignment, notice: PlannedNotification) => boolean;
+  /** Set for a notice about a state, which reads "Resolved" once it is settled. */
+  readonly ends?: true;
   /** Omitted if the notice is triggered by another notification instead of an event. */
   readonly content?: (assignment: Assignment, event: AssignmentEvent, reader: AccountId) => WorkContent;
 };
@@ -77,6 +79,7 @@ const NOTICES = {
       assignment.holder.startClock.type === 'stopped' ||
       hasBegun(assignment) ||
       waitsForOthers(assignment),
+    ends: true,
     content: notStarted,
   },
   refused: {
@@ -95,6 +98,7 @@ const NOTICES = {
     label: 'Approval not started',
     isKept: false,
     isSettled: (assignment) => !deferralOf(assignment)?.approvals?.some(isUnstarted),
+    ends: true,
     content: unstartedApproval,
   },
   forbidden: {
@@ -107,10 +111,12 @@ const NOTICES = {
     label: 'Routing stopped',
     isKept: false,
     isSettled: ({ postponed }) => !postponed?.isHidden,
+    ends: true,
     content: ({ item }) => say('cannot-browse', { space: spaceKeyOf(item) }),
   },
   'not-reached': {
     label: 'Assignee not reached',
+    ends: true,
     isKept: false,
     isSettled: isClosed,
   },

@@ -69,6 +69,7 @@ export function createSnapshots({
     medium: 'slack' | 'email',
   ): Promise<WorkContent> {
     const view = assignmentView(stored.state, accessIn(row));
+    if (row.isResolved) return visibleContent(row, view, workCatalog.say('resolved'));
     if (row.failure !== undefined) return visibleContent(row, view, notReached(row));
     const reader = readerOf(row);
     if (row.topic === CLOSING_EMAIL && reader !== undefined) {
@@ -125,6 +126,8 @@ const readerOf = ({ recipient }: PlannedNotification): AccountId | undefined =>
 const rulesOf = (state: Assignment): Omit<Snapshot, 'record' | 'sequence' | 'groupOf' | 'texts'> => ({
   isAwaited: (row) => isRequest(row) && isAwaited(state, row),
   settledReason: (row) => (isSettled(state, row) ? 'settled-before-sent' : undefined),
+  // A state that comes back gets a new notice, so the old one stays resolved.
+  endCheckOf: (row) => noticeTypeOf(row)?.ends && ((notice) => notice.isResolved ?? isSettled(state, notice)),
   accountsIn: (all) =>
     [...new Set([state.holder?.id, offerOf(state)?.to, ...all.map(readerOf)])].filter((id) => id !== undefined),
   isOverFor: (person, request) => lapsedAsksOf(state, person).some(({ round }) => round === request.round),

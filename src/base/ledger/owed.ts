@@ -5,4 +5,10 @@ export const tokenUse = z.object({ id: z.string(), name: z.string(), owner: z.st
 export type TokenUse = z.output<typeof tokenUse>;
 
 /** The fields that a record stores with each pending event. */
-export const owedShape = { sequence: z.number(), at: z.number(), correlation: z.string(), token: z.optional(tokenUse) };
+export const owedShape = {
+  sequence: z.number(),
+  at: z.number(),
+  correlation: z.string(),
+  token: z.optional(tokenUse),
+  isBulk: z.optional(z.boolean()),
+};

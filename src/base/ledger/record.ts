@@ -12,6 +12,7 @@ export type OwedEvent<E> = {
   readonly at: Instant;
   readonly correlation: string;
   readonly token?: TokenUse;
+  readonly isBulk?: boolean;
   readonly event: E;
   /** From `Codec.contextsOf`. */
   readonly context?: unknown;
@@ -53,6 +54,8 @@ export type CommandId = {
   readonly id: string;
   readonly correlation: string;
   readonly via?: 'slack' | 'jira' | 'confluence' | 'api';
+  /** Set if the command is part of one action on many records. */
+  readonly isBulk?: boolean;
   readonly token?: TokenUse;
 };
 
@@ -230,6 +233,7 @@ function advance<S, E, C>(
     at,
     correlation: command.correlation,
     token: command.token,
+    isBulk: command.isBulk || undefined,
     event,
     context: contexts?.[index],
   }));

@@ -1,5 +1,7 @@
+import { APP_NAME } from '../../base/app-names';
+
 const RECONNECT = 'Connect the workspace again in Baton’s settings, under Slack and email.';
-const INVITE = 'Invite Baton with /invite in the channel, or choose another channel.';
+const INVITE = `Invite ${APP_NAME} with /invite in the channel, or choose another channel.`;
 const OTHER_CHANNEL = 'Choose another channel, or ask a Slack admin to let apps post in this one.';
 const SLACK_ADMIN = 'Ask a Slack admin to allow Baton to do this.';
 const CREDENTIALS = 'Copy the client ID and the client secret from the Slack app into Baton’s settings again.';
@@ -33,17 +35,17 @@ const REMEDIES: Readonly<Record<string, string>> = {
   no_permission: INVITE,
   accesslimited: 'Ask a Slack admin to add Atlassian’s outgoing addresses to the list of allowed networks.',
   access_denied: SLACK_ADMIN,
-  app_access_restricted: 'Ask a Slack admin to let this person use the Baton app.',
+  app_access_restricted: `Ask a Slack admin to let this person use the ${APP_NAME} app.`,
   ekm_access_denied: 'Ask a Slack admin to lift the suspension of messages in this channel.',
   user_email_unverified: 'Confirm your email address in Slack, then connect the workspace again.',
 
-  channel_not_found: 'Check that the channel exists; if it is private, invite Baton there with /invite.',
+  channel_not_found: `Check that the channel exists; if it is private, invite ${APP_NAME} there with /invite.`,
   not_in_channel: INVITE,
   is_archived: 'Restore the channel in Slack, or choose another channel.',
   is_inactive: 'Restore the channel in Slack, or choose another channel.',
   channel_is_limited_access: OTHER_CHANNEL,
   too_many_members: 'Choose another channel: this one is full.',
-  method_not_supported_for_channel_type: 'Invite Baton with /invite: an app cannot join a private channel by itself.',
+  method_not_supported_for_channel_type: `Invite ${APP_NAME} with /invite: an app cannot join a private channel by itself.`,
   restricted_action: OTHER_CHANNEL,
   restricted_action_read_only_channel: OTHER_CHANNEL,
   restricted_action_thread_only_channel: OTHER_CHANNEL,

@@ -2,7 +2,7 @@ import { DIGEST_RECORD } from '../../messaging/core/model';
 import type { Module } from '../module';
 import { inboxesOf } from '../module';
 
-/** The daily digest of a person's open requests. */
+/** The daily digest of a person's open requests, and the list that replaces many messages at once. */
 export const digest = {
   records: [
     {
@@ -21,7 +21,12 @@ export const digest = {
   calls: async (services) => [(await import('./calls')).createDigestCalls(services)],
   async tasks(services) {
     const { digestsTask } = await import('../../messaging/digest/tasks');
+    const { listTask } = await import('../../messaging/delivery/lists/tasks');
     return [
+      listTask.handledBy(async (list) => {
+        const { sendList } = await import('../../messaging/digest/list-services');
+        await sendList({ ...services, loadSnapshot: (await services.delivery()).loadSnapshot }, list);
+      }),
       digestsTask.handledBy(async ({ digests }) => {
         const { sendDigests } = await import('../../messaging/digest/services');
         await sendDigests({ ...services, inboxes: inboxesOf(services) }, digests);

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { APP_COMMAND } from '../../base/app-names';
 import type { ChangeLogPorts } from '../../base/ledger/change-log';
 import type { Administrator } from '../../base/shared/administrator';
 import { type Answer, answered, refused } from '../../base/shared/answer';
@@ -101,7 +102,7 @@ export function createSetupCalls(deps: Deps) {
         const linked = installer && (await people.links.link({ ...installer, account, trust: 'admin', by: account }));
         return linked?.ok
           ? ownSlackView(caller)
-          : refused('Baton couldn’t link this Slack user. Type /baton link in Slack instead.');
+          : refused(`Baton couldn’t link this Slack user. Type ${APP_COMMAND} link in Slack instead.`);
       },
     }),
   };

@@ -3,7 +3,7 @@ import type { Ports } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
-import type { Notification } from '../../messaging/core/model';
+import { MAX_SINGLE_MESSAGES, type Notification } from '../../messaging/core/model';
 import type { Notifier } from '../../messaging/core/notifier';
 import {
   findReplayObstacle,
@@ -77,7 +77,8 @@ export function createReplay({ clock, queue, log, correlation, rows, loadSnapsho
   async function handBack(missed: readonly ReplayCheck[], mark: typeof markReplayed, by: AccountId): Promise<number> {
     const written = await inParallel(MAX_CONCURRENT, missed, ({ row, on }) => {
       const at = clock.now();
-      const marked = mark(row, by, at);
+      const isOneOfMany = missed.filter((each) => each.row.recipient === row.recipient).length > MAX_SINGLE_MESSAGES;
+      const marked = { ...mark(row, by, at), isOneOfMany: isOneOfMany || undefined };
       return rows.replace(marked, [toReplayWrite(marked, on, { at, actor: by, correlation })]);
     });
     const owed = written.filter((row) => row !== undefined);

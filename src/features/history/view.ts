@@ -21,8 +21,9 @@ export function toNoticeView(row: Notification, words: ReasonTexts): NoticeView 
     surface,
     status: statusOf(row),
     reason:
-      [isEmailedInOutage(row) ? 'Slack was down.' : reasonOf(row, words), hidden].filter(Boolean).join(' ') ||
-      undefined,
+      [isEmailedInOutage(row) ? 'Slack was down.' : reasonOf(row, words), listNote(row), hidden]
+        .filter(Boolean)
+        .join(' ') || undefined,
   };
 }
 
@@ -44,7 +45,10 @@ export function toNotificationView(
     webhook: row.webhook?.name,
     surface: surfaceOf(row),
     status: statusOf(row),
-    reason: about.reason === undefined ? withSlackNote(row, ownReason) : words.reason(about.reason),
+    reason:
+      about.reason === undefined
+        ? [withSlackNote(row, ownReason), listNote(row)].filter(Boolean).join(' ') || undefined
+        : words.reason(about.reason),
     isBypassed: isBypassed(row) || undefined,
     isMention: isMention(row) || undefined,
     isDismissed: row.isDismissed,
@@ -117,14 +121,16 @@ const isMailed = (row: Notification): boolean =>
 const statusOf = ({ progress, claim }: Notification) =>
   progress.status === 'pending' && claim !== undefined ? 'sending' : progress.status;
 
+const listNote = ({ list }: Notification): string | undefined => list && `Sent in a list of ${list.size}.`;
+
 /** Adds the outcome of an emailed request that an admin resent to Slack. */
 function withSlackNote(
-  { progress, isOwedInSlack, replayed, slack }: Notification,
+  { progress, isOwedInSlack, replayed, slack, list }: Notification,
   reason?: string,
 ): string | undefined {
   if (progress.status !== 'fallen-back' || replayed === undefined) return reason;
   if (isOwedInSlack) return `${reason} Baton is now sending it to Slack.`;
-  return slack?.posted === undefined ? reason : `${reason} It was sent to Slack later.`;
+  return (slack?.posted ?? list?.posted) === undefined ? reason : `${reason} It was sent to Slack later.`;
 }
 
 const UNCONFIRMED_EMAIL = 'The email may have arrived, but wasn’t confirmed, so Baton turned to Slack.';

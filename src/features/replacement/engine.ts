@@ -6,7 +6,13 @@ import type { PlaceKind, PlaceResult } from './kinds';
 export type Handover = { readonly from: AccountId; readonly to: AccountId };
 
 /** `id` stays the same when a step is retried. `by` was a Jira admin when the replacement began. */
-export type Replacement = Handover & { readonly id: string; readonly by: AccountId; readonly reason: string };
+export type Replacement = Handover & {
+  readonly id: string;
+  readonly by: AccountId;
+  readonly reason: string;
+  /** Set if so many places change that their messages should become lists. */
+  readonly isBulk?: boolean;
+};
 
 type PlacesPage = { places: readonly Omit<ReplaceablePlace, 'kind'>[]; hidden?: number; cursor?: string };
 

@@ -8,6 +8,7 @@ import { DAY_MS, MAX_DELAY_SECONDS, MINUTE_MS } from '../../base/shared/duration
 import { describeError } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
 import { err, ok, type Result } from '../../base/shared/result';
+import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
 import type { Services } from '../module';
 import { endWrite, startWrite } from './audit';
 import type { Replacer } from './engine';
@@ -93,7 +94,8 @@ export function createRuns(deps: Deps, replacers: () => Promise<readonly Replace
     if (place === undefined || replacer === undefined) return withResult(run, 'gone');
     const to = place.to ?? run.to;
     if (!(await isActive(to))) return withResult(run, 'inactive');
-    return withResult(run, await replacer.apply(place.id, { id, from, to, by, reason }));
+    const isBulk = places.filter(({ kind }) => kind === place.kind).length > MAX_SINGLE_MESSAGES;
+    return withResult(run, await replacer.apply(place.id, { id, from, to, by, reason, isBulk }));
   }
 
   /** A place that keeps failing is skipped, so that it doesn't hold up the others. */

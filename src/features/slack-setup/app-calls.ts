@@ -1,10 +1,10 @@
 import * as z from 'zod/mini';
+import { type AppNames, DEFAULT_NAMES } from '../../base/app-names';
 import { type Answer, answered, type RefusedAnswer } from '../../base/shared/answer';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { UnknownOutcomeError } from '../../base/shared/errors';
 import { err, ok, type Result } from '../../base/shared/result';
 import { type CreatedSlackApp, createSlackApp, findAppId, updateSlackApp } from '../../clients/slack/app-configuration';
-import { type AppNames, DEFAULT_NAMES } from '../../messaging/workspaces/app-names';
 import { hasApp, isOfFormerApp, saveApp } from '../../messaging/workspaces/credentials';
 import { isUsable, type SlackSecrets } from '../../messaging/workspaces/model';
 import { call } from '../call';

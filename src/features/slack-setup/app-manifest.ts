@@ -1,4 +1,4 @@
-import { type AppNames, DEFAULT_NAMES } from '../../messaging/workspaces/app-names';
+import { APP_COMMAND, type AppNames, DEFAULT_NAMES } from '../../base/app-names';
 
 /** The web triggers that Slack calls. */
 export type SlackAddresses = {
@@ -19,7 +19,7 @@ export const SCOPES: readonly { readonly scope: string; readonly why: string }[]
   },
   { scope: 'groups:read', why: 'Does the same for the private channels that Baton was invited to.' },
   { scope: 'channels:join', why: 'Joins a public channel that an admin has chosen.' },
-  { scope: 'commands', why: 'Adds the command /baton.' },
+  { scope: 'commands', why: `Adds the command ${APP_COMMAND}.` },
   { scope: 'usergroups:read', why: 'Optional. Finds the user group of a pool’s person on call.' },
   { scope: 'usergroups:write', why: 'Optional. Creates that group and keeps the person on call in it.' },
 ];

@@ -1,4 +1,4 @@
-import type { AppNames } from '../../messaging/workspaces/app-names';
+import type { AppNames } from '../../base/app-names';
 import type { SlackSettings } from '../../messaging/workspaces/settings';
 
 export type { SlackSettings };

@@ -1,3 +1,4 @@
+import { APP_COMMAND } from '../../base/app-names';
 import type { Ids } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import { PermanentError, TransientError, UnknownOutcomeError } from '../../base/shared/errors';
@@ -93,7 +94,7 @@ export function createSelfCheck({ clientOf, find, reasonText, ids, inboundCheck 
     const isRefused = reach.type === 'none' && reach.reason === 'emails-refused';
     const remedy = isRefused
       ? undefined
-      : 'Use the same email address in Slack and Atlassian, or link your account with /baton link.';
+      : `Use the same email address in Slack and Atlassian, or link your account with ${APP_COMMAND} link.`;
     return line('mapping', 'problem', `You were not found in Slack. ${because}`, remedy);
   }
 }

@@ -1,6 +1,6 @@
+import { APP_NAME, DEFAULT_NAMES } from '../../base/app-names';
 import type { Instant } from '../../base/shared/brand';
 import { remedyFor } from '../../clients/slack/remedies';
-import { DEFAULT_NAMES } from '../../messaging/workspaces/app-names';
 import { lacksChannel } from '../../messaging/workspaces/changes';
 import { channelsInUse } from '../../messaging/workspaces/channels-in-use';
 import { hasChannel, isInShadow, mayReadTitles } from '../../messaging/workspaces/confirmed-channels';
@@ -163,7 +163,7 @@ function lostChannels(connection: Connection): readonly SlackWarning[] {
   const { name: about, lostChannels: lost = [] } = connection;
   if (!isUsable(connection) || lost.length === 0) return [];
   const text = `Baton can’t post in ${lost.map(({ name }) => `#${name}`).join(', ')}. People there get direct messages instead.`;
-  return [{ about, text, remedy: 'Invite Baton with /invite in the channel, then send a test message.' }];
+  return [{ about, text, remedy: `Invite ${APP_NAME} with /invite in the channel, then send a test message.` }];
 }
 
 function sharedChannels(connection: Connection): readonly SlackWarning[] {

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { APP_NAME } from '../../base/app-names';
 import { noteOnReceipt } from '../../base/ledger/tracing';
 import type { Clock, Log } from '../../base/ports';
 import {
@@ -67,7 +68,7 @@ const helpFor = (command: string): string =>
     `\`${command} back\` makes you available again. \`${command} away cancel\` cancels a planned absence.`,
     `\`${command} link\` links your Slack user to your Atlassian account.`,
     `\`${command} help\` shows this.`,
-    'Baton’s Home tab has your settings and everything waiting for you.',
+    `${APP_NAME}’s Home tab has your settings and everything waiting for you.`,
   ].join('\n');
 
 const MAX_WORD_CHARS = 40;

@@ -1,9 +1,10 @@
+import { APP_COMMAND } from '../../base/app-names';
 import type { Log } from '../../base/ports';
 import { describeError } from '../../base/shared/errors';
 import type { OpenedView, SlackClient } from '../../clients/slack/client';
 import { findReference, type ReferenceProblem } from '../../site/subjects/core/reference';
 import type { Connection } from '../workspaces/model';
-import type { RequestForm } from './engine';
+import { type RequestForm } from './engine';
 import type { SlackOrigin } from './requests/parse';
 import { loadingView } from './views';
 import { CLICK_AGAIN } from './words';
@@ -17,7 +18,7 @@ export type RequestCommandDeps = {
 export const REQUEST_TITLE = 'Request approval';
 
 const PROBLEMS: Record<ReferenceProblem, string> = {
-  none: 'Add a work item’s key, or the link to a work item or page: `/baton request SHOP-12`.',
+  none: `Add a work item’s key, or the link to a work item or page: \`${APP_COMMAND} request SHOP-12\`.`,
   'unknown-link':
     'Baton can’t tell which work item or page this link opens. Open it, and copy the address from your browser.',
   'blog-post': 'Blog posts can’t be approved. Put the text on a page, and request approval for that page.',

@@ -1,5 +1,6 @@
+import { APP_COMMAND } from '../../base/app-names';
 import type { SenderRefusal } from './clicks/senders';
-import type { RefusedClick } from './engine';
+import { type RefusedClick } from './engine';
 
 /** Why the bridge itself refuses a click, regardless of the engine. */
 export type SlackRefusal =
@@ -17,8 +18,7 @@ const REFUSED: Record<SlackRefusal, string> = {
   'message-unknown':
     'Baton does not know this message, so nothing was changed. Open the work item or page to decide there.',
   'message-replaced': 'There’s a newer message from Baton about this. Decide there.',
-  'not-linked':
-    'Baton does not know which Atlassian account is yours, so nothing was changed. Type `/baton link` in any channel to link it.',
+  'not-linked': `Baton does not know which Atlassian account is yours, so nothing was changed. Type \`${APP_COMMAND} link\` in any channel to link it.`,
   'still-looking': 'Baton is still looking up your account, so nothing was changed. Try again in a minute.',
   'log-in-to-decide': 'Decisions are made in Jira and Confluence here. Open the work item or page to decide.',
   'not-connected':
@@ -27,10 +27,8 @@ const REFUSED: Record<SlackRefusal, string> = {
     'Only members of Baton’s own workspace can decide, so nothing was changed. Ask the requester for help.',
   'is-bot': 'Apps cannot decide, so nothing was changed.',
   deactivated: 'This Slack account is deactivated, so nothing was changed.',
-  'linked-elsewhere':
-    'This message was meant for someone else, so nothing was changed. Type `/baton link` in any channel to link your own account, or decide in Jira or Confluence.',
-  'link-not-trusted':
-    'Only people with a linked account can act from Slack, so nothing was changed. Type `/baton link` in any channel to link yours, or decide in Jira or Confluence.',
+  'linked-elsewhere': `This message was meant for someone else, so nothing was changed. Type \`${APP_COMMAND} link\` in any channel to link your own account, or decide in Jira or Confluence.`,
+  'link-not-trusted': `Only people with a linked account can act from Slack, so nothing was changed. Type \`${APP_COMMAND} link\` in any channel to link yours, or decide in Jira or Confluence.`,
 };
 
 export const UNREADABLE =

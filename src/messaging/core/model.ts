@@ -24,6 +24,11 @@ export const KINDS = [
 ] as const;
 export type Kind = (typeof KINDS)[number];
 
+/** A reader who would get more messages of one kind at once gets one list instead. */
+export const MAX_SINGLE_MESSAGES = 3;
+export const LIST_KINDS = ['request', 'reminder', 'notice'] as const satisfies Kind[];
+export type ListRef = { readonly reader: AccountId; readonly kind: (typeof LIST_KINDS)[number] };
+
 /**
  * The operations that a row can be claimed for. If a claim expires, the operation determines whether a retry is safe.
  */
@@ -95,6 +100,8 @@ export type PlannedNotification = {
   readonly isKept?: true;
   /** Marks the email copy of a Slack message, for a reader who gets both. */
   readonly isCopy?: true;
+  /** It comes from a schedule or a bulk action, so it waits for others of its kind. Not part of the row's key. */
+  readonly isOneOfMany?: true;
   /** Only for a notice that reports a failure. It is not part of the row's key. */
   readonly failure?: FailureDetails;
 };
@@ -170,6 +177,12 @@ export type Notification = PlannedNotification & {
   readonly retryAt: Instant;
   /** Why the row is waiting for `retryAt`. */
   readonly waitsFor?: Reason;
+  /** How often the row has been held for a list. */
+  readonly listTries?: number;
+  /** The row no longer waits for a list, on any route. */
+  readonly goesAlone?: true;
+  /** Set if the row was sent in a list. `posted` is that list in Slack, which is never updated. */
+  readonly list?: { readonly size: number; readonly posted?: SlackPost['posted'] };
   readonly slack?: SlackMessage;
   /** The message went to the wrong Slack user and still has to be retracted. */
   readonly misdelivered?: true;

@@ -8,7 +8,7 @@ import type { People } from '../../site/people/core/model';
 import type { Start } from '../../site/subjects/core/closure';
 import type { Effect, Subject } from '../../site/subjects/core/model';
 import type { Delivery, SlackBehavior } from './delivery';
-import type { Notification, NotificationCause, PlannedNotification, Reason } from './model';
+import type { ListRef, Notification, NotificationCause, PlannedNotification, Reason } from './model';
 import type { Wording } from './wording';
 
 /** A record's state at one point in time, with everything needed to deliver its notifications. */
@@ -42,6 +42,8 @@ export type Snapshot = {
   accountsIn(all: readonly PlannedNotification[]): readonly AccountId[];
   /** Whether the notification is sent even during the reader's quiet hours. */
   isUrgent?(planned: PlannedNotification): boolean;
+  /** Undefined unless the notification may be part of a list. */
+  listEntryOf?(planned: PlannedNotification): ListEntry | undefined;
   /** The time by which the reader has to act. */
   deadlineOf?(planned: PlannedNotification): Instant | undefined;
   /** The time zone of the deadline, for readers whose own zone is unknown. */
@@ -57,6 +59,8 @@ export type Snapshot = {
   contentHash?(planned: PlannedNotification): string | undefined;
   /** Whether the readers' access to the subject must be checked again before the message is updated. */
   isAccessInDoubt?(row: Pick<Notification, 'kind' | 'step' | 'recipient' | 'shown'>): boolean;
+  /** Whether the subject has changed since the message was drawn, even without an event. */
+  hasUnshownContent?(row: Pick<Notification, 'recipient' | 'shown'>): boolean;
   /** The people on whose behalf the reader acts. The reader sees the subject only if one of them may see it too. */
   principalsOf?(planned: Pick<PlannedNotification, 'kind' | 'step' | 'recipient'>): readonly PersonId[];
   /** The notice to send, once, if the reader of this request cannot open the subject. */
@@ -81,6 +85,17 @@ export type Snapshot = {
   /** When work on the subject started. No transition runs if the subject has been closed since then. */
   readonly start?: Start;
   readonly texts: Texts;
+};
+
+/** One line of a list. The last three members are shown only if all lines agree. */
+export type ListEntry = ListRef & {
+  readonly subject: Subject;
+  readonly dueAt?: Instant;
+  /** Shown instead of `dueAt` for a due date without a time. */
+  readonly dueDay?: string;
+  readonly sender?: PersonId;
+  readonly reason?: string;
+  readonly inPlaceOf?: PersonId;
 };
 
 export type WaitingClick = Pick<Submission<{ readonly type: string }>, 'command' | 'answerTo' | 'isDelayed'>;

@@ -47,7 +47,7 @@ export function deferForQuietHours(row: Notification, until: Instant | undefined
   return mayWait ? { ...row, retryAt: until, waitsFor: 'quiet-hours' } : row;
 }
 
-const isUnsent = ({ progress, isOwedInSlack }: Notification): boolean =>
+export const isUnsent = ({ progress, isOwedInSlack }: Notification): boolean =>
   progress.status === 'pending' || isOwedInSlack === true;
 
 function minutesOf(time: string): number {

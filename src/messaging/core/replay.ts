@@ -44,6 +44,8 @@ const isWithheld = ({ progress }: Notification): boolean =>
 const mayHideAnAttempt = ({ recipient, slack, attempts }: Notification): boolean =>
   recipient !== undefined && !isExternal(recipient) && (slack !== undefined || attempts > 1);
 
+const MAY_JOIN_LIST = { goesAlone: undefined, listTries: undefined };
+
 /** Starts over on the first route. */
 export const markReplayed = (row: Notification, by: AccountId, at: Instant): Notification => ({
   ...row,
@@ -51,6 +53,7 @@ export const markReplayed = (row: Notification, by: AccountId, at: Instant): Not
   attempts: 0,
   retryAt: at,
   mailRefused: undefined,
+  ...MAY_JOIN_LIST,
   replayed: { at, by },
 });
 
@@ -64,7 +67,9 @@ export const isSlackFailure = (reason: Reason): boolean =>
 /** Whether this is an open request or offer that went by email because its post failed. */
 export function isMissingInSlack(row: Notification): boolean {
   const { kind, asks, progress, slack, lost = [], former, mailRefused, isOwedInSlack, claim } = row;
-  const isUntouched = [slack?.posted, former, mailRefused, isOwedInSlack, claim].every((each) => !each);
+  const isUntouched = [slack?.posted, row.list?.posted, former, mailRefused, isOwedInSlack, claim].every(
+    (each) => !each,
+  );
   const isFallback = progress.status === 'fallen-back' && isSlackFailure(progress.reason);
   return kind === 'request' && asks && isFallback && isUntouched && lost.length <= MAX_REPLACED;
 }
@@ -87,6 +92,7 @@ export function missingPostOf(
 export const markOwedInSlack = (row: Notification, by: AccountId, at: Instant): Notification => ({
   ...row,
   isOwedInSlack: true,
+  ...MAY_JOIN_LIST,
   attempts: 0,
   retryAt: at,
   replayed: { at, by },

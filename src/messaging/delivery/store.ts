@@ -3,7 +3,14 @@ import * as z from 'zod/mini';
 import { optionalLazy } from '../../base/ledger/optional-lazy';
 import { pagesOf } from '../../base/ledger/paging';
 import type { EntityQuery, EntityWrite, Store } from '../../base/ports';
-import { type PersonId, toAccountId, toPersonId, toSlackTeamId, toSlackUserId } from '../../base/shared/brand';
+import {
+  type Instant,
+  type PersonId,
+  toAccountId,
+  toPersonId,
+  toSlackTeamId,
+  toSlackUserId,
+} from '../../base/shared/brand';
 import { ConflictError } from '../../base/shared/errors';
 import { readOrThrow } from '../../base/shared/parse';
 import { NEVER } from '../../base/time/instant';
@@ -13,6 +20,7 @@ import {
   awaitsReport,
   isInOutbox,
   KINDS,
+  type ListRef,
   type Notification,
   OPERATIONS,
   type PlannedNotification,
@@ -20,6 +28,7 @@ import {
 } from '../core/model';
 import type { ReaderGroup } from '../core/notifier';
 import { nextDueAt } from '../core/progress';
+import { isUnsent } from '../core/quiet';
 import { IN_OUTBOX } from './due';
 
 const OPEN = 'open';
@@ -69,6 +78,7 @@ const data = z.object({
   topic: z.optional(z.string()),
   isKept: z.optional(z.literal(true)),
   isCopy: z.optional(z.literal(true)),
+  isOneOfMany: z.optional(z.literal(true)),
   route: z.optional(z.enum(ROUTES)),
   mailRefused: z.optional(reason),
   directly: z.optional(reason),
@@ -103,6 +113,9 @@ const data = z.object({
   attempts: z.number(),
   retryAt: z.number(),
   waitsFor: z.optional(reason),
+  listTries: z.optional(z.number()),
+  goesAlone: z.optional(z.literal(true)),
+  list: optionalLazy(() => z.object({ size: z.number(), posted: z.optional(posted) })),
   slack: z.optional(z.union([direct, inChannel])),
   astray: z.optional(z.literal(true)),
   former: z.optional(z.array(direct)),
@@ -151,6 +164,12 @@ export function notificationKey(record: string, planned: PlannedNotification): s
 export function createNotificationStore(store: Store) {
   const ref = (key: string) => ({ entity: 'notification' as const, key });
 
+  /** Missing rows are left out. */
+  async function loadAll(keys: readonly string[]): Promise<readonly Notification[]> {
+    const found = await store.getMany(keys.map(ref));
+    return keys.flatMap((key) => (found.has(key) ? [parseRow(key, found.get(key))] : []));
+  }
+
   return {
     ref,
     parse: (key: string, value: unknown) => parseRow(key, value),
@@ -170,10 +189,19 @@ export function createNotificationStore(store: Store) {
       return value === undefined ? undefined : parseRow(key, value);
     },
 
-    /** Missing rows are left out. */
-    async loadAll(keys: readonly string[]): Promise<readonly Notification[]> {
-      const found = await store.getMany(keys.map(ref));
-      return keys.flatMap((key) => (found.has(key) ? [parseRow(key, found.get(key))] : []));
+    loadAll,
+
+    /** The reader's unsent rows of one kind that were created since `from`. The index can lag, so each is read again. */
+    async unsentTo(list: ListRef, from: Instant): Promise<readonly Notification[]> {
+      const keys = new Set<string>();
+      for (const inbox of [OPEN, DONE]) {
+        const query = { entity: 'notification', index: 'by-inbox', partition: [list.reader, inbox] } as const;
+        for await (const page of pagesOf(store, { ...query, range: { from, to: NEVER } })) {
+          const found = page.map(({ key, value }) => parseRow(key, value));
+          for (const { key } of found.filter((each) => each.kind === list.kind && isUnsent(each))) keys.add(key);
+        }
+      }
+      return loadAll([...keys]);
     },
 
     /** Loads the existing requests to the people of a record's steps. */

@@ -4,6 +4,14 @@ import type { MessageContent, ReaderContext } from '../templates/content';
 import { variable } from '../templates/variables';
 import type { DigestContent } from './content';
 
+const LIST_EXAMPLE = {
+  about: '',
+  facts: ['The list follows here.'],
+  buttons: ['Open in Home'],
+  link: 'Open My work',
+};
+const AS_DELEGATE = '{{#approver}}You decide in place of {{approver}}.{{/approver}}';
+
 export const digestCatalog = defineCatalog(
   'digest',
   {
@@ -11,6 +19,10 @@ export const digestCatalog = defineCatalog(
     started: variable.english('The reader’s own requests that are waiting for others', '2 approvals'),
     total: variable.count('How many approvals and work items are waiting for the reader', 4),
     startedTotal: variable.count('How many of the reader’s requests are waiting for others, if any', 2),
+    size: variable.count('How many approvals are in the list', 12),
+    sender: variable.person('The person who asked, if all approvals have the same', 'Ada Brook'),
+    reason: variable.comment('The reason for asking the reader, if all approvals have the same', 'Cleo has left.'),
+    approver: variable.person('The approver for whom the reader decides, if all approvals have the same', 'Cleo Dale'),
   },
   {
     daily: {
@@ -25,6 +37,30 @@ export const digestCatalog = defineCatalog(
         buttons: ['Open My work'],
         link: 'Open My work',
       },
+    },
+    requests: {
+      name: 'List of requests',
+      reader: 'Approver',
+      label: '{{size}} approvals need your decision',
+      body: `{{#sender}}{{sender}} asked you to decide.{{/sender}}\n{{#reason}}Reason: “{{reason}}”{{/reason}}\n${AS_DELEGATE}`,
+      variables: ['size', 'sender', 'reason', 'approver'],
+      example: LIST_EXAMPLE,
+    },
+    reminders: {
+      name: 'List of reminders',
+      reader: 'Approver',
+      label: '{{size}} approvals still need your decision',
+      body: `{{#sender}}Requested by {{sender}}.{{/sender}}\n${AS_DELEGATE}`,
+      variables: ['size', 'sender', 'approver'],
+      example: LIST_EXAMPLE,
+    },
+    overdue: {
+      name: 'List of overdue requests',
+      reader: 'Requester',
+      label: '{{size}} of your requests are overdue',
+      body: 'Baton has stopped sending reminders. You can send one yourself, ask an admin to reassign a request, or cancel it.',
+      variables: ['size'],
+      example: LIST_EXAMPLE,
     },
   },
   { main: { daily: {} } },

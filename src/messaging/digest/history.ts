@@ -1,3 +1,4 @@
+import { APP_NAME } from '../../base/app-names';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { DEACTIVATED, type Digest, type DigestOutcome } from '../core/digest';
 import type { DeliveryProgress, Notification, PlannedNotification } from '../core/model';
@@ -90,7 +91,7 @@ export function digestNote({ digest, timeZone }: Partial<Preferences> = {}): str
   switch (digest?.status) {
     case undefined:
     case 'off':
-      return 'This person’s digest is off. They can turn it on in My settings, or in Baton’s Home tab in Slack.';
+      return `This person’s digest is off. They can turn it on in My settings, or in ${APP_NAME}’s Home tab in Slack.`;
     case 'suspended':
       return 'The digest is paused, because Baton couldn’t reach this person. It resumes when they save it again.';
     case 'planned': {

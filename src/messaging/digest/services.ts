@@ -23,7 +23,7 @@ import { createDigestMail } from './mail';
 import { createDigestPost } from './slack';
 import { digestsTask } from './tasks';
 
-type Deps = Host & {
+export type DigestServices = Host & {
   profiles: Profiles;
   directory: Directory;
   connections: Connections;
@@ -36,7 +36,7 @@ type Deps = Host & {
 };
 
 /** Sends the digests of these people, if they are due. */
-export async function sendDigests(deps: Deps, accounts: readonly AccountId[]): Promise<void> {
+export async function sendDigests(deps: DigestServices, accounts: readonly AccountId[]): Promise<void> {
   const { store, clock, log, profiles, directory, connections, clientOf, jira, mail, homes } = deps;
   const inboxOf = createInboxOf(deps.inboxes, deps.access);
   const outages = createOutages(deps, 'slack');

@@ -1,7 +1,9 @@
 import type { KnownBlock } from '@slack/types';
+import { APP_NAME } from '../../base/app-names';
 import type { PersonId } from '../../base/shared/brand';
 import { PermanentError, TransientError } from '../../base/shared/errors';
 import type { OneOffMessage } from '../../clients/slack/client';
+import type { Person, SlackPair } from '../../site/people/core/model';
 import {
   actions,
   context,
@@ -24,7 +26,7 @@ import { renderOpening } from './catalog';
 import type { DigestContent, DigestGroup } from './content';
 import { DUE_HEADING, moreText } from './words';
 
-const HOW_TO_CHANGE = 'Change this digest in Baton’s Home tab.';
+const HOW_TO_CHANGE = `Change this digest in ${APP_NAME}’s Home tab.`;
 
 /** Renders the digest with links only. It is never updated, so action buttons would outlive their tasks. */
 export function renderDigest(content: DigestContent): OneOffMessage {
@@ -68,15 +70,19 @@ function lineOf(task: OpenTask, { account, people, groups }: DigestContent): str
 export const createDigestPost =
   ({ sendDirect }: Pick<SlackSender, 'sendDirect'>) =>
   async (content: DigestContent): Promise<void> => {
-    const reach = content.people.get(content.account)?.slack;
-    if (reach === undefined) throw new TransientError('person-not-resolved');
-    if (reach.type === 'unresolved') {
-      throw new TransientError('person-not-resolved', { retryAfterMs: reach.retryAfterMs });
-    }
-    if (reach.type === 'none') throw new PermanentError(reach.reason);
+    const reach = requireSlackUser(content.people.get(content.account));
     await sendDirect(
       reach,
       () => renderDigest({ ...content, people: peopleInWorkspace(reach.team, content.people) }),
       'digest',
     );
   };
+
+export function requireSlackUser(person: Person | undefined): SlackPair {
+  const reach = person?.slack;
+  if (reach === undefined) throw new TransientError('person-not-resolved');
+  if (reach.type === 'unresolved')
+    throw new TransientError('person-not-resolved', { retryAfterMs: reach.retryAfterMs });
+  if (reach.type === 'none') throw new PermanentError(reach.reason);
+  return reach;
+}

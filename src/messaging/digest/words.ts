@@ -1,3 +1,4 @@
+import { APP_COMMAND } from '../../base/app-names';
 import type { DigestOutcome, DigestPlan } from '../core/digest';
 import { quietEndFor } from '../core/digest-plan';
 import type { Reason } from '../core/model';
@@ -51,7 +52,7 @@ export function outcomeText({ status, reason, mail }: DigestOutcome): string {
 export const pausedText = (reason: Reason): string =>
   `Paused, because Baton can’t reach you. ${reasonText(reason)} Then save the digest again.`;
 
-const LINK = 'Type /baton link in Slack to link your account.';
+const LINK = `Type ${APP_COMMAND} link in Slack to link your account.`;
 const ASK = 'Ask a Jira admin for help.';
 
 const REASONS: Readonly<Record<Reason, string>> = {

@@ -1,4 +1,5 @@
 import * as z from 'zod/mini';
+import { APP_NAME } from '../../base/app-names';
 import { createCache } from '../../base/ledger/cache';
 import type { Clock, Store } from '../../base/ports';
 import type { SlackTeamId } from '../../base/shared/brand';
@@ -53,7 +54,7 @@ export async function checkAndJoinChannel(client: Client, id: string): Promise<C
 const unusable = (problem: string, code: string): ChannelVerdict => ({
   ok: false,
   problem,
-  remedy: remedyFor(code) ?? 'Invite Baton with /invite in the channel, or choose another channel.',
+  remedy: remedyFor(code) ?? `Invite ${APP_NAME} with /invite in the channel, or choose another channel.`,
 });
 
 function toFoundChannel({ id, name, kind, shared }: SlackChannel): readonly FoundChannel[] {

@@ -1,10 +1,10 @@
+import { createWithAppNames } from '../../base/app-names';
 import type { Config } from '../../base/config';
 import type { Ports } from '../../base/ports';
 import type { SlackTeamId } from '../../base/shared/brand';
 import { onDemand } from '../../base/shared/lazily';
 import type { SlackClient } from '../../clients/slack/client';
 import { createPacing } from '../../clients/slack/rate-pacing';
-import { createWithAppNames } from './app-names';
 import { type Connection, createConnections } from './connections';
 import { createWatch } from './watch';
 

@@ -1,5 +1,5 @@
+import { DEFAULT_NAMES } from '../../base/app-names';
 import { DEFAULT_POLICY } from '../core/mechanism';
-import { DEFAULT_NAMES } from './app-names';
 import type { Channel, Connection, SlackSecrets } from './model';
 import { SETTING_KEYS, type SlackSettings } from './settings';
 

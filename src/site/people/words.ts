@@ -1,3 +1,4 @@
+import { APP_COMMAND } from '../../base/app-names';
 import { plural } from '../../base/shared/format';
 import type { CodeRefusal } from './core/identity';
 import { type FileRefusal, MAX_LINES, type MappingFault, type MappingRow } from './core/mapping';
@@ -26,12 +27,10 @@ const FAULTS: Record<Exclude<MappingFault, 'unknown-workspace'>, string> = {
 };
 
 const CODES: Record<CodeRefusal, string> = {
-  'no-such-code':
-    'This code is wrong, was used, or is older than ten minutes. Type /baton link in Slack for a new one.',
-  'too-many-tries': 'You entered five wrong codes. Wait ten minutes, then type /baton link in Slack for a new one.',
+  'no-such-code': `This code is wrong, was used, or is older than ten minutes. Type ${APP_COMMAND} link in Slack for a new one.`,
+  'too-many-tries': `You entered five wrong codes. Wait ten minutes, then type ${APP_COMMAND} link in Slack for a new one.`,
   'slack-user-taken': 'Another account is linked to this Slack user. Remove the link there, or ask an admin to do it.',
-  'account-linked':
-    'Your account is linked to another Slack user. Remove that link, then type /baton link in Slack for a new code.',
+  'account-linked': `Your account is linked to another Slack user. Remove that link, then type ${APP_COMMAND} link in Slack for a new code.`,
 };
 
 export const mappingProblem = (fault: MappingFault, { team }: MappingRow): string =>

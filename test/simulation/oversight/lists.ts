@@ -57,7 +57,7 @@ async function callFromScript({ stage, api, oversight }: Day, order: Order): Pro
   return [{ approvalId, outcome: isFinal ? 'skipped' : 'failed' }];
 }
 
-async function send(day: Day, order: Order): Promise<void> {
+export async function sendOrder(day: Day, order: Order): Promise<void> {
   const { id, by, via, approvals, handover, sends } = order;
   const what = handover === undefined ? 'remind' : `reassign ${handover.from} to ${handover.to}`;
   const name = `${by} in ${via}: ${what} on ${approvals.map((each) => each.slice(0, 8)).join(', ')} (${id})`;
@@ -89,8 +89,8 @@ const ordering = (type: 'remind' | 'reassign'): Action => ({
       sends: [],
     };
     oversight.orders.push(order);
-    await send(day, order);
-    if (random.chance(0.3)) await send(day, order);
+    await sendOrder(day, order);
+    if (random.chance(0.3)) await sendOrder(day, order);
   },
 });
 
@@ -109,6 +109,6 @@ export const repeatOrder: Action = {
       await finishOperations(day);
       await stage.jump(MUCH_LATER_MS);
     }
-    await send(day, stage.random.pick(oversight.orders));
+    await sendOrder(day, stage.random.pick(oversight.orders));
   },
 };

@@ -71,12 +71,13 @@ export const rowAt = ({ records }: { readonly records: Pick<Records, 'rows'> }, 
 export const isReplaced = ({ lost }: StoredRow, at: MessageRef) => lost.some((each) => isSame(each, at));
 
 /** Returns the number of messages that the row has recorded. */
-export const postsOf = ({ slack, lost }: StoredRow) => lost.length + (slack?.posted === undefined ? 0 : 1);
+export const postsOf = ({ slack, lost, list }: StoredRow) =>
+  lost.length + ((slack?.posted ?? list?.posted) === undefined ? 0 : 1);
 
 /** Whether the row says that its recipient got an email, either as a fallback from Slack or by choice. */
-export const isMailed = ({ recipient, status, slack }: StoredRow): boolean =>
+export const isMailed = ({ recipient, status, slack, list }: StoredRow): boolean =>
   recipient !== undefined &&
-  (status === 'fallen-back' || (['sent', 'updated'].includes(status) && slack?.posted === undefined));
+  (status === 'fallen-back' || (['sent', 'updated'].includes(status) && (slack?.posted ?? list?.posted) === undefined));
 
 /** Whether "Send to Slack" followed the row's email. The row keeps the email's time. */
 export const isResentToSlack = ({ sent, replayed }: StoredRow): boolean =>

@@ -214,10 +214,11 @@ function recipientPromises({ cases, records, messages, day }: Evidence): string[
     const [plan = '', recipient = ''] = each.split('\n');
     const handle = handleOf(recipient);
     const own = rows.filter((row) => row.plan === plan && row.recipient === recipient);
-    const posted = own.reduce((sum, row) => sum + postsOf(row), 0);
-    const mailed = own.filter((row) => isMailed(row) && !isUnsure(row)).length;
+    // `many-at-once.ts` counts the rows that went in a list.
+    const posted = own.reduce((sum, row) => sum + (row.list?.posted ? 0 : postsOf(row)), 0);
+    const mailed = own.filter((row) => isMailed(row) && !isUnsure(row) && row.list === undefined).length;
     const unsure = own.filter(isUnsure).length;
-    const maybeMailed = own.filter(mayBeMailed).length;
+    const maybeMailed = own.filter((row) => mayBeMailed(row) || (isMailed(row) && row.list?.posted)).length;
     const seen = messages.filter((message) => message.plan === plan && message.handle === handle).length;
     const sent = mails.filter(
       ({ to, text }) =>

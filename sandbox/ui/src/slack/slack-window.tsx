@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { type MouseEvent, useState } from 'react';
 import { type ShownWorld, useAction } from '../api';
 import { Portrait } from '../parts';
 import { openHome, uninstallApp } from './calls';
@@ -98,8 +98,21 @@ function SlackPane({ screen, workspace, onUse }: PaneProps) {
   // Shows an unknown id as it is, like Slack, so that mistakes are visible.
   const nameOf = (userId: string) => screen.names[userId] ?? userId;
   const shared = { member, directory, nameOf };
+
+  function showHome(): void {
+    choose(HOME);
+    visit.mutate(member);
+  }
+
+  /** Follows a deep link to App Home, as Slack's own clients do. */
+  function noteClick(event: MouseEvent): void {
+    onUse(user.id);
+    if (!(event.target instanceof Element) || !event.target.closest('a[href^="slack://app"]')) return;
+    event.preventDefault();
+    showHome();
+  }
   return (
-    <section className="pane" aria-label={`Slack of ${user.name}`} onClickCapture={() => onUse(user.id)}>
+    <section className="pane" aria-label={`Slack of ${user.name}`} onClickCapture={noteClick}>
       <div className="pane-bar">
         <Portrait name={user.name} />
         <strong>{user.name}</strong>
@@ -109,14 +122,7 @@ function SlackPane({ screen, workspace, onUse }: PaneProps) {
       {restriction && <p className="quiet outsider-note">{restriction.note}</p>}
       <nav aria-label={`Conversations of ${user.name}`}>
         {screen.hasApp ? (
-          <button
-            type="button"
-            aria-pressed={isHome}
-            onClick={() => {
-              choose(HOME);
-              visit.mutate(member);
-            }}
-          >
+          <button type="button" aria-pressed={isHome} onClick={showHome}>
             Home of Baton
           </button>
         ) : null}

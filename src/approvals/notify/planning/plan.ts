@@ -26,7 +26,12 @@ import {
 } from './event-rules';
 
 /** An event with its sequence number. */
-export type NumberedEvent = { readonly sequence: number; readonly at?: Instant; readonly event: ApprovalEvent };
+export type NumberedEvent = {
+  readonly sequence: number;
+  readonly at?: Instant;
+  readonly isBulk?: boolean;
+  readonly event: ApprovalEvent;
+};
 
 /**
  * Returns the notifications that these events affect. Each shows the current state of the approval when it is rendered.
@@ -36,12 +41,22 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Noti
   const steps = new Set(events.flatMap(({ event }) => stepsChangedBy(approval, event)));
   const notices = events
     .filter((each) => !isSecondCause(each, events))
-    .flatMap((each) => [...remindersOf(approval, each.event), ...noticesOf(approval, each)]);
+    .flatMap((each) =>
+      asOneOfManyIf(each.isBulk || isScheduled(each.event), [
+        ...remindersOf(approval, each.event),
+        ...noticesOf(approval, each),
+      ]),
+    );
   const requests = [...steps].flatMap((index) => requestsOf(approval, index, events));
   const isLate = areAfterOutcome(approval, events);
   return {
     created: [
-      ...(isLate ? [] : requests),
+      ...(isLate
+        ? []
+        : asOneOfManyIf(
+            events.some(({ isBulk }) => isBulk),
+            requests,
+          )),
       ...events.flatMap((each) => progressReplies(approval, each)),
       ...channelOutcomes(approval, events),
       ...notices,
@@ -56,6 +71,12 @@ export function plan(approval: Approval, events: readonly NumberedEvent[]): Noti
     ],
   };
 }
+
+const isScheduled = (event: ApprovalEvent): boolean =>
+  event.type === 'step.reminders-ended' || (event.type === 'step.reminded' && event.by.type === 'system');
+
+const asOneOfManyIf = (isTrue: boolean, all: readonly PlannedNotification[]): readonly PlannedNotification[] =>
+  isTrue ? all.map((each) => ({ ...each, isOneOfMany: true })) : all;
 
 /**
  * Detects events that follow the final outcome. Retention may have deleted the requests by then, and they must not be
@@ -188,7 +209,9 @@ const noticesOf = (approval: Approval, { sequence, event }: NumberedEvent): read
 function subjectUpdates(approval: Approval, events: readonly NumberedEvent[]): readonly PlannedNotification[] {
   if (awaitsRestore(approval)) return [];
   const property: PlannedNotification = { kind: 'state-property', step: 0, round: 0 };
-  if (!isSettledBy(approval, events)) return [property];
+  // A page that is restored before its cancellation is relayed gets no comment either.
+  if (!isSettledBy(approval, events) || (approval.status === 'cancelled' && approval.subjectRestored))
+    return [property];
 
   // Changed content was not approved, so no effects follow.
   const effects = approval.outdatedAt === undefined ? effectsOf(approval) : [];

@@ -1,3 +1,4 @@
+import { APP_COMMAND } from '../../../base/app-names';
 import type { PersonId } from '../../../base/shared/brand';
 import { productOf, shortNameOf, slackDate } from '../../../messaging/blocks/elements';
 import { escapeMrkdwn } from '../../../messaging/blocks/limits';
@@ -244,6 +245,6 @@ function notApproverText(step: Step): Sentence {
   return (nameOf) => {
     const who = listNames(asked, nameOf);
     const may = who === '' ? '' : ` Baton asked ${who}.`;
-    return `You’re not an approver here.${may} Wrong account? Type \`/baton link\` in any channel.`;
+    return `You’re not an approver here.${may} Wrong account? Type \`${APP_COMMAND} link\` in any channel.`;
   };
 }

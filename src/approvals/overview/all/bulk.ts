@@ -6,6 +6,7 @@ import { failureText } from '../../../base/shared/known-states';
 import { lazily } from '../../../base/shared/lazily';
 import { inParallel } from '../../../base/shared/parallel';
 import { tryAfterPauseText } from '../../../base/shared/pause';
+import { MAX_SINGLE_MESSAGES } from '../../../messaging/core/model';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
 import type { ShownSubject } from '../../../site/subjects/core/model';
 import type { Subjects } from '../../../site/subjects/subjects';
@@ -44,6 +45,7 @@ type Action = {
   readonly name: string;
   /** The person who gets a place. */
   readonly to?: AccountId;
+  readonly isBulk?: boolean;
   commandsOn(approval: Approval): readonly StepCommand[];
 };
 
@@ -100,6 +102,7 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
       const cause = {
         id: `${prefixOf(action)}${step}`,
         correlation,
+        isBulk: action.isBulk,
         proof: 'read-as-person',
         present: subject,
       } as const;
@@ -132,7 +135,9 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
 
   /** An approval that is listed twice gets only one result. */
   const runAll = (actions: readonly Action[]): Promise<readonly BulkResult[]> =>
-    inParallel(MAX_CONCURRENT, [...new Map(actions.map((each) => [each.approvalId, each])).values()], runOrReport);
+    inParallel(MAX_CONCURRENT, [...new Map(actions.map((each) => [each.approvalId, each])).values()], (each) =>
+      runOrReport({ ...each, isBulk: actions.length > MAX_SINGLE_MESSAGES }),
+    );
 
   return {
     remind: (ids: readonly ApprovalId[]) =>

@@ -1,3 +1,4 @@
+import { APP_COMMAND } from '../../../base/app-names';
 import { type AccountId, type Instant, toSlackUserId } from '../../../base/shared/brand';
 import { TransientError } from '../../../base/shared/errors';
 import { inChunks, inParallel } from '../../../base/shared/parallel';
@@ -15,7 +16,7 @@ type Deps = Pick<Services, 'clock' | 'clientOf' | 'connections' | 'people' | 'ji
 /** A subject that the requester can open. */
 export type AccessibleSubject = { readonly requester: AccountId; readonly state: SubjectState };
 
-const LINK_FIRST = 'Type `/baton link` in any channel to link your Atlassian account, then try again.';
+const LINK_FIRST = `Type \`${APP_COMMAND} link\` in any channel to link your Atlassian account, then try again.`;
 const NOT_LINKED = `Baton doesn’t know which Atlassian account is yours. ${LINK_FIRST}`;
 const NOT_TRUSTED = `Only people with a linked account can request approval from Slack. ${LINK_FIRST}`;
 const SIGN_IN = 'An admin has turned off acting from Slack. Open the work item or page, and request approval there.';

@@ -1,4 +1,5 @@
 import type { ModalView } from '@slack/types';
+import { APP_NAME } from '../../../base/app-names';
 import { taskDelaySeconds } from '../../../base/ledger/judge';
 import type { CommandTask } from '../../../base/ports';
 import { type Instant, toDefinitionId } from '../../../base/shared/brand';
@@ -39,11 +40,10 @@ type Outcome = Result<string, RequestFormRefusal | { readonly failure: string }>
 
 const NOTHING_OFFERED =
   'No approval can be requested here yet. Ask a Jira admin to turn on direct requests, or to add a definition for this space.';
-const SENDING =
-  'Sending your request… If nothing changes in a few minutes, check “Requested by you” in Baton’s Home tab.';
+const SENDING = `Sending your request… If nothing changes in a few minutes, check “Requested by you” in ${APP_NAME}’s Home tab.`;
 
 const REFUSED = 'Your request for approval wasn’t sent.';
-const UNCONFIRMED = 'Your request for approval may not have been sent. Check “Requested by you” in Baton’s Home tab.';
+const UNCONFIRMED = `Your request for approval may not have been sent. Check “Requested by you” in ${APP_NAME}’s Home tab.`;
 
 /** Leaves half of a task's 55 seconds for the rest of its work. */
 const LOOKUP_MS = 25_000;

@@ -13,7 +13,7 @@ import { departureText, poolNameOf } from '../words';
 import { statusText } from './asks';
 import type { WorkContent } from './content';
 
-/** Notices are never updated, so they say what happened, not who has the work item. `../notices.ts` lists them all. */
+/** Notices don't follow later changes, so they say what happened, not who has the work item. `../notices.ts` lists them all. */
 
 const { say } = workCatalog;
 

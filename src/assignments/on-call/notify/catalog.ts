@@ -15,6 +15,7 @@ const VARIABLES = {
   shifts: variable.english('The shifts, a line each', 'You’re on call from Oct 19, 9:00 AM to Oct 20, 9:00 AM.'),
   work: variable.english('How much work the person hasn’t started', '2 work items'),
   more: variable.text('How many more aren’t listed', '2'),
+  command: variable.text('The Slack app’s command', '/baton'),
   outcome: variable.english('How the swap ended, as a title', 'Swap cancelled'),
 };
 
@@ -48,9 +49,9 @@ const ENTRIES = {
   'set-away': {
     name: 'Marked as away',
     reader: 'Pool member',
-    variables: ['person', 'until'],
+    variables: ['person', 'until', 'command'],
     label: 'Marked as away',
-    body: '{{person}} marked you as away, so Baton offers you no work from this pool before {{until}}.\nIf you return earlier, type /baton back in Slack.',
+    body: '{{person}} marked you as away, so Baton offers you no work from this pool before {{until}}.\nIf you return earlier, type {{command}} back in Slack.',
     example: OPEN,
   },
   'set-back': {

@@ -1,3 +1,4 @@
+import { APP_COMMAND } from '../../../base/app-names';
 import type { ScheduleRefusal } from '../../core/on-call/command';
 import { LIMITS } from '../../core/on-call/limits';
 import { DEACTIVATED } from '../../notify/words';
@@ -36,7 +37,7 @@ const PAID_ONLY = 'User groups need a paid Slack plan';
 
 const USER_GROUP_PROBLEMS: Readonly<Record<string, string>> = {
   'not-connected': 'Ask a Jira admin to connect Slack in Baton’s settings',
-  'no-slack-user': 'Baton can’t find the person on call in Slack. Ask them to type /baton link there',
+  'no-slack-user': `Baton can’t find the person on call in Slack. Ask them to type ${APP_COMMAND} link there`,
   delayed: 'Slack didn’t answer. Baton tries again in five minutes',
   missing_scope: 'Ask a Jira admin to update the Slack app’s manifest, connect Slack again, and allow user groups',
   permission_denied: 'Ask a Slack admin to let all members create and edit user groups',

@@ -1,3 +1,4 @@
+import { APP_COMMAND } from '../../../base/app-names';
 import type { AccountId } from '../../../base/shared/brand';
 import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { WorkContent } from '../../notify/messages/content';
@@ -38,7 +39,7 @@ export function gapsFound({ gaps }: Schedule, standsInFor?: AccountId): Schedule
 }
 
 export const absenceChanged = ({ topic, by, until }: Extract<ScheduleNotice, { by: AccountId }>): ScheduleContent =>
-  say(topic, { person: by, until });
+  say(topic, { person: by, until, command: APP_COMMAND });
 
 function whoIs(person: AccountId | undefined, reader: AccountId): Phrase {
   if (person === undefined) return ['You’re no longer'];

@@ -1,3 +1,4 @@
+import { APP_COMMAND, APP_NAME } from '../../../base/app-names';
 import type { RemedyLink, SiteCheckId } from '../contract';
 import type { Gap, SiteFault } from '../state';
 
@@ -44,12 +45,11 @@ export const FAULTS: Record<SiteFault, { effect: string; remedy: string; link?: 
   },
   'addresses-refused': {
     effect: 'Baton can’t find people in Slack by their email address.',
-    remedy:
-      'Accept any pending update of the app, which needs the “read:email-address:jira” permission. Until then, people can type /baton link in Slack.',
+    remedy: `Accept any pending update of the app, which needs the “read:email-address:jira” permission. Until then, people can type ${APP_COMMAND} link in Slack.`,
   },
   'address-missing': {
     effect: 'Jira didn’t give Baton the email address of the admin who ran this check, so others may be missing too.',
-    remedy: 'People whom Baton can’t find in Slack can type /baton link there.',
+    remedy: `People whom Baton can’t find in Slack can type ${APP_COMMAND} link there.`,
   },
   'names-differ': {
     effect: 'Conditions that were saved by the name of a status, type, or priority may not match.',
@@ -143,8 +143,7 @@ export const GAPS: Record<Gap, string> = {
   'no-slack': 'Slack isn’t connected. To use it, connect it under Slack and email.',
   'no-click': 'Send a test message under Slack and email, and select its button.',
   'no-slack-answer': 'Slack didn’t check the messages. Check again later.',
-  'no-slack-event':
-    'Open Baton’s Home tab in Slack. If this stays, turn on Event Subscriptions in the Slack app, and verify its request URL.',
+  'no-slack-event': `Open ${APP_NAME}’s Home tab in Slack. If this stays, turn on Event Subscriptions in the Slack app, and verify its request URL.`,
   'no-test-link': 'Open the test link and send its form.',
   'no-test-call': 'Run the test call in a terminal.',
 };

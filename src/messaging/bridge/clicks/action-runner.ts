@@ -1,4 +1,5 @@
 import type { ModalView } from '@slack/types';
+import { APP_COMMAND } from '../../../base/app-names';
 import type { ReplyTarget, Submission } from '../../../base/ledger/submission';
 import { noteOnReceipt } from '../../../base/ledger/tracing';
 import type { Clock, Log } from '../../../base/ports';
@@ -11,7 +12,7 @@ import { peopleInWorkspace, sentenceIn } from '../../blocks/elements';
 import type { SlackBehavior } from '../../core/delivery';
 import { canDecideInSlack } from '../../core/delivery';
 import { namedIn, type Sentence } from '../../core/inbox';
-import type { ButtonCommand, ClickOutcome, RefusedClick, UserAction } from '../engine';
+import { type ButtonCommand, type ClickOutcome, type RefusedClick, type UserAction } from '../engine';
 import type { PauseTexts } from '../pause';
 import type { Enqueue } from '../requests/enqueue';
 import type { FormEntry, SlackOrigin } from '../requests/parse';
@@ -258,6 +259,6 @@ function refusedIn({ message }: ClickTarget, code: SlackRefusal): RefusedClick {
   return {
     ...refusedBy(code),
     text: (nameOf) =>
-      `These buttons belong to ${nameOf(recipient)}, so nothing was changed. If you are asked too, use the message that Baton sent to you; if you got none, type \`/baton link\` in any channel to link your account.`,
+      `These buttons belong to ${nameOf(recipient)}, so nothing was changed. If you are asked too, use the message that Baton sent to you; if you got none, type \`${APP_COMMAND} link\` in any channel to link your account.`,
   };
 }

@@ -1,3 +1,4 @@
+import { APP_COMMAND } from '../../../base/app-names';
 import { type Instant, isExternal } from '../../../base/shared/brand';
 import { plural } from '../../../base/shared/format';
 import { NEVER } from '../../../base/time/instant';
@@ -14,7 +15,7 @@ import { dayStartingAt, personIn, slackDate, untilDayOf } from '../../blocks/ele
 
 type Period = Pick<DelegationRule, 'from' | 'until' | 'endsMidDay'>;
 
-export const HOW_TO_CANCEL = 'To cancel it, type `/baton away cancel`.';
+export const HOW_TO_CANCEL = `To cancel it, type \`${APP_COMMAND} away cancel\`.`;
 
 /** Says whether the person is away now, in mrkdwn. */
 export function availabilityText(rules: readonly DelegationRule[], at: Instant, people: People): string {

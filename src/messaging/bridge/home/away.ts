@@ -1,3 +1,4 @@
+import { APP_COMMAND, APP_NAME } from '../../../base/app-names';
 import type { AccountId } from '../../../base/shared/brand';
 import type { Result } from '../../../base/shared/result';
 import type { PeriodProblem } from '../../../base/time/typed-period';
@@ -22,18 +23,16 @@ export type AwayCommands = {
 };
 
 const PROBLEMS: Record<PeriodProblem, string> = {
-  unreadable:
-    'Enter how long you’re away, such as `/baton away for 1 hour`, `until 14:00`, `until friday`, or `from monday until friday`.',
-  'start-or-end':
-    'Say whether you’re back then or away then, such as `/baton away until 14:00` or `from 14:00 until 16:00`.',
+  unreadable: `Enter how long you’re away, such as \`${APP_COMMAND} away for 1 hour\`, \`until 14:00\`, \`until friday\`, or \`from monday until friday\`.`,
+  'start-or-end': `Say whether you’re back then or away then, such as \`${APP_COMMAND} away until 14:00\` or \`from 14:00 until 16:00\`.`,
   'unclear-day': 'People read that day in different ways. Enter a date such as `16 oct`, or a time such as `14:00`.',
   'unclear-time': 'Enter a time such as `14:00` or `2pm`, or a date such as `16 oct`.',
-  'no-end': 'Add when you’re back, such as `/baton away from monday until friday`.',
+  'no-end': `Add when you’re back, such as \`${APP_COMMAND} away from monday until friday\`.`,
   'time-passed': 'That time has passed by then. Add the day or `pm`, such as `until tomorrow 9:00` or `until 2:30pm`.',
 };
 const OUT_OF_RANGE =
   'Enter a first day back between tomorrow and a year from now, or a later time today. It must be after the start.';
-const TOO_MANY = 'You have too many planned absences. Remove one in Baton’s Home tab.';
+const TOO_MANY = `You have too many planned absences. Remove one in ${APP_NAME}’s Home tab.`;
 
 export function createAwayCommands(deps: Deps): AwayCommands {
   const { clock, delegations, followUp, ownForms } = deps;
@@ -88,7 +87,7 @@ export function createAwayCommands(deps: Deps): AwayCommands {
   };
 }
 
-const NOTHING_PLANNED = 'You have no planned absence. To end a current one, type `/baton back`.';
+const NOTHING_PLANNED = `You have no planned absence. To end a current one, type \`${APP_COMMAND} back\`.`;
 
 const plannedDelegation: typeof runningDelegation = (rules, at) =>
   rules.find((rule) => isPlanned(rule, at) && rule.to.length > 0);

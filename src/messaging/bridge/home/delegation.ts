@@ -1,4 +1,5 @@
 import type { InputBlock, ModalView } from '@slack/types';
+import { APP_COMMAND } from '../../../base/app-names';
 import type { Clock } from '../../../base/ports';
 import type { AccountId, Instant, PersonId, SlackTeamId, SlackUserId } from '../../../base/shared/brand';
 import type { InputIssue } from '../../../base/shared/errors';
@@ -128,8 +129,7 @@ export async function saveAbsence(
   return ok(`${availabilityText(rules, at, people)} Work offered to you goes to others.`);
 }
 
-const NOT_KNOWN =
-  'Baton does not know the Atlassian account of this person. Ask them to type /baton link, or choose someone else.';
+const NOT_KNOWN = `Baton does not know the Atlassian account of this person. Ask them to type ${APP_COMMAND} link, or choose someone else.`;
 const STILL_LOOKING = 'Baton is still finding out who this person is. Save again in a minute.';
 const SAVE_FAILED = 'Couldn’t save this. Close the form and try again.';
 

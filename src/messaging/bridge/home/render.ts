@@ -1,4 +1,5 @@
 import type { Button, HomeView, KnownBlock } from '@slack/types';
+import { APP_COMMAND } from '../../../base/app-names';
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { isActiveAbsence } from '../../../site/people/core/absence';
 import type { DelegationRule } from '../../../site/people/core/delegation';
@@ -68,7 +69,7 @@ const text = (mrkdwnText: string): KnownBlock => ({
 const linkPromptBlocks = (): KnownBlock[] => [
   header('Welcome to Baton'),
   section('Baton does not know yet which Atlassian account is yours.'),
-  text('Type `/baton link` in any channel. It answers with a link to your Atlassian site.'),
+  text(`Type \`${APP_COMMAND} link\` in any channel. It answers with a link to your Atlassian site.`),
   actions([button(REFRESH, 'Check again', 'again')]),
 ];
 
@@ -81,7 +82,9 @@ function personBlocks(content: LinkedContent): KnownBlock[] {
     ...tasks.slice(0, SHOWN_TASKS).flatMap((task) => taskBlocks(task, content)),
     ...overflowBlocks(SHOWN_TASKS, tasks),
     ...requestBlocks(content),
-    ...context([mrkdwn('To request approval, type `/baton request` and a work item’s key or a page’s link.')]),
+    ...context([
+      mrkdwn(`To request approval, type \`${APP_COMMAND} request\` and a work item’s key or a page’s link.`),
+    ]),
     ...overviewBlocks(content),
     { type: 'divider' },
     ...awayBlocks(content),
@@ -94,8 +97,11 @@ const overflowBlocks = (shown: number, all: readonly unknown[]): KnownBlock[] =>
 
 const nameOf = ({ subject, title }: OpenItem): string => nameOfSubject(subject) || title;
 
+const dueFacts = ({ dueAt, dueDay, isOverdue }: OpenTask): ReturnType<typeof mrkdwn>[] =>
+  dueAt === undefined ? [] : [mrkdwn(`${isOverdue ? '*Overdue* since' : 'Due'} ${dueDay ?? slackDate(dueAt)}`)];
+
 function taskBlocks(task: OpenTask, { account, people, behavior, pausedUntil }: LinkedContent): KnownBlock[] {
-  const { title, requester, progress, inPlaceOf, dueAt, lines, buttons } = task;
+  const { title, requester, progress, inPlaceOf, lines, buttons } = task;
   const name = nameOf(task);
   return [
     lines.length === 0
@@ -109,9 +115,7 @@ function taskBlocks(task: OpenTask, { account, people, behavior, pausedUntil }: 
         : [mrkdwn(`Requested by ${requester === account ? 'you' : personIn(people, requester)}`)]),
       ...(progress === undefined ? [] : [plain(progress, 300)]),
       ...(inPlaceOf === undefined ? [] : [mrkdwn(`*Delegated to you* by ${personIn(people, inPlaceOf)}`)]),
-      ...(dueAt === undefined
-        ? []
-        : [mrkdwn(`${task.isOverdue ? '*Overdue* since' : 'Due'} ${task.dueDay ?? slackDate(dueAt)}`)]),
+      ...dueFacts(task),
     ]),
     task.click === undefined
       ? { ...actions(buttons(behavior)), block_id: task.blockId }
@@ -170,7 +174,7 @@ function awayBlocks({ delegations, at, people, behavior }: LinkedContent): Known
 const TRUST: Record<RequiredTrust, string> = {
   verified: 'You confirmed that this Slack user is you.',
   admin: 'An admin linked this Slack user to your Atlassian account.',
-  'email-match': 'Baton found you by your email address. Type `/baton link` in any channel to confirm that it is you.',
+  'email-match': `Baton found you by your email address. Type \`${APP_COMMAND} link\` in any channel to confirm that it is you.`,
 };
 
 function settingsBlocks({ preferences, trust }: LinkedContent): KnownBlock[] {

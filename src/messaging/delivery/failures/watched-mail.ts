@@ -1,7 +1,7 @@
+import type { WithAppNames } from '../../../base/app-names';
 import type { Ports } from '../../../base/ports';
 import { createMailApi, type MailApi } from '../../../clients/mail/mail-api';
 import type { MailSettingsStore } from '../../../clients/mail/mail-settings';
-import type { WithAppNames } from '../../workspaces/app-names';
 import { createOutages } from './outages';
 
 /** The email service, wrapped so that every email records whether the service is reachable. */

@@ -31,6 +31,7 @@ const REASON_TEXTS: Record<string, string> = {
   'nothing-to-tell': 'Nothing was waiting for this person.',
   deactivated: 'This person had no active account.',
   'quiet-hours': 'The message waits until this person’s quiet hours end.',
+  list: 'The message waits a few minutes at most, so that many at once can become one list.',
   'excluded-requester': 'This person is the requester, and the step excludes the requester.',
   'excluded-assignee': 'This person was the assignee, and the step excludes the assignee.',
   'excluded-reporter': 'This person was the reporter, and the step excludes the reporter.',

@@ -25,6 +25,8 @@ const evidence = z.object({
   /** Why each route was abandoned, in the order they were tried. */
   reasons: z.array(z.string()),
   sentAt: z.optional(z.number()),
+  /** Set if the message was a list of this many records. */
+  listSize: z.optional(z.number()),
   hidden: z.optional(z.literal(true)),
 });
 export type Evidence = z.output<typeof evidence>;
@@ -56,6 +58,7 @@ export function toEvidenceEntry(row: Notification): AuditEntry | undefined {
     ways,
     reasons,
     sentAt: row.sent?.at,
+    listSize: row.list?.size,
     hidden: row.hidden,
   };
   // The row's own key hashes the recipient, which would identify them after erasure. Erasure replaces a plain ID.
@@ -88,7 +91,8 @@ const isSent = ({ progress }: Notification): boolean => progress.status === 'sen
 
 /** A message sent to the wrong Slack user never reached its recipient. */
 const wasInSlack = (row: Notification): boolean =>
-  !row.misdelivered && ((row.slack?.posted ?? row.lost) !== undefined || (isSent(row) && !startsWithEmail(row)));
+  !row.misdelivered &&
+  ((row.slack?.posted ?? row.list?.posted ?? row.lost) !== undefined || (isSent(row) && !startsWithEmail(row)));
 
 const wasEmailed = (row: Notification): boolean =>
   row.recipient !== undefined && (row.progress.status === 'fallen-back' || (isSent(row) && startsWithEmail(row)));

@@ -34,6 +34,8 @@ import { latestCorrelation, withRetryCounts, withUpdateCause } from '../../core/
 import type { Wording } from '../../core/wording';
 import { accessOfReaders, isAccessFresh } from '../hiding/hide-subject';
 import { recordTranscript } from '../history/transcript';
+import type { Bursts } from '../lists/bursts';
+import { awaitsList, holdForList, listEntryOf } from '../lists/rows';
 import type { NotificationStore } from '../store';
 import { attempt } from './attempt';
 import { createOutcomeStorage } from './store-outcome';
@@ -93,6 +95,7 @@ export type RowDeliveryDeps = {
   rows: NotificationStore;
   surfaces: Surfaces;
   access: SubjectAccess;
+  bursts: Pick<Bursts, 'admit'>;
   /** Notifies the people of a step whose channel cannot be used. */
   sendDirectly: (context: DeliveryContext) => Promise<void>;
   loadSnapshot: (record: string) => Promise<Snapshot | undefined>;
@@ -115,6 +118,7 @@ export function createRowDelivery({
   rows,
   surfaces,
   access,
+  bursts,
   sendDirectly,
   loadSnapshot,
 }: RowDeliveryDeps) {
@@ -174,18 +178,40 @@ export function createRowDelivery({
   ): Promise<ClaimResult> {
     const at = clock.now();
     const fresh = reader.address(newNotification(planned, { key, snapshot, at }), at);
-    const { row, isClaimed } = claimIfDue(deferForQuietHours(fresh, reader.quietUntil), reader, at);
+    const { row, isClaimed } = await claimOrHold(deferForQuietHours(fresh, reader.quietUntil), snapshot, reader);
     if ((await rows.create(row)) === 'exists') return { type: 'lost' };
     return { type: isClaimed ? 'claimed' : 'done', row };
   }
 
   async function tryClaim(row: Notification, snapshot: Snapshot, reader: Reader): Promise<ClaimResult> {
     const at = clock.now();
-    const { row: next, isClaimed } = claimIfDue(refreshRow(row, snapshot, reader, at), reader, at);
+    const hasWaited = awaitsList(row, at);
+    const { row: next, isClaimed } = await claimOrHold(
+      refreshRow(row, snapshot, reader, at),
+      snapshot,
+      reader,
+      hasWaited,
+    );
     if (next === row) return { type: 'done', row };
     const stored = await rows.replace(next);
     if (stored === undefined) return { type: 'lost' };
     return { type: isClaimed ? 'claimed' : 'done', row: stored };
+  }
+
+  /** Claims a row that is due, unless it has to wait for others of its kind. */
+  async function claimOrHold(
+    given: Notification,
+    snapshot: Snapshot,
+    reader: Reader,
+    hasWaited = false,
+  ): Promise<{ readonly row: Notification; readonly isClaimed: boolean }> {
+    const { row, doing } = dueOperation(given, reader, clock.now());
+    if (doing === undefined) return { row, isClaimed: false };
+
+    const entry = listEntryOf(row, snapshot, clock.now());
+    if (entry && (await bursts.admit(entry, { row, hasWaited })) === 'later')
+      return { row: holdForList(row, clock.now()), isClaimed: false };
+    return { row: markClaimed(entry ? { ...row, goesAlone: true } : row, doing, clock.now()), isClaimed: true };
   }
 
   /** Sends the notification, retrying immediately as long as the verdict is `again`. */
@@ -327,34 +353,35 @@ export function createRowDelivery({
 const addsOnlyProgress = (row: Notification, snapshot: Snapshot): boolean =>
   row.claim?.doing === 'update' &&
   clicksOn(snapshot, row).length > 0 &&
-  (row.shown === snapshot.sequence || (row.digest !== undefined && row.digest === snapshot.contentHash?.(row)));
+  !snapshot.hasUnshownContent?.(row) &&
+  (row.digest === undefined ? row.shown === snapshot.sequence : row.digest === snapshot.contentHash?.(row));
 
 /** Dead rows that are still being retried need no task, because they can wait for the sweep. */
 const needsTask = ({ retryAt, progress }: Notification, at: Instant): boolean =>
   retryAt > at && progress.status !== 'dead';
 
-/** Claims the row if it can be acted on now. Otherwise schedules a retry where needed, without claiming it. */
-function claimIfDue(
+/** Returns what can be done with the row now, if anything. Otherwise schedules a retry where needed. */
+function dueOperation(
   row: Notification,
   reader: Reader,
   at: Instant,
-): { readonly row: Notification; readonly isClaimed: boolean } {
+): { readonly row: Notification; readonly doing?: Operation } {
   const next = nextAction(row, at);
   if (next.type === 'busy') reader.retryAt(at + BUSY_RETRY_MS);
-  if (next.type !== 'act') return { row, isClaimed: false };
+  if (next.type !== 'act') return { row };
 
   const heldUntil = reader.heldUntil(row, next.doing, at);
-  if (heldUntil <= at) return { row: markClaimed(row, next.doing, at), isClaimed: true };
+  if (heldUntil <= at) return { row, doing: next.doing };
 
   const limit = waitLimitFor(row, next.doing, reader, at);
   if (limit !== undefined && limit <= at) {
     const givenUp = limitWait(row, limit, at);
     if (needsTask(givenUp, at)) reader.retryAt(givenUp.retryAt);
-    return claimIfDue(givenUp, reader, at);
+    return dueOperation(givenUp, reader, at);
   }
   const until = Math.min(heldUntil, limit ?? heldUntil);
   reader.retryAt(until);
-  return { row: until - at > MIN_STORED_WAIT_MS ? postpone(row, until) : row, isClaimed: false };
+  return { row: until - at > MIN_STORED_WAIT_MS ? postpone(row, until) : row };
 }
 
 const waitLimitAfter = (verdict: RetryDecision, row: Notification, reader: Reader, at: Instant): Instant | undefined =>

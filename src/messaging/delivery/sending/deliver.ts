@@ -1,3 +1,4 @@
+import type { DocumentStore } from '../../../base/ledger/document';
 import { isFormer } from '../../../base/shared/brand';
 import { inChunks, inParallel } from '../../../base/shared/parallel';
 import { parseOrThrow } from '../../../base/shared/parse';
@@ -16,13 +17,14 @@ import { mayNeedUpdate } from '../../core/progress';
 import { replacementOf } from '../../core/replaced';
 import { newNotification } from '../../core/settled';
 import { type DeliveryTask, PER_TASK } from '../due';
+import { createBursts } from '../lists/bursts';
 import { oweRedraw } from '../redraw';
 import { notificationKey } from '../store';
 import { deliveryTask } from '../tasks';
 import { type BatchDeliveryDeps, createBatchDelivery } from './deliver-batch';
 import { createDirectFallback } from './direct-fallback';
 
-type Deps = Omit<BatchDeliveryDeps, 'sendDirectly' | 'askUnmentioned'>;
+type Deps = Omit<BatchDeliveryDeps, 'sendDirectly' | 'askUnmentioned' | 'bursts'> & { store: DocumentStore };
 
 /** Up to this many rows are delivered in the current invocation. Larger plans are split into queued tasks. */
 const MAX_INLINE_ROWS = 12;
@@ -30,7 +32,7 @@ const MAX_CONCURRENT = 4;
 
 export function createDelivery(deps: Deps) {
   const { clock, log, store, queue, rows, loadSnapshot } = deps;
-  const deliverBatch = createBatchDelivery({ ...deps, ...createDirectFallback(deps) });
+  const deliverBatch = createBatchDelivery({ ...deps, ...createDirectFallback(deps), bursts: createBursts(deps) });
 
   async function notify(snapshot: Snapshot, { created, updated }: NotificationPlan): Promise<void> {
     const { record } = snapshot;
@@ -109,9 +111,9 @@ const distinctPlanned = (all: readonly PlannedNotification[]): readonly PlannedN
   ...new Map(
     all
       .filter(({ recipient }) => !isFormer(recipient))
-      .map(({ kind, step, recipient, round, topic, isKept, isCopy }) => [
+      .map(({ kind, step, recipient, round, topic, isKept, isCopy, isOneOfMany }) => [
         JSON.stringify([kind, step, recipient, round, topic, isCopy]),
-        { kind, step, recipient, round, topic, isKept, isCopy },
+        { kind, step, recipient, round, topic, isKept, isCopy, isOneOfMany },
       ]),
   ).values(),
 ];

@@ -24,7 +24,7 @@ export async function missingEmailCopies(
 export const needsCopy = ({ route, progress: { status }, hidden, unanswered, isResolved }: Notification): boolean =>
   route === 'both' && (status === 'sent' || status === 'updated') && !hidden && !unanswered && !isResolved;
 
-const copyOf = ({
+export const copyOf = ({
   kind,
   step,
   recipient,

@@ -1,5 +1,5 @@
 import { CLAIM_MS } from '../../../base/ledger/claim';
-import type { Clock, Log, Wait } from '../../../base/ports';
+import type { Clock, EntityWrite, Log, Wait } from '../../../base/ports';
 import { ConflictError, describeError } from '../../../base/shared/errors';
 import type { Notification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
@@ -13,7 +13,12 @@ type WriteResult =
   | { readonly type: 'refused' };
 
 type Deps = { readonly clock: Clock; readonly wait: Wait; readonly rows: NotificationStore; readonly log: Log };
-type ClaimedRow = { readonly row: Notification; readonly snapshot: Pick<Snapshot, 'logFields'> };
+type ClaimedRow = {
+  readonly row: Notification;
+  readonly snapshot: Pick<Snapshot, 'logFields'>;
+  /** Committed with the outcome. */
+  readonly along?: readonly EntityWrite[];
+};
 
 const ATTEMPTS = 12;
 const FIRST_WAIT_MS = 250;
@@ -40,13 +45,13 @@ export function createOutcomeStorage({ clock, wait, rows, log }: Deps) {
   };
 
   async function attemptOnce(
-    { row, snapshot }: ClaimedRow,
+    { row, snapshot, along }: ClaimedRow,
     present: Notification,
     transition: Transition,
     isLast: boolean,
   ): Promise<WriteResult> {
     try {
-      const stored = await rows.replace(transition(present));
+      const stored = await rows.replace(transition(present), along);
       if (stored !== undefined) return { type: 'over', row: stored };
 
       const reloaded = await rows.load(row.key);

@@ -44,7 +44,7 @@ export function useBulkApproval({ record, seen }: Tasks): BulkApproval {
     for (const [index, task] of tasks.entries()) {
       setRun({ all: tasks.length, approved, left: tasks.slice(index) });
       const { approvalId, step } = task.entry;
-      const about = { approvalId, step, seen: seen.of(task.entry) };
+      const about = { approvalId, step, seen: seen.of(task.entry), batchSize: tasks.length };
       const answer = await sendCommand({ call: 'approvals/decide', ...about, decision: 'approve' }).catch(
         (error: unknown) =>
           ({ ok: false, error: error instanceof PauseRefusal ? error.message : texts.unconfirmed }) as const,

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { createWithAppNames } from '../../../src/messaging/workspaces/app-names';
+import { APP_COMMAND, APP_NAME, createWithAppNames } from '../../src/base/app-names';
 
 const withAppNames = createWithAppNames(async () => ({ name: 'Okay', command: '/eu' }));
 
@@ -12,15 +12,17 @@ const codeIn = (folder: string): readonly string[] =>
     .flatMap((path) => readFileSync(`${folder}/${path}`, 'utf8').replaceAll('\\`', '`').split('\n'))
     .filter((line) => !/^\s*(\/\/|\/?\*)/.test(line));
 
-it('has a phrase for every text that names the app or its command', async () => {
-  const texts = codeIn('src').filter(namesTheApp);
-
-  expect(texts.length).toBeGreaterThan(30);
-  expect((await withAppNames(texts)).filter(namesTheApp)).toEqual([]);
+it.each(['src', 'static/app/src'])('finds no default name in the texts of %s', (folder) => {
+  expect(codeIn(folder).filter(namesTheApp)).toEqual([]);
 });
 
-it('finds no default name in the pages’ own texts', () => {
-  expect(codeIn('static/app/src').filter(namesTheApp)).toEqual([]);
+it('replaces the placeholders, and leaves the same words in a user’s text alone', async () => {
+  const note = 'Check Baton’s Home tab, or ask them to type /baton link';
+
+  expect(await withAppNames({ own: `Type ${APP_COMMAND}, or open ${APP_NAME}.`, note })).toEqual({
+    own: 'Type /eu, or open Okay.',
+    note,
+  });
 });
 
 it.each(['Roll out Baton', 'Type /baton link in Slack.', 'Try `/baton away`', 'https://a.example/baton', undefined])(

@@ -1,0 +1,57 @@
+import { isAdmin, PEOPLE } from './cast';
+import { catchUp } from './catch-up';
+import { type Day, knownApprovals } from './day-log';
+import { present } from './happening';
+import { sendOrder, waitingPolls } from './oversight/lists';
+import type { Order } from './oversight/log';
+import { startPlan } from './panel';
+import type { Plan } from './plan';
+import { waitingIn } from './polling';
+
+/** Longer than a message waits for its list. */
+export const LIST_WAIT_MS = 7 * 60_000;
+
+/** Without a deadline, none of its messages is too urgent for a list. */
+const suitsBurst = ({ steps, direct }: Plan): boolean =>
+  direct === undefined &&
+  steps[0]?.asks.type === 'user' &&
+  steps.every(({ deadline }, index) => deadline === undefined || (index > 0 && !steps[1]?.together));
+
+/** Requests one definition many times, and then reminds or reassigns all at once. Faults are injected as usual. */
+export async function playBurst(day: Day): Promise<void> {
+  const { stage } = day;
+  const plan = stage.plans.find(suitsBurst);
+  if (plan === undefined) return;
+  for (let n = stage.random.int(5, 8); n > 0; n -= 1)
+    day.asked.push(await startPlan(day, { ...plan, requestId: `${plan.requestId}-burst-${n}` }));
+  await catchUp(day);
+  await actOnAll(day, 'order-burst');
+  await catchUp(day);
+  await stage.jump(61_000);
+}
+
+/** The same action once the faults are over, when nothing keeps its messages apart. */
+export async function playCalmBurst(day: Day): Promise<void> {
+  // A second reminder within an hour is refused.
+  await day.stage.sandbox.travel(61 * 60_000);
+  await actOnAll(day, CALM_ORDER);
+  await day.stage.sandbox.travel(LIST_WAIT_MS);
+}
+
+export const CALM_ORDER = 'order-calm';
+
+async function actOnAll(day: Day, id: string): Promise<void> {
+  const { random, plans } = day.stage;
+  const own = knownApprovals(day).flatMap((each) => (each.plan.name === plans.find(suitsBurst)?.name ? [each.id] : []));
+  const waiting = waitingPolls(day).filter(
+    ({ approval, steps }) => own.includes(approval) && steps[0]?.state === 'open',
+  );
+  const by = present(day).find(isAdmin);
+  if (waiting.length === 0 || by === undefined) return;
+
+  const from = random.pick(waiting.flatMap(waitingIn));
+  const handover = random.chance(0.5) ? { from, to: random.pick(PEOPLE) } : undefined;
+  const order: Order = { id, by, via: 'jira', approvals: waiting.map(({ approval }) => approval), handover, sends: [] };
+  day.oversight.orders.push(order);
+  await sendOrder(day, order);
+}

@@ -1,0 +1,79 @@
+import { CALM_ORDER, LIST_WAIT_MS } from '../bursts';
+import { accountOf, emailOf, PEOPLE } from '../cast';
+import type { Order } from '../oversight/log';
+import type { StoredRow } from '../records';
+import { HIDDEN, type SeenMessage } from '../slack-message';
+import type { Evidence } from './evidence';
+import { countPromise, isUnsure } from './notices';
+
+const LIST = /^(\d+) (approvals (still )?need your decision|of your requests are overdue)/;
+const REQUEST = /^(Approval|Vote) (requested|still needed|overdue)/;
+
+const firstTextOf = (seen: SeenMessage): string => seen.versions()[0]?.text ?? '';
+
+export const listsInSlack = ({ messages }: Evidence): readonly SeenMessage[] =>
+  messages.filter((seen) => LIST.test(firstTextOf(seen)));
+
+export const emailedLists = ({ day }: Evidence) =>
+  day.stage.sandbox.mail.all().filter(({ subject }) => LIST.test(subject));
+
+/** Actions that no fault has met, and that changed more than four approvals. */
+export const bulkActionsIn = ({ day }: Evidence): readonly Order[] =>
+  day.oversight.orders.filter(
+    ({ id, sends }) =>
+      id === CALM_ORDER && (sends[0]?.answer ?? []).filter(({ outcome }) => outcome === 'done').length > 4,
+  );
+
+/** One action sends no one more than four messages. A list never changes, and History agrees with what arrived. */
+export const manyAtOncePromises = (evidence: Evidence): string[] => [
+  ...bulkActionsIn(evidence).flatMap((order) => PEOPLE.flatMap((handle) => actionPromise(evidence, order, handle))),
+  ...listsInSlack(evidence)
+    .filter((seen) => seen.versions().length > 1 || seen.choices.length > 0 || sizeIn(firstTextOf(seen)) <= 3)
+    .map(({ handle }) => `many at once: a list to ${handle} was updated, has deciding buttons, or is too short`),
+  ...PEOPLE.flatMap((handle) => listedPromises(evidence, handle)),
+];
+
+/** A reader without access gets a message for each approval. */
+function actionPromise({ messages, day }: Evidence, { sends, id }: Order, handle: string): string[] {
+  const from = sends[0]?.sentAt ?? 0;
+  const texts = (all: readonly { at: number; text: string }[]) =>
+    all.filter(
+      ({ at, text }) =>
+        from <= at && at <= from + LIST_WAIT_MS && (LIST.test(text) || REQUEST.test(text)) && !HIDDEN.test(text),
+    );
+  const inSlack = messages.flatMap((seen) =>
+    seen.handle === handle ? [{ at: seen.postedAt, text: firstTextOf(seen) }] : [],
+  );
+  const byEmail = day.stage.sandbox.mail
+    .all()
+    .flatMap(({ to, at, subject }) => (isTo(to, handle) ? [{ at, text: subject }] : []));
+  const count = Math.max(texts(inSlack).length, texts(byEmail).length);
+  return count > 4 ? [`many at once: ${handle} gets ${count} messages from ${id}`] : [];
+}
+
+const isTo = (to: { address?: string; accountId?: string }, handle: string): boolean =>
+  to.address === emailOf(handle) || to.accountId === accountOf(handle);
+
+const sizeIn = (title: string): number => Number(LIST.exec(title)?.[1]);
+
+function listedPromises(evidence: Evidence, handle: string): string[] {
+  const rows = evidence.records.rows.filter(({ recipient }) => recipient === accountOf(handle));
+  const promise = (titles: readonly string[], isListed: (row: StoredRow) => boolean, what: string): string[] => {
+    const listed = rows.filter(isListed);
+    // A list names an approval once, even if its reader is asked in two steps.
+    const sure = new Set(listed.map(({ approvalId, kind }) => `${approvalId} ${kind}`)).size;
+    const unsure = listed.length - sure + rows.filter((row) => isUnsure(row) || row.unanswered || row.replayed).length;
+    const named = titles.reduce((sum, title) => sum + sizeIn(title), 0);
+    return countPromise(named, { sure, unsure, what: `approvals in lists ${what} to ${handle}` });
+  };
+  const posted = listsInSlack(evidence).filter((seen) => seen.handle === handle);
+  const emailed = emailedLists(evidence).filter(({ to }) => isTo(to, handle));
+  return [
+    ...promise(posted.map(firstTextOf), ({ list }) => list?.posted !== undefined, 'in Slack'),
+    ...promise(
+      emailed.map(({ subject }) => subject),
+      ({ list }) => list !== undefined && !list.posted,
+      'by email',
+    ),
+  ];
+}
