@@ -9,6 +9,7 @@ import * as ofRetention from '../../src/features/retention/tasks';
 import * as ofSiteCheck from '../../src/features/site-check/tasks';
 import * as ofWebhooks from '../../src/features/webhooks/tasks';
 import { slackTask } from '../../src/messaging/bridge/requests/tasks';
+import { listTask } from '../../src/messaging/delivery/lists/tasks';
 import * as ofDigests from '../../src/messaging/digest/tasks';
 import * as ofPeople from '../../src/site/people/tasks';
 import { subjectTask } from '../../src/site/subjects/events/product-event';
@@ -23,6 +24,7 @@ export const TASKS = [
   fillRequestTask,
   submitRequestTask,
   replacementTask,
+  listTask,
   ...FILES.flatMap((each) => Object.values(each)),
 ];
 

@@ -2,7 +2,6 @@ import type { HomeView, KnownBlock, ModalView } from '@slack/types';
 import type { SlackTeamId, SlackUserId } from '../../base/shared/brand';
 import { PermanentError } from '../../base/shared/errors';
 import { readOrThrow } from '../../base/shared/parse';
-import { findAppId } from './app-configuration';
 import { createCall, type SlackApiCall, type SlackWeb } from './call';
 import { unanswered } from './errors';
 import * as shapes from './shapes';
@@ -130,8 +129,6 @@ export function createSlackClient(
     async validate(content: BlockKitContent): Promise<void> {
       await read('blocks.validate', content);
     },
-
-    appId: (): Promise<string> => findAppId(web, token),
 
     whoAmI: async () => readOrThrow(shapes.identity, await read('auth.test'), 'auth.test'),
 

@@ -1,4 +1,6 @@
+import type { Config } from '../../base/config';
 import { type SlackTeamId } from '../../base/shared/brand';
+import { findAppId } from '../../clients/slack/app-configuration';
 import { peopleInWorkspace } from '../blocks/elements';
 import { routeFor } from '../core/mechanism';
 import type { ListRef } from '../core/model';
@@ -17,7 +19,7 @@ import { listContent, listTranscript, renderListMail, renderListMessage } from '
 import type { DigestServices } from './services';
 import { requireSlackUser } from './slack';
 
-type Deps = Omit<DigestServices, 'inboxes'> & CollectorDeps;
+type Deps = Omit<DigestServices, 'inboxes'> & CollectorDeps & { config: Config };
 
 /** Sends the rows that wait for a reader, if their time has come. */
 export const sendList = (deps: Deps, list: ListRef): Promise<void> =>
@@ -75,5 +77,7 @@ async function openReader(deps: Deps, { reader, kind }: ListRef): Promise<ListRe
 }
 
 /** Only Slack knows the ID of an app that was set up by hand. */
-const appIdOf = async (deps: Deps, team: SlackTeamId): Promise<string> =>
-  (await deps.connections.all()).client?.appId ?? (await createClientFor(deps)(team)).appId();
+async function appIdOf({ connections, http, config }: Deps, team: SlackTeamId): Promise<string> {
+  const token = await createClientFor({ connections, clientOf: ({ botToken }) => botToken })(team);
+  return (await connections.all()).client?.appId ?? findAppId({ http, apiUrl: config.slackApiUrl }, token);
+}

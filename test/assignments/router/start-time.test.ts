@@ -39,11 +39,13 @@ describe('the time to start', () => {
       const desk = await givenDesk({ rule });
       const id = await desk.held();
       await desk.story.settle(minutes);
+      expect(reminders(desk)).toEqual(told);
 
       await desk.after(desk.jira.start(id, ANA));
       await desk.story.hours(3);
 
-      expect([reminders(desk), starts(desk, id)]).toEqual([told, [isInTime]]);
+      expect([reminders(desk), starts(desk, id)]).toEqual([[], [isInTime]]);
+      expect(desk.told('ana').filter((text) => text.startsWith('Resolved'))).toHaveLength(told.length);
     },
   );
 

@@ -15,6 +15,7 @@ async function approveOften(times: number): Promise<Story> {
     await story.start('Release approval');
     await story.press('ben', 'approve');
     await story.press('cleo', 'approve');
+    story.sandbox.clock.advance(20_000);
   }
   return story;
 }

@@ -16,15 +16,19 @@ const usageOfStart = (people: number) =>
   });
 
 it.each([
-  ['asked at once', 2, 10],
-  ['asked in batches', 20, 30],
-])('needs at most three reads and three writes per additional approver when people are %s', async (_, few, many) => {
-  const [less, more] = [await usageOfStart(few), await usageOfStart(many)];
+  ['asked at once', 2, 10, 3],
+  ['asked in batches', 20, 30, 4],
+])(
+  'needs a fixed number of reads and writes per additional approver when people are %s',
+  async (_, few, many, writes) => {
+    const [less, more] = [await usageOfStart(few), await usageOfStart(many)];
 
-  expect(more.slack - less.slack).toBe(many - few);
-  expect((more.reads - less.reads) / (many - few)).toBeLessThanOrEqual(3);
-  expect((more.writes - less.writes) / (many - few)).toBeLessThanOrEqual(3);
-});
+    expect(more.slack - less.slack).toBe(many - few);
+    expect((more.reads - less.reads) / (many - few)).toBeLessThanOrEqual(3);
+    // The reader's count of messages, the claim, and the outcome. A batch stores its rows first.
+    expect((more.writes - less.writes) / (many - few)).toBeLessThanOrEqual(writes);
+  },
+);
 
 it('acknowledges a click in a large approval within the click budget', async () => {
   const story = await crowd(30, { quorum: 'all' });

@@ -311,6 +311,7 @@ describe('bulk actions', () => {
     expect(outcomesOf(results)).toEqual(['done', 'not-allowed', 'not-found', 'not-found']);
     expect({ ...results[2], approvalId: 'apr-none' }).toEqual(results[3]);
     expect(repeated).toEqual(results);
+    await story.settle(1);
     expect(story.messages('ben')).toHaveLength(before + 1);
 
     story.sandbox.faults.add([{ at: 'jira:GET /rest/api/3/issue/*', kind: 'server-error', times: 1 }]);

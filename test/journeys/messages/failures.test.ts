@@ -82,6 +82,7 @@ describe('an approver whom no route reaches', () => {
   it('triggers at most three notices an hour, and further failures are bundled into one message', async () => {
     for (const name of ['B', 'C', 'D', 'E']) await story.define(name, [step(['dev'])]);
     for (const name of ['Go', 'B', 'C', 'D', 'E']) await story.start(name);
+    await story.settle(1);
     await story.hours(3);
 
     expect(textsTo('ada', /Request not delivered/)).toHaveLength(3);

@@ -223,7 +223,7 @@ describe('a list', () => {
 
   it.each(['lost', 'duplicate'] as const)('arrives once if its task is %s', async (kind) => {
     const all = await request(4, 'ben');
-    story.sandbox.faults.add([{ at: 'queue:commands', kind }]);
+    story.sandbox.faults.add([{ at: 'queue:deliver:commands', kind }]);
     await remind(all);
     await story.settle(20);
 

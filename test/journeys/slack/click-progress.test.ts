@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
 import type { Fault } from '../../../sandbox/faults';
 import { wordsOf } from '../../support/slack-reading';
 import { openStory, PEOPLE, RELEASES, RETURN_POLICY, SHOP_1, type Story, step, TEAM } from '../../support/story';
@@ -186,4 +187,22 @@ it.each<[string, number, Fault[]]>([
   fail(...faults);
   await story.settle(minutes);
   expect([hasButtons(), shown()]).toEqual([true, expect.not.stringContaining(SAVING)]);
+});
+
+it('shows no newer title with the progress to a reader who has lost access', async () => {
+  story = await openStory();
+  await story.define('Check', [step(['ben'])], { terms: { onChange: 'ignore' } });
+  await story.start('Check');
+  const { accountId: ada } = PEOPLE.ada;
+  story.sandbox.jira.restrict(SHOP_1.id, { users: [APP_ACCOUNT.accountId, ada] }, ada);
+  await story.editItem('SHOP-1', ada, { summary: 'Close the Leeds office' });
+  await story.settle(1);
+
+  takeDown();
+  await story.press('ben', 'approve');
+  await story.settle(3);
+  await recover();
+
+  expect(JSON.stringify(story.messages('ben'))).not.toContain('Leeds');
+  expect(shown()).not.toContain(SAVING);
 });

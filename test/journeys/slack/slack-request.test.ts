@@ -85,7 +85,8 @@ describe('/baton request', () => {
     expect(wordsOf(story.message('ben')).split('\n')).toEqual([
       `Approval requested: ${SHOP_1_NAME}`,
       `<@${ada.slack}> needs your approval by Fri, Oct 16.`,
-      NOTE,
+      `Note: ${NOTE}`,
+      'New payment page, tested on staging. Rollback plan is attached.',
       'Status: In review',
       'Direct request · 0 of 2 approvals · Also asked: Cleo Dale',
     ]);
@@ -239,7 +240,8 @@ describe('a submission that Baton can’t check in time', () => {
 
     await story.submit('ada', { dueOn: '2026-10-20' });
 
-    expect(wordsOf(story.message('cleo'))).toContain(`${NOTE}\nDirect request · 1 approval needed`);
+    expect(wordsOf(story.message('cleo'))).toContain(`Note: ${NOTE}\n`);
+    expect(wordsOf(story.message('cleo'))).toContain('Direct request · 1 approval needed');
   });
 
   it('returns the note in a message if the modal was closed', async () => {

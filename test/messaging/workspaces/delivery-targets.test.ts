@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { APP_NAME } from '../../../src/base/app-names';
 import { TransientError } from '../../../src/base/shared/errors';
 import type { Delivery } from '../../../src/messaging/core/delivery';
 import { createDeliveryTargets } from '../../../src/messaging/workspaces/delivery-targets';
@@ -121,7 +122,7 @@ describe('a delivery target', () => {
       { mode: 'both', channel: { id: 'GSECRET', name: 'x' } },
       [ACME],
       'channel',
-      /invite Baton there with \/invite/i,
+      new RegExp(`invite ${APP_NAME} there with /invite`),
     ],
     [
       'a channel in another workspace',

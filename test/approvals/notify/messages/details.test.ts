@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { withDisplay } from '../../../../src/approvals/core/content/display';
 import { seenOf } from '../../../../src/approvals/core/content/seen';
 import type { Approval } from '../../../../src/approvals/core/model';
-import { approvalView, lacksDisplay } from '../../../../src/approvals/notify/hidden';
+import { approvalView, hasUnshownContent } from '../../../../src/approvals/notify/hidden';
 import { detailsFor } from '../../../../src/approvals/notify/messages/details';
 import { toExternalId } from '../../../../src/base/shared/brand';
 import { personToken } from '../../../../src/site/subjects/core/person-token';
@@ -54,7 +54,7 @@ describe('display values', () => {
 
   it('require a new access check before an older message shows them', () => {
     const rows = [{ recipient: BEN, shown: 6 }, { recipient: BEN, shown: 7 }, { shown: 6 }];
-    expect(rows.map((row) => lacksDisplay(edited, row))).toEqual([true, false, false]);
+    expect(rows.map((row) => hasUnshownContent(edited, row))).toEqual([true, false, false]);
   });
 });
 

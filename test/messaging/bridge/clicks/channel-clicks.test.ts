@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Approval } from '../../../../src/approvals/core/model';
+import { APP_COMMAND } from '../../../../src/base/app-names';
 import { toSlackTeamId, toSlackUserId } from '../../../../src/base/shared/brand';
 import type { LinkedAccount } from '../../../../src/messaging/bridge/clicks/senders';
 import type { Notification } from '../../../../src/messaging/core/model';
@@ -139,7 +140,7 @@ describe('a click on a message in a channel', () => {
 
   it.each<[string, Setting, string]>([
     ['is not an approver', { links: linked(RITA) }, 'You’re not an approver here. Baton asked <@U-ben> and <@U-cleo>.'],
-    ['is unknown', { links: {} }, 'Type `/baton link` in any channel to link it.'],
+    ['is unknown', { links: {} }, `Type \`${APP_COMMAND} link\` in any channel to link it.`],
     ['has decided already', { approval: approvalOf({ decisions: [[BEN, 'approve']] }) }, 'You already approved'],
     ['has no trusted account link', { mayAct: ['verified'] }, 'Only people with a linked account'],
   ])('changes neither the approval nor the message if the person %s', async (_who, setting, text) => {
@@ -285,7 +286,7 @@ describe('the recipient of a direct message', () => {
     await click();
 
     expect(handled).toHaveLength(decides ? 1 : 0);
-    if (!decides) expect(told).toEqual([expect.stringContaining('Type `/baton link`')]);
+    if (!decides) expect(told).toEqual([expect.stringContaining(`Type \`${APP_COMMAND} link\``)]);
   });
 });
 

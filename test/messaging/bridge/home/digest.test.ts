@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { APP_COMMAND } from '../../../../src/base/app-names';
 import { digestText } from '../../../../src/messaging/bridge/home/digest';
 import type { Digest } from '../../../../src/messaging/core/digest';
 import type { Preferences } from '../../../../src/messaging/core/quiet';
@@ -116,7 +117,7 @@ describe('digestText', () => {
     [
       'was not sent, and suggests a remedy',
       { status: 'not-sent', reason: 'no-slack-user', mail: 'no-mail-api' },
-      'Type /baton link in Slack to link your account. It couldn’t go by email, because no email service is set up here.',
+      `Type ${APP_COMMAND} link in Slack to link your account. It couldn’t go by email, because no email service is set up here.`,
     ],
     ['was refused for an unknown reason', { status: 'not-sent', reason: 'constructor' }, '(constructor)'],
   ] as const)('reports that the last digest %s', (_what, last, expected) => {

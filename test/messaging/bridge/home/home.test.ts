@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Approval } from '../../../../src/approvals/core/model';
 import { toRequest, toTask } from '../../../../src/approvals/slack/inbox';
+import { APP_COMMAND } from '../../../../src/base/app-names';
 import { toAccountId, toDefinitionId } from '../../../../src/base/shared/brand';
 import { TransientError } from '../../../../src/base/shared/errors';
 import { err } from '../../../../src/base/shared/result';
@@ -123,7 +124,7 @@ describe('App Home', () => {
 
     expect(wordsOf({ preferences })).toContain(`Quiet hours: 20:00 to 07:00 (${ZONE})`);
     expect(wordsOf({})).toContain('Quiet hours: none');
-    expect(wordsOf({ trust: 'email-match' })).toContain('Type `/baton link`');
+    expect(wordsOf({ trust: 'email-match' })).toContain(`Type \`${APP_COMMAND} link\``);
   });
 
   it('shows only linking instructions to an unlinked person', () => {

@@ -152,7 +152,7 @@ describe('a request in a channel', () => {
     calls.length = 0;
 
     await notify(reminded, [
-      { sequence: 3, event: { type: 'step.reminded', step: 0, number: 1, by: { type: 'system' } } },
+      { sequence: 3, event: { type: 'step.reminded', step: 0, number: 1, by: { type: 'account', accountId: RITA } } },
     ]);
 
     expect(calls.sort()).toEqual([`post ada ${reminded.sequence}`, `post ben ${reminded.sequence}`]);
