@@ -191,7 +191,7 @@ it.each<[string, number, Fault[]]>([
 
 it('shows no newer title with the progress to a reader who has lost access', async () => {
   story = await openStory();
-  await story.define('Check', [step(['ben'])], { terms: { onChange: 'ignore' } });
+  await story.define('Check', [step(['ben'])], { terms: { changes: { onChange: 'ignore' } } });
   await story.start('Check');
   const { accountId: ada } = PEOPLE.ada;
   story.sandbox.jira.restrict(SHOP_1.id, { users: [APP_ACCOUNT.accountId, ada] }, ada);
