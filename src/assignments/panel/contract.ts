@@ -62,6 +62,8 @@ export type OfferView = {
   pool: string;
   round: number;
   until: number;
+  /** The work item's priority and SLA, and a reassignment that is waiting. */
+  details: readonly Phrase[];
 };
 
-export type AcceptedWork = Omit<OfferView, 'round' | 'until'> & { at: number };
+export type AcceptedWork = Omit<OfferView, 'round' | 'until' | 'details'> & { at: number };

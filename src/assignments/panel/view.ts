@@ -12,6 +12,7 @@ import {
 } from '../core/assignment';
 import type { AssignmentActor } from '../core/command';
 import { isInCharge, refusalOf } from '../core/decide';
+import { assignmentCardOf, reassignmentLines } from '../notify/card';
 import { changeText } from '../notify/change-words';
 import { deferralSummary } from '../notify/deferral-words';
 import { shiftEndNotes } from '../notify/shift-words';
@@ -70,7 +71,7 @@ function summaryOf(state: Assignment, actor: AssignmentActor): Summary {
   }
   if (search !== undefined) {
     const { headline, details } = searchSummary(search, state, actor);
-    return { headline, details: [...details, ...handOverOf(search, holder)] };
+    return { headline, details: [...details, ...reassignmentLines(assignmentCardOf(state, actor.by))] };
   }
   const notes = [withdrawn && WITHDRAWN[withdrawn], write?.status === 'owed' ? 'Updating Jira…' : undefined].flatMap(
     (note) => (note ? [[note]] : []),
@@ -158,14 +159,6 @@ function offerSummary(offer: Offer, reader: AssignmentActor['by']): Summary {
     ],
   };
 }
-
-const handOverOf = ({ by, reason, change, cause }: HolderSearch, holder: Holder | undefined): readonly Phrase[] => [
-  ...(by !== undefined && change !== undefined && cause === 'hand-over'
-    ? [phrase`${changeText(change, { showsValues: true })}, so ${{ person: by }} asked to hand this work item over.`]
-    : []),
-  ...(by !== undefined && reason !== undefined ? [phrase`${{ person: by }} wrote: “${reason}”`] : []),
-  ...(holder ? [phrase`${{ person: holder.id }} stays the assignee until someone takes over.`] : []),
-];
 
 function originOf({ id, how, by, since }: Holder): Phrase {
   const at = { at: since };

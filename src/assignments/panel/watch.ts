@@ -10,6 +10,7 @@ import { tracked } from '../core/jira/report';
 import type { Pools } from '../definition/pools';
 import type { Tables } from '../definition/tables';
 import { toItem } from '../events/item';
+import { assignmentCardOf, reassignmentLines } from '../notify/card';
 import { poolNameOf } from '../notify/words';
 import type { Assignment } from '../schema/assignment-schema';
 import type { RoutedSpace } from '../schema/table-schema';
@@ -85,7 +86,8 @@ export function untrackedAssignment(workItem: WorkItem, space: RoutedSpace, at: 
 export function toOffer({ state }: StoredAssignment): readonly OfferView[] {
   const offer = offerOf(state);
   const { id: workItemId, key, title, url } = subjectOf(state);
-  return offer
-    ? [{ workItemId, key, title, url, pool: poolNameOf(state), round: offer.round, until: offer.until }]
-    : [];
+  if (offer === undefined) return [];
+  const card = assignmentCardOf(state, offer.to);
+  const details = [...card.brief, ...reassignmentLines(card)];
+  return [{ workItemId, key, title, url, pool: poolNameOf(state), round: offer.round, until: offer.until, details }];
 }

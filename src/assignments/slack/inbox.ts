@@ -13,12 +13,13 @@ import {
 } from '../../messaging/core/inbox';
 import type { Notification } from '../../messaging/core/model';
 import type { NotificationStore } from '../../messaging/delivery/store';
-import { toSentence } from '../../messaging/templates/phrase';
+import { joinPhrases, phrase, toSentence } from '../../messaging/templates/phrase';
 import { unknownAccessText, type View } from '../../site/subjects/core/view';
 import { ASSIGNMENT_PREFIX, assignmentId, isAwaited, offerOf, subjectOf } from '../core/assignment';
 import { assignmentView, subjectIn } from '../core/view';
 import type { Pools } from '../definition/pools';
-import { ASK_LABEL, askContent, briefEscalationText, handOverText } from '../notify/messages/asks';
+import { assignmentCardOf, reassignmentLines } from '../notify/card';
+import { ASK_LABEL, askContent, briefEscalationText } from '../notify/messages/asks';
 import { withWorkItem } from '../notify/messages/content';
 import { waitingText } from '../notify/messages/waiting';
 import { ASSIGNMENT_BUTTONS } from '../notify/slack/actions';
@@ -75,10 +76,10 @@ const toEntry = (assignment: Assignment, ask: Ask, click: OpenTask['click']): In
   shownWith: (access) => ({ ...toTask(assignmentView(assignment, access), ask), click }),
 });
 
-function linesOf(view: View<Assignment>, { kind }: Ask): OpenTask['lines'] {
+function linesOf(view: View<Assignment>, { kind, to }: Ask): OpenTask['lines'] {
   if (view.access !== 'yes') return [() => unknownAccessText(subjectIn(view))];
-  const line = kind === 'offer' ? handOverText(view) : briefEscalationText(view);
-  return line.length === 0 ? [] : [toSentence(line, formatUtc)];
+  const lines = kind === 'offer' ? reassignmentLines(assignmentCardOf(view, to)) : [briefEscalationText(view)];
+  return lines.filter((line) => line.length > 0).map((line) => toSentence(line, formatUtc));
 }
 
 function toTask(assignment: View<Assignment>, ask: Ask): OpenTask {
@@ -89,7 +90,15 @@ function toTask(assignment: View<Assignment>, ask: Ask): OpenTask {
     noun: WORK_ITEM,
     subject: subjectIn(assignment),
     title: ASK_LABEL[ask.kind],
-    progress: content.facts?.join(' · ') || undefined,
+    facts: content.facts?.length
+      ? toSentence(
+          joinPhrases(
+            content.facts.map((each) => phrase`${each}`),
+            ' · ',
+          ),
+          slackDate,
+        )
+      : undefined,
     since: sinceOf(assignment),
     dueAt: offerOf(assignment)?.until,
     lines: linesOf(assignment, ask),

@@ -44,6 +44,8 @@ export type OpenTask = OpenItem & {
   readonly blockId?: string;
   /** Shown in place of the buttons. */
   readonly click?: WaitingClick;
+  /** Small print in App Home, as mrkdwn. */
+  readonly facts?: Sentence;
   /** Explains what to do, where the buttons don't make that clear. */
   readonly lines: readonly Sentence[];
   /** A link to the full changes that `lines` describe. */

@@ -31,6 +31,15 @@ async function givenServiceDesk({ agents, pool, rule, isMapped = true }: Given =
   };
 }
 
+it('shows the SLA’s time with an offer in App Home', async () => {
+  const desk = await givenServiceDesk();
+  const member = { team: TEAM, user: slackUser(desk.asked(await desk.report()) ?? '') };
+
+  await desk.after(desk.sandbox.slack.home(member));
+
+  expect(JSON.stringify(desk.sandbox.slack.open(member).home)).toMatch(/Time to [\w ]+: due <!date\^\d+/);
+});
+
 describe('a request that arrives in a status in progress', () => {
   it('has not started when it is accepted, so a colleague can take it over without a reason', async () => {
     const desk = await givenServiceDesk();

@@ -46,6 +46,8 @@ describe('an offer', () => {
     expect(story.read('ben')[0]).toContain('to @cleo. You stay the assignee');
     expect(story.read('cleo')[0]).toContain('@ben asks you to take over: “Ask <!channel>”');
     expect(story.message('cleo').text).toContain('“Ask &lt;!channel&gt;”');
+    for (const surface of [await story.openHome('cleo'), await story.own('assignments/offers', 'cleo')])
+      expect(JSON.stringify(surface)).toMatch(/asks you to take over.*stays.*the assignee until someone accepts/);
 
     await story.answer('cleo', 'accept');
     expect(story.read('ben')).toEqual([

@@ -3,6 +3,7 @@ import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { isAwaited, isStarted, misplacementOf, type Offer, offerOf } from '../../core/assignment';
 import type { ChoiceReason } from '../../core/codes';
 import type { Ask, Assignment, Holder } from '../../schema/assignment-schema';
+import { assignmentCardOf } from '../card';
 import { workCatalog } from '../catalog';
 import { changeText } from '../change-words';
 import { deferralText } from '../deferral-words';
@@ -14,10 +15,8 @@ import {
   newRoundText,
   obstacleText,
   poolNameOf,
-  quoted,
   releaseText,
 } from '../words';
-import { briefFacts } from './brief';
 import type { WorkContent } from './content';
 
 export const ASK_LABEL: Record<Ask['kind'], string> = {
@@ -92,28 +91,18 @@ const standInNotes = ({ routing }: Assignment): readonly Phrase[] =>
 
 function offerMessage(assignment: Assignment, offer: Offer, reader: Reader): WorkContent {
   const { to, why, until, round } = offer;
-  const { by: person, reason, change, cause } = assignment.search ?? {};
-  const changeNotes =
-    change && cause === 'hand-over' ? [[`${changeText(change, { showsValues: reader !== undefined })}.`]] : [];
-  const direct = handOverText(assignment).length === 0 ? 'offer' : 'hand-over';
+  const { by: person, reason } = assignment.search ?? {};
+  const { brief, named, handOver, change } = assignmentCardOf(assignment, reader);
+  const direct = handOver.length === 0 ? 'offer' : 'hand-over';
   const values = { due: until, pool: poolNameOf(assignment), to, person, reason };
-  // Channels get no field values.
-  const { facts, named } = briefFacts(reader && assignment.search?.demand?.brief);
+
   return {
     ...say(reader === undefined ? 'channel-offer' : direct, values),
-    facts: [...facts, ...factsOf(assignment, why, round)],
+    facts: [...brief, ...factsOf(assignment, why, round)],
     named,
-    notes: [...changeNotes, ...shiftEndNotes(offer, reader)],
+    notes: [...(change.length === 0 ? [] : [change]), ...shiftEndNotes(offer, reader)],
     buttons: ['accept', 'reassign'],
   };
-}
-
-/** Says who passed the work on, and why. Empty if Baton routed it automatically. */
-export function handOverText({ search }: Assignment): Phrase {
-  if (search?.by === undefined) return [];
-  if (search.cause !== 'hand-over' && search.reason === undefined && search.to === undefined) return [];
-  const end = search.reason === undefined ? '.' : `:${quoted(search.reason)}`;
-  return phrase`${{ person: search.by }} asks you to take over${end}`;
 }
 
 const factsOf = (
@@ -175,7 +164,7 @@ function heldContent(
 ): WorkContent {
   const accepted = reader === undefined ? 'channel-accepted' : 'accepted';
   const rule = assignment.routing?.ruleName;
-  const { facts, named } = briefFacts(reader && holder.brief);
+  const { brief, named } = assignmentCardOf({ ...assignment, search: undefined }, reader);
   return {
     ...say(kind === 'offer' ? accepted : 'assigned', {
       pool: poolNameOf(assignment),
@@ -185,7 +174,7 @@ function heldContent(
       person: holder.how === 'chosen' ? holder.by : undefined,
       takenBack: holder.how === 'taken-back' && rule !== undefined,
     }),
-    facts: [...facts, ...factsOf(assignment, reader && holder.why, holder.round)],
+    facts: [...brief, ...factsOf(assignment, reader && holder.why, holder.round)],
     named,
     buttons: isTurnedOff(assignment) ? [] : ['reassign'],
   };
@@ -193,10 +182,8 @@ function heldContent(
 
 function heldText(assignment: Assignment, holder: Holder, reader: Reader): Phrase {
   if (assignment.search === undefined) return holderText(assignment, holder, reader);
-  const stays = reader === undefined ? phrase`${{ person: holder.id }} stays` : 'You stay';
-  const { change } = assignment.search;
-  const cause = change === undefined ? '' : `${changeText(change, { showsValues: reader !== undefined })}. `;
-  return phrase`${cause}${statusText(assignment, reader)} ${stays} the assignee until someone accepts.`;
+  const { change, meanwhile } = assignmentCardOf(assignment, reader);
+  return phrase`${change}${change.length === 0 ? '' : ' '}${statusText(assignment, reader)} ${meanwhile}`;
 }
 
 function holderText(assignment: Assignment, { id }: Holder, reader: Reader): Phrase {

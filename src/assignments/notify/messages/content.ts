@@ -5,9 +5,9 @@ import type { Person } from '../../../site/people/core/model';
 import type { View } from '../../../site/subjects/core/view';
 import { subjectIn } from '../../core/view';
 import type { Assignment } from '../../schema/assignment-schema';
+import { briefOf } from '../brief';
 import { workCatalog } from '../catalog';
 import type { AssignmentButtonId } from '../slack/actions';
-import { briefOf } from './brief';
 
 /** `ButtonId` lists the buttons of the message's record type. The bridge handles "Check again". */
 export type WorkContent<ButtonId extends string = AssignmentButtonId> = MessageContent & {

@@ -1,10 +1,10 @@
 import { joinPhrases, type Phrase } from '../../../messaging/templates/phrase';
 import type { View } from '../../../site/subjects/core/view';
 import { offerOf, subjectOf } from '../../core/assignment';
+import { assignmentCardOf } from '../../notify/card';
 import { workCatalog } from '../../notify/catalog';
 import { changeClause } from '../../notify/change-words';
-import { briefEscalationText, handOverText } from '../../notify/messages/asks';
-import { briefFacts, briefOf } from '../../notify/messages/brief';
+import { briefEscalationText } from '../../notify/messages/asks';
 import type { WorkContent } from '../../notify/messages/content';
 import type { BundleButtonId } from '../../notify/slack/actions';
 import { workItems } from '../../notify/words';
@@ -43,9 +43,9 @@ export function bundleContent(bundle: Bundle, views: readonly View<Assignment>[]
     const hidden = link === undefined ? say('list-hidden', { title }) : say('unconfirmed', { title, canCheck: isOpen });
     return { ...hidden, about, link, buttons: ['check-access'] };
   }
-  const briefs = listed.map((each) => briefFacts(isForLead(bundle) ? undefined : briefOf(each)));
+  const briefs = isForLead(bundle) ? [] : listed.map((each) => assignmentCardOf(each, bundle.to));
   const noteAt = (index: number): Phrase => {
-    const parts = [...(briefs[index]?.facts ?? []), isSameNote ? [] : (notes[index] ?? [])];
+    const parts = [...(briefs[index]?.brief ?? []), isSameNote ? [] : (notes[index] ?? [])];
     return joinPhrases(
       parts.filter((part) => part.length > 0),
       ' · ',
@@ -100,7 +100,7 @@ const changeFacts = ({ endedBy: what }: Bundle): readonly string[] =>
 
 /** The message is updated only when a member changes stage, so a note must stay true for a whole stage. */
 const noteOn = (assignment: Assignment, bundle: Bundle): Phrase =>
-  isForLead(bundle) ? briefEscalationText(assignment) : handOverText(assignment);
+  isForLead(bundle) ? briefEscalationText(assignment) : assignmentCardOf(assignment, bundle.to).handOver;
 
 const poolNoteOn = ({ holder }: Assignment, { kind }: Bundle): Phrase =>
   kind === 'misplaced' && holder?.belongsTo ? [`Belongs to ${holder.belongsTo.poolName}`] : [];

@@ -115,6 +115,7 @@ function taskBlocks(task: OpenTask, { account, people, behavior, pausedUntil }: 
         : [mrkdwn(`Requested by ${requester === account ? 'you' : personIn(people, requester)}`)]),
       ...(progress === undefined ? [] : [plain(progress, 300)]),
       ...(inPlaceOf === undefined ? [] : [mrkdwn(`*Delegated to you* by ${personIn(people, inPlaceOf)}`)]),
+      ...(task.facts === undefined ? [] : [mrkdwn(sentenceIn(people, task.facts))]),
       ...dueFacts(task),
     ]),
     task.click === undefined

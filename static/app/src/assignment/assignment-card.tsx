@@ -10,7 +10,7 @@ import { assignmentTexts as texts } from '../texts/assignment';
 import { Fold } from '../ui/fold';
 import { AssignmentActions } from './actions';
 import styles from './assignment.module.css';
-import { PhraseText } from './phrase-text';
+import { DetailLines, PhraseText } from './phrase-text';
 import { isOfferedToViewer, peopleNamedIn } from './view';
 
 /** Shows who an open work item is assigned or offered to, and why. */
@@ -28,11 +28,7 @@ export function AssignmentCard({ view, names }: { view: AssignmentView; names: N
           <h2>
             <PhraseText phrase={headline} people={people} />
           </h2>
-          {details.map((phrase) => (
-            <p key={JSON.stringify(phrase)} className="secondary">
-              <PhraseText phrase={phrase} people={people} />
-            </p>
-          ))}
+          <DetailLines details={details} people={people} />
         </div>
       </header>
       {problem === undefined ? null : (

@@ -8,3 +8,10 @@ export const PhraseText = ({ phrase, people }: { phrase: Phrase; people: PeopleN
     if (typeof part === 'string') return part;
     return 'person' in part ? people.nameOf(part.person) : formatInstant(part.at);
   });
+
+export const DetailLines = ({ details, people }: { details: readonly Phrase[]; people: PeopleNames }): ReactNode =>
+  details.map((phrase) => (
+    <p key={JSON.stringify(phrase)} className="secondary">
+      <PhraseText phrase={phrase} people={people} />
+    </p>
+  ));

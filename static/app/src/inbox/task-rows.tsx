@@ -7,8 +7,9 @@ import { dueText } from '../approval/steps';
 import { changeIn } from '../approval/turns';
 import { UndoButton } from '../approval/undo-button';
 import { showAssignment, useAssignmentMutation } from '../assignment/act';
+import { DetailLines } from '../assignment/phrase-text';
 import { openDialog } from '../dialog/open-dialog';
-import type { PeopleNames } from '../people/people';
+import { type PeopleNames, usePeople } from '../people/people';
 import { approvalTexts } from '../texts/approval';
 import { assignmentTexts } from '../texts/assignment';
 import { inboxTexts as texts } from '../texts/inbox';
@@ -89,7 +90,10 @@ export function ApprovalRow(
 }
 
 export function WorkRow({ task, outcome, record }: Props<WorkTask>): ReactElement {
-  const { workItemId, key, round } = task.offer;
+  const { workItemId, key, round, details } = task.offer;
+  const people = usePeople(
+    details.flat().map((part) => (typeof part === 'object' && 'person' in part ? part.person : undefined)),
+  );
   const mutation = useAssignmentMutation(() => record({ badge: { tone: 'good', label: texts.outcomes.accept } }));
   const accept = (): void => mutation.mutate({ action: { type: 'accept' }, workItemId, round });
   const reassign = (): void =>
@@ -114,6 +118,7 @@ export function WorkRow({ task, outcome, record }: Props<WorkTask>): ReactElemen
       }
       end={<RowMenu task={task} items={[]} />}
     >
+      {outcome ? null : <DetailLines details={details} people={people} />}
       <Outcome change={mutation} what={assignmentTexts.failed} />
     </Row>
   );

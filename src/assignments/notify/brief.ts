@@ -1,6 +1,6 @@
-import { type Phrase, phrase } from '../../../messaging/templates/phrase';
-import type { Person } from '../../../site/people/core/model';
-import type { Assignment, Demand } from '../../schema/assignment-schema';
+import { type Phrase, phrase } from '../../messaging/templates/phrase';
+import type { Person } from '../../site/people/core/model';
+import type { Assignment, Demand } from '../schema/assignment-schema';
 
 /** The priority, type, reporter and SLA, as stored during the search or with a holder who got no offer. */
 export const briefOf = ({ search, holder }: Assignment): Demand['brief'] => search?.demand?.brief ?? holder?.brief;

@@ -1,0 +1,52 @@
+import type { AccountId } from '../../base/shared/brand';
+import { type Phrase, phrase } from '../../messaging/templates/phrase';
+import type { Person } from '../../site/people/core/model';
+import { offerOf } from '../core/assignment';
+import type { Assignment } from '../schema/assignment-schema';
+import { briefFacts, briefOf } from './brief';
+import { changeText } from './change-words';
+import { quoted } from './words';
+
+/** One reader's facts about an assignment. Messages, App Home, the panel and My work each show what they have room for. */
+type AssignmentCard = {
+  /** Priority, type, reporter and SLA. A channel gets no field values. */
+  readonly brief: readonly Phrase[];
+  /** The people whom `brief` names in plain text. */
+  readonly named: readonly Person[];
+  /** The three below describe a reassignment that is waiting, and are empty otherwise. First, who asked and why. */
+  readonly handOver: Phrase;
+  /** The change of the work item that led to it. */
+  readonly change: Phrase;
+  /** Who has the work item in the meantime. */
+  readonly meanwhile: Phrase;
+};
+
+/** `reader` is undefined for a channel. */
+export function assignmentCardOf(assignment: Assignment, reader: AccountId | undefined): AssignmentCard {
+  const { search, holder } = assignment;
+  const { facts: brief, named } = briefFacts(reader && briefOf(assignment));
+  const change = search?.cause === 'hand-over' || holder !== undefined ? search?.change : undefined;
+  return {
+    brief,
+    named,
+    handOver: handOverText(assignment, reader),
+    change: change === undefined ? [] : [`${changeText(change, { showsValues: reader !== undefined })}.`],
+    meanwhile: search && holder ? meanwhileText(holder.id, reader) : [],
+  };
+}
+
+export const reassignmentLines = ({ change, handOver, meanwhile }: AssignmentCard): readonly Phrase[] =>
+  [change, handOver, meanwhile].filter((line) => line.length > 0);
+
+const meanwhileText = (holder: AccountId, reader: AccountId | undefined): Phrase =>
+  phrase`${holder === reader ? 'You stay' : phrase`${{ person: holder }} stays`} the assignee until someone accepts.`;
+
+/** Empty if Baton routed the work item by itself. */
+function handOverText(assignment: Assignment, reader: AccountId | undefined): Phrase {
+  const { search } = assignment;
+  if (search?.by === undefined) return [];
+  if (search.cause !== 'hand-over' && search.reason === undefined && search.to === undefined) return [];
+  const end = search.reason === undefined ? '.' : `:${quoted(search.reason)}`;
+  if (offerOf(assignment)?.to === reader) return phrase`${{ person: search.by }} asks you to take over${end}`;
+  return phrase`${search.by === reader ? 'You' : { person: search.by }} asked for another assignee${end}`;
+}
