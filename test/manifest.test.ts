@@ -153,7 +153,7 @@ const confluenceCalls = (confluence: Confluence): CallsOf<Confluence> => ({
   licenseOf: () => confluence.licenseOf(someone),
   readersOf: () => confluence.readersOf('40001'),
   viewRestrictions: () => confluence.viewRestrictions('50001'),
-  spaces: () => confluence.spaces(),
+  spaces: () => confluence.spaces({ type: 'global' }),
   isConnected: () => confluence.isConnected(),
   findPeople: () => confluence.findPeople('be'),
   allowedIn: () => confluence.allowedIn('POL', 'administer-space'),

@@ -14,7 +14,7 @@ export function spaceHandlers(site: ConfluenceSite) {
     key,
     currentActiveAlias: key,
     name,
-    type: 'global',
+    type: key.startsWith('~') ? 'personal' : 'global',
     status: 'current',
     createdAt: new Date(created).toISOString(),
     _links: { webui: `/spaces/${key}` },

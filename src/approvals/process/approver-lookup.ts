@@ -7,6 +7,7 @@ import { inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import { activeDelegates, type DelegationRule } from '../../site/people/core/delegation';
+import { withGroupMembers } from '../../site/subjects/access/group-members';
 import type { PeopleLists } from '../../site/subjects/access/people-lists';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { ApprovalCommand, Staffing } from '../core/command';
@@ -39,19 +40,18 @@ export type ApproverLookup = ReturnType<typeof createApproverLookup>;
 type Principals = { readonly users: readonly PersonId[]; readonly groups: readonly string[] };
 
 const NO_PEOPLE: Principals = { users: [], groups: [] };
-const GROUPS_AT_ONCE = 5;
 
 /** When Baton lacks permission, Jira returns 403 for group members and 404 for roles. */
 type HiddenReason = 'group-hidden' | 'role-hidden';
 
 /** Beyond this number there are too many approvers even if most accounts are inactive. */
-const MAX_FOUND = 10 * MAX_PEOPLE;
+export const MAX_FOUND = 10 * MAX_PEOPLE;
 
 /** Looks up the approvers and deadline of a step. */
 export function createApproverLookup({ clock, accounts, jira, lists, delegations }: Deps) {
   /** Approvals in one task often have the same approvers, so reads are cached until a list has to be reloaded. */
   const shareReads = () => ({
-    membersOf: lazilyFor((group: string, maxAgeMs: number) => lists.membersOf(group, MAX_FOUND + 1, maxAgeMs)),
+    membersOf: lazilyFor((group: string, maxAgeMs: number) => lists.membersOf(group, MAX_FOUND, maxAgeMs)),
     actorsOf: lazilyFor(lists.actorsOf),
     allowedIn: lazilyFor(lists.allowedIn),
     activeOf: lazilyFor((ids: readonly AccountId[]) => accounts.activeOf(ids).catch(ignoreRefusal)),
@@ -115,7 +115,7 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
     if (!named.ok) return { people: [], excluded: [], problem: named.error };
     const found = unique([
       ...added.map(({ id }) => id),
-      ...withKnownCodes(named.value, step).filter((id) => !isReplacedIn(step, id)),
+      ...withKnownCodes(named.value ?? [], step).filter((id) => !isReplacedIn(step, id)),
     ]);
     const context = {
       exclude: step.exclude,
@@ -126,8 +126,8 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
       at,
       room: MAX_PEOPLE - countOthers(found, approval, step),
     };
-    if (found.length > MAX_FOUND) {
-      return staffingOf({ people: found.map((id) => ({ id, active: true })) }, { ...context, delegations: new Map() });
+    if (named.value === undefined) {
+      return { ...staffingOf({ people: [] }, { ...context, delegations: new Map() }), problem: 'too-many-people' };
     }
     const moderator = step.vote?.moderator;
     const holders = found.concat(moderator ?? []);
@@ -171,13 +171,13 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
   const addressesOf = async (barred: readonly AccountId[], named: readonly PersonId[]) =>
     barred.length > 0 && named.some(isExternal) ? jira.emails(barred) : undefined;
 
-  /** Returns the people whom the step names, or an error if Baton lacks the permission to see them. */
+  /** Returns the people whom the step names, or an error if Baton lacks the permission to see them. Undefined means too many. */
   async function namedIn(
     approval: Approval,
     step: Step,
     state: SubjectState,
     maxAgeMs: number,
-  ): Promise<Result<readonly PersonId[], HiddenReason>> {
+  ): Promise<Result<readonly PersonId[] | undefined, HiddenReason>> {
     try {
       return ok(await peopleOf(approval, step, state, maxAgeMs));
     } catch (error) {
@@ -191,10 +191,9 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
     step: Step,
     state: SubjectState,
     maxAgeMs: number,
-  ): Promise<readonly PersonId[]> {
+  ): Promise<readonly PersonId[] | undefined> {
     const { users, groups } = await principalsOf(approval, step, state, maxAgeMs);
-    const members = await inParallel(GROUPS_AT_ONCE, unique(groups), (group) => shared.membersOf(group, maxAgeMs));
-    return [...users, ...members.flat()];
+    return withGroupMembers({ users, groups }, MAX_FOUND, (group) => shared.membersOf(group, maxAgeMs));
   }
 
   /** The people and the groups that the step names. */
@@ -247,7 +246,7 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
       (step) => step.status === 'open' && MEMBER_LIST_TYPES.includes(step.asks.type) && !isKnownToStep(step, person),
     );
     const named = await inParallel(1, steps, (step) => namedIn(approval, step, emptyStateOf(approval), HOUR_MS));
-    return named.some((each) => each.ok && each.value.length <= MAX_FOUND && each.value.includes(person));
+    return named.some((each) => each.ok && each.value?.includes(person));
   }
 
   return { lookUp, lookUpRequester, isGone, confirm, isNewcomer, principalsOf };

@@ -1,5 +1,8 @@
 import * as z from 'zod/mini';
+import { createCache } from '../../base/ledger/cache';
+import type { Clock, Store } from '../../base/ports';
 import { type Answer, answered } from '../../base/shared/answer';
+import { MINUTE_MS } from '../../base/shared/durations';
 import { nameKey, normalizeText } from '../../base/shared/names';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../clients/atlassian/jira/jira';
@@ -7,6 +10,8 @@ import { call } from '../../features/call';
 import type { NamedChoice } from '../views/contract';
 
 export type EditorChoiceDeps = {
+  store: Pick<Store, 'getMany' | 'setMany'>;
+  clock: Clock;
   jira: Pick<Jira, 'findGroups' | 'projectRoles' | 'fields' | 'findProjects'>;
   confluence: Pick<Confluence, 'spaces'>;
 };
@@ -14,12 +19,25 @@ export type EditorChoiceDeps = {
 const MAX_SHOWN = 50;
 const PEOPLE_FIELD_TYPES = new Set(['user', 'user[]', 'group', 'group[]']);
 
+/** Leaves out personal spaces, because a site has one per person. */
+const SPACE_TYPES = ['global', 'collaboration', 'knowledge_base'];
+const SPACES_KEPT_MS = 10 * MINUTE_MS;
+const SPACE_KEY = /^~?[\w:-]+$/;
+const cachedSpaces = z.object({ choices: z.array(z.object({ id: z.string(), name: z.string() })) });
+
 const text = z.string().check(z.overwrite(normalizeText), z.maxLength(255, 'must be at most 255 characters'));
 export const searchInput = z.object({ query: text });
 const rolesInput = z.object({ project: text.check(z.minLength(1, 'must be the key of a Jira space')) });
 
 /** Lists the options for the definition form, as the caller. Definitions refer to projects and spaces by key. */
-export function createChoiceCalls({ jira, confluence }: EditorChoiceDeps) {
+export function createChoiceCalls({ store, clock, jira, confluence }: EditorChoiceDeps) {
+  const cache = createCache({ store, clock }, cachedSpaces, SPACES_KEPT_MS);
+
+  async function readSpaces(): Promise<z.output<typeof cachedSpaces>> {
+    const lists = await Promise.all(SPACE_TYPES.map((type) => confluence.spaces({ type })));
+    return { choices: lists.flat().map(toChoiceByKey) };
+  }
+
   return {
     'choices/groups': call({
       access: 'shared',
@@ -49,18 +67,18 @@ export function createChoiceCalls({ jira, confluence }: EditorChoiceDeps) {
         answered((await jira.findProjects(query)).map(toChoiceByKey)),
     }),
 
+    /** Keystrokes share one list. A space that isn't in it is found by its key. */
     'choices/spaces': call({
       access: 'admin',
       input: searchInput,
-      async run({ query }): Promise<Answer<readonly NamedChoice[]>> {
+      async run({ query }, { accountId }): Promise<Answer<readonly NamedChoice[]>> {
         const wanted = nameKey(query);
         const fits = (words: string) => nameKey(words).includes(wanted);
-        return answered(
-          (await confluence.spaces())
-            .filter(({ key, name }) => fits(key) || fits(name))
-            .slice(0, MAX_SHOWN)
-            .map(toChoiceByKey),
-        );
+        const { choices } = await cache.through(`space-choices:${accountId}`, readSpaces);
+        const listed = choices.filter(({ id, name }) => fits(id) || fits(name));
+        const byKey = SPACE_KEY.test(query) ? (await confluence.spaces({ keys: query })).map(toChoiceByKey) : [];
+        const others = listed.filter(({ id }) => !byKey.some((each) => each.id === id));
+        return answered([...byKey, ...others].slice(0, MAX_SHOWN));
       },
     }),
   };

@@ -15,8 +15,7 @@ export function createMembership({ lists, queue }: Deps) {
   /** Undefined if Jira doesn't return the whole group. */
   async function membersOf(group: string, maxAgeMs: number): Promise<readonly AccountId[] | undefined> {
     try {
-      const members = await lists.membersOf(group, MAX_MEMBERS + 1, maxAgeMs);
-      return members.length > MAX_MEMBERS ? undefined : members;
+      return await lists.membersOf(group, MAX_MEMBERS, maxAgeMs);
     } catch (error) {
       if (error instanceof PermanentError) return undefined;
       throw error;

@@ -5,10 +5,10 @@ import { retryOnConflict } from '../../base/ledger/document';
 import type { EntityWrite, Ports } from '../../base/ports';
 import { type AccountId, type Instant, toAccountId } from '../../base/shared/brand';
 import { isSameName } from '../../base/shared/names';
-import { inParallel } from '../../base/shared/parallel';
 import { type DeepReadonly, readOrThrow } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Jira } from '../../clients/atlassian/jira/jira';
+import { withGroupMembers } from '../../site/subjects/access/group-members';
 import type { SwitchPosition } from '../core/codes';
 import { MAX_MEMBERS, MAX_POOLS } from '../schema/limits';
 import { type Pool, type PoolDraft, pool as poolSchema } from '../schema/pool-schema';
@@ -51,8 +51,8 @@ export type Pools = {
   all(): Promise<readonly Pool[]>;
   /** Lists the pools from the catalog, without reading each one. */
   listed(): Promise<RoutingCatalog['pools']>;
-  /** Returns the named people and the current members of the groups. The result can exceed the pool size limit. */
-  lookUpMembers(draft: PoolDraft): Promise<readonly AccountId[]>;
+  /** Returns the named people and the current members of the groups, or undefined if they are too many. */
+  lookUpMembers(draft: PoolDraft): Promise<readonly AccountId[] | undefined>;
   save(save: SaveRequest): Promise<Result<StoredPool, PoolRefusal>>;
   /** If spaces still use the pool, fails with their ids. */
   archive(id: string, by: AccountId): Promise<Result<null, readonly string[]>>;
@@ -65,8 +65,6 @@ export type Pools = {
 type Deps = Pick<Ports, 'store' | 'clock' | 'ids' | 'correlation'> & { jira: Pick<Jira, 'membersOf'> };
 type Change = 'pool.created' | 'pool.changed' | 'pool.archived';
 
-const MAX_CONCURRENT = 4;
-
 export function createPools({ store, clock, ids, correlation, jira }: Deps): Pools {
   const find: Pools['find'] = async (id) => parseActive(await store.getEntity('pool', id));
   const listed: Pools['listed'] = async () => (await loadCatalog(store)).pools;
@@ -77,9 +75,10 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
     return pools.sort((a, b) => a.name.localeCompare(b.name, 'en'));
   }
 
-  async function lookUpMembers({ people, groups }: PoolDraft): Promise<readonly AccountId[]> {
-    const ofGroups = await inParallel(MAX_CONCURRENT, groups, ({ id }) => jira.membersOf(id, MAX_MEMBERS + 1));
-    return [...new Set([...people.filter(({ viaGroup }) => !viaGroup).map(({ id }) => id), ...ofGroups.flat()])];
+  function lookUpMembers({ people, groups }: PoolDraft): Promise<readonly AccountId[] | undefined> {
+    const users = people.filter(({ viaGroup }) => !viaGroup).map(({ id }) => id);
+    const named = { users, groups: groups.map(({ id }) => id) };
+    return withGroupMembers(named, MAX_MEMBERS, (group) => jira.membersOf(group, MAX_MEMBERS));
   }
 
   async function saveOnce(id: string, save: SaveRequest): Promise<Result<StoredPool, PoolRefusal> | undefined> {
@@ -126,8 +125,7 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
       const present = await find(id);
       if (present === undefined) return false;
       const found = await lookUpMembers(present.pool);
-      // A group that exceeds the limit is read only in part, so the result can't show who has left.
-      if (found.length > MAX_MEMBERS) return false;
+      if (found === undefined) return false;
       // The new members may come from a group that the lead added.
       const isByLead = present.pool.members.some(({ isAddedByLead }) => isAddedByLead) || undefined;
       const pool = { ...present.pool, members: withJoinTimes(found, present.pool, clock.now(), isByLead) };

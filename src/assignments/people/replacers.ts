@@ -52,7 +52,7 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
     // Groups over the size limit are only partly read, so the pool keeps its existing members from those groups.
     const kept = pool.members.flatMap(({ id }) => (entryOf(pool, id) ? [] : [id]));
     const named = draft.people.flatMap(({ id, viaGroup }) => (viaGroup ? [] : [id]));
-    const members = found.length > MAX_MEMBERS ? [...new Set([...named, ...kept])] : found;
+    const members = found ?? [...new Set([...named, ...kept])];
     return (await pools.save({ draft, members, by, opened: { id: pool.id, revision } })).ok;
   }
 

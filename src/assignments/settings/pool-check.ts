@@ -43,10 +43,10 @@ export async function checkPool(
     ...checkEach('people', people, (field, { id, viaGroup }) =>
       faultIf(!(viaGroup || active.get(id) || isMember(id)), field, NOT_ACTIVE),
     ),
-    ...faultIf(members.length === 0, 'people', 'must not be empty. Add a person, or a group that has members'),
-    ...checkPoolSize('groups', members.length),
+    ...faultIf(members?.length === 0, 'people', 'must not be empty. Add a person, or a group that has members'),
+    ...checkPoolSize('groups', members?.length ?? Number.POSITIVE_INFINITY),
   ];
-  if (faults.length > 0) return err(faults);
+  if (members === undefined || faults.length > 0) return err(faults);
 
   const channel = await checkChannel(deps, read.value, check);
   if (!channel.ok) return err([{ field: 'channel', problem: channel.error }]);

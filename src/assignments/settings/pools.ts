@@ -175,7 +175,7 @@ export function createPoolCalls(deps: SettingsDeps) {
         const present = await editable(caller, id);
         if (!present.ok) return present.error;
         const { pool } = present.value;
-        if (!(await pools.refresh(id)) && (await pools.lookUpMembers(pool)).length > MAX_MEMBERS) return TOO_LARGE;
+        if (!(await pools.refresh(id)) && (await pools.lookUpMembers(pool)) === undefined) return TOO_LARGE;
         // Refreshes the cached profiles, which may not show a recent deactivation yet.
         await profiles.load(
           pool.members.map((each) => each.id),

@@ -105,12 +105,14 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
   }
 
   /** Returns no spaces if Confluence refuses to list them. */
-  const localSpaces = (): ReturnType<Confluence['spaces']> =>
-    confluence.spaces().catch((error: unknown) => {
-      if (error instanceof NotConnectedError) notes.push(CONNECT_CONFLUENCE);
-      if (error instanceof PermanentError) return [];
-      throw error;
-    });
+  const localSpaces = (keys: readonly string[]): ReturnType<Confluence['spaces']> =>
+    confluence
+      .spaces({ keys: [...new Set(keys.flatMap((key) => [key, key.toUpperCase()]))].join(',') })
+      .catch((error: unknown) => {
+        if (error instanceof NotConnectedError) notes.push(CONNECT_CONFLUENCE);
+        if (error instanceof PermanentError) return [];
+        throw error;
+      });
 
   return {
     missing,
@@ -135,7 +137,7 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
     },
     async absentSpaces(projects, spaces) {
       const inJira = await inParallel(MAX_CONCURRENT, projects, (key) => jira.project(key));
-      const inConfluence = spaces.length === 0 ? [] : await localSpaces();
+      const inConfluence = spaces.length === 0 ? [] : await localSpaces(spaces);
       return [
         ...projects.filter((_, index) => inJira[index] === undefined),
         ...spaces.filter((key) => !inConfluence.some((each) => isSameName(each.key, key))),

@@ -61,7 +61,8 @@ function givenLookup({ groups = {}, roles = {}, spaces = {}, gone = [], unknown 
         ),
     },
     lists: {
-      membersOf: (group, limit) => called(`group ${group}`, (groups[group] ?? []).slice(0, limit)),
+      membersOf: (group, limit) =>
+        called(`group ${group}`, (groups[group]?.length ?? 0) > limit ? undefined : (groups[group] ?? [])),
       actorsOf: (project, role) => called(`role ${project} ${role}`, roles[`${project} ${role}`] ?? noPeople),
       allowedIn: (space, may) => called(`space ${space} ${may}`, spaces[`${space} ${may}`] ?? noPeople),
     },
@@ -202,6 +203,23 @@ describe('the size limit', () => {
     const staffing = await asked({ groups: { 'g-1': crowd(100) } }, { ...approval, steps });
 
     expect(staffing?.people).toHaveLength(100);
+  });
+
+  it('reads no further groups once they add up to more than 1,000 people', async () => {
+    const everyone = crowd(5_000);
+    const named = Array.from({ length: 20 }, (_, n) => ({ id: `g-${n}`, name: `Team ${n}` }));
+    const groups = Object.fromEntries(named.map(({ id }, n) => [id, everyone.slice(250 * n, 250 * (n + 1))]));
+    const { calls, lookUp } = givenLookup({ groups });
+    const approval = approvalOf({ ...groupStep(), asks: { type: 'group', groups: named }, exclude: ['requester'] });
+
+    const command = await lookUp(approval, 0, subjectState());
+
+    expect(command?.staffing).toMatchObject({
+      people: [],
+      problem: 'too-many-people',
+      barred: [{ because: 'requester' }],
+    });
+    expect(calls).toHaveLength(5);
   });
 
   it('skips the account check for more than 1,000 people', async () => {

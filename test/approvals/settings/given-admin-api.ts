@@ -7,7 +7,7 @@ import { toAccountId, toDefinitionId } from '../../../src/base/shared/brand';
 import { isSameName } from '../../../src/base/shared/names';
 import { err, ok } from '../../../src/base/shared/result';
 import { BEN, definition, subjectState, userStep } from '../../support/builders';
-import { NO_VOCABULARY } from '../../support/fake-ports';
+import { fakeClock, NO_VOCABULARY } from '../../support/fake-ports';
 import { storedOf } from '../../support/running-approvals';
 
 export const RELEASE = definition({ steps: [userStep([BEN])], name: 'Release' });
@@ -53,7 +53,8 @@ export function givenAdmin(scenario: Scenario = {}) {
       archive: move('archived'),
       restore: move('active'),
     },
-    store: { getEntity: async () => undefined },
+    store: { getEntity: async () => undefined, getMany: async () => new Map(), setMany: async () => {} },
+    clock: fakeClock(),
     spaces: { byId: async () => undefined, byKey: async () => undefined },
     profiles: { activeOf: async () => new Map() },
     vocabulary: NO_VOCABULARY,
@@ -88,10 +89,13 @@ export function givenAdmin(scenario: Scenario = {}) {
     },
     confluence: {
       isConnected: async () => true,
-      spaces: async () => [
-        { id: '1', key: 'HR', name: 'People' },
-        { id: '2', key: 'ENG', name: 'Engineering' },
-      ],
+      spaces: async (filter) =>
+        'type' in filter && filter.type === 'global'
+          ? [
+              { id: '1', key: 'HR', name: 'People' },
+              { id: '2', key: 'ENG', name: 'Engineering' },
+            ]
+          : [],
     },
     approvals: { load: async (id) => approvals.filter((each) => each.id === id).map(storedOf)[0] },
     queries: {

@@ -74,6 +74,7 @@ export function createPageProperties(deps: Deps) {
         ids.push(...found.pages.map(({ id }) => id));
         cursor = found.cursor;
       } while (cursor !== undefined && ids.length < MAX_RESULTS);
+      if (cursor !== undefined) deps.log.warn('missed-events-not-searched', { code: 'too-many-copies' });
       await inParallel(1, ids, (id) => correctIfCopy({ kind: 'page', id }));
     },
   };

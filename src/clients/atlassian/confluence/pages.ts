@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import type { ProductApi, ProductRequest } from '../../../base/ports';
 import { type AccountId, type Instant, toAccountId } from '../../../base/shared/brand';
+import { PermanentError } from '../../../base/shared/errors';
 import { parseJson } from '../../../base/shared/http-answer';
 import { readOrThrow } from '../../../base/shared/parse';
 import { type AdfDocument, type AdfInline, document, link, paragraph } from '../adf';
@@ -14,11 +15,11 @@ const anyList = z.object({
   _links: z._default(z.object({ next: z.optional(z.string()) }), {}),
 });
 
-/** Reads every page of a paginated list from the REST API v2. */
+/** Reads up to `maxPages` of a list from the REST API v2. With `mustBeWhole`, a longer list throws. */
 export async function readAllPages<T>(
   ask: (request: ProductRequest) => Promise<unknown>,
   request: Pick<ProductRequest, 'path' | 'query'>,
-  parse: { readonly item: z.ZodMiniType<T>; readonly what: string },
+  parse: { readonly item: z.ZodMiniType<T>; readonly what: string; readonly mustBeWhole?: boolean },
   maxPages = MAX_PAGES,
 ): Promise<readonly T[]> {
   const found: unknown[] = [];
@@ -34,6 +35,7 @@ export async function readAllPages<T>(
     cursor = cursorOf(_links.next);
     if (cursor === undefined) break;
   }
+  if (cursor !== undefined && parse.mustBeWhole) throw new PermanentError('list-too-long');
   return readOrThrow(z.array(parse.item), found, parse.what);
 }
 
@@ -171,7 +173,7 @@ export function confluencePages(calls: ProductCalls) {
     readAllPages(
       ask,
       { path: ['wiki', 'api', 'v2', 'pages', id, 'labels'] },
-      { item: label, what: 'confluence labels' },
+      { item: label, what: 'confluence labels', mustBeWhole: true },
     );
 
   return {

@@ -1,10 +1,14 @@
 import * as z from 'zod/mini';
 import { type AccountId, toAccountId } from '../../../base/shared/brand';
+import { PermanentError } from '../../../base/shared/errors';
 import { readOrThrow } from '../../../base/shared/parse';
 import { getConfluence, type ProductCalls } from '../calls';
 import { readAllPages } from './pages';
 
 const PAGE_SIZE = 100;
+/** Each person or group in a restriction costs two REST points. */
+const MAX_NAMED = 500;
+const MAX_ANCESTORS = 50;
 
 const list = <T extends z.ZodMiniType>(item: T) =>
   z.object({ results: z.array(item), limit: z._default(z.number(), PAGE_SIZE) });
@@ -48,6 +52,8 @@ export function confluenceRestrictions(calls: ProductCalls) {
     );
     const read = results.find(({ operation }) => operation === 'read')?.restrictions;
     if (read === undefined) return { users: [], groups: [] };
+    if (start + Math.max(read.user.results.length, read.group.results.length) > MAX_NAMED)
+      throw new PermanentError('list-too-long');
     const full = [read.user, read.group].find((each) => each.results.length >= Math.max(each.limit, 1));
     const rest = full && (await restrictionOf(id, start + full.results.length));
     return {
@@ -90,10 +96,16 @@ export function confluenceRestrictions(calls: ProductCalls) {
 
     /**
      * A person must satisfy every restriction. The list is empty if the page is open to everyone who can see its space.
+     * Throws if there is too much to read, because a part of it proves nothing.
      */
     async viewRestrictions(pageId: string): Promise<readonly ViewRestriction[]> {
       const { path } = getConfluence(['pages', pageId, 'ancestors']);
-      const parents = await readAllPages(calls.asApp, { path }, { item: ancestor, what: 'confluence ancestors' });
+      const parents = await readAllPages(
+        calls.asApp,
+        { path },
+        { item: ancestor, what: 'confluence ancestors', mustBeWhole: true },
+      );
+      if (parents.length > MAX_ANCESTORS) throw new PermanentError('list-too-long');
       const all = await Promise.all([pageId, ...parents.map(({ id }) => id)].map((id) => restrictionOf(id)));
       return all.filter(({ users, groups }) => users.length + groups.length > 0);
     },

@@ -32,9 +32,14 @@ export type Principals = {
   readonly users: readonly AccountId[];
   readonly groups: readonly string[];
   readonly others?: readonly string[];
+  readonly isCut?: boolean;
 };
 
+type SpaceFilter = { readonly type: string } | { readonly keys: string };
+
 type SendRequest = (request: ProductRequest) => Promise<unknown>;
+
+const MAX_SPACE_PAGES = 4;
 
 export function confluenceSpaces(calls: ProductCalls) {
   /** The key can be an alias, in which case the returned space has a different key. */
@@ -82,12 +87,13 @@ export function confluenceSpaces(calls: ProductCalls) {
       return await find(calls.asAppIfFound, by, value);
     },
 
-    /** The spaces that the current person can see. */
-    spaces: (): Promise<readonly Space[]> =>
+    /** Up to 1,000 spaces that the current person can see, at a REST point each. */
+    spaces: (filter: SpaceFilter): Promise<readonly Space[]> =>
       readAllPages(
         calls.asUser,
-        { path: ['wiki', 'api', 'v2', 'spaces'], query: [['status', 'current']] },
+        getConfluence(['spaces'], { ...filter, status: 'current' }),
         { item: space, what: 'confluence spaces' },
+        MAX_SPACE_PAGES,
       ).catch(async (error: unknown) => {
         throw error instanceof PermanentError && !(await isConnected()) ? new NotConnectedError() : error;
       }),

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import type { ProductResponse } from '../../../base/ports';
 import { type AccountId, isFormer } from '../../../base/shared/brand';
+import { PermanentError } from '../../../base/shared/errors';
 import { readOrThrow } from '../../../base/shared/parse';
 import { getJira, type ProductCalls, postJira } from '../calls';
 
@@ -16,6 +17,7 @@ const server = z.object({ defaultLocale: localized });
 type Values = z.output<typeof named>;
 
 const MAX_PRIORITIES = 30;
+const MAX_RESOLUTIONS = 1_000;
 
 /** Converts Jira's locale format (`de_DE`) to an HTTP language tag (`de-DE`). */
 const languageIn = (body: unknown): string | undefined => localized.safeParse(body).data?.locale.replaceAll('_', '-');
@@ -46,13 +48,14 @@ export const jiraNames = (calls: ProductCalls) => ({
 
 async function readResolutions(calls: ProductCalls, language: string): Promise<Values> {
   const all: Values = [];
-  for (;;) {
+  while (all.length < MAX_RESOLUTIONS) {
     const request = { ...getJira(['resolution', 'search'], { startAt: all.length }), language };
     const body = await calls.asAppUnless(isWithheld, request);
     const { values, isLast } = readOrThrow(valuePage, body ?? { values: [] }, 'jira resolution list');
     all.push(...values);
     if (isLast || values.length === 0) return all;
   }
+  throw new PermanentError('list-too-long');
 }
 
 /**

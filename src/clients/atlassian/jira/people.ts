@@ -193,6 +193,7 @@ export function jiraPeople(calls: ProductCalls) {
 
 const memberPage = z.object({
   values: z.array(z.object({ accountId: z.string() })),
+  total: z._default(z.number(), 0),
   isLast: z._default(z.boolean(), true),
 });
 const role = z.object({
@@ -215,19 +216,19 @@ export function jiraGroups(calls: ProductCalls) {
     const body = await calls.asAppIfFound(
       getJira(['group', 'member'], { groupId, includeInactiveUsers: 'true', startAt, maxResults: PAGE_SIZE }),
     );
-    return body === undefined ? { values: [], isLast: true } : readOrThrow(memberPage, body, 'jira group members');
+    return readOrThrow(memberPage, body ?? { values: [] }, 'jira group members');
   }
 
   return {
-    /** Up to `limit` members, including deactivated ones. A missing group has no members. */
-    async membersOf(groupId: string, limit: number): Promise<readonly AccountId[]> {
+    /** Includes deactivated members. Undefined if there are more than `limit`. A missing group has no members. */
+    async membersOf(groupId: string, limit: number): Promise<readonly AccountId[] | undefined> {
       const members: AccountId[] = [];
-      for (let startAt = 0; members.length < limit; startAt += PAGE_SIZE) {
-        const { values, isLast } = await memberPageOf(groupId, startAt);
+      for (;;) {
+        const { values, total, isLast } = await memberPageOf(groupId, members.length);
         members.push(...values.map(({ accountId }) => toAccountId(accountId)));
-        if (isLast || values.length === 0) break;
+        if (Math.max(total, members.length) > limit) return undefined;
+        if (isLast || values.length === 0) return members;
       }
-      return members.slice(0, limit);
     },
 
     /** Returns the ids of a person's groups. Confluence uses the same ids. */

@@ -22,6 +22,7 @@ const cached = z.object({
     users: z.array(z.pipe(z.string(), z.transform(toAccountId))),
     groups: z.array(z.string()),
     others: z.optional(z.array(z.string())),
+    isCut: z.optional(z.boolean()),
   }),
 });
 
@@ -56,9 +57,14 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
   }
 
   return {
-    async membersOf(group: string, limit: number, maxAgeMs?: number): Promise<readonly AccountId[]> {
-      const read = async () => ({ users: await jira.membersOf(group, limit), groups: [] });
-      return (await listOf(['group', group, String(limit)], read, maxAgeMs)).users;
+    /** Undefined if the group has more than `limit` members. */
+    async membersOf(group: string, limit: number, maxAgeMs?: number): Promise<readonly AccountId[] | undefined> {
+      async function read(): Promise<Principals> {
+        const users = await jira.membersOf(group, limit);
+        return { users: users ?? [], groups: [], isCut: users === undefined };
+      }
+      const { users, isCut } = await listOf(['group', group, String(limit)], read, maxAgeMs);
+      return isCut ? undefined : users;
     },
     readersOf: (spaceId: string, maxAgeMs?: number) =>
       listOf(['readers', spaceId], () => confluence.readersOf(spaceId), maxAgeMs),

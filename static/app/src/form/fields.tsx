@@ -313,6 +313,7 @@ type SearchProps = Labels & { part: FormPart<readonly NamedChoice[]>; search: Se
 export function SearchField({ part, search, ...field }: SearchProps): ReactElement {
   const [failure, setFailure] = useState<string>();
   const { error } = bind(part, { deep: true });
+  const noMatch = search === 'choices/spaces' ? texts.noSpace : texts.noMatch;
 
   /** Rethrows errors, because the select would otherwise cache a failed search as a result. */
   async function find(text: string): Promise<Option[]> {
@@ -339,7 +340,7 @@ export function SearchField({ part, search, ...field }: SearchProps): ReactEleme
           defaultOptions
           isInvalid={error !== undefined}
           placeholder={texts.typeName}
-          noOptionsMessage={({ inputValue }) => (inputValue === '' ? texts.typeName : texts.noMatch)}
+          noOptionsMessage={({ inputValue }) => (inputValue === '' ? texts.typeName : noMatch)}
           loadOptions={find}
           value={part.value.map((choice) => ({ value: choice.id, label: choice.name }))}
           onChange={(chosen) => part.onChange(chosen.map(({ value, label }) => ({ id: value, name: label })))}

@@ -6,6 +6,7 @@ export const formTexts = {
     remove: 'Remove',
     typeName: 'Type a name',
     noMatch: 'Nothing by that name',
+    noSpace: 'Nothing by that name. If a space isn’t listed, enter its key.',
     choose: 'Choose',
     typingHint: 'Type, then press Enter',
     searchFailed: 'Couldn’t load the choices. Try again in a moment.',

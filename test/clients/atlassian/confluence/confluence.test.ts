@@ -55,7 +55,7 @@ const CALLS: readonly [name: string, as: 'app' | 'person', routes: readonly stri
     ['GET /pages/{id}/ancestors', 'GET v1'],
     (confluence) => confluence.viewRestrictions('50001'),
   ],
-  ['spaces', 'person', ['GET /spaces'], (confluence) => confluence.spaces()],
+  ['spaces', 'person', ['GET /spaces'], (confluence) => confluence.spaces({ type: 'global' })],
   ['mayRead', 'app', ['POST v1'], (confluence) => confluence.mayRead('50001', toAccountId(ADA))],
   ['licenseOf', 'app', ['GET v1'], (confluence) => confluence.licenseOf(toAccountId(ADA))],
   ['findPeople', 'person', ['GET v1'], (confluence) => confluence.findPeople('Ben')],

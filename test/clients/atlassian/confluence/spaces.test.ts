@@ -51,7 +51,7 @@ describe('allowedIn()', () => {
 });
 
 it('lists the spaces that the current person can see', async () => {
-  expect(await emulatedConfluence().confluence.spaces()).toContainEqual(SPACE);
+  expect(await emulatedConfluence().confluence.spaces({ type: 'global' })).toContainEqual(SPACE);
 });
 
 describe('isSpaceAdmin()', () => {

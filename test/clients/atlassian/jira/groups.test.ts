@@ -6,13 +6,13 @@ import { crowd } from '../../../support/builders';
 import { jiraOverTwin } from '../../../support/jira-twin';
 
 /** A fake Jira with one group, whose members are returned in pages of up to 50. */
-function jiraWithGroup(members: readonly string[]) {
+function jiraWithGroup(members: readonly string[], total?: number) {
   const asked: number[] = [];
   const send = async ({ query = [] }: ProductRequest) => {
     const startAt = Number(new Map(query).get('startAt'));
     asked.push(startAt);
     const values = members.slice(startAt, startAt + 50).map((accountId) => ({ accountId }));
-    return { status: 200, body: { values, isLast: startAt + 50 >= members.length } };
+    return { status: 200, body: { values, total, isLast: startAt + 50 >= members.length } };
   };
   return { asked, jira: createJira({ asApp: send, asUser: send }) };
 }
@@ -22,11 +22,21 @@ describe('group members', () => {
     ['one page for an empty group', 0, 1_000, [0]],
     ['one page for 50 people', 50, 1_000, [0]],
     ['three pages for 101 people', 101, 1_000, [0, 50, 100]],
-    ['only the pages needed for the limit', 500, 60, [0, 50]],
+    ['all pages for exactly the limit', 60, 60, [0, 50]],
   ])('are read by fetching %s', async (_what, size, limit, pages) => {
     const { jira, asked } = jiraWithGroup(crowd(size));
 
-    expect(await jira.membersOf('g-1', limit)).toEqual(crowd(Math.min(size, limit)));
+    expect(await jira.membersOf('g-1', limit)).toEqual(crowd(size));
+    expect(asked).toEqual(pages);
+  });
+
+  it.each([
+    ['after one page if Jira gives their total', 5_000, [0]],
+    ['at the limit if Jira gives no total', undefined, [0, 50]],
+  ])('are found to be too many %s', async (_what, total, pages) => {
+    const { jira, asked } = jiraWithGroup(crowd(5_000), total);
+
+    expect(await jira.membersOf('g-1', 60)).toBeUndefined();
     expect(asked).toEqual(pages);
   });
 
