@@ -8,6 +8,7 @@ import { countHundred } from './hundred';
 import { countIdle } from './idle';
 import { cacheImports } from './import-cache';
 import { countList } from './list';
+import { countLongLists } from './long-lists';
 import { countMorning } from './morning';
 import { countNotifications } from './notifications';
 import { countPages } from './pages';
@@ -16,7 +17,7 @@ import { countAssignment, countBurst } from './routing';
 import { raceRules } from './rules';
 import { countScreens } from './screens';
 import { countBulkEdit } from './site/bulk-edit';
-import { countSite } from './site/report';
+import { countLargeSite, countSite } from './site/report';
 import { countSpace } from './space';
 import { countTeamLoad } from './team-load';
 import { countThousand } from './thousand';
@@ -42,6 +43,8 @@ const named: Record<string, readonly (() => readonly Section[] | Promise<readonl
   site: [countSite, countBulkEdit],
   hour: [countSite],
   bulk: [countBulkEdit],
+  large: [countLargeSite],
+  paging: [countLongLists],
   clicks: [countClicks, raceDecide],
   crowd: [countHundred, countThousand],
   morning: [countMorning],

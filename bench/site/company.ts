@@ -1,24 +1,26 @@
 import { createRandom } from '../../sandbox/forge/random';
 import { AMOUNT } from '../../sandbox/world/definitions';
-import type { World } from '../../sandbox/world/world';
+import { defaultWorld, type World } from '../../sandbox/world/world';
 import type { Answer } from '../../src/app/contract';
 import { account, openHelpDesk, worldWith } from '../../test/support/help-desk';
 import { type Place, step } from '../../test/support/story';
 
 /** A work item or page. `name` is the text by which a Slack message refers to it. */
 export type Subject = Place & { readonly name: string };
+/** `approvers` are the people who will decide, and `label` starts the approval. */
+export type Review = { readonly id: string; readonly approvers: readonly string[]; readonly label?: string };
+/** `scale` multiplies the people, spaces, pools, groups, and pages of a 500-person site. */
+type CompanySize = { readonly definitions: number; readonly items: number; readonly scale?: number };
 export type Company = Awaited<ReturnType<typeof openCompany>>;
 
-const times = <T>(count: number, make: (nth: number) => T): T[] => Array.from({ length: count }, (_, n) => make(n));
+export const times = <T>(count: number, make: (nth: number) => T): T[] =>
+  Array.from({ length: count }, (_, n) => make(n));
 
-/** With the four people of the default world, these make 500. */
-const STAFF = times(496, (n) => `p${1_000 + n}`);
+/** The size of a site of 500 people. Each routed space has its own pool. */
+const SIZE = { people: 500, spaces: 8, routedSpaces: 5, wikiSpaces: 2, pages: 300 };
 const POOL_SIZE = 10;
-const SPACES = times(8, (n) => ({ id: `${11_000 + n}`, key: `TEAM${n + 1}`, name: `Team ${n + 1}` }));
-/** Each of these spaces has its own pool. */
-export const ROUTED_SPACES = SPACES.slice(0, 5).map(({ key }) => key);
-const APPROVERS = STAFF.slice(100, 140);
-const PAGES = 300;
+const GROUP_SIZE = 8;
+const SPACE_ADMINS = 2;
 
 const is = (fact: string, ...values: readonly string[]) => ({ op: 'is', fact, values });
 const all = (...of: readonly object[]) => ({ op: 'all', of });
@@ -32,32 +34,61 @@ const OTHER_CONDITIONS = [
   { op: 'at-least', fact: `field:${AMOUNT}`, value: 10_000 },
 ];
 
-function worldOf(items: number): World {
-  const world = worldWith(STAFF);
-  const author = (n: number) => account(STAFF[(n * 7) % STAFF.length] ?? '');
+function layoutOf(items: number, scale: number) {
+  const staff = times(SIZE.people * scale - defaultWorld.people.length, (n) => `p${1_000 + n}`);
+  const teamOf = (from: number, nth: number, size: number) => staff.slice(from * scale + nth * size).slice(0, size);
+  const projects = times(SIZE.spaces * scale, (n) => ({
+    id: `${11_000 + n}`,
+    key: `TEAM${n + 1}`,
+    name: `Team ${n + 1}`,
+  }));
+  const spaces = times(SIZE.wikiSpaces * scale, (n) => ({
+    id: `${41_000 + n}`,
+    key: `WIKI${n + 1}`,
+    name: `Wiki ${n + 1}`,
+    admins: teamOf(200, n, SPACE_ADMINS).map(account),
+  }));
+  const groups = times(scale, (n) => ({
+    id: `5c0de0a1-6f35-4b2e-9d0c-1c6f9f2d${1_000 + n}`,
+    name: `board-${n + 1}`,
+    members: teamOf(300, n, GROUP_SIZE).map(account),
+  }));
+  const author = (n: number) => account(staff[(n * 7) % staff.length] ?? '');
   const workItems = times(items, (n) => {
-    const { id: projectId = '', key = '' } = SPACES[n % SPACES.length] ?? {};
+    const { id: projectId = '', key = '' } = projects[n % projects.length] ?? {};
     const text = { summary: `Task ${n}`, description: 'What has to be done, and why.' };
     const ids = { id: `${100_000 + n}`, key: `${key}-${1_000 + n}`, projectId };
     return { ...ids, ...text, type: 'Task', status: 'To do', reporter: author(n), assignee: author(n + 1) };
   });
-  const pages = times(PAGES, (n) => ({
+  const pages = times(SIZE.pages * scale, (n) => ({
     id: `${200_000 + n}`,
-    spaceId: world.spaces[n % world.spaces.length]?.id ?? '',
+    spaceId: spaces[n % spaces.length]?.id ?? '',
     title: `Handbook ${1_000 + n}`,
     author: author(n),
     text: 'How we work.',
   }));
-  return { ...world, projects: [...world.projects, ...SPACES], workItems, pages };
+  const base = worldWith(staff);
+  const world: World = {
+    ...base,
+    projects: [...base.projects, ...projects],
+    groups: [...base.groups, ...groups],
+    spaces,
+    workItems,
+    pages,
+  };
+  return { world, staff, groups, keys: projects.map(({ key }) => key) };
 }
 
-/** Opens a site of 500 people with five pools and automatic definitions for all spaces. Every run makes the same choices. */
-export async function openCompany({ definitions: count, items }: { definitions: number; items: number }) {
-  const world = worldOf(items);
+/** Opens a site with pools, and automatic definitions for all spaces. Every run makes the same choices. */
+export async function openCompany({ definitions: count, items, scale = 1 }: CompanySize) {
+  const { world, staff, groups, keys } = layoutOf(items, scale);
+  const routedSpaces = keys.slice(0, SIZE.routedSpaces * scale);
+  const reviewers = staff.slice(100 * scale, 140 * scale);
   const desk = await openHelpDesk({ world, indexLagMs: 2_000, env: { COUNT_API_USE: 'on' } });
   const { story, sandbox } = desk;
   const random = createRandom(1);
-  for (const { id } of world.spaces) sandbox.confluence.restrictSpace(id, { classes: ['ALL_LICENSED_USERS'] });
+  for (const { id, admins } of world.spaces)
+    sandbox.confluence.restrictSpace(id, { classes: ['ALL_LICENSED_USERS'], admins });
 
   function oneOf<T>(list: readonly T[]): T {
     const chosen = list[Math.floor(random() * list.length)];
@@ -65,16 +96,16 @@ export async function openCompany({ definitions: count, items }: { definitions: 
     return chosen;
   }
 
-  for (const [nth, space] of ROUTED_SPACES.entries()) {
-    const people = STAFF.slice(nth * POOL_SIZE, (nth + 1) * POOL_SIZE).map((name) => ({ id: account(name) }));
+  for (const [nth, space] of routedSpaces.entries()) {
+    const people = staff.slice(nth * POOL_SIZE, (nth + 1) * POOL_SIZE).map((name) => ({ id: account(name) }));
     const pool = await desk.pool({ name: `Pool ${nth + 1}`, lead: people[0]?.id, people, capacity: 20 });
     const urgent = { when: is('priority', 'Highest', 'High'), pool, strategy: 'least-loaded' };
     await desk.rules([urgent, { pool }], { space });
   }
 
-  const definitions: { id: string; approvers: readonly string[]; label: string | undefined }[] = [];
+  const definitions: Review[] = [];
   for (let nth = 0; nth < count; nth += 1) {
-    const approvers = times(2, (n) => APPROVERS[(2 * nth + n) % APPROVERS.length] ?? '');
+    const approvers = times(2, (n) => reviewers[(2 * nth + n) % reviewers.length] ?? '');
     const label = nth % 2 === 0 ? `needs-approval-${nth}` : undefined;
     const startWhen = label ? is('label', label) : OTHER_CONDITIONS[Math.floor(nth / 2) % OTHER_CONDITIONS.length];
     const asks = { type: 'user', people: approvers.map(account) };
@@ -87,28 +118,39 @@ export async function openCompany({ definitions: count, items }: { definitions: 
     page: world.pages.map(({ id, title }) => ({ kind: 'page', id, name: title })),
   };
 
+  const spaceOf = (page: Place) =>
+    world.spaces.find(({ id }) => id === world.pages.find((each) => each.id === page.id)?.spaceId);
+
   return {
+    scale,
+    groups,
+    routedSpaces,
+    unroutedSpaces: keys.slice(routedSpaces.length),
+    spaceOf,
     desk,
     story,
     sandbox,
     definitions,
     random,
     oneOf,
-    anyone: () => oneOf(STAFF),
-    /** A subject without an approval or assignment. It is never returned again. */
-    takeSubject(kind: Subject['kind']): Subject {
-      const subject = oneOf(untouched[kind]);
+    anyone: () => oneOf(staff),
+    /** A subject without an approval or an offer. */
+    anySubject: (kind: Subject['kind']): Subject => oneOf(untouched[kind]),
+    /** The same, but it is never returned again. `spaces` are keys of Jira's spaces. */
+    takeSubject(kind: Subject['kind'], spaces?: readonly string[]): Subject {
+      const subject = oneOf(untouched[kind].filter(({ name }) => spaces?.includes(name.split('-')[0] ?? '') ?? true));
       untouched[kind].splice(untouched[kind].indexOf(subject), 1);
       return subject;
     },
-    /** Calls the resolver of the panel, of the byline, or, without a place, of My work. */
+    /** Calls the resolver of the panel, the byline, the macro, or, without a place, of My work. */
     async call<T>(by: string, place: Place | undefined, functionKey: string, payload: unknown = {}) {
       if (place?.kind !== 'page') return desk.call<T>(by, functionKey, payload, place?.id);
-      const space = world.spaces.find(({ id }) => id === world.pages.find((page) => page.id === place.id)?.spaceId);
+      const space = spaceOf(place);
       const context = {
         extension: { content: { id: place.id, type: 'page' }, space: { id: space?.id, key: space?.key } },
       };
-      const call = { module: 'approval-byline', functionKey, payload, accountId: account(by), context };
+      const module = functionKey === 'approvals/sign-offs' ? 'sign-offs' : 'approval-byline';
+      const call = { module, functionKey, payload, accountId: account(by), context };
       return (await sandbox.invoke(call)) as Answer<T>;
     },
   };

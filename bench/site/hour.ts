@@ -1,34 +1,49 @@
 import type { PanelView } from '../../src/app/contract';
 import { approvalCodec } from '../../src/approvals/store/store';
-import { HOUR_MS, MINUTE_MS } from '../../src/base/shared/durations';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../src/base/shared/durations';
 import { account } from '../../test/support/help-desk';
 import { accepted } from '../../test/support/story';
+import { type Backlog, createBacklog, dailyPoints, FINISH, kindOf } from './backlog';
 import { type Company, openCompany, type Subject } from './company';
 import { type Cause, createTimeline } from './timeline';
-import { openAllApprovals, openPanel, type PanelVisit, type Stage, watchMyWork, watchPanel } from './viewers';
-import { accept, editText, press, report, request } from './work';
+import {
+  openAllApprovals,
+  openPanel,
+  type PanelVisit,
+  type Stage,
+  watchMacro,
+  watchMyWork,
+  watchPanel,
+} from './viewers';
+import { accept, decline, editText, press, report, request, type Wanted, writePage } from './work';
 
 export const BUSIEST_SHARE = 0.15;
-export const HOUR_BUDGET = 1_600;
-/** A working day of the site. The views of panels and of My work are in hours. */
-const DAY = {
-  pendingViews: 15,
-  acceptedViews: 25,
-  loads: 1_000,
-  edits: 3_000,
-  routed: 150,
-  approvals: 60,
-  myWork: 40,
-  lists: 20,
+/** What 500 people do in that share of a working day. */
+const HOUR = {
+  glances: 126,
+  edits: 450,
+  routed: 23,
+  /** Of the routed work items. */
+  watched: 15,
+  /** Of the routed work items. */
+  declined: 4,
+  approvals: 9,
+  group: 1,
+  permission: 1,
+  newItems: 50,
+  newPages: 15,
+  macro: 100,
+  gates: 20,
+  done: 50,
+  myWork: 24,
+  lists: 3,
 };
-const inHour = (count: number): number => Math.round(count * BUSIEST_SHARE);
+/** Five of eight spaces are routed, so 2,000 of these have an open assignment. */
+const WORK_ITEMS = 3_200;
 
 const VISIT_MS = 15 * MINUTE_MS;
 /** All other loads are followed by a short look. */
 const GLANCE_MS = 20_000;
-const visitsIn = (hours: number): number => inHour((hours * HOUR_MS) / VISIT_MS);
-/** The share of loads, edits and approvals that are on Confluence pages. */
-const PAGE_SHARE = 0.2;
 /** The share of passing loads that find an approval or an assignment. */
 const FILLED_SHARE = 0.3;
 
@@ -37,24 +52,25 @@ type Tally = {
   /** The time from each decision in Slack until the requester's panel showed it. */
   readonly seenAfterMs: number[];
   readonly routed: { item: Subject; holder: string }[];
+  readonly requested: Wanted[];
 };
+/** The points that the daily jobs take for `open` assignments. */
+type IdleDay = { readonly open: number; readonly points: number };
 type Scene = Stage & { readonly tally: Tally };
 type Load = Omit<PanelVisit, 'subject' | 'first'> & { readonly isEmpty?: boolean };
-type Backlog = Awaited<ReturnType<typeof createBacklog>>;
 
-/** Spreads the pages evenly among the work items. */
-const kindOf = (nth: number): Subject['kind'] => (nth % Math.round(1 / PAGE_SHARE) === 1 ? 'page' : 'work-item');
-
-/** Plays the busiest hour of a 500-person site, and then watches panels in which nothing changes. */
-export async function playBusiestHour() {
-  const company = await openCompany({ definitions: 10, items: 1_000 });
+/** Plays the busiest hour of `scale` times 500 people, and then watches panels in which nothing changes. */
+export async function playBusiestHour(scale = 1, knownDay?: IdleDay) {
+  const company = await openCompany({ definitions: 10 * scale, items: WORK_ITEMS, scale });
   const { sandbox, story, desk } = company;
-  // The settings are a day old and the morning's work three hours, so that short-lived caches are empty.
-  await story.hours(23);
-  const backlog = await createBacklog(company);
+  // Routing first takes over the work that is already assigned.
+  await sandbox.travel(2 * HOUR_MS + (knownDay ? DAY_MS : 0));
+  const daily = knownDay ?? { open: story.stored('assignment').length, points: await dailyPoints(company) };
+  // The settings are a day old and the morning's work at least two hours, so that short-lived caches are empty.
+  const backlog = await createBacklog(company, HOUR);
   await sandbox.travel(3 * HOUR_MS - (sandbox.clock.now() % HOUR_MS));
 
-  const tally: Tally = { loads: { empty: [], filled: [] }, seenAfterMs: [], routed: [] };
+  const tally: Tally = { loads: { empty: [], filled: [] }, seenAfterMs: [], routed: [], requested: [] };
   const timeline = createTimeline(sandbox);
   planHour({ company, timeline, tally }, backlog);
   await timeline.play(HOUR_MS - 1);
@@ -66,61 +82,70 @@ export async function playBusiestHour() {
   );
   const approved = story
     .stored('approval')
-    .filter(({ value }) => approvalCodec.parse(value).state.status === 'approved');
+    .map(({ value }) => approvalCodec.parse(value).state)
+    .filter(
+      ({ status, subject }) => status === 'approved' && tally.requested.some((each) => each.subject.id === subject.id),
+    );
+  const passed = backlog.gated.filter(({ id }) => sandbox.jira.workItem(id)?.status === 'Done');
   const hour = {
+    scale,
     charges: timeline.charges,
+    daily,
     estimate,
     loads: tally.loads,
-    edits: inHour(DAY.edits),
-    routed: { planned: inHour(DAY.routed), done: closed.length },
-    approvals: { planned: inHour(DAY.approvals), done: approved.length },
-    decisions: { planned: 2 * inHour(DAY.approvals), seenAfterMs: tally.seenAfterMs },
+    edits: HOUR.edits * scale,
+    routed: { planned: HOUR.routed * scale, done: closed.length },
+    approvals: { planned: tally.requested.length, done: approved.length, byTwo: HOUR.approvals * scale },
+    gates: { planned: backlog.gated.length, done: passed.length },
+    decisions: {
+      planned: tally.requested.flatMap(({ review }) => review.approvers).length,
+      seenAfterMs: tally.seenAfterMs,
+    },
     unchanged: await watchUnchanged(company, backlog),
   };
   await sandbox.close();
   return hour;
 }
 
-/** Work that stays open all hour. */
-async function createBacklog(company: Company) {
-  const { after } = company.desk;
-  const held: Subject[] = [];
-  const pending: Subject[] = [];
-  for (let nth = 0; nth < 30; nth += 1) {
-    const item = await after(report(company));
-    await after(accept(company, item));
-    held.push(item);
-  }
-  for (let nth = 0; nth < 15; nth += 1) pending.push((await after(request(company, kindOf(nth)))).subject);
-  return { held, pending };
-}
-
-function planHour(scene: Scene, { held, pending }: Backlog): void {
+function planHour(scene: Scene, { reviews, held, pending, gated, withMacro, inReview }: Backlog): void {
   const { company, timeline } = scene;
-  const { random, anyone, oneOf, takeSubject } = company;
-  /** Plans actions at random times, early enough for each to end within the hour. */
+  const { scale, story, random, anyone, oneOf, anySubject } = company;
+  /** Plans `count` actions for every 500 people at random times, early enough for each to end within the hour. */
   function spread(count: number, cause: Cause, lastsMs: number, act: (nth: number) => unknown): void {
-    for (let nth = 0; nth < count; nth += 1) {
+    for (let nth = 0; nth < count * scale; nth += 1) {
       timeline.after(random() * (HOUR_MS - lastsMs - MINUTE_MS), cause, () => act(nth));
     }
   }
 
   // Each approval has one visit, by its requester.
-  const [pendingVisits, acceptedVisits] = [visitsIn(DAY.pendingViews), visitsIn(DAY.acceptedViews)];
-  spread(inHour(DAY.approvals), 'approvals', VISIT_MS + MINUTE_MS, (nth) => playApproval(scene, kindOf(nth)));
-  spread(inHour(DAY.routed), 'routing', VISIT_MS + 5 * MINUTE_MS, (nth) => playAssignment(scene, nth < acceptedVisits));
-  spread(inHour(DAY.loads) - pendingVisits - acceptedVisits, 'loads', GLANCE_MS, (nth) => {
+  const approvalMs = VISIT_MS + MINUTE_MS;
+  spread(HOUR.approvals, 'approvals', approvalMs, (nth) =>
+    playApproval(scene, reviews.byPeople(kindOf(nth)), 'approvals'),
+  );
+  spread(HOUR.group, 'group', approvalMs, () => playApproval(scene, reviews.byGroup(), 'group'));
+  spread(HOUR.permission, 'permission', approvalMs, () => playApproval(scene, reviews.bySpaceAdmins(), 'permission'));
+  spread(HOUR.routed, 'routing', VISIT_MS + 5 * MINUTE_MS, (nth) =>
+    playAssignment(scene, { isWatched: nth < HOUR.watched * scale, isDeclined: nth < HOUR.declined * scale }),
+  );
+  spread(HOUR.glances, 'loads', GLANCE_MS, (nth) => {
     const isEmpty = random() >= FILLED_SHARE;
-    const subject = isEmpty ? takeSubject(kindOf(nth)) : oneOf([...held, ...pending]);
+    const subject = isEmpty ? anySubject(kindOf(nth)) : oneOf([...held, ...pending]);
     return load(scene, subject, { by: anyone(), forMs: GLANCE_MS, cause: 'loads', isEmpty });
   });
-  spread(inHour(DAY.edits), 'edits', 0, (nth) => editText(company, takeSubject(kindOf(nth))));
+  spread(HOUR.edits, 'edits', 0, (nth) => editText(company, anySubject(kindOf(nth))));
+  spread(HOUR.newItems, 'newItems', 0, () => report(company, company.unroutedSpaces));
+  spread(HOUR.newPages, 'newPages', 0, (nth) => writePage(company, `Meeting notes ${nth}`));
+  spread(HOUR.macro, 'macro', GLANCE_MS, () =>
+    watchMacro(scene, oneOf(withMacro), { by: anyone(), forMs: GLANCE_MS, cause: 'macro' }),
+  );
+  spread(HOUR.gates, 'gates', 0, (nth) => story.move(gated[nth]?.name ?? '', account(anyone()), FINISH));
+  spread(HOUR.done, 'done', 0, (nth) => story.move(inReview[nth]?.name ?? '', account(anyone()), FINISH));
 
   const withTasks = () => [...company.definitions.flatMap(({ approvers }) => approvers), anyone()];
-  spread(visitsIn(DAY.myWork), 'myWork', VISIT_MS, () =>
+  spread(HOUR.myWork, 'myWork', VISIT_MS, () =>
     watchMyWork(scene, { by: oneOf(withTasks()), forMs: VISIT_MS, cause: 'myWork' }),
   );
-  spread(inHour(DAY.lists), 'lists', 0, () => openAllApprovals(company, anyone()));
+  spread(HOUR.lists, 'lists', 0, () => openAllApprovals(company, anyone()));
 }
 
 /** Opens a panel, and keeps it open for the visit. */
@@ -131,11 +156,13 @@ async function load(scene: Scene, subject: Subject, { isEmpty, ...visit }: Load)
   watchPanel(scene, { ...visit, subject, first });
 }
 
-/** The requester watches the panel while two approvers decide in Slack, the second just before the visit ends. */
-async function playApproval(scene: Scene, kind: Subject['kind']): Promise<void> {
+/** The requester watches the panel while the approvers decide in Slack, a second one just before the visit ends. */
+async function playApproval(scene: Scene, wanted: Wanted, cause: Cause): Promise<void> {
   const { company, timeline, tally } = scene;
   const { clock } = company.sandbox;
-  const { subject, by, approvers } = await request(company, kind);
+  const { subject, review } = wanted;
+  const by = await request(company, wanted);
+  tally.requested.push(wanted);
 
   const decidedAt = new Map<string, number>();
   function onChange({ approvals }: PanelView): void {
@@ -148,9 +175,9 @@ async function playApproval(scene: Scene, kind: Subject['kind']): Promise<void> 
     }
   }
   timeline.after(30_000, 'loads', () => load(scene, subject, { by, forMs: VISIT_MS, cause: 'pending', onChange }));
-  for (const [nth, approver] of approvers.entries()) {
+  for (const [nth, approver] of review.approvers.entries()) {
     const minutes = nth === 0 ? 1 + 12 * company.random() : 14.5 + company.random() / 2;
-    timeline.after(minutes * MINUTE_MS, 'approvals', async () => {
+    timeline.after(minutes * MINUTE_MS, cause, async () => {
       await press(company, approver, subject, 'approve');
       decidedAt.set(account(approver), clock.now());
     });
@@ -158,10 +185,14 @@ async function playApproval(scene: Scene, kind: Subject['kind']): Promise<void> 
 }
 
 /** With `isWatched`, the holder has the panel open from accepting the work until just before closing it. */
-async function playAssignment(scene: Scene, isWatched: boolean): Promise<void> {
+async function playAssignment(
+  scene: Scene,
+  { isWatched, isDeclined }: Record<'isWatched' | 'isDeclined', boolean>,
+): Promise<void> {
   const { company, timeline, tally } = scene;
   const { jira } = company.sandbox;
-  const item = await report(company);
+  const item = await report(company, company.routedSpaces);
+  if (isDeclined) timeline.after(30_000, 'declined', () => decline(company, item));
   timeline.after((1 + 2 * company.random()) * MINUTE_MS, 'routing', async () => {
     const holder = await accept(company, item);
     tally.routed.push({ item, holder });

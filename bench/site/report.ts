@@ -1,9 +1,11 @@
 import { costUsd, type Invocation } from '../../sandbox/forge/meter';
+import { lazily } from '../../src/base/shared/lazily';
 import { SHARED_QUOTA } from '../../src/clients/atlassian/points';
+import { LOW_SHARE } from '../../src/clients/atlassian/quota-headers';
 import { atMost, counted, holds, type Line, type Section } from '../budget';
 import { printTable, round } from '../table';
 import { sum } from '../usage';
-import { BUSIEST_SHARE, HOUR_BUDGET, playBusiestHour } from './hour';
+import { BUSIEST_SHARE, playBusiestHour } from './hour';
 import { CAUSES, type Charge } from './timeline';
 
 type Hour = Awaited<ReturnType<typeof playBusiestHour>>;
@@ -11,9 +13,16 @@ type Hour = Awaited<ReturnType<typeof playBusiestHour>>;
 /** Forge bills the time that a function waits, and the sandbox answers at once. No two calls are assumed to overlap. */
 const WAIT_MS = { forge: 30, outside: 200 };
 const DAYS_A_MONTH = 30;
+const HOUR_BUDGET = 1_700;
+const BEFORE_BRAKE = SHARED_QUOTA * (1 - LOW_SHARE);
+const LARGE_SCALE = 10;
 
 const invocationsOf = (charges: readonly Charge[], cause?: string): readonly Invocation[] =>
   charges.flatMap((each) => (cause === undefined || each.cause === cause ? each.invocation : []));
+
+/** The sandbox is too slow for a larger backlog, so a larger site is charged a multiple of the measured day. */
+const dailyShareOf = ({ daily, scale }: Hour): number => Math.round((daily.points * scale) / 24);
+const totalOf = (hour: Hour): number => sum(invocationsOf(hour.charges)).points + dailyShareOf(hour);
 
 function usdWithWaiting({ ms, kvs, queuePushes, restCalls, egress, memoryMB }: Invocation): number {
   const waitMs = (kvs.reads + kvs.writes + queuePushes) * WAIT_MS.forge + (restCalls.length + egress) * WAIT_MS.outside;
@@ -27,7 +36,8 @@ const usdAMonth = (charges: readonly Charge[]): number =>
     return usd + usdWithWaiting(invocation) * hours * DAYS_A_MONTH;
   }, 0);
 
-function printCauses(charges: readonly Charge[]): void {
+function printCauses(hour: Hour): void {
+  const { charges, daily, scale } = hour;
   function rowOf(name: string, some: readonly Charge[]) {
     const { points, invocations, readBytes, writes } = sum(invocationsOf(some));
     return [name, points, invocations, round(readBytes / 1_000, 0), writes, round(usdAMonth(some))];
@@ -39,9 +49,13 @@ function printCauses(charges: readonly Charge[]): void {
     ),
   );
   printTable(
-    'The busiest hour of a 500-person site, by cause',
+    `The busiest hour of a ${500 * scale}-person site, by cause`,
     ['cause', 'points', 'invocations', 'KB read', 'writes', 'dollars a month'],
-    [...rows, rowOf('All', charges)],
+    [
+      ...rows,
+      [`A 24th of the daily jobs for ${daily.open * scale} open work items`, dailyShareOf(hour)],
+      rowOf('All', charges).with(1, totalOf(hour)),
+    ],
   );
 }
 
@@ -63,23 +77,28 @@ function worstOf(what: string, values: readonly number[], budget: number): Line 
 
 const allOf = (what: string, done: number, planned: number): Line => holds(what, done, `${planned}`, done === planned);
 
-export function linesOf({
-  charges,
-  estimate,
-  loads,
-  edits,
-  routed,
-  approvals,
-  decisions,
-  unchanged,
-}: Hour): readonly Line[] {
-  const pointsOf = (cause?: Charge['cause']) => sum(invocationsOf(charges, cause)).points;
-  const seconds = decisions.seenAfterMs.map((ms) => round(ms / 1_000, 1));
+/** Shows that no points were saved by leaving work undone. */
+function outcomesOf({ charges, routed, approvals, gates }: Hour): readonly Line[] {
   const failed = invocationsOf(charges).filter(({ outcome }) => outcome !== 'returned');
   return [
-    atMost('the busiest hour: REST points', pointsOf(), HOUR_BUDGET),
-    counted('the same, as Health estimates it', estimate.points),
-    counted(`sites that fit the quota of ${SHARED_QUOTA} points`, Math.floor(SHARED_QUOTA / pointsOf())),
+    allOf('work items routed, assigned and closed', routed.done, routed.planned),
+    allOf('approvals approved', approvals.done, approvals.planned),
+    allOf('gated transitions made', gates.done, gates.planned),
+    atMost('failed invocations', failed.length, 0),
+  ];
+}
+
+const sitesThatFit = (hour: Hour): Line =>
+  counted(`sites that fit before the brake at ${BEFORE_BRAKE} points`, Math.floor(BEFORE_BRAKE / totalOf(hour)));
+
+export function linesOf(hour: Hour): readonly Line[] {
+  const { charges, estimate, loads, edits, routed, approvals, decisions, unchanged } = hour;
+  const pointsOf = (cause: Charge['cause']) => sum(invocationsOf(charges, cause)).points;
+  const seconds = decisions.seenAfterMs.map((ms) => round(ms / 1_000, 1));
+  return [
+    atMost('the busiest hour: REST points', totalOf(hour), HOUR_BUDGET),
+    counted('the same without the daily jobs, as Health estimates it', estimate.points),
+    sitesThatFit(hour),
     counted(
       `dollars a month, waiting ${WAIT_MS.forge} ms for the store and ${WAIT_MS.outside} ms for Jira or Slack`,
       round(usdAMonth(charges)),
@@ -89,18 +108,34 @@ export function linesOf({
     worstOf('opening any other panel: points', loads.filled, 6),
     atMost(`${edits} edits that nothing concerns: points`, pointsOf('edits'), 0),
     atMost('an assignment from creation to closed: points', round(pointsOf('routing') / routed.planned, 1), 22),
-    counted('an approval by two people: points', round(pointsOf('approvals') / approvals.planned, 1)),
+    counted('an approval by two people: points', round(pointsOf('approvals') / approvals.byTwo, 1)),
     worstOf('seconds until an active viewer sees a decision from Slack', seconds, 5),
     allOf('decisions that their viewer saw', seconds.length, decisions.planned),
-    allOf('work items routed, assigned and closed', routed.done, routed.planned),
-    allOf('approvals approved', approvals.done, approvals.planned),
-    atMost('failed invocations', failed.length, 0),
+    ...outcomesOf(hour),
   ];
 }
 
-export async function countSite(): Promise<readonly Section[]> {
-  const hour = await playBusiestHour();
-  printCauses(hour.charges);
+function printHour(hour: Hour): Hour {
+  printCauses(hour);
   printCalls(hour.charges);
-  return [{ title: 'A site of 500 people, with five pools and ten automatic definitions', lines: linesOf(hour) }];
+  return hour;
+}
+
+const smallHour = lazily(async () => printHour(await playBusiestHour()));
+
+export async function countSite(): Promise<readonly Section[]> {
+  const lines = linesOf(await smallHour());
+  return [{ title: 'A site of 500 people, with five pools and ten automatic definitions', lines }];
+}
+
+export async function countLargeSite(): Promise<readonly Section[]> {
+  const small = await smallHour();
+  const large = printHour(await playBusiestHour(LARGE_SCALE, small.daily));
+  const lines = [
+    counted('the busiest hour: REST points', totalOf(large)),
+    atMost('the same, in hours of 500 people', round(totalOf(large) / totalOf(small)), LARGE_SCALE),
+    sitesThatFit(large),
+    ...outcomesOf(large),
+  ];
+  return [{ title: 'A site of 5,000 people, with 50 pools and 100 automatic definitions', lines }];
 }

@@ -1,4 +1,4 @@
-import type { ApprovalList, InboxView, PanelView } from '../../src/app/contract';
+import type { ApprovalList, InboxView, PanelView, SignOffsView } from '../../src/app/contract';
 import { MINUTE_MS } from '../../src/base/shared/durations';
 import type { WatchResponse } from '../../src/features/first-views/contract';
 import { inboxPollAfterMs, isAwaiting, panelPollAfterMs } from '../../static/app/src/polling/schedule';
@@ -44,6 +44,22 @@ export function watchPanel(stage: Stage, { subject, first, onChange, ...visit }:
       if (answer.view !== undefined) onChange?.(answer.view);
       return answer;
     },
+  });
+}
+
+export async function watchMacro(stage: Stage, page: Subject, visit: Visit): Promise<void> {
+  const read = async (version?: string) =>
+    accepted(await stage.company.call<WatchResponse<SignOffsView>>(visit.by, page, 'approvals/sign-offs', { version }));
+  const { view, version } = await read();
+  if (view === undefined || version === undefined) throw new Error(`the macro of ${page.name} failed`);
+  poll(stage, visit, {
+    first: { view, version },
+    waitMs: (shown, idleMs) =>
+      panelPollAfterMs(
+        shown.view.signOffs.some((each) => each.isAwaiting),
+        idleMs,
+      ),
+    read,
   });
 }
 

@@ -1,9 +1,10 @@
 import { account, slackUser } from '../../test/support/help-desk';
 import { actionsOf, clickFor } from '../../test/support/slack-reading';
 import { accepted, TEAM } from '../../test/support/story';
-import { type Company, ROUTED_SPACES, type Subject } from './company';
+import type { Company, Review, Subject } from './company';
 
-type Request = { readonly subject: Subject; readonly by: string; readonly approvers: readonly string[] };
+/** An approval to be requested. */
+export type Wanted = { readonly subject: Subject; readonly review: Review };
 
 /** Presses a button in the person's Slack message about a subject. */
 export async function press({ sandbox }: Company, by: string, { name }: Subject, action: string): Promise<void> {
@@ -23,10 +24,10 @@ export async function press({ sandbox }: Company, by: string, { name }: Subject,
   });
 }
 
-/** Creates a work item in a routed space. */
-export async function report({ sandbox, oneOf, anyone }: Company): Promise<Subject> {
+/** Creates a work item in one of the spaces. */
+export async function report({ sandbox, oneOf, anyone }: Company, spaces: readonly string[]): Promise<Subject> {
   const fields = {
-    project: { key: oneOf(ROUTED_SPACES) },
+    project: { key: oneOf(spaces) },
     issuetype: { name: oneOf(['Bug', 'Task']) },
     priority: { name: oneOf(['High', 'Medium', 'Medium', 'Low']) },
     summary: 'Voucher is applied twice',
@@ -43,18 +44,33 @@ export async function accept(company: Company, item: Subject): Promise<string> {
   return nominee;
 }
 
-/** Starts an approval: with a label if its definition starts on one, and otherwise in the panel. */
-export async function request(company: Company, kind: Subject['kind']): Promise<Request> {
+/** Declines the offer of a work item, which then goes to the next person. */
+export async function decline(company: Company, item: Subject): Promise<void> {
+  const { slack } = company.sandbox;
+  const nominee = company.desk.asked(item.id) ?? '';
+  await press(company, nominee, item, 'reassign');
+  await company.sandbox.drain();
+  const user = slackUser(nominee);
+  const viewId = slack.open({ team: TEAM, user }).views.at(-1)?.id ?? '';
+  await slack.submit({ viewId, user, values: { reason: 'Needs payments access' } });
+}
+
+export function writePage({ sandbox, oneOf, anyone }: Company, title: string): void {
+  const spaceId = oneOf(sandbox.world.spaces).id;
+  sandbox.confluence.create({ spaceId, title, text: 'What we discussed.', by: account(anyone()) });
+}
+
+/** Starts an approval with its label, or in the panel if it has none. Returns the requester. */
+export async function request(company: Company, { subject, review: { id, label } }: Wanted): Promise<string> {
   const { story, call } = company;
-  const [subject, by] = [company.takeSubject(kind), company.anyone()];
-  const { id, label, approvers } = company.oneOf(company.definitions);
+  const by = company.anyone();
   if (label === undefined) {
     const input = { definitionId: id, requestId: `request-${subject.id}` };
     accepted(await call(by, subject, 'approvals/preview', { definitionId: id }));
     accepted(await call(by, subject, 'approvals/start', input));
-  } else if (kind === 'page') await story.labelPage(subject.id, account(by), label);
+  } else if (subject.kind === 'page') await story.labelPage(subject.id, account(by), label);
   else await story.labelItem(subject.id, account(by), { add: label });
-  return { subject, by, approvers };
+  return by;
 }
 
 /** Changes a text that no rule or condition reads. */

@@ -11,7 +11,12 @@ export type ConfluenceLicense = (typeof LICENSES)[number];
 type MembersById = Readonly<Record<string, readonly string[]>>;
 
 export type SpaceReaders = Partial<
-  Audience & { classes: readonly (typeof ACCESS_CLASSES)[number][]; roles: MembersById; teams: MembersById }
+  Audience & {
+    classes: readonly (typeof ACCESS_CLASSES)[number][];
+    roles: MembersById;
+    teams: MembersById;
+    admins: readonly string[];
+  }
 >;
 
 /** A space permission in the REST v2 format. */
@@ -47,7 +52,7 @@ export function seedPermissions(world: World, spaceId: string): Assignment[] {
   });
 }
 
-/** Read-only permissions for these readers. */
+/** Read-only permissions for these readers. `admins` can also administer the space. */
 export function readPermissions(readers: SpaceReaders, spaceId: string): Assignment[] {
   const named = (type: Assignment['principal']['type'], ids: readonly string[] = []) =>
     ids.map((id) => ({ principal: { type, id } }));
@@ -55,11 +60,12 @@ export function readPermissions(readers: SpaceReaders, spaceId: string): Assignm
     Object.entries(all).map(([id, members]) => ({ principal: { type, id }, members }));
   return [
     ...named('user', readers.users),
+    ...named('user', readers.admins).flatMap((each) => [each, { ...each, operation: ADMINISTER }]),
     ...named('group', readers.groups),
     ...named('access-class', readers.classes),
     ...unlisted('role', readers.roles),
     ...unlisted('team', readers.teams),
-  ].map((each, n) => ({ id: `${spaceId}${n + 1}`, ...each, operation: READ }));
+  ].map((each, n) => ({ id: `${spaceId}${n + 1}`, operation: READ, ...each }));
 }
 
 export type ConfluenceReader = Pick<Actor, 'accountId' | 'type' | 'admin'>;

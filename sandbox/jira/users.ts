@@ -61,10 +61,14 @@ export function userHandlers(site: JiraSite) {
   /** A search by name filters one page of all users, so it can return fewer users than requested. */
   function searchAmong(call: RestCall, isPermitted: (account: Account) => boolean): Reply {
     const [startAt, maxResults] = [readNumber(call, 'startAt', 0), readNumber(call, 'maxResults', 50)];
-    const all = people.all();
-    const range = call.query.has('accountId')
-      ? all
-      : all.slice(0, MAX_SEARCH_RESULTS).slice(startAt, startAt + maxResults);
+    const accountId = call.query.get('accountId');
+    const range =
+      accountId === null
+        ? people
+            .all()
+            .slice(0, MAX_SEARCH_RESULTS)
+            .slice(startAt, startAt + maxResults)
+        : [people.find(accountId) ?? []].flat();
     const found = range.filter((account) => isMatch(call.query, account) && account.active && isPermitted(account));
     return { status: 200, body: found.map(beans.user), points: 1 + 2 * found.length };
   }

@@ -8,7 +8,7 @@ export type QuotaSignal = { readonly level: 'empty' | 'low'; readonly until: Ins
 /** An entry of `RateLimit` or `RateLimit-Policy`: `q` is the quota, `r` what remains, and `t` the seconds until the reset. */
 type Entry = Readonly<Partial<Record<string, number>>>;
 
-const LOW_SHARE = 0.2;
+export const LOW_SHARE = 0.2;
 /** Waits are rounded up to seconds and counted from the response's arrival, so they end just after the reset. */
 const OVERSHOOT_MS = 5_000;
 
