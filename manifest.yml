@@ -318,7 +318,9 @@ modules:
     - key: approval-byline
       title: Approvals
       tooltip: Approvals of this page
-      contentPropertyKey: baton-approval
+      # Not a content property, which Baton can't update on a page that it may not edit.
+      dynamicProperties:
+        function: byline-title
       resource: app
       icon: resource:app;icon.svg
       viewportContainer: modal
@@ -758,6 +760,8 @@ modules:
       handler: index.approvalsApi
     - key: approval-status
       handler: index.approvalStatus
+    - key: byline-title
+      handler: index.bylineTitle
     - key: export-macro
       handler: index.exportMacro
     - key: gate-check
@@ -821,6 +825,9 @@ permissions:
     - read:confluence-user
     # The search for people in the byline, whose viewer may have no access to Jira, and for lost starts on pages.
     - read:content-details:confluence
+    # Whether the site has space roles, and who holds them. They cost far fewer points than single permissions.
+    - read:configuration:confluence
+    - read:space.permission:confluence
     # Labels of pages.
     - write:confluence-content
   content:

@@ -3,10 +3,12 @@ import { printBundles, withBundles } from './bundles';
 import { countBulkChange, countUntestedEdits, countWaiting } from './changes';
 import { countClicks } from './clicks';
 import { raceCold } from './cold-start';
+import { countPermissionLists } from './confluence';
 import { raceDecide } from './decide';
 import { countHundred } from './hundred';
 import { countIdle } from './idle';
 import { cacheImports } from './import-cache';
+import { measureLargePages } from './large-page';
 import { countList } from './list';
 import { countLongLists } from './long-lists';
 import { countMorning } from './morning';
@@ -57,6 +59,8 @@ const named: Record<string, readonly (() => readonly Section[] | Promise<readonl
   screens: [countScreens],
   notifications: [countNotifications, countPages],
   trace: [countTraces],
+  'large-page': [measureLargePages],
+  permissions: [countPermissionLists],
   space: [countSpace],
   list: [countList],
 };

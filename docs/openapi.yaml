@@ -84,7 +84,8 @@ paths:
         "404": { $ref: "#/components/responses/Failure", description: "`no-definition`, `no-subject`" }
         "409":
           $ref: "#/components/responses/Failure"
-          description: "`no-step-applies`, `not-licensed`, `outside-space`, `owner-without-access`, `external-not-allowed`"
+          description: "`no-step-applies`, `page-too-large`, `not-licensed`, `outside-space`, `owner-without-access`,
+            `external-not-allowed`"
         default: { $ref: "#/components/responses/Failure" }
     get:
       operationId: listApprovals
@@ -431,8 +432,8 @@ paths:
         "404": { $ref: "#/components/responses/Failure", description: "`no-approval`" }
         "409":
           $ref: "#/components/responses/Failure"
-          description: "`no-step-applies`, `not-licensed`, `outside-space`, `owner-without-access`, `external-not-allowed`,
-            `already-restarted`, `cannot-restart`, `refused`"
+          description: "`no-step-applies`, `page-too-large`, `not-licensed`, `outside-space`, `owner-without-access`,
+            `external-not-allowed`, `already-restarted`, `cannot-restart`, `refused`"
         default: { $ref: "#/components/responses/Failure" }
   /v1/definitions:
     get:

@@ -93,12 +93,16 @@ export function createControl({ sandbox, manifest, changes }: Deps): Hono {
     'confluence/create': ({ by = admin(), ...page }) => ({ id: sandbox.confluence.create({ ...page, by }) }),
     'confluence/edit': ({ id, text, by = admin() }) => sandbox.confluence.edit(id, text, by),
     'confluence/copy': ({ id, by = admin() }) => ({ id: sandbox.confluence.copy(id, by) }),
+    'confluence/byline': ({ id, by = admin() }) => sandbox.byline(id, by),
     'confluence/export': ({ by = admin(), ...request }) => sandbox.exportMacro({ ...request, accountId: by }),
     'confluence/archive': ({ id, archived, by = admin() }) => sandbox.confluence.archive(id, archived, by),
     'confluence/attach': ({ id, name, by = admin() }) => sandbox.confluence.attach(id, name, by),
     'confluence/detach': ({ id, name, by = admin() }) => sandbox.confluence.detach(id, name, by),
     'confluence/publish': ({ id, by = admin() }) => sandbox.confluence.publish(id, by),
-    'confluence/restrict': ({ id, readers, by = admin() }) => sandbox.confluence.restrict(id, readers, by),
+    'confluence/restrict': ({ id, readers, editors, by = admin() }) =>
+      sandbox.confluence.restrict(id, readers, by, editors),
+    'confluence/permission-rows': ({ space, rows }) => sandbox.confluence.setPermissionRows(space, rows),
+    'confluence/roles': ({ enabled }) => sandbox.confluence.setRoles(enabled),
     'confluence/restrict-space': ({ space, readers }) => sandbox.confluence.restrictSpace(space, readers),
     'confluence/rename-space': ({ space, key }) => sandbox.confluence.renameSpace(space, key),
     'confluence/move': ({ id, spaceId, parentId, by = admin() }) => sandbox.confluence.move(id, spaceId, by, parentId),
@@ -137,7 +141,7 @@ export function createControl({ sandbox, manifest, changes }: Deps): Hono {
       if (!parsed.success) return c.json({ error: describeError(parsed.error) }, 400);
       // The cast is safe because `bodies[name]` parsed this value.
       const answer = await actions[name](parsed.data as Bodies[Name]);
-      if (name !== 'slack/open') changes.tick();
+      if (name !== 'slack/open' && name !== 'confluence/byline') changes.tick();
       return c.json(answer ?? {});
     });
   }

@@ -2,6 +2,7 @@ import type { Assumptions } from './assumptions';
 import type { Faults } from './faults';
 import type { DrainReport } from './forge/agenda';
 import type { AutomationCall, AutomationResult } from './forge/automation';
+import type { BylineText } from './forge/byline';
 import type { AppModule } from './forge/functions';
 import type { Turnstile } from './forge/gate';
 import type { MacroExport } from './forge/macro-export';
@@ -59,6 +60,8 @@ export type Sandbox = Pick<
   automate(call: AutomationCall): Promise<AutomationResult>;
   /** The status that Jira shows this person beside the app's collapsed issue context. */
   issueStatus(key: string, accountId: string): Promise<{ label: string; type?: string } | undefined>;
+  /** What this person sees in a page's byline. Empty if the manifest's texts apply. */
+  byline(id: string, accountId: string): Promise<BylineText>;
   /** The ADF that stands for Baton's macro when this person exports the page. */
   exportMacro(request: MacroExport): Promise<unknown>;
   /** Runs all due work, including the work it causes. */

@@ -196,6 +196,10 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
       const item = parts.jira.workItem(key);
       return item?.readers.includes(accountId) ? parts.host.issueStatus(item, accountId) : undefined;
     },
+    async byline(id, accountId) {
+      const page = parts.confluence.page(id);
+      return page?.readers.includes(accountId) ? parts.host.byline(page, accountId) : {};
+    },
     async exportMacro(request) {
       const page = parts.confluence.page(request.id);
       if (page === undefined) throw new Error(`There is no page ${request.id}.`);

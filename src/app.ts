@@ -1,6 +1,6 @@
 import { ENGINES } from './app/engines';
 import { createSlackBridge } from './app/slack';
-import { lozengeOf } from './approvals/module';
+import { bylineOf, lozengeOf } from './approvals/module';
 import type { Config } from './base/config';
 import type { Ports } from './base/ports';
 import { lazily, onDemand } from './base/shared/lazily';
@@ -43,6 +43,7 @@ export function createApp(ports: Ports, config: Config, engines: readonly Engine
     slackSetup: async () => (await import('./features/slack-setup/module')).openSlackSetup(await services()),
     integrations: async () => (await import('./app/usage')).openChargedIntegrations(await services()),
     macro: async () => (await import('./app/usage')).openChargedMacro(await services()),
+    bylineOf: async (pageId: string) => bylineOf(await services(), pageId),
     statusOf: async (subject: SubjectKey) => lozengeOf(await services(), subject),
   };
 }

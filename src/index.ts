@@ -3,7 +3,7 @@ import './forge/jitless';
 export { cancelApprovalAction, readApprovalAction, routeWorkItemAction, startApprovalAction } from './forge/actions';
 export { approvalGate } from './forge/gate';
 export { preUninstall, productEvents, runCommand, runDaily, runDelivery, runHourly, runRelay } from './forge/handlers';
-export { approvalStatus } from './forge/issue-status';
+export { approvalStatus, bylineTitle } from './forge/issue-status';
 export { exportMacro } from './forge/macro';
 export { adminResolver, userResolver } from './forge/resolvers';
 export { approvalsApi, externalPage, slackOauth } from './forge/web';

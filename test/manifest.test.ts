@@ -52,6 +52,7 @@ function recordingApi(twin: Twin): { api: ProductApi; made: ProductRequest[]; pr
 
 async function recordingApis() {
   const wiki = openConfluence();
+  wiki.confluence.setRoles(true);
   // Attachments are read only for a page that embeds one.
   const body = { representation: 'storage', value: '<ac:image><ri:attachment ri:filename="a.png" /></ac:image>' };
   await wiki.ask('PUT /wiki/api/v2/pages/50001', {
@@ -151,12 +152,11 @@ const confluenceCalls = (confluence: Confluence): CallsOf<Confluence> => ({
   mayRead: () => confluence.mayRead('50001', someone),
   spaceIdOf: () => confluence.spaceIdOf('50001'),
   licenseOf: () => confluence.licenseOf(someone),
-  readersOf: () => confluence.readersOf('40001'),
   viewRestrictions: () => confluence.viewRestrictions('50001'),
   spaces: () => confluence.spaces({ type: 'global' }),
   isConnected: () => confluence.isConnected(),
   findPeople: () => confluence.findPeople('be'),
-  allowedIn: () => confluence.allowedIn('POL', 'administer-space'),
+  holdersIn: () => confluence.holdersIn('40001'),
   administers: () => confluence.administers('1'),
   findSpace: () => confluence.findSpace('id', '1'),
   isSpaceAdmin: () => confluence.isSpaceAdmin('POL'),

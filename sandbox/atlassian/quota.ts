@@ -102,7 +102,7 @@ export function createQuota({ documents, clock }: { documents: Documents; clock:
       add('refused', 1);
       const headers = {
         ...headersOf(present),
-        'ratelimit-reason': `${product}-quota-${present.scope}-based`,
+        'ratelimit-reason': `${product === 'confluence' ? 'conf' : 'jira-quota'}-${present.scope}-based`,
         'retry-after': String(secondsUntil(present.resetsAt)),
         'x-ratelimit-reset': new Date(present.resetsAt).toISOString().replace('.000', ''),
       };

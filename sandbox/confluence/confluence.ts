@@ -18,6 +18,7 @@ import { pageHandlers } from './pages';
 import { canSeeSpace } from './permissions';
 import { propertyHandlers } from './properties';
 import { restrictionHandlers } from './restrictions';
+import { roleHandlers } from './roles';
 import { searchHandlers } from './search';
 import type { ConfluenceHandlers, ConfluenceSite } from './site';
 import { spaceHandlers } from './spaces';
@@ -44,6 +45,8 @@ export type ConfluenceTwin = Twin &
     setActive(accountId: string, active: boolean): void;
     /** The specification lets only administrators check other people's permissions, but apps reportedly can too. */
     refusePermissionChecks(isRefused: boolean): void;
+    /** Whether the site has moved from single space permissions to roles. */
+    setRoles(isEnabled: boolean): void;
     /** Without a connection, the app can't call Confluence and gets none of its events. */
     setConnection(connection: Connection): void;
     /** Replaces a group's members, as an administrator would. Confluence sends no event for this change. */
@@ -83,6 +86,7 @@ export function createConfluenceTwin({ documents, clock, mailbox, siteUrl, emit,
     ...propertyHandlers(site),
     ...searchHandlers(site, indexed),
     ...spaceHandlers(site),
+    ...roleHandlers(site),
     ...userHandlers(site),
   };
 
@@ -129,6 +133,7 @@ export function createConfluenceTwin({ documents, clock, mailbox, siteUrl, emit,
     },
     setActive: people.setActive,
     refusePermissionChecks: store.refuseChecks,
+    setRoles: store.setRoles,
     setMembers: store.groups.setMembers,
     ...createUserActions(site),
     reset() {

@@ -5,6 +5,7 @@ import { parseJson } from '../json';
 const CODES: Record<number, string> = {
   400: 'INVALID_REQUEST_PARAMETER',
   401: 'UNAUTHORIZED',
+  403: 'FORBIDDEN',
   404: 'NOT_FOUND',
   409: 'CONFLICT',
   429: 'TOO_MANY_REQUESTS',

@@ -6,7 +6,7 @@ import { refuseV1 } from './errors';
 import { listOf } from './lists';
 import { type ConfluenceHandlers, type ConfluenceSite, currentPageOf } from './site';
 import type { Label, PageRecord } from './store';
-import { isVisible } from './visibility';
+import { isEditable, isVisible } from './visibility';
 
 const newLabel = z.looseObject({ prefix: z.string().min(1), name: z.string().regex(/^[^\s,:;!?&*()[\]#^@.]{1,255}$/) });
 const labelBody = z.union([z.array(newLabel).min(1), newLabel.transform((one) => [one])]);
@@ -18,8 +18,11 @@ export function labelHandlers(site: ConfluenceSite) {
 
   function findPage({ actor, param }: RestCall): PageRecord {
     const page = store.pages.get(param('id'));
-    if (page !== undefined && page.status === 'current' && isVisible(store, actor, page)) return page;
-    throw refuseV1(404, `No content found with id: ContentId{id=${param('id')}}`);
+    if (page?.status !== 'current' || !isVisible(store, actor, page)) {
+      throw refuseV1(404, `No content found with id: ContentId{id=${param('id')}}`);
+    }
+    if (!isEditable(store, actor, page)) throw refuseV1(403, 'Not permitted to edit this page');
+    return page;
   }
 
   function add(call: RestCall): Reply {

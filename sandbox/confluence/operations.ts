@@ -7,6 +7,7 @@ const readComment = { scopes: ['read:comment:confluence'] };
 const writeComment = { scopes: ['write:comment:confluence'] };
 const writeCommentProperty = { scopes: ['read:comment:confluence', 'write:comment:confluence'] };
 const readSpace = { scopes: ['read:space:confluence'] };
+const readRoles = { scopes: ['read:space.permission:confluence'] };
 const writeLabel = { scopes: ['write:confluence-content'] };
 const user = { scopes: ['read:confluence-user'] };
 
@@ -45,6 +46,9 @@ export const CONFLUENCE_OPERATIONS = {
   'GET /wiki/api/v2/spaces/{id}/permissions': readSpace,
   'GET /wiki/api/v2/spaces/{id}/operations': readSpace,
   'GET /wiki/api/v2/spaces/{id}/pages': readPage,
+  'GET /wiki/api/v2/spaces/{id}/role-assignments': readRoles,
+  'GET /wiki/api/v2/space-roles': readRoles,
+  'GET /wiki/api/v2/space-role-mode': { scopes: ['read:configuration:confluence'] },
   'POST /wiki/api/v2/users-bulk': { scopes: ['read:user:confluence'] },
   'GET /wiki/rest/api/search': { scopes: ['read:content-details:confluence'] },
   'GET /wiki/rest/api/search/user': { scopes: ['read:content-details:confluence'] },

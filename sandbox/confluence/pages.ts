@@ -5,7 +5,7 @@ import { parentTypeOf, showLabel, showPage } from './api-format';
 import { parseBody } from './body';
 import { readJson, refuse, requireNextVersion } from './errors';
 import { limitOf, listOf, listParameter } from './lists';
-import { type ConfluenceHandlers, type ConfluenceSite, currentPageOf, pageOf } from './site';
+import { type ConfluenceHandlers, type ConfluenceSite, currentPageOf, pageOf, requireEditable } from './site';
 import { isPage, type PageRecord } from './store';
 import { isVisible } from './visibility';
 
@@ -97,7 +97,7 @@ export function pageHandlers(site: ConfluenceSite) {
   }
 
   function save(call: RestCall, next: PageRecord, format: string | null): Reply {
-    store.update(next);
+    store.update(requireEditable(site, call, next));
     events.updated(call.actor, next);
     return { status: 200, body: showSingle(next, format) };
   }

@@ -68,6 +68,23 @@ export function readPermissions(readers: SpaceReaders, spaceId: string): Assignm
   ].map((each, n) => ({ id: `${spaceId}${n + 1}`, operation: READ, ...each }));
 }
 
+/** A new space on a site with two people has about this many rows, most of them for apps and default groups. */
+const DEFAULT_ROWS = 480;
+const ROWS_PER_PRINCIPAL = 24;
+
+/** The rows that the API lists. Those that fill the list come first, so that a reader who stops early misses people. */
+export function listedPermissions(permissions: readonly Assignment[], rows = DEFAULT_ROWS): Assignment[] {
+  const filling = Array.from(
+    { length: Math.max(0, rows - permissions.length) },
+    (_, n): Assignment => ({
+      id: String(9_000_000 + n),
+      principal: { type: 'user', id: `other-app-${Math.floor(n / ROWS_PER_PRINCIPAL)}` },
+      operation: { key: 'create', targetType: 'attachment' },
+    }),
+  );
+  return [...filling, ...permissions.map(({ members: _unlisted, ...each }) => each)];
+}
+
 export type ConfluenceReader = Pick<Actor, 'accountId' | 'type' | 'admin'>;
 type Space = { permissions: readonly Assignment[] };
 type Directory = { groups: Pick<Groups, 'includes'>; licenseOf(reader: ConfluenceReader): ConfluenceLicense };

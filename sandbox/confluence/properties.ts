@@ -4,7 +4,7 @@ import { showProperty } from './api-format';
 import { commentOf } from './comments';
 import { readJson, refuse, requireNextVersion } from './errors';
 import { listOf } from './lists';
-import { type ConfluenceHandlers, type ConfluenceSite, currentPageOf } from './site';
+import { type ConfluenceHandlers, type ConfluenceSite, currentPageOf, requireEditable } from './site';
 import type { PropertyRecord } from './store';
 
 const propertyBody = z.looseObject({ key: z.string().min(1), value: z.unknown() });
@@ -14,6 +14,8 @@ const updateBody = z.looseObject({ ...propertyBody.shape, version: z.looseObject
 export function propertyHandlers(site: ConfluenceSite) {
   const { store, clock, siteUrl } = site;
   const ofPage = (call: RestCall) => currentPageOf(site, call, call.param('page-id')).id;
+  const ofEditablePage = (call: RestCall) =>
+    requireEditable(site, call, currentPageOf(site, call, call.param('page-id'))).id;
   const ofComment = (call: RestCall) => commentOf(site, call).id;
 
   function propertyOf(call: RestCall, ownerId: string): PropertyRecord {
@@ -62,11 +64,11 @@ export function propertyHandlers(site: ConfluenceSite) {
       const id = ofPage(call);
       return list(call, id, `/wiki/api/v2/pages/${id}/properties`);
     },
-    'POST /wiki/api/v2/pages/{page-id}/properties': (call) => create(call, ofPage(call)),
+    'POST /wiki/api/v2/pages/{page-id}/properties': (call) => create(call, ofEditablePage(call)),
     'GET /wiki/api/v2/pages/{page-id}/properties/{property-id}': (call) => read(call, ofPage(call)),
-    'PUT /wiki/api/v2/pages/{page-id}/properties/{property-id}': (call) => replace(call, ofPage(call)),
+    'PUT /wiki/api/v2/pages/{page-id}/properties/{property-id}': (call) => replace(call, ofEditablePage(call)),
     'DELETE /wiki/api/v2/pages/{page-id}/properties/{property-id}': (call) => {
-      store.properties.delete(propertyOf(call, ofPage(call)).id);
+      store.properties.delete(propertyOf(call, ofEditablePage(call)).id);
       return { status: 204 };
     },
     'GET /wiki/api/v2/comments/{comment-id}/properties': (call) => {

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Audience } from '../atlassian/groups';
 import type { Account } from '../atlassian/people';
 import type { Reply, RestCall } from '../atlassian/rest';
 import { parseJson } from '../json';
@@ -16,7 +17,7 @@ const checkBody = z.looseObject({
   operation: z.enum(['read', 'update', 'delete']),
 });
 
-/** View restrictions of a page. Edit restrictions aren't emulated and are always empty. */
+/** Restrictions on viewing and editing a page. */
 export function restrictionHandlers({ store, people, siteUrl }: ConfluenceSite) {
   const base = `${siteUrl}/wiki`;
 
@@ -55,20 +56,22 @@ export function restrictionHandlers({ store, people, siteUrl }: ConfluenceSite) 
   return {
     /** Returns only the page's own restrictions. Inherited ones apply too, but need one request per ancestor. */
     'GET /wiki/rest/api/content/{id}/restriction': (call) => {
-      const { id, readers: audience = { users: [], groups: [] } } = pageOf(call);
-      const { users, groups } = audience;
+      const { id, readers, editors } = pageOf(call);
       const start = Number(call.query.get('start') ?? 0);
       const limit = Math.min(Number(call.query.get('limit') ?? LIMIT), LIMIT);
       const toList = <T>(results: readonly T[]) => ({ results, start, limit, size: results.length });
-      const readers = users.flatMap((accountId) => people.find(accountId) ?? []).slice(start, start + limit);
-      const readerGroups = groups.flatMap((groupId) => store.groups.find(groupId) ?? []).slice(start, start + limit);
-      const restrictions = {
-        read: {
-          user: toList(readers.map((account) => showUserV1(account, siteUrl))),
-          group: toList(readerGroups.map((group) => ({ type: 'group', name: group.name, id: group.id }))),
-        },
-        update: { user: toList([]), group: toList([]) },
-      };
+      const toPage = <T>(all: readonly T[]) => toList(all.slice(start, start + limit));
+      const show = ({ users, groups }: Audience = { users: [], groups: [] }) => ({
+        user: toPage(
+          users.flatMap((accountId) => people.find(accountId) ?? []).map((each) => showUserV1(each, siteUrl)),
+        ),
+        group: toPage(
+          groups
+            .flatMap((groupId) => store.groups.find(groupId) ?? [])
+            .map(({ name, id }) => ({ type: 'group', name, id })),
+        ),
+      });
+      const restrictions = { read: show(readers), update: show(editors) };
       const path = `${base}/rest/api/content/${id}/restriction`;
       const results = (['read', 'update'] as const).map((operation) => ({
         operation,
@@ -76,9 +79,10 @@ export function restrictionHandlers({ store, people, siteUrl }: ConfluenceSite) 
         _expandable: { content: `/rest/api/content/${id}` },
         _links: { self: `${path}/byOperation/${operation}` },
       }));
-      const restrictionsHash = `${users.join()}|${groups.join()}`;
+      const restrictionsHash = JSON.stringify([readers, editors]);
       const body = { ...toList(results), restrictionsHash, _links: { self: path, base, context: '/wiki' } };
-      return { status: 200, body, points: 1 + 2 * (readers.length + readerGroups.length) };
+      const listed = Object.values(restrictions).reduce((sum, { user, group }) => sum + user.size + group.size, 0);
+      return { status: 200, body, points: 1 + 2 * listed };
     },
     'POST /wiki/rest/api/content/{id}/permission/check': check,
   } satisfies Partial<ConfluenceHandlers>;

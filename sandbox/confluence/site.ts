@@ -7,7 +7,7 @@ import type { ConfluenceEvents } from './events';
 import type { ConfluenceOperation } from './operations';
 import { canSeeSpace } from './permissions';
 import { type ConfluenceStore, isPage, type PageRecord, type SpaceRecord } from './store';
-import { isVisible } from './visibility';
+import { isEditable, isVisible } from './visibility';
 
 export type ConfluenceSite = {
   siteUrl: string;
@@ -31,6 +31,11 @@ export function pageOf({ store }: ConfluenceSite, { actor }: RestCall, id: strin
 export function currentPageOf(site: ConfluenceSite, call: RestCall, id: string): PageRecord {
   const page = pageOf(site, call, id);
   if (page.status === 'trashed') throw refuse(404, 'Not Found');
+  return page;
+}
+
+export function requireEditable({ store }: ConfluenceSite, { actor }: RestCall, page: PageRecord): PageRecord {
+  if (!isEditable(store, actor, page)) throw refuse(403, 'Not permitted to edit this page');
   return page;
 }
 

@@ -1,6 +1,6 @@
 import { showPage } from './api-format';
 import { listOf, listParameter } from './lists';
-import { canSeeSpace, operationsOf } from './permissions';
+import { canSeeSpace, listedPermissions, operationsOf } from './permissions';
 import { type ConfluenceHandlers, type ConfluenceSite, spaceOf } from './site';
 import { isPage, keysOf, type SpaceRecord } from './store';
 import { isVisible } from './visibility';
@@ -39,8 +39,8 @@ export function spaceHandlers(site: ConfluenceSite) {
       return { status: 200, body: { ...shown, _links: { ...shown._links, base } }, points: 2 };
     },
     'GET /wiki/api/v2/spaces/{id}/permissions': (call) => {
-      const { id, permissions } = spaceOf(site, call, call.param('id'));
-      const shown = permissions.map(({ members: _unlisted, ...each }) => each);
+      const { id, permissions, permissionRows } = spaceOf(site, call, call.param('id'));
+      const shown = listedPermissions(permissions, permissionRows);
       const body = listOf(shown, call, { path: `/wiki/api/v2/spaces/${id}/permissions`, base });
       return { status: 200, body, points: 1 + 2 * body.results.length };
     },

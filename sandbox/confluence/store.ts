@@ -29,6 +29,8 @@ export type PageRecord = {
   attachments?: readonly Attachment[];
   /** The only accounts that can see the page and its descendants. Default: everyone with access to the space. */
   readers?: Audience;
+  /** The only accounts that can edit the page, its labels, and its properties. Descendants don't inherit this. */
+  editors?: Audience;
 };
 /** A previous version of a page. */
 export type PastVersion = Pick<PageRecord, 'title' | 'body' | 'version'>;
@@ -42,6 +44,8 @@ export type SpaceRecord = {
   name: string;
   created: number;
   permissions: readonly Assignment[];
+  /** The least length of its list of permissions. */
+  permissionRows?: number;
 };
 
 export const keysOf = ({ key, formerKeys = [] }: SpaceRecord): readonly string[] => [key, ...formerKeys];
@@ -60,6 +64,7 @@ export function createConfluenceStore({ documents, clock }: { documents: Documen
   const spaces = documents.collection<SpaceRecord>('confluence:space');
   const licenses = documents.collection<ConfluenceLicense>('confluence:license');
   const refusals = documents.collection<boolean>('confluence:refusal');
+  const features = documents.collection<boolean>('confluence:feature');
   const { isBroken } = openAssumptions(documents);
   const groups = createGroups(documents, 'confluence');
   const nextId = () => String(60_000 + documents.next('confluence:content'));
@@ -91,6 +96,8 @@ export function createConfluenceStore({ documents, clock }: { documents: Documen
     refusesChecks: (): boolean => refusals.get('permission-check') === true || isBroken('page-access'),
     hidesFolders: (): boolean => isBroken('folders'),
     refuseChecks: (isRefused: boolean): void => void refusals.put('permission-check', isRefused),
+    hasRoles: (): boolean => features.get('roles') === true,
+    setRoles: (isEnabled: boolean): void => void features.put('roles', isEnabled),
     nextId,
     labelOf,
     ancestorsOf,
@@ -143,6 +150,7 @@ export function createConfluenceStore({ documents, clock }: { documents: Documen
     clear(): void {
       for (const collection of [pages, pastVersions, comments, properties, labels, spaces, groups, licenses, refusals])
         collection.clear();
+      features.clear();
     },
   };
 }

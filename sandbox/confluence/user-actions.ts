@@ -26,8 +26,8 @@ export type ConfluenceUserActions = {
   trash(id: string, by: string): void;
   /** Moves a page and its descendants under another page or to the top of the space. */
   move(id: string, spaceId: string, by: string, parentId?: string): void;
-  /** Limits who can see the page and its descendants. If `readers` is undefined, removes the restriction. */
-  restrict(id: string, readers: Partial<Audience> | undefined, by: string): void;
+  /** Limits who can see the page and its descendants, and who can edit it. Undefined removes that restriction. */
+  restrict(id: string, readers: Partial<Audience> | undefined, by: string, editors?: Partial<Audience>): void;
   /** Limits who can see the space. Confluence sends no event for this change. */
   restrictSpace(spaceId: string, readers: SpaceReaders): void;
   /**
@@ -36,6 +36,8 @@ export type ConfluenceUserActions = {
    * https://community.developer.atlassian.com/t/rfc-54-introducing-space-alias-in-the-confluence-url/80735
    */
   renameSpace(idOrKey: string, key: string): void;
+  /** Fills a space's list of permissions to this length, with rows that give no person anything. */
+  setPermissionRows(idOrKey: string, rows: number): void;
   setLicense(accountId: string, license: ConfluenceLicense): void;
   rename(id: string, title: string, by: string): void;
 };
@@ -153,11 +155,13 @@ export function createUserActions({ store, people, events, clock }: ConfluenceSi
       }
       events.moved(actor, page, before);
     },
-    restrict(id, readers, by) {
+    restrict(id, readers, by, editors) {
       const actor = actorOf(by);
-      const { page } = change(id, ({ readers: _before, ...unrestricted }) => {
-        return readers === undefined ? unrestricted : { ...unrestricted, readers: toAudience(readers) };
-      });
+      const { page } = change(id, (current) => ({
+        ...current,
+        readers: readers && toAudience(readers),
+        editors: editors && toAudience(editors),
+      }));
       events.page('permissions_updated', actor, page);
     },
     rename(id, title, by) {
@@ -177,6 +181,10 @@ export function createUserActions({ store, people, events, clock }: ConfluenceSi
         const formerKeys = keysOf(each).filter((former) => former !== key && former !== next);
         store.spaces.put(each.id, { ...each, key: next, formerKeys });
       }
+    },
+    setPermissionRows(idOrKey, permissionRows) {
+      const space = store.spaces.all().find((each) => keysOf(each).includes(idOrKey)) ?? spaceOf(idOrKey);
+      store.spaces.put(space.id, { ...space, permissionRows });
     },
     restrictSpace(spaceId, readers) {
       const space = spaceOf(spaceId);

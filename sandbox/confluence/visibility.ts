@@ -9,3 +9,7 @@ export function isVisible(store: ConfluenceStore, reader: ConfluenceReader, page
   const isOpen = space !== undefined && canSeeSpace(reader, space, store);
   return isOpen && [...store.ancestorsOf(page), page].every(isIncluded);
 }
+
+export const isEditable = (store: ConfluenceStore, editor: ConfluenceReader, page: PageRecord): boolean =>
+  isVisible(store, editor, page) &&
+  (page.editors === undefined || store.groups.includes(page.editors, editor.accountId));

@@ -11,6 +11,8 @@ import { contextAri, installationOf, type Site } from './site';
 export type AppModule = Readonly<Record<string, unknown>>;
 
 export type FunctionCall = {
+  /** For a function that the sandbox's page calls after each change, so that it doesn't report another. */
+  changesNothing?: boolean;
   module: { type: string; key: string };
   function: string;
   body: unknown;
@@ -112,7 +114,7 @@ export function createFunctions(deps: Deps): Functions {
     meter.end(running.record, { outcome: reported.outcome, ms: Math.max(Math.round(realMs), clockMs), ...error });
     const message = reported.outcome === 'threw' ? `: ${messageOf(reported.error)}` : '';
     if (reported.outcome !== 'returned') deps.log(`function ${call.function} ${reported.outcome}${message}`);
-    deps.ended();
+    if (!call.changesNothing) deps.ended();
     return reported;
   }
 

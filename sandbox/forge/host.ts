@@ -7,6 +7,7 @@ import { NotEmulatedError } from '../twin';
 import { type Agenda, createAgenda } from './agenda';
 import { createAutomation } from './automation';
 import { createBrokenPlatform } from './broken-platform';
+import { createByline } from './byline';
 import { createDeliveries } from './deliveries';
 import { createDeliveryStore, type DeliveryStore } from './delivery-store';
 import { createEgress } from './egress';
@@ -62,6 +63,7 @@ export type Host = Agenda & {
   validate: ReturnType<typeof createValidators>;
   automate: ReturnType<typeof createAutomation>;
   issueStatus: ReturnType<typeof createIssueStatus>;
+  byline: ReturnType<typeof createByline>;
   exportMacro: ReturnType<typeof createMacroExport>;
   deliveryStore: DeliveryStore;
   meter: Meter;
@@ -155,6 +157,7 @@ export function createHost(deps: HostDeps): Host {
     validate: createValidators({ manifest, functions }),
     automate: createAutomation({ manifest, functions }),
     issueStatus: createIssueStatus({ manifest, functions }),
+    byline: createByline({ manifest, functions }),
     exportMacro: createMacroExport({ manifest, site, functions }),
     deliveryStore,
     meter,

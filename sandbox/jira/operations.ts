@@ -61,6 +61,7 @@ export const JIRA_OPERATIONS = {
   'GET /rest/api/3/resolution/search': read,
   'GET /rest/api/3/issue/{issueIdOrKey}/editmeta': read,
   'GET /rest/api/3/issue/{issueIdOrKey}/changelog': read,
+  'POST /rest/api/3/jql/parse': read,
   'POST /rest/api/3/search/jql': read,
   'POST /rest/api/3/search/approximate-count': { ...read, perSecond: 150 },
   // Removed in 2025; old code gets the real error response.

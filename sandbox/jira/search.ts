@@ -1,5 +1,7 @@
 import { z } from 'zod';
 import type { Actor } from '../atlassian/people';
+import { RequestError } from '../atlassian/rest';
+import { NotEmulatedError } from '../twin';
 import { readJson, refuse } from './errors';
 import { selectFields } from './fields/fields';
 import { createQueries } from './jql/match';
@@ -16,6 +18,10 @@ const searchBody = z.strictObject({
 });
 
 const countBody = z.strictObject({ jql: z.string().optional() });
+const parseBody = z.strictObject({ queries: z.array(z.string().min(1)).min(1) });
+const refusal = z.object({ errorMessages: z.array(z.string()) });
+
+const UNKNOWN_NAME = /does not exist|can not find/;
 
 /** Jira allows its largest page size only if the search requests nothing but IDs and keys. */
 const maxPageOf = (fields: readonly string[]): number =>
@@ -23,7 +29,23 @@ const maxPageOf = (fields: readonly string[]): number =>
 
 export function searchHandlers(site: JiraSite) {
   const { store, access, beans } = site;
-  const queryOf = createQueries(site);
+  const compile = createQueries(site);
+
+  function errorsIn(jql: string, actor: Actor): readonly string[] {
+    try {
+      compile(jql, actor);
+      return [];
+    } catch (error) {
+      if (!(error instanceof RequestError)) throw error;
+      return refusal.parse(error.body).errorMessages;
+    }
+  }
+
+  /** Jira reportedly finds nothing, without an error, if any field or value in the query is unknown or hidden. */
+  const queryOf: typeof compile = (jql, actor) =>
+    errorsIn(jql, actor).some((each) => UNKNOWN_NAME.test(each))
+      ? { matches: () => false, compare: () => 0 }
+      : compile(jql, actor);
 
   /** Returns work items as the search index has them, but uses the current version of those listed in `reconcile`. */
   function candidates(reconcile: readonly number[]): WorkItemRecord[] {
@@ -69,6 +91,15 @@ export function searchHandlers(site: JiraSite) {
       const { matches } = queryOf(readJson(call, countBody).jql ?? '', call.actor);
       const found = store.indexed().filter((item) => matches(item) && isShown(call.actor, item));
       return { status: 200, body: { count: found.length }, points: 1 };
+    },
+    'POST /rest/api/3/jql/parse': (call) => {
+      if (call.query.get('validation') !== 'strict')
+        throw new NotEmulatedError('jira JQL validation other than strict');
+      const queries = readJson(call, parseBody).queries.map((query) => {
+        const errors = errorsIn(query, call.actor);
+        return errors.length === 0 ? { query } : { query, errors };
+      });
+      return { status: 200, body: { queries }, points: 1 };
     },
     'GET /rest/api/3/search': removed,
     'POST /rest/api/3/search': removed,

@@ -23,6 +23,9 @@ export const openMacro = async (services: Services) =>
 export const lozengeOf = async (services: Services, subject: SubjectKey) =>
   (await import('./panel/lozenge')).lozengeFor(await own(services), subject);
 
+export const bylineOf = async (services: Services, pageId: string) =>
+  (await import('./panel/lozenge')).bylineFor(await own(services), pageId);
+
 /** The `/baton request` form. */
 export const openRequestForm = async (services: Services) =>
   (await import('./slack/request/form')).createRequestForm(await own(services));

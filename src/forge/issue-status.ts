@@ -5,6 +5,7 @@ import { openInvocation } from './invocation';
 
 const id = z.pipe(z.union([z.string(), z.number()]), z.transform(String));
 const request = z.object({ extension: z.object({ issue: z.object({ id }) }) });
+const bylineRequest = z.object({ extension: z.object({ content: z.object({ id }) }) });
 
 /**
  * Returns the status that Jira shows next to the collapsed approvals of a work item, or nothing if it has no approvals.
@@ -16,6 +17,20 @@ export async function approvalStatus(payload: unknown) {
     const { issue } = parseOrThrow(request, payload, 'work item').extension;
     const value = await app.statusOf({ kind: 'work-item', id: issue.id });
     return value === undefined ? {} : { status: { type: 'lozenge', value } };
+  } catch (error) {
+    log.error('status-failed', describeError(error));
+    return {};
+  }
+}
+
+/**
+ * The same for a page. Without a title, Confluence shows the one in the manifest.
+ * https://developer.atlassian.com/platform/forge/manifest-reference/modules/confluence-content-byline-item/
+ */
+export async function bylineTitle(payload: unknown): Promise<{ title?: string; tooltip?: string }> {
+  const { app, log } = openInvocation();
+  try {
+    return await app.bylineOf(parseOrThrow(bylineRequest, payload, 'page').extension.content.id);
   } catch (error) {
     log.error('status-failed', describeError(error));
     return {};

@@ -110,7 +110,13 @@ const CASES: Case[] = [
 ];
 
 /** Atlassian documents these operations, but the trimmed API descriptions omit them. */
-const NOT_IN_THE_DOCUMENTS = ['GET /wiki/api/v2/spaces/{id}/operations', 'GET /wiki/api/v2/pages/{id}/attachments'];
+const NOT_IN_THE_DOCUMENTS = [
+  'GET /wiki/api/v2/space-role-mode',
+  'GET /wiki/api/v2/space-roles',
+  'GET /wiki/api/v2/spaces/{id}/role-assignments',
+  'GET /wiki/api/v2/spaces/{id}/operations',
+  'GET /wiki/api/v2/pages/{id}/attachments',
+];
 
 describe.skipIf(v2 === undefined)('the emulated Confluence', () => {
   const documents = v2 === undefined ? undefined : { v1: openApi(v1), v2: openApi(v2) };

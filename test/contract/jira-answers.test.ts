@@ -135,6 +135,7 @@ const CASES: Case[] = [
   ['POST /rest/api/3/search/jql', `${API}/search/jql`, 200, { jql: 'project = SHOP', fields: ['*all'], maxResults: 1 }],
   ['POST /rest/api/3/search/jql', `${API}/search/jql`, 200, { jql: 'key in (SHOP-1, SHOP-2)' }],
   ['POST /rest/api/3/search/jql', `${API}/search/jql`, 400, { jql: '' }],
+  ['POST /rest/api/3/jql/parse', `${API}/jql/parse?validation=strict`, 200, { queries: ['project = NONE'] }],
   ['POST /rest/api/3/search/approximate-count', `${API}/search/approximate-count`, 200, { jql: 'id in (10001)' }],
   ['POST /rest/api/3/issue/bulkfetch', `${API}/issue/bulkfetch`, 200, { issueIdsOrKeys: ['SHOP-1', '1'] }],
   ['POST /rest/api/3/issue/bulkfetch', `${API}/issue/bulkfetch`, 400, { issueIdsOrKeys: [] }],

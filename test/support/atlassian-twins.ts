@@ -43,6 +43,8 @@ const scopes = [
   'read:comment:confluence',
   'write:comment:confluence',
   'read:space:confluence',
+  'read:space.permission:confluence',
+  'read:configuration:confluence',
   'read:confluence-user',
   'read:content-details:confluence',
   'read:user:confluence',

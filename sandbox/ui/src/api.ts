@@ -35,7 +35,6 @@ const world = z.object({
         key: z.string(),
         title: text,
         sections: z.array(section).default([]),
-        contentPropertyKey: z.string().optional(),
       }),
     )
     .default([]),
@@ -150,6 +149,9 @@ export const useWorkItems = () =>
   useQuery({ queryKey: ['jira'], queryFn: () => call('/sandbox/jira', z.array(workItem)) });
 export const usePages = () =>
   useQuery({ queryKey: ['confluence'], queryFn: () => call('/sandbox/confluence', z.array(page)) });
+const byline = z.object({ title: z.string().optional(), tooltip: z.string().optional() });
+export const useByline = (id: string, by: string) =>
+  useQuery({ queryKey: ['confluence', id, by], queryFn: () => call('/sandbox/confluence/byline', byline, { id, by }) });
 export const useMail = () => useQuery({ queryKey: ['mail'], queryFn: () => call('/mail', z.array(mail)) });
 /** The email that Jira and Confluence send on their own. */
 export const useProductMail = () =>

@@ -29,7 +29,13 @@ export type Staffing = {
   /** One working day from now. Set only if someone is away. */
   readonly workdayEnd?: Instant;
   readonly barred?: readonly ExcludedPerson[];
-  readonly problem?: 'nobody-to-ask' | 'nobody-active' | 'too-many-people' | 'group-hidden' | 'role-hidden';
+  readonly problem?:
+    | 'nobody-to-ask'
+    | 'nobody-active'
+    | 'too-many-people'
+    | 'group-hidden'
+    | 'role-hidden'
+    | 'too-many-permissions';
 };
 
 /** The fraction of the round (0 to 1) that each approver had to object. Covers only approvers who got the request. */

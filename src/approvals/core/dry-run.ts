@@ -5,7 +5,7 @@ import type { StartRefusal } from './commands/start';
 import type { ExcludedPerson, Step, StepClock } from './model';
 
 /** Why a step would be stuck from the start. */
-export type DryRunProblem = NonNullable<Staffing['problem']> | 'quorum-out-of-reach';
+export type DryRunProblem = NonNullable<Staffing['problem']> | 'quorum-out-of-reach' | 'holders-unlisted';
 
 export type DryRunStep = {
   readonly step: Step;

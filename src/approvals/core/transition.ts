@@ -204,6 +204,7 @@ const NO_APPROVERS: readonly DeadlockReason[] = [
   'too-many-people',
   'group-hidden',
   'role-hidden',
+  'too-many-permissions',
 ];
 
 export function withoutDeadlock({ deadlock: _, ...step }: OpenStep): OpenStep {

@@ -63,6 +63,7 @@ const DEADLOCK_CAUSE: Record<DeadlockReason, string> = {
   'too-many-people': `more people to ask than the ${MAX_PEOPLE} that an approval has room for`,
   'group-hidden': 'approvers whom Baton can’t see',
   'role-hidden': 'approvers whom Baton can’t see',
+  'too-many-permissions': 'approvers in a space with more permissions than Baton can read',
   'quorum-out-of-reach': 'too few people left to decide it',
   tie: 'options with the same number of votes',
   'no-moderator': 'a moderator without an active account, or who must not choose',
@@ -77,6 +78,7 @@ export const REMEDY: Record<DeadlockReason, string> = {
   'too-many-people': 'choose fewer people in the definition and restart the approval',
   'group-hidden': 'give Baton the “Browse users and groups” permission',
   'role-hidden': 'give Baton the “Administer projects” permission',
+  'too-many-permissions': 'name a group in the definition instead, and restart the approval',
   'quorum-out-of-reach': 'add or replace an approver, or someone can undo their decision',
   tie: 'add an approver, or someone can undo their vote',
   'no-moderator': 'close the vote',
@@ -144,6 +146,7 @@ export const noConsentText = (reason: NoConsentReason): string =>
 export const NOT_RENEWED: Record<RenewalFault, string> = {
   'definition-archived': 'its definition is archived. If you need an approval, choose another definition.',
   'out-of-scope': 'its definition no longer applies here. If you need an approval, choose another definition.',
+  'page-too-large': 'the page is too large. Split it into smaller pages.',
   'no-step-applies': 'no step of its definition applies any more. If that is right, there is nothing to do.',
   'subject-gone': 'Baton can’t open the work item or page. It may be restricted or deleted.',
   'not-licensed': 'this site has no active license for Baton.',

@@ -164,6 +164,14 @@ export const NOTICE_ENTRIES = {
     body: 'The outcome stands, but Baton couldn’t {{action}}. {{#inSlack}}Fix the cause and try again, or make{{/inSlack}}{{^inSlack}}Ask an admin to try again in Baton’s History, or make{{/inSlack}} the change yourself.',
     example: { ...OPEN, buttons: ['Try again', ...OPEN.buttons] },
   },
+  'cannot-edit': {
+    name: 'Baton can’t edit the page',
+    reader: 'Requester',
+    variables: ['definition', 'requester'],
+    label: 'Add Baton as an editor',
+    body: 'Baton wasn’t allowed to update the page’s labels or its state in searches. Add Baton under the page’s Restrictions, with “Can edit”. The approval isn’t affected.',
+    example: OPEN,
+  },
   'wrong-mark': {
     name: 'Still marked as approved',
     reader: 'Requester, definition owner',

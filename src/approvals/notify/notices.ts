@@ -218,6 +218,14 @@ const NOTICES = {
     end: ENDS.failedAction,
     content: actionFailed,
   },
+  'cannot-edit': {
+    label: 'a page that Baton may not edit',
+    isKept: false,
+    isSettled: never,
+    asks: theRequester,
+    end: ENDS.refusedEdit,
+    content: (source) => say(source, 'cannot-edit', {}),
+  },
   'wrong-mark': {
     label: 'a label or value that wrongly says approved',
     isKept: false,

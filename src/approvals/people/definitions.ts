@@ -27,8 +27,8 @@ export function createDefinitionReplacer({ definitions, personReferences, lists,
   /** False if the product gives no answer. Each start checks the owner's access to its subject anyway. */
   async function isShutOut({ product, id, key }: OwningSpace, person: AccountId): Promise<boolean> {
     if (product === 'jira') return (await jira.mayBrowse(key, person)) === false && jira.mayBrowseUsers();
-    const { users, groups, others = [] } = await lists.readersOf(id, 0);
-    if (others.length > 0 || users.includes(person)) return false;
+    const { users, groups, others = [], isCut } = await lists.allowedIn(id, 'read-space');
+    if (isCut || others.length > 0 || users.includes(person)) return false;
     return !(await lists.groupsOf(person, 0)).some((group) => groups.includes(group));
   }
 

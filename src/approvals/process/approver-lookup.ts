@@ -8,7 +8,7 @@ import { err, ok, type Result } from '../../base/shared/result';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import { activeDelegates, type DelegationRule } from '../../site/people/core/delegation';
 import { withGroupMembers } from '../../site/subjects/access/group-members';
-import type { PeopleLists } from '../../site/subjects/access/people-lists';
+import { CACHED_ONLY, type PeopleLists } from '../../site/subjects/access/people-lists';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { ApprovalCommand, Staffing } from '../core/command';
 import { MAX_PEOPLE } from '../core/definition';
@@ -37,12 +37,17 @@ type Deps = {
 
 export type ApproverLookup = ReturnType<typeof createApproverLookup>;
 
-type Principals = { readonly users: readonly PersonId[]; readonly groups: readonly string[] };
+type Principals = {
+  readonly users: readonly PersonId[];
+  readonly groups: readonly string[];
+  readonly others?: readonly string[];
+  readonly isCut?: boolean;
+};
 
 const NO_PEOPLE: Principals = { users: [], groups: [] };
 
 /** When Baton lacks permission, Jira returns 403 for group members and 404 for roles. */
-type HiddenReason = 'group-hidden' | 'role-hidden';
+type HiddenReason = 'group-hidden' | 'role-hidden' | 'too-many-permissions';
 
 /** Beyond this number there are too many approvers even if most accounts are inactive. */
 export const MAX_FOUND = 10 * MAX_PEOPLE;
@@ -72,7 +77,7 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
 
   /**
    * Confirms the approvers before a command or a deadline. A list cached for up to an hour is enough to admit a person,
-   * but it is read again before anyone is refused.
+   * but groups and roles are read again before anyone is refused.
    */
   async function confirm(
     approval: Approval,
@@ -171,7 +176,7 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
   const addressesOf = async (barred: readonly AccountId[], named: readonly PersonId[]) =>
     barred.length > 0 && named.some(isExternal) ? jira.emails(barred) : undefined;
 
-  /** Returns the people whom the step names, or an error if Baton lacks the permission to see them. Undefined means too many. */
+  /** Returns the people whom the step names, undefined if they are too many, or an error if Baton can't see them all. */
   async function namedIn(
     approval: Approval,
     step: Step,
@@ -179,21 +184,13 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
     maxAgeMs: number,
   ): Promise<Result<readonly PersonId[] | undefined, HiddenReason>> {
     try {
-      return ok(await peopleOf(approval, step, state, maxAgeMs));
+      const { users, groups, isCut } = await principalsOf(approval, step, state, maxAgeMs);
+      if (isCut) return err('too-many-permissions');
+      return ok(await withGroupMembers({ users, groups }, MAX_FOUND, (group) => shared.membersOf(group, maxAgeMs)));
     } catch (error) {
       if (!(error instanceof PermanentError)) throw error;
       return err(error.code === 'jira-404' ? 'role-hidden' : 'group-hidden');
     }
-  }
-
-  async function peopleOf(
-    approval: Approval,
-    step: Step,
-    state: SubjectState,
-    maxAgeMs: number,
-  ): Promise<readonly PersonId[] | undefined> {
-    const { users, groups } = await principalsOf(approval, step, state, maxAgeMs);
-    return withGroupMembers({ users, groups }, MAX_FOUND, (group) => shared.membersOf(group, maxAgeMs));
   }
 
   /** The people and the groups that the step names. */
@@ -218,11 +215,9 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
       case 'field':
         return peopleFields[asks.field.id] ?? NO_PEOPLE;
       case 'role':
-        return subject.kind === 'work-item' ? shared.actorsOf(projectOf(subject), asks.role.id, maxAgeMs) : NO_PEOPLE;
+        return subject.kind === 'work-item' ? shared.actorsOf(spaceOf(subject), asks.role.id, maxAgeMs) : NO_PEOPLE;
       case 'space-permission':
-        return subject.kind === 'page'
-          ? shared.allowedIn(subject.container, asks.permission, Math.min(maxAgeMs, HOUR_MS), subject.containerId)
-          : NO_PEOPLE;
+        return subject.kind === 'page' ? shared.allowedIn(spaceOf(subject), asks.permission, maxAgeMs) : NO_PEOPLE;
     }
   }
 
@@ -245,7 +240,9 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
     const steps = approval.steps.filter(
       (step) => step.status === 'open' && MEMBER_LIST_TYPES.includes(step.asks.type) && !isKnownToStep(step, person),
     );
-    const named = await inParallel(1, steps, (step) => namedIn(approval, step, emptyStateOf(approval), HOUR_MS));
+    const named = await inParallel(1, steps, (step) =>
+      namedIn(approval, step, emptyStateOf(approval), step.asks.type === 'space-permission' ? CACHED_ONLY : HOUR_MS),
+    );
     return named.some((each) => each.ok && each.value?.includes(person));
   }
 
@@ -308,5 +305,5 @@ const withoutInactive = (
 
 const unique = <T>(items: readonly T[]): readonly T[] => [...new Set(items)];
 
-/** A stored key may now belong to another project. */
-const projectOf = ({ container, containerId }: SubjectState['subject']): string => containerId ?? container;
+/** A stored key may now belong to another space. */
+const spaceOf = ({ container, containerId }: SubjectState['subject']): string => containerId ?? container;

@@ -2,6 +2,7 @@ import type { Clock } from '../../base/ports';
 import { type AccountId, isExternal, toApprovalId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
 import type { SubjectAccess } from '../../site/subjects/access/access';
+import { CACHED_ONLY } from '../../site/subjects/access/people-lists';
 import { fingerprintOf } from '../../site/subjects/content/fingerprint';
 import { holds } from '../../site/subjects/core/condition';
 import type { Subject, SubjectState } from '../../site/subjects/core/model';
@@ -84,7 +85,14 @@ export function createDryRun({
       awayUntil: awayUntil({ ...approval, away }, each.id, places),
     }));
     const cannotOpen = await withoutAccess(people, state.subject);
-    return { ...known, people, cannotOpen, excluded, problem: problemOf(step, staffing), clock: staffed.clock };
+    const problem = problemOf(step, staffing) ?? (await warningFor(approval, step, state));
+    return { ...known, people, cannotOpen, excluded, problem, clock: staffed.clock };
+  }
+
+  async function warningFor(approval: Approval, step: Step, state: SubjectState): Promise<DryRunProblem | undefined> {
+    if (step.asks.type !== 'space-permission') return undefined;
+    const { others = [] } = await approverLookup.principalsOf(approval, step, state, CACHED_ONLY);
+    return others.length > 0 ? 'holders-unlisted' : undefined;
   }
 
   /**

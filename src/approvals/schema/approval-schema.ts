@@ -39,6 +39,7 @@ export const deadlockReason = z.enum([
   /** Jira does not let Baton see who the approvers are. */
   'group-hidden',
   'role-hidden',
+  'too-many-permissions',
   'quorum-out-of-reach',
   'tie',
   /** The moderator's account is inactive, or the moderator is not allowed to break the tie. */
@@ -404,6 +405,7 @@ const renewalFault = z.enum([
   'definition-archived',
   'out-of-scope',
   'no-step-applies',
+  'page-too-large',
   'subject-gone',
   'not-licensed',
   'outside-space',

@@ -34,7 +34,7 @@ const CAUSE: Record<UnknownAccessReason, string> = {
   'users-hidden': 'Give Baton the “Browse users and groups” permission.',
   'subject-hidden': 'Baton can’t open it itself. Give Baton access.',
   'members-unlisted':
-    'Confluence doesn’t tell Baton who is in the space’s roles and teams. Add these people to the space by name or by group.',
+    'Confluence doesn’t tell Baton who is in the space’s roles and teams, or the space has too many permissions to read. Add these people to the space by name or by group.',
   refused: 'Baton’s request was refused. Check that the app is up to date and that no data security policy blocks it.',
 };
 

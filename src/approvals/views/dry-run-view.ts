@@ -20,6 +20,9 @@ export const PROBLEMS: Record<DryRunProblem, string> = {
   'too-many-people': `This step has more than ${MAX_PEOPLE} approvers.`,
   'group-hidden': stuckText('', 'group-hidden', []),
   'role-hidden': stuckText('', 'role-hidden', []),
+  'too-many-permissions': stuckText('', 'too-many-permissions', []),
+  'holders-unlisted':
+    'Some people have this permission through a team or a class such as “All Confluence admins”. Baton can’t see who they are, so they won’t be asked.',
   'quorum-out-of-reach': 'This step can’t get enough approvals.',
 };
 

@@ -31,6 +31,7 @@ const REQUESTER_ERRORS = ['requester-unknown', 'requester-without-access'];
 
 const START_ERRORS = [
   'no-step-applies',
+  'page-too-large',
   'not-licensed',
   'outside-space',
   'owner-without-access',

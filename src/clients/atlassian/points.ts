@@ -34,7 +34,7 @@ const READS: readonly (readonly [RegExp, Price])[] = [
   [/^GET mypermissions$/, (body) => IDENTITY * Object.keys(asRecord(asRecord(body).permissions)).length],
   [/^POST permissions\/check$/, each(IDENTITY, 'globalPermissions')],
   [/^GET project\/[^/]+\/role\/[^/]+$/, (body) => OBJECT + each(IDENTITY, 'actors')(body)],
-  [/^GET (search\/user|spaces\/[^/]+\/permissions)$/, each(IDENTITY, 'results')],
+  [/^GET (search\/user|space-roles|spaces\/[^/]+\/(permissions|role-assignments))$/, each(IDENTITY, 'results')],
   [/^GET spaces\/[^/]+\/operations$/, each(IDENTITY, 'operations')],
   [/^GET content\/[^/]+\/restriction$/, restrictedTo],
   [/^POST (issue\/bulkfetch|search\/jql)$/, each(OBJECT, 'issues')],

@@ -8,6 +8,8 @@ export type QuotaSignal = { readonly level: 'empty' | 'low'; readonly until: Ins
 /** An entry of `RateLimit` or `RateLimit-Policy`: `q` is the quota, `r` what remains, and `t` the seconds until the reset. */
 type Entry = Readonly<Partial<Record<string, number>>>;
 
+/** Jira says `jira-quota-global-based`, and Confluence `conf-global-based`. Parameters follow a semicolon. */
+const QUOTA_NAME = /^[^;]*(quota|(global|tenant)-based)/i;
 export const LOW_SHARE = 0.2;
 /** Waits are rounded up to seconds and counted from the response's arrival, so they end just after the reset. */
 const OVERSHOOT_MS = 5_000;
@@ -25,7 +27,7 @@ export function quotaSignalOf(response: ProductResponse, now: Instant): QuotaSig
   const after = (seconds = Number.NaN) => now + seconds * 1_000;
   const resets = [Date.parse(limits['x-ratelimit-reset'] ?? ''), after(usage?.t)];
 
-  if (status === 429 && (reason ? /quota/i.test(reason) : enforced?.r === 0)) {
+  if (status === 429 && (reason ? QUOTA_NAME.test(reason) : enforced?.r === 0)) {
     return { level: 'empty', until: resetAt([after(retryAfterSeconds), ...resets], now) };
   }
   // Atlassian omits `r` while usage is well below the limit.
@@ -37,7 +39,7 @@ export function quotaSignalOf(response: ProductResponse, now: Instant): QuotaSig
 
 /** A header can list several limits, such as `"jira-burst-based";r=90;t=1, "global-app-quota";r=11000;t=600`. */
 function quotaEntryIn(header: string | undefined): Entry | undefined {
-  const entry = header?.split(',').find((each) => /^[^;]*quota/i.test(each));
+  const entry = header?.split(',').find((each) => QUOTA_NAME.test(each));
   if (entry === undefined) return undefined;
   return Object.fromEntries([...entry.matchAll(/;\s*(\w+)=(\d+)/g)].map(([, name, value]) => [name, Number(value)]));
 }

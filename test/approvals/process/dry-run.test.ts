@@ -50,7 +50,7 @@ function given({ group = [ADA, BEN, RITA], gone = [], down = false, barred = [] 
         return group;
       },
       actorsOf: noPeople,
-      allowedIn: noPeople,
+      allowedIn: async () => ({ users: [ADA], groups: [], others: ['ALL_PRODUCT_ADMINS'] }),
     },
     delegations: { rulesOf: async () => rulesBy([rule(ADA, [CLEO])]) },
   });
@@ -161,6 +161,15 @@ describe('a dry run', () => {
     ['is false', { startWhen: { op: 'is', fact: 'status', values: ['Done'] } }, { defined: true, applies: false }],
   ])('reports that the condition for automatic starts %s', async (_what, what, expected) => {
     expect((await given()(what)).automatic).toEqual(expected);
+  });
+
+  it('warns of holders of a space permission whom Confluence does not list', async () => {
+    const steps = [step({ asks: { type: 'space-permission', permission: 'administer-space' } })];
+    const state = subjectState();
+
+    const run = await given()({ steps }, { ...state, subject: { ...state.subject, kind: 'page' } });
+
+    expect(run.steps).toMatchObject([{ people: [{ id: ADA }], problem: 'holders-unlisted' }]);
   });
 
   it('fails when the product does not respond', async () => {

@@ -13,6 +13,8 @@ const signalOf = (status: number, limits: Limits, retryAfterSeconds?: number, no
 
 it.each<[string, Limits, number | undefined, string]>([
   ['a wait that was rounded up', QUOTA, 3_001, '11:00'],
+  ['Confluence’s short name for the shared quota', { 'ratelimit-reason': 'conf-global-based' }, 600, '10:20'],
+  ['Confluence’s short name for a tenant quota', { 'ratelimit-reason': 'conf-tenant-based' }, 600, '10:20'],
   ['a tenant quota in Confluence', { 'ratelimit-reason': 'confluence-quota-tenant-based' }, 600, '10:20'],
   ['only a reset time', { ...QUOTA, 'x-ratelimit-reset': '2026-10-12T10:30Z' }, undefined, '10:30'],
   ['a reset after the wait', { ...QUOTA, 'x-ratelimit-reset': '2026-10-12T11:00:00Z' }, 5, '11:00'],

@@ -50,7 +50,7 @@ const PAGE = {
   labelsOf: (id: string) => story.sandbox.confluence.page(id)?.labels,
   addTo: (id: string) => story.labelPage(id, ADA, 'ok'),
   property: 'confluence:PUT /wiki/api/v2/pages/{id}/properties*',
-  propertyMark: 'the byline and the value for searches',
+  propertyMark: 'the value for searches',
 };
 
 async function finish(place: Place, terms: object = {}, name = 'Go', decision: 'approve' | 'reject' = 'approve') {

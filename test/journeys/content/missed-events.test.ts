@@ -99,11 +99,11 @@ it.each(['pending', 'approved'])('notices a change within an hour if the approva
   expect(JSON.stringify(story.audited())).toContain('content.changed');
 });
 
-it('costs one point an hour in each product, however many unrelated work items were edited', async () => {
+it('costs two points an hour in Jira and one in Confluence, however many unrelated work items were edited', async () => {
   const story = await startsWhen(LEGAL);
   for (let n = 0; n < 10; n += 1) await story.createItem(dev.accountId, { summary: 'Unrelated' });
 
-  expect((await measured(story.sandbox, () => story.settle(60))).usage.points).toBe(2);
+  expect((await measured(story.sandbox, () => story.settle(60))).usage.points).toBe(3);
 });
 
 it('costs no points on a site without approvals or automatic definitions', async () => {

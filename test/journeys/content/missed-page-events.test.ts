@@ -43,8 +43,8 @@ it('starts one approval within an hour if a label event is lost, even without an
   await story.settle(AN_HOUR);
   expect(started()).toBe(1);
 
-  // One search in each product, one result, and two points for counting Jira's spaces. The page isn't read again.
-  expect(await pointsInAnHour()).toBe(5);
+  // Two searches, a validation of Jira's, one result, and two points for counting spaces. The page isn't read again.
+  expect(await pointsInAnHour()).toBe(6);
   expect(started()).toBe(1);
 });
 
@@ -121,12 +121,12 @@ it('still starts the approval if Confluence refuses the query for all definition
 });
 
 it.each([
-  ['pages can meet', LEGAL, 2],
-  ['only work items can meet', { op: 'exists', fact: 'field:components' }, 1],
-])('spends no points on unrelated pages with a condition that %s', async (_which, startWhen, searches) => {
+  ['pages can meet', LEGAL, 3],
+  ['only work items can meet', { op: 'exists', fact: 'field:components' }, 2],
+])('spends no points on unrelated pages with a condition that %s', async (_which, startWhen, points) => {
   await startsWhen(startWhen);
   for (let n = 0; n < 3; n += 1) story.sandbox.confluence.edit(await createPage(), 'Edited', DEV);
   await story.settle(1);
 
-  expect(await pointsInAnHour()).toBe(searches);
+  expect(await pointsInAnHour()).toBe(points);
 });

@@ -186,6 +186,7 @@ describe('a space', () => {
     const { ask, confluence } = openConfluence();
     confluence.seed({ ...world, groups: [{ id: 'g-1', name: 'shop', members: [BEN] }] });
     confluence.restrictSpace('40001', { groups: ['g-1'] });
+    confluence.setPermissionRows('40001', 0);
 
     expect((await ask(`GET ${PAGE}`, undefined, person(BEN))).status).toBe(200);
     expect((await ask(`GET ${PAGE}`, undefined, person(ADA))).status).toBe(404);
@@ -196,7 +197,8 @@ describe('a space', () => {
   });
 
   it('lists its administrators', async () => {
-    const { ask } = openConfluence();
+    const { ask, confluence } = openConfluence();
+    confluence.setPermissionRows('40001', 250);
 
     const answer = await ask('GET /wiki/api/v2/spaces/40001/permissions?limit=250');
 

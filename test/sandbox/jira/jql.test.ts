@@ -91,18 +91,18 @@ describe('a search', () => {
     ['assignee is empty and project = SHOP', ['SHOP-3', 'SHOP-2']],
     ['summary ~ checkout', ['SHOP-1']],
     ['created <= now', 400],
-    ['batonNothing = 1', 400],
-    ['issue.property[other].state = approved', 400],
-    ['issue.property[baton-approval].nothing = approved', 400],
+    ['batonNothing = 1', []],
+    ['issue.property[other].state = approved', []],
+    ['issue.property[baton-approval].nothing = approved', []],
     ['batonState ~ approved', 400],
     ['batonTitle = printer', 400],
     ['batonStep = many', 400],
     ['batonDue = tomorrow', 400],
-    ['status = Nowhere', 400],
-    ['project = NOPE', 400],
-    ['key = SHOP-99', 400],
-    ['assignee = nobody', 400],
-    ['assignee in membersOf(none)', 400],
+    ['status = Nowhere', []],
+    ['project = NOPE', []],
+    ['key = SHOP-99', []],
+    ['assignee = nobody', []],
+    ['assignee in membersOf(none)', []],
     ['project = SHOP AND', 400],
     ['project SHOP', 400],
     ['(project = SHOP', 400],
@@ -138,12 +138,12 @@ describe('a search', () => {
     expect((await search('batonState = approved')).keys).toEqual(['SHOP-3', 'SHOP-2']);
   });
 
-  it('rejects a property that the manifest does not index', async () => {
+  it('finds nothing by a property that the manifest does not index', async () => {
     const { ask } = openJira();
     await ask(`PUT ${API}/issue/SHOP-1/properties/baton-approval`, { state: 'approved' });
 
     const response = await ask(`POST ${API}/search/jql`, { jql: 'issue.property[baton-approval].state = approved' });
 
-    expect(response.status).toBe(400);
+    expect(await response.json()).toEqual({ issues: [], isLast: true });
   });
 });

@@ -73,7 +73,10 @@ describe.each(Object.keys(HIDDEN))('a work item %s', (how) => {
 
     expect(idsIn(await search('summary ~ checkout', person(BEN)))).toEqual(['10001']);
     expect(idsIn(await search('summary ~ checkout', app))).toEqual([]);
-    expect((await ask(`POST ${API}/search/jql`, { jql: 'key = SHOP-1' })).status).toBe(400);
+    expect(await (await ask(`POST ${API}/search/jql`, { jql: 'key = SHOP-1' })).json()).toEqual({
+      issues: [],
+      isLast: true,
+    });
   });
 
   it('sends the app no events', async () => {
@@ -160,7 +163,10 @@ describe('a hidden project', () => {
     expect(await (await ask(`GET ${API}/project/search`)).json()).toMatchObject({ values: [{ key: 'OPS' }] });
     expect((await ask(`GET ${API}/project/SHOP`)).status).toBe(404);
     expect((await ask(`GET ${API}/project/SHOP/role`)).status).toBe(404);
-    expect((await ask(`POST ${API}/search/jql`, { jql: 'project = SHOP' })).status).toBe(400);
+    expect(await (await ask(`POST ${API}/search/jql`, { jql: 'project = SHOP' })).json()).toEqual({
+      issues: [],
+      isLast: true,
+    });
     const fields = { project: { key: 'SHOP' }, issuetype: { name: 'Task' }, summary: 'x' };
     expect((await ask(`POST ${API}/issue`, { fields })).status).toBe(400);
   });

@@ -1,7 +1,7 @@
 import { type FormEvent, useId, useState } from 'react';
 import { z } from 'zod';
 import { MACRO_LINE } from '../../../confluence/macro';
-import { type ConfluencePage, call, type ShownWorld, useAction } from '../api';
+import { type ConfluencePage, call, type ShownWorld, useAction, useByline } from '../api';
 import { Frame } from '../jira/frame';
 import { Comments, Failure, Properties, toDay } from '../parts';
 import { hrefOfPage, pageVersionsOf, usePlace } from '../places';
@@ -117,9 +117,9 @@ function PageTools({ page, viewerId }: EditProps) {
 function Byline({ page, surfaces, viewerId }: Omit<Props, 'nameOf'>) {
   const [isOpen, setOpen] = useState(false);
   const popupId = useId();
+  const { title = 'Approvals', tooltip } = useByline(page.id, viewerId).data ?? {};
   const surface = surfaces.find(({ type }) => type === 'confluence:contentBylineItem');
   if (surface === undefined) return null;
-  const { title = 'Approvals', tooltip } = Object(page.properties[surface.contentPropertyKey ?? '']);
   return (
     <>
       <button

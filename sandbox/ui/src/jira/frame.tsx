@@ -11,13 +11,8 @@ type Props = {
 type Routing = { route: string; onRoute: (route: string) => void };
 
 const MIN_HEIGHT_PX = 260;
-/** Content taller than this scrolls inside the frame, so that a centered dialog stays visible. */
-const MAX_HEIGHT_PX = 820;
 
-/**
- * A Baton page in a frame, as in the product. A full page has the layout `blank`: it gets no title or margin, and its
- * frame has a fixed height. Other frames grow with their content.
- */
+/** A Baton page in a frame, as in the product: the frame grows with its content, and the page around it scrolls. */
 export function Frame({
   title,
   surface,
@@ -30,8 +25,7 @@ export function Frame({
   const src = `/apps/${surface}/?${new URLSearchParams(query)}`;
 
   function follow(event: SyntheticEvent<HTMLIFrameElement>): void {
-    if (!isFullPage) fitToContent(event.currentTarget, minHeightPx);
-    revealDialogs(event.currentTarget);
+    fitToContent(event.currentTarget, minHeightPx);
     const page = event.currentTarget.contentWindow;
     page?.addEventListener('hashchange', () => onRoute?.(page.location.hash.slice('#/'.length)));
   }
@@ -98,21 +92,8 @@ function fitToContent(frame: HTMLIFrameElement, minHeightPx: number): void {
   const body = frame.contentDocument?.body;
   if (body === undefined) return;
   const fit = () => {
-    const maxHeight = Math.min(MAX_HEIGHT_PX, innerHeight);
-    frame.style.height = `${Math.min(maxHeight, Math.max(minHeightPx, body.scrollHeight))}px`;
+    frame.style.height = `${Math.max(minHeightPx, body.scrollHeight)}px`;
   };
   new ResizeObserver(fit).observe(body);
   new MutationObserver(fit).observe(body, { childList: true, subtree: true });
-}
-
-/** Scrolls to the frame when a dialog opens in it, because the dialog's buttons may be below the visible area. */
-function revealDialogs(frame: HTMLIFrameElement): void {
-  const body = frame.contentDocument?.body;
-  if (body === undefined) return;
-  let hadDialog = false;
-  new MutationObserver(() => {
-    const hasDialog = body.querySelector('[role="dialog"]') !== null;
-    if (hasDialog && !hadDialog) frame.scrollIntoView({ block: 'nearest' });
-    hadDialog = hasDialog;
-  }).observe(body, { childList: true, subtree: true });
 }

@@ -30,7 +30,7 @@ export type NewApproval = FieldSource &
  * Why an approval can't start. One with no applicable steps is refused so that it can't count as approved. A missing
  * license blocks only new approvals; open ones can still be finished.
  */
-export type StartRefusal = 'no-step-applies' | 'not-licensed' | SpaceRefusal;
+export type StartRefusal = 'no-step-applies' | 'page-too-large' | 'not-licensed' | SpaceRefusal;
 
 /** Starts an approval on a subject from a validated definition. */
 export function start(
@@ -39,6 +39,7 @@ export function start(
   at: Instant,
 ): Result<ApprovalTransition, StartRefusal> {
   const { id, subject, facts, basis, requester, automatic, changedBy, follows, line, chosen, note, due } = about;
+  if (about.content.isTooLarge) return err('page-too-large');
   const steps = definition.steps.map((step, index) => toStep(step, chosenFor(about, index), facts, at));
   if (steps.every(({ status }) => status === 'left-out')) return err('no-step-applies');
 

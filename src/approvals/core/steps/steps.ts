@@ -195,7 +195,7 @@ export const roundOf = (step: Pick<Step, 'approvers'>): number => Math.max(0, ..
 
 /** Whether the product refused the approver lookup, so that the approvers are unknown. */
 export const areHidden = (problem: DeadlockReason | undefined): boolean =>
-  problem === 'group-hidden' || problem === 'role-hidden';
+  problem === 'group-hidden' || problem === 'role-hidden' || problem === 'too-many-permissions';
 
 export type DecidedApprover = Approver & { readonly decision: Decision };
 

@@ -210,6 +210,8 @@ function problemOf({ approval }: MessageSource, step: Step, reason: DeadlockReas
     case 'group-hidden':
     case 'role-hidden':
       return `Baton couldn’t see who the approvers were. A Jira admin can ${REMEDY[reason]}.`;
+    case 'too-many-permissions':
+      return `The space had more permissions than Baton can read. An admin can ${REMEDY[reason]}.`;
   }
 }
 
@@ -230,6 +232,7 @@ const EXCLUDED: Record<ExcludedPerson['because'], string> = {
 const NOT_RENEWED: Record<RenewalFault, string> = {
   'definition-archived': 'the definition was archived',
   'out-of-scope': 'the definition no longer applied here',
+  'page-too-large': 'the page was too large',
   'no-step-applies': 'no step applied',
   'subject-gone': 'Baton couldn’t open the work item or page',
   'not-licensed': 'this site had no active license for Baton',

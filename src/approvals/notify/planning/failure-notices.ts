@@ -6,9 +6,16 @@ import { LABELS } from '../../core/verdict/label-state';
 import { noticeRow } from '../notices';
 import { accessNoticeFor } from './access-notices';
 
+/** Every start writes the page's property, which shows at no extra cost whether Baton may edit the page. */
+const isRefusedEdit = ({ status }: Approval, { kind, progress }: Notification): boolean =>
+  (status === 'pending' || status === 'approved') &&
+  kind === 'state-property' &&
+  'reason' in progress &&
+  progress.reason === 'confluence-403';
+
 /**
- * Tells the requester about a person who wasn't reached, and also the definition's owner about a failed action or a
- * `mark` that wrongly says "approved".
+ * Tells the requester about a person who wasn't reached or a page that Baton may not edit, and also the definition's
+ * owner about a failed action or a `mark` that wrongly says "approved".
  */
 export function failureNoticesFor(
   approval: Approval,
@@ -21,6 +28,7 @@ export function failureNoticesFor(
     const round = Number(failed.topic === LABELS);
     return [requester, definition.owner].map((recipient) => noticeRow('wrong-mark', { step: 0, recipient, round }));
   }
+  if (isRefusedEdit(approval, failed)) return [noticeRow('cannot-edit', { step: 0, recipient: requester, round: 0 })];
   if (failed.kind === 'effect') {
     if (subjectDeleted || ('reason' in failed.progress && failed.progress.reason === 'outcome-taken-back')) return [];
     // Each manual retry gets its own notice.

@@ -55,6 +55,7 @@ export const ENDS = {
     () =>
     async ({ failure }, load) =>
       failure !== undefined && (await load([{ kind: 'effect', step: 0, round: failure.round }])).some(isDone),
+  refusedEdit: () => async (_, load) => (await load([{ kind: 'state-property', step: 0, round: 0 }])).some(isDone),
   // Only a page can be restored.
   deletion: (approval) =>
     approval.status === 'cancelled' && approval.cancelled === 'subject-deleted' && approval.subject.kind === 'page'

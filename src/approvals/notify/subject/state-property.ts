@@ -98,20 +98,24 @@ export function toLozenge(approvals: readonly Approval[], at: Instant = AS_RECOR
   return { label: LABELS[detailOf(shown)], type: LOZENGE_TYPES[stateOf(shown)] ?? 'default' };
 }
 
-/** For a page, the property also includes the title and tooltip that Confluence shows in the byline. */
+export type Byline = { readonly title: string; readonly tooltip: string };
+
+export function toByline(approvals: readonly Approval[], at: Instant, archived?: ArchivedDefinitionIds): Byline {
+  const shown = overallVerdictOf(approvals, at, archived);
+  return {
+    title: shown ? bylineOf(shown) : 'Approvals',
+    tooltip: shown && !isDeleted(shown.approval) ? nameOf(shown) : 'Approvals of this page',
+  };
+}
+
+/** For a page, the property also includes the byline's title and tooltip. */
 export function toSubjectProperty(
   kind: Subject['kind'],
   approvals: readonly Approval[],
   archived?: ArchivedDefinitionIds,
 ) {
   const state = toStateProperty(approvals, archived);
-  if (kind === 'work-item') return state;
-  const shown = overallVerdictOf(approvals, AS_RECORDED, archived);
-  return {
-    ...state,
-    title: shown ? bylineOf(shown) : 'Approvals',
-    tooltip: state.definition ?? 'Approvals of this page',
-  };
+  return kind === 'work-item' ? state : { ...state, ...toByline(approvals, AS_RECORDED, archived) };
 }
 
 /** The state that the byline shows. */

@@ -62,8 +62,7 @@ async function wrongProperties(
   const isWrong = shown
     ? overstatesApproval(shown, (await texts.properties?.()) ?? {})
     : !verdictOf(line, deps.clock.now()).holds;
-  if (!isWrong) return undefined;
-  return approval.subject.kind === 'page' ? `the byline and ${FOR_SEARCHES}` : FOR_SEARCHES;
+  return isWrong ? FOR_SEARCHES : undefined;
 }
 
 async function wrongLabels(

@@ -1,4 +1,5 @@
 import { plainChangeText } from '../../../site/subjects/core/change-text';
+import { MAX_PAGE_MB } from '../../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../../core/command';
 import type { StartRefusal } from '../../core/commands/start';
 import { changesSince } from '../../core/content/seen';
@@ -87,6 +88,8 @@ const REFUSALS: Record<RefusalReason, Text> = {
   'not-closed': 'Cancel the approval first, or wait until its outcome is final.',
   unchanged: 'This is already done.',
   'not-found': (about) => `This approval does not exist on ${about}. Reload the page.`,
+  'page-too-large': () =>
+    `This page has over ${MAX_PAGE_MB} MB of text and formatting, which is more than Baton can compare. Split it into smaller pages.`,
   'no-step-applies': (about) => `No step applies to ${about}. Choose another definition.`,
   'not-licensed':
     'This site has no active license for Baton, so no new approval can start. Open ones can be finished. A Jira admin can renew the license under Manage apps.',

@@ -3,6 +3,7 @@ import { createCalls } from '../calls';
 import { confluenceLists } from './lists';
 import { confluenceComments, confluencePages, confluenceProperties } from './pages';
 import { confluencePeople } from './people';
+import { confluencePermissions } from './permissions';
 import { confluenceProbes } from './probes';
 import { confluenceRestrictions } from './restrictions';
 import { confluenceSearch } from './search';
@@ -16,6 +17,7 @@ export function createConfluence(api: ProductApi) {
     ...confluenceComments(calls),
     ...confluenceProperties(calls, api),
     ...confluenceLists(calls),
+    ...confluencePermissions(calls),
     ...confluenceProbes(calls),
     ...confluenceRestrictions(calls),
     ...confluenceSearch(calls),

@@ -27,8 +27,8 @@ const ENTITIES: Readonly<Record<string, string>> = {
  * would mark running approvals as outdated.
  */
 export function storageText(storage: string, { formatted = false } = {}): string {
-  const parts = [...storage.replace(TASK_IDS, '').matchAll(PARTS)].map(toPart);
-  const text = formatted ? formattedText(parts) : parts.map(plainText).join('');
+  const parts = partsOf(storage);
+  const text = formatted ? formattedText(parts) : Array.from(parts, plainText).join('');
   return text
     .split(BREAK)
     .map((block) => block.trim())
@@ -41,6 +41,10 @@ export function storageText(storage: string, { formatted = false } = {}): string
 type Part =
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'start' | 'end' | 'empty'; readonly element: string; readonly attributes: string };
+
+function* partsOf(storage: string): Generator<Part> {
+  for (const match of storage.replace(TASK_IDS, '').matchAll(PARTS)) yield toPart(match);
+}
 
 function toPart([tag, cdata, element, attributes = '', words = '']: RegExpMatchArray): Part {
   if (element === undefined) return { type: 'text', text: cdata ?? decodeEntities(words) };
@@ -69,8 +73,10 @@ type Frame = {
 };
 type ParserState = { readonly frame: Frame; readonly depth: number };
 
-function formattedText(parts: readonly Part[]): string {
-  let { frame } = parts.reduce(withPart, { frame: { element: '', text: '' }, depth: 0 });
+function formattedText(parts: Iterable<Part>): string {
+  let state: ParserState = { frame: { element: '', text: '' }, depth: 0 };
+  for (const part of parts) state = withPart(state, part);
+  let { frame } = state;
   while (frame.outer !== undefined) frame = closeFrame(frame, frame.element);
   return frame.text;
 }

@@ -3,6 +3,7 @@ import type { ProductRequest } from '../../../base/ports';
 import { PermanentError } from '../../../base/shared/errors';
 import { readOrThrow } from '../../../base/shared/parse';
 import { getJira, type ProductCalls, postJira } from '../calls';
+import { throwIfInvalid } from './jql';
 
 const counted = z.object({ count: z.number() });
 const totaled = z.object({ total: z.number() });
@@ -54,7 +55,9 @@ export function jiraLists(calls: ProductCalls) {
     if (ids.length === 0) return 0;
     try {
       const body = await calls[request.as](postJira(['search', 'approximate-count'], { jql: toJql(request, ids) }));
-      return readOrThrow(counted, body, 'jira count').count;
+      const found = readOrThrow(counted, body, 'jira count').count;
+      if (found === 0) await throwIfInvalid(calls[request.as], toJql(request, ids));
+      return found;
     } catch (error) {
       if (!(error instanceof PermanentError && error.code === 'jira-400')) throw error;
       const numbers = new Set<string>(error.explanation?.match(/\b\d+\b/g));

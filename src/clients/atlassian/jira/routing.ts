@@ -4,6 +4,7 @@ import { PermanentError, TransientError } from '../../../base/shared/errors';
 import { inChunks, inParallel } from '../../../base/shared/parallel';
 import { readOrThrow } from '../../../base/shared/parse';
 import { getJira, type ProductCalls, postJira } from '../calls';
+import { throwIfInvalid } from './jql';
 import { grantedIn, inProject } from './people';
 import { changelog, toHistory, type WorkItem, type WorkItemHistory, workItem } from './work-items';
 
@@ -93,6 +94,7 @@ export function jiraRouting(calls: ProductCalls) {
       await calls[search.as ?? 'asApp'](request),
       'jira search',
     );
+    if (issues.length === 0 && !nextPageToken) await throwIfInvalid(calls[search.as ?? 'asApp'], search.jql);
     return {
       items: issues.map(({ changelog: changes, ...item }) => ({ ...item, history: changes && toHistory(changes) })),
       cursor: nextPageToken ?? undefined,

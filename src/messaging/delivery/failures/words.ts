@@ -88,7 +88,8 @@ const REASON_TEXTS: Record<string, string> = {
   'jira-403': 'Jira doesn’t allow Baton to do this. Check the permissions of the space.',
   'jira-404': 'The work item no longer exists, or Baton may not see it.',
   'confluence-400': 'Confluence refused it.',
-  'confluence-403': 'Confluence doesn’t allow Baton to do this. Check the permissions of the space.',
+  'confluence-403':
+    'Confluence doesn’t allow Baton to do this. Check the page’s restrictions and the permissions of the space.',
   'confluence-404': 'The page no longer exists, or Baton may not see it.',
 };
 

@@ -7,7 +7,7 @@ import type { PeopleLists } from './people-lists';
 
 export type PageReaderDeps = {
   confluence: Pick<Confluence, 'viewRestrictions' | 'spaceIdOf' | 'licenseOf'>;
-  lists: Pick<PeopleLists, 'readersOf' | 'groupsOf'>;
+  lists: Pick<PeopleLists, 'allowedIn' | 'groupsOf'>;
 };
 
 const ACCESS_CLASSES = new Map<string, readonly License[]>([
@@ -36,12 +36,12 @@ export async function accessByLists(
       users.includes(account) || (groups.length > 0 && (await ownGroups()).some((id) => groups.includes(id)));
 
     if ((await Promise.all(restrictions.map(isIn))).includes(false)) return 'no';
-    const { others = [], ...named } = await lists.readersOf(spaceId, maxAgeMs);
+    const { others = [], isCut, ...named } = await lists.allowedIn(spaceId, 'read-space');
     const memberships = others.map((id) => license && ACCESS_CLASSES.get(id)?.includes(license));
     if (memberships.includes(true) || (await isIn(named))) return 'yes';
-    return memberships.includes(undefined) ? 'members-unlisted' : 'no';
+    return isCut || memberships.includes(undefined) ? 'members-unlisted' : 'no';
   }
 
-  // Cached lists can grant access, but a denial is always confirmed with fresh lists.
+  // A person's cached groups can grant access, but they are read again before a denial.
   return (await find()) === 'yes' ? 'yes' : find(0);
 }

@@ -5,7 +5,7 @@ import type { Clock, Store } from '../../../base/ports';
 import { type AccountId, toAccountId } from '../../../base/shared/brand';
 import { DAY_MS, HOUR_MS } from '../../../base/shared/durations';
 import type { Confluence } from '../../../clients/atlassian/confluence/confluence';
-import type { Principals } from '../../../clients/atlassian/confluence/spaces';
+import type { Principals, SpaceHolders } from '../../../clients/atlassian/confluence/permissions';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import { withoutErased } from '../../people/core/erasure';
 import { ERASED, erasedIn } from '../../people/erased';
@@ -14,7 +14,7 @@ type Deps = {
   store: Pick<Store, 'getMany' | 'setMany'>;
   clock: Clock;
   jira: Pick<Jira, 'membersOf' | 'groupsOf' | 'actorsOf'>;
-  confluence: Pick<Confluence, 'allowedIn' | 'readersOf'>;
+  confluence: Pick<Confluence, 'holdersIn'>;
 };
 
 const cached = z.object({
@@ -28,6 +28,9 @@ const cached = z.object({
 
 /** Kept short, because a person's groups determine whether a message to them may name the subject. */
 const GROUPS_OF_PERSON_MS = 600_000;
+
+/** As the age of a space's permissions: takes whatever is cached, and never asks Confluence. */
+export const CACHED_ONLY = Number.POSITIVE_INFINITY;
 
 /** Hashed, because personal space keys contain characters that aren't allowed in store keys. */
 const keyOf = (about: readonly string[]): string =>
@@ -56,6 +59,31 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
     return list;
   }
 
+  /** Lookups that run side by side share one read of a space. */
+  const reading = new Map<string, Promise<SpaceHolders>>();
+
+  async function readSpace(spaceId: string, stored: Parameters<typeof erasedIn>[1]): Promise<SpaceHolders> {
+    const found = await confluence.holdersIn(spaceId);
+    const holders = withoutErased(found, erasedIn(found, stored));
+    await cache.put(
+      Object.entries(holders).map(([permission, list]) => [keyOf(['holders', spaceId, permission]), { list }]),
+    );
+    return holders;
+  }
+
+  /** A space is expensive to read, so one read serves all its permissions, for an hour at least. */
+  async function allowedIn(spaceId: string, permission: keyof SpaceHolders, maxAgeMs = HOUR_MS): Promise<Principals> {
+    const key = keyOf(['holders', spaceId, permission]);
+    const stored = await store.getMany([{ key }, ERASED.ref]);
+    const known = cache.valueIn(stored.get(key), Math.max(maxAgeMs, HOUR_MS))?.list;
+    if (known !== undefined) return withoutErased(known, erasedIn(known, stored));
+    if (maxAgeMs === CACHED_ONLY) return { users: [], groups: [] };
+
+    const read = reading.get(spaceId) ?? readSpace(spaceId, stored).finally(() => reading.delete(spaceId));
+    reading.set(spaceId, read);
+    return (await read)[permission];
+  }
+
   return {
     /** Undefined if the group has more than `limit` members. */
     async membersOf(group: string, limit: number, maxAgeMs?: number): Promise<readonly AccountId[] | undefined> {
@@ -66,20 +94,13 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
       const { users, isCut } = await listOf(['group', group, String(limit)], read, maxAgeMs);
       return isCut ? undefined : users;
     },
-    readersOf: (spaceId: string, maxAgeMs?: number) =>
-      listOf(['readers', spaceId], () => confluence.readersOf(spaceId), maxAgeMs),
     async groupsOf(account: AccountId, maxAgeMs = GROUPS_OF_PERSON_MS): Promise<readonly string[]> {
       const read = async () => ({ users: [], groups: await jira.groupsOf(account) });
       return (await listOf(['groups', account], read, maxAgeMs)).groups;
     },
     actorsOf: (project: string, role: string, maxAgeMs?: number) =>
       listOf(['role', project, role], () => jira.actorsOf(project, role), maxAgeMs),
-    allowedIn: (space: string, permission: Parameters<Confluence['allowedIn']>[1], maxAgeMs?: number, id?: string) =>
-      listOf(
-        ['space', space, permission, ...(id ? [id] : [])],
-        () => confluence.allowedIn(space, permission, id),
-        maxAgeMs,
-      ),
+    allowedIn,
   };
 }
 

@@ -12,7 +12,7 @@ import {
 import { PERSON_TOKEN, withoutCutToken } from '../core/person-token';
 import { watchedParts } from '../core/watched';
 import { frozenText } from './frozen-text';
-import { serialize } from './tree';
+import { serialize, type Tree } from './tree';
 
 /**
  * Creates the fingerprint for a new approval. It covers the parts that the policy names; an empty part counts as
@@ -35,13 +35,13 @@ function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentP
   const watched = [...new Set(watchedParts(policy.parts))].sort();
   const readings = watched
     .map((part) => ({ part, ...read(scheme, content, part, policy) }))
-    .filter(({ hashed }) => hashed !== '');
+    .filter(({ hash }) => hash !== EMPTY_HASH);
   // Only long texts count toward the shared size limit.
   const longParts = Math.max(1, readings.filter(({ text }) => text.length > EXCERPT_CHARS).length);
-  const parts = readings.map(({ part, hashed, text }): [string, PartFingerprint] => [
+  const parts = readings.map(({ part, hash, text }): [string, PartFingerprint] => [
     part,
     {
-      hash: hashOf(hashed),
+      hash,
       name: memberOf(content.names, part) || undefined,
       textHash: shortHashOf(text),
       excerpt: excerptOf(text),
@@ -63,21 +63,21 @@ function read(
   content: SubjectContent,
   part: string,
   { ignoreWhitespace }: ContentPolicy,
-): { hashed: string; text: string } {
+): { hash: string; text: string } {
   const shown = memberOf(content.parts, part) ?? '';
   switch (scheme) {
     case 'text':
     case 'formatted-text': {
       const frozen = frozenText(part, memberOf(content.sources, part) ?? shown, scheme === 'formatted-text');
       const text = ignoreWhitespace ? collapse(frozen) : frozen;
-      return { hashed: text, text };
+      return { hash: hashOf(text), text };
     }
     case 'tree-1': {
       const tree = memberOf(content.trees, part) ?? [shown];
       // An editor saves an empty document as an empty paragraph.
-      const isEmpty = shown === '' && serialize(tree, true) === '';
+      const isEmpty = shown === '' && hashOfTree(tree, true) === EMPTY_HASH;
       const text = ignoreWhitespace ? shown.split('\n').map(collapse).filter(Boolean).join('\n') : shown;
-      return { hashed: isEmpty ? '' : serialize(tree, ignoreWhitespace), text };
+      return { hash: isEmpty ? EMPTY_HASH : hashOfTree(tree, ignoreWhitespace), text };
     }
   }
 }
@@ -89,6 +89,14 @@ const memberOf = <T>(record: Readonly<Record<string, T>> | undefined, name: stri
 const collapse = (text: string) => text.replace(/\s+/g, ' ').trim();
 
 const hashOf = (text: string) => createHash('sha256').update(text).digest('base64url');
+
+const EMPTY_HASH = hashOf('');
+
+function hashOfTree(tree: Tree, ignoreWhitespace: boolean): string {
+  const hash = createHash('sha256');
+  serialize(tree, ignoreWhitespace, (piece) => hash.update(piece));
+  return hash.digest('base64url');
+}
 
 const shortHashOf = (text: string) => hashOf(text).slice(0, PASSAGE_HASH_CHARS);
 
@@ -111,7 +119,7 @@ const MAX_TOTAL_CHARS = 8_000;
 /** Splits a text into sentences, each stored as a short hash and as much text as fits. */
 function passagesOf(text: string, longParts: number): readonly string[] {
   const sentences = text
-    .split(/(?<=[.!?])\s+|\n+/)
+    .split(/(?<=[.!?])\s+|\n+/, 2 * MAX_PASSAGES)
     .flatMap(splitLongText)
     .slice(0, Math.floor(MAX_PASSAGES / longParts));
   const maxChars = Math.floor(MAX_TOTAL_CHARS / longParts / Math.max(1, sentences.length));

@@ -1,5 +1,6 @@
+import { createHash } from 'node:crypto';
 import type { Attachment, ConfluencePage } from '../../../clients/atlassian/confluence/pages';
-import type { SubjectContent } from '../core/model';
+import { MAX_PAGE_MB, type SubjectContent } from '../core/model';
 import { storageTree } from './storage-tree';
 import { type Attributes, type Element, elementsIn, walk } from './tree';
 import { createTreeBuilder } from './tree-builder';
@@ -7,6 +8,7 @@ import { treeText } from './tree-text';
 
 export function pageContent(page: ConfluencePage): SubjectContent {
   const { title, body, version } = page;
+  if (Buffer.byteLength(body) > MAX_PAGE_MB * 1_000_000) return oversizedContent(page);
   const { tree, files } = withCurrentFiles(page);
   return {
     version: version.number,
@@ -16,6 +18,13 @@ export function pageContent(page: ConfluencePage): SubjectContent {
     files,
     sources: { title, body: withoutOwnMacro(body) },
   };
+}
+
+/** A page that outgrows the limit must count as changed, not as unreadable, or it would stay approved. */
+function oversizedContent({ title, body, version, attachments }: ConfluencePage): SubjectContent {
+  const checksum = createHash('sha256').update(body).update(JSON.stringify(attachments)).digest('hex').slice(0, 32);
+  const parts = { title, body: `[over ${MAX_PAGE_MB} MB, too large to compare: ${checksum}]` };
+  return { version: version.number, minor: version.minor, parts, isTooLarge: true };
 }
 
 const EXTENSION = /<ac:adf-extension\b[^>]*>(?:(?!<\/?ac:adf-extension\b).)*<\/ac:adf-extension>/gs;

@@ -12,13 +12,12 @@ type Token =
 export function storageTree(storage: string): Tree {
   const builder = createTreeBuilder();
   const open: string[] = [];
-  const tokens = tokensOf(storage);
-  for (const [index, token] of tokens.entries()) {
+  function add(token: Token, before: Token | undefined, after: Token | undefined): void {
     if (token.type === 'start') {
       open.push(token.name);
       builder.open(token.name, token.attributes);
     } else if (token.type !== 'end') {
-      if (!isIndentation(token, tokens[index - 1], tokens[index + 1])) builder.text(token.text);
+      if (!isIndentation(token, before, after)) builder.text(token.text);
     } else if (open.at(-1) === token.name) {
       open.pop();
       builder.close();
@@ -28,6 +27,16 @@ export function storageTree(storage: string): Tree {
       builder.close();
     }
   }
+
+  // Each token waits only for the next one, because a list of them all would take more memory than the tree.
+  let previous: Token | undefined;
+  let waiting: Token | undefined;
+  function advance(next?: Token): void {
+    if (waiting !== undefined) add(waiting, previous, next);
+    [previous, waiting] = [waiting, next];
+  }
+  tokenize(storage, advance);
+  advance();
   return builder.tree();
 }
 
@@ -43,13 +52,12 @@ const isBlockEdge = (token: Token | undefined) => token === undefined || ('name'
 const isResource = (token: Token | undefined) => token !== undefined && 'name' in token && token.name.startsWith('ri:');
 
 /** Uses the package's tokenizer directly, because its `Parser` takes quadratic time on deeply nested documents. */
-function tokensOf(storage: string): readonly Token[] {
-  const tokens: Token[] = [];
+function tokenize(storage: string, emit: (token: Token) => void): void {
   let [name, attribute, value] = ['', '', ''];
   let attributes: (readonly [string, string])[] = [];
-  const addStart = () => tokens.push({ type: 'start', name, attributes: Object.fromEntries(attributes) });
+  const addStart = () => emit({ type: 'start', name, attributes: Object.fromEntries(attributes) });
   const addText = (start: number, end: number) =>
-    tokens.push({ type: 'text', text: decodeHTMLStrict(storage.slice(start, end)) });
+    emit({ type: 'text', text: decodeHTMLStrict(storage.slice(start, end)) });
   const skip = () => undefined;
 
   // Entities are decoded separately: Confluence uses HTML entities, but in XML mode the tokenizer decodes only the five
@@ -70,10 +78,10 @@ function tokensOf(storage: string): readonly Token[] {
       onopentagend: addStart,
       onselfclosingtag() {
         addStart();
-        tokens.push({ type: 'end', name });
+        emit({ type: 'end', name });
       },
-      onclosetag: (start, end) => tokens.push({ type: 'end', name: storage.slice(start, end) }),
-      oncdata: (start, end, offset) => tokens.push({ type: 'cdata', text: storage.slice(start, end - offset) }),
+      onclosetag: (start, end) => emit({ type: 'end', name: storage.slice(start, end) }),
+      oncdata: (start, end, offset) => emit({ type: 'cdata', text: storage.slice(start, end - offset) }),
       ontext: addText,
       ondeclaration: addText,
       onprocessinginstruction: addText,
@@ -85,5 +93,4 @@ function tokensOf(storage: string): readonly Token[] {
   );
   tokenizer.write(storage);
   tokenizer.end();
-  return tokens;
 }

@@ -1,7 +1,11 @@
 import { isIgnored, isUnwrapped, withoutIgnored } from './ignored';
-import { type Attributes, type Element, isMark, type Tree, tagOf } from './tree';
+import { type MutableElement, PackedElement } from './packed-element';
+import { type Attributes, isMark, type Tree, tagOf } from './tree';
 
-type MutableElement = Omit<Element, 'children'> & { readonly children: (MutableElement | string)[] };
+/** The blocks that make up the bulk of a large page. */
+const PACKED = ['tr', 'li', 'p', 'ac:task'];
+/** Packing is recursive, and repeats for each block around a block, so it is only for small ones. */
+const MAX_PACKED_ELEMENTS = 300;
 
 /**
  * Builds the canonical tree for any format. Applies the ignore list, and merges nodes that were separated only by
@@ -9,7 +13,8 @@ type MutableElement = Omit<Element, 'children'> & { readonly children: (MutableE
  */
 export function createTreeBuilder() {
   const root: MutableElement = { name: '', attributes: {}, children: [] };
-  const parents: MutableElement[] = [];
+  const parents: { readonly parent: MutableElement; readonly openedBefore: number }[] = [];
+  let opened = 0;
   let current = root;
 
   function place(element: MutableElement): MutableElement {
@@ -22,7 +27,8 @@ export function createTreeBuilder() {
 
   return {
     open(name: string, attributes: Attributes, label?: string): void {
-      parents.push(current);
+      parents.push({ parent: current, openedBefore: opened });
+      opened += 1;
       current = place({ name, attributes: withoutIgnored(name, attributes), children: [], label });
     },
 
@@ -34,8 +40,11 @@ export function createTreeBuilder() {
     },
 
     close(): void {
-      const parent = parents.pop() ?? root;
+      const { parent = root, openedBefore = 0 } = parents.pop() ?? {};
       if (parent !== current && isIgnored(current, parent)) parent.children.pop();
+      else if (parent !== current && PACKED.includes(current.name) && opened - openedBefore <= MAX_PACKED_ELEMENTS) {
+        parent.children[parent.children.length - 1] = new PackedElement(current);
+      }
       current = parent;
     },
 

@@ -22,17 +22,19 @@ type Visit = string | { readonly element: Element; readonly isEnd: boolean };
  * arbitrarily deep.
  */
 export function* walk(tree: Tree, childrenOf = (element: Element): Tree => element.children): Generator<Visit> {
-  const ahead: Visit[] = [];
-  const schedule = (nodes: Tree) => {
-    for (const node of nodes.toReversed())
-      ahead.push(typeof node === 'string' ? node : { element: node, isEnd: false });
-  };
-  schedule(tree);
-  for (let visit = ahead.pop(); visit !== undefined; visit = ahead.pop()) {
-    yield visit;
-    if (typeof visit === 'string' || visit.isEnd) continue;
-    ahead.push({ element: visit.element, isEnd: true });
-    schedule(childrenOf(visit.element));
+  const open: { readonly element?: Element; readonly rest: Iterator<Element | string, undefined> }[] = [
+    { rest: tree.values() },
+  ];
+  for (let level = open.at(-1); level !== undefined; level = open.at(-1)) {
+    const node = level.rest.next().value;
+    if (typeof node === 'string') yield node;
+    else if (node !== undefined) {
+      yield { element: node, isEnd: false };
+      open.push({ element: node, rest: childrenOf(node).values() });
+    } else {
+      open.pop();
+      if (level.element !== undefined) yield { element: level.element, isEnd: true };
+    }
   }
 }
 
@@ -61,13 +63,14 @@ export const tagOf = ({ name, attributes }: Pick<Element, 'name' | 'attributes'>
   JSON.stringify([name, Object.entries(attributes).sort(([one], [other]) => (one < other ? -1 : 1))]);
 
 /**
- * Returns the string that is hashed. Texts and tags are encoded as JSON, so that a text can't be mistaken for a tag.
+ * Writes the string that is hashed, piece by piece. Texts and tags are encoded as JSON, so that a text can't be mistaken
+ * for a tag.
  */
-export function serialize(tree: Tree, ignoreWhitespace: boolean): string {
-  let [written, text, startsBlock] = ['', '', true];
+export function serialize(tree: Tree, ignoreWhitespace: boolean, write: (piece: string) => void): void {
+  let [text, startsBlock] = ['', true];
   const endText = (endsBlock: boolean) => {
     const kept = ignoreWhitespace ? collapse(text, startsBlock, endsBlock) : text;
-    if (kept !== '') written += JSON.stringify(kept);
+    if (kept !== '') write(JSON.stringify(kept));
     [text, startsBlock] = ['', endsBlock];
   };
   for (const visit of walk(tree)) {
@@ -75,11 +78,10 @@ export function serialize(tree: Tree, ignoreWhitespace: boolean): string {
     else if (ignoreWhitespace && isLineBreak(visit.element)) text += ' ';
     else {
       endText(!isInline(visit.element.name));
-      written += visit.isEnd ? '/' : tagOf(visit.element);
+      write(visit.isEnd ? '/' : tagOf(visit.element));
     }
   }
   endText(true);
-  return written;
 }
 
 function collapse(text: string, startsBlock: boolean, endsBlock: boolean): string {

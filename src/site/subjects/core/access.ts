@@ -8,7 +8,7 @@ export type UnknownAccessReason =
   /** Baton lacks the permission "Browse users and groups". */
   | 'users-hidden'
   | 'subject-hidden'
-  /** The space grants access to roles, teams or access classes whose members Confluence doesn't list. */
+  /** Confluence doesn't list the members of the space's roles, teams or access classes, or the list is too long. */
   | 'members-unlisted'
   | 'refused';
 

@@ -72,6 +72,9 @@ export type SubjectState = {
   readonly content: SubjectContent;
 };
 
+/** The largest page that Baton can compare within a function's memory, in Confluence's storage format. */
+export const MAX_PAGE_MB = 2;
+
 /**
  * The content that approvers decide on. Its parts are the `title` and `body` of a page, or the fields of a work item.
  */
@@ -83,6 +86,8 @@ export type SubjectContent = {
   readonly parts: Readonly<Record<string, string>>;
   /** The trees that `parts` were rendered from. A part without a tree is plain text. */
   readonly trees?: Readonly<Record<string, Tree>>;
+  /** The page is over `MAX_PAGE_MB`, so its body is only a checksum. */
+  readonly isTooLarge?: boolean;
   /** The names of a work item's fields, by ID. */
   readonly names?: Readonly<Record<string, string>>;
   /** The version of each attachment that a page embeds, by file name. */

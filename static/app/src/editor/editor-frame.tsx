@@ -5,6 +5,7 @@ import { TypedTextContext } from '../form/typed-text';
 import { LeaveDialog } from '../frame/leave-dialog';
 import { type KeepsEdits, useNavigation, useUnsaved } from '../frame/navigation';
 import { PageHeading } from '../frame/page-heading';
+import { scrollToTop } from '../frame/visible-part';
 import { editorTexts as texts } from '../texts/editor';
 import { Problem, Refusal } from '../ui/feedback';
 import { Message } from '../ui/status';
@@ -83,7 +84,7 @@ export function EditorFrame(props: Props): ReactElement {
     },
   });
   // An editor can be opened from far down a long list.
-  useEffect(() => void window.scrollTo(0, 0), []);
+  useEffect(scrollToTop, []);
 
   return (
     <div className={styles.editor}>
@@ -168,7 +169,7 @@ function Revealed({ children }: { children: ReactNode }): ReactElement {
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
     place.current?.focus({ preventScroll: true });
-    window.scrollTo(0, 0);
+    scrollToTop();
   }, []);
   return (
     <div ref={place} className={styles.failure} tabIndex={-1}>

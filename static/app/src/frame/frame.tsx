@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { type ComponentType, lazy, type ReactElement, Suspense } from 'react';
+import { type ComponentType, lazy, type ReactElement, Suspense, useEffect } from 'react';
 import { reload } from '../api';
 import { frameTexts as texts } from '../texts/frame';
 import { Loading, Problem } from '../ui/feedback';
@@ -8,6 +8,7 @@ import styles from './frame.module.css';
 import { useHeldAddress } from './held-address';
 import { NavigationContext, type Routes } from './navigation';
 import { NoticeContext, PageHeading } from './page-heading';
+import { trackVisiblePart } from './visible-part';
 
 /** Loaded lazily, because Atlaskit's modal would double the size of the inbox bundle. */
 const LeaveDialog = lazy(async () => ({ default: (await import('./leave-dialog')).LeaveDialog }));
@@ -39,6 +40,7 @@ export function Frame({ pages, routes, hasTabs = false, hasLinks = false, Notice
   const { address, question, ...navigation } = useHeldAddress(routes);
   const [route, ...below] = address.split('/');
   const shown = pages.find((page) => page.route === route) ?? pages[0];
+  useEffect(trackVisiblePart, []);
 
   const content = (
     <NoticeContext.Provider value={Notice && <Notice route={shown.route} />}>

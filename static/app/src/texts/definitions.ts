@@ -156,6 +156,8 @@ export const definitionTexts = {
     },
     explanations: {
       chosen: 'The requester picks people in the request, so this approval can’t start automatically.',
+      'space-permission':
+        'Asks those who have the permission by name or through a group, but not through a team or “All Confluence admins”.',
       'page-owner': 'The person who owns the Confluence page while the step runs. Work items have no owner.',
     },
     permissions: {

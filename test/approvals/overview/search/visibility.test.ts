@@ -22,6 +22,7 @@ function given(manner: Manner) {
     const shown = ids.filter((id) => !HIDDEN.includes(id));
     const issues = shown.map((id) => ({ id, key: `SHOP-${id}`, fields: {} }));
     if (path.at(-1) === 'bulkfetch') return { status: 200, body: { issues } };
+    if (path.at(-1) === 'parse') return { status: 200, body: { queries: [{}] } };
     if (manner === 'ignores' || shown.length === ids.length) return { status: 200, body: { count: shown.length } };
     const named = ids.filter((id) => HIDDEN.includes(id)).map((id) => `Der Vorgang „${id}“ existiert nicht.`);
     return { status: 400, body: { errorMessages: manner === 'names' ? named : ['Ungültige Abfrage.'] } };
@@ -35,7 +36,7 @@ function given(manner: Manner) {
 }
 
 describe.each<[Manner, number]>([
-  ['ignores', 12],
+  ['ignores', 13],
   ['names', 2],
   ['refuses', 2],
 ])('if Jira %s hidden work items in a count', (manner, mostRequests) => {

@@ -100,12 +100,11 @@ const CALLS: readonly [name: string, as: 'app' | 'person', routes: readonly stri
   ['findPagesOnSiteAsUser', 'person', ['GET v1'], (confluence) => confluence.findPagesOnSiteAsUser('Return', 5)],
   ['countPagesAsUser', 'person', ['GET v1'], (confluence) => confluence.countPagesAsUser(SPACE.key, ['50001'])],
   ['spaceIdOf', 'app', ['GET /pages/{id}'], (confluence) => confluence.spaceIdOf('50001')],
-  ['readersOf', 'app', ['GET /spaces/{id}/permissions'], (confluence) => confluence.readersOf(SPACE.id)],
   [
-    'allowedIn',
+    'holdersIn',
     'app',
-    ['GET /spaces', 'GET /spaces/{id}/permissions'],
-    (confluence) => confluence.allowedIn(SPACE.key, 'create-page'),
+    ['GET /space-role-mode', 'GET /spaces/{id}/permissions', 'GET /spaces/{id}/permissions'],
+    (confluence) => confluence.holdersIn(SPACE.id),
   ],
 ];
 
@@ -131,8 +130,8 @@ describe('the Confluence client', () => {
 
       const complaints = calls.flatMap(({ response }, n) => {
         const [method, path = ''] = routes[n]?.split(' ') ?? [];
-        // The trimmed description has no attachments.
-        return path === 'v1' || path.endsWith('/attachments')
+        // The trimmed description has no attachments or roles.
+        return path === 'v1' || path.endsWith('/attachments') || path === '/space-role-mode'
           ? []
           : api?.complaints(`${method} /wiki/api/v2${path}`, response.status, response.body);
       });

@@ -2,51 +2,54 @@ import { describe, expect, it } from 'vitest';
 import { ADA, BEN } from '../../../support/atlassian-twins';
 import { confluenceReturning, emulatedConfluence, SPACE } from './given-confluence';
 
-describe('allowedIn()', () => {
-  it('returns the people with exactly the requested permission', async () => {
-    const { confluence } = emulatedConfluence();
+describe('holdersIn()', () => {
+  const row = (type: string, id: string, key = 'administer', targetType = 'space') => ({
+    principal: { type, id },
+    operation: { key, targetType },
+  });
+  const holdersBy = (bodies: Record<string, unknown>) =>
+    confluenceReturning(({ path }) => {
+      const body = bodies[path.at(-1) ?? ''];
+      return { status: body === undefined ? 404 : 200, body };
+    }).confluence.holdersIn(SPACE.id);
 
-    expect(await confluence.allowedIn(SPACE.key, 'administer-space')).toEqual({ users: [ADA], groups: [] });
-    expect((await confluence.allowedIn(SPACE.key, 'create-page')).users).toContain(BEN);
-    expect((await confluence.allowedIn(SPACE.key, 'delete-page')).users).toContain(BEN);
+  it('returns the people with each permission, from all pages of the list', async () => {
+    const holders = await emulatedConfluence().confluence.holdersIn(SPACE.id);
+
+    expect(holders['administer-space']).toEqual({ users: [ADA], groups: [], others: [] });
+    expect(holders['create-page'].users).toContain(BEN);
+    expect(holders['delete-page'].users).toContain(BEN);
   });
 
-  it('returns nothing for a space that does not exist', async () => {
-    expect(await emulatedConfluence().confluence.allowedIn('NONE', 'create-page')).toEqual({ users: [], groups: [] });
+  it('separates people, groups and others, and ignores the same operation on another target', async () => {
+    const results = [
+      row('user', 'ada'),
+      row('group', 'g-1'),
+      row('team', '7'),
+      row('user', 'ben', 'create', 'comment'),
+    ];
+
+    expect(await holdersBy({ permissions: { results } })).toMatchObject({
+      'administer-space': { users: ['ada'], groups: ['g-1'], others: ['7'] },
+      'create-page': { users: [] },
+    });
   });
 
-  it('ignores the same operation on another target type', async () => {
-    const principal = { type: 'user', id: 'ada' };
-    const { confluence } = confluenceReturning(({ path }) => {
-      const results =
-        path.at(-1) === 'permissions' ? [{ principal, operation: { key: 'create', targetType: 'comment' } }] : [SPACE];
-      return { status: 200, body: { results } };
+  it.each([
+    ['ROLES', 'admin', { users: [], others: ['ALL_PRODUCT_ADMINS'] }],
+    ['ROLES', 'unknown', { users: ['ada'] }],
+    ['ROLES', undefined, { users: ['ada'] }],
+    ['ROLES_TRANSITION', 'admin', { users: ['ada'] }],
+  ])('relies on roles only if they explain all access: mode %s, role %s', async (mode, roleId, admins) => {
+    const principal = { principalType: 'ACCESS_CLASS', principalId: 'all-product-admins' };
+    const holders = await holdersBy({
+      'space-role-mode': { mode },
+      'space-roles': { results: [{ id: 'admin', spacePermissions: ['administer/space'] }] },
+      'role-assignments': { results: [{ principal, roleId }] },
+      permissions: { results: [row('user', 'ada')] },
     });
 
-    expect(await confluence.allowedIn(SPACE.key, 'create-page')).toEqual({ users: [], groups: [] });
-  });
-
-  it('returns nothing if the site has no Confluence', async () => {
-    const { confluence } = confluenceReturning(() => ({ status: 404, body: {} }));
-
-    expect(await confluence.allowedIn(SPACE.key, 'create-page')).toEqual({ users: [], groups: [] });
-  });
-
-  it('reads all pages of the list and separates people from groups', async () => {
-    const line = (type: string, id: string) => ({
-      principal: { type, id },
-      operation: { key: 'administer', targetType: 'space' },
-    });
-    const { confluence, requests } = confluenceReturning(({ path, query = [] }) => {
-      if (path.at(-1) !== 'permissions') return { status: 200, body: { results: [SPACE] } };
-      const cursor = new Map(query).get('cursor');
-      if (cursor === 'a=b') return { status: 200, body: { results: [line('group', 'g-1'), line('role', 'r-1')] } };
-      const next = '/wiki/api/v2/spaces/40001/permissions?limit=250&cursor=a%3Db';
-      return { status: 200, body: { results: [line('user', 'ada')], _links: { next } } };
-    });
-
-    expect(await confluence.allowedIn(SPACE.key, 'administer-space')).toEqual({ users: ['ada'], groups: ['g-1'] });
-    expect(requests).toHaveLength(3);
+    expect(holders['administer-space']).toMatchObject(admins);
   });
 });
 

@@ -17,6 +17,27 @@ async function givenBugs(count: number) {
   return { ...site, ids };
 }
 
+describe('an empty result', () => {
+  const search = (jql: string) => jiraOverTwin().jira.searchWorkItems({ jql, fields: ['summary'], limit: 1 });
+
+  it.each(['status = Nowhere', 'project = NOPE', 'cf[99999] = 1', 'assignee = nobody'])(
+    'is refused if the query has an unknown name: %s',
+    async (clause) => {
+      await expect(search(`project = SHOP OR ${clause}`)).rejects.toMatchObject({ code: 'jira-400' });
+    },
+  );
+
+  it('is believed if the query is valid', async () => {
+    expect((await search('labels = unused')).items).toEqual([]);
+  });
+
+  it('is counted again without the unknown work items', async () => {
+    const { jira, ids } = await givenBugs(2);
+
+    expect(await jira.countWorkItems({ as: 'asApp', ids: [...ids, '404'] })).toEqual({ count: 2, missing: ['404'] });
+  });
+});
+
 describe('reading many work items', () => {
   it('fetches 100 at a time and leaves out deleted and hidden ones', async () => {
     const { jira, twin, calls, ids } = await givenBugs(101);

@@ -107,7 +107,7 @@ describe.each([
     expect(await site.to(PAGE, BEN, CLEO)).toEqual(['no', 'yes']);
   });
 
-  it('ends within an hour of a removal from the space, and is restored immediately', async () => {
+  it('ends within an hour of a removal from the space, and is restored within an hour', async () => {
     const { wiki, to, clock } = givenSite();
     await to(PAGE, BEN);
     wiki.restrictSpace(SPACE.id, { users: [ADA] });
@@ -115,6 +115,7 @@ describe.each([
     expect(await to(PAGE, BEN)).toEqual(['no']);
 
     wiki.restrictSpace(SPACE.id, { groups: [RELEASE_MANAGERS] });
+    clock.advance(isRefused ? 3_600_000 : 0);
     expect(await to(PAGE, BEN)).toEqual(['yes']);
   });
 
@@ -150,9 +151,16 @@ describe.each([
     expect(await to(PAGE, ADA, BEN, CLEO)).toEqual(isRefused ? ['yes', 'unknown', 'unknown'] : ['yes', 'yes', 'no']);
   });
 
+  it('is not denied to a person beyond the end of a cut list', async () => {
+    const { wiki, to } = givenSite();
+    wiki.setPermissionRows(SPACE.id, 5_100);
+
+    expect(await to(PAGE, BEN)).toEqual([isRefused ? 'unknown' : 'yes']);
+  });
+
   it('is granted to a person at the end of long permission lists', async () => {
     const { wiki, to } = givenSite();
-    wiki.restrictSpace(SPACE.id, { users: [...Array.from({ length: 5_100 }, (_, n) => `${n}`), BEN] });
+    wiki.restrictSpace(SPACE.id, { users: [...Array.from({ length: 1_998 }, (_, n) => `${n}`), BEN] });
     wiki.restrict(PAGE_ID, { users: [...Array.from({ length: 200 }, () => APP_ID), BEN] }, ADA);
 
     expect(await to(PAGE, BEN)).toEqual(['yes']);

@@ -22,8 +22,11 @@ function given() {
     groupsOf: async () => groups.slice(),
     actorsOf: list('role'),
   };
-  const invocation = () =>
-    createPeopleLists({ store, clock, jira, confluence: { allowedIn: list('space'), readersOf: list('readers') } });
+  async function holdersIn() {
+    const all = await list('space')();
+    return { 'read-space': all, 'administer-space': all, 'create-page': all, 'delete-page': all };
+  }
+  const invocation = () => createPeopleLists({ store, clock, jira, confluence: { holdersIn } });
   return { clock, calls, members, groups, invocation };
 }
 
@@ -56,4 +59,16 @@ it('caches each role and space permission separately', async () => {
     await invocation().allowedIn('OPS', 'create-page');
   }
   expect(calls).toEqual(['role', 'role', 'space']);
+});
+
+it('reads a space once an hour, for all its permissions and for lookups side by side', async () => {
+  const { clock, calls, invocation } = given();
+  const lists = invocation();
+  await Promise.all([lists.allowedIn('1', 'create-page'), lists.allowedIn('1', 'read-space')]);
+  clock.advance(3_599_000);
+  await invocation().allowedIn('1', 'administer-space', 0);
+  expect(calls).toEqual(['space']);
+  clock.advance(1_000);
+  await invocation().allowedIn('1', 'administer-space');
+  expect(calls).toEqual(['space', 'space']);
 });

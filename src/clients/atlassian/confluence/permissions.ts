@@ -1,0 +1,109 @@
+import * as z from 'zod/mini';
+import { type AccountId, toAccountId } from '../../../base/shared/brand';
+import { getConfluence, type ProductCalls } from '../calls';
+import { readAllPages } from './pages';
+
+const permissionRow = z.object({
+  principal: z.object({ type: z.string(), id: z._default(z.string(), '') }),
+  operation: z.object({ key: z.string(), targetType: z.string() }),
+});
+/** During a site's transition to roles, only the single permissions are complete. */
+const onlyRoles = z.object({ mode: z.literal('ROLES') });
+const role = z.object({ id: z.string(), spacePermissions: z.array(z.string()) });
+const roleAssignment = z.object({
+  principal: z.object({ principalType: z.string(), principalId: z.string() }),
+  roleId: z.nullish(z.string()),
+});
+
+/** Each row costs 2 REST points. A list that reaches its limit counts as cut. */
+const MAX_PERMISSION_ROWS = 2_000;
+const MAX_ROLE_ASSIGNMENTS = 1_000;
+const PAGE_SIZE = 250;
+
+/**
+ * The holders of a permission. `others` are the IDs of access classes, roles and teams, whose members Confluence
+ * doesn't list.
+ */
+export type Principals = {
+  readonly users: readonly AccountId[];
+  readonly groups: readonly string[];
+  readonly others?: readonly string[];
+  /** The list was too long to read, so there may be more holders. */
+  readonly isCut?: boolean;
+};
+
+export type SpaceHolders = Readonly<
+  Record<'read-space' | 'administer-space' | 'create-page' | 'delete-page', Principals>
+>;
+
+type Grant = { readonly type: string; readonly id: string; readonly operations: readonly string[] };
+
+export function confluencePermissions(calls: ProductCalls) {
+  /** Undefined unless roles explain all access to the space. */
+  async function byRoles(spaceId: string): Promise<SpaceHolders | undefined> {
+    const mode = await calls.asAppUnless(
+      ({ status }) => status >= 400 && status <= 404,
+      getConfluence(['space-role-mode']),
+    );
+    if (!onlyRoles.safeParse(mode).success) return undefined;
+    const [roles, assignments] = await Promise.all([
+      readAllPages(
+        calls.asApp,
+        getConfluence(['space-roles'], { 'space-id': spaceId }),
+        { item: role, what: 'confluence space roles' },
+        1,
+      ),
+      readAllPages(
+        calls.asApp,
+        getConfluence(['spaces', spaceId, 'role-assignments']),
+        { item: roleAssignment, what: 'confluence role assignments' },
+        MAX_ROLE_ASSIGNMENTS / PAGE_SIZE,
+      ),
+    ]);
+    const grants = assignments.flatMap(({ principal, roleId }): readonly Grant[] => {
+      const operations = roles.find(({ id }) => id === roleId)?.spacePermissions;
+      return operations ? [{ type: principal.principalType.toLowerCase(), id: principal.principalId, operations }] : [];
+    });
+    return grants.length < assignments.length ? undefined : toHolders(grants, MAX_ROLE_ASSIGNMENTS);
+  }
+
+  async function byPermissions(spaceId: string): Promise<SpaceHolders> {
+    const rows = await readAllPages(
+      calls.asApp,
+      getConfluence(['spaces', spaceId, 'permissions']),
+      { item: permissionRow, what: 'confluence space permissions' },
+      MAX_PERMISSION_ROWS / PAGE_SIZE,
+    );
+    const grants = rows.map(({ principal, operation: { key, targetType } }) => ({
+      ...principal,
+      operations: [`${key}/${targetType}`],
+    }));
+    return toHolders(grants, MAX_PERMISSION_ROWS);
+  }
+
+  return {
+    /** Without roles, even a small space costs about 1,000 REST points. */
+    holdersIn: async (spaceId: string): Promise<SpaceHolders> => (await byRoles(spaceId)) ?? byPermissions(spaceId),
+  };
+}
+
+function toHolders(grants: readonly Grant[], limit: number): SpaceHolders {
+  function holdersOf(operation: string): Principals {
+    const allowed = grants.filter(({ operations }) => operations.includes(operation));
+    return {
+      users: allowed.flatMap(({ type, id }) => (type === 'user' ? [toAccountId(id)] : [])),
+      groups: allowed.flatMap(({ type, id }) => (type === 'group' ? [id] : [])),
+      // Role assignments spell `ALL_PRODUCT_ADMINS` as `all-product-admins`.
+      others: allowed.flatMap(({ type, id }) =>
+        type === 'user' || type === 'group' ? [] : [id.toUpperCase().replaceAll('-', '_')],
+      ),
+      isCut: grants.length >= limit || undefined,
+    };
+  }
+  return {
+    'read-space': holdersOf('read/space'),
+    'administer-space': holdersOf('administer/space'),
+    'create-page': holdersOf('create/page'),
+    'delete-page': holdersOf('delete/page'),
+  };
+}

@@ -1,0 +1,16 @@
+import * as z from 'zod/mini';
+import { PermanentError } from '../../../base/shared/errors';
+import { readOrThrow } from '../../../base/shared/parse';
+import { type ProductCalls, postJira } from '../calls';
+
+const parsed = z.object({ queries: z.array(z.object({ errors: z._default(z.array(z.string()), []) })) });
+
+/**
+ * Jira can answer a query that names an unknown field or value with an empty result instead of a 400. Call this before
+ * believing an empty result: it throws that 400. Costs one REST point.
+ */
+export async function throwIfInvalid(send: ProductCalls['asApp'], jql: string): Promise<void> {
+  const body = await send({ ...postJira(['jql', 'parse'], { queries: [jql] }), query: [['validation', 'strict']] });
+  const errors = readOrThrow(parsed, body, 'jira query').queries.flatMap((each) => each.errors);
+  if (errors.length > 0) throw new PermanentError('jira-400', { explanation: errors.join(' ') });
+}
