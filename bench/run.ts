@@ -19,6 +19,7 @@ import { countAssignment, countBurst } from './routing';
 import { raceRules } from './rules';
 import { countScreens } from './screens';
 import { countBulkEdit } from './site/bulk-edit';
+import { countBulkLabel } from './site/bulk-label';
 import { countLargeSite, countSite } from './site/report';
 import { countSpace } from './space';
 import { countTeamLoad } from './team-load';
@@ -47,6 +48,7 @@ const named: Record<string, readonly (() => readonly Section[] | Promise<readonl
   bulk: [countBulkEdit],
   large: [countLargeSite],
   paging: [countLongLists],
+  share: [countBulkLabel],
   clicks: [countClicks, raceDecide],
   crowd: [countHundred, countThousand],
   morning: [countMorning],

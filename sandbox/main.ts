@@ -6,7 +6,13 @@ import { companyWorld } from './world/service-desk';
 
 const { PORT = '8787', SANDBOX_DB = '.sandbox/baton.sqlite' } = process.env;
 /** Variables that the app or the sandbox's Slack reads. */
-const FORWARDED = ['SLACK_API_URL', 'SLACK_SIGNING_SECRET', 'SLACK_CLIENT_ID', 'SLACK_CLIENT_SECRET'];
+const FORWARDED = [
+  'SLACK_API_URL',
+  'SLACK_SIGNING_SECRET',
+  'SLACK_CLIENT_ID',
+  'SLACK_CLIENT_SECRET',
+  'BATON_SITE_POINTS',
+];
 
 function toPort(text: string): number {
   const port = Number(text);

@@ -124,6 +124,7 @@ const jiraCalls = (jira: Jira): CallsOf<Jira> => ({
   project: () => jira.project('SHOP'),
   statusesOf: () => jira.statusesOf('SHOP'),
   priorities: () => jira.priorities(),
+  highestPriority: () => jira.highestPriority(),
   ownLanguage: () => jira.ownLanguage('asApp'),
   siteLanguage: () => jira.siteLanguage(),
   languageOf: () => jira.languageOf(someone),

@@ -5,12 +5,21 @@ import type { ApprovalId } from '../base/shared/brand';
 import { describeError, PausedError } from '../base/shared/errors';
 import { inParallel } from '../base/shared/parallel';
 import type { ProductListener } from '../features/module';
-import type { KnownSubjectEvent } from '../site/subjects/core/model';
+import type { KnownSubjectEvent, SubjectKey } from '../site/subjects/core/model';
 import { subjectTask } from '../site/subjects/events/product-event';
 import { PACE_REF } from './events/event-backlog';
 import type { ApprovalServices } from './services';
 import { fillRequestTask, submitRequestTask } from './slack/request/tasks';
-import { approversTask, backfillTask, backlogTask, readTask, upkeepTask } from './store/tasks';
+import {
+  approversTask,
+  backfillTask,
+  backlogTask,
+  readTask,
+  upkeepTask,
+  urgentStartsTask,
+  waitingStartsTask,
+} from './store/tasks';
+import { waitingRef } from './store/waiting-start';
 
 /** The time budget for handling an event, well within Forge's 25-second limit. */
 const EVENT_MS = 8_000;
@@ -18,11 +27,16 @@ const EVENT_MS = 8_000;
 const POSTPONED_SECONDS = 60;
 
 export function handleTasks(services: ApprovalServices): readonly TaskHandler[] {
-  const { log, upkeep, changes, backlog } = services;
+  const { log, upkeep, changes, backlog, waitingStarts } = services;
   const openRequestForm = async () => (await import('./slack/request/form')).createRequestForm(services);
   return [
-    subjectTask.handledBy(async (event) => void (await handleEvent(changes, event))),
-    backlogTask.handledBy(() => backlog.run((event) => handleWaiting(services, event))),
+    subjectTask.handledBy(async (event) => {
+      await handleEvent(changes, event);
+      await waitingStarts.flush();
+    }),
+    backlogTask.handledBy(() => backlog.run((event) => handleWaiting(services, event)).finally(waitingStarts.flush)),
+    waitingStartsTask.handledBy((task) => waitingStarts.run(task, changes.startWaiting)),
+    urgentStartsTask.handledBy(({ ids }) => waitingStarts.runUrgent(ids, changes.startWaiting)),
     upkeepTask.handledBy((task) => runEach(log, 'upkeep', [task.upkeep].flat(), upkeep.run)),
     readTask.handledBy(({ approvals }) => readSubjectOf(services, approvals)),
     backfillTask.handledBy(({ version }) => services.backfill.runStep(version)),
@@ -49,18 +63,33 @@ async function readSubjectOf(
 export const listenToProducts =
   (services: ApprovalServices): ProductListener =>
   async (event) => ({
-    refs: [...(await services.changes.refsOf(event)), PACE_REF],
+    refs: [...(await services.changes.refsOf(event)), PACE_REF, ...reprioritized(event).map(waitingRef)],
     async handle(rows) {
-      const { clock, queue, changes, backlog } = services;
+      const { clock, queue, changes, backlog, waitingStarts } = services;
+      await recheckUrgency(services, event, rows);
       if (!(await changes.isConcerned(event, rows))) return;
       if (event.type === 'project-deleted') return queue.push('commands', subjectTask.of(event));
       try {
         if (await backlog.admit(event, rows)) await handleEvent(changes, event, clock.now() + EVENT_MS);
+        await waitingStarts.flush();
       } catch (error) {
         await postpone(services, event, error);
       }
     },
   });
+
+/** The event's subject, if its priority has changed. A start that is waiting there may have become urgent. */
+const reprioritized = (event: KnownSubjectEvent): readonly SubjectKey[] =>
+  event.type === 'subject-changed' && event.edit?.fields?.includes('priority') ? [event.subject] : [];
+
+async function recheckUrgency(
+  { waitingStarts }: ApprovalServices,
+  event: KnownSubjectEvent,
+  rows: ReadonlyMap<string, unknown>,
+): Promise<void> {
+  const [subject] = reprioritized(event);
+  if (subject && rows.has(waitingRef(subject).key)) await waitingStarts.queueUrgent([subject.id]);
+}
 
 /** An event that fails gets a task of its own, so that it can't hold up the backlog. A pause holds up all events. */
 async function handleWaiting(services: ApprovalServices, event: KnownSubjectEvent): Promise<boolean> {
@@ -82,6 +111,7 @@ async function postpone({ log, queue }: ApprovalServices, event: KnownSubjectEve
 /** Makes up for product events and backlog tasks that were lost. */
 export async function catchUp(services: ApprovalServices): Promise<void> {
   await services.backlog.resume();
+  await services.waitingStarts.resume();
   await (await import('./events/missed-events')).createMissedEventSearch(services)();
 }
 

@@ -40,6 +40,13 @@ export async function relayApproval({ load, process, announce }: Steps, id: stri
   if ((await announce(processed)) === 'more') await relayApproval({ load, process, announce }, id);
 }
 
+/** The price of an automatic start covers a few messages. Each further one costs an access check. */
+const START = { messages: 3, pointsPerMessage: 3 };
+
+async function countLargeStart({ quota }: Pick<ApprovalServices, 'quota'>, messages: number): Promise<void> {
+  if (messages > START.messages) await quota.spend({ points: (messages - START.messages) * START.pointsPerMessage });
+}
+
 /** `store` is the same instance that delivery uses, so that they share reads. */
 type Audience = {
   readonly store: Store;
@@ -72,6 +79,8 @@ export function createApprovalRelay(given: ApprovalServices, { store, listeners,
     await publish(approvalPublication(stored, owed, forScripts(stored.state, statesOf(onSubject), clock.now())));
     if (subject.kind === 'page' && owed.some(isApproval)) await noteApprovedPage(given.store);
     await followVerdict(stored, owed, { onSubject, present });
+    if (stored.state.automatic && owed.some(({ event }) => event.type === 'approval.started'))
+      await countLargeStart(services, planned.created.length);
   }
 
   /** Only existing reminders and notices need an update here, because every later event plans the requests again. */

@@ -71,6 +71,7 @@ export function createApprovalServices(services: Services) {
       (await import('./events/backfill/space-ids')).addSpaceIds(services, approval);
     return createBackfill(services, passesOf({ marks, pageProperties, followVerdicts, addSpaceIds }));
   });
+  const waitingStarts = onDemand(async () => (await import('./events/waiting-starts')).createWaitingStarts(services));
   const changes = onDemand(async () => {
     const { createSubjectChanges } = await import('./events/subject-changes');
     const { createScopeLists } = await import('./definition/scope-lists');
@@ -82,6 +83,7 @@ export function createApprovalServices(services: Services) {
       scopes: createScopeLists({ store, startedBy: definitions.startedBy }),
       upkeep,
       marks,
+      waitingStarts,
       pending: queries.pending,
       byIds: queries.byIds,
       activeOf: profiles.activeOf,
@@ -135,6 +137,7 @@ export function createApprovalServices(services: Services) {
     upkeep,
     changes,
     backlog,
+    waitingStarts,
     dryRun,
     remarks,
     inboxOf,

@@ -1,5 +1,6 @@
 import type { TaskHandler } from '../base/ledger/task';
 import { toAccountId } from '../base/shared/brand';
+import { MAX_DELAY_SECONDS } from '../base/shared/durations';
 import type { ProductListener } from '../features/module';
 import { parseRoutingEvent, refsOf } from './events/event';
 import type { AssignmentServices } from './services';
@@ -21,6 +22,16 @@ function isRoutine(task: RoutingTask): boolean {
   }
 }
 
+/** Whether the task follows a change of settings, and can wait for the site's share. Nothing would repeat it. */
+const isBulk = (task: RoutingTask): boolean =>
+  task.type === 'search-space' ? task.what === 'assigned' : task.type === 'review-assignments' && task.isBulk === true;
+
+/** Throws if a routine task has to wait, and returns false if a bulk task has to. */
+async function admit(quota: AssignmentServices['quota'], task: RoutingTask): Promise<boolean> {
+  if (isRoutine(task)) await quota.yieldIfLow();
+  return !isBulk(task) || (await quota.admitBulk()) === undefined;
+}
+
 export const handleTasks = ({
   upkeep,
   metrics,
@@ -28,11 +39,13 @@ export const handleTasks = ({
   changes,
   goingAway,
   quota,
+  queue,
   workspaceMaintenance,
   answers,
 }: AssignmentServices): readonly TaskHandler[] => [
   routingTask.handledBy(async (task) => {
-    if (isRoutine(task)) await quota.yieldIfLow();
+    // Queued anew, because Forge gives up on a task after a day of retries.
+    if (!(await admit(quota, task))) return queue.push('commands', routingTask.of(task), MAX_DELAY_SECONDS);
     if (task.type === 'reconcile') {
       await workspaceMaintenance.repairMessages();
       await changes.refreshAll();

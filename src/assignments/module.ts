@@ -83,6 +83,9 @@ export const assignments = {
     (await import('./definition/usage')).channelsIn(await openAssignments(services), connection),
   personReferences: async (services) =>
     (await import('./people/person-page')).createPersonPage(await openAssignments(services)),
+  waitingForShare: async (services, most) => ({
+    routing: await (await import('./router/share')).countWaiting(services, most),
+  }),
   needingMail: async () => [],
   unmatchedNames: async (services) =>
     (await import('./definition/usage')).unmatchedNames(await openAssignments(services)),

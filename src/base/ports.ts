@@ -50,6 +50,7 @@ type LeaseDocumentName =
   | 'site-check'
   | 'jira-language'
   | 'quota'
+  | 'share'
   | 'delivery-figures'
   | 'failure-summary'
   | 'personal-data'
@@ -216,6 +217,8 @@ export type Ports = {
   readonly correlation: string;
   /** False only for a paid installation whose license has ended. */
   isLicensed(): Promise<boolean>;
+  /** True for the app on the Marketplace, and false for a company's own copy. */
+  hasLicensing(): Promise<boolean>;
   /**
    * Tells Atlassian that Baton stores data about these accounts (at most 90). Returns the accounts that were closed.
    */

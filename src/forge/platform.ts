@@ -49,6 +49,7 @@ const tenant: Ports['tenant'] = async () => {
 
 /** Only paid installations in production have a license. */
 const isLicensed = async (): Promise<boolean> => getAppContext().license?.active !== false;
+const hasLicensing = async (): Promise<boolean> => Boolean(getAppContext().license);
 
 /** Accounts reported as updated need no action, because their names are read again within a day. */
 const reportAccounts: Ports['reportAccounts'] = async (accounts, readAt) => {
@@ -69,10 +70,14 @@ const reportAccounts: Ports['reportAccounts'] = async (accounts, readAt) => {
 export const host = {
   reportAccounts,
   isLicensed,
+  hasLicensing,
   tenant,
   push,
   pushAll,
   globalPagePath,
   webTriggerUrl: (key) => webTrigger.getUrl(key),
-} satisfies Pick<Ports, 'globalPagePath' | 'isLicensed' | 'reportAccounts' | 'tenant' | 'webTriggerUrl'> &
+} satisfies Pick<
+  Ports,
+  'globalPagePath' | 'hasLicensing' | 'isLicensed' | 'reportAccounts' | 'tenant' | 'webTriggerUrl'
+> &
   Ports['queue'];

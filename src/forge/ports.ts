@@ -21,6 +21,7 @@ export function createForgePorts(correlation: string = randomUUID()): Ports {
     confluence: onDemand(async () => (await import('./product')).createForgeProduct('requestConfluence', correlation)),
     log: createLog(correlation),
     isLicensed: host.isLicensed,
+    hasLicensing: host.hasLicensing,
     tenant: host.tenant,
     reportAccounts: host.reportAccounts,
     webTriggerUrl: host.webTriggerUrl,

@@ -147,6 +147,8 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
   };
   const changes = () =>
     createSubjectChanges({
+      quota: { roomFor: async () => ({ free: 1, shared: 0 }), spend: async () => {} },
+      waitingStarts: { add: async () => {}, has: async () => false },
       scopes: createScopeLists({ store, startedBy: automatic }),
       log,
       correlation,

@@ -46,3 +46,7 @@ it.each(['slack.com/api/', 'localhost', 'file:///etc/passwd', 'ftp://127.0.0.1/'
 it('ignores all other environment variables', () => {
   expect(readConfig({ SLACK_SIGNING_SECRET: 'a', HTTP_PROXY: 'http://evil.example' })).toEqual(slack);
 });
+
+it.each(['0', '99', '3,000', '-500', 'many'])('refuses %s as the site’s share', (BATON_SITE_POINTS) => {
+  expect(() => readConfig({ BATON_SITE_POINTS })).toThrow('BATON_SITE_POINTS must be a whole number');
+});

@@ -2,13 +2,14 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, inject, it, onTestFinished } from 'vitest';
+import { judgeBulkDay } from './bulk-day';
 import { LINE_KINDS, SPACE_KINDS } from './line-tally';
 import { BURST_KINDS } from './message-tally';
 import { OVERSIGHT_KINDS, POOL_KINDS } from './oversight/tally';
 import { rareActionsFor } from './rare-actions';
 import { REQUEST_KINDS } from './request-tally';
 import { rareDayFor } from './routing/rare-days';
-import { lacksRouting, missingIn, type Tally } from './tally';
+import { lacksRouting, missingIn, SHARE_KINDS, type Tally } from './tally';
 import { type DayOptions, judgeDay, type Verdict } from './verdict';
 
 declare module 'vitest' {
@@ -24,6 +25,8 @@ const RESTART_EVERY = 8;
 const ROUTES_EVERY = 7;
 /** On every fifth day, other sites use up the quota of REST points. */
 const QUOTA_EVERY = 5;
+/** Every 53rd day also has a bulk change that exceeds the site's share. */
+const BULK_EVERY = 53;
 /** Every third day stresses messages, with details to show, second rounds, and failures of Slack. */
 const MESSAGES_EVERY = 3;
 /** On three of every eleven days, requesters choose approvers. */
@@ -88,10 +91,18 @@ export function testSeeds(seeds: readonly number[], tallyDays?: number): void {
     if (verdict.broken.length > 0) throw new BrokenPromise(verdict);
   }
 
+  async function playBulk(seed: number): Promise<void> {
+    const { broken, tally } = await judgeBulkDay(seed);
+    tallies.push(tally);
+    expect(broken).toEqual([]);
+  }
+
+  it.for(seeds.filter((seed) => seed % BULK_EVERY === 0))('stays within the site’s share on day %i', playBulk);
   it.for(seeds)('keeps every promise on day %i', (seed) => play(seed));
   if (tallyDays === undefined) return;
   it('covers every kind of trouble across the simulated days', async () => {
     const missing = () => missingIn(tallies, tallyDays);
+    if (missingIn(tallies, tallyDays, SHARE_KINDS).length > 0) await playBulk(EXTRA_SEED * BULK_EVERY);
     // Simulate extra days until the rare situations have occurred too.
     for (let more = 1; missing().length > 0 && more <= MAX_EXTRA_DAYS; more += 1) {
       const lacks = (kinds: Parameters<typeof missingIn>[2]) => missingIn(tallies, tallyDays, kinds).length > 0;

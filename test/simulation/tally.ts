@@ -294,7 +294,11 @@ const OVERDUE_KINDS: readonly Kind[] = [
   ['overdue step', 3, (evidence) => eventsOf(evidence, 'step.overdue').length],
   ['requester told of an overdue step', 2, (evidence) => eventsOf(evidence, 'step.reminders-ended').length],
 ];
-const ALL: readonly Minimum[] = [...KINDS, ...RETENTION_KINDS, EVIDENCED, ...OVERDUE_KINDS];
+export const SHARE_KINDS = [
+  ['start that waited for the site’s share', 5],
+  ['routing that waited for the site’s share', 2],
+] as const;
+const ALL: readonly Minimum[] = [...KINDS, ...RETENTION_KINDS, EVIDENCED, ...OVERDUE_KINDS, ...SHARE_KINDS];
 
 /** How often each kind happened, by name. */
 export type Tally = ReadonlyMap<string, number>;

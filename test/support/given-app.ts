@@ -18,6 +18,7 @@ export function givenApp() {
     wait: noWait,
     store: createMemoryStore({ clock }),
     isLicensed: licensed,
+    hasLicensing: async () => false,
     http: unreachable,
     jira: { asApp: unreachable, asUser: unreachable },
     confluence: { asApp: unreachable, asUser: unreachable },

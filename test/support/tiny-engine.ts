@@ -376,6 +376,7 @@ export const errands = {
   owners: none,
   channels: none,
   personReferences: async () => ({ of: async () => ({}), everyone: async () => ({ mentions: [], isCut: false }) }),
+  waitingForShare: async () => ({}),
   needingMail: none,
   unmatchedNames: none,
 } satisfies Engine;

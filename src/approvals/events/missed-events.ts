@@ -98,6 +98,7 @@ export function createMissedEventSearch({ store, clock, log, quota, jira, defini
       await backlog.addAll(await eventsFor(page.items, search));
       cursor = page.cursor;
       if (cursor === undefined) return;
+      await quota.yieldIfLow(MAX_RESULTS);
     }
     log.warn('missed-events-not-searched', { code: 'too-many-results' });
   }

@@ -77,6 +77,7 @@ export function createMissedPageSearch({ store, clock, log, quota, confluence, d
       await backlog.addAll(await eventsFor(found.pages, wanted));
       cursor = found.cursor;
       if (cursor === undefined) return;
+      await quota.yieldIfLow(MAX_RESULTS);
     }
     log.warn('missed-events-not-searched', { code: 'too-many-results' });
   }

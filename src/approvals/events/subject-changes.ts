@@ -4,6 +4,7 @@ import { DAY_MS } from '../../base/shared/durations';
 import { TransientError } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
+import type { Quota } from '../../clients/atlassian/quota';
 import { mayChange, mayHold } from '../../site/subjects/core/edit';
 import {
   type Edit,
@@ -32,9 +33,13 @@ import type { Approvals } from '../store/approvals';
 import type { Marks } from '../store/marks';
 import type { StoredApproval } from '../store/store';
 import { entryRef, isHandled, parseEntry, type SubjectEntry, type SubjectIndex } from '../store/subject-index';
+import { mayWait, type WaitingStartRow } from '../store/waiting-start';
+import type { WaitingStarts } from './waiting-starts';
 
 type Deps = CopyDeps & {
   correlation: string;
+  quota: Pick<Quota, 'roomFor' | 'spend'>;
+  waitingStarts: Pick<WaitingStarts, 'add' | 'has'>;
   subjectIndex: SubjectIndex;
   approvals: Pick<Approvals, 'begin' | 'note' | 'queueRelay'>;
   byIds: (ids: SubjectEntry['approvals']) => Promise<readonly StoredApproval[]>;
@@ -62,6 +67,7 @@ type SubjectContext = {
   readonly known: readonly StoredApproval[];
   readonly lookedAt: Instant;
   readonly missedSince: Instant | undefined;
+  readonly waitingSince?: Instant;
 };
 
 const MAX_CONCURRENT = 4;
@@ -113,7 +119,8 @@ export function createSubjectChanges(deps: Deps) {
     const known = await byIds(entry.approvals);
     await notePageChange(subject, told, known);
     const affected = known.filter(({ state }) => isConcernedBy(state, edit));
-    const candidates = listed.filter((each) => isCandidate(each, { kind: subject.kind, container, containerId }, edit));
+    const possible = listed.filter((each) => isCandidate(each, { kind: subject.kind, container, containerId }, edit));
+    const candidates = await admit(possible, { subject, told, missedSince }, known);
     const isMoved = known.some(({ state }) => isListedElsewhere(state, { container, containerId }));
     const trashed = known.filter(({ state }) => awaitsRestore(state));
     if (affected.length + candidates.length + trashed.length === 0 && !isMoved) return false;
@@ -134,9 +141,40 @@ export function createSubjectChanges(deps: Deps) {
     );
     await inParallel(1, await definitions.loadAll(matching.map(({ id }) => id)), async (definition) => {
       refuseLate();
-      await startIfDue(definition, { story, entry, known, lookedAt, missedSince });
+      if (await startIfDue(definition, { story, entry, known, lookedAt, missedSince }))
+        await deps.quota.spend({ starts: 1 });
     });
     return true;
+  }
+
+  /** Returns the definitions that may start now, and lets the others wait for the site's share. */
+  async function admit(
+    candidates: readonly ScopeListEntry[],
+    { subject, told, missedSince }: SubjectChange,
+    known: SubjectContext['known'],
+  ): Promise<readonly ScopeListEntry[]> {
+    const waiting = candidates.map(({ id }) => id).filter((id) => mayWait(id, known));
+    if (waiting.length === 0) return candidates;
+    const { free, shared } = await deps.quota.roomFor('starts');
+    // The search for lost events also finds the starts that are waiting, which must keep their place.
+    const isKnown = missedSince !== undefined && (await deps.waitingStarts.has(subject));
+    if (free + shared > 0 && !isKnown) return candidates;
+    await deps.waitingStarts.add(subject, waiting, told);
+    return candidates.filter(({ id }) => !waiting.includes(id));
+  }
+
+  /** As after a lost event, an approval that a person has requested in the meantime takes the start's place. */
+  async function startWaiting({ subject, starts }: WaitingStartRow['data']): Promise<number> {
+    const [entry, listed] = await Promise.all([subjectIndex.load(subject), listedFor(subject.kind)]);
+    const about = { entry, known: await byIds(entry.approvals), lookedAt: clock.now(), missedSince: 0 };
+    const read = lazilyFor((told?: ReportedChange) => readStory(subject, told));
+    const stillAutomatic = starts.filter(({ definition }) => listed.some(({ id }) => id === definition));
+    const started = await inParallel(1, stillAutomatic, async ({ definition: id, since, told }) => {
+      const [definition] = await definitions.loadAll([id]);
+      const story = await read(told);
+      return definition && story && startIfDue(definition, { ...about, story, waitingSince: since });
+    });
+    return started.filter(Boolean).length;
   }
 
   /** Approvals that no longer read their subject are still listed by its space. */
@@ -173,11 +211,11 @@ export function createSubjectChanges(deps: Deps) {
     if (owed.length > 0) await approvals.queueRelay(state.id);
   }
 
-  /** Starts at most one approval per triggering change, and none while another is pending. */
-  async function startIfDue(definition: Definition, about: SubjectContext): Promise<void> {
+  /** Starts at most one approval per triggering change, and none while another is pending. Returns whether one was due. */
+  async function startIfDue(definition: Definition, about: SubjectContext): Promise<boolean> {
     const { story, entry, known, lookedAt, missedSince } = about;
     const cause = unhandledTrigger(definition, about);
-    if (cause === undefined) return;
+    if (cause === undefined) return false;
 
     const times = (lastHandled(entry, definition)?.times ?? 0) + 1;
     const own = known.filter(({ state }) => state.definition.id === definition.id);
@@ -193,6 +231,7 @@ export function createSubjectChanges(deps: Deps) {
     // A search can only guess when a page got its label. If it starts nothing, a late event must still count.
     const at = isDue || missedSince === undefined ? Math.max(lookedAt, cause.at) : cause.at;
     await subjectIndex.remember(story.state.subject, { definition: definition.id, times, at, change: cause.id });
+    return isDue;
   }
 
   async function isLoop(
@@ -257,7 +296,7 @@ export function createSubjectChanges(deps: Deps) {
     return people.find((each) => active.get(each) === true) ?? owner;
   }
 
-  return { refsOf, isConcerned, onSubjectChanged, onSubjectDeleted, onProjectDeleted };
+  return { refsOf, isConcerned, onSubjectChanged, onSubjectDeleted, onProjectDeleted, startWaiting };
 }
 
 /** Whether the edit may start the definition, judging only by its list entry. */
@@ -286,10 +325,11 @@ export function unhandledTrigger(
     entry,
     lookedAt,
     missedSince = 0,
+    waitingSince = lookedAt,
   }: Omit<SubjectContext, 'known' | 'story'> & { readonly story: FactHistory },
 ): Trigger | undefined {
   const cause = triggerOf(definition, story);
-  const since = Math.max(definition.startsSince ?? lookedAt - DAY_MS, missedSince);
+  const since = Math.max(definition.startsSince ?? waitingSince - DAY_MS, missedSince);
   return cause === undefined || cause.at < since || isHandled(cause, lastHandled(entry, definition))
     ? undefined
     : cause;

@@ -1,3 +1,4 @@
+import type { Store } from '../../base/ports';
 import { answered } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
@@ -12,14 +13,15 @@ import { staleApprovalIds } from '../process/fresh-verdict';
 import type { ApprovalUpkeep } from '../process/upkeep';
 import type { Approvals } from '../store/approvals';
 import type { ApprovalQueries, StoredApproval } from '../store/store';
-import { entryRef, type SubjectEntry, type SubjectIndex } from '../store/subject-index';
+import { entryRef, parseEntry, type SubjectEntry } from '../store/subject-index';
+import { mayWait, parseWaiting, waitingRef } from '../store/waiting-start';
 import type { ApprovalView, SubjectView } from '../views/contract';
 import { toDefinitionSummary } from '../views/definition-view';
 import type { PanelContext } from './present';
 import { noSubject } from './viewer';
 
 type Deps = Pick<PanelContext, 'clock' | 'presentUnchecked' | 'connections'> & {
-  subjectIndex: Pick<SubjectIndex, 'load'>;
+  store: Pick<Store, 'getMany'>;
   queries: Pick<ApprovalQueries, 'byIds'>;
   definitions: Pick<Definitions, 'forSubject' | 'idsForSubject'>;
   upkeep: Pick<ApprovalUpkeep, 'catchUp'>;
@@ -28,7 +30,7 @@ type Deps = Pick<PanelContext, 'clock' | 'presentUnchecked' | 'connections'> & {
 
 type Snapshot = PanelSnapshot & {
   readonly stored: readonly StoredApproval[];
-  readonly content: Pick<SubjectView, 'approvals' | 'allowsDirect' | 'slackConnected'>;
+  readonly content: Pick<SubjectView, 'approvals' | 'allowsDirect' | 'slackConnected' | 'isStartWaiting'>;
 };
 
 /** Besides the pending approvals, each poll reads this many of the newest, which an undo or an edit may change. */
@@ -36,22 +38,25 @@ const WATCHED_NEWEST = 2;
 
 /** The approvals' part of `panel/watch`. */
 export function createPanelWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'panelSnapshot'> {
-  const { subjectIndex, queries, definitions, upkeep, connections } = deps;
+  const { store, queries, definitions, upkeep, connections } = deps;
 
   async function read(
     viewer: AccountId,
     subject: LocatedSubject,
     prepare = async (stored: StoredApproval): Promise<StoredApproval> => stored,
   ): Promise<Snapshot> {
-    const [entry, { ids: offered, allowsDirect }, connection] = await Promise.all([
-      subjectIndex.load(subject),
+    const [rows, { ids: offered, allowsDirect }, connection] = await Promise.all([
+      store.getMany([entryRef(subject), waitingRef(subject)]),
       definitions.idsForSubject(subject),
       connections.current(),
     ]);
+    const entry = parseEntry(rows.get(entryRef(subject).key));
     const stored = await inParallel(1, await queries.byIds(entry.approvals), prepare);
     const shown = stored.filter(({ state }) => !isDeleted(state)).sort((a, b) => newestFirst(a.state, b.state));
     const approvals = (await deps.presentUnchecked(shown, viewer)).map(withoutRoutineNotices);
-    const content = { approvals, offered, allowsDirect, slackConnected: connection !== undefined };
+    const waiting = parseWaiting(rows.get(waitingRef(subject).key))?.data.starts;
+    const isStartWaiting = waiting?.some(({ definition }) => mayWait(definition, stored));
+    const content = { approvals, offered, isStartWaiting, allowsDirect, slackConnected: connection !== undefined };
     return { stored, content, rows: watchedRows(subject, entry, stored) };
   }
 
@@ -78,6 +83,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'pa
         ),
         allowsDirect: snapshot.content.allowsDirect,
         slackConnected: snapshot.content.slackConnected,
+        isStartWaiting: snapshot.content.isStartWaiting,
       };
       return { ...snapshot, part: { approvals: answered(view) } };
     },

@@ -22,3 +22,11 @@ export const backfillTask = defineTask(z.object({ type: z.literal('approval-back
 
 /** Continues with the product events that were put off during a bulk change. */
 export const backlogTask = defineTask(z.object({ type: z.literal('event-backlog') }));
+
+/** Continues with the starts that wait for the site's share. Only the task with the latest `at` does anything. */
+export const waitingStartsTask = defineTask(
+  z.object({ type: z.literal('waiting-starts'), at: z.number(), after: z.optional(z.string()) }),
+);
+
+/** Lists work items whose starts have just begun to wait, so that those of the highest priority can go ahead. */
+export const urgentStartsTask = defineTask(z.object({ type: z.literal('urgent-starts'), ids: z.array(z.string()) }));

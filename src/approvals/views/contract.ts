@@ -320,6 +320,8 @@ export type SubjectView = {
   /** Whether people can make a direct request, which `definitions` doesn't list. */
   allowsDirect: boolean;
   slackConnected: boolean;
+  /** An automatic start waits for the site's share of the hourly quota. */
+  isStartWaiting?: boolean;
 };
 
 export type InboxEntry = {

@@ -188,6 +188,8 @@ const WITHDRAWN: Partial<Record<Withdrawal, string>> = {
 function problemOf(state: Assignment): Phrase | undefined {
   const { postponed, write, escalation, holder } = state;
   if (postponed?.isHidden) return ['Baton can’t open this work item. Ask a Jira admin to let Baton browse it.'];
+  if (postponed?.isForShare)
+    return phrase`Routing is waiting because of Atlassian’s hourly API limit. Baton continues ${{ at: postponed.until }}, with the most urgent work first.`;
   if (postponed !== undefined) return phrase`Baton couldn’t reach Jira, and tries again ${{ at: postponed.until }}.`;
   if (write?.status === 'forbidden') return [missingPermissionText(state)];
   if (escalation?.departure === undefined || holder === undefined) return undefined;

@@ -18,6 +18,7 @@ import { planSteps, type StoredStep } from './plan';
 import { queueRelays } from './relays';
 import { openRun, type RouterDeps, type RouterRun } from './run';
 import { queueSecondLooks } from './second-looks';
+import { withinShare } from './share';
 import { correlationOf, createSync, type Sync } from './sync';
 import { workFor } from './waking';
 
@@ -119,7 +120,7 @@ async function pass(
     run,
     (await workFor(run, relieved, MAX_WOKEN)).filter((id) => !ids.has(id)),
   );
-  const jobs = [...own, ...(await prepareJobs(run, await sync(woken, reread)))];
+  const jobs = await withinShare(run, [...own, ...(await prepareJobs(run, await sync(woken, reread)))]);
 
   const workers = await loadWorkers(run.store, jobs.flatMap(peopleIn));
   const steps = await bundleAsks(run, await planSteps(run, jobs, workers));

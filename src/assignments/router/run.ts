@@ -25,7 +25,7 @@ import { openRules } from './rules';
 export type RouterDeps = StandInDeps &
   Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'ids' | 'correlation' | 'isLicensed'> & {
     jira: Pick<Jira, 'workItems' | 'workItemWithHistory' | 'ownAccount' | 'assign' | 'setProperty'>;
-    quota: Pick<Quota, 'lastPause'>;
+    quota: Pick<Quota, 'lastPause' | 'roomFor' | 'spend'>;
     access: AccessDiagnosis;
     approvalFacts: Pick<ApprovalFacts, 'on'>;
     assignments: Pick<Assignments, 'records'>;
@@ -70,7 +70,8 @@ export function openRun(deps: RouterDeps) {
     /** Postpones only the work item that failed, so that it doesn't hold up the others. */
     postpone(t: AssignmentTransition, error: unknown, since = at): AssignmentTransition {
       log.warn('routing-postponed', { ...logFieldsOf(t.next), ...describeError(error) });
-      return set(t, { postponed: { ...t.next.postponed, since, until: retryAt(since, clock.now(), { error }) } });
+      const until = retryAt(since, clock.now(), { error });
+      return set(t, { postponed: { isHidden: t.next.postponed?.isHidden, since, until } });
     },
   };
 }

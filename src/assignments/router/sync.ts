@@ -16,7 +16,7 @@ import { confirmWrite, forbidWrite } from '../core/jira/observe';
 import { refuseHolder } from '../core/review';
 import { poolPosition } from '../core/switches';
 import { type AssignmentTransition, begin, set, setSearch } from '../core/transition';
-import { startClockAt } from '../core/waiting/due';
+import { postponedUntil, startClockAt } from '../core/waiting/due';
 import { isHeldOutsideRules } from '../core/waiting/stranded';
 import { type TestedWorkItem, toItem } from '../events/item';
 import { PROPERTY_KEY } from '../notify/state-property';
@@ -26,6 +26,7 @@ import type { CheckedClicks } from './commands';
 import { compareItem, compareProperty } from './compare';
 import type { RouterRun } from './run';
 import { FIRST_LOOK_SECONDS } from './second-looks';
+import { stillWaiting, waitForShare } from './share';
 
 /** An assignment after the necessary reads from and writes to Jira. */
 export type SyncedAssignment = {
@@ -78,8 +79,9 @@ export function createSync(run: RouterRun): Sync {
     !hasSubmissions(stored) && (reread.has(stored.id) || isReadDue(stored.state));
 
   async function isReadDue(state: Assignment): Promise<boolean> {
-    const { postponed, unread, write } = state;
-    if (postponed !== undefined) return postponed.until <= at;
+    const { unread, write } = state;
+    const until = postponedUntil(state);
+    if (until !== undefined) return until <= at;
     if (unread !== undefined) return (unread.notBefore ?? at) <= at;
     if (isUnwritten(state) && (write?.retryAt ?? at) <= at) return true;
     return (await hasNewTable(state)) || needsNextStep(state);
@@ -261,7 +263,13 @@ export function createSync(run: RouterRun): Sync {
     });
   }
 
+  async function keepWaiting(all: readonly StoredAssignment[]): Promise<void> {
+    for (const stored of await stillWaiting(run, all))
+      done.set(keyOf(stored), { stored, transition: waitForShare(unchanged(stored).transition) });
+  }
+
   return async (all, reread, clickReads) => {
+    await keepWaiting(all);
     const toRead: StoredAssignment[] = [];
     for (const stored of all.filter((each) => !done.has(keyOf(each)))) {
       if (!(await needsRead(stored, reread))) done.set(keyOf(stored), unchanged(stored));

@@ -58,7 +58,9 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
     if (space?.isOn && clock.now() - space.since < JUST_TURNED_ON_MS) {
       await pushPaced([{ type: 'search-space', space: space.id, what: 'assigned' }]);
     }
-    await pushPaced(reviewsOf([...new Set(await idsIn(scope))], reads));
+    // The first page has the most urgent offers. Neither it nor turning routing off waits for the site's share.
+    const pages = reviewsOf([...new Set(await idsIn(scope))], reads);
+    await pushPaced(pages.map((page, n) => (space?.isOn && n > 0 ? { ...page, isBulk: true } : page)));
     if (scope.person !== undefined) await reviewUnrouted(toAccountId(scope.person));
   }
 
@@ -108,7 +110,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
 
   async function unreadableIn({ ids }: TaskOf<'review-assignments'>, left: readonly string[]): Promise<number> {
     const reviewed = await queries.byIds(ids.filter((id) => !left.includes(id)));
-    return reviewed.filter(({ state }) => state.postponed !== undefined).length;
+    return reviewed.filter(({ state }) => state.postponed !== undefined && !state.postponed.isForShare).length;
   }
 
   /** Compares each open assignment with Jira, and searches for work items that have none. */

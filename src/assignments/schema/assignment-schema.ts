@@ -339,8 +339,8 @@ export const assignment = z.object({
   matched: z.optional(z.object({ table: z.number(), pool: maybeText, checksums: z.record(z.string(), z.string()) })),
   /** The latest reported change that the router hasn't matched yet. `what` is set unless it is an edit in Jira. */
   unmatched: z.optional(z.object({ at: instant, what: z.optional(change.shape.what) })),
-  /** Set if a call to Jira failed, or if Baton cannot see the work item. */
-  postponed: z.optional(z.object({ since: instant, until: instant, isHidden: flag })),
+  /** Set if a call to Jira failed, if Baton cannot see the work item, or if it waits for the site's share. */
+  postponed: z.optional(z.object({ since: instant, until: instant, isHidden: flag, isForShare: flag })),
 });
 
 export type Assignment = DeepReadonly<z.output<typeof assignment>>;

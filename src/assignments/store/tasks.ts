@@ -15,6 +15,7 @@ const routing = z.discriminatedUnion('type', [
     ids: z.array(z.string()),
     reads: z.optional(z.boolean()),
     tries: z._default(z.number(), 0),
+    isBulk: z.optional(z.boolean()),
     /** The position of this page in a check of all open assignments. */
     page: z.optional(z.object({ startedAt: z.number(), index: z.number(), unreadable: z.number() })),
   }),

@@ -31,3 +31,6 @@ export const pausedUntilText = (time: string): string =>
 /** The text for a request that was refused during a pause and has to be retried by the reader. */
 export const tryAfterPauseText = (until: Instant, format: (at: Instant) => string = clockTimeInUtc): string =>
   `${pausedUntilText(format(until))} Try again then.`;
+
+export const EXPORT_WAITS =
+  'Baton is near Atlassian’s hourly limit, and is saving what is left for decisions. Export again when the next hour begins.';

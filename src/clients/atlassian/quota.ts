@@ -8,8 +8,10 @@ import { MINUTE_MS } from '../../base/shared/durations';
 import { describeError, NotSentError, PausedError, TransientError } from '../../base/shared/errors';
 import { CATCH_UP_MS } from '../../base/shared/pause';
 import { type QuotaSignal, quotaSignalOf } from './quota-headers';
+import type { NewWork, ShareRoom, ShareUse, SiteShare } from './share';
+import { reportPoints } from './usage';
 
-/** The state of Atlassian's hourly quota of REST points. Asking costs one store read at most, and no product call. */
+/** The state of Atlassian's hourly quota of REST points, and of this site's share of it. Asking calls no product. */
 export type Quota = {
   /** The end of the pause, if the quota is used up. Until then, every product call throws a `PausedError`. */
   pausedUntil(): Promise<Instant | undefined>;
@@ -19,10 +21,21 @@ export type Quota = {
    */
   lowUntil(): Promise<Instant | undefined>;
   /**
-   * Throws while the quota is low, so that the queue runs the calling task again after the reset. After a pause, the
-   * task also waits for the work that was held up, which a comparison with Jira would mistake for lost work.
+   * Call this before each step of bulk or routine work. It counts the points of the running task or call toward the
+   * site's share. If the share is used up or the quota is low, it returns the time until which the step must wait.
    */
-  yieldIfLow(): Promise<void>;
+  admitBulk(): Promise<Instant | undefined>;
+  /**
+   * Like `admitBulk`, but throws, so that the queue runs the calling task again after the reset. After a pause, the
+   * task also waits for the work that was held up, which a comparison with Jira would mistake for lost work. A step
+   * that can cost many hundred points passes them as `needed`.
+   */
+  yieldIfLow(needed?: number): Promise<void>;
+  /** The same limits for automatic starts and new routing. The caller reports what it begins with `spend`. */
+  roomFor(kind: NewWork): Promise<ShareRoom>;
+  spend(use: ShareUse): Promise<void>;
+  /** Estimates when this much waiting work will be done. */
+  doneBy(waiting: Readonly<Record<NewWork, number>>): Promise<Instant>;
   /** When `yieldIfLow` stops or stopped throwing. This can be in the past. */
   yieldsUntil(): Promise<Instant>;
   /** The current or latest pause. `since` is when Baton learned of it. */
@@ -60,6 +73,7 @@ const applySignal = (levels: Levels, { level, until }: QuotaSignal, now: Instant
 export function createQuota(
   { store, clock, log, correlation }: Deps,
   readRows: () => Promise<ReadonlyMap<string, unknown>>,
+  share: SiteShare,
 ) {
   let learned: Levels | undefined;
   let stoppedUntil: Instant | undefined;
@@ -74,8 +88,8 @@ export function createQuota(
 
   /** Each invocation resumes at a different time within `spreadMs` after the reset. */
   function delayAfter(reset: Instant, spreadMs: number): number {
-    const share = createHash('sha256').update(correlation).digest().readUInt16BE() / 2 ** 16;
-    return reset - clock.now() + Math.round(share * spreadMs);
+    const fraction = createHash('sha256').update(correlation).digest().readUInt16BE() / 2 ** 16;
+    return reset - clock.now() + Math.round(fraction * spreadMs);
   }
 
   async function stop(until: Instant): Promise<never> {
@@ -116,17 +130,30 @@ export function createQuota(
     return signal?.level === 'empty' ? stop(signal.until) : response;
   }
 
-  async function yieldsUntil(): Promise<Instant> {
+  async function yieldsUntil(needed?: number): Promise<Instant> {
     const { lowUntil, emptyUntil } = await levels();
-    return Math.max(lowUntil, emptyUntil + CATCH_UP_MS);
+    return Math.max(lowUntil, emptyUntil + CATCH_UP_MS, await share.usedUpUntil(needed));
   }
+
+  const countTowardShare = (): void => reportPoints((points) => share.spend({ points }));
 
   const quota: Quota = {
     pausedUntil: async () => ifAhead((await levels()).emptyUntil),
     lowUntil: async () => ifAhead((await levels()).lowUntil),
     yieldsUntil,
-    async yieldIfLow() {
-      const until = ifAhead(await yieldsUntil());
+    spend: share.spend,
+    doneBy: share.doneBy,
+    async roomFor(kind) {
+      const room = await share.roomFor(kind);
+      return (await quota.lowUntil()) === undefined ? room : { ...room, shared: 0 };
+    },
+    async admitBulk() {
+      countTowardShare();
+      return ifAhead(Math.max((await levels()).lowUntil, await share.usedUpUntil()));
+    },
+    async yieldIfLow(needed) {
+      countTowardShare();
+      const until = ifAhead(await yieldsUntil(needed));
       if (until !== undefined)
         throw new TransientError('quota-low', { retryAfterMs: delayAfter(until, BACKGROUND_RESUME_MS) });
     },

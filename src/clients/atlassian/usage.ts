@@ -20,6 +20,8 @@ type Charge = {
   readonly cause: UsageCause;
   readonly writes: Promise<void>[];
   readonly atEnd: Set<() => Promise<void>>;
+  points: number;
+  report?: (points: number) => Promise<void>;
 };
 
 /** Follows the work across `await`s, because one invocation can work for both engines at once. */
@@ -32,13 +34,20 @@ const charges = new AsyncLocalStorage<Charge>();
  */
 export async function chargeTo<T>(cause: UsageCause, work: () => Promise<T>): Promise<T> {
   const outer = charges.getStore();
-  const charge: Charge = { cause, writes: outer?.writes ?? [], atEnd: new Set() };
+  const charge: Charge = { cause, writes: outer?.writes ?? [], atEnd: new Set(), points: 0 };
   try {
     return await charges.run(charge, work);
   } finally {
     const last = [...charge.atEnd].map((save) => save());
+    if (charge.report && charge.points > 0) last.push(charge.report(charge.points));
     await Promise.all(outer === undefined ? [...charge.writes, ...last] : last);
   }
+}
+
+/** Calls `report` with the exact points of the running task or call, when it ends. */
+export function reportPoints(report: (points: number) => Promise<void>): void {
+  const charge = charges.getStore();
+  if (charge !== undefined) charge.report = report;
 }
 
 /**
@@ -69,9 +78,10 @@ export function createCounter(deps: SampleDeps, { countsApiUse } = { countsApiUs
       setbacks.push({ ms, weight: 1, setback });
       charge.atEnd.add(saveSetbacks);
     }
-    if (response === undefined || !countsApiUse) return;
+    if (response === undefined) return;
     const points = pointsOf(request, response);
-    if (draw(request) >= points / SAMPLE_POINTS) return;
+    charge.points += points;
+    if (!countsApiUse || draw(request) >= points / SAMPLE_POINTS) return;
     const drawn = { cause: charge.cause, points: Math.max(points, SAMPLE_POINTS) };
     const timed = { ...drawn, jiraWrites: [{ ms, weight: drawn.points / points }] };
     charge.writes.push(isJiraWrite(request) && !setback ? saveHealthSample(deps, timed) : saveSample(deps, drawn));

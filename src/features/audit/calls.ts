@@ -1,7 +1,8 @@
 import * as z from 'zod/mini';
 import { type Audit, createAudit } from '../../base/ledger/audit';
 import type { ChangeDescriber } from '../../base/ledger/change-log';
-import { answered } from '../../base/shared/answer';
+import { answered, refused } from '../../base/shared/answer';
+import { EXPORT_WAITS } from '../../base/shared/pause';
 import { createViewerNames } from '../../site/subjects/access/viewer-names';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import { call } from '../call';
@@ -73,7 +74,8 @@ export async function createAuditCalls(
     'audit/export': call({
       access: 'admin',
       input: exportInput,
-      run: (input, caller) => startExport(deps, caller, input),
+      run: async (input, caller) =>
+        (await services.quota.admitBulk()) === undefined ? startExport(deps, caller, input) : refused(EXPORT_WAITS),
     }),
 
     'audit/export-more': call({

@@ -108,9 +108,10 @@ export type ExportView = {
 
 /**
  * The file is the `text` of all parts, joined and encoded as UTF-8. `share` is the fraction of the period done so far.
+ * A part with `waitsUntil` is empty and reports no progress, because the export waits for the hourly quota.
  */
 export type ExportPart = { text: string } & (
-  | { ticket: string; entries: number; share: number; pauseMs: number }
+  | { ticket: string; entries: number; share: number; pauseMs: number; waitsUntil?: number }
   | { done: ExportView }
 );
 

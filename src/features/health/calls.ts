@@ -6,17 +6,18 @@ import { SHARED_QUOTA } from '../../clients/atlassian/points';
 import { readUsage } from '../../clients/atlassian/usage';
 import type { CheckOwners } from '../../site/people/former-admins';
 import { call } from '../call';
-import type { FiguresView, ServiceView, UnmatchedNamesView, UsageView } from './contract';
+import type { FiguresView, ServiceView, ShareView, UnmatchedNamesView, UsageView } from './contract';
 import type { DeliveryHealth } from './delivery-health';
 
 type Deps = Pick<Host, 'clock' | 'store'> & {
   health: DeliveryHealth;
   checkOwners: CheckOwners;
+  share: () => Promise<ShareView | undefined>;
   jira: Pick<Jira, 'mayBrowseUsers'>;
   unmatchedNames: () => Promise<readonly UnmatchedNamesView[]>;
 };
 
-export const createHealthCalls = ({ clock, store, health, checkOwners, jira, unmatchedNames }: Deps) => ({
+export const createHealthCalls = ({ clock, store, health, checkOwners, jira, unmatchedNames, share }: Deps) => ({
   /**
    * Also checks that owners are still admins: every settings page makes this call, and only an admin's call can ask
    * Jira about other admins.
@@ -48,7 +49,8 @@ export const createHealthCalls = ({ clock, store, health, checkOwners, jira, unm
 
   'health/figures': call({
     access: 'admin',
-    run: async (): Promise<Answer<FiguresView>> => answered(await health.view()),
+    run: async (): Promise<Answer<FiguresView & { share?: ShareView }>> =>
+      answered({ ...(await health.view()), share: await share() }),
   }),
 
   'site/usage': call({

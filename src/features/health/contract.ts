@@ -49,6 +49,17 @@ export type UsageView = { since: number; points: number; causes: Record<UsageCau
 
 export type FiguresView = { day: PeriodView; week: PeriodView };
 
+/** What waits for the site's share of the hourly quota. `isCut` means that there is more than was counted. */
+export type ShareView = {
+  starts: number;
+  routing: number;
+  isCut: boolean;
+  /** An estimate for the starts and the routing, if there are any. */
+  doneBy?: number;
+  /** Set while jobs, such as comparisons and exports, wait. */
+  jobsWaitUntil?: number;
+};
+
 /** `name` is a definition's name or, for routing rules, the key of their space. */
 export type UnmatchedNamesView = {
   kind: 'definition' | 'routing';

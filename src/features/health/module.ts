@@ -10,7 +10,8 @@ export const health = (engines: readonly EngineWithHealthChecks[]) =>
     async calls(services) {
       const { createHealthCalls } = await import('./calls');
       const unmatchedNames = () => gather(engines, (engine) => engine.unmatchedNames(services));
-      return [createHealthCalls({ ...services, health: await openHealth(services), unmatchedNames })];
+      const share = async () => (await import('./share')).viewShare(services, engines);
+      return [createHealthCalls({ ...services, health: await openHealth(services), unmatchedNames, share })];
     },
     jobs: [
       { name: 'outage-alerts', when: 'hourly', run: async (services) => (await openHealth(services)).alert() },

@@ -52,7 +52,7 @@ const keyOf = ({ kind, id }: PlaceRef): string => `${kind}:${id}`;
 
 /** The calls behind the Replace everywhere dialog and its progress display on a person's page. */
 export function createReplacementCalls(
-  { clock, profiles }: Pick<Services, 'clock' | 'profiles'>,
+  { clock, profiles, quota }: Pick<Services, 'clock' | 'profiles' | 'quota'>,
   replacers: () => Promise<readonly Replacer[]>,
   runs: Runs,
 ) {
@@ -85,6 +85,7 @@ export function createReplacementCalls(
     const listed = endedAt === undefined ? [] : left.slice(0, MAX_LISTED);
     const names = await namesOf(listed);
     const state = stateOf(run);
+    const isHeld = state === 'running' && (await quota.yieldsUntil()) === nextAt;
     return {
       id,
       by,
@@ -94,6 +95,8 @@ export function createReplacementCalls(
       handled: results.length,
       replaced: results.filter((each) => each === 'replaced').length,
       waitsUntil: state === 'running' && nextAt > clock.now() + NOTICEABLE_MS ? nextAt : undefined,
+      // Replacing an approver costs about as much as a start.
+      doneBy: isHeld ? await quota.doneBy({ starts: places.length - results.length, routing: 0 }) : undefined,
       endedAt,
       // The real reason would reveal the requester or an approver of a hidden approval.
       left: listed.map((place) => ({ ...place, ...(names.get(keyOf(place)) ?? { because: 'hidden' }) })),

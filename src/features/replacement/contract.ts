@@ -52,6 +52,8 @@ export type ReplacementView = {
   replaced: number;
   /** When Baton tries again after a failure or a pause. */
   waitsUntil?: number;
+  /** An estimate, while the replacement waits for the hourly quota. */
+  doneBy?: number;
   endedAt?: number;
   /** The first few places that still name the person. `name` is omitted if the viewer can't open the place. */
   left: readonly (PlaceRef & Partial<PlaceName> & { to: string; because: Remainder })[];

@@ -16,7 +16,7 @@ import { PLACE_KINDS, type PlaceResult } from './kinds';
 import { documentOf, listedRuns, type ReplacementRun } from './store';
 import { replacementTask } from './tasks';
 
-type Deps = Pick<Services, 'store' | 'clock' | 'queue' | 'log' | 'correlation' | 'profiles'>;
+type Deps = Pick<Services, 'store' | 'clock' | 'queue' | 'log' | 'correlation' | 'profiles' | 'quota'>;
 type Request = Pick<ReplacementRun, 'id' | 'from' | 'to' | 'by' | 'reason' | 'places'>;
 type LoadedRun = { readonly version: number; readonly run: ReplacementRun };
 type StartResult = Result<ReplacementRun, 'running' | 'used'>;
@@ -25,6 +25,8 @@ type StartResult = Result<ReplacementRun, 'running' | 'used'>;
 const STEP = { places: 10, ms: 10_000 };
 /** Each replaced approval queues its messages, and all of Baton shares 500 tasks a minute. */
 const PAUSE_SECONDS = 3;
+/** The REST points that later tasks spend on the messages about one approval. */
+const MESSAGE_POINTS = 6;
 /** A step that is this late counts as lost. */
 const LOST_MS = 2 * MINUTE_MS;
 /** Only a page can check admin rights with Jira, so Baton trusts that check for at most this long. */
@@ -39,7 +41,7 @@ const withResult = (run: ReplacementRun, result: PlaceResult): ReplacementRun =>
 
 /** Runs replacements in steps that can safely be repeated, lost, or run concurrently. */
 export function createRuns(deps: Deps, replacers: () => Promise<readonly Replacer[]>) {
-  const { store, clock, queue, log, correlation, profiles } = deps;
+  const { store, clock, queue, log, correlation, profiles, quota } = deps;
   const occasion = () => ({ at: clock.now(), correlation });
 
   async function load(person: AccountId): Promise<LoadedRun | undefined> {
@@ -113,6 +115,10 @@ export function createRuns(deps: Deps, replacers: () => Promise<readonly Replace
   }
 
   async function trySome(before: ReplacementRun): Promise<ReplacementRun> {
+    // Only approvals wait for the site's share. The settings before them are few, and decide who is on call.
+    const isBulk = before.places[before.results.length]?.kind === 'approval';
+    const waitsUntil = isBulk ? await quota.admitBulk() : undefined;
+    if (waitsUntil !== undefined) return { ...before, nextAt: waitsUntil };
     const until = clock.now() + STEP.ms;
     const last = Math.min(before.places.length, before.results.length + STEP.places);
     let run: ReplacementRun = { ...before, nextAt: clock.now() + PAUSE_SECONDS * 1_000 };
@@ -121,6 +127,7 @@ export function createRuns(deps: Deps, replacers: () => Promise<readonly Replace
       run = await tryNext(current).catch((error: unknown) => afterFailure(current, error));
       if (run.results.length === current.results.length) break;
     }
+    if (isBulk) await quota.spend({ points: (run.results.length - before.results.length) * MESSAGE_POINTS });
     return run;
   }
 

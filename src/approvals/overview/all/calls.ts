@@ -1,6 +1,7 @@
 import { type Answer, answered, refused } from '../../../base/shared/answer';
 import { isExternal, toAccountId, toPersonId } from '../../../base/shared/brand';
 import { inParallel } from '../../../base/shared/parallel';
+import { EXPORT_WAITS } from '../../../base/shared/pause';
 import { call } from '../../../features/call';
 import type { ViewerNames } from '../../../site/subjects/access/viewer-names';
 import type { Viewer } from '../../../site/subjects/viewer';
@@ -30,8 +31,6 @@ const EXPORT_SIZE = 95;
 const MAX_CONCURRENT = 4;
 
 const STALE_CURSOR = 'This list is out of date. Reload the page.';
-const LOW_QUOTA =
-  'Baton is near Atlassian’s hourly limit, and is saving what is left for decisions. Export again when the next hour begins.';
 const LONG_REASON = `Shorten the reason to ${MAX_REASON_CHARS} characters.`;
 
 const emptyList = ({ withCounts }: ListInput, unchecked: ApprovalList['unchecked']): ApprovalList => ({
@@ -99,8 +98,8 @@ export function createListCalls(deps: Deps) {
       async run(input, viewer): Promise<Answer<ApprovalList>> {
         const after = input.cursor === undefined ? undefined : await cursors.open(input.cursor);
         if (input.cursor !== undefined && after === undefined) return refused(STALE_CURSOR);
-        if (input.isExport && (await quota.lowUntil()) !== undefined && (await quota.pausedUntil()) === undefined)
-          return refused(LOW_QUOTA);
+        if (input.isExport && (await quota.admitBulk()) !== undefined && (await quota.pausedUntil()) === undefined)
+          return refused(EXPORT_WAITS);
         return answered(await list(input, viewer, after));
       },
     }),

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import type { Product } from '../../../base/ports';
 import { type Answer, answered, type RefusedAnswer, refused } from '../../../base/shared/answer';
+import { EXPORT_WAITS } from '../../../base/shared/pause';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { ConfluenceSpace } from '../../../clients/atlassian/confluence/lists';
 import { call } from '../../../features/call';
@@ -48,7 +49,7 @@ export async function backfillViewOf(backfill: ApprovalServices['backfill']): Pr
 
 /** The calls for a Confluence space's Approvals page. None of them calls Jira as the viewer. */
 export function createSpaceCalls(services: ApprovalServices) {
-  const { clock, confluence, definitions, backfill } = services;
+  const { clock, confluence, definitions, backfill, quota } = services;
   const cursors = createCursors(services);
   const depsOfCall = () => ({ ...services, catchUp: createCatchUp(services) });
 
@@ -68,12 +69,15 @@ export function createSpaceCalls(services: ApprovalServices) {
     };
   }
 
+  const spaceToList = async (viewer: Viewer, isExport = false): ReturnType<typeof spaceOf> =>
+    isExport && (await quota.admitBulk()) !== undefined ? err(refused(EXPORT_WAITS)) : spaceOf(viewer);
+
   return {
     'space/approvals': call({
       access: 'user',
       input: rowsInput,
       async run(input, viewer): Promise<Answer<SpaceRows>> {
-        const space = await spaceOf(viewer);
+        const space = await spaceToList(viewer, input.isExport);
         if (!space.ok) return space.error;
         const after = input.cursor === undefined ? undefined : await cursors.open(input.cursor);
         if (input.cursor !== undefined && after === undefined) return refused(STALE_CURSOR);

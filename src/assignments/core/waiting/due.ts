@@ -45,10 +45,19 @@ function leadTimesOf({ search, escalation, routing }: Assignment): readonly (Ins
   ];
 }
 
+/** Any news about the work item ends its wait for the site's share, because it may have become urgent. */
+export const waitsForShare = ({ postponed, unread, search }: Assignment): boolean =>
+  postponed?.isForShare === true && unread === undefined && search !== undefined;
+
+export function postponedUntil(assignment: Assignment): Instant | undefined {
+  const { postponed } = assignment;
+  return postponed?.isForShare && !waitsForShare(assignment) ? IMMEDIATELY : postponed?.until;
+}
+
 function nextStepAt(assignment: Assignment): Instant | undefined {
   const { search, unread, write, postponed, escalation } = assignment;
   if (!isCounted(assignment)) return IMMEDIATELY;
-  if (postponed !== undefined) return postponed.until;
+  if (postponed !== undefined) return postponedUntil(assignment);
   if (unread !== undefined) return unread.notBefore ?? IMMEDIATELY;
   if (write?.status === 'owed' && write.retryAt === undefined) return IMMEDIATELY;
   const phase = search?.phase;

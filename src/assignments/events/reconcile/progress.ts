@@ -1,8 +1,7 @@
 import * as z from 'zod/mini';
 import type { Ports } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
-import { HOUR_MS } from '../../../base/shared/durations';
-import { CATCH_UP_MS } from '../../../base/shared/pause';
+import { DAY_MS } from '../../../base/shared/durations';
 import type { CheckView } from './contract';
 
 const check = z.object({ startedAt: z.number(), pages: z.optional(z.array(z.number())) });
@@ -11,8 +10,8 @@ const KEY = 'reconcile:check';
 const KEPT_SECONDS = 7 * 86_400;
 /** All pages are scheduled to run within the first 15 minutes. */
 const LONGEST_CHECK_MS = 30 * 60_000;
-/** The quota resets every hour, so a wait that ends later than this began after the check should have finished. */
-const LATEST_RESUME_MS = LONGEST_CHECK_MS + HOUR_MS + CATCH_UP_MS;
+/** A check can wait for the site's share for many hours, but Forge retries its tasks only for a day. */
+const LATEST_RESUME_MS = DAY_MS;
 
 export type ReconcilePage = { readonly startedAt: Instant; readonly index: number };
 const keyOf = ({ startedAt, index }: ReconcilePage): string => `${KEY}:${startedAt}:${index}`;

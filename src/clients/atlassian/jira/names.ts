@@ -44,6 +44,8 @@ export const jiraNames = (calls: ProductCalls) => ({
 
   /** Returns priority names, most urgent first. */
   priorities: async (): Promise<readonly string[]> => (await readPriorities(calls)).map(({ name }) => name),
+
+  highestPriority: async (): Promise<Values[number] | undefined> => (await readPriorities(calls))[0],
 });
 
 async function readResolutions(calls: ProductCalls, language: string): Promise<Values> {

@@ -4,9 +4,11 @@ import type { EntityName, Ports, Store } from '../../../base/ports';
 import type { Administrator } from '../../../base/shared/administrator';
 import { type Answer, answered, refused } from '../../../base/shared/answer';
 import type { Instant } from '../../../base/shared/brand';
+import { MINUTE_MS } from '../../../base/shared/durations';
 import { readOrThrow } from '../../../base/shared/parse';
 import { NEVER } from '../../../base/time/instant';
 import { isTimeZone } from '../../../base/time/wall-clock';
+import type { Quota } from '../../../clients/atlassian/quota';
 import type { Profiles } from '../../../site/people/profiles';
 import { NO_SUBJECT, type ViewerNames } from '../../../site/subjects/access/viewer-names';
 import type { ExportPart } from '../contract';
@@ -21,6 +23,7 @@ import { loadNames, peopleIn, toRow } from './rows';
 type Deps = BatchDeps &
   UnloggedDeps &
   Pick<Ports, 'store' | 'clock' | 'ids' | 'correlation'> & {
+    quota: Pick<Quota, 'admitBulk'>;
     names: Pick<ViewerNames, 'find'>;
     profiles: Pick<Profiles, 'load'>;
   };
@@ -100,7 +103,18 @@ async function headingOf(
 export async function continueExport(deps: Deps, caller: Administrator, ticket: string): Promise<Answer<ExportPart>> {
   const job = await loadJob(deps, ticket);
   if (job?.by !== caller.accountId) return refused('This export has expired. Export again.');
-  return answered(await writePart(deps, job));
+  const waitsUntil = await deps.quota.admitBulk();
+  if (waitsUntil === undefined) return answered(await writePart(deps, job));
+  // A new ticket keeps the export from expiring while it waits.
+  const next = await saveJob(deps, { ...job, waitedAt: deps.clock.now() });
+  return answered({
+    text: '',
+    ticket: next,
+    entries: job.entries,
+    share: 0,
+    pauseMs: Math.min(waitsUntil - deps.clock.now(), 10 * MINUTE_MS),
+    waitsUntil,
+  });
 }
 
 /** Returns the last part only after the export has been recorded in the audit log. */

@@ -26,6 +26,8 @@ const job = z.object({
   id: z.string(),
   by: z.string(),
   startedAt: z.number(),
+  /** When the export last had to wait for the hourly quota. */
+  waitedAt: z.optional(z.number()),
   scope,
   format: z.enum(FORMATS),
   timeZone: z.string(),
@@ -60,5 +62,5 @@ export async function saveJob({ store, ids }: Deps, value: ExportJob): Promise<s
 export async function loadJob({ store, clock }: Deps, ticket: string): Promise<ExportJob | undefined> {
   const key = `export:${ticket}`;
   const { data } = job.safeParse((await store.getMany([{ key }])).get(key));
-  return data !== undefined && clock.now() < data.startedAt + TTL_SECONDS * 1_000 ? data : undefined;
+  return data !== undefined && clock.now() < (data.waitedAt ?? data.startedAt) + TTL_SECONDS * 1_000 ? data : undefined;
 }

@@ -16,7 +16,7 @@ const anyEvent = z.looseObject({ eventType: z.string() });
 const subject = z.object({ kind: z.enum(SUBJECT_KINDS), id: z.string() });
 const facts = z.record(z.string(), z.array(z.string()));
 const properties = z.record(z.string(), z.unknown());
-const reportedChange = z.object({
+export const reportedChange = z.object({
   id: z.string(),
   at: z.number(),
   by: z.optional(z.pipe(z.string(), z.transform(toAccountId))),

@@ -15,7 +15,7 @@ import styles from './panel.module.css';
 type Props = Pick<PanelView, 'names' | 'viewer'> & { view: SubjectView };
 
 export function ApprovalList({ view, names, viewer }: Props): ReactElement {
-  const { approvals, definitions, allowsDirect, kind, slackConnected } = view;
+  const { approvals, definitions, allowsDirect, kind, slackConnected, isStartWaiting } = view;
   const people = usePeople(peopleIn(approvals), names);
   const { current, archived } = useMemo(() => sortApprovals(approvals), [approvals]);
   // A decided approval keeps its position, and a new one is added at the end.
@@ -39,7 +39,13 @@ export function ApprovalList({ view, names, viewer }: Props): ReactElement {
     <section className={styles.cards} aria-label={texts.approvals}>
       {shown.map(toCard)}
       <div className={styles.start}>
-        {approvals.length > 0 ? null : (
+        {isStartWaiting ? (
+          <div>
+            <strong>{texts.startWaits}</strong>
+            <p className="subtle">{texts.startWaitsHint}</p>
+          </div>
+        ) : null}
+        {approvals.length > 0 || isStartWaiting ? null : (
           <div>
             <strong>{canStart ? texts.empty : texts.noDefinition[kind]}</strong>
             <p className="subtle">{canStart ? texts.emptyHint[kind] : texts.noDefinitionHint}</p>

@@ -57,6 +57,7 @@ export const exportTexts = {
   scope: 'What to export',
   everything: 'Everything',
   scopeHint: 'To export one work item or page, search for it above.',
+  waits: (time: string) => `Waiting for Atlassian’s hourly API limit until ${time}. Keep this page open.`,
   onlyNaming: (name: string) => `Only entries that name ${name}`,
   anyDay: 'Any day',
   incompleteDay: 'Enter a whole date, or clear the field.',

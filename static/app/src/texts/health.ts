@@ -1,9 +1,23 @@
-import type { PlaceCounts } from '../../../../src/app/contract';
+import type { PlaceCounts, ShareView } from '../../../../src/app/contract';
 import { list } from '../../../../src/base/shared/format';
 import { placeCounts, stuckCount } from './person';
 import { plural } from './plural';
 
 export const healthTexts = {
+  share: {
+    title: 'Bulk work is waiting',
+    waiting({ starts, routing, isCut }: ShareView, time: string): string {
+      const work = list([
+        ...(starts > 0 ? [plural(starts, '# approval to start', '# approvals to start')] : []),
+        ...(routing > 0 ? [plural(routing, '# work item to route', '# work items to route')] : []),
+      ]);
+      return isCut
+        ? `Baton has at least ${work}, which will take until ${time} or longer.`
+        : `Baton has ${work}, and expects to be done by ${time}.`;
+    },
+    jobs: (time: string): string => `Comparisons, replacements, exports, and other jobs continue after ${time}.`,
+    why: 'Baton spreads this work out to stay within Atlassian’s hourly API limit. Decisions, on-call work, and work of the highest priority don’t wait.',
+  },
   page: {
     corrected: (count: number, isRunning: boolean) =>
       `After the upgrade, Baton corrected the approval state of ${plural(count, '# work item or page', '# work items or pages')}${isRunning ? ' so far' : ''}.`,

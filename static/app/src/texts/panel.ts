@@ -18,5 +18,8 @@ export const panelTexts = {
   },
   noDefinitionHint:
     'Ask a Jira admin to create one, or to turn on direct requests, in Jira’s settings, under Apps → Baton.',
+  startWaits: 'An automatic approval is waiting to start',
+  startWaitsHint:
+    'Baton starts it when Atlassian’s hourly API limit allows, if it applies then. To skip the wait, request it yourself.',
   noSlack: 'Slack isn’t connected, so approvers get email. A Jira admin can connect it.',
 };

@@ -165,6 +165,8 @@ export const replaceTexts = {
     running: ({ from, to }: Pair, handled: number, total: number) =>
       `Replacing ${from} with ${to}: ${formatNumber(handled)} of ${inPlaces(total)}`,
     mayLeave: 'You can leave this page.',
+    held: (time: string, doneBy: string) =>
+      `Baton continues at ${time} because of Atlassian’s hourly API limit, and expects to be done by ${doneBy}.`,
     waits: (time: string) => `Baton couldn’t continue, and will try again at ${time}.`,
     stop: 'Stop',
     stopping: 'Stopping…',

@@ -89,6 +89,7 @@ const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: A
   ['project', 'GET /rest/api/3/project/{projectIdOrKey}', 'app', (jira) => jira.project('SHOP')],
   ['statusesOf', 'GET /rest/api/3/project/{projectIdOrKey}/statuses', 'app', (jira) => jira.statusesOf('SHOP')],
   ['priorities', 'GET /rest/api/3/priority', 'app', (jira) => jira.priorities()],
+  ['highestPriority', 'GET /rest/api/3/priority', 'app', (jira) => jira.highestPriority()],
   ['ownLanguage', 'GET /rest/api/3/myself', 'person', (jira) => jira.ownLanguage('asUser')],
   ['siteLanguage', 'GET /rest/api/3/serverInfo', 'app', (jira) => jira.siteLanguage()],
   ['languageOf', 'GET /rest/api/3/user', 'app', (jira) => jira.languageOf(ben)],

@@ -30,6 +30,7 @@ import own from './health.module.css';
 import { PersonalData } from './personal-data';
 import { Reconciliation } from './reconciliation';
 import { Outage, Services } from './services';
+import { Share } from './share';
 import { SwitchedOff } from './switched-off';
 
 const texts = healthTexts.page;
@@ -120,6 +121,7 @@ export function Health(): ReactElement {
         {down.map((each) => (
           <Outage key={each.service} {...each} />
         ))}
+        <Share share={answerOf(figures)?.share} />
         {canSendToSlack(answerOf(services)) ? <EmailedRequests now={now} /> : null}
         <AttentionList
           items={items}

@@ -3,7 +3,7 @@ import { ask, load } from '../../../api';
 import { exportTexts as texts } from '../../../texts/changes';
 import { saveBlob } from '../../../ui/save-file';
 
-export type DownloadProgress = { entries: number; share: number };
+export type DownloadProgress = { entries: number; share: number; waitsUntil?: number };
 export type SavedExport = ExportView & { file: File };
 
 const MIME_TYPES = { csv: 'text/csv', json: 'application/json', html: 'text/html' };

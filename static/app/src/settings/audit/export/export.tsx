@@ -7,7 +7,7 @@ import { outdate, useAnswer } from '../../../api';
 import { usePeople } from '../../../people/people';
 import { exportTexts as texts } from '../../../texts/changes';
 import { DateField } from '../../../ui/date-field';
-import { formatInstant } from '../../../ui/dates';
+import { formatInstant, formatTime } from '../../../ui/dates';
 import { Outcome } from '../../../ui/feedback';
 import { SelectField } from '../../../ui/field';
 import { refusalAt } from '../../../ui/refusals';
@@ -103,7 +103,8 @@ export function Export({ subject, person }: Props): ReactElement {
             <>
               <Button onClick={cancel}>{texts.cancel}</Button>
               <label className={styles.progress}>
-                <progress value={progress.share} /> {texts.progress(progress.entries)}
+                <progress value={progress.waitsUntil ? undefined : progress.share} />{' '}
+                {progress.waitsUntil ? texts.waits(formatTime(progress.waitsUntil)) : texts.progress(progress.entries)}
               </label>
             </>
           )}

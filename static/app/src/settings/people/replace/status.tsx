@@ -59,14 +59,14 @@ export function ReplacementStatus({ person }: { person: AccountView }): ReactEle
 type Props = { person: AccountView; view: ReplacementView };
 
 function Progress({ person, view }: Props): ReactElement {
-  const { id, state, handled, total, waitsUntil } = view;
+  const { id, state, handled, total } = view;
   const { nameOf } = usePeople([view.to]);
   const stop = useChange('replacement/stop', { outdates: ['replacement/status'] });
   return (
     <SectionMessage title={texts.running({ from: firstNameOf(person), to: nameOf(view.to) }, handled, total)}>
       <div className={styles.line}>
         <progress max={total} value={handled} aria-label={texts.label} />
-        <span>{waitsUntil === undefined ? texts.mayLeave : texts.waits(formatTime(waitsUntil))}</span>
+        <span>{outlookOf(view)}</span>
         {state === 'stopping' ? (
           <span>{texts.stopping}</span>
         ) : (
@@ -126,4 +126,10 @@ function Result({ person, view }: Props): ReactElement {
       <Outcome change={dismiss} what={texts.notDismissed} />
     </SectionMessage>
   );
+}
+
+function outlookOf({ waitsUntil, doneBy }: ReplacementView): string {
+  if (waitsUntil === undefined) return texts.mayLeave;
+  const time = formatTime(waitsUntil);
+  return doneBy === undefined ? texts.waits(time) : texts.held(time, formatInstant(doneBy));
 }

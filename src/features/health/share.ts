@@ -1,0 +1,20 @@
+import type { Services } from '../module';
+import type { ShareView } from './contract';
+import type { EngineWithHealthChecks } from './engine';
+
+const MAX_COUNTED = 5_000;
+
+/** Returns undefined if nothing has to wait. */
+export async function viewShare(
+  services: Services,
+  engines: readonly EngineWithHealthChecks[],
+): Promise<ShareView | undefined> {
+  const { clock, quota } = services;
+  const counts = await Promise.all(engines.map((each) => each.waitingForShare(services, MAX_COUNTED)));
+  const { starts = 0, routing = 0 } = counts.reduce((all, each) => Object.assign(all, each), {});
+  const until = await quota.yieldsUntil();
+  const jobsWaitUntil = until > clock.now() ? until : undefined;
+  const doneBy = starts + routing > 0 ? await quota.doneBy({ starts, routing }) : undefined;
+  if ((doneBy ?? jobsWaitUntil) === undefined) return undefined;
+  return { starts, routing, isCut: Math.max(starts, routing) >= MAX_COUNTED, doneBy, jobsWaitUntil };
+}
