@@ -233,6 +233,7 @@ modules:
   jira:issuePanel:
     - key: approval-panel
       title: Approvals and routing
+      viewportSize: medium
       resource: app
       icon: resource:app;icon.svg
       resolver:
@@ -364,6 +365,7 @@ modules:
     - key: sign-offs
       title: Approvals
       description: Shows whether this page is approved, and by whom.
+      viewportSize: medium
       resource: app
       icon: resource:app;icon.svg
       resolver:
@@ -736,10 +738,15 @@ modules:
     - key: uninstall
       function: pre-uninstall
   function:
+    # More memory is more processor. People wait for the resolvers, and Slack for the next three. See docs/development.md.
     - key: user-resolver
       handler: index.userResolver
+      runtime:
+        memoryMB: 512
     - key: admin-resolver
       handler: index.adminResolver
+      runtime:
+        memoryMB: 512
     - key: slack-interactivity
       handler: from-slack.slackInteractions
       runtime:

@@ -38,7 +38,7 @@ const RUNTIME = {
  * Replays Forge and Slack without latency: the store returns recorded answers and ignores writes; queues and Slack accept
  * everything. `calls` lists the calls since `play`.
  */
-export function installPlatform() {
+export function installPlatform(runtime: object = {}) {
   const calls: string[] = [];
   let exact = new Map<string, StoreAnswer>();
   let byPath = new Map<string, StoreAnswer>();
@@ -55,7 +55,7 @@ export function installPlatform() {
   }
 
   Object.assign(globalThis, {
-    __forge_runtime__: RUNTIME,
+    __forge_runtime__: { ...RUNTIME, ...runtime },
     __forge_fetch__: async (_to: unknown, path: string, init?: RequestInit) => answer(path, String(init?.body ?? '')),
     fetch: async (to: unknown) => {
       calls.push('call to Slack');

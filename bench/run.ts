@@ -2,6 +2,7 @@ import { printBudgets, type Section } from './budget';
 import { printBundles, withBundles } from './bundles';
 import { countBulkChange, countUntestedEdits, countWaiting } from './changes';
 import { countClicks } from './clicks';
+import { raceColdScreens } from './cold-screens';
 import { raceCold } from './cold-start';
 import { countPermissionLists } from './confluence';
 import { raceDecide } from './decide';
@@ -78,6 +79,7 @@ if (only === undefined || only === 'cold') {
     const recording = await record();
     if (only === undefined) sections.push(...(await raceWarm(recording, bundles)));
     sections.push(...(await raceCold(recording, bundles)));
+    sections.push(...(await raceColdScreens(bundles)));
     printBundles(bundles);
   });
 }

@@ -108,10 +108,11 @@ export function createBridge({ manifest, resolvers, products, world, submitted, 
 
   /** Stores the configuration that the page returned to the editor. */
   function configure(module: UiModule, viewer: Viewer, data: unknown): void {
-    if (!isAdmin(viewer)) throw new Error('Only administrators can edit workflows.');
+    const where = transitionOf(viewer);
+    if (!isAdmin(viewer) && !products.jira.ownsWorkflow(viewer.accountId, where))
+      throw new Error('Only administrators can edit workflows.');
     const text = z.string().max(MAX_CONFIGURATION).parse(data);
     const rule = { module: module.module ?? module.key, configuration: configuration.parse(JSON.parse(text)) };
-    const where = transitionOf(viewer);
     const others = products.jira.validators(where).filter((each) => each.module !== rule.module);
     products.jira.setValidators(where, [...others, rule]);
   }

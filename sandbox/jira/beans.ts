@@ -86,7 +86,7 @@ export function createBeans({ store, people, siteUrl }: { store: JiraStore; peop
       key: found?.key,
       name: found?.name,
       projectTypeKey: found?.type ?? 'software',
-      simplified: false,
+      simplified: found?.isTeamManaged === true,
       avatarUrls: avatars(`project-${found?.id}`),
     };
   };

@@ -91,6 +91,8 @@ export type JiraTwin = Twin &
     /** Replaces the validators of a workflow transition, as an administrator would. */
     setValidators(where: TransitionRef, rules: Rule[]): void;
     validators(where: TransitionRef): Rule[];
+    /** Whether the workflow belongs to a team-managed space that the person administers. */
+    ownsWorkflow(accountId: string, where: TransitionRef): boolean;
   };
 
 type Deps = {
@@ -225,6 +227,9 @@ export function createJiraTwin({
     setValidators(where, rules) {
       store.setRules(projectOf(where), where.transition, rules);
     },
+    ownsWorkflow: (accountId, where) =>
+      store.findProject(where.project)?.isTeamManaged === true &&
+      access.isProjectAdmin({ type: 'atlassian', accountId }, projectOf(where)),
     validators: (where) => store.rulesOf(projectOf(where), where.transition),
     reset() {
       store.clear();

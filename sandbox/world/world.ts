@@ -46,6 +46,8 @@ export type Project = {
   name: string;
   /** A service space has its own workflow and fields. Default: a software project. */
   type?: 'service_desk';
+  /** The admins of a team-managed space edit its workflows themselves. */
+  isTeamManaged?: boolean;
   automations?: readonly FieldAutomation[];
 };
 

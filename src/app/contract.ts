@@ -9,6 +9,7 @@ import type { AssignmentView, OfferView } from '../assignments/panel/contract';
 import type { Answer } from '../base/shared/answer';
 import type { Signatures } from '../features/call';
 import type { WatchResponse } from '../features/first-views/contract';
+import type { Lazy } from '../features/module';
 import type { ENGINES } from './engines';
 import type { withFeatures } from './modules';
 
@@ -45,7 +46,14 @@ export type * from '../features/webhooks/contract';
 
 type AnyEngine = (typeof ENGINES)[number];
 type AnyModule = ReturnType<typeof withFeatures<AnyEngine>>[number];
-type AllCalls = Awaited<ReturnType<Extract<AnyModule, { calls: unknown }>['calls']>>[number];
+type CallsOf<M> = M extends { calls: Lazy<readonly (infer Group)[]> } ? Group : never;
+type NamesIn<Group> = Group extends unknown ? keyof Group : never;
+type PrefixOf<M> = M extends { callPrefixes: readonly (infer Prefix extends string)[] } ? Prefix : never;
+type UnreachableCalls<M> = M extends unknown ? Exclude<NamesIn<CallsOf<M>>, `${PrefixOf<M>}${string}`> : never;
+type None<T extends never> = T;
+
+/** If the compiler names a call here, add its prefix to `callPrefixes` in its module. */
+type AllCalls = CallsOf<AnyModule> | None<UnreachableCalls<AnyModule>>;
 
 export type ApiScope = AnyEngine['webApi']['scopes'][number];
 

@@ -1,3 +1,4 @@
+import { signOffs } from '../approvals/module';
 import { audit } from '../features/audit/module';
 import { digest } from '../features/digest/module';
 import type { Engine } from '../features/engine';
@@ -36,6 +37,8 @@ export function withFeatures<E extends Engine>(engines: readonly E[]) {
     webhooks(engines),
   ] as const;
   return [
+    // Before the engines, whose prefix matches its call too.
+    signOffs,
     ...exported,
     siteFile(exported),
     audit(engines),

@@ -2,41 +2,38 @@ import type { Administrator } from '../base/shared/administrator';
 import { asRecord } from '../base/shared/parse';
 import { chargeTo } from '../clients/atlassian/usage';
 import { type Handler, toResolvers } from '../features/call';
-import type { Services } from '../features/module';
+import type { Module, Services } from '../features/module';
 import { causeOf } from './usage';
 
-/** Groups the calls of all modules by the resolver that serves them. */
-export async function createResolvers(services: Services) {
+/** Each resolver finds the handler of a call by its name, and loads only the modules whose prefixes match. */
+export function createResolvers(services: Services) {
   async function isAdmin({ accountId }: Administrator): Promise<boolean> {
     if (await services.jira.isAdmin()) return true;
     await services.checkOwners(accountId);
     return false;
   }
 
-  const declared = await Promise.all(
-    services.modules.map(async (module) => ({ module, groups: (await module.calls?.(services)) ?? [] })),
-  );
+  const finder =
+    <Caller>(pick: (resolvers: ReturnType<typeof toResolvers>) => Readonly<Record<string, Handler<Caller>>>) =>
+    async (name: string): Promise<Handler<Caller> | undefined> => {
+      const candidates = services.modules.filter((each) =>
+        each.callPrefixes?.some((prefix) => name.startsWith(prefix)),
+      );
+      for (const module of candidates) {
+        const handler = pick(toResolvers((await module.calls?.(services)) ?? [], isAdmin))[name];
+        if (handler !== undefined) return charging(module, handler);
+      }
+      return undefined;
+    };
 
-  /** Only an action, such as a decision, has a request ID. All other calls load a view. */
-  function causeOfCall(name: string, payload: unknown) {
-    if (asRecord(payload).requestId === undefined) return 'panels';
-    return causeOf(declared.find(({ groups }) => groups.some((group) => name in group))?.module);
-  }
+  const charging =
+    <Caller>(module: Module, handler: Handler<Caller>): Handler<Caller> =>
+    async (caller, payload) => {
+      // Only an action, such as a decision, has a request ID. All other calls load a view.
+      const cause = asRecord(payload).requestId === undefined ? 'panels' : causeOf(module);
+      const answer = await chargeTo(cause, () => handler(caller, payload));
+      return services.withAppNames(answer);
+    };
 
-  const charging = <Caller>(handlers: Readonly<Record<string, Handler<Caller>>>): Record<string, Handler<Caller>> =>
-    Object.fromEntries(
-      Object.entries(handlers).map(([name, handler]): [string, Handler<Caller>] => [
-        name,
-        async (caller, payload) => {
-          const answer = await chargeTo(causeOfCall(name, payload), () => handler(caller, payload));
-          return services.withAppNames(answer);
-        },
-      ]),
-    );
-
-  const { user, admin } = toResolvers(
-    declared.flatMap(({ groups }) => groups),
-    isAdmin,
-  );
-  return { user: charging(user), admin: charging(admin) };
+  return { user: finder(({ user }) => user), admin: finder(({ admin }) => admin) };
 }

@@ -1,7 +1,5 @@
 import { createAudit } from '../base/ledger/audit';
-import { answered } from '../base/shared/answer';
 import type { AccountId } from '../base/shared/brand';
-import type { FirstViews } from '../features/first-views/engine';
 import { REASONS } from '../features/history/reasons';
 import { isEmailSite, mechanismFor } from '../messaging/core/mechanism';
 import { createPreferences } from '../messaging/delivery/preferences';
@@ -13,18 +11,16 @@ import { createViewerNames } from '../site/subjects/access/viewer-names';
 import type { Viewer } from '../site/subjects/viewer';
 import { createMessageHistoryLoader } from './history/messages';
 import { retryFailedAction } from './history/retry-action';
-import { createSignOffCalls } from './macro/calls';
 import { createListCalls } from './overview/all/calls';
 import { createVisibility } from './overview/search/visibility';
 import { createSpaceCalls } from './overview/space/calls';
 import { createTimesCalls } from './overview/times/calls';
 import { createActionCalls } from './panel/actions';
 import { createDelegationCalls } from './panel/delegations';
-import { createInboxCalls, toInboxSnapshot } from './panel/inbox';
+import { createInboxCalls } from './panel/inbox';
 import { createOwnListCalls } from './panel/own-lists';
 import { createPanelContext } from './panel/present';
 import { createSubjectCalls } from './panel/subject';
-import { createPanelWatch } from './panel/watch';
 import { createPersonApprovalCalls } from './people/calls';
 import type { ApprovalServices } from './services';
 import { createActivityCalls } from './settings/activity';
@@ -37,6 +33,7 @@ import { createSpaceDefinitionCalls } from './settings/space-definitions';
 import { createTrialCalls } from './settings/trial';
 import { createWithoutAccessCalls } from './settings/without-access';
 import { createDeliveryPreview } from './views/delivery-preview';
+import { createGateCalls } from './workflow/calls';
 
 function depsOf(services: ApprovalServices) {
   const { connections, directory, mail } = services;
@@ -72,7 +69,6 @@ export function createApprovalCalls(services: ApprovalServices) {
   return {
     subject: createSubjectCalls(panel),
     actions: createActionCalls(panel),
-    signOffs: createSignOffCalls(services),
     inbox: createInboxCalls(panel),
     delegations: createDelegationCalls(panel),
     ownLists: createOwnListCalls(deps),
@@ -88,22 +84,10 @@ export function createApprovalCalls(services: ApprovalServices) {
     corrected: createCorrectedCalls(deps),
     withoutAccess: createWithoutAccessCalls(deps),
     person: createPersonApprovalCalls(deps),
+    gate: createGateCalls(services),
     trial: createTrialCalls(deps),
   };
 }
-
-export const firstViewsOf = (
-  services: ApprovalServices,
-  calls: ReturnType<typeof createApprovalCalls>,
-): FirstViews => ({
-  ...createPanelWatch({ ...createPanelContext(depsOf(services)), ...services }),
-  inboxSnapshot: async (viewer) => toInboxSnapshot(await services.inboxOf(viewer.accountId), viewer),
-  panel: async (viewer) => ({ approvals: await calls.subject['approvals/list'](viewer, {}) }),
-  async inbox(viewer) {
-    const answer = await calls.inbox['approvals/inbox'](viewer, {});
-    return answer.ok ? answered({ approvals: answer.value }) : answer;
-  },
-});
 
 /** The people who get email instead of Slack messages, because of their own preference or the site's setting. */
 async function emailReadersAmong(

@@ -1,5 +1,5 @@
 import type { Engine, EngineRecordType } from '../features/engine';
-import type { Services } from '../features/module';
+import type { Module, Services } from '../features/module';
 import type { SubjectKey } from '../site/subjects/core/model';
 import { approvalButtons } from './notify/slack/actions';
 import { APPROVAL_SCOPES, UNNAMED_SCOPES } from './web-api/scopes';
@@ -18,6 +18,12 @@ export const openIntegrations = async (services: Services) =>
 /** The sign-off macro in exports, and for guests and anonymous readers. */
 export const openMacro = async (services: Services) =>
   (await import('./macro/outside')).createOutsideSignOffs(await own(services));
+
+/** The macro's call is a module of its own, so that a view of a page doesn't load the engine's other calls. */
+export const signOffs = {
+  callPrefixes: ['approvals/sign-offs'],
+  calls: async (services) => [(await import('./macro/calls')).createSignOffCalls(await own(services))],
+} satisfies Module;
 
 /** The lozenge that Jira shows beside the approvals of a work item. Undefined if there are no approvals. */
 export const lozengeOf = async (services: Services, subject: SubjectKey) =>
@@ -54,9 +60,24 @@ const approval: EngineRecordType = {
 export const approvals = {
   records: [approval],
   usageCause: 'approvals',
+  callPrefixes: [
+    'all/',
+    'approvals/',
+    'choices/',
+    'definitions/',
+    'delegations/',
+    'direct/',
+    'people/find',
+    'person/approvals',
+    'person/reassign',
+    'space/',
+    'space-definitions/',
+    'space-policy/',
+    'trial/',
+  ],
   calls: async (services) => Object.values(await services.once(openCalls)),
   firstViews: async (services) =>
-    (await import('./calls')).firstViewsOf(await own(services), await services.once(openCalls)),
+    (await import('./panel/first-views')).firstViewsOf(await own(services), () => services.once(openCalls)),
   webApi: {
     scopes: APPROVAL_SCOPES,
     routes: async (services) => (await (await services.once(openIntegrations)).webApi()).routes,

@@ -1,5 +1,4 @@
 import { onDemand } from '../base/shared/lazily';
-import type { FirstViews } from '../features/first-views/engine';
 import type { Section } from '../features/site-file/section';
 import type { SlackCalls } from '../features/slack-setup/calls';
 import { createDeliveryTargets } from '../messaging/workspaces/delivery-targets';
@@ -7,7 +6,6 @@ import { createRights } from './definition/rights';
 import { createReconciliationCalls } from './events/reconcile/calls';
 import { createLeaveCalls } from './on-call/absence/calls';
 import { createPanelCalls } from './panel/panel';
-import { createWatch } from './panel/watch';
 import type { AssignmentServices } from './services';
 import type { SettingsDeps } from './settings/deps';
 import { createScheduleCalls } from './settings/on-call/calls';
@@ -57,12 +55,6 @@ export function createAssignmentCalls(services: AssignmentServices, slack: Slack
 }
 
 type AssignmentCalls = ReturnType<typeof createAssignmentCalls>;
-
-export const firstViewsOf = (services: AssignmentServices, { panel }: AssignmentCalls): FirstViews => ({
-  ...createWatch(services),
-  panel: async (viewer) => ({ assignment: await panel['assignments/view'](viewer, {}) }),
-  inbox: (viewer) => panel['assignments/offers'](viewer, {}),
-});
 
 export const sectionsOf = (services: AssignmentServices, calls: AssignmentCalls): readonly Section[] => [
   poolSection(services.pools, calls.pools, calls.switches),

@@ -16,9 +16,25 @@ export const openRouteAction = async (services: Services) =>
 export const assignments = {
   records: RECORD_TYPES,
   usageCause: 'routing',
+  callPrefixes: [
+    'absence/',
+    'assignments/',
+    'load/',
+    'pools/',
+    'reconciliation/',
+    'routing/',
+    'schedule/',
+    'switches/',
+    'unrouted/',
+  ],
   calls: async (services) => Object.values(await services.once(openCalls)),
-  firstViews: async (services) =>
-    (await import('./calls')).firstViewsOf(await openAssignments(services), await services.once(openCalls)),
+  firstViews: async (services) => ({
+    ...(await import('./panel/watch')).createWatch(await openAssignments(services)),
+    panel: async (viewer) => ({
+      assignment: await (await services.once(openCalls)).panel['assignments/view'](viewer, {}),
+    }),
+    inbox: async (viewer) => (await services.once(openCalls)).panel['assignments/offers'](viewer, {}),
+  }),
   webApi: {
     scopes: ASSIGNMENT_SCOPES,
     routes: async (services) => (await import('./web-api/routes')).createRoutes(await openAssignments(services)),

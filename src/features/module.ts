@@ -37,6 +37,8 @@ import type { CallTable } from './call';
  */
 export type Module = {
   readonly records?: readonly RecordType[];
+  /** How the names of its calls begin, so that a call loads only the module that owns it. */
+  readonly callPrefixes?: readonly `${string}/${string}`[];
   /** The calls that the module's pages make, in one or more groups. */
   readonly calls?: Lazy<readonly CallTable[]>;
   readonly tasks?: Lazy<readonly TaskHandler[]>;

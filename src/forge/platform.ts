@@ -1,5 +1,11 @@
 import { getAppContext, privacy, webTrigger } from '@forge/api';
-import { InternalServerError, Queue, RateLimitError } from '@forge/events';
+import {
+  InternalServerError,
+  InvocationLimitReachedError,
+  PartialSuccessError,
+  Queue,
+  RateLimitError,
+} from '@forge/events';
 import type { DelayedTask, Ports, Product, QueueName, TaskQueue } from '../base/ports';
 import { PermanentError, TransientError } from '../base/shared/errors';
 import { retryAfterMs } from '../base/shared/http-answer';
@@ -30,6 +36,10 @@ async function pushBatch(queue: QueueName, tasks: readonly DelayedTask[]): Promi
 
 function throwFault(cause: unknown): never {
   if (cause instanceof RateLimitError) throw new TransientError('queue: RATE_LIMIT_EXCEEDED', { cause });
+  // Tasks are safe to run twice, so a retry may repeat those that Forge has accepted.
+  if (cause instanceof PartialSuccessError) throw new TransientError('queue: PARTLY_ACCEPTED', { cause });
+  // One invocation and the tasks that follow from it may push 1,000 times. The sweep starts a new chain.
+  if (cause instanceof InvocationLimitReachedError) throw new TransientError('queue: CHAIN_LIMIT_REACHED', { cause });
   throw cause instanceof InternalServerError ? new TransientError('queue: SERVER_ERROR', { cause }) : cause;
 }
 

@@ -63,15 +63,16 @@ const placeOf = ({ issue, content }: z.output<typeof viewer>['extension']) =>
   issue === undefined ? placeOfContent(content) : ({ kind: 'work-item', id: issue.id } as const);
 
 type Call<Caller> = (caller: Caller, payload: unknown) => Promise<unknown>;
-type Api<Caller> = Readonly<Record<string, Call<Caller>>>;
+type FindCall<Caller> = (app: App, name: string) => Promise<Call<Caller> | undefined>;
 type Resolver = ReturnType<typeof makeResolver>;
 
-/** Creates a resolver that serves an API's calls by name, and turns errors into user-facing messages. */
+/** Creates a resolver that serves calls by name, and turns errors into user-facing messages. */
 const createResolver =
-  <Caller>(load: (app: App) => Promise<Api<Caller>>, callerIn: (context: unknown) => Caller): Resolver =>
+  <Caller>(find: FindCall<Caller>, callerIn: (context: unknown) => Caller): Resolver =>
   async (request, runtime) => {
     const invocation = openInvocation({ viewerInConfluence: viewerInConfluence(request.context, runtime?.principal) });
-    const api = await load(invocation.app);
+    const name = request.call.functionKey;
+    const found = await find(invocation.app, name);
     const answering =
       (call: Call<Caller>) =>
       async ({ context, payload }: Request<unknown>) => {
@@ -82,13 +83,12 @@ const createResolver =
           return toRefusal(error, invocation);
         }
       };
-    const definitions = Object.entries(api).map(([name, call]) => [name, answering(call)]);
-    return makeResolver(Object.fromEntries(definitions))(request, runtime);
+    return makeResolver(found === undefined ? {} : { [name]: answering(found) })(request, runtime);
   };
 
-const memberResolver = createResolver(async (app) => (await app.resolvers()).user, toViewer);
+const memberResolver = createResolver(async (app, name) => (await app.resolvers()).user(name), toViewer);
 const visitorResolver = createResolver<unknown>(
-  async (app) => ({ 'approvals/sign-offs': (context) => answerVisitor(app, context) }),
+  async (app) => (context) => answerVisitor(app, context),
   (context) => context,
 );
 
@@ -100,7 +100,7 @@ export const userResolver: Resolver = (request, runtime) => {
 };
 
 export const adminResolver = createResolver(
-  async (app) => (await app.resolvers()).admin,
+  async (app, name) => (await app.resolvers()).admin(name),
   (context) => parseOrThrow(person, context, 'context'),
 );
 

@@ -485,7 +485,9 @@ it('offers setup/contacts on the settings page to people who are not admins', as
 });
 
 it('does not expose settings-only calls on the panel', async () => {
-  for (const name of [...Object.keys(ADMIN_CALLS), 'setup/contacts'].filter((each) => !(each in USER_CALLS))) {
+  for (const name of [...Object.keys(ADMIN_CALLS), 'setup/contacts', 'definitions/for-workflow'].filter(
+    (each) => !(each in USER_CALLS),
+  )) {
     await expect(ask(name, {}, { accountId: PEOPLE.ada.accountId }), name).rejects.toThrow();
   }
 }, 30_000);

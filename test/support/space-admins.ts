@@ -49,3 +49,14 @@ export const inConfluenceSpace =
   (story: Story, key = 'POL'): SpaceSettings =>
   (name, payload = {}, by = 'cleo') =>
     story.inSpace('space-definitions', `space-definitions/${name}`, by, payload, key);
+
+/** SHOP is team-managed, and Ben administers only that space. */
+export const worldWithTeamManagedSpace: World = {
+  ...defaultWorld,
+  projects: defaultWorld.projects.map((each) => ({ ...each, isTeamManaged: each.key === 'SHOP' })),
+  roles: defaultWorld.roles.map((role) =>
+    role.name === 'Administrators'
+      ? { ...role, actors: [...role.actors, { projectId: '10000', accountId: ben }] }
+      : role,
+  ),
+};

@@ -343,6 +343,7 @@ const none = async () => [];
 export const errands = {
   records: [errand],
   usageCause: 'background',
+  callPrefixes: ['errands/'],
   calls: async (services) => [
     {
       'errands/ask': call({ access: 'user', input: request, run: (given, viewer) => askFrom(services, viewer, given) }),

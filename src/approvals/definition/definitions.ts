@@ -13,7 +13,7 @@ import type { Definition, DefinitionDraft } from '../core/definition';
 import { mapDefinitionIds } from '../core/definition-ids';
 import { isSameSpace, type OwningSpace, scopeOf } from '../core/owning-space';
 import { changesBetween } from './changes';
-import { checkDefinition, checkReservedName, type DefinitionFault } from './check-definition';
+import type { DefinitionFault } from './check-definition';
 import { type DefinitionState, parseStored, type StoredDefinition, toStored } from './definition-codec';
 import { createDirectSettings, DIRECT_SETTINGS } from './direct-settings';
 import { createNameClaims } from './name-claims';
@@ -284,6 +284,7 @@ export function createDefinitions(ports: ChangeLogPorts, vocabulary: Pick<Vocabu
 }
 
 async function faultsOf(draft: DefinitionDraft, present: Definition | undefined): Promise<readonly DefinitionFault[]> {
+  const { checkDefinition, checkReservedName } = await import('./check-definition');
   const checked = checkDefinition(draft, await loadWorkingTime());
   return [...checkReservedName(draft.name, present?.name), ...(checked.ok ? [] : checked.error)];
 }

@@ -5,7 +5,7 @@ import { retryOnConflict } from '../../base/ledger/document';
 import type { EntityWrite, Store } from '../../base/ports';
 import { type DefinitionId, toDefinitionId } from '../../base/shared/brand';
 import { lazilyFor } from '../../base/shared/lazily';
-import { normalizeText } from '../../base/shared/names';
+import { normalizeText, normalizeUnicode } from '../../base/shared/names';
 import { type Definition, looksLikeId } from '../core/definition';
 import { DIRECT_NAME } from '../core/direct';
 import { isSameSpace } from '../core/owning-space';
@@ -21,7 +21,7 @@ type Claimant = Pick<Definition, 'name' | 'space'> & { readonly id?: DefinitionI
 
 /** Also normalizes differences that only a program would notice, such as full-width letters and invisible fillers. */
 const foldName = (name: string): string =>
-  normalizeText(name.normalize('NFKC').replace(/\p{Default_Ignorable_Code_Point}/gu, ''))
+  normalizeText(normalizeUnicode(name, 'NFKC').replace(/\p{Default_Ignorable_Code_Point}/gu, ''))
     .toUpperCase()
     .toLowerCase();
 
@@ -33,7 +33,7 @@ const foldName = (name: string): string =>
 async function formsOf(name: string): Promise<readonly string[]> {
   // Imported on demand: the table is large, and only an admin's save needs it.
   const { default: unhomoglyph } = await import('unhomoglyph');
-  const skeleton = (text: string): string => foldName(unhomoglyph(text.normalize('NFKD')));
+  const skeleton = (text: string): string => foldName(unhomoglyph(normalizeUnicode(text, 'NFKD')));
   return [...new Set([foldName(name), skeleton(foldName(name)), skeleton(skeleton(name))])];
 }
 

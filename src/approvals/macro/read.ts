@@ -2,18 +2,14 @@ import type { AccountId } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
 import { inParallel } from '../../base/shared/parallel';
 import type { ConfluencePage, PageReader } from '../../clients/atlassian/confluence/pages';
-import { fingerprintWithSameScheme } from '../../site/subjects/content/fingerprint';
 import type { SubjectKey, SubjectState } from '../../site/subjects/core/model';
 import { shownStateOf } from '../../site/subjects/reading/confluence-page';
 import type { Viewer } from '../../site/subjects/viewer';
-import { applyFacts } from '../core/apply-facts';
 import { currentContent } from '../core/approval';
 import type { Approval } from '../core/model';
-import { startRun } from '../core/run';
 import type { ApprovalServices } from '../services';
 import type { StoredApproval } from '../store/store';
 import type { SignOffsView } from './contract';
-import type { PageComparison } from './sign-off';
 import { approvedAmong, currentAmong, type SignOffReader, toEarlierSignOffs, toSignOffs } from './view';
 
 type SignOffDeps = Pick<ApprovalServices, 'clock' | 'log' | 'confluence' | 'subjects' | 'upkeep' | 'storedOn'>;
@@ -44,17 +40,12 @@ export function createReadSignOffs(deps: SignOffDeps) {
   const readPage = ({ page, reader, version, space }: SignOffRequest): Promise<ConfluencePage | undefined> =>
     confluence.shownPage(reader, page.id, { version, space });
 
-  /** Applies the page in memory. The minor-edit flag is trusted here, because it affects only the headline. */
-  function withPage(stored: StoredApproval, state: SubjectState): Approval {
-    const { basis, terms } = stored.state;
-    const content = fingerprintWithSameScheme(basis, state.content, terms.changes);
-    return applyFacts(startRun(stored, clock.now()), { state, content, isMinor: state.content.minor === true })
-      .approval;
-  }
-
   /** Lets the byline, labels, and searches catch up too. Returns false if no record was behind. */
   async function catchUp(page: SubjectKey, current: readonly StoredApproval[], shown: SubjectState): Promise<boolean> {
-    const behind = current.filter((each) => changeKeyOf(withPage(each, shown)) !== changeKeyOf(each.state));
+    const { withPage } = await import('./compare');
+    const behind = current.filter(
+      (each) => changeKeyOf(withPage(each, shown, clock.now())) !== changeKeyOf(each.state),
+    );
     if (behind.length === 0) return false;
     try {
       const state = await subjects.read(page);
@@ -72,9 +63,14 @@ export function createReadSignOffs(deps: SignOffDeps) {
   ): Promise<CompiledSignOffs> {
     const state = await shownStateOf(confluence, latest, request.reader);
     const stored = (await catchUp(request.page, currentOf(loaded), state)) ? await storedOn(request.page) : loaded;
+    const { compare, withPage } = await import('./compare');
     // Only Baton's own read may advance a pending approval.
     const current = currentOf(stored).map((each) =>
-      compare(each.state.status === 'pending' ? each.state : withPage(each, state), state, latest.version.number),
+      compare(
+        each.state.status === 'pending' ? each.state : withPage(each, state, clock.now()),
+        state,
+        latest.version.number,
+      ),
     );
     return { stored, signOffs: toSignOffs(current, statesOf(stored), readerOf(request)) };
   }
@@ -88,6 +84,7 @@ export function createReadSignOffs(deps: SignOffDeps) {
     if (earlier === undefined) return undefined;
     const { number: version } = earlier.version;
     const state = await shownStateOf(confluence, earlier, request.reader);
+    const { compare } = await import('./compare');
     const approved = approvedAmong(statesOf(stored)).map((each) => compare(each, state, version));
     const page = { id: latest.id, url: latest.url, version, latest: latest.version.number };
     return { stored, signOffs: toEarlierSignOffs(approved, page, readerOf(request)) };
@@ -127,9 +124,3 @@ const currentOf = (stored: readonly StoredApproval[]): readonly StoredApproval[]
 
 /** Changes whenever an approval sees different content or needs different steps. */
 const changeKeyOf = (approval: Approval): string => `${currentContent(approval).digest} ${approval.missingSteps}`;
-
-const compare = <A extends Approval>(approval: A, { content }: SubjectState, version: number): PageComparison<A> => ({
-  approval,
-  version,
-  digest: fingerprintWithSameScheme(approval.basis, content, approval.terms.changes).digest,
-});

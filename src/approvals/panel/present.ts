@@ -1,8 +1,11 @@
+import { createAudit } from '../../base/ledger/audit';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
+import { REASONS } from '../../features/history/reasons';
 import type { Viewer } from '../../site/subjects/viewer';
 import { readersOf } from '../core/steps/steps';
+import type { ApprovalServices } from '../services';
 import { readComments } from '../store/entries';
 import type { StoredApproval } from '../store/store';
 import { toApprovalView } from '../views/approval-view';
@@ -16,7 +19,13 @@ import { createViewerAccess, kindOf } from './viewer';
 const MAX_CONCURRENT = 4;
 
 /** Builds approval views for the viewer, including notifications, comments and available actions. */
-function createPresentation({ clock, roles, rows, audit, words }: PanelDeps) {
+function createPresentation({
+  clock,
+  roles,
+  rows,
+  audit,
+  words,
+}: Pick<PanelDeps, 'clock' | 'roles' | 'rows' | 'audit' | 'words'>) {
   const present = (stored: readonly StoredApproval[], viewer: AccountId) => toViews(stored, viewer, true);
 
   /** Makes no call to Jira or Confluence, and so offers only the actions that need no admin rights. */
@@ -61,6 +70,9 @@ function createPresentation({ clock, roles, rows, audit, words }: PanelDeps) {
 
   return { present, presentUnchecked, showOne };
 }
+
+export const openPresentation = (services: ApprovalServices) =>
+  createPresentation({ ...services, audit: createAudit(services), words: REASONS });
 
 /** The context shared by the calls for the panel, the byline and "My work". */
 export function createPanelContext(deps: PanelDeps) {

@@ -5,11 +5,10 @@ import { inParallel } from '../../base/shared/parallel';
 import type { FirstViews, PanelSnapshot } from '../../features/first-views/engine';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { LocatedSubject } from '../../site/subjects/reading/opened-subject';
-import { toWorkItemState } from '../../site/subjects/reading/work-item';
 import { isDeleted } from '../core/approval';
+import { needsReadAtVisit } from '../core/deadlines/due';
 import { newestFirst } from '../core/verdict/order';
 import type { Definitions } from '../definition/definitions';
-import { staleApprovalIds } from '../process/fresh-verdict';
 import type { ApprovalUpkeep } from '../process/upkeep';
 import type { Approvals } from '../store/approvals';
 import type { ApprovalQueries, StoredApproval } from '../store/store';
@@ -53,7 +52,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'pa
     const entry = parseEntry(rows.get(entryRef(subject).key));
     const stored = await inParallel(1, await queries.byIds(entry.approvals), prepare);
     const shown = stored.filter(({ state }) => !isDeleted(state)).sort((a, b) => newestFirst(a.state, b.state));
-    const approvals = (await deps.presentUnchecked(shown, viewer)).map(withoutRoutineNotices);
+    const approvals = shown.length === 0 ? [] : (await deps.presentUnchecked(shown, viewer)).map(withoutRoutineNotices);
     const waiting = parseWaiting(rows.get(waitingRef(subject).key))?.data.starts;
     const isStartWaiting = waiting?.some(({ definition }) => mayWait(definition, stored));
     const content = { approvals, offered, isStartWaiting, allowsDirect, slackConnected: connection !== undefined };
@@ -69,11 +68,14 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'pa
     async openPanel(viewer, opened) {
       if (opened === undefined) return { part: { approvals: noSubject(viewer) }, content: null, rows: [] };
       const { subject, name, pageVersion, workItem } = opened;
-      const { stored, ...snapshot } = await read(viewer.accountId, subject, (each) =>
-        upkeep.catchUp(each, pageVersion),
+      const { stored, ...snapshot } = await read(viewer.accountId, subject, async (each) =>
+        needsReadAtVisit(each.state, pageVersion) ? upkeep.catchUp(each, pageVersion) : each,
       );
-      if (workItem !== undefined && stored.length > 0)
+      if (workItem !== undefined && stored.length > 0) {
+        const { staleApprovalIds } = await import('../process/fresh-verdict');
+        const { toWorkItemState } = await import('../../site/subjects/reading/work-item');
         await deps.approvals.queueRead(staleApprovalIds(stored, toWorkItemState(workItem, ''), deps.clock.now()));
+      }
       const view: SubjectView = {
         kind: subject.kind,
         subject: { ...name, version: pageVersion },

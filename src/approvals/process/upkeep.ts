@@ -14,7 +14,7 @@ import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../core/command';
 import { isOnlyRoutineDue, MAX_REQUESTER_REMINDERS, nextRequesterCheckAt } from '../core/deadlines/clock';
-import { followsEdits, hasNewerPageVersion } from '../core/deadlines/due';
+import { followsEdits, needsReadAtVisit } from '../core/deadlines/due';
 import type { Approval } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
 import { needsLookup } from '../core/steps/steps';
@@ -209,7 +209,7 @@ export function createApprovalUpkeep(deps: Deps) {
   async function catchUp(stored: StoredApproval, pageVersion = 0, viewer?: AccountId): Promise<StoredApproval> {
     const { state: approval } = stored;
     try {
-      const reads = approval.unreadable !== undefined || hasNewerPageVersion(approval, pageVersion);
+      const reads = needsReadAtVisit(approval, pageVersion);
       if (!reads && !(viewer !== undefined && (await approverLookup.isNewcomer(approval, viewer)))) return stored;
       return (await processAndRelay(stored, { reads, looksUp: needsLookup })).stored;
     } catch (error) {

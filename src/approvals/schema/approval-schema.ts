@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { optionalLazy } from '../../base/ledger/optional-lazy';
 import { toAccountId, toApprovalId, toDefinitionId, toPersonId } from '../../base/shared/brand';
+import { normalizeUnicode } from '../../base/shared/names';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { SCHEMES, SUBJECT_KINDS } from '../../site/subjects/core/model';
 import { exclusion as definedExclusion, definedStep, definedTerms, onExpiry, owningSpace } from './definition-contract';
@@ -299,7 +300,7 @@ const terms = {
   definition: z.object({
     id: z.pipe(z.string(), z.transform(toDefinitionId)),
     version: z.number(),
-    name: z.string().check(z.normalize()),
+    name: z.string().check(z.overwrite<string>(normalizeUnicode)),
     owner: account,
     space: owningSpace,
   }),

@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { optionalLazy } from '../../base/ledger/optional-lazy';
 import { toAccountId, toDefinitionId, toPersonId, toSlackTeamId } from '../../base/shared/brand';
 import type { DefinitionFault } from '../../base/shared/faults';
-import { normalizeText } from '../../base/shared/names';
+import { normalizeText, normalizeUnicode } from '../../base/shared/names';
 import { type DeepReadonly, MAX_ISSUES, toIssues } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
 import { parseJson } from '../../base/shared/size';
@@ -17,7 +17,7 @@ import { scope } from './scope-schema';
  * A definition as it is stored, exported and edited. Schemas that a click rarely needs are lazy, to speed up cold
  * starts.
  */
-const text = z.string().check(z.normalize());
+const text = z.string().check(z.overwrite<string>(normalizeUnicode));
 const account = z.pipe(z.string(), z.transform(toAccountId));
 const named = z.strictObject({ id: text, name: text });
 

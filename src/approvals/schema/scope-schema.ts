@@ -1,8 +1,9 @@
 import * as z from 'zod/mini';
+import { normalizeUnicode } from '../../base/shared/names';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { spaceIds } from '../../site/subjects/conditions/condition-schema';
 
-const keys = z._default(z.array(z.string().check(z.normalize())), []);
+const keys = z._default(z.array(z.string().check(z.overwrite<string>(normalizeUnicode))), []);
 
 /** The spaces in which a definition applies. */
 export const scope = z.lazy(() =>

@@ -28,6 +28,11 @@ export type SpaceOfDefinition = OwningSpace;
 /** A definition in a settings list. `space` is omitted for a site definition. */
 export type DefinitionRow = DefinitionSummary & { space?: SpaceOfDefinition; startWhen?: DefinitionForm['startWhen'] };
 
+export type GateChoice = Pick<DefinitionRow, 'id' | 'name' | 'description' | 'archived' | 'space'>;
+
+/** `chosen` is the definition of the saved workflow rule, if it still exists. */
+export type GateChoices = { definitions: readonly GateChoice[]; chosen?: GateChoice };
+
 export type DefinitionView = {
   id: string;
   version: number;

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { defineDocument } from '../../base/ledger/define-document';
 import type { EntityWrite, Store } from '../../base/ports';
+import { normalizeUnicode } from '../../base/shared/names';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { POSITIONS } from '../core/codes';
 
@@ -9,7 +10,7 @@ const lists = z.object({
   pools: z.array(
     z.object({
       id: z.string(),
-      name: z.string().check(z.normalize()),
+      name: z.string().check(z.overwrite<string>(normalizeUnicode)),
       spaces: z.array(z.string()),
       position: z.optional(z.enum(POSITIONS)),
     }),

@@ -1,4 +1,5 @@
 import type { AccountId } from '../../base/shared/brand';
+import { normalizeUnicode } from '../../base/shared/names';
 import { offerOf, type State, stateOf } from '../core/assignment';
 import type { Assignment } from '../schema/assignment-schema';
 import type { AssignmentEvent } from '../schema/event-schema';
@@ -23,8 +24,8 @@ export function propertyOf(assignment: Assignment): { readonly key: string; read
   const offer = offerOf(assignment);
   const value = {
     state: stateOf(assignment),
-    pool: routing?.poolName.normalize(),
-    rule: routing?.ruleName?.normalize(),
+    pool: routing && normalizeUnicode(routing.poolName),
+    rule: routing?.ruleName && normalizeUnicode(routing.ruleName),
     version: routing?.table,
     offeredTo: offer?.to,
     acceptBy: offer && new Date(offer.until).toISOString(),

@@ -24,8 +24,7 @@ import type { Assignments } from '../store/assignments';
 import type { AssignmentQueries, StoredAssignment } from '../store/store';
 import type { AcceptedWork, AssignmentView, OfferView } from './contract';
 import { loadLatestChoice } from './explanation';
-import { toView } from './view';
-import { toOffer, untrackedAssignment } from './watch';
+import { toOffer, toView, untrackedAssignment } from './view';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
   jira: Pick<Jira, 'workItemAsUser' | 'workItemsAsUser' | 'rightsOn' | 'isAssignable' | 'mayView'>;

@@ -1,4 +1,6 @@
+import type { AccountId } from '../../base/shared/brand';
 import { type Instant, toAccountId } from '../../base/shared/brand';
+import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { phrase } from '../../messaging/templates/phrase';
 import {
   hasBegun,
@@ -8,17 +10,29 @@ import {
   type Offer,
   offerOf,
   stateOf,
+  subjectOf,
   waitsForOthers,
 } from '../core/assignment';
 import type { AssignmentActor } from '../core/command';
 import { isInCharge, refusalOf } from '../core/decide';
+import { tracked } from '../core/jira/report';
+import { toItem } from '../events/item';
 import { assignmentCardOf, reassignmentLines } from '../notify/card';
 import { changeText } from '../notify/change-words';
 import { deferralSummary } from '../notify/deferral-words';
 import { shiftEndNotes } from '../notify/shift-words';
-import { departureText, missingPermissionText, newRoundText, obstacleText, releaseText } from '../notify/words';
+import {
+  departureText,
+  missingPermissionText,
+  newRoundText,
+  obstacleText,
+  poolNameOf,
+  releaseText,
+} from '../notify/words';
 import type { Assignment, Holder, HolderSearch, Withdrawal } from '../schema/assignment-schema';
-import type { AssignmentAction, AssignmentView, Phrase } from './contract';
+import type { RoutedSpace } from '../schema/table-schema';
+import type { StoredAssignment } from '../store/store';
+import type { AssignmentAction, AssignmentView, OfferView, Phrase } from './contract';
 import { type AssignmentResolvedEvent, toExplanation } from './explanation';
 
 type ViewContext = {
@@ -215,4 +229,34 @@ function likelyActions(state: Assignment, { by }: AssignmentActor): readonly Ass
     return ['assign', 'take-over', 'reassign', 'route-again'];
   if (holder === undefined && search === undefined) return ['route-again', 'take-over', 'assign'];
   return ['hand-over', 'take-over', 'assign', 'reassign', 'route-again'];
+}
+
+/** Offers only what the viewer may do without any rights in Jira, because checking those costs 7 REST points. */
+export function uncheckedView(
+  state: Assignment,
+  by: AccountId,
+  at: Instant,
+  resolved?: AssignmentResolvedEvent,
+): AssignmentView {
+  const context = { at, resolved };
+  const plain = toView(state, { ...context, actor: { by } });
+  const asAdmin = toView(state, { ...context, actor: { by, isAdmin: true, mayAssign: true } });
+  const differsIn = (part: keyof AssignmentView) => JSON.stringify(plain[part]) !== JSON.stringify(asAdmin[part]);
+  const explanation = plain.explanation && { ...plain.explanation, isUnchecked: differsIn('explanation') };
+  return { ...plain, explanation, isUnchecked: differsIn('actions') };
+}
+
+/** Describes a work item that Baton has no record of, such as one created before its space had routing. */
+export function untrackedAssignment(workItem: WorkItem, space: RoutedSpace, at: Instant): Assignment {
+  const { next } = tracked(toItem(workItem, space), space, { at, sequence: 1 });
+  return { ...next, closed: next.item.progress === 'closed' ? { at } : undefined };
+}
+
+export function toOffer({ state }: StoredAssignment): readonly OfferView[] {
+  const offer = offerOf(state);
+  const { id: workItemId, key, title, url } = subjectOf(state);
+  if (offer === undefined) return [];
+  const card = assignmentCardOf(state, offer.to);
+  const details = [...card.brief, ...reassignmentLines(card)];
+  return [{ workItemId, key, title, url, pool: poolNameOf(state), round: offer.round, until: offer.until, details }];
 }

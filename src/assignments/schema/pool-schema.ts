@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { toAccountId, toSlackTeamId } from '../../base/shared/brand';
+import { normalizeUnicode } from '../../base/shared/names';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { calendar } from '../../base/time/calendar-schema';
 
@@ -20,7 +21,7 @@ const person = z.strictObject({
 
 /** The editable form of a pool. */
 export const poolDraft = z.strictObject({
-  name: z.string().check(z.normalize()),
+  name: z.string().check(z.overwrite<string>(normalizeUnicode)),
   lead: account,
   people: z._default(z.array(person), []),
   groups: z._default(z.array(named), []),

@@ -1,11 +1,12 @@
 import * as z from 'zod/mini';
 import { toAccountId } from '../../base/shared/brand';
+import { normalizeUnicode } from '../../base/shared/names';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { condition } from '../../site/subjects/conditions/condition-schema';
 import { PROGRESSES, STRATEGIES } from '../core/codes';
 
 export const poolRule = z.strictObject({
-  name: z.string().check(z.normalize()),
+  name: z.string().check(z.overwrite<string>(normalizeUnicode)),
   /** Omitted in the last rule, which is the catch-all. */
   when: z.optional(condition),
   notYet: z.optional(z.undefined()),

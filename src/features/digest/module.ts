@@ -18,6 +18,7 @@ export const digest = {
       onStaleMessage: null,
     },
   ],
+  callPrefixes: ['digest/', 'quiet-hours/'],
   calls: async (services) => [(await import('./calls')).createDigestCalls(services)],
   async tasks(services) {
     const { digestsTask } = await import('../../messaging/digest/tasks');

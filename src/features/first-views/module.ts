@@ -4,6 +4,7 @@ import type { EngineWithFirstViews } from './engine';
 /** The calls that load the panel and "My work", and keep them up to date. */
 export const firstViews = (engines: readonly EngineWithFirstViews[]) =>
   ({
+    callPrefixes: ['inbox/', 'panel/'],
     async calls(services) {
       const [{ createFirstViewCalls }, { createWatchCalls }] = await Promise.all([
         import('./calls'),

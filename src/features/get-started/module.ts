@@ -3,6 +3,7 @@ import { openSlackSetup } from '../slack-setup/module';
 
 /** The "Get started" page. */
 export const getStarted = {
+  callPrefixes: ['setup/'],
   async calls(services) {
     const [{ createSetupCalls }, { createClientCheck }] = await Promise.all([
       import('./calls'),

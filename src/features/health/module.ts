@@ -7,6 +7,7 @@ const openHealth = async (services: Services) =>
 /** Reports outages, delivery figures, and settings that can't work. */
 export const health = (engines: readonly EngineWithHealthChecks[]) =>
   ({
+    callPrefixes: ['health/', 'site/usage'],
     async calls(services) {
       const { createHealthCalls } = await import('./calls');
       const unmatchedNames = () => gather(engines, (engine) => engine.unmatchedNames(services));

@@ -14,6 +14,7 @@ async function redirect(services: Services, accounts: readonly AccountId[]): Pro
 
 /** Links between Atlassian accounts and Slack users. */
 export const linkedAccounts = {
+  callPrefixes: ['link/', 'people/'],
   calls: async (services) => Object.values(await openCalls(services)),
   sections: async (services) => [(await import('./site-file')).trustSection((await openCalls(services)).people)],
   async changeWords() {

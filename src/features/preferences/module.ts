@@ -6,6 +6,7 @@ const adminCalls = async (services: Services) =>
 
 /** Whether people get Slack messages, email or both: the site's policy, and each person's choice. */
 export const preferences = {
+  callPrefixes: ['mechanism/', 'own-mechanism/'],
   calls: async (services) => [await adminCalls(services), (await import('./calls')).createOwnMechanismCalls(services)],
   sections: async (services) => [(await import('./site-file')).mechanismSection(await adminCalls(services))],
 } satisfies Module & ExportedModule;

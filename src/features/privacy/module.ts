@@ -8,6 +8,7 @@ async function openPersonalData(services: Services) {
 
 /** Reports stored accounts to Atlassian, and erases those that were closed. */
 export const privacy = {
+  callPrefixes: ['privacy/'],
   calls: async (services) => [
     (await import('./calls')).createPrivacyCalls(async () => (await openPersonalData(services)).view()),
   ],

@@ -12,6 +12,7 @@ export function replacement(engines: readonly EngineWithReplacers[]) {
   }
 
   return {
+    callPrefixes: ['replacement/'],
     async calls(services) {
       const { replacers, runs } = await open(services);
       return [(await import('./calls')).createReplacementCalls(services, replacers, runs)];

@@ -9,6 +9,7 @@ async function deleteFrom(services: Services, from: Instant): Promise<void> {
 
 /** Deletes old notifications. */
 export const retention = {
+  callPrefixes: ['retention/'],
   calls: async (services) => [(await import('./calls')).createRetentionCalls(services)],
   async sections(services) {
     const { createRetentionCalls, retentionSection } = await import('./calls');

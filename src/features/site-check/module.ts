@@ -2,6 +2,7 @@ import type { Module } from '../module';
 
 /** Tests what Baton assumes about the platform, on the site where it is installed. */
 export const siteCheck = {
+  callPrefixes: ['site-check/'],
   calls: async (services) => [(await import('./calls')).createSiteCheckCalls(services)],
   async tasks(services) {
     const { probeTask, validationTask } = await import('./tasks');

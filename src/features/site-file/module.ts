@@ -6,6 +6,7 @@ import type { ExportedModule, ModuleWithLastSections, Section } from './section'
  */
 export const siteFile = (modules: readonly (ExportedModule & ModuleWithLastSections)[]) =>
   ({
+    callPrefixes: ['site/export', 'site/import', 'site/preview'],
     async calls(services) {
       const { createSiteFileCalls } = await import('./calls');
       const loadSections = async (): Promise<readonly Section[]> => [

@@ -10,6 +10,7 @@ const channelSectionOf = async (services: Services, positions: readonly ChannelP
 
 /** Connects and maintains Slack workspaces, and runs the bridge's queued work. */
 export const slackSetup = {
+  callPrefixes: ['slack/'],
   calls: async (services) => [(await openSlackSetup(services)).calls],
   // Importing a setting or a definition turns on its channel, unless the channel is already in shadow mode.
   sections: async (services) => [

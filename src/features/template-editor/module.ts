@@ -5,6 +5,7 @@ const adminCalls = async (services: Services) => (await import('./services')).op
 
 /** Lets admins reword messages. */
 export const templateEditor = {
+  callPrefixes: ['templates/'],
   calls: async (services) => [await adminCalls(services)],
   sections: async (services) => [(await import('./site-file')).templateSection(await adminCalls(services))],
   slackExamples: async (services) => (await import('./slack-examples')).exampleMessages(services),

@@ -27,6 +27,7 @@ export async function openWebApi(services: Services, engines: readonly EngineWit
 /** Lets admins manage the tokens of the web API. */
 export const webApi = <Engine extends EngineWithApi>(engines: readonly Engine[]) =>
   ({
+    callPrefixes: ['api/'],
     async calls(services) {
       const { createTokenCalls } = await import('./calls');
       return [createTokenCalls(services, await openTokens(services, engines), scopesOf(engines))];

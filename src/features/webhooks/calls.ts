@@ -16,6 +16,7 @@ import { loadReceiver, saveReceiver } from './receivers';
 import { eraseSecrets, replaceSecret, secretsOf } from './secrets';
 import { changeWebhook, loadWebhooks, type Webhook, type WebhookChange } from './store';
 import { webhooksTask } from './tasks';
+import { eraseUrl, fullUrlOf, loadWithFullUrls, storeUrl } from './urls';
 import { webhookReason } from './words';
 
 /** Forge lets admins allow at most ten groups of hosts. */
@@ -66,8 +67,22 @@ export function createWebhookCalls(ports: Host, groups: readonly EventGroup[], c
     return webhook === undefined ? refused(GONE) : use(webhook);
   }
 
-  async function update(id: string, by: AccountId, members: Partial<Webhook>): Promise<Answer<null>> {
-    const changed = await changeWebhook(ports, id, by, (before) => {
+  /** Applies a change, with a new `url` if one is given. Then erases the URL that is no longer in use. */
+  async function save(id: string, by: AccountId, url: string | undefined, change: WebhookChange) {
+    const stored = url === undefined ? undefined : await storeUrl(ports, url);
+    let former: Webhook | undefined;
+    const saved = await changeWebhook(ports, id, by, (before, others) => {
+      former = before;
+      const after = change(before, others);
+      return after.ok ? ok(after.value && { ...after.value, ...stored }) : after;
+    });
+    const inUse = saved.ok ? saved.value : former;
+    for (const each of [former, stored]) if (each?.urlKey !== inUse?.urlKey) await eraseUrl(ports, each);
+    return saved;
+  }
+
+  async function update(id: string, by: AccountId, { url, ...members }: Partial<Webhook>): Promise<Answer<null>> {
+    const changed = await save(id, by, url, (before) => {
       if (before === undefined) return err(GONE);
       const after = { ...before, ...members };
       return after.lacksPath && !after.isPaused ? err(LACKS_PATH) : ok(after);
@@ -83,7 +98,7 @@ export function createWebhookCalls(ports: Host, groups: readonly EventGroup[], c
       access: 'admin',
       async run(): Promise<Answer<WebhooksView>> {
         await checkOwners();
-        const webhooks = await Promise.all((await loadWebhooks(store)).map(toView));
+        const webhooks = await Promise.all((await loadWithFullUrls(ports)).map(toView));
         return answered({
           webhooks: webhooks.sort((one, other) => one.name.localeCompare(other.name)),
           groups,
@@ -112,7 +127,7 @@ export function createWebhookCalls(ports: Host, groups: readonly EventGroup[], c
       input: createInput,
       run: (draft, { accountId }) =>
         ifValid(draft, async () => {
-          const added = await changeWebhook(ports, draft.id, accountId, addWebhook({ ...draft, owner: accountId }));
+          const added = await save(draft.id, accountId, draft.url, addWebhook({ ...draft, owner: accountId }));
           return added.ok ? answered({ secret: await replaceSecret(ports, draft.id) }) : refused(added.error);
         }),
     }),
@@ -122,7 +137,12 @@ export function createWebhookCalls(ports: Host, groups: readonly EventGroup[], c
       access: 'admin',
       input: saveInput,
       run: (draft, { accountId }) =>
-        ifValid(draft, () => update(draft.id, accountId, { ...draft, owner: accountId, stoppedAt: undefined })),
+        ifValid(draft, () =>
+          withWebhook(draft.id, async (present) => {
+            const url = draft.url === (await fullUrlOf(ports, present)) ? undefined : draft.url;
+            return update(draft.id, accountId, { ...draft, url, owner: accountId, stoppedAt: undefined });
+          }),
+        ),
     }),
 
     'webhooks/pause': call({
@@ -147,7 +167,8 @@ export function createWebhookCalls(ports: Host, groups: readonly EventGroup[], c
       access: 'admin',
       input: named,
       run: ({ id }) =>
-        withWebhook(id, async ({ url }) => {
+        withWebhook(id, async (webhook) => {
+          const url = await fullUrlOf(ports, webhook);
           const { post } = await import('./post');
           const body = { type: 'webhook.tested', timestamp: new Date(clock.now()).toISOString(), data: { id } };
           const failure = await post(ports, { url, secrets: await secretsOf(ports, id), id: ids.next('test'), body });
@@ -162,7 +183,7 @@ export function createWebhookCalls(ports: Host, groups: readonly EventGroup[], c
       access: 'admin',
       input: named,
       async run({ id }, { accountId }) {
-        await changeWebhook(ports, id, accountId, () => ok(undefined));
+        await save(id, accountId, undefined, () => ok(undefined));
         await eraseSecrets(ports, id);
         await alarm.now([id]);
         return answered(null);

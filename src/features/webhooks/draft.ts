@@ -7,6 +7,7 @@ import {
   type DefinitionFaults,
   faultIf,
 } from '../../base/shared/faults';
+import { normalizeUnicode } from '../../base/shared/names';
 import type { WebhookDraft } from './contract';
 
 export const MAX_NAME_CHARS = 60;
@@ -17,7 +18,7 @@ const HOST = /^([a-z0-9]([a-z0-9-]*[a-z0-9])?\.)+[a-z][a-z0-9-]+$/;
 export const named = z.object({ id: z.string().check(z.regex(/^hook-[a-z0-9-]{1,40}$/, 'must name a webhook')) });
 const trimmed = z.string().check(z.trim());
 export const draftInput = z.extend(named, {
-  name: trimmed.check(z.normalize()),
+  name: trimmed.check(z.overwrite<string>(normalizeUnicode)),
   url: trimmed,
   events: z.array(z.string()).check(z.maxLength(100)),
 });

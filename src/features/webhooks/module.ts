@@ -10,6 +10,7 @@ export function webhooks(engines: readonly PublishingEngine[]) {
   }
 
   return {
+    callPrefixes: ['webhooks/'],
     calls: async (services) => [await adminCalls(services)],
     sections: async (services) => [(await import('./site-file')).webhookSection(services, await adminCalls(services))],
     async tasks(services) {
@@ -19,6 +20,11 @@ export function webhooks(engines: readonly PublishingEngine[]) {
       ];
     },
     jobs: [
+      {
+        name: 'move-webhook-urls',
+        when: 'daily',
+        run: async (services) => (await import('./urls')).movePlainUrls(services),
+      },
       {
         name: 'erase-webhook-secrets',
         when: 'uninstall',

@@ -6,7 +6,7 @@ import { retryAfterMs } from '../../base/shared/http-answer';
 import type { WebhookFailure } from './core/outcome';
 
 export type Post = {
-  readonly url: string;
+  readonly url: string | undefined;
   readonly secrets: readonly string[];
   readonly id: string;
   readonly body: object;
@@ -22,6 +22,7 @@ export async function post(
   { url, secrets, id, body }: Post,
 ): Promise<WebhookFailure | undefined> {
   if (secrets.length === 0) return { reason: 'webhook-no-secret' };
+  if (url === undefined) return { reason: 'webhook-no-url' };
   const text = JSON.stringify(body);
   const at = clock.now();
   const headers = {

@@ -3,6 +3,7 @@ import * as z from 'zod/mini';
 import type { Ports } from '../../base/ports';
 import { readOrThrow } from '../../base/shared/parse';
 import { loadWebhooks } from './store';
+import { eraseUrl, movePlainUrls } from './urls';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'ids'>;
 
@@ -37,9 +38,11 @@ export async function replaceSecret(deps: Deps, id: string): Promise<string> {
 export const eraseSecrets = ({ store }: Deps, id: string): Promise<void> => store.setSecret(id, { v: 1 });
 
 /**
- * Erases all signing secrets, because Forge keeps the store for weeks after an uninstall and receivers still trust
- * them.
+ * Erases all signing secrets and URLs, because Forge keeps the store for weeks after an uninstall and receivers still
+ * trust them.
  */
 export async function eraseAllSecrets(deps: Deps): Promise<void> {
   for (const { id } of await loadWebhooks(deps.store)) await eraseSecrets(deps, id);
+  await movePlainUrls(deps);
+  for (const each of await loadWebhooks(deps.store)) await eraseUrl(deps, each);
 }

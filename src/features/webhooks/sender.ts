@@ -18,11 +18,12 @@ import {
   type WebhookAttempt,
 } from './core/outcome';
 import { outboxOf } from './outbox';
-import { post } from './post';
+import { type Post, post } from './post';
 import { loadReceiver, saveReceiver } from './receivers';
 import { secretsOf } from './secrets';
 import { loadWebhooks, type Webhook } from './store';
 import { webhooksTask } from './tasks';
+import { fullUrlOf } from './urls';
 
 /** `ids` may include deleted webhooks that still have waiting events. */
 export type WebhookSender = { run(ids?: readonly string[]): Promise<void> };
@@ -85,7 +86,7 @@ export function createSender(ports: Host, parts: Parts): WebhookSender {
 
   async function sendAll(webhook: Webhook, listed: readonly Notification[], nextAt: Instant): Promise<Instant> {
     const startDeadline = clock.now() + START_WINDOW_MS;
-    const secrets = await secretsOf(ports, webhook.id);
+    const [url, secrets] = await Promise.all([fullUrlOf(ports, webhook), secretsOf(ports, webhook.id)]);
     const exact = await rows.loadAll(listed.map(({ key }) => key));
     const due = exact.filter(({ progress, retryAt }) => progress.status === 'pending' && retryAt <= clock.now());
     let receiver = await loadReceiver(store, webhook.id);
@@ -93,7 +94,7 @@ export function createSender(ports: Host, parts: Parts): WebhookSender {
 
     for (const row of due) {
       if (mustStop()) break;
-      const after = await attempt(webhook, secrets, { row, receiver });
+      const after = await attempt(webhook, { url, secrets }, { row, receiver });
       await rows.replace(after.row);
       receiver = after.receiver;
     }
@@ -102,8 +103,8 @@ export function createSender(ports: Host, parts: Parts): WebhookSender {
   }
 
   async function attempt(
-    { url, owner }: Webhook,
-    secrets: readonly string[],
+    { owner }: Webhook,
+    { url, secrets }: Pick<Post, 'url' | 'secrets'>,
     before: WebhookAttempt,
   ): Promise<WebhookAttempt> {
     try {

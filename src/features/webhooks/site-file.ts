@@ -7,13 +7,13 @@ import type { Section } from '../site-file/section';
 import type { WebhookCalls } from './calls';
 import type { WebhookDraft } from './contract';
 import { MAX_NAME_CHARS } from './draft';
-import { loadWebhooks } from './store';
+import { loadWithFullUrls } from './urls';
 
 const exported = z.strictObject({ url: z.string().check(z.trim()), events: z.array(z.string()) });
 
 /** A URL's path can be a secret, so only the origin of each webhook URL is exported. */
 export function webhookSection({ store, ids }: Pick<Ports, 'store' | 'ids'>, calls: WebhookCalls): Section {
-  const read = async (): Promise<readonly WebhookDraft[]> => withUniqueNames(await loadWebhooks(store));
+  const read = async (): Promise<readonly WebhookDraft[]> => withUniqueNames(await loadWithFullUrls({ store, ids }));
   return {
     kind: 'webhook',
     items: async () =>

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import type { ChangeLine, ChangeLogPorts } from '../../base/ledger/change-log';
 import { defineDocument } from '../../base/ledger/define-document';
+import { type DocumentStore, retryOnConflict } from '../../base/ledger/document';
 import type { Store } from '../../base/ports';
 import { type AccountId, toAccountId } from '../../base/shared/brand';
 import type { DeepReadonly } from '../../base/shared/parse';
@@ -9,7 +10,9 @@ import { ok, type Result } from '../../base/shared/result';
 const webhook = z.object({
   id: z.string(),
   name: z.string(),
+  /** Only the origin, if `urlKey` names the secret that holds the full URL. Older rows have the full URL here. */
   url: z.string(),
+  urlKey: z.optional(z.string()),
   events: z.array(z.string()),
   isPaused: z.boolean(),
   lacksPath: z.optional(z.boolean()),
@@ -59,6 +62,18 @@ export async function changeWebhook(
   return saved.ok ? ok(findIn(saved.value.all, id)) : saved;
 }
 
+export type StoredUrl = Pick<Webhook, 'url' | 'urlKey'>;
+
+/** Writes no audit entry, because the URL stays the same. Returns false if the webhook has no plain URL any more. */
+export const replacePlainUrl = (store: DocumentStore, id: string, stored: StoredUrl): Promise<boolean> =>
+  retryOnConflict(WEBHOOKS.key, async () => {
+    const { version, data } = await webhooks.load(store);
+    const present = findIn(data.all, id);
+    if (present === undefined || present.urlKey !== undefined) return false;
+    const all = data.all.map((each) => (each === present ? { ...each, ...stored } : each));
+    return (await webhooks.save(store, { version, data: { ...data, all } })) || undefined;
+  });
+
 /** The path of a URL can be a secret, so the audit log names only its host. */
 function changeLines(before: Webhook | undefined, after: Webhook | undefined): readonly ChangeLine[] {
   const title = `Webhook “${(after ?? before)?.name}”`;
@@ -73,7 +88,7 @@ function changeLines(before: Webhook | undefined, after: Webhook | undefined): r
   if (before === undefined) return [host, events];
   return [
     line('name', ({ name }) => name),
-    host.before === host.after && before.url !== after.url ? { what: `${title}: path`, after: 'changed' } : host,
+    host.before === host.after && before.urlKey !== after.urlKey ? { what: `${title}: path`, after: 'changed' } : host,
     events,
     line('sending', ({ isPaused }) => (isPaused ? 'paused' : 'on')),
     line('state', ({ stoppedAt }) => (stoppedAt === undefined ? 'active' : 'stopped: its owner is no longer an admin')),

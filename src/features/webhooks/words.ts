@@ -2,6 +2,7 @@ const REASONS: Readonly<Record<string, string>> = {
   'webhook-not-allowed': 'The host is not allowed by an admin. Allow it under API and webhooks.',
   'webhook-no-answer': 'The receiver couldn’t be reached, or didn’t answer within 10 seconds.',
   'webhook-no-secret': 'The webhook has no secret. Replace its secret under API and webhooks.',
+  'webhook-no-url': 'The webhook’s URL is missing. Edit it under API and webhooks, and save the full URL.',
   'webhook-access-unknown': 'Jira or Confluence didn’t say what the webhook’s owner may see.',
   'webhook-access-refused':
     'Baton couldn’t check whether the admin who last saved the webhook can open the work item or page. It may be restricted or deleted.',

@@ -2,14 +2,14 @@ import type { Ports } from '../../base/ports';
 import { type AccountId, isExternal, type PersonId } from '../../base/shared/brand';
 import { onDemand } from '../../base/shared/lazily';
 import type { Jira } from '../../clients/atlassian/jira/jira';
-import { type AccountSearch, createPersonResolver } from '../../site/people/account-search';
+import type { AccountSearch } from '../../site/people/account-search';
 import type { People } from '../../site/people/core/model';
 import type { Directory } from '../../site/people/directory';
 import { createLinks, createRelinkScheduler } from '../../site/people/links';
 import { createPersonCache } from '../../site/people/person-cache';
 import type { SlackNames } from '../../site/people/slack-names';
 import { createActTrustStore, createEmailMatcher, createSlackIdentity } from '../../site/people/trust';
-import { createSlackLookups, type SlackLookupDeps } from './slack-lookups';
+import type { SlackLookupDeps } from './slack-lookups';
 import type { NotificationStore } from './store';
 
 type Deps = SlackLookupDeps & { jira: Jira; rows: NotificationStore };
@@ -17,7 +17,9 @@ type Deps = SlackLookupDeps & { jira: Jira; rows: NotificationStore };
 /** Accounts, their Slack users, and the links between them. */
 export function createPeople(ports: Ports, deps: Deps) {
   const { jira, connections, rows } = deps;
-  const { workspaces, workspacesAtClick, memberOf, nameInSlack, confirmedUserWith } = createSlackLookups(ports, deps);
+  const { workspaces, workspacesAtClick, memberOf, nameInSlack, confirmedUserWith } = onDemand(async () =>
+    (await import('./slack-lookups')).createSlackLookups(ports, deps),
+  );
   const pendingRecipients = () => pendingRecipientsIn(rows);
   const cache = createPersonCache(ports);
   const profiles = onDemand(async () =>
@@ -87,6 +89,10 @@ export function createPeople(ports: Ports, deps: Deps) {
     emails: jira.emails,
     searchAccounts: (text) => jira.searchAccounts(text, 'asApp'),
   };
+  const { resolvePerson } = onDemand(async () => {
+    const { createPersonResolver } = await import('../../site/people/account-search');
+    return { resolvePerson: createPersonResolver({ jira: searchedByApp, profiles, nameInSlack }) };
+  });
   const emailMatcher = createEmailMatcher({ jira: searchedByApp, workspaces: workspacesAtClick });
 
   return {
@@ -95,7 +101,7 @@ export function createPeople(ports: Ports, deps: Deps) {
     directory,
     known,
     mapping,
-    resolvePerson: createPersonResolver({ jira: searchedByApp, profiles, nameInSlack }),
+    resolvePerson,
     workspaceNames,
     memberOf,
     nameInSlack,

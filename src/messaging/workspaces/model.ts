@@ -31,6 +31,7 @@ const installed = z.object({
 });
 
 const channel = z.object({ id: z.string(), name: z.string() });
+const channels = z.optional(z.array(channel));
 
 /** A Slack workspace that this site is connected to. */
 const connection = z.object({
@@ -40,19 +41,19 @@ const connection = z.object({
   isDefault: z.boolean(),
   defaultChannel: z.optional(channel),
   /** Channels in use that Baton could not post in at the last check. */
-  lostChannels: z.optional(z.array(channel)),
+  lostChannels: channels,
   /**
    * Channels whose members may read titles, as confirmed by administrators. Undefined until the first channel check.
    */
-  titleChannels: z.optional(z.array(channel)),
+  titleChannels: channels,
   /** Channels for which Baton only records what it would post. They aren't among `titleChannels`. */
-  shadowChannels: z.optional(z.array(channel)),
+  shadowChannels: channels,
   /**
    * Channels shared with other companies that administrators have confirmed. Undefined until the first channel check.
    */
-  confirmedChannels: z.optional(z.array(channel)),
+  confirmedChannels: channels,
   /** Channels in use that are shared with other companies and have not been confirmed. */
-  sharedChannels: z.optional(z.array(channel)),
+  sharedChannels: channels,
   /** Maps the former ID of a channel to its current one, for channels whose ID Slack has changed. */
   movedChannels: z.optional(z.record(z.string(), z.string())),
   state,

@@ -4,6 +4,7 @@ import { keyPart, retryOnConflict, writeNext } from '../../base/ledger/document'
 import type { Clock, Ids, Store } from '../../base/ports';
 import { type AccountId, type Instant, toSlackTeamId, toSlackUserId } from '../../base/shared/brand';
 import { ConflictError } from '../../base/shared/errors';
+import { normalizeUnicode } from '../../base/shared/names';
 import { readOrThrow } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { CodeRefusal } from './core/identity';
@@ -91,8 +92,7 @@ export type LinkCodes = ReturnType<typeof createLinkCodes>;
 
 /** Accepts spaces, dashes, lower case and full-width letters; undefined if the text cannot be a code. */
 export function toCode(typed: string): string | undefined {
-  const code = typed
-    .normalize('NFKC')
+  const code = normalizeUnicode(typed, 'NFKC')
     .replace(/[\s\p{Pd}\p{Cf}]/gu, '')
     .toUpperCase();
   return code.length === CODE_LENGTH && [...code].every((letter) => CODE_LETTERS.includes(letter)) ? code : undefined;

@@ -6,7 +6,7 @@ import type { Clock, Store } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import { PermanentError, TransientError } from '../../base/shared/errors';
 import { err, ok, type Result } from '../../base/shared/result';
-import { type AccountSearch, findAccountByEmail } from './account-search';
+import type { AccountSearch } from './account-search';
 import { isSamePair, mismatchOf, normalizeEmail, trustBetween } from './core/identity';
 import { type Link, type SlackPair, TRUSTS, type Trust } from './core/model';
 import type { Directory } from './directory';
@@ -210,7 +210,9 @@ export function createEmailMatcher({ jira, workspaces }: EmailMatcherDeps) {
 
   async function accountOf(pair: SlackPair): Promise<AccountId | undefined> {
     const found = await identityOf(pair);
-    return found === undefined ? undefined : findAccountByEmail(jira, found.email, async () => found.name);
+    return found === undefined
+      ? undefined
+      : (await import('./account-search')).findAccountByEmail(jira, found.email, async () => found.name);
   }
 
   return { matches, accountOf };

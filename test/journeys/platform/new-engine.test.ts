@@ -20,7 +20,7 @@ const resolver =
     { call }: { call: { functionKey: string; payload: unknown } },
     { principal }: { principal: { accountId: AccountId } },
   ) =>
-    (await openApp().resolvers())[name][call.functionKey]?.({ ...principal, place: SHOP_1 }, call.payload);
+    (await (await openApp().resolvers())[name](call.functionKey))?.({ ...principal, place: SHOP_1 }, call.payload);
 
 /** Forge's handlers open the app with only the shipped engines, so these handlers replace them. */
 const app = {

@@ -53,3 +53,6 @@ export function hasNewerPageVersion(approval: Approval, version: number): boolea
   const isWatched = status === 'approved' && outdatedAt === undefined && terms.changes.onChange !== 'ignore';
   return isWatched && version > lastComparedVersion(approval);
 }
+
+export const needsReadAtVisit = (approval: Approval, pageVersion = 0): boolean =>
+  approval.unreadable !== undefined || hasNewerPageVersion(approval, pageVersion);

@@ -1,4 +1,5 @@
 import type { AccountId, DefinitionId, Instant, PersonId } from '../../../base/shared/brand';
+import { normalizeUnicode } from '../../../base/shared/names';
 import type { SubjectName } from '../../../site/subjects/core/model';
 import { isInSpace } from '../../../site/subjects/core/spaces';
 import type { Approval, Step } from '../../core/model';
@@ -62,7 +63,7 @@ export function parseSpaceRef(ref: string): Space | undefined {
 }
 
 /** Ignores letter case and accents. */
-const fold = (text: string): string => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase();
+const fold = (text: string): string => normalizeUnicode(text, 'NFD').replace(/\p{M}/gu, '').toLowerCase();
 
 export const hasWords = (text: string, search: string): boolean =>
   fold(search)

@@ -1,10 +1,10 @@
 import type { AccountId } from '../../../base/shared/brand';
+import { normalizeUnicode } from '../../../base/shared/names';
 
 export type KnownMember = { readonly id: AccountId; readonly name: string; readonly email?: string };
 
 const wordsOf = (text: string): readonly string[] =>
-  text
-    .normalize('NFD')
+  normalizeUnicode(text, 'NFD')
     .replace(/\p{M}/gu, '')
     .toLowerCase()
     .match(/[\p{L}\p{N}]+/gu) ?? [];

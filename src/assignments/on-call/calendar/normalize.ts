@@ -13,6 +13,7 @@ import {
 } from '../../../base/shared/calendar-text';
 import { DAY_MS } from '../../../base/shared/durations';
 import { InvalidInputError } from '../../../base/shared/errors';
+import { normalizeUnicode } from '../../../base/shared/names';
 import { isDate } from '../../../base/time/check-calendar';
 
 /** `problem` completes a sentence that starts with "File". */
@@ -46,7 +47,7 @@ export function normalizeCalendar(text: string, at: Instant): NormalizedCalendar
     );
   }
   if (trimmed.includes('\uFFFD')) throw unreadable('has characters that were lost. Save it with the encoding UTF-8');
-  const lines = linesOf(trimmed.normalize());
+  const lines = linesOf(normalizeUnicode(trimmed));
   if (!lines.includes('BEGIN:VCALENDAR')) throw unreadable('isn’t a calendar. Choose an iCalendar file (.ics)');
   if (!isComplete(lines)) throw unreadable('is incomplete. Export it again');
 

@@ -1,5 +1,5 @@
 import type { AccountId } from '../../../base/shared/brand';
-import { nameKey } from '../../../base/shared/names';
+import { nameKey, normalizeUnicode } from '../../../base/shared/names';
 import type { Profile } from '../../../site/people/profiles';
 import type { AccountStatus, AccountView, PlaceCounts } from '../contract';
 import type { Mention } from '../engine';
@@ -57,7 +57,7 @@ export function isAfter(cursor: string, person: NamedAccount): boolean {
   return alphabetically(person, { accountId, name: name.join(' ') || undefined }) > 0;
 }
 
-const withoutAccents = (text: string): string => nameKey(text).normalize('NFD').replace(/\p{M}/gu, '');
+const withoutAccents = (text: string): string => normalizeUnicode(nameKey(text), 'NFD').replace(/\p{M}/gu, '');
 
 /** Every word must be in the name, in any order and with or without accents. A whole account ID matches too. */
 export function matches({ accountId, name = '' }: NamedAccount, text: string): boolean {

@@ -1,5 +1,5 @@
 import type { AccountId, SlackTeamId } from '../../../base/shared/brand';
-import { nameKey } from '../../../base/shared/names';
+import { nameKey, normalizeUnicode } from '../../../base/shared/names';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { Link, SlackLookup, SlackMember, SlackPair, Trust } from './model';
 
@@ -58,8 +58,7 @@ export function namesMatch(one: string, other: string): boolean {
 }
 
 const nameWords = (name: string): readonly string[] =>
-  name
-    .normalize('NFD')
+  normalizeUnicode(name, 'NFD')
     .replace(/\p{M}/gu, '')
     .toLowerCase()
     .split(/[^\p{L}\p{N}]+/u)

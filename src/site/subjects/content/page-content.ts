@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { normalizeUnicode } from '../../../base/shared/names';
 import type { Attachment, ConfluencePage } from '../../../clients/atlassian/confluence/pages';
 import { MAX_PAGE_MB, type SubjectContent } from '../core/model';
 import { storageTree } from './storage-tree';
@@ -38,12 +39,12 @@ const withoutOwnMacro = (body: string): string =>
  * the page's body or version.
  */
 function withCurrentFiles(page: ConfluencePage) {
-  const attachments = new Map(page.attachments.map((each) => [each.name.normalize(), each]));
+  const attachments = new Map(page.attachments.map((each) => [normalizeUnicode(each.name), each]));
   const files = new Map<string, string>();
 
   function attributesOf(element: Element): Attributes {
     if (element.name !== 'ri:attachment' || !isOnPage(element, page)) return element.attributes;
-    const name = (element.attributes['ri:filename'] ?? '').normalize();
+    const name = normalizeUnicode(element.attributes['ri:filename'] ?? '');
     const found = attachments.get(name);
     files.set(name, found === undefined ? '' : `${found.id}:${found.version}`);
     return found === undefined ? element.attributes : withVersion(element.attributes, found);

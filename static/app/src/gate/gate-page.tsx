@@ -2,7 +2,7 @@ import SectionMessage from '@atlaskit/section-message';
 import { workflowRules } from '@forge/jira-bridge';
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
-import type { Answer, DefinitionRow } from '../../../../src/app/contract';
+import type { Answer, GateChoice } from '../../../../src/app/contract';
 import { ask, loadContext } from '../api';
 import { gateTexts as texts } from '../texts/gate';
 import { DefinitionField } from '../ui/definition-field';
@@ -12,8 +12,8 @@ import styles from './gate.module.css';
 import { parseRule, serializeRule } from './rule';
 
 /** The definition that the saved rule refers to. The status is `gone` if it no longer exists. */
-type SavedChoice = { status: 'none' } | { status: 'gone' } | { status: 'known'; definition: DefinitionRow };
-type Gate = { isReadOnly: boolean; chosen: SavedChoice; definitions: readonly DefinitionRow[] };
+type SavedChoice = { status: 'none' } | { status: 'gone' } | { status: 'known'; definition: GateChoice };
+type Gate = { isReadOnly: boolean; chosen: SavedChoice; definitions: readonly GateChoice[] };
 
 /** Configures the workflow rule that allows a transition only when the work item is approved. */
 export function GatePage() {
@@ -33,23 +33,13 @@ export function GatePage() {
 
 async function loadGate(): Promise<Answer<Gate>> {
   const { rule } = await loadContext();
-  const active = await ask('definitions/list', {});
-  if (!active.ok) return active;
-  const chosen = await findDefinition(parseRule(rule.configuration), active.value);
-  if (!chosen.ok) return chosen;
-  const definitions = active.value.filter(({ space }) => space?.product !== 'confluence');
-  return { ok: true, value: { isReadOnly: rule.entryPoint === 'view', chosen: chosen.value, definitions } };
-}
-
-async function findDefinition(id: string | undefined, active: readonly DefinitionRow[]): Promise<Answer<SavedChoice>> {
-  if (id === undefined) return { ok: true, value: { status: 'none' } };
-  const isChosen = (definition: DefinitionRow) => definition.id === id;
-  const known = active.find(isChosen);
-  if (known !== undefined) return { ok: true, value: { status: 'known', definition: known } };
-  const archived = await ask('definitions/list', { archived: true });
-  if (!archived.ok) return archived;
-  const definition = archived.value.find(isChosen);
-  return { ok: true, value: definition === undefined ? { status: 'gone' } : { status: 'known', definition } };
+  const id = parseRule(rule.configuration);
+  const answer = await ask('definitions/for-workflow', { chosen: id });
+  if (!answer.ok) return answer;
+  const { definitions, chosen: definition } = answer.value;
+  const missing = id === undefined ? 'none' : 'gone';
+  const chosen: SavedChoice = definition === undefined ? { status: missing } : { status: 'known', definition };
+  return { ok: true, value: { isReadOnly: rule.entryPoint === 'view', chosen, definitions } };
 }
 
 /** Jira provides the Save button. This form tells Jira what to save. */
@@ -68,7 +58,7 @@ function GateForm({ chosen, definitions }: Omit<Gate, 'isReadOnly'>) {
         chosen={definition}
         hint={gone}
         error={rule.wasRequested && definition === undefined ? texts.required : undefined}
-        onChange={(next) => setDefinition(definitions.find(({ id }) => id === next?.id))}
+        onChange={setDefinition}
       />
       <SpaceWarning space={definition?.space} />
       <p className="subtle">{texts.summaryField}</p>
@@ -82,7 +72,7 @@ function GateForm({ chosen, definitions }: Omit<Gate, 'isReadOnly'>) {
  * Registers a callback that gives Jira the selection. If the callback returns undefined, Jira saves nothing and keeps
  * its form open: https://developer.atlassian.com/platform/forge/custom-ui-jira-bridge/workflowRules/
  */
-function useRule(definition: DefinitionRow | undefined) {
+function useRule(definition: GateChoice | undefined) {
   const [wasRequested, setRequested] = useState(false);
   const [hasFailed, setFailed] = useState(false);
   const [attempt, setAttempt] = useState(1);
@@ -123,7 +113,7 @@ function GateSummary({ chosen }: { chosen: SavedChoice }) {
   );
 }
 
-const SpaceWarning = ({ space }: Pick<DefinitionRow, 'space'>) =>
+const SpaceWarning = ({ space }: Pick<GateChoice, 'space'>) =>
   space && (
     <SectionMessage appearance="warning" title={texts.owned(space.key)}>
       <p>{texts.ownedHint}</p>

@@ -1,7 +1,7 @@
 export const gateTexts = {
   what: 'the rule',
   none: 'No approval definitions yet',
-  noneHint: 'Create one in Jira’s settings, under Apps → Baton, then choose it here.',
+  noneHint: 'Create one in the settings of Jira or your space, under Apps → Baton, then choose it here.',
   intro:
     'A work item can make this transition only if its newest approval of this definition is approved and not outdated.',
   required: 'Choose the definition that has to be approved.',

@@ -2,13 +2,15 @@ import type { DefinitionSummary } from '../../../../src/app/contract';
 import { sharedTexts as texts } from '../texts/shared';
 import { type FieldProps, SelectField } from './field';
 
-type Props = Partial<FieldProps> & {
-  definitions: readonly DefinitionSummary[];
-  chosen: DefinitionSummary | undefined;
-  onChange: (definition: DefinitionSummary | undefined) => void;
+type Choice = Pick<DefinitionSummary, 'id' | 'name' | 'description'>;
+
+type Props<T> = Partial<FieldProps> & {
+  definitions: readonly T[];
+  chosen: T | undefined;
+  onChange: (definition: T | undefined) => void;
 };
 
-export const DefinitionField = ({ definitions, chosen, hint, onChange, ...field }: Props) => (
+export const DefinitionField = <T extends Choice>({ definitions, chosen, hint, onChange, ...field }: Props<T>) => (
   <SelectField
     label={texts.definition.label}
     {...field}

@@ -1,0 +1,24 @@
+import { answered } from '../../base/shared/answer';
+import { onDemand } from '../../base/shared/lazily';
+import type { FirstViews } from '../../features/first-views/engine';
+import type { ApprovalServices } from '../services';
+import type { createInboxCalls } from './inbox';
+import type { createSubjectCalls } from './subject';
+import { createPanelWatch } from './watch';
+
+type Calls = { subject: ReturnType<typeof createSubjectCalls>; inbox: ReturnType<typeof createInboxCalls> };
+
+/** Most panels are empty, so the code that shows an approval is loaded only if there is one. */
+export function firstViewsOf(services: ApprovalServices, openCalls: () => Promise<Calls>): FirstViews {
+  const { presentUnchecked } = onDemand(async () => (await import('./present')).openPresentation(services));
+  return {
+    ...createPanelWatch({ ...services, presentUnchecked }),
+    inboxSnapshot: async (viewer) =>
+      (await import('./inbox')).toInboxSnapshot(await services.inboxOf(viewer.accountId), viewer),
+    panel: async (viewer) => ({ approvals: await (await openCalls()).subject['approvals/list'](viewer, {}) }),
+    async inbox(viewer) {
+      const answer = await (await openCalls()).inbox['approvals/inbox'](viewer, {});
+      return answer.ok ? answered({ approvals: answer.value }) : answer;
+    },
+  };
+}
