@@ -46,7 +46,6 @@ async function costOf(story: Story, { from, filter, by = 'ada' }: View): Promise
       await measured(story.sandbox, async () => accepted(await story[from]<ApprovalList>('all/approvals', by, input)))
     ).usage;
   }
-  accepted(await story[from]('all/options', by));
   return { first: await view(), next: await view() };
 }
 

@@ -28,7 +28,8 @@ export async function countAssignment(): Promise<readonly Section[]> {
   const { frameBytes } = store;
 
   async function idlePoints(): Promise<number> {
-    await desk.story.hours(3);
+    // The first comparison reads each work item that has just changed.
+    await desk.story.hours(27);
     return (await measured(desk.sandbox, () => desk.story.hours(7 * 24))).usage.points / 7;
   }
   const few = await idlePoints();
@@ -45,7 +46,7 @@ export async function countAssignment(): Promise<readonly Section[]> {
         counted('KB written', round(usage.writeBytes / 1_000, 1)),
         counted('of these, keys, indexed attributes and conditions', round(frameBytes / 1_000, 1)),
         counted('KB read', round(usage.readBytes / 1_000, 1)),
-        atMost('REST points a day for each further open assignment', round((many - few) / 100), 1.1),
+        atMost('REST points a day for each further open assignment', round((many - few) / 100), 0.2),
         counted('REST points a day for the space, its pool and 10 open assignments', round(few, 0)),
       ],
     },

@@ -23,6 +23,7 @@ import { countBulkEdit } from './site/bulk-edit';
 import { countBulkLabel } from './site/bulk-label';
 import { countLargeSite, countSite } from './site/report';
 import { countSpace } from './space';
+import { countAssignedWork, countExport, countSpaceFilter } from './stock';
 import { countTeamLoad } from './team-load';
 import { countThousand } from './thousand';
 import { countTraces } from './trace';
@@ -54,6 +55,7 @@ const named: Record<string, readonly (() => readonly Section[] | Promise<readonl
   crowd: [countHundred, countThousand],
   morning: [countMorning],
   idle: [countIdle],
+  stock: [countAssignedWork, countExport, countSpaceFilter],
   load: [countTeamLoad],
   webhooks: [countWebhooks],
   api: [countWebApi],

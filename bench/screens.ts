@@ -24,7 +24,13 @@ export async function countScreens(): Promise<readonly Section[]> {
       atMost(`${name}: KB of script, gzip`, kilobytes(scriptBytes), PANEL_KB),
       atMost(`${name}: calls`, calls.length, 1),
     ]);
-  return [{ title: 'Panel and byline until they can be used', lines }];
+  const views = measured
+    .filter(({ route }) => route === 'health' || route === 'history')
+    .map(({ name, points }) => atMost(`${name}: REST points`, points, 15));
+  return [
+    { title: 'Panel and byline until they can be used', lines },
+    { title: 'One view of Health or History', lines: views },
+  ];
 }
 
 async function measure(): Promise<readonly (Screen & Cost)[]> {

@@ -81,7 +81,7 @@ export async function openAllApprovals({ call }: Company, by: string): Promise<v
     accepted(await call<ApprovalList>(by, undefined, 'all/approvals', { ...filter, withCounts: true }));
   const [first] = (await list({})).rows;
   if (first === undefined) throw new Error('All approvals is empty');
-  accepted(await call(by, undefined, 'all/options'));
+  accepted(await call(by, undefined, 'all/spaces', {}));
   await list({ space: first.space });
 }
 

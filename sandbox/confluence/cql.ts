@@ -7,7 +7,7 @@ export type Searchable = Readonly<
 >;
 type Test = (page: Searchable) => boolean;
 
-const TOKEN = /"(?:[^"\\]|\\.)*"|>=|!=|\w+|\S/g;
+const TOKEN = /"(?:[^"\\]|\\.)*"|>=|!=|[\w.]+|\S/g;
 const ORDER = / ORDER BY created DESC$/;
 
 /** Parses the part of CQL that Baton uses. https://developer.atlassian.com/cloud/confluence/advanced-searching-using-cql/ */
@@ -28,7 +28,7 @@ export function parseCql(cql: string, now: number, aliases: readonly string[] = 
 
   function value(): string {
     const token = tokens.shift() ?? '';
-    if (!/^(\w+|".+")$/.test(token)) throw invalid();
+    if (!/^([\w.]+|".+")$/.test(token)) throw invalid();
     return token.replace(/^"|"$/g, '').replace(/\\(.)/g, '$1');
   }
 
@@ -68,13 +68,14 @@ export function parseCql(cql: string, now: number, aliases: readonly string[] = 
     const field = value();
     if (field === 'created' || field === 'lastmodified') return timeClause(field);
     if (field === 'title') return titleClause();
-    if (!['id', 'type', 'space', 'label', ...aliases].includes(field)) throw new NotEmulatedError(`cql with ${field}`);
+    if (!['id', 'type', 'space', 'space.type', 'label', ...aliases].includes(field))
+      throw new NotEmulatedError(`cql with ${field}`);
     return valueClause(field);
   }
 
   function valueClause(field: string): Test {
     const valuesOf = (page: Searchable) => page.values[field] ?? [];
-    if (aliases.includes(field) && accept('!=')) {
+    if (['space.type', ...aliases].includes(field) && accept('!=')) {
       const other = value();
       return (page) => valuesOf(page).some((each) => each !== other);
     }

@@ -62,12 +62,13 @@ export function pageHandlers(site: ConfluenceSite) {
   function list(call: RestCall): Reply {
     const { query, actor } = call;
     const ids = listParameter(query, 'id');
-    if ((ids.length === 0 && query.get('sort') !== '-modified-date') || query.get('status') !== 'current') {
+    const statuses = listParameter(query, 'status');
+    if ((ids.length === 0 && query.get('sort') !== '-modified-date') || !statuses.includes('current')) {
       throw new NotEmulatedError('confluence pages other than the current ones, by ID or newest first');
     }
     if (ids.length > MAX_IDS) throw refuse(400, `id must have at most ${MAX_IDS} values`);
     const found = (ids.length === 0 ? store.pages.all() : [...new Set(ids)].flatMap((id) => store.pages.get(id) ?? []))
-      .filter((page) => isPage(page) && page.status === 'current' && isVisible(store, actor, page))
+      .filter((page) => isPage(page) && statuses.includes(page.status) && isVisible(store, actor, page))
       .sort((a, b) => b.version.at - a.version.at);
     const { results, _links } = listOf(found, call, { path: '/wiki/api/v2/pages', base });
     const body = { results: results.map((page) => showPage(store, page, null)), _links };

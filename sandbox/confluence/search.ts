@@ -3,6 +3,7 @@ import type { ContentPropertyModule } from '../forge/manifest';
 import { showLabel } from './api-format';
 import { parseCql, type Searchable } from './cql';
 import { listOf } from './lists';
+import { canSeeSpace } from './permissions';
 import type { ConfluenceHandlers, ConfluenceSite } from './site';
 import { keysOf, type PageRecord } from './store';
 import { isVisible } from './visibility';
@@ -65,18 +66,44 @@ export function searchHandlers({ store, clock, siteUrl }: ConfluenceSite, indexe
     };
   }
 
+  const isSearched = ({ query }: RestCall, spaceId: string): boolean =>
+    query.get('includeArchivedSpaces') === 'true' || !store.spaces.get(spaceId)?.isArchived;
+
+  const findPages = (call: RestCall, matches: (page: Searchable) => boolean): object[] =>
+    store.pages
+      .all()
+      .filter((page) => page.status === 'current' && matches(toSearchable(page)))
+      .filter((page) => isSearched(call, page.spaceId) && isVisible(store, call.actor, page))
+      .sort((a, b) => b.created - a.created)
+      .map((page) => toResult(page, call.query.get('expand')?.split(',') ?? []));
+
+  const findSpaces = (call: RestCall, matches: (space: Searchable) => boolean): object[] =>
+    store.spaces
+      .all()
+      .filter(({ name, created }) =>
+        matches({ title: name, created, lastmodified: created, values: { type: ['space'], 'space.type': ['global'] } }),
+      )
+      .filter((space) => isSearched(call, space.id) && canSeeSpace(call.actor, space, store))
+      .map(({ key, name, created, isArchived }) => ({
+        space: { key, name, type: 'global', status: isArchived ? 'archived' : 'current', _expandable: {}, _links: {} },
+        title: name,
+        excerpt: '',
+        url: `/spaces/${key}`,
+        breadcrumbs: [],
+        entityType: 'space',
+        iconCssClass: 'aui-icon content-type-space',
+        lastModified: new Date(created).toISOString(),
+      }));
+
   function search(call: RestCall): Reply {
-    const { query, actor } = call;
+    const { query } = call;
     const cqlQuery = query.get('cql') ?? '';
     const matches = parseCql(
       cqlQuery,
       clock.now(),
       aliases.map(({ searchAlias }) => searchAlias),
     );
-    const found = store.pages
-      .all()
-      .filter((page) => page.status === 'current' && matches(toSearchable(page)) && isVisible(store, actor, page))
-      .sort((a, b) => b.created - a.created);
+    const found = (cqlQuery.startsWith('type = space') ? findSpaces : findPages)(call, matches);
     const base = `${siteUrl}/wiki`;
     // Unlike the lists of version 2, the search allows a limit of 0, which returns only the total.
     const { results, _links } =
@@ -84,7 +111,7 @@ export function searchHandlers({ store, clock, siteUrl }: ConfluenceSite, indexe
         ? { results: [], _links: { base } }
         : listOf(found, call, { path: '/rest/api/search', base });
     const body = {
-      results: results.map((page) => toResult(page, query.get('expand')?.split(',') ?? [])),
+      results,
       start: 0,
       limit: Number(query.get('limit') ?? 25),
       size: results.length,

@@ -9,13 +9,13 @@ export function spaceHandlers(site: ConfluenceSite) {
   const { store, siteUrl } = site;
   const base = `${siteUrl}/wiki`;
 
-  const show = ({ id, key, name, created }: SpaceRecord) => ({
+  const show = ({ id, key, name, created, isArchived }: SpaceRecord) => ({
     id,
     key,
     currentActiveAlias: key,
     name,
     type: key.startsWith('~') ? 'personal' : 'global',
-    status: 'current',
+    status: isArchived ? 'archived' : 'current',
     createdAt: new Date(created).toISOString(),
     _links: { webui: `/spaces/${key}` },
   });
@@ -30,6 +30,7 @@ export function spaceHandlers(site: ConfluenceSite) {
         .filter(({ id }) => ids.length === 0 || ids.includes(id))
         .filter((space) => keys.length === 0 || keysOf(space).some((key) => keys.includes(key)))
         .filter((space) => [null, show(space).type].includes(call.query.get('type')))
+        .filter((space) => [null, show(space).status].includes(call.query.get('status')))
         .sort((one, other) => Number(one.id) - Number(other.id));
       const body = listOf(found.map(show), call, { path: '/wiki/api/v2/spaces', base });
       return { status: 200, body, points: 1 + body.results.length };

@@ -41,6 +41,7 @@ export type SpaceRecord = {
   key: string;
   /** Earlier keys, which still lead to the space. */
   formerKeys?: readonly string[];
+  isArchived?: boolean;
   name: string;
   created: number;
   permissions: readonly Assignment[];

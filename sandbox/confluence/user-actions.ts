@@ -38,6 +38,8 @@ export type ConfluenceUserActions = {
   renameSpace(idOrKey: string, key: string): void;
   /** Fills a space's list of permissions to this length, with rows that give no person anything. */
   setPermissionRows(idOrKey: string, rows: number): void;
+  /** Its pages stay readable, but searches leave them out by default. */
+  archiveSpace(id: string): void;
   setLicense(accountId: string, license: ConfluenceLicense): void;
   rename(id: string, title: string, by: string): void;
 };
@@ -172,6 +174,7 @@ export function createUserActions({ store, people, events, clock }: ConfluenceSi
       events.updated(actor, next);
     },
     setLicense: (accountId, license) => void store.licenses.put(accountId, license),
+    archiveSpace: (id) => void store.spaces.put(id, { ...spaceOf(id), isArchived: true }),
     renameSpace(idOrKey, key) {
       const all = store.spaces.all();
       const space = all.find((each) => keysOf(each).includes(idOrKey)) ?? spaceOf(idOrKey);

@@ -9,6 +9,7 @@ import {
   InvalidInputError,
   NotConnectedError,
   PausedError,
+  StaleCursorError,
   UnreadableError,
 } from '../base/shared/errors';
 import { failureText, knownStateOf } from '../base/shared/known-states';
@@ -134,7 +135,8 @@ function toRefusal(error: unknown, { log, correlation }: Invocation): RefusalRes
       error: `Baton cannot read this ${error.what}. Nothing was changed. Give an admin this reference: ${correlation}`,
     };
   }
-  if (!(error instanceof NotConnectedError)) log.error('resolver-failed', describeError(error));
+  if (!(error instanceof NotConnectedError || error instanceof StaleCursorError))
+    log.error('resolver-failed', describeError(error));
   const text = failureText(error, 'Try again.', correlation);
   return knownStateOf(error)?.isTemporary === false
     ? { ok: false, error: text }

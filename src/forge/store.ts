@@ -10,7 +10,7 @@ import {
   type StoreRef,
   type Wait,
 } from '../base/ports';
-import { PermanentError, TransientError } from '../base/shared/errors';
+import { PermanentError, StaleCursorError, TransientError } from '../base/shared/errors';
 import { inChunks, inParallel } from '../base/shared/parallel';
 
 /** https://developer.atlassian.com/platform/forge/runtime-reference/storage-api-batch/ */
@@ -117,7 +117,10 @@ async function query(guarded: Guard, asked: EntityQuery): Promise<EntityPage> {
       .sort(descending ? Sort.DESC : Sort.ASC)
       .limit(limit)
       .getMany(),
-  );
+  ).catch((error: unknown) => {
+    // Forge has no error code of its own for a bad cursor.
+    throw cursor !== undefined && [400, 422].includes(statusOf(error) ?? 0) ? new StaleCursorError() : error;
+  });
   return {
     rows: page.results.map(({ key, value }) => ({ key, value })),
     cursor: page.nextCursor,

@@ -95,6 +95,7 @@ describe('a site with many approvals', () => {
     await page.getByText(/^Exporting… \d+ rows/).waitFor();
     await press(page, 'Stop');
     await page.getByText('Exporting…').waitFor({ state: 'hidden' });
+    await page.getByRole('button', { name: 'Continue export' }).waitFor();
 
     await page.getByRole('searchbox', { name: 'Search by key or title' }).fill('pallet');
     await page.getByText('None found so far').waitFor();

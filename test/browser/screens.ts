@@ -1,6 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { gzipSync } from 'node:zlib';
 import type { Page, Request } from 'playwright-core';
+import { measured } from '../../bench/usage';
 import { readManifest, type UiModule } from '../../sandbox/forge/manifest';
 import type { Sandbox } from '../../sandbox/sandbox';
 import { accountId } from '../../sandbox/world/world';
@@ -51,7 +52,7 @@ export async function openBusyCompany(): Promise<Checkout> {
   return company;
 }
 
-export type Cost = { readonly scriptBytes: number; readonly calls: readonly string[] };
+export type Cost = { readonly scriptBytes: number; readonly calls: readonly string[]; readonly points: number };
 
 const QUIET_MS = 400;
 const IS_RENDERED = `document.querySelector('#root > *') !== null && document.querySelector('.loading') === null`;
@@ -85,9 +86,16 @@ export async function openScreen(
 
 /** Opens a screen and returns the size of its scripts, gzipped, and its calls to the app and the product. */
 export async function measureScreen(page: Page, sandbox: Sandbox, screen: Screen): Promise<Cost> {
-  const requests = await openScreen(page, sandbox, screen);
+  let requests: Request[] = [];
+  const { usage } = await measured(sandbox, async () => {
+    requests = await openScreen(page, sandbox, screen);
+  });
   const sizes = await Promise.all(requests.map(scriptBytesOf));
-  return { scriptBytes: sizes.reduce((sum, size) => sum + size, 0), calls: requests.flatMap(callIn) };
+  return {
+    scriptBytes: sizes.reduce((sum, size) => sum + size, 0),
+    calls: requests.flatMap(callIn),
+    points: usage.points,
+  };
 }
 
 async function scriptBytesOf(request: Request): Promise<number> {

@@ -1,5 +1,6 @@
 import type { Store } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
+import { StaleCursorError } from '../../base/shared/errors';
 import { isTrial } from '../core/approval';
 import type { Definition } from '../core/definition';
 import type { Approval } from '../core/model';
@@ -25,10 +26,11 @@ const ENOUGH = 50;
 const OPEN = 'open ';
 const STUCK = 'stuck ';
 
-const toPosition = (cursor = STUCK): Position =>
-  cursor.startsWith(OPEN)
-    ? { list: 'open', cursor: cursor.slice(OPEN.length) || undefined }
-    : { list: 'stuck', cursor: cursor.slice(STUCK.length) || undefined };
+function toPosition(cursor = STUCK): Position {
+  if (cursor.startsWith(OPEN)) return { list: 'open', cursor: cursor.slice(OPEN.length) || undefined };
+  if (cursor.startsWith(STUCK)) return { list: 'stuck', cursor: cursor.slice(STUCK.length) || undefined };
+  throw new StaleCursorError();
+}
 
 function cursorAfter({ list }: Position, next: string | undefined): string | undefined {
   if (next !== undefined) return `${list === 'open' ? OPEN : STUCK}${next}`;

@@ -22,7 +22,7 @@ import type { Assignments } from '../store/assignments';
 import { createAssignmentQueries, type StoredAssignment } from '../store/store';
 import { routingTask } from '../store/tasks';
 import type { RoutingEvent, WorkItemEvent } from './event';
-import { differsFromMatch, toReportedItem } from './item';
+import { differsFromMatch, toItem, toReportedItem } from './item';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue' | 'correlation'> & {
   assignments: Pick<Assignments, 'records'>;
@@ -123,7 +123,7 @@ export function createIntake(deps: Deps): Intake {
       const known = new Map(stored.map((each) => [each.id, each]));
       const changed = await inParallel(MAX_CONCURRENT, items, async (item) => {
         const id = assignmentId(item.id);
-        const report: ItemReport = { item: toReportedItem(item, space), isFound: true };
+        const report: ItemReport = { item: toItem(item, space), isFound: true };
         const isEdited = (state: Assignment) => differsFromMatch(state, item, space.testedFields ?? []);
         return (await update(id, known.get(id), updateFromReport(report, space, isEdited))) ? [id] : [];
       });

@@ -15,7 +15,7 @@ import type { AssignedItem, Assignment, Sla } from '../schema/assignment-schema'
 import type { RoutedSpace, RoutingRule } from '../schema/table-schema';
 
 /** The fields that every event carries. */
-export const REPORTED_FIELDS = ['summary', 'project', 'status', 'assignee', 'created', 'updated'] as const;
+const REPORTED_FIELDS = ['summary', 'project', 'status', 'assignee', 'created', 'updated'] as const;
 
 const BY_CATEGORY: ReadonlyMap<unknown, WorkProgress> = new Map([
   ['indeterminate', 'in-progress'],

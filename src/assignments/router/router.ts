@@ -20,12 +20,15 @@ import { openRun, type RouterDeps, type RouterRun } from './run';
 import { queueSecondLooks } from './second-looks';
 import { withinShare } from './share';
 import { correlationOf, createSync, type Sync } from './sync';
+import { findUnchanged } from './unchanged';
 import { workFor } from './waking';
 
 /** Assignments to process in addition to those that are due. With `reads`, they are compared with Jira. */
 export type RunRequest = {
   readonly ids?: readonly string[];
   readonly reads?: boolean;
+  /** Limits the reads to work items that may have changed since this time. */
+  readonly since?: Instant;
   /** The row of a clicked message, which is redrawn after the run. */
   readonly clicked?: string;
 };
@@ -62,11 +65,19 @@ export function createRouter(deps: RouterDeps & { commands: Pick<AssignmentComma
     }
   }
 
-  async function work({ ids = [], reads = false }: RunRequest, done: Map<string, StoredStep>): Promise<Instant> {
+  async function idsToReread({ ids = [], reads, since }: RunRequest): Promise<readonly string[]> {
+    if (!reads) return [];
+    if (since === undefined) return ids;
+    const run = openRun(deps);
+    const states = (await loadReadable(run, ids)).map(({ state }) => state);
+    const unchanged = await findUnchanged(run, states, since);
+    return ids.filter((id) => !unchanged.includes(id));
+  }
+
+  async function work(ids: readonly string[], reread: Set<string>, done: Map<string, StoredStep>): Promise<Instant> {
     const run = openRun(deps);
     const sync = createSync(run);
     const due = await run.queries.due(run.at, run.at + LOOK_AHEAD_MS, MAX_PER_RUN);
-    const reread = new Set(reads ? ids : []);
     let left: ReadonlySet<string> = new Set([...ids, ...(await withMostUrgent(run, due.ids))]);
 
     for (let passes = 0; passes < PASSES && left.size > 0; passes += 1) {
@@ -84,9 +95,10 @@ export function createRouter(deps: RouterDeps & { commands: Pick<AssignmentComma
   return {
     async run(request) {
       const { ids = [] } = request;
+      const reread = new Set(await idsToReread(request));
       const done = new Map<string, StoredStep>();
       try {
-        await alarm.at(await holdTimed(() => work(request, done)));
+        await alarm.at(await holdTimed(() => work(ids, reread, done)));
       } catch (error) {
         if (!(error instanceof ConflictError)) throw error;
         await alarm.soon([]);

@@ -24,7 +24,10 @@ import { openRules } from './rules';
 
 export type RouterDeps = StandInDeps &
   Pick<Ports, 'store' | 'clock' | 'queue' | 'log' | 'ids' | 'correlation' | 'isLicensed'> & {
-    jira: Pick<Jira, 'workItems' | 'workItemWithHistory' | 'ownAccount' | 'assign' | 'setProperty'>;
+    jira: Pick<
+      Jira,
+      'workItems' | 'countMatches' | 'searchWorkItems' | 'workItemWithHistory' | 'ownAccount' | 'assign' | 'setProperty'
+    >;
     quota: Pick<Quota, 'lastPause' | 'roomFor' | 'spend'>;
     access: AccessDiagnosis;
     approvalFacts: Pick<ApprovalFacts, 'on'>;

@@ -117,7 +117,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
   async function reconcile({ startedAt }: TaskOf<'reconcile'>): Promise<void> {
     const spaces = await routedSpaces();
     const pages = inChunks(PAGE, [...new Set((await inParallel(1, spaces, (space) => idsIn({ space }))).flat())]);
-    await progress.begin(
+    const since = await progress.begin(
       startedAt,
       pages.map(({ length }) => length),
     );
@@ -127,6 +127,7 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
         type: 'review-assignments',
         ids: [...ids],
         reads: true,
+        since,
         tries: 0,
         page: { startedAt, index, unreadable: 0 },
       })),

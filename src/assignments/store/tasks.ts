@@ -14,6 +14,8 @@ const routing = z.discriminatedUnion('type', [
     type: z.literal('review-assignments'),
     ids: z.array(z.string()),
     reads: z.optional(z.boolean()),
+    /** When the last complete comparison began. */
+    since: z.optional(z.number()),
     tries: z._default(z.number(), 0),
     isBulk: z.optional(z.boolean()),
     /** The position of this page in a check of all open assignments. */

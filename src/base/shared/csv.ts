@@ -15,3 +15,7 @@ function toCell(text: string, isAlwaysQuoted: boolean): string {
   const harmless = /^[=+\-@\t\r]/.test(text) ? `'${text}` : text;
   return isAlwaysQuoted || /[",;\r\n]/.test(harmless) ? `"${harmless.replaceAll('"', '""')}"` : harmless;
 }
+
+/** A time in UTC, as in `2026-12-14 08:34:00`. Excel would keep ISO 8601 as text. */
+export const csvTime = (at: number | undefined): string =>
+  at === undefined ? '' : new Date(at).toISOString().slice(0, 19).replace('T', ' ');

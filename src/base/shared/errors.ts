@@ -74,6 +74,13 @@ export class NotConnectedError extends PermanentError {
   }
 }
 
+/** A list's cursor has expired, or never came from that list. */
+export class StaleCursorError extends PermanentError {
+  constructor() {
+    super('stale-cursor');
+  }
+}
+
 /** The request was sent but no response was received, so it may have taken effect. */
 export class UnknownOutcomeError extends Error {
   override readonly name = 'UnknownOutcomeError';

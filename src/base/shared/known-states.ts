@@ -1,7 +1,16 @@
-import { ConflictError, NotConnectedError, PermanentError, TransientError, UnknownOutcomeError } from './errors';
+import {
+  ConflictError,
+  NotConnectedError,
+  PermanentError,
+  StaleCursorError,
+  TransientError,
+  UnknownOutcomeError,
+} from './errors';
 
 export const CONNECT_CONFLUENCE =
   'Baton isn’t connected to Confluence. A site admin can connect it at admin.atlassian.com: open this site’s Connected apps, select Baton, then Connections.';
+
+export const STALE_CURSOR = 'This list is out of date. Reload the page.';
 
 /** `isTemporary` is true if the same request may succeed later without anyone's help. */
 export type KnownState = { readonly text: string; readonly isTemporary: boolean };
@@ -11,6 +20,7 @@ const PRODUCTS: Readonly<Record<string, string>> = { jira: 'Jira', confluence: '
 /** Names the state of Jira, Confluence or Forge that caused an error. Returns undefined for a defect in Baton. */
 export function knownStateOf(error: unknown): KnownState | undefined {
   if (error instanceof NotConnectedError) return { text: CONNECT_CONFLUENCE, isTemporary: false };
+  if (error instanceof StaleCursorError) return { text: STALE_CURSOR, isTemporary: false };
   if (error instanceof PermanentError) return refusalOf(error.code);
   const text = outageOf(error);
   return text === undefined ? undefined : { text, isTemporary: true };

@@ -33,4 +33,4 @@ export const tryAfterPauseText = (until: Instant, format: (at: Instant) => strin
   `${pausedUntilText(format(until))} Try again then.`;
 
 export const EXPORT_WAITS =
-  'Baton is near Atlassian’s hourly limit, and is saving what is left for decisions. Export again when the next hour begins.';
+  'Baton is near Atlassian’s hourly limit, and is saving what is left for decisions. Exports can go on when the next hour begins.';

@@ -10,9 +10,13 @@ export const health = (engines: readonly EngineWithHealthChecks[]) =>
     callPrefixes: ['health/', 'site/usage'],
     async calls(services) {
       const { createHealthCalls } = await import('./calls');
+      const { createBatchCall } = await import('./batch');
       const unmatchedNames = () => gather(engines, (engine) => engine.unmatchedNames(services));
       const share = async () => (await import('./share')).viewShare(services, engines);
-      return [createHealthCalls({ ...services, health: await openHealth(services), unmatchedNames, share })];
+      return [
+        createHealthCalls({ ...services, health: await openHealth(services), unmatchedNames, share }),
+        createBatchCall(services),
+      ];
     },
     jobs: [
       { name: 'outage-alerts', when: 'hourly', run: async (services) => (await openHealth(services)).alert() },

@@ -9,7 +9,7 @@ import { recordOfToken } from '../../messaging/delivery/due';
 import type { NotificationSearch, SearchResult } from '../../messaging/delivery/history/search';
 import type { NotificationStore } from '../../messaging/delivery/store';
 import { HIDDEN_SUBJECT, NO_SUBJECT, type ViewerNames } from '../../site/subjects/access/viewer-names';
-import { subjectRef } from '../../site/subjects/core/model';
+import { type SubjectKey, subjectRef } from '../../site/subjects/core/model';
 import { call } from '../call';
 import { adviceFor } from './advice';
 import type {
@@ -41,9 +41,15 @@ type Deps = {
 const PAGE_SIZE = 50;
 const MAX_REPLAYED = 100;
 const key = z.string().check(z.refine((text) => recordOfToken(text) !== undefined, 'must name a notification'));
-const listInput = z.object({ status: z.optional(z.enum(STATUSES)), cursor: z.optional(z.string()) });
+const listInput = z.object({
+  status: z.optional(z.enum(STATUSES)),
+  cursor: z.optional(z.string()),
+  withoutTitles: z.optional(z.boolean()),
+});
 const getInput = z.object({ key });
 const replayInput = z.object({ keys: z.array(key).check(z.maxLength(MAX_REPLAYED)) });
+
+const NO_NAMES: Pick<ViewerNames, 'of'> = { of: async () => new Map() };
 
 const OBSTACLES: Record<ReplayObstacle, string | undefined> = {
   'not-failed': undefined,
@@ -86,9 +92,14 @@ export function createHistoryCalls(deps: Deps) {
       : undefined;
   }
 
-  async function toVisibleRows(rows: readonly Notification[]): Promise<readonly NotificationRow[]> {
+  async function toVisibleRows(
+    rows: readonly Notification[],
+    { withoutTitles }: HistoryFilter = {},
+  ): Promise<readonly NotificationRow[]> {
     const described = await engine.describe(rows);
-    const visible = await names.of([...described.values()].flatMap(({ on }) => on ?? []));
+    // A service's own message can quote the subject, so Baton checks those rows itself.
+    const checked = rows.filter((row) => !withoutTitles || (row.explanation ?? row.slackExplanation) !== undefined);
+    const visible = await names.of(checked.flatMap((row) => described.get(row.key)?.on ?? []));
     return rows.map((row) => {
       const about = described.get(row.key);
       const view = {
@@ -99,7 +110,7 @@ export function createHistoryCalls(deps: Deps) {
       };
       if (about?.on === undefined) return view;
       const name = visible.get(subjectRef(about.on));
-      if (name === undefined) return { ...view, subject: HIDDEN_SUBJECT[about.on.kind] };
+      if (name === undefined) return { ...view, ...untitled(about.on, checked.includes(row)) };
       return {
         ...view,
         reason: withExplanation(row, view.reason),
@@ -121,11 +132,14 @@ export function createHistoryCalls(deps: Deps) {
 
   async function toSlackPreview(
     found: readonly Notification[],
-    { withUnconfirmed }: HistoryFilter,
+    { withUnconfirmed, withoutTitles }: HistoryFilter,
   ): Promise<readonly ReplayableRow[]> {
     const checked = await replay.check(found.map((row) => row.key));
     const offered = checked.filter((each) => canSendToSlack(each, withUnconfirmed));
-    const views = await toVisibleRows(offered.map(({ row }) => row));
+    const views = await toVisibleRows(
+      offered.map(({ row }) => row),
+      { withoutTitles },
+    );
     return views.map((view, index) => ({ ...view, isUnconfirmed: offered[index]?.missingPost === 'unconfirmed' }));
   }
 
@@ -161,9 +175,13 @@ export function createHistoryCalls(deps: Deps) {
     'notifications/list': call({
       access: 'admin',
       input: listInput,
-      async run({ status, cursor }): Promise<Answer<{ rows: readonly ListedNotification[]; cursor?: string }>> {
+      async run({
+        status,
+        cursor,
+        withoutTitles,
+      }): Promise<Answer<{ rows: readonly ListedNotification[]; cursor?: string }>> {
         const page = await deps.rows.list({ limit: PAGE_SIZE, status, cursor });
-        const about = await withoutHiddenTitles(engine.describe, names)(page.rows);
+        const about = await withoutHiddenTitles(engine.describe, withoutTitles ? NO_NAMES : names)(page.rows);
         return answered({
           rows: page.rows.map((row) => ({
             ...toNotificationView(row, words, about.get(row.key)),
@@ -259,6 +277,11 @@ export function createHistoryCalls(deps: Deps) {
   };
 }
 
+const untitled = ({ kind, id }: SubjectKey, isChecked: boolean): Pick<NotificationRow, 'subject' | 'lookUp'> => ({
+  subject: HIDDEN_SUBJECT[kind],
+  lookUp: isChecked ? undefined : { kind, id },
+});
+
 const canRetry = ({ kind, progress }: Notification, { subjectFilter }: NotificationRow): boolean =>
   subjectFilter !== undefined &&
   kind === 'effect' &&
@@ -272,7 +295,7 @@ export type HistoryCalls = ReturnType<typeof createHistoryCalls>;
  * keys.
  */
 const withoutHiddenTitles =
-  (describe: EngineHistory['describe'], names: ViewerNames): EngineHistory['describe'] =>
+  (describe: EngineHistory['describe'], names: Pick<ViewerNames, 'of'>): EngineHistory['describe'] =>
   async (rows) => {
     const described = [...(await describe(rows))];
     const visible = await names.of(described.flatMap(([, { on }]) => (on?.kind === 'page' ? [on] : [])));

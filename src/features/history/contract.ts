@@ -68,6 +68,8 @@ export type NotificationFilter = {
 export type NotificationRow = NotificationView & {
   /** The value to use as `subject` in a filter. Omitted if there is no single subject, or the viewer can't open it. */
   subjectFilter?: string;
+  /** Set if the call asked for no titles. The subject reads as hidden until the page has looked it up as the viewer. */
+  lookUp?: { kind: 'work-item' | 'page'; id: string };
   /** The correlation ID of the event that caused the notification. */
   correlation?: string;
 };

@@ -17,6 +17,7 @@ export const filterInput = z
     status: z.optional(z.enum(STATUSES)),
     result: z.optional(z.enum(['failed', 'suppressed'])),
     withUnconfirmed: z.optional(z.boolean()),
+    withoutTitles: z.optional(z.boolean()),
     from: instant,
     to: instant,
     type: z.optional(z.enum(['request', 'reminder', 'notice', 'comment', 'change', 'webhook', 'digest'])),

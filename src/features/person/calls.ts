@@ -42,7 +42,8 @@ export function createPersonCalls(services: Services, engines: readonly EngineWi
 
     'people/attention': call({
       access: 'admin',
-      run: async (): Promise<Answer<PeopleAttention>> => answered(await roster.attention()),
+      input: z.object({ only: z.optional(z.array(z.string())) }),
+      run: async ({ only }): Promise<Answer<PeopleAttention>> => answered(await roster.attention(only)),
     }),
 
     'person/get': call({

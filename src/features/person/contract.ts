@@ -28,6 +28,8 @@ export type InactivePerson = AccountView & PlaceCounts & { stopped: readonly str
 export type PeopleAttention = {
   inactive: readonly InactivePerson[];
   withoutSlack: readonly AccountView[];
+  /** The people who were taken to be active because of `only`. The page checks them itself. */
+  unchecked?: readonly string[];
   isCut: boolean;
 };
 

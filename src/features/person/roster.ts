@@ -129,12 +129,18 @@ export function createRoster({ clock, profiles, rows, people, jira, everyone, sl
 
   /**
    * A deactivated member of a pool's group needs no attention: routing skips them, and they can only be removed in
-   * Jira.
+   * Jira. With `only`, Baton looks up just those people, and the ones who were inactive before.
    */
-  async function attention(): Promise<PeopleAttention> {
+  async function attention(only?: readonly string[]): Promise<PeopleAttention> {
     const [known, missed] = await Promise.all([everyone(), emailed()]);
     const mentions = byPerson(known.mentions.filter(({ kind }) => kind !== 'pool-group'));
-    const { accounts, isCut } = await accountsOf([...mentions.keys(), ...missed], [...mentions.keys()]);
+    const named = [...mentions.keys()];
+    const gone = (await profiles.cached(only ? named : [])).flatMap(({ accountId, active }) =>
+      active ? [] : [accountId],
+    );
+    const checked = named.filter((id) => only === undefined || only.includes(id) || gone.includes(id));
+    const unchecked = only && named.filter((id) => !checked.includes(id));
+    const { accounts, isCut } = await accountsOf([...checked, ...missed], checked);
     const inactive = accounts.filter(isInactive).flatMap((each) => {
       const own = mentions.get(each.accountId) ?? [];
       const stopped = own.flatMap(({ id, isEssential }) => (isEssential ? [id] : []));
@@ -143,7 +149,7 @@ export function createRoster({ clock, profiles, rows, people, jira, everyone, sl
     const active = accounts.filter(({ accountId, status }) => status === 'active' && missed.includes(accountId));
     const inSlack = await people.directory.find(active.map(({ accountId }) => accountId));
     const withoutSlack = active.filter(({ accountId }) => inSlack.get(accountId)?.slack.type === 'none');
-    return { inactive, withoutSlack, isCut: isCut || known.isCut };
+    return { inactive, withoutSlack, unchecked, isCut: isCut || known.isCut };
   }
 
   return {

@@ -197,12 +197,13 @@ async function readContext(): Promise<ModuleContext> {
 /** Lets the product switch the page between light and dark. */
 export const followTheme = (): Promise<void> => view.theme.enable();
 
-/** Sends a GET request with the viewer's permissions. */
-export const readJira = (path: string): Promise<unknown> => read('Jira', requestJira, path);
+/** Reads with the viewer's permissions. A request with a body is sent as a POST. */
+export const readJira = (path: string, body?: object): Promise<unknown> => read('Jira', requestJira, path, body);
 export const readConfluence = (path: string): Promise<unknown> => read('Confluence', requestConfluence, path);
 
-async function read(name: string, request: typeof requestJira, path: string): Promise<unknown> {
-  const response = await request(path, { headers: { Accept: 'application/json' } });
+async function read(name: string, request: typeof requestJira, path: string, body?: object): Promise<unknown> {
+  const headers = { Accept: 'application/json', ...(body && { 'Content-Type': 'application/json' }) };
+  const response = await request(path, { headers, ...(body && { method: 'POST', body: JSON.stringify(body) }) });
   if (!response.ok) throw new ProductError(name, response.status);
   return response.json();
 }

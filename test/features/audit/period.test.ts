@@ -62,6 +62,7 @@ it('merges events and messages in time order, each once, however many share an i
       for (let job: ExportJob | undefined = JOB; job !== undefined; ) {
         const { read, next } = await readPeriod(deps, job);
         found.push(...read);
+        expect(JSON.stringify({ next })).not.toContain('cursor');
         job = next && { ...JOB, ...next };
       }
 
@@ -88,5 +89,6 @@ it('resumes a record’s messages where the last call stopped', async () => {
   const second = await readMessages(deps, ['apr-1', 'apr-2'], { from: first.next });
 
   expect(new Set([...first.entries, ...second.entries].map(({ record }) => record)).size).toBe(1_150);
+  expect(first.next).toEqual({ record: 'apr-1', entity: 'notification', after: expect.stringMatching(/^apr-1:/) });
   expect([second.entries.length, second.next]).toEqual([150, undefined]);
 });

@@ -1,5 +1,6 @@
 import { type Answer, answered, refused } from '../../../base/shared/answer';
 import { isExternal, toAccountId, toPersonId } from '../../../base/shared/brand';
+import { STALE_CURSOR } from '../../../base/shared/known-states';
 import { inParallel } from '../../../base/shared/parallel';
 import { EXPORT_WAITS } from '../../../base/shared/pause';
 import { call } from '../../../features/call';
@@ -19,7 +20,15 @@ import { backfillViewOf } from '../space/calls';
 import { createBulkActions } from './bulk';
 import type { ApprovalList, ApprovalRow, BulkResult, ListOptions } from './contract';
 import { countListed, countsOf } from './counts';
-import { type ListInput, listInput, reassignInput, remindInput, rightsInput, toListFilter } from './inputs';
+import {
+  type ListInput,
+  listInput,
+  reassignInput,
+  remindInput,
+  rightsInput,
+  spacesInput,
+  toListFilter,
+} from './inputs';
 import { toApprovalRow } from './row-view';
 import { createRowSearch } from './rows';
 
@@ -28,9 +37,10 @@ type Deps = ApprovalServices & { names: ViewerNames };
 const PAGE_SIZE = 25;
 /** Leaves room for a few hidden subjects in one read of 100. */
 const EXPORT_SIZE = 95;
+/** Each call checks the viewer's spaces anew, so a long export makes few calls. */
+const COUNTED_SIZE = 475;
 const MAX_CONCURRENT = 4;
 
-const STALE_CURSOR = 'This list is out of date. Reload the page.';
 const LONG_REASON = `Shorten the reason to ${MAX_REASON_CHARS} characters.`;
 
 const emptyList = ({ withCounts }: ListInput, unchecked: ApprovalList['unchecked']): ApprovalList => ({
@@ -41,6 +51,14 @@ const emptyList = ({ withCounts }: ListInput, unchecked: ApprovalList['unchecked
   mayReplace: false,
   unchecked,
 });
+
+/** A short export has current titles, like the list. A long one continues by counts, unless its filter needs the titles. */
+function pagingOf({ isExport, cursor, search, isThorough }: ListInput): { size: number; check: 'read' | 'confirm' } {
+  if (!isExport) return { size: PAGE_SIZE, check: 'read' };
+  return cursor === undefined || search || isThorough
+    ? { size: EXPORT_SIZE, check: 'read' }
+    : { size: COUNTED_SIZE, check: 'confirm' };
+}
 
 /** The calls for All approvals, in Jira and in Confluence. */
 export function createListCalls(deps: Deps) {
@@ -57,9 +75,15 @@ export function createListCalls(deps: Deps) {
 
     const located = space && locationOf(space);
     const visibility = createVisibility(deps, viewer, { spaces, space });
-    const search = createRowSearch({ ...deps, spaces, visibility, catchUp: createCatchUp(deps) });
     const filter = toListFilter({ ...input, space: located }, clock.now());
-    const page = await search.find(filter, input.isExport ? EXPORT_SIZE : PAGE_SIZE, after);
+    const { size, check } = pagingOf(input);
+    const search = createRowSearch({
+      ...deps,
+      spaces,
+      visibility: { read: visibility[check] },
+      catchUp: createCatchUp(deps),
+    });
+    const page = await search.find(filter, size, after);
     const rows = page.found.flatMap(
       ({ approval, subject }) => toApprovalRow(approval, { subject, viewer: viewer.accountId, at: clock.now() }) ?? [],
     );
@@ -91,6 +115,15 @@ export function createListCalls(deps: Deps) {
     return Object.fromEntries((await profiles.cached(accounts)).map(({ accountId, name }) => [accountId, name]));
   }
 
+  /** Definition names are visible site-wide. */
+  async function definitionOptions(): Promise<ListOptions['definitions']> {
+    const [active, archived] = await Promise.all([definitions.list(), definitions.list('archived')]);
+    return [
+      ...[{ id: DIRECT, name: DIRECT_NAME }, ...active].map(({ id, name }) => ({ id, name, isArchived: false })),
+      ...archived.map(({ id, name }) => ({ id, name, isArchived: true })),
+    ];
+  }
+
   return {
     'all/approvals': call({
       access: 'user',
@@ -104,25 +137,26 @@ export function createListCalls(deps: Deps) {
       },
     }),
 
-    /** The filter options. Definition names are visible site-wide. */
+    /** The options of both filters at once. The page uses the next two calls, because each space costs a REST point. */
     'all/options': call({
       access: 'user',
       async run(_input, viewer): Promise<Answer<ListOptions>> {
-        const [{ spaces, isCut }, active, archived] = await Promise.all([
+        const [{ spaces, isCut }, named] = await Promise.all([
           createViewerSpaces(deps, viewer).list(),
-          definitions.list(),
-          definitions.list('archived'),
+          definitionOptions(),
         ]);
-        return answered({
-          spaces: spaces.map(toListedSpace),
-          areSpacesCut: isCut,
-          definitions: [
-            ...[{ id: DIRECT, name: DIRECT_NAME }, ...active].map(({ id, name }) => ({ id, name, isArchived: false })),
-            ...archived.map(({ id, name }) => ({ id, name, isArchived: true })),
-          ],
-        });
+        return answered({ spaces: spaces.map(toListedSpace), areSpacesCut: isCut, definitions: named });
       },
     }),
+
+    'all/spaces': call({
+      access: 'user',
+      input: spacesInput,
+      run: async ({ search = '' }, viewer): Promise<Answer<ListOptions['spaces']>> =>
+        answered(await createViewerSpaces(deps, viewer).search(search.trim())),
+    }),
+
+    'all/definitions': call({ access: 'user', run: async () => answered(await definitionOptions()) }),
 
     /** Returns the given spaces that the viewer administers. Each action checks again. */
     'all/rights': call({

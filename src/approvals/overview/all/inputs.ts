@@ -71,6 +71,8 @@ const some = <Item extends z.ZodMiniType>(item: Item, what: string) =>
     .array(item)
     .check(z.minLength(1, 'must not be empty'), z.maxLength(MAX_BULK, `must be at most ${MAX_BULK} ${what} at a time`));
 
+export const spacesInput = z.object({ search: searchText });
+
 export const rightsInput = z.object({ spaces: some(spaceInput, 'spaces') });
 
 export const remindInput = z.object({ approvalIds: some(approvalId, 'approvals'), requestId });

@@ -17,7 +17,7 @@ export type SpaceDeps = {
   store: Pick<Store, 'getMany' | 'setMany'>;
   clock: Clock;
   jira: Pick<Jira, 'project' | 'listProjects' | 'mayBrowse' | 'mayBrowseUsers'>;
-  confluence: Pick<Confluence, 'spacesAsUser' | 'findSpace'>;
+  confluence: Pick<Confluence, 'spacesAsUser' | 'findSpacesAsUser' | 'findSpace'>;
 };
 
 const space = z.object({
@@ -38,6 +38,8 @@ const NONE: Spaces = { spaces: [], isCut: false };
 const MAX_PROJECTS: Readonly<Record<Product, number>> = { jira: 300, confluence: 50 };
 /** Leaves out personal spaces, because a site has one per person. */
 const SPACE_TYPES = ['global', 'collaboration', 'knowledge_base'] as const;
+/** How many spaces of each product a search returns. */
+const MAX_FOUND = 6;
 const MAX_CONCURRENT = 8;
 
 export const toListedSpace = (known: KnownSpace): ListedSpace => ({
@@ -81,9 +83,9 @@ export function createViewerSpaces({ store, clock, jira, confluence }: SpaceDeps
     return answer === true;
   });
 
-  async function inJira(keys?: string): Promise<Spaces> {
+  async function inJira(wanted?: Partial<Parameters<Jira['listProjects']>[1]>): Promise<Spaces> {
     const as = shownIn === 'jira' ? 'asUser' : 'asApp';
-    const found = await ask('jira', jira.listProjects(as, { limit: MAX_PROJECTS[shownIn], keys }));
+    const found = await ask('jira', jira.listProjects(as, { limit: MAX_PROJECTS[shownIn], ...wanted }));
     if (found === undefined) return NONE;
     const spaces = await inParallel(MAX_CONCURRENT, found.projects, async (each) =>
       as === 'asUser' || (await mayBrowse(each.key)) ? [{ ...each, product: 'jira' as const }] : [],
@@ -106,7 +108,7 @@ export function createViewerSpaces({ store, clock, jira, confluence }: SpaceDeps
   }
 
   const lookUp = async (kind: Space['kind'], keys: string) =>
-    withKey(kind, keys, await (kind === 'page' ? inConfluence({ keys }) : inJira(keys)));
+    withKey(kind, keys, await (kind === 'page' ? inConfluence({ keys }) : inJira({ keys })));
 
   return {
     ask,
@@ -116,6 +118,24 @@ export function createViewerSpaces({ store, clock, jira, confluence }: SpaceDeps
 
     /** Sorted by name. Each space costs a REST point, so the list is cached for an hour. */
     list: (): Promise<Spaces> => cache.through(key, readAll),
+
+    /** The first few spaces of each product that match the text. */
+    async search(text: string): Promise<readonly ListedSpace[]> {
+      const [projects, spaces = []] = await Promise.all([
+        inJira({ text: text || undefined, limit: MAX_FOUND }),
+        ask('confluence', confluence.findSpacesAsUser(text, MAX_FOUND)),
+      ]);
+      return [
+        ...projects.spaces.map(toListedSpace),
+        ...spaces.map(
+          (each): ListedSpace => ({
+            ...each,
+            product: 'confluence',
+            ref: spaceRef({ kind: 'page', container: each.key }),
+          }),
+        ),
+      ];
+    },
 
     /** Also finds a space by a former key. Undefined if it doesn't exist, or the viewer can't open it. */
     async find({ kind, container }: Space): Promise<KnownSpace | undefined> {

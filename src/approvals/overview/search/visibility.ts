@@ -1,4 +1,5 @@
 import { inChunks, inParallel } from '../../../base/shared/parallel';
+import { confirmByCounts } from '../../../clients/atlassian/counting';
 import { SUBJECT_KINDS, type Subject, subjectRef } from '../../../site/subjects/core/model';
 import type { Viewer } from '../../../site/subjects/viewer';
 import { createReaders, type ReaderDeps, type ViewedSubject } from './readers';
@@ -32,14 +33,18 @@ const distinct = (subjects: readonly Subject[]): readonly Subject[] => [
   ...new Map(subjects.map((each) => [subjectRef(each), each])).values(),
 ];
 
+/** Whole spaces are often hidden, so sorting the subjects by space minimizes the number of searches. */
+const bySpace = (subjects: readonly Subject[]): readonly Subject[] =>
+  distinct(subjects).toSorted((one, other) => one.container.localeCompare(other.container, 'en'));
+
 const sum = (tallies: readonly Tally[]): Tally => ({
   count: tallies.reduce((all, { count }) => all + count, 0),
   isComplete: tallies.every(({ isComplete }) => isComplete),
 });
 
 /**
- * Determines which subjects the viewer can open. Only `read` is reliable enough to show a subject. Figures come from
- * the products' searches, which cost one point for hundreds of subjects. Create one instance per call.
+ * Determines which subjects the viewer can open. Only `read` and `confirm` are reliable enough to show a subject.
+ * Figures come from the products' searches, which cost one point for hundreds of subjects. Create one instance per call.
  */
 export function createVisibility(
   deps: ReaderDeps,
@@ -157,8 +162,39 @@ export function createVisibility(
     await narrowDown(second, left - tally.count);
   }
 
+  /** Unlike `narrowDown`, this concludes nothing from a difference: each subject is in a group that was found in full. */
+  async function foundInFull({
+    kind,
+    batch,
+  }: {
+    kind: Subject['kind'];
+    batch: readonly Subject[];
+  }): Promise<readonly Subject[]> {
+    const uncountable = (await readers[kind].uncountable?.(batch)) ?? [];
+    const missing = new Set<string>();
+    const confirmed = await confirmByCounts(
+      batch.filter((each) => !uncountable.includes(each)),
+      async (some) => {
+        const counted = await readers[kind].count(some);
+        for (const id of counted?.missing ?? []) missing.add(id);
+        return counted === undefined ? 0 : counted.count + counted.missing.length;
+      },
+    );
+    return confirmed.filter(({ id }) => !missing.has(id));
+  }
+
   return {
     read,
+
+    /** Like `read`, but a subject that the viewer's search finds isn't read, and keeps its stored key and title. */
+    async confirm(subjects: readonly Subject[]): Promise<readonly (ViewedSubject | undefined)[]> {
+      const found = await inParallel(SUBJECT_KINDS.length, batchesOf(bySpace(subjects)), foundInFull);
+      const confirmed = new Set(found.flat().map(subjectRef));
+      await read(subjects.filter((each) => !confirmed.has(subjectRef(each))));
+      return subjects.map((each) =>
+        confirmed.has(subjectRef(each)) ? { ...each, isElsewhere: false } : wasRead.get(subjectRef(each)),
+      );
+    },
 
     /** How many of each group the viewer can open. A subject counts as often as it occurs. */
     async countShown(groups: readonly (readonly Subject[])[]): Promise<readonly Tally[]> {
@@ -173,8 +209,7 @@ export function createVisibility(
     /** The `subjectRef`s that figures may include. If `isComplete` is false, some visible subjects may be missing. */
     async shownAmong(subjects: readonly Subject[]): Promise<{ shown: ReadonlySet<string>; isComplete: boolean }> {
       await readUncountable(subjects);
-      // Whole spaces are often hidden, so sorting the subjects by space minimizes the number of searches.
-      const all = distinct(subjects).toSorted((one, other) => one.container.localeCompare(other.container, 'en'));
+      const all = bySpace(subjects);
       for (const { batch } of batchesOf(all)) {
         const { count, isComplete } = await countOnce(batch);
         if (isComplete) await narrowDown(batch, count);

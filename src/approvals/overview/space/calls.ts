@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import type { Product } from '../../../base/ports';
 import { type Answer, answered, type RefusedAnswer, refused } from '../../../base/shared/answer';
+import { STALE_CURSOR } from '../../../base/shared/known-states';
 import { EXPORT_WAITS } from '../../../base/shared/pause';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { ConfluenceSpace } from '../../../clients/atlassian/confluence/lists';
@@ -34,7 +35,6 @@ const othersInput = z.object({ search: searchText, cursor });
 
 const NO_SPACE = 'Open Approvals from the sidebar of a Confluence space.';
 const HIDDEN_SPACE = 'You can’t open this space. Ask one of its admins for access.';
-const STALE_CURSOR = 'This list is out of date. Reload the page.';
 
 /** This page shows one space, so a refusal by Confluence fails the call instead of leaving out rows. */
 const STRICT = { ask: <T>(_product: Product, request: Promise<T>) => request, mayBrowse: async () => false };

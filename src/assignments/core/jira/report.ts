@@ -1,4 +1,4 @@
-import type { AccountId, Instant } from '../../../base/shared/brand';
+import type { AccountId } from '../../../base/shared/brand';
 import type { AssignedItem, Assignment } from '../../schema/assignment-schema';
 import type { RoutedSpace } from '../../schema/table-schema';
 import { isStarted, isUnwritten, isWaiting } from '../assignment';
@@ -20,7 +20,7 @@ import { isTarget, noteMissed, noteRepair } from './repair';
 export type ItemReport = {
   readonly item: Omit<AssignedItem, 'isFlagged' | 'security'>;
   readonly by?: AccountId;
-  /** The report comes from a search. */
+  /** The report comes from a search, and its item includes the flag and the security level. */
   readonly isFound?: true;
   /** Baton made the change. */
   readonly isOwn?: boolean;
@@ -59,11 +59,18 @@ function provesUnstarted({ item, by, isCreation = false, arrival, wasOpen = fals
 /** Jira calculates the SLAs of a new request in the background. Waiting for them saves a second read. */
 const SLA_DELAY_MS = 3_000;
 
-const firstReadAt = (
-  { isCreation }: ItemReport,
-  { slaFields = [] }: Pick<RoutedSpace, 'slaFields'>,
+/**
+ * A report may be late, and the work item may have been closed since, so it is read again. Older work that no one has
+ * touched only counts as load, so a search result is enough. If that lagged, the hourly search corrects it.
+ */
+function firstRead(
+  { item, isCreation, isFound }: ItemReport,
+  { since, slaFields = [] }: Pick<RoutedSpace, 'since' | 'slaFields'>,
   { at }: AssignmentCommandTime,
-): Instant | undefined => (isCreation && slaFields.length > 0 ? at + SLA_DELAY_MS : undefined);
+): Assignment['unread'] {
+  if (isFound && item.updatedAt < since) return undefined;
+  return { notBefore: isCreation && slaFields.length > 0 ? at + SLA_DELAY_MS : undefined };
+}
 
 /** Creates an assignment from the first report of a work item. Returns undefined if no assignment is needed. */
 export function open(
@@ -74,9 +81,8 @@ export function open(
   const { item, by, replaced, arrival } = report;
   if (item.progress === 'closed') return undefined;
   const mirrored = tracked(item, space, now);
-  // Mark the work item for rereading: the report may be late, and the work item may have been closed since.
   const t = set(provesUnstarted(report) ? markUnstarted(mirrored) : mirrored, {
-    unread: { notBefore: firstReadAt(report, space, now) },
+    unread: firstRead(report, space, now),
   });
   const isChosen = replaced !== undefined && (arrival === undefined || item.assignee !== undefined);
   if (isChosen) return override(set(t, { holder: undefined }), { by, at: item.updatedAt });

@@ -4,7 +4,11 @@ import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
 import type { CheckView } from './contract';
 
-const check = z.object({ startedAt: z.number(), pages: z.optional(z.array(z.number())) });
+const check = z.object({
+  startedAt: z.number(),
+  pages: z.optional(z.array(z.number())),
+  since: z.optional(z.number()),
+});
 
 const KEY = 'reconcile:check';
 const KEPT_SECONDS = 7 * 86_400;
@@ -17,8 +21,8 @@ export type ReconcilePage = { readonly startedAt: Instant; readonly index: numbe
 const keyOf = ({ startedAt, index }: ReconcilePage): string => `${KEY}:${startedAt}:${index}`;
 
 export type ReconcileProgress = {
-  /** `pages` holds the size of each page. */
-  begin(startedAt: Instant, pages?: readonly number[]): Promise<void>;
+  /** `pages` holds the size of each page. Returns the start of the last complete check, if that is known. */
+  begin(startedAt: Instant, pages?: readonly number[]): Promise<Instant | undefined>;
   finish(page: ReconcilePage, unreadable: number): Promise<void>;
   /** `heldUntil` is the end of the current or latest wait for the quota. */
   view(heldUntil: Instant): Promise<CheckView | undefined>;
@@ -26,20 +30,31 @@ export type ReconcileProgress = {
 
 /** Tracks the progress of the latest check. Each page has its own key, so pages can finish twice and in any order. */
 export function createProgress({ store, clock }: Pick<Ports, 'store' | 'clock'>): ReconcileProgress {
+  async function latest(): Promise<{ counts: Omit<CheckView, 'state'>; since?: Instant } | undefined> {
+    const { data } = check.safeParse((await store.getMany([{ key: KEY }])).get(KEY));
+    if (data === undefined) return undefined;
+    const { startedAt, since } = data;
+    const pages = (data.pages ?? []).map((size, index) => ({ size, key: keyOf({ startedAt, index }) }));
+    const results = await store.getMany(pages.map(({ key }) => ({ key })));
+    const total = data.pages && sum(data.pages);
+    const checked = sum(pages.map(({ key, size }) => (results.has(key) ? size : 0)));
+    const unreadable = sum([...results.values()].map(Number));
+    return { counts: { startedAt, total, checked, unreadable }, since };
+  }
+
   return {
-    begin: (startedAt, pages) => store.setMany([{ key: KEY, value: { startedAt, pages } }], KEPT_SECONDS),
+    async begin(startedAt, pages) {
+      const last = await latest();
+      const since = last && last.counts.checked === last.counts.total ? last.counts.startedAt : last?.since;
+      await store.setMany([{ key: KEY, value: { startedAt, pages, since } }], KEPT_SECONDS);
+      return since;
+    },
     finish: (page, unreadable) => store.setMany([{ key: keyOf(page), value: unreadable }], KEPT_SECONDS),
 
     async view(heldUntil) {
-      const { data } = check.safeParse((await store.getMany([{ key: KEY }])).get(KEY));
-      if (data === undefined) return undefined;
-      const { startedAt } = data;
-      const pages = (data.pages ?? []).map((size, index) => ({ size, key: keyOf({ startedAt, index }) }));
-      const results = await store.getMany(pages.map(({ key }) => ({ key })));
-      const total = data.pages && sum(data.pages);
-      const checked = sum(pages.map(({ key, size }) => (results.has(key) ? size : 0)));
-      const unreadable = sum([...results.values()].map(Number));
-      const counts = { startedAt, total, checked, unreadable };
+      const counts = (await latest())?.counts;
+      if (counts === undefined) return undefined;
+      const { startedAt, total, checked } = counts;
       return { ...counts, ...(checked === total ? { state: 'done' } : unfinished(startedAt, heldUntil, clock.now())) };
     },
   };

@@ -5,7 +5,7 @@ import type { Tables } from '../../definition/tables';
 import type { RoutedSpace } from '../../schema/table-schema';
 import type { RoutingTask } from '../../store/tasks';
 import type { Intake } from '../intake';
-import { REPORTED_FIELDS } from '../item';
+import { fieldsFor } from '../item';
 
 export type SpaceSearchDeps = Pick<Ports, 'store' | 'clock'> & {
   jira: Pick<Jira, 'searchWorkItems'>;
@@ -44,9 +44,10 @@ const searches = (space: RoutedSpace, minutes: number): Record<Task['what'], str
   assigned: 'assignee is not EMPTY AND statusCategory != Done',
 });
 /** Allows for the lag in Jira's search results. */
-const OVERLAP_MINUTES = 10;
+export const OVERLAP_MINUTES = 10;
 const LONGEST_GAP_SECONDS = 7 * 86_400;
 const searchedKey = (space: string): string => `router:searched:${space}`;
+const importedKey = ({ id, since }: RoutedSpace): string => `router:searched:${id}:assigned:${since}`;
 const PAGE = 100;
 
 /** Searches a space for work that Baton doesn't know about. Processes one page, and returns the task for the next. */
@@ -72,20 +73,26 @@ export function createSearch({
     return isLate ? { type: task.type, space: task.space, what: task.what } : task;
   }
 
+  /** Each save of the rules soon after routing was turned on asks for the assigned work again. */
+  const isRepeat = async ({ what }: Task, space: RoutedSpace): Promise<boolean> =>
+    what === 'assigned' && (await store.getMany([{ key: importedKey(space) }])).size > 0;
+
   return async (queued) => {
     const task = restartIfLate(queued);
     const space = await tables.space(task.space);
-    if (!space?.isOn) return undefined;
+    if (!space?.isOn || (await isRepeat(task, space))) return undefined;
     const period = task.period ?? (await periodOf(space));
     const jql = `project = ${space.id} AND ${searches(space, period.minutes)[task.what]} ORDER BY created ASC`;
     const { items, cursor } = await jira.searchWorkItems({
       jql,
-      fields: [...new Set([...REPORTED_FIELDS, ...SHOWN_FIELDS, ...(space.testedFields ?? [])])],
+      fields: [...new Set([...fieldsFor(space, []), ...SHOWN_FIELDS, ...(space.testedFields ?? [])])],
       limit: PAGE,
       cursor: task.cursor,
     });
     await intake.found(space, items);
     if (cursor !== undefined) return { ...task, cursor, period, readAt: clock.now() };
+    if (task.what === 'assigned')
+      await store.setMany([{ key: importedKey(space), value: period.at }], LONGEST_GAP_SECONDS);
     if (task.what === 'changed')
       await store.setMany([{ key: searchedKey(space.id), value: period.at }], LONGEST_GAP_SECONDS);
     return undefined;

@@ -25,6 +25,7 @@ const found = z.object({
   totalSize: z.number(),
   _links: links,
 });
+const foundSpaces = z.object({ results: z.array(z.object({ space: z.omit(space, { id: true }) })) });
 
 export type ConfluenceSpace = Readonly<z.output<typeof space>>;
 
@@ -72,6 +73,16 @@ export function confluenceLists(calls: ProductCalls) {
       return { spaces: results, isCut: _links.next !== undefined };
     },
 
+    /** Searches the names of spaces that are neither personal nor archived. Each result costs a REST point. */
+    async findSpacesAsUser(text: string, limit: number): Promise<readonly Omit<ConfluenceSpace, 'id'>[]> {
+      const clause = titleClause(text);
+      if (text !== '' && clause === undefined) return [];
+      const cql = ['type = space', 'space.type != personal', ...(clause ? [clause] : [])].join(' AND ');
+      const query = Object.entries({ cql, excerpt: 'none', limit: String(limit) });
+      const body = await calls.asUser({ method: 'GET', path: ['wiki', 'rest', 'api', 'search'], query });
+      return readOrThrow(foundSpaces, body, 'confluence spaces').results.map((each) => each.space);
+    },
+
     /** Takes up to 250 IDs and returns the pages that the person can open. Each costs a REST point. */
     pagesAsUser: async (ids: readonly string[]): Promise<readonly ListedPage[]> =>
       ids.length === 0 ? [] : (await list(['pages'], { id: ids, limit: ids.length })).pages,
@@ -108,6 +119,7 @@ const searchRequest = (clause: string, { limit, cursor }: Paging): ProductReques
   query: [
     ['cql', `type = page AND ${clause}`],
     ['excerpt', 'none'],
+    ['includeArchivedSpaces', 'true'],
     ['limit', String(limit)],
     ...(cursor === undefined ? [] : [['cursor', cursor] as const]),
   ],

@@ -84,6 +84,15 @@ export function jiraLists(calls: ProductCalls) {
       return undefined;
     },
 
+    /** Counts as the app. Undefined if Jira rejects the query, as it can if that names a deleted or hidden work item. */
+    async countMatches(jql: string): Promise<number | undefined> {
+      const body = await calls.asAppUnless(
+        ({ status }) => status === 400,
+        postJira(['search', 'approximate-count'], { jql }),
+      );
+      return body === undefined ? undefined : readOrThrow(counted, body, 'jira count').count;
+    },
+
     /**
      * Whether everyone who can browse the project can see all its work items that have no security level. False if
      * Baton can't read the permission scheme, and for a team-managed project, which restricts work items in other ways.
@@ -107,14 +116,19 @@ export function jiraLists(calls: ProductCalls) {
       return readOrThrow(totaled, body, 'jira projects').total;
     },
 
-    /** The first projects that the caller can browse, by key, at a REST point each. */
+    /** The first projects that the caller can browse, by key, at a REST point each. `text` is part of a key or name. */
     async listProjects(
       as: AuthMode,
-      { limit, keys }: { readonly limit: number; readonly keys?: string },
+      { limit, keys, text }: { readonly limit: number; readonly keys?: string; readonly text?: string },
     ): Promise<{ projects: readonly ListedProject[]; isCut: boolean }> {
       const projects: ListedProject[] = [];
       for (;;) {
-        const query = { keys, startAt: projects.length, maxResults: Math.min(PAGE_SIZE, limit - projects.length) };
+        const query = {
+          keys,
+          query: text,
+          startAt: projects.length,
+          maxResults: Math.min(PAGE_SIZE, limit - projects.length),
+        };
         const body = await calls[as](getJira(['project', 'search'], query));
         const { values, isLast } = readOrThrow(projectPage, body, 'jira projects');
         projects.push(...values);

@@ -18,6 +18,7 @@ export const scope = z.object({
 });
 export type ExportScope = z.output<typeof scope>;
 
+/** Only earlier versions stored a `cursor`. */
 const listPosition = z.object({ from: z.number(), cursor: z.optional(z.string()) });
 export type ListPosition = z.output<typeof listPosition>;
 

@@ -4,6 +4,7 @@ import { type MessageDeps, readPage, withoutRepeats } from '../messages/read';
 import { inTimeOrder } from '../reader';
 import type { ExportJob, ListPosition } from './job';
 
+type Entity = 'notification' | 'audit';
 type Item = { readonly at: Instant; readonly entry?: AuditEntry };
 /** The next rows of one list. `cursor` is missing at the end of the period. */
 type ListChunk = { readonly items: readonly Item[]; readonly chars: number; readonly cursor?: string };
@@ -23,10 +24,8 @@ export async function readPeriod(deps: MessageDeps, job: ExportJob) {
   const entries = await readAhead(deps, 'audit', before.audit, to);
   const until = Math.min(reachOf(rows), reachOf(entries));
   const used = [...rows.items, ...entries.items].flatMap(({ at, entry }) => (entry && at <= until ? [entry] : []));
-  const lists = {
-    notification: positionAfter(before.notification, rows, until),
-    audit: positionAfter(before.audit, entries, until),
-  };
+  // Forge's cursors aren't stable enough to store, so a part ends with a whole instant, and the next begins after it.
+  const lists = { notification: { from: until + 1 }, audit: { from: until + 1 } };
   return {
     read: withoutRepeats(used).toSorted(inTimeOrder),
     chars: rows.chars + entries.chars,
@@ -34,29 +33,29 @@ export async function readPeriod(deps: MessageDeps, job: ExportJob) {
   };
 }
 
-async function readAhead(
+/** Ends with all rows of its last instant, because more of them may follow the last page. */
+async function readAhead(deps: MessageDeps, entity: Entity, position: ListPosition, to: Instant): Promise<ListChunk> {
+  if (position.from > to) return { items: [], chars: 0 };
+  const chunk = await readPages(deps, { entity, ...position, to }, PAGES_PER_LIST);
+  if (chunk.cursor === undefined) return chunk;
+  const end = reachOf(chunk);
+  const last = await readPages(deps, { entity, from: end, to: end }, Number.POSITIVE_INFINITY);
+  return { ...chunk, items: [...chunk.items, ...last.items], chars: chunk.chars + last.chars };
+}
+
+/** A page can be empty even though more follow, so this exceeds `maxPages` until it has a row. */
+async function readPages(
   deps: MessageDeps,
-  entity: 'notification' | 'audit',
-  { from, cursor }: ListPosition,
-  to: Instant,
+  { entity, from, to, cursor }: ListPosition & { entity: Entity; to: Instant },
+  maxPages: number,
 ): Promise<ListChunk> {
-  let stretch: ListChunk = { items: [], chars: 0, cursor };
-  if (from > to) return stretch;
-  for (let pages = 0; pages === 0 || (pages < PAGES_PER_LIST && stretch.cursor !== undefined); pages += 1) {
-    const page = await readPage(deps, { entity, index: 'by-time', range: { from, to }, cursor: stretch.cursor });
-    stretch = { items: [...stretch.items, ...page.items], chars: stretch.chars + page.chars, cursor: page.cursor };
+  let chunk: ListChunk = { items: [], chars: 0, cursor };
+  for (let pages = 1; ; pages += 1) {
+    const page = await readPage(deps, { entity, index: 'by-time', range: { from, to }, cursor: chunk.cursor });
+    chunk = { items: [...chunk.items, ...page.items], chars: chunk.chars + page.chars, cursor: page.cursor };
+    if (chunk.cursor === undefined || (pages >= maxPages && chunk.items.length > 0)) return chunk;
   }
-  return stretch;
 }
 
-/** A page can be empty even though more follow. In that case, the list hasn't reached any timestamp yet. */
 const reachOf = ({ items, cursor }: ListChunk): Instant =>
-  cursor === undefined ? Number.POSITIVE_INFINITY : (items.at(-1)?.at ?? -1);
-
-/**
- * The lagging list resumes from its cursor, because more rows may share the same timestamp. The other list is reread.
- */
-function positionAfter(position: ListPosition, stretch: ListChunk, until: Instant): ListPosition {
-  if (reachOf(stretch) === until) return { from: position.from, cursor: stretch.cursor };
-  return until < position.from ? position : { from: until + 1 };
-}
+  cursor === undefined ? Number.POSITIVE_INFINITY : (items.at(-1)?.at ?? 0);

@@ -13,6 +13,8 @@ type Entity = (typeof ENTITIES)[number];
 export const messagePosition = z.object({
   record: z.string(),
   entity: z.enum(ENTITIES),
+  /** The last key that was read. Only earlier versions stored a `cursor`, which Forge doesn't keep stable. */
+  after: z.optional(z.string()),
   cursor: z.optional(z.string()),
 });
 type Position = z.output<typeof messagePosition>;
@@ -28,13 +30,13 @@ const MAX_ENTRIES = 1_000;
 /** Reads one page of either entity as audit entries. For rows that aren't messages, only the time is returned. */
 export async function readPage({ store, rows }: MessageDeps, query: Omit<EntityQuery, 'limit'>) {
   const page = await store.query({ ...query, limit: PAGE_SIZE });
-  const items = page.rows.map(({ key, value }): { at: number; entry?: AuditEntry } => {
+  const items = page.rows.map(({ key, value }): { key: string; at: number; entry?: AuditEntry } => {
     if (query.entity === 'audit') {
       const entry = parseEntry(value);
-      return { at: entry.at, entry };
+      return { key, at: entry.at, entry };
     }
     const row = rows.parse(key, value);
-    return { at: row.createdAt, entry: toEvidenceEntry(row) };
+    return { key, at: row.createdAt, entry: toEvidenceEntry(row) };
   });
   return { items, chars: JSON.stringify(page.rows).length, cursor: page.cursor };
 }
@@ -54,14 +56,31 @@ export async function readMessages(
   const entries: AuditEntry[] = [];
   let chars = 0;
   for (let pages = 0; next !== undefined && pages < MAX_PAGES && entries.length < MAX_ENTRIES; pages += 1) {
-    const { record, entity, cursor } = next;
-    const prefix = entity === 'audit' ? evidencePrefix(record) : `${record}:`;
-    const page = await readPage(deps, { entity, index: 'by-key', prefix, cursor });
-    entries.push(...page.items.flatMap(({ entry }) => entry ?? []));
+    const page = await readFrom(deps, next);
+    entries.push(...page.entries);
     chars += page.chars;
-    next = page.cursor === undefined ? later.shift() : { record, entity, cursor: page.cursor };
+    next = page.next ?? later.shift();
   }
   return { entries: withoutRepeats(entries), chars, next };
+}
+
+/** Reads the next page that has any rows. */
+async function readFrom(deps: MessageDeps, { record, entity, after, cursor }: Position): Promise<Messages> {
+  const prefix = entity === 'audit' ? evidencePrefix(record) : `${record}:`;
+  const page = await readPage(deps, {
+    entity,
+    index: 'by-key',
+    cursor,
+    ...(after === undefined ? { prefix } : { after }),
+  });
+  const last = page.items.at(-1)?.key;
+  if (last === undefined && page.cursor !== undefined)
+    return readFrom(deps, { record, entity, after, cursor: page.cursor });
+  return {
+    entries: page.items.flatMap(({ key, entry }) => (entry && key.startsWith(prefix) ? [entry] : [])),
+    chars: page.chars,
+    next: page.cursor !== undefined && last?.startsWith(prefix) ? { record, entity, after: last } : undefined,
+  };
 }
 
 /** A message is in both entities if its deletion was interrupted. */

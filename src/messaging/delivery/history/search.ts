@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import type { EntityQuery, Store } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
+import { StaleCursorError } from '../../../base/shared/errors';
 import { parseJson } from '../../../base/shared/http-answer';
 import { NEVER } from '../../../base/time/instant';
 import { type Notification, STATUSES, type Status } from '../../core/model';
@@ -55,8 +56,9 @@ async function searchByStatuses(
   search: NotificationSearch,
 ): Promise<SearchResult> {
   const rankOf = (at: Instant): number => (search.isOldestFirst ? at : -at);
-  const starts: z.output<typeof positions> =
-    positions.safeParse(parseJson(search.cursor ?? '')).data ?? statuses.map((status) => ({ status, after: -NEVER }));
+  const given = positions.safeParse(parseJson(search.cursor ?? '')).data;
+  if (search.cursor && given === undefined) throw new StaleCursorError();
+  const starts: z.output<typeof positions> = given ?? statuses.map((status) => ({ status, after: -NEVER }));
   const lists = await Promise.all(
     starts.map(async (start) => {
       const narrow = (row: Notification): boolean =>
@@ -115,6 +117,7 @@ async function searchByRecords(
 ): Promise<SearchResult> {
   const ordered = search.isOldestFirst ? [...records] : [...records].reverse();
   const [, first = '', place] = /^(\S+) (.+)?$/.exec(search.cursor ?? '') ?? [];
+  if (search.cursor && first === '') throw new StaleCursorError();
   const left = ordered.slice(Math.max(0, ordered.indexOf(first)));
   const rows: Notification[] = [];
   let cursor = left[0] === first ? place : undefined;

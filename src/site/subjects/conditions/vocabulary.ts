@@ -128,7 +128,7 @@ export function createVocabulary({ store, clock, jira, confluence }: Deps): Voca
       return mapIds(await resolveDraftSpaces(draft, mapIds), (naming) => idsToSave(dictionary, naming));
     },
     async unmatchedIn(saved, mapIds, owner) {
-      const dictionary = await dictionaryOf(fieldsIn(saved, mapIds), presentList, () => languagesFor(owner));
+      const dictionary = await dictionaryOf(fieldsIn(saved, mapIds), presentList, () => cachedLanguages(owner));
       const values = namedValuesIn(saved, mapIds).flatMap((naming) =>
         unmatchedNames(dictionary, naming).map((name) => ({ field: naming.field, name })),
       );

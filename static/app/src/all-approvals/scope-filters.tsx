@@ -1,9 +1,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import type { ListedSpace, ListOptions } from '../../../../src/app/contract';
-import { query } from '../api';
+import { ask, query } from '../api';
+import { AppError } from '../retries';
 import { allApprovalsTexts as texts } from '../texts/all-approvals';
 import { Filter } from '../ui/filter';
+import { useTypedSearch } from '../ui/use-typed-search';
 import type { ListScope } from './address';
 
 type Props = {
@@ -19,11 +21,15 @@ type Named = { id: string; name: string };
 
 const byLabel = (one: { label: string }, other: { label: string }): number => one.label.localeCompare(other.label);
 
-/** Loading the options costs REST points, so it waits until a filter opens or needs to display a name. */
-function useOptions(isNeeded: boolean): { options?: ListOptions; note?: string; onOpen: () => void } {
+/** Loads the definitions once their filter opens or needs to display a name. */
+function useDefinitions(isNeeded: boolean): {
+  options?: ListOptions['definitions'];
+  note?: string;
+  onOpen: () => void;
+} {
   const [wasOpened, setOpened] = useState(false);
   const { data, isError, isFetching, refetch } = useQuery({
-    ...query('all/options'),
+    ...query('all/definitions'),
     enabled: wasOpened || isNeeded,
     staleTime: Number.POSITIVE_INFINITY,
     refetchInterval: false,
@@ -42,24 +48,46 @@ function namesOf(shown: readonly Named[] = [], all: ListOptions['definitions'] =
   ]);
 }
 
+async function searchSpaces(search: string): Promise<readonly ListedSpace[]> {
+  const answer = await ask('all/spaces', { search });
+  if (!answer.ok) throw new AppError(answer.error);
+  return answer.value;
+}
+
+/** Each space costs a REST point, so the filter lists a few, and searches for the others. */
+function SpaceFilter({ scope, space, onChange }: Omit<Props, 'definitions'>): ReactElement {
+  const [text, setText] = useState<string>();
+  const { found, isError } = useTypedSearch('all/spaces', text, searchSpaces);
+  const spaces = new Map([...(space && !text ? [space] : []), ...(found ?? [])].map((each) => [each.ref, each]));
+
+  function noteOf(): string {
+    if (found === undefined) return isError ? texts.space.failed : texts.loadingOptions;
+    if (!text) return texts.space.typeForOthers;
+    return found.length === 0 ? texts.space.noMatch : texts.space.keepTyping;
+  }
+
+  return (
+    <Filter
+      label={texts.space.label}
+      anyLabel={texts.space.any}
+      options={[...spaces].map(([value, each]) => ({ value, label: texts.space.name(each) })).sort(byLabel)}
+      chosen={scope.space}
+      chosenLabel={space ? texts.space.name(space) : scope.space?.replace(/^\w+:/, '')}
+      note={noteOf()}
+      onType={setText}
+      onChoose={(ref) => onChange({ space: ref })}
+    />
+  );
+}
+
 /** The Space and Definition filters. */
 export function ScopeFilters({ scope, space, definitions, onChange }: Props): ReactElement {
   const lacksName = scope.definition !== undefined && definitions?.every(({ id }) => id !== scope.definition) === true;
-  const { options, note, onOpen } = useOptions(lacksName);
-  const spaces = new Map([...(space ? [space] : []), ...(options?.spaces ?? [])].map((each) => [each.ref, each]));
-  const names = namesOf(definitions, options?.definitions);
+  const { options, note, onOpen } = useDefinitions(lacksName);
+  const names = namesOf(definitions, options);
   return (
     <>
-      <Filter
-        label={texts.space.label}
-        anyLabel={texts.space.any}
-        options={[...spaces].map(([value, each]) => ({ value, label: texts.space.name(each) })).sort(byLabel)}
-        chosen={scope.space}
-        chosenLabel={scope.space?.replace(/^\w+:/, '')}
-        note={options?.areSpacesCut ? texts.space.cut : note}
-        onOpen={onOpen}
-        onChoose={(ref) => onChange({ space: ref })}
-      />
+      <SpaceFilter scope={scope} space={space} onChange={onChange} />
       <Filter
         label={texts.definition.label}
         anyLabel={texts.definition.any}

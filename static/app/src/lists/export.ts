@@ -1,15 +1,16 @@
 import type { Answer, BackfillView } from '../../../../src/app/contract';
 import { csvText } from '../../../../src/base/shared/csv';
+import { AppError, PauseRefusal } from '../retries';
 import { listTexts } from '../texts/lists';
 import { saveFile } from '../ui/save-file';
 
 const texts = listTexts.csv;
 
-/** Each row costs one of the REST points that all sites share. */
 const MAX_REQUESTS = 50;
-/** After this many requests, the export slows down to leave most of the store's per-minute reads for other work. */
-const UNPAUSED_REQUESTS = 5;
-const PAUSE_MS = 3_000;
+const MAX_ROWS = 4_750;
+/** After this many requests or rows, the export slows down to leave most of the store's reads for other work. */
+const UNPAUSED = { requests: 5, rows: 500 };
+const PAUSE_MS = { least: 3_000, perRow: 30 };
 
 /** `warning` says why rows are missing from the page. */
 type Page<Row> = { rows: readonly Row[]; cursor?: string; backfill?: BackfillView; warning?: string };
@@ -24,33 +25,61 @@ type CsvSource<Row> = {
 
 export type ExportProgress = { onProgress: (rows: number) => void; signal: AbortSignal };
 
-/** `warning` says why the file is incomplete. Undefined if the export was stopped. */
-export type Exported = Answer<{ rows: number; warning?: string }> | undefined;
+export type Exporter = (progress: ExportProgress) => Promise<Exported>;
+
+/**
+ * `warning` says why the file is incomplete, and `resume` continues an export that stopped halfway. Undefined if the
+ * export was stopped before it had any rows.
+ */
+export type Exported = Answer<{ rows: number; warning?: string; resume?: Exporter }> | undefined;
 
 /** Downloads all rows of a list, including those that aren't loaded. */
-export async function saveCsv<Row extends { approvalId: string }>(
+export function saveCsv<Row extends { approvalId: string }>(
   { fileName, read, toLines }: CsvSource<Row>,
-  { onProgress, signal }: ExportProgress,
+  firstProgress: ExportProgress,
 ): Promise<Exported> {
   const rows = new Map<string, Row>();
-  let requests = 0;
-  let cursor: string | undefined;
-  const warnings: (string | undefined)[] = [];
-  do {
-    if (requests >= UNPAUSED_REQUESTS) await pause(signal);
-    const page = signal.aborted ? undefined : await read(cursor);
-    if (page?.ok !== true) return page;
-    for (const row of page.value.rows) rows.set(row.approvalId, row);
-    onProgress(rows.size);
-    warnings.push(...warningsOf(page.value));
-    [cursor, requests] = [page.value.cursor, requests + 1];
-  } while (cursor !== undefined && requests < MAX_REQUESTS);
+  const pages: Page<Row>[] = [];
+  const cursor = (): string | undefined => pages.at(-1)?.cursor;
+  const hasMore = (): boolean =>
+    pages.length === 0 || (cursor() !== undefined && pages.length < MAX_REQUESTS && rows.size < MAX_ROWS);
+  const isSlowed = (): boolean => hasMore() && (pages.length >= UNPAUSED.requests || rows.size >= UNPAUSED.rows);
 
-  const lines = await toLines([...rows.values()]);
-  if (signal.aborted) return undefined;
-  const warning = joinWarnings([...warnings, cursor && texts.cut(rows.size)]);
-  saveLines(fileName, lines, warning !== undefined);
-  return { ok: true, value: { rows: rows.size, warning } };
+  /** Returns the reason if it couldn't read them all. */
+  async function readPages({ onProgress, signal }: ExportProgress): Promise<string | undefined> {
+    while (hasMore() && !signal.aborted) {
+      const page = await read(cursor());
+      if (!page.ok) return page.error;
+      pages.push(page.value);
+      for (const row of page.value.rows) rows.set(row.approvalId, row);
+      onProgress(rows.size);
+      if (isSlowed()) await pause(page.value.rows.length, signal);
+    }
+    return undefined;
+  }
+
+  function reasonOf(error: unknown): string {
+    if (rows.size === 0) throw error;
+    return error instanceof AppError || error instanceof PauseRefusal ? error.message : texts.interrupted;
+  }
+
+  const stopped = (): Exported =>
+    rows.size === 0
+      ? undefined
+      : { ok: true, value: { rows: rows.size, warning: texts.stopped(rows.size), resume: run } };
+
+  async function run(progress: ExportProgress): Promise<Exported> {
+    const reason = await readPages(progress).catch(reasonOf);
+    if (reason !== undefined && rows.size === 0) return { ok: false, error: reason };
+    const lines = progress.signal.aborted ? [] : await toLines([...rows.values()]);
+    if (progress.signal.aborted) return stopped();
+    const ending = reason === undefined ? cursor() && texts.cut(rows.size) : texts.kept(rows.size);
+    const warning = joinWarnings([...pages.flatMap(warningsOf), ending, reason]);
+    saveLines(fileName, lines, warning !== undefined);
+    return { ok: true, value: { rows: rows.size, warning, resume: hasMore() ? run : undefined } };
+  }
+
+  return run(firstProgress);
 }
 
 const warningsOf = ({ backfill, warning }: Page<unknown>): readonly (string | undefined)[] => [
@@ -62,9 +91,9 @@ const warningsOf = ({ backfill, warning }: Page<unknown>): readonly (string | un
 export const joinWarnings = (warnings: readonly (string | undefined)[]): string | undefined =>
   [...new Set(warnings)].filter(Boolean).join(' ') || undefined;
 
-const pause = (signal: AbortSignal): Promise<unknown> =>
+const pause = (rows: number, signal: AbortSignal): Promise<unknown> =>
   new Promise((resolve) => {
-    setTimeout(resolve, PAUSE_MS);
+    setTimeout(resolve, signal.aborted ? 0 : Math.max(PAUSE_MS.least, rows * PAUSE_MS.perRow));
     signal.addEventListener('abort', resolve, { once: true });
   });
 
@@ -72,5 +101,3 @@ export function saveLines(name: string, lines: readonly (readonly string[])[], i
   const fileName = `${name}${isPartial ? '-partial' : ''}.csv`;
   saveFile({ fileName, text: csvText(lines, { quoteAll: true }), type: 'text/csv' });
 }
-
-export const toIso = (at: number | undefined): string => (at === undefined ? '' : new Date(at).toISOString());

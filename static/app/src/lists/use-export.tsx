@@ -4,12 +4,12 @@ import { announce } from '../api';
 import { listTexts } from '../texts/lists';
 import { Problem, Refusal } from '../ui/feedback';
 import { PlainButton } from '../ui/plain-button';
-import type { Exported, ExportProgress } from './export';
+import type { Exporter } from './export';
 
 const texts = listTexts.csv;
 
 /** `buttons` go in the heading, and `outcome` below it. */
-export function useExport(save: (progress: ExportProgress) => Promise<Exported>): {
+export function useExport(save: Exporter): {
   buttons: ReactNode;
   outcome: ReactNode;
 } {
@@ -17,29 +17,34 @@ export function useExport(save: (progress: ExportProgress) => Promise<Exported>)
   const running = useRef<AbortController>();
   // Abort on unmount: an export uses REST points, so it must not keep running with no way to stop it.
   useEffect(() => () => running.current?.abort(), []);
-  const { mutate, isPending, error, data } = useMutation({
-    mutationFn() {
+  const { mutate, isPending, error, data, variables } = useMutation({
+    mutationFn(resume: Exporter | undefined) {
       setRows(0);
       running.current = new AbortController();
-      return save({ onProgress: setRows, signal: running.current.signal });
+      return (resume ?? save)({ onProgress: setRows, signal: running.current.signal });
     },
     onSuccess(answer) {
       if (answer?.ok && answer.value.warning === undefined) announce(texts.done(answer.value.rows));
     },
   });
   const reason = data?.ok ? data.value.warning : data?.error;
+  const resume = data?.ok ? data.value.resume : undefined;
   return {
     buttons: (
       <>
         <span role="status" className="secondary">
           {isPending ? texts.running(rows) : null}
         </span>
-        {isPending ? (
-          <PlainButton appearance="subtle" onClick={() => running.current?.abort()}>
-            {texts.stop}
+        {/* One button for both, so that it keeps the focus. */}
+        {isPending || resume ? (
+          <PlainButton
+            appearance={resume ? undefined : 'subtle'}
+            onClick={() => (resume ? mutate(resume) : running.current?.abort())}
+          >
+            {resume ? texts.resume : texts.stop}
           </PlainButton>
         ) : null}
-        <PlainButton isBusy={isPending} onClick={() => mutate()}>
+        <PlainButton isBusy={isPending} onClick={() => mutate(undefined)}>
           {texts.start}
         </PlainButton>
       </>
@@ -48,7 +53,7 @@ export function useExport(save: (progress: ExportProgress) => Promise<Exported>)
       error === null ? (
         reason && <Refusal reason={reason} />
       ) : (
-        <Problem what={texts.failed} error={error} retry={() => mutate()} />
+        <Problem what={texts.failed} error={error} retry={() => mutate(variables)} />
       ),
   };
 }

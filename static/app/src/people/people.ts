@@ -1,5 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import type { Names } from '../../../../src/app/contract';
+import { inChunks } from '../../../../src/base/shared/parallel';
 import { ask, load, loadContext, readConfluence, readJira } from '../api';
 import { AppError } from '../retries';
 import { peopleTexts } from '../texts/people';
@@ -57,9 +58,18 @@ async function readPeople(ids: readonly string[]): Promise<ShownPerson[]> {
   return (await Promise.all(calls)).flat();
 }
 
+const readJiraUsers = async (ids: readonly string[]): Promise<unknown> =>
+  memberOf(await readJira(`/rest/api/3/user/bulk?${toQuery(ids)}&maxResults=${ids.length}`), 'values');
+
+/** The accounts that Jira doesn't list as active members of the site. */
+export async function inactiveAmong(ids: readonly string[]): Promise<readonly string[]> {
+  const users = await Promise.all(inChunks(MAX_IDS_PER_CALL, uniqueAccountIds(ids)).map(readJiraUsers));
+  const active = new Set(parsePeople(users.flat(), { activeOnly: true }).map(({ accountId }) => accountId));
+  return ids.filter((id) => !active.has(id));
+}
+
 const USER_READERS = {
-  jira: async (ids: readonly string[]) =>
-    parsePeople(memberOf(await readJira(`/rest/api/3/user/bulk?${toQuery(ids)}&maxResults=${ids.length}`), 'values')),
+  jira: async (ids: readonly string[]) => parsePeople(await readJiraUsers(ids)),
   confluence: async (ids: readonly string[], siteUrl: string) =>
     parsePeople(memberOf(await readConfluence(`/wiki/rest/api/user/bulk?${toQuery(ids)}`), 'results'), { siteUrl }),
 };

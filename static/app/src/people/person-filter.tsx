@@ -1,7 +1,7 @@
-import { useQuery } from '@tanstack/react-query';
-import { type ReactElement, useEffect, useState } from 'react';
+import { type ReactElement, useState } from 'react';
 import { peopleTexts as texts } from '../texts/people';
 import { Filter, matches } from '../ui/filter';
+import { useTypedSearch } from '../ui/use-typed-search';
 import { type PeopleNames, searchPeople } from './people';
 
 type Props = {
@@ -15,25 +15,10 @@ type Props = {
   onChoose: (id: string | undefined) => void;
 };
 
-const TYPING_MS = 250;
-
 /** A filter that offers the people in a list, and searches for others. */
 export function PersonFilter({ suggested, people, ...filter }: Props): ReactElement {
   const [text, setText] = useState('');
-  const [searched, setSearched] = useState('');
-  useEffect(() => {
-    const timer = setTimeout(() => setSearched(text), TYPING_MS);
-    return () => clearTimeout(timer);
-  }, [text]);
-  const { data, isError } = useQuery({
-    queryKey: ['people/filter', searched],
-    queryFn: () => searchPeople(searched),
-    enabled: searched !== '',
-    staleTime: Number.POSITIVE_INFINITY,
-    refetchInterval: false,
-    retry: false,
-  });
-  const found = searched === text ? data : undefined;
+  const { found, isError } = useTypedSearch('people/filter', text || undefined, searchPeople);
   const known = [...suggested, ...(filter.chosen ? [filter.chosen] : [])]
     .map((id) => [id, people.nameOf(id)] as const)
     .filter(([, name]) => matches(name, text))

@@ -8,10 +8,10 @@ import { settingsTexts as texts } from '../texts/settings';
 
 /** Jira's sidebar can't show a badge on Health, so every page shows a warning when messages aren't being delivered. */
 export function OutageLine({ route }: { route: string }): ReactElement | null {
-  const { data } = useQuery(query('health/services'));
+  const { data } = useQuery({ ...query('health/services'), enabled: route !== 'health' });
   const services = data?.ok ? data.value : [];
   const lacksSlack = services.some(({ service, state }) => service === 'slack' && state === 'not-set-up');
-  const { data: setup } = useQuery({ ...query('setup/get'), enabled: lacksSlack });
+  const { data: setup } = useQuery({ ...query('setup/get'), enabled: lacksSlack && route !== 'health' });
   if (route === 'health') return null;
 
   const [down, second] = services.filter(({ state }) => state === 'down');

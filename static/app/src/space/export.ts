@@ -1,6 +1,7 @@
 import type { SpaceRow } from '../../../../src/app/contract';
+import { csvTime } from '../../../../src/base/shared/csv';
 import { ask, load, loadContext } from '../api';
-import { type Exported, type ExportProgress, saveCsv, toIso } from '../lists/export';
+import { type Exported, type ExportProgress, saveCsv } from '../lists/export';
 import { loadPeople, type PeopleNames } from '../people/people';
 import { spaceTexts as texts } from '../texts/space';
 import type { RowChoices } from './address';
@@ -34,8 +35,8 @@ function cellsOf(row: SpaceRow, people: PeopleNames, siteUrl: string): readonly 
     causeOf(row, people),
     String(approved?.version ?? ''),
     approved?.by.map(people.nameOf).join(', ') ?? '',
-    toIso(approved?.at),
-    validUntil === 'never' ? texts.noEndDate : toIso(validUntil),
+    csvTime(approved?.at),
+    validUntil === 'never' ? texts.noEndDate : csvTime(validUntil),
     new URL(page.url, siteUrl).href,
     approved?.url ?? '',
   ];

@@ -217,7 +217,7 @@ export const historyTexts = {
       sent: 'Sent',
       updated: 'Updated',
     },
-    columns: ['Time', 'About', 'Message', 'To', 'Channel', 'Result', 'Reason', 'Attempts', 'ID'],
+    columns: ['Time (UTC)', 'About', 'Message', 'To', 'Channel', 'Result', 'Reason', 'Attempts', 'ID'],
     cut: (rows: number): string =>
       `The file has only the first ${formatNumber(rows)} rows. Choose dates to download the rest.`,
   },

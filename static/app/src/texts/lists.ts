@@ -16,6 +16,11 @@ export const listTexts = {
     start: 'Export CSV',
     running: (rows: number) => (rows === 0 ? 'Exporting…' : plural(rows, 'Exporting… # row', 'Exporting… # rows')),
     stop: 'Stop',
+    stopped: (rows: number) =>
+      plural(rows, 'You stopped the export after # row.', 'You stopped the export after # rows.'),
+    kept: (rows: number) => plural(rows, 'The file has only the first row.', 'The file has only the first # rows.'),
+    interrupted: 'The connection was lost.',
+    resume: 'Continue export',
     failed: 'Couldn’t export the approvals',
     done: (rows: number) => plural(rows, 'Exported # row', 'Exported # rows'),
     cut: (rows: number) =>

@@ -46,7 +46,7 @@ export const stepTimesTexts = {
       '9 in 10 within, in minutes',
       'Decided',
       'Open now',
-      'Decided since',
+      'Decided since (UTC)',
     ],
   },
 };

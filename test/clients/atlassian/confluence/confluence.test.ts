@@ -84,6 +84,7 @@ const CALLS: readonly [name: string, as: 'app' | 'person', routes: readonly stri
   ['searchPages', 'app', ['GET v1'], (confluence) => confluence.searchPages({ cql: 'label in ("policy")', limit: 1 })],
   ['spaceAsUser', 'person', ['GET /spaces/{id}'], (confluence) => confluence.spaceAsUser(SPACE.id)],
   ['spacesAsUser', 'person', ['GET /spaces'], (confluence) => confluence.spacesAsUser({ keys: SPACE.key })],
+  ['findSpacesAsUser', 'person', ['GET v1'], (confluence) => confluence.findSpacesAsUser('', 5)],
   ['pagesAsUser', 'person', ['GET /pages'], (confluence) => confluence.pagesAsUser(['50001'])],
   [
     'spacePagesAsUser',

@@ -98,6 +98,7 @@ const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: A
   ['mayBrowse', 'GET /rest/api/3/user/viewissue/search', 'app', (jira) => jira.mayBrowse('SHOP', ben)],
   ['countProjects', 'GET /rest/api/3/project/search', 'app', (jira) => jira.countProjects()],
   ['listProjects', 'GET /rest/api/3/project/search', 'person', (jira) => jira.listProjects('asUser', { limit: 10 })],
+  ['countMatches', 'POST /rest/api/3/search/approximate-count', 'app', (jira) => jira.countMatches('id in (10001)')],
   [
     'countWorkItems',
     'POST /rest/api/3/search/approximate-count',

@@ -1,6 +1,7 @@
 import type { ApprovalRow } from '../../../../../src/app/contract';
+import { csvTime } from '../../../../../src/base/shared/csv';
 import { ask, load, loadContext } from '../../api';
-import { type Exported, type ExportProgress, saveCsv, toIso } from '../../lists/export';
+import { type Exported, type ExportProgress, saveCsv } from '../../lists/export';
 import { loadPeople, type PeopleNames } from '../../people/people';
 import { allApprovalsTexts as texts } from '../../texts/all-approvals';
 import { type ListChoices, toListInput } from '../address';
@@ -47,11 +48,11 @@ function cellsOf(row: ApprovalRow, people: Pick<PeopleNames, 'nameOf'>, siteUrl:
     detailsOf(row, people),
     open?.steps.map(({ name }) => name).join(', ') ?? '',
     named(open?.waitingFor),
-    toIso(row.startedAt),
-    toIso(open?.dueAt),
-    toIso(closed?.at),
+    csvTime(row.startedAt),
+    csvTime(open?.dueAt),
+    csvTime(closed?.at),
     named(closed?.by),
-    toIso(closed?.validUntil),
+    csvTime(closed?.validUntil),
     new URL(subject.url, siteUrl).href,
     row.approvalId,
   ];

@@ -1,6 +1,7 @@
+import { csvTime } from '../../../../../src/base/shared/csv';
 import { MINUTE_MS } from '../../../../../src/base/shared/durations';
 import { queries } from '../../api';
-import { type Exported, type ExportProgress, joinWarnings, saveLines, toIso } from '../../lists/export';
+import { type Exported, type ExportProgress, joinWarnings, saveLines } from '../../lists/export';
 import { allApprovalsTexts } from '../../texts/all-approvals';
 import { listTexts } from '../../texts/lists';
 import { stepTimesTexts as texts } from '../../texts/step-times';
@@ -24,7 +25,7 @@ export async function exportTimes(choices: TimeChoices, { signal }: ExportProgre
     toMinutes(row.mostMs),
     String(row.decided),
     String(row.open),
-    toIso(since),
+    csvTime(since),
   ]);
   const warning = joinWarnings([
     backfill && listTexts.csv.incomplete,

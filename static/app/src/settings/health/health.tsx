@@ -6,12 +6,12 @@ import type {
   AttentionEntry,
   FiguresView,
   ListedNotification,
+  PeopleAttention,
   ServiceView,
   SiteCheckRow,
 } from '../../../../../src/app/contract';
-import { ask, query, useAnswer } from '../../api';
 import { HeadingActions } from '../../frame/page-heading';
-import { usePeople } from '../../people/people';
+import { inactiveAmong, usePeople } from '../../people/people';
 import { RARELY_RELOADED } from '../../polling/polled';
 import { PauseRefusal } from '../../retries';
 import { healthTexts } from '../../texts/health';
@@ -22,6 +22,7 @@ import { usePages } from '../../ui/table';
 import { useNow } from '../../ui/time';
 import { toItems } from './attention-items';
 import { AttentionList } from './attention-list';
+import { askBatched, useBatched } from './batched';
 import { Calls } from './calls';
 import { Corrected } from './corrected';
 import { EmailedRequests } from './emailed-requests';
@@ -36,22 +37,22 @@ import { SwitchedOff } from './switched-off';
 const texts = healthTexts.page;
 
 export function Health(): ReactElement {
-  // These are separate calls, so that one failure does not hide what the others return.
-  const stuck = usePages(['approvals/stuck', 'pages'], (cursor) => ask('approvals/stuck', { cursor }));
+  // These are separate reads, so that one failure does not hide what the others return.
+  const stuck = usePages(['approvals/stuck', 'pages'], (cursor) => askBatched('approvals/stuck', { cursor }));
   const shutOut = usePages(['approvals/without-access', 'pages'], (cursor) =>
-    ask('approvals/without-access', { cursor }),
+    askBatched('approvals/without-access', { cursor }),
   );
-  const people = useQuery({ ...query('people/attention'), ...RARELY_RELOADED });
-  const dead = useAnswer('notifications/list', { status: 'dead' });
-  const [slack, mail, api] = [useAnswer('slack/get'), useAnswer('mail/get'), useAnswer('api/get')];
-  const inUse = useAnswer('slack/channels-in-use');
-  const webhooks = useAnswer('webhooks/list');
-  const names = useAnswer('health/names');
-  const permissions = useAnswer('health/permissions');
-  const personalData = useAnswer('privacy/report');
-  const retention = useAnswer('retention/get');
-  const siteCheck = useAnswer('site-check/get');
-  const [services, figures] = [useAnswer('health/services'), useAnswer('health/figures')];
+  const people = useQuery({ queryKey: ['people/attention'], queryFn: loadPeopleAttention, ...RARELY_RELOADED });
+  const dead = useBatched('notifications/list', { status: 'dead' });
+  const [slack, mail, api] = [useBatched('slack/get'), useBatched('mail/get'), useBatched('api/get')];
+  const inUse = useBatched('slack/channels-in-use');
+  const webhooks = useBatched('webhooks/list');
+  const names = useBatched('health/names');
+  const permissions = useBatched('health/permissions');
+  const personalData = useBatched('privacy/report');
+  const retention = useBatched('retention/get');
+  const siteCheck = useBatched('site-check/get');
+  const [services, figures] = [useBatched('health/services'), useBatched('health/figures')];
   const down = (answerOf(services) ?? []).filter(({ outage }) => outage !== undefined);
   const channels = answerOf(inUse) ?? [];
   const single = [
@@ -78,7 +79,7 @@ export function Health(): ReactElement {
   const { nameOf } = usePeople([...withoutAccess.flatMap(peopleIn), ...recipientsOf(answerOf(dead)?.rows)]);
   const now = useNow();
   const cache = useQueryClient();
-  if (queries.some(({ isPending }) => isPending)) return <Loading what={texts.what} />;
+  const isLoading = queries.some(({ isPending }) => isPending);
 
   const items = toItems(
     {
@@ -109,20 +110,25 @@ export function Health(): ReactElement {
     void cache.refetchQueries({ type: 'active', predicate: ({ queryKey }) => queryKey[0] !== 'page' });
   return (
     <>
-      <HeadingActions>
-        {services.data && <span className="secondary">{texts.updated(formatTime(services.dataUpdatedAt))}</span>}
-        <Button isLoading={queries.some(({ isRefetching }) => isRefetching)} onClick={refetch}>
-          {texts.refresh}
-        </Button>
-      </HeadingActions>
+      {isLoading ? (
+        <Loading what={texts.what} />
+      ) : (
+        <HeadingActions>
+          {services.data && <span className="secondary">{texts.updated(formatTime(services.dataUpdatedAt))}</span>}
+          <Button isLoading={queries.some(({ isRefetching }) => isRefetching)} onClick={refetch}>
+            {texts.refresh}
+          </Button>
+        </HeadingActions>
+      )}
       {failure ? <Problem what={texts.notLoaded} error={failure} retry={refetch} /> : null}
       {refused?.ok === false ? <Refusal reason={refused.error} /> : null}
-      <div className={styles.stack}>
+      {/* Mounted while the page loads, so that the cards' own reads join the batch. */}
+      <div className={isLoading ? undefined : styles.stack} hidden={isLoading}>
         {down.map((each) => (
           <Outage key={each.service} {...each} />
         ))}
         <Share share={answerOf(figures)?.share} />
-        {canSendToSlack(answerOf(services)) ? <EmailedRequests now={now} /> : null}
+        <EmailedRequests now={now} canSend={canSendToSlack(answerOf(services))} />
         <AttentionList
           items={items}
           isAllClear={items.length + down.length === 0 && !hasFailed && !unfinished && refused === undefined}
@@ -143,6 +149,14 @@ export function Health(): ReactElement {
       </div>
     </>
   );
+}
+
+/** The page's own lookups cost no REST points, so the app looks up only the people whom the page finds inactive. */
+async function loadPeopleAttention(): Promise<Answer<PeopleAttention>> {
+  const known = await askBatched('people/attention', { only: [] });
+  if (!known.ok) return known;
+  const only = await inactiveAmong(known.value.unchecked ?? []).catch(() => undefined);
+  return only?.length === 0 ? known : askBatched('people/attention', { only });
 }
 
 const rowsOf = (pages: readonly Answer<{ rows: readonly AttentionEntry[] }>[] = []): readonly AttentionEntry[] =>

@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import type { Answer, CheckView, ReconciliationView } from '../../../../../src/app/contract';
 import type { CallValue } from '../../api';
-import { query, useChange } from '../../api';
+import { useChange } from '../../api';
 import { to } from '../../frame/destinations';
 import { useNavigation } from '../../frame/navigation';
 import { polled } from '../../polling/polled';
@@ -13,6 +13,7 @@ import { Answered, Outcome } from '../../ui/feedback';
 import styles from '../../ui/layout.module.css';
 import { formatNumber } from '../../ui/locale';
 import { Table } from '../../ui/table';
+import { batchedQuery } from './batched';
 
 const POLL_MS = 3_000;
 /** How long to keep polling after starting a check. Repairs reach the audit log shortly after the check ends. */
@@ -21,7 +22,7 @@ const POLL_DURATION_MS = 60_000;
 export function Reconciliation(): ReactElement {
   const start = useChange('reconciliation/start', { updates: 'reconciliation/get' });
   const view = useQuery({
-    ...query('reconciliation/get'),
+    ...batchedQuery('reconciliation/get'),
     ...polled<Answer<CallValue<'reconciliation/get'>>>(({ data }) =>
       (data?.ok && data.value.check?.state === 'running') || Date.now() - start.submittedAt < POLL_DURATION_MS
         ? POLL_MS

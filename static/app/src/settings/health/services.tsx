@@ -74,7 +74,7 @@ export function Outage({ service, outage }: ServiceView): ReactNode {
 }
 
 function EmailedSince({ at }: { at: number }): ReactNode {
-  const { data } = useAnswer('notifications/list', { status: 'fallen-back' });
+  const { data } = useAnswer('notifications/list', { status: 'fallen-back', withoutTitles: true });
   if (!data?.ok) return null;
   const { rows, cursor } = data.value;
   const since = rows.filter(({ createdAt }) => createdAt >= at - OUTAGE_MARGIN_MS);

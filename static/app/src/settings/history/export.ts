@@ -1,10 +1,11 @@
 import type { Answer, NotificationFilter, NotificationRow } from '../../../../../src/app/contract';
-import { csvText } from '../../../../../src/base/shared/csv';
-import { ask, load } from '../../api';
+import { csvText, csvTime } from '../../../../../src/base/shared/csv';
+import { load } from '../../api';
 import { loadPeople } from '../../people/people';
 import { historyTexts } from '../../texts/history';
 import { saveFile } from '../../ui/save-file';
 import { fallbackOf, recipientLabel, subjectOf, surfaceLabel, typeOf } from './labels';
+import { searchWithTitles } from './titles';
 
 const texts = historyTexts.csv;
 
@@ -20,7 +21,7 @@ export async function saveCsv(filter: NotificationFilter): Promise<Answer<undefi
   let cursor: string | undefined;
   for (let requests = 0; requests === 0 || (cursor !== undefined && requests < MAX_REQUESTS); requests += 1) {
     const query = { ...filter, cursor };
-    const page = await load(['notifications/export', query], () => ask('notifications/search', query));
+    const page = await load(['notifications/export', query], () => searchWithTitles(query));
     if (!page.ok) return page;
     rows.push(...page.value.rows);
     cursor = page.value.cursor;
@@ -30,7 +31,7 @@ export async function saveCsv(filter: NotificationFilter): Promise<Answer<undefi
     [
       texts.columns,
       ...rows.map((row) => [
-        new Date(row.createdAt).toISOString(),
+        csvTime(row.createdAt),
         subjectOf(row),
         typeOf(row),
         recipientLabel(row, nameOf),

@@ -2,7 +2,6 @@ import Button from '@atlaskit/button/new';
 import { useMutation } from '@tanstack/react-query';
 import type { ReactElement, ReactNode } from 'react';
 import type { NotificationFilter, NotificationPage } from '../../../../../src/app/contract';
-import { ask } from '../../api';
 import { HeadingActions } from '../../frame/page-heading';
 import { historyTexts } from '../../texts/history';
 import { Empty, Loaded, Outcome } from '../../ui/feedback';
@@ -14,6 +13,7 @@ import styles from './history.module.css';
 import { MoreRows } from './more-rows';
 import { NotificationTable } from './notification-table';
 import { Resend, refresh } from './replay';
+import { searchWithTitles } from './titles';
 
 const texts = historyTexts.page;
 
@@ -23,7 +23,7 @@ export function Notifications({ choices, change, subject }: ChoiceProps & { subj
   const search = JSON.stringify({ ...filter, order: undefined });
   const list = usePages(
     ['notifications/search', search, filter.order],
-    (cursor) => ask('notifications/search', { ...filter, cursor }),
+    (cursor) => searchWithTitles({ ...filter, cursor }),
     // The table stays while its order changes, so that its header keeps the focus.
     ([, earlier]) => earlier === search,
   );

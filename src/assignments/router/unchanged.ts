@@ -1,0 +1,89 @@
+import type { Instant } from '../../base/shared/brand';
+import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
+import { PermanentError } from '../../base/shared/errors';
+import { inParallel } from '../../base/shared/parallel';
+import { confirmByCounts } from '../../clients/atlassian/counting';
+import { assignmentId, nomineeOf, spaceKeyOf } from '../core/assignment';
+import { followsFacts } from '../core/jira/change';
+import { isHeldOutsideRules } from '../core/waiting/stranded';
+import { OVERLAP_MINUTES } from '../events/reconcile/search';
+import { hasProperty, propertyOf } from '../notify/state-property';
+import type { Assignment } from '../schema/assignment-schema';
+import type { RouterRun } from './run';
+
+/** Each work item is still read this often, for what no search shows, such as the property's unindexed members. */
+const TURN_DAYS = 14;
+const MAX_CONCURRENT = 8;
+
+/**
+ * Returns the IDs of the assignments that a comparison need not read, because Jira's search shows that their work items
+ * are as Baton knows them. `since` is the start of the last complete comparison.
+ */
+export async function findUnchanged(
+  run: RouterRun,
+  all: readonly Assignment[],
+  since: Instant,
+): Promise<readonly string[]> {
+  const quiet = await inParallel(MAX_CONCURRENT, all, async (state) =>
+    state.item.updatedAt > since || hasTurn(state, since, run.at) || (await dependsOnRead(run, state)) ? [] : [state],
+  );
+  try {
+    const matching = await confirmByCounts(quiet.flat(), (some) => run.jira.countMatches(asKnown(some)));
+    const ids = matching.map(({ item }) => item.id);
+    const edited = await editedAmong(run, ids, since);
+    return ids.filter((id) => !edited.includes(id)).map(assignmentId);
+  } catch (error) {
+    if (!(error instanceof PermanentError)) throw error;
+    return [];
+  }
+}
+
+function hasTurn({ item }: Assignment, since: Instant, now: Instant): boolean {
+  const turnAt = (at: Instant): number => Math.floor((at / DAY_MS + Number(item.id)) / TURN_DAYS);
+  return turnAt(since) !== turnAt(now);
+}
+
+/** Whether the router may act on a read even though no one has edited the work item. */
+async function dependsOnRead(run: RouterRun, state: Assignment): Promise<boolean> {
+  const { item, holder, routing, matched, search, postponed } = state;
+  const { space } = await run.tableIn(item.space);
+  if (space?.key !== spaceKeyOf(item) || postponed !== undefined) return true;
+  if (nomineeOf(state) !== undefined || search?.hiddenFrom?.length) return true;
+  // The members of a security level change without an event.
+  const isSecured = item.security !== undefined;
+  if (followsFacts(state)) return isSecured || space.tableVersion !== (matched ?? routing)?.table;
+  if (holder === undefined || !isHeldOutsideRules(state, space.since)) return false;
+  const { isActive, leave } = await run.presenceOf(holder.id);
+  return isSecured || !isActive || leave !== undefined;
+}
+
+/** Matches the work items that are still in their space, and still have the property that Baton wrote. */
+function asKnown(all: readonly Assignment[]): string {
+  const groups = new Map<string, readonly string[]>();
+  for (const state of all) {
+    const clause = [`project = ${state.item.space}`, ...propertyClauses(state)].join(' AND ');
+    groups.set(clause, [...(groups.get(clause) ?? []), state.item.id]);
+  }
+  return [...groups].map(([clause, ids]) => `(id in (${ids.join(',')}) AND ${clause})`).join(' OR ');
+}
+
+function propertyClauses(assignment: Assignment): readonly string[] {
+  if (!hasProperty(assignment)) return [];
+  const { state, pool } = propertyOf(assignment).value;
+  return [
+    `batonWork = "${state}"`,
+    pool === undefined ? 'batonPool is EMPTY' : `batonPool = ${JSON.stringify(pool)}`,
+    'batonOfferedTo is EMPTY',
+  ];
+}
+
+async function editedAmong(
+  { jira, at }: RouterRun,
+  ids: readonly string[],
+  since: Instant,
+): Promise<readonly string[]> {
+  if (ids.length === 0) return [];
+  const minutes = Math.ceil((at - since) / MINUTE_MS) + OVERLAP_MINUTES;
+  const jql = `id in (${ids.join(',')}) AND updated >= "-${minutes}m"`;
+  return (await jira.searchWorkItems({ jql, fields: ['updated'], limit: ids.length })).items.map(({ id }) => id);
+}

@@ -1,0 +1,20 @@
+import { inChunks, inParallel } from '../../base/shared/parallel';
+
+/** Finding this few matches by halving would cost about as much as reading them. */
+const FEW = 6;
+
+/**
+ * Returns the items that are proven to match a search, by halving a group until `count` finds all of it. A count costs
+ * one REST point, while a read costs one for each item. The other items may match too, so the caller has to read them.
+ */
+export async function confirmByCounts<Item>(
+  items: readonly Item[],
+  count: (some: readonly Item[]) => Promise<number | undefined>,
+): Promise<readonly Item[]> {
+  if (items.length === 0) return [];
+  const found = await count(items);
+  if (found === items.length) return items;
+  if (Math.min(found ?? items.length, items.length) <= FEW) return [];
+  const halves = inChunks(Math.ceil(items.length / 2), items);
+  return (await inParallel(1, halves, (half) => confirmByCounts(half, count))).flat();
+}

@@ -1,0 +1,50 @@
+import type { Answer, NotificationPage, NotificationRow } from '../../../../../src/app/contract';
+import { inChunks } from '../../../../../src/base/shared/parallel';
+import { ask, type Input, readConfluence, readJira } from '../../api';
+
+type Kind = NonNullable<NotificationRow['lookUp']>['kind'];
+/** A page has an empty key. */
+type Titled = { id: string; key: string; title: string };
+
+const MAX_IDS_PER_CALL = 100;
+
+/** Each reader leaves out what the viewer can't open, and throws if the answer is incomplete. */
+const READERS: Record<Kind, (ids: readonly string[]) => Promise<readonly Titled[]>> = {
+  async 'work-item'(ids) {
+    const body = { issueIdsOrKeys: ids, fields: ['summary'] };
+    const { issues, issueErrors = [] } = Object(await readJira('/rest/api/3/issue/bulkfetch', body));
+    if (issueErrors.length > 0) throw new Error('Jira left out some work items');
+    return [...issues].map(({ id, key, fields }) => ({ id, key, title: fields.summary }));
+  },
+  async page(ids) {
+    const query = `id=${ids.join(',')}&status=current,archived&limit=${ids.length}`;
+    const { results } = Object(await readConfluence(`/wiki/api/v2/pages?${query}`));
+    return [...results].map(({ id, title }) => ({ id, key: '', title }));
+  },
+};
+
+async function titlesOf(kind: Kind, rows: readonly NotificationRow[]): Promise<readonly Titled[]> {
+  const ids = new Set(rows.flatMap(({ lookUp }) => (lookUp?.kind === kind ? [lookUp.id] : [])));
+  return (await Promise.all(inChunks(MAX_IDS_PER_CALL, [...ids]).map(READERS[kind]))).flat();
+}
+
+async function withTitles(rows: readonly NotificationRow[]): Promise<readonly NotificationRow[]> {
+  const [workItems, pages] = await Promise.all([titlesOf('work-item', rows), titlesOf('page', rows)]);
+  return rows.map(({ lookUp, ...row }) => {
+    const found =
+      lookUp && (lookUp.kind === 'page' ? pages : workItems).find(({ id, key }) => [id, key].includes(lookUp.id));
+    return found
+      ? { ...row, subject: `${found.key} ${found.title}`.trim(), subjectFilter: found.key || found.id }
+      : row;
+  });
+}
+
+/** The page reads the titles itself, which costs no REST points. If that fails, the app reads them. */
+export async function searchWithTitles(search: Input<'notifications/search'>): Promise<Answer<NotificationPage>> {
+  const page = await ask('notifications/search', { ...search, withoutTitles: true });
+  if (!page.ok) return page;
+  return withTitles(page.value.rows).then(
+    (rows) => ({ ...page, value: { ...page.value, rows } }),
+    () => ask('notifications/search', search),
+  );
+}
