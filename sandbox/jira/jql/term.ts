@@ -36,8 +36,9 @@ const UNIT_MS: Record<string, number> = { m: 60_000, h: 60 * 60_000, d: DAY_MS, 
 
 export const fold = (text: string): string => text.toLowerCase();
 
-/** A date, a date and time, or an offset from now such as `-2d`. */
+/** A date, a date and time, milliseconds since 1970, or an offset from now such as `-2d`. */
 export function parseMoment(text: string, now: number): number {
+  if (/^\d+$/.test(text)) return Number(text);
   const [, sign, count, unit = ''] = /^([+-]?)(\d+)([mhdw])$/.exec(text) ?? [];
   if (count !== undefined) return now + (sign === '-' ? -1 : 1) * Number(count) * (UNIT_MS[unit] ?? 0);
   const parsed = Date.parse(text.replace(/^(\d{4})[/-](\d\d)[/-](\d\d)(?:[ T](\d\d:\d\d))?$/, toIso));

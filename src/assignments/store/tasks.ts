@@ -27,8 +27,8 @@ const routing = z.discriminatedUnion('type', [
     space: z.string(),
     what: z.enum(['changed', 'missed', 'assigned']),
     cursor: maybeText,
-    /** When the first page was read, and how far it looked back. */
-    period: z.optional(z.object({ at: z.number(), minutes: z.number() })),
+    /** When the first page was read, and how far it looked back. A resumed search skips older work items. */
+    period: z.optional(z.object({ at: z.number(), minutes: z.number(), createdFrom: z.optional(z.number()) })),
     /** When the previous page was read. */
     readAt: z.optional(z.number()),
   }),

@@ -210,6 +210,20 @@ describe('jobs', () => {
     expect(story.stored('assignment').length).toBeGreaterThanOrEqual(5);
   });
 
+  it('a search for lost events that takes several shares continues where it stopped', async () => {
+    story = await openWorkStory({ options: { ...options, env: { BATON_SITE_POINTS: '200' } } });
+    story.sandbox.faults.add([{ at: 'event:*', kind: 'lost', times: 10_000 }]);
+    const before = story.stored('assignment').length;
+    for (let n = 0; n < 9; n += 1) {
+      await importItems(story, 50, { assignee: { accountId: dev } });
+      await story.settle(3);
+    }
+
+    await story.settle(8 * 60);
+
+    expect(story.stored('assignment')).toHaveLength(before + 450);
+  }, 120_000);
+
   it('a comparison says until when it waits, and then finishes', async () => {
     story = await openWorkStory({ options });
     await spendShare();

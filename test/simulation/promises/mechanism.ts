@@ -18,7 +18,8 @@ export const mechanismPromises = (evidence: Evidence): string[] =>
     return routePromises(row, handle, evidence).map((text) => `mechanism: ${row.key} to ${handle} ${text}`);
   });
 
-function routePromises(row: StoredRow, handle: string, { day, records, cases }: Evidence): string[] {
+function routePromises(row: StoredRow, handle: string, evidence: Evidence): string[] {
+  const { day, records, cases } = evidence;
   const choices = day.mechanisms.between(row.createdAt - LAG_MS, row.sent?.at ?? day.stage.now());
   const chose = (mechanism: Mechanism): boolean => choices.some((each) => mechanismOf(handle, each) === mechanism);
   const copy = records.rows.find((each) => each.isCopy && matterOf(each) === matterOf(row));
@@ -31,10 +32,18 @@ function routePromises(row: StoredRow, handle: string, { day, records, cases }: 
     'is an email, unasked': isSent && isMailed(row) && !chose('email') && !chose('both'),
     'is in Slack, unasked': isPosted && !chose('slack') && !chose('both') && !mayUseSlack,
     'has a copy, unasked': copy !== undefined && !chose('both'),
-    'has no copy by email': owesCopy && copy === undefined && !chose('slack') && !chose('email'),
+    'has no copy by email':
+      owesCopy && copy === undefined && !chose('slack') && !chose('email') && !isResolved(row, evidence),
     'was emailed twice': copy !== undefined && isMailed(copy) && isMailed(row) && row.lost.length === 0,
   });
 }
+
+/** If a fault has delayed a notice's email until its cause has ended, that email would be untrue. */
+const isResolved = ({ slack }: StoredRow, { messages, work }: Evidence): boolean =>
+  [...messages, ...work.messages].some(
+    ({ channel, ts, headline }) =>
+      channel === slack?.posted?.channel && ts === slack.posted.ts && headline === 'Resolved',
+  );
 
 /** The longest pause before a failed task runs again. */
 const RETRY_MS = 5 * 60_000;
