@@ -128,11 +128,7 @@ export async function playDay(
 async function playAtRandom(day: Day, { routes, oversees, hasBursts, often = [] }: Emphasis): Promise<void> {
   const { stage } = day;
   if (stage.random.chance(IN_TWO_WORKSPACES)) await connectOther(day);
-  if (routes) {
-    await prepareRouting(day);
-    // Most routing decisions happen early in the day, so the schedule is edited first.
-    for (const edit of [schedules.requestSwap, schedules.addOverride]) await edit.run(day);
-  }
+  if (routes) await beginRouting(day);
   if (stage.random.chance(WITH_TIGHT_RATE_LIMIT)) stage.sandbox.slack.configure({ rateShare: 0.1 });
   const choices = stage.random.chance(WITH_EMAIL) ? Object.values(mechanism) : [];
   for (const choice of [...choices, ...choices, ...choices]) await choice.run(day);
@@ -149,6 +145,12 @@ async function playAtRandom(day: Day, { routes, oversees, hasBursts, often = [] 
   await stage.calm();
   stage.sandbox.receiver.answer(204);
   if (hasBursts) await playAfterCalm(day);
+}
+
+async function beginRouting(day: Day): Promise<void> {
+  await prepareRouting(day);
+  // Most routing decisions happen early in the day, so the schedule is edited first.
+  for (const edit of [schedules.requestSwap, schedules.addOverride]) await edit.run(day);
 }
 
 /** Without faults, nothing excuses too many messages or a missing answer. */

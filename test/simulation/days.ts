@@ -102,19 +102,20 @@ export function testSeeds(seeds: readonly number[], tallyDays?: number): void {
   if (tallyDays === undefined) return;
   it('covers every kind of trouble across the simulated days', async () => {
     const missing = () => missingIn(tallies, tallyDays);
-    if (missingIn(tallies, tallyDays, SHARE_KINDS).length > 0) await playBulk(EXTRA_SEED * BULK_EVERY);
+    const lacks = (kinds: Parameters<typeof missingIn>[2]) => missingIn(tallies, tallyDays, kinds).length > 0;
+    if (lacks(SHARE_KINDS)) await playBulk(EXTRA_SEED * BULK_EVERY);
     // Simulate extra days until the rare situations have occurred too.
     for (let more = 1; missing().length > 0 && more <= MAX_EXTRA_DAYS; more += 1) {
-      const lacks = (kinds: Parameters<typeof missingIn>[2]) => missingIn(tallies, tallyDays, kinds).length > 0;
       const routes = lacksRouting(tallies, tallyDays);
-      await play((EXTRA_SEED + more) * ROUTES_EVERY + (routes ? 0 : 1), {
+      await play((EXTRA_SEED + more) * ROUTES_EVERY + Number(!routes), {
         scenario: rareDayFor(missing()),
         often: more > EXTRA_DAYS_BY_CHANCE ? rareActionsFor(missing()) : undefined,
         choosesPeople: lacks(REQUEST_KINDS),
         oversees: lacks([...OVERSIGHT_KINDS, ...POOL_KINDS]),
-        hasBursts: !routes && lacks(BURST_KINDS),
         stressesLines: lacks(LINE_KINDS),
-        stressesSpaces: !routes && lacks(SPACE_KINDS),
+        ...(routes
+          ? { hasBursts: false, stressesSpaces: false }
+          : { hasBursts: lacks(BURST_KINDS), stressesSpaces: lacks(SPACE_KINDS) }),
       });
     }
 

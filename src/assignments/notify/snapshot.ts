@@ -77,12 +77,15 @@ export function createSnapshots({
     }
     const emailed = medium === 'email' && row.topic === 'assigned' && assignedEmail(stored.state, row.round, reader);
     if (emailed) return visibleContent(row, view, emailed);
+    return visibleContent(row, view, await statementFor(stored, row));
+  }
+
+  async function statementFor(stored: StoredAssignment, row: Notification): Promise<WorkContent> {
+    const reader = readerOf(row);
     const notice = noticeTypeOf(row);
-    const statement =
-      notice?.content !== undefined && reader !== undefined
-        ? notice.content(stored.state, await eventOf(stored, row.round), reader)
-        : statementOf(stored.state, row);
-    return visibleContent(row, view, statement);
+    return notice?.content !== undefined && reader !== undefined
+      ? notice.content(stored.state, await eventOf(stored, row.round), reader)
+      : statementOf(stored.state, row);
   }
 
   return async function snapshotOf(stored) {

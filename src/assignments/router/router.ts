@@ -18,10 +18,10 @@ import { planSteps, type StoredStep } from './plan';
 import { queueRelays } from './relays';
 import { openRun, type RouterDeps, type RouterRun } from './run';
 import { queueSecondLooks } from './second-looks';
-import { withinShare } from './share';
 import { correlationOf, createSync, type Sync } from './sync';
 import { findUnchanged } from './unchanged';
 import { workFor } from './waking';
+import { withinShare } from './within-share';
 
 /** Assignments to process in addition to those that are due. With `reads`, they are compared with Jira. */
 export type RunRequest = {

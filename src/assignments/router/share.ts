@@ -2,18 +2,13 @@ import { pagesOf } from '../../base/ledger/paging';
 import type { Ports } from '../../base/ports';
 import type { Instant } from '../../base/shared/brand';
 import { hourOf } from '../../base/shared/durations';
-import { NEW_WORK_POINTS, nextHour } from '../../clients/atlassian/share';
+import { nextHour } from '../../clients/atlassian/share';
 import { ASSIGNMENT_PREFIX, placeInLine } from '../core/assignment';
-import { NO_ROSTER } from '../core/reconsider';
-import { compareJobs } from '../core/step';
-import { type AssignmentTransition, set, setSearch } from '../core/transition';
+import { type AssignmentTransition, set } from '../core/transition';
 import { waitsForShare } from '../core/waiting/due';
-import type { HolderSearch } from '../schema/assignment-schema';
 import { assignmentCodec, type StoredAssignment } from '../store/store';
-import type { StoredJob } from './jobs';
 import type { RouterRun } from './run';
 
-const NEW_WORK: readonly HolderSearch['cause'][] = ['created', 'moved', 'reopened', 'asked'];
 const MAX_URGENCY = 999;
 
 /** The urgency is added in milliseconds, so that the index of due work lists the most urgent first. */
@@ -31,36 +26,6 @@ export async function stillWaiting(
   if (due.length === 0) return [];
   const placeOf = ({ state }: StoredAssignment): number => placeInLine(state.item, state.search?.demand);
   return due.toSorted((a, b) => placeOf(a) - placeOf(b)).slice((await quota.roomFor('routing')).shared);
-}
-
-/** Lets the least urgent new work wait if the site's share has no room for all of it. */
-export async function withinShare({ quota }: RouterRun, jobs: readonly StoredJob[]): Promise<readonly StoredJob[]> {
-  const wanted = jobs.filter(needsShare).toSorted(compareJobs);
-  if (wanted.length === 0) return jobs;
-  const room = await quota.roomFor('routing');
-  const free = wanted.filter((job) => !hasWaited(job)).slice(0, room.free);
-  const waiting = new Set(wanted.filter((job) => !free.includes(job)).slice(room.shared));
-  const shared = wanted.length - free.length - waiting.size;
-  // Work that waits has cost a point, for the read that showed its rule and priority.
-  await quota.spend({ routing: free.length, points: shared * NEW_WORK_POINTS.routing + waiting.size });
-  return jobs.map((job) => (waiting.has(job) ? toWaiting(job) : job));
-}
-
-const toWaiting = ({ stored, transition, match }: StoredJob): StoredJob => ({
-  stored,
-  transition: waitForShare(setSearch(transition, { demand: match?.demand })),
-  roster: NO_ROSTER,
-});
-
-const hasWaited = ({ stored }: StoredJob): boolean => stored.state.postponed?.isForShare === true;
-
-/** Only the first choice of a search can wait, and not if a person has named who should get the work. */
-function needsShare(job: StoredJob): boolean {
-  const { match, stored } = job;
-  const { search } = job.transition.next;
-  if (match === undefined || search?.phase.type !== 'due' || (search.to ?? search.pool) !== undefined) return false;
-  if (match.demand.urgency === 0 || match.rule.strategy === 'on-call' || match.rule.mode === 'shadow') return false;
-  return NEW_WORK.includes(search.cause) && (stored.state.search?.demand === undefined || hasWaited(job));
 }
 
 /** Counts up to `most` work items that wait for the site's share. */

@@ -4,7 +4,7 @@ import { describeError } from '../../base/shared/errors';
 import type { OpenedView, SlackClient } from '../../clients/slack/client';
 import { findReference, type ReferenceProblem } from '../../site/subjects/core/reference';
 import type { Connection } from '../workspaces/model';
-import { type RequestForm } from './engine';
+import type { RequestForm } from './engine';
 import type { SlackOrigin } from './requests/parse';
 import { loadingView } from './views';
 import { CLICK_AGAIN } from './words';

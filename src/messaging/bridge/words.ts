@@ -1,6 +1,6 @@
 import { APP_COMMAND } from '../../base/app-names';
 import type { SenderRefusal } from './clicks/senders';
-import { type RefusedClick } from './engine';
+import type { RefusedClick } from './engine';
 
 /** Why the bridge itself refuses a click, regardless of the engine. */
 export type SlackRefusal =

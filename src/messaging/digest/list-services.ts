@@ -1,5 +1,5 @@
 import type { Config } from '../../base/config';
-import { type SlackTeamId } from '../../base/shared/brand';
+import type { SlackTeamId } from '../../base/shared/brand';
 import { findAppId } from '../../clients/slack/app-configuration';
 import { peopleInWorkspace } from '../blocks/elements';
 import { routeFor } from '../core/mechanism';

@@ -56,7 +56,8 @@ function responsibleFor({ approvalId, step, recipient }: StoredRow, { cases, day
     const isApprover = each.kept.approval.steps[step]?.approvers.some(
       ({ id, decision }) => id === recipient && !decision,
     );
-    return isApprover ? requestersSince(each, 0) : [];
+    // Someone who has taken over as the requester leaves no one else to warn.
+    return isApprover && each.kept.approval.requester !== recipient ? requestersSince(each, 0) : [];
   }
   const leads = day.routing.pools.map(({ lead }) => accountOf(lead));
   return leads.includes(recipient ?? '') ? [] : leads;

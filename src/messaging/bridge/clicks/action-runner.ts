@@ -12,7 +12,7 @@ import { peopleInWorkspace, sentenceIn } from '../../blocks/elements';
 import type { SlackBehavior } from '../../core/delivery';
 import { canDecideInSlack } from '../../core/delivery';
 import { namedIn, type Sentence } from '../../core/inbox';
-import { type ButtonCommand, type ClickOutcome, type RefusedClick, type UserAction } from '../engine';
+import type { ButtonCommand, ClickOutcome, RefusedClick, UserAction } from '../engine';
 import type { PauseTexts } from '../pause';
 import type { Enqueue } from '../requests/enqueue';
 import type { FormEntry, SlackOrigin } from '../requests/parse';
