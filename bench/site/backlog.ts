@@ -80,7 +80,11 @@ export async function createBacklog(company: Company, { gates, done }: Record<'g
     ...times(scale, reviews.byGroup),
     ...times(scale, reviews.bySpaceAdmins),
   ];
-  for (const each of [...gated, ...signed, ...pending]) await after(request(company, each));
+  for (const each of [...gated, ...signed, ...pending]) {
+    await request(company, each);
+    // Requests that come faster reach their approvers as one list, which has no buttons.
+    await sandbox.travel(MINUTE_MS / 2);
+  }
   for (const each of [...gated, ...signed]) {
     for (const by of each.review.approvers) await after(press(company, by, each.subject, 'approve'));
   }

@@ -34,6 +34,8 @@ it('plays “The whole picture”, from a company with no history to Tom’s tak
   await choose(baton, 'Replace with', 'Tom Okafor');
   await baton.getByText(/^Tom takes over in all/).waitFor();
   await baton.getByRole('button', { name: /^Replace in/ }).click();
+  await baton.getByText('3 approvals are stuck').waitFor({ state: 'detached' });
+  await press(page, 'Skip ahead');
   await page.getByText('That is the whole story.').waitFor();
 
   await page.getByRole('tab', { name: 'Work item' }).click();

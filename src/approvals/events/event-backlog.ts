@@ -11,8 +11,8 @@ import { backlogTask } from '../store/tasks';
 
 type Deps = Pick<Ports, 'store' | 'clock' | 'queue'>;
 
-/** An event that starts an approval uses about 30 of the 4,000 reads that the store allows in a minute. */
-const INLINE_PER_MINUTE = 30;
+/** An event that starts an approval uses about 35 of the 1,000 calls that the store allows in a second. */
+const INLINE_PER_MINUTE = 25;
 const READS_PER_RUN = 20;
 const EVENTS_PER_RUN = 100;
 const PAUSE_SECONDS = 20;

@@ -54,7 +54,7 @@ describe('accepted work that now belongs to another pool', () => {
     await desk.press('ana', 'hand-over');
 
     const view = await desk.view(id, 'chloe');
-    expect(view?.details.map(read).join()).toMatch(/priority changed to Highest, so .* asked to hand/);
+    expect(view?.details.map(read).join()).toMatch(/priority changed to Highest\.,ana asks you to take over\./);
     expect(view?.details.map(read).join()).not.toContain('wrote');
     expect(read(view?.explanation?.summary)).toContain('The priority changed to Highest');
     expect(desk.told('chloe')).toEqual([expect.stringMatching(/asks you to take over\..*changed to Highest/s)]);

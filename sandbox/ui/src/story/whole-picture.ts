@@ -1,12 +1,14 @@
 import { FINANCE, STUCK_REQUEST } from '../../../past/company';
 import { accountId } from '../../../world/world';
-import { resetWorld } from '../api';
+import { resetWorld, travel } from '../api';
 import { hrefOf, hrefOfSettings, MY_APPROVALS } from '../places';
 import { type Chapter, messagesTo, only, type SandboxView, type Step, visiting } from './progress';
 
 const ALL_APPROVALS = hrefOf(`${MY_APPROVALS}/all`);
 const OVERDUE = `${ALL_APPROVALS}/list/${new URLSearchParams({ state: 'overdue', space: `jira:${FINANCE.key}` })}`;
 const LENA = hrefOfSettings(`people/${encodeURIComponent(accountId('lena'))}`);
+/** A list is sent once no request has joined it for a minute. */
+const LIST_MS = 70_000;
 
 /** The three questions of the person who is accountable. They need the company's past. */
 export function wholePictureChapter(sandbox: SandboxView): Chapter {
@@ -45,7 +47,8 @@ export function wholePictureChapter(sandbox: SandboxView): Chapter {
     },
     {
       title: 'Give everything to Tom',
-      hint: 'Press “Replace everywhere with…”, choose Tom, and confirm. His Slack gets her requests.',
+      hint: 'Press “Replace everywhere with…”, choose Tom, and confirm. A minute later, he gets her requests as one list.',
+      action: { label: 'Skip ahead', act: () => travel(LIST_MS) },
       done: isTomAsked,
     },
   ];
