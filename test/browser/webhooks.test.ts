@@ -98,5 +98,5 @@ it('shows that a host is no longer allowed, and links to the failed event', asyn
   await press(page, 'Allow');
   await page.getByText('Deploys received the test event').waitFor();
   await pickInMenu(page, 'Deploys', 'Show in History');
-  await page.getByRole('row', { name: /Deploys.*Failed/ }).waitFor();
+  await page.getByRole('row', { name: /Deploys.*FAILED/ }).waitFor();
 });
