@@ -34,7 +34,7 @@ testDefects([
   },
   {
     name: 'does not update its messages in a channel',
-    from: 23,
+    from: 25,
     sign: /channels: .* in \w+: still has buttons/,
     change: { calls: pretended(/chat\.update$/, TO_CHANNEL) },
   },
@@ -46,7 +46,7 @@ testDefects([
   },
   {
     name: 'does not reply to a decision in the thread',
-    from: 69,
+    from: 77,
     often: [start, clickInChannel],
     sign: /the decision of \S+ in step \d+ has no reply/,
     change: { calls: pretended(/chat\.postMessage$/, /thread_ts=/) },
@@ -54,7 +54,7 @@ testDefects([
   {
     name: 'lets any member of a channel decide',
     often: [start, clickInChannel],
-    from: 13,
+    from: 20,
     sign: /ada decides in step \d+ for \w+, without a delegation/,
     change: { calls: delegatingTo('ada') },
   },

@@ -27,6 +27,7 @@ testDefects([
   },
   {
     name: 'sends a message for each approval of a bulk action',
+    from: 7,
     hasBursts: true,
     sign: /many at once: .* gets \d+ messages/,
     change: { calls: forgetting(/"listTries":\d/g, '"listTries":9') },

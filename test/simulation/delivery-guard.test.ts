@@ -9,7 +9,7 @@ testDefects([
   {
     name: 'ignores a preference for email',
     often: [chooseOwn],
-    from: 10,
+    from: 12,
     sign: /is in Slack, unasked|has no copy by email/,
     change: { calls: forgetting(/"mechanism":"\w+"/g, '"mechanism":"slack"') },
   },
@@ -22,7 +22,7 @@ testDefects([
   },
   {
     name: 'replays messages that were already delivered',
-    from: 24,
+    from: 32,
     often: [replay],
     sign: /mails on \w+ to/,
     change: ({ adminResolver }) =>

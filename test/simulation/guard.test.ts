@@ -32,7 +32,7 @@ testDefects([
   { name: 'never sweeps', from: 3, sign: /./, change: () => withoutSweep },
   {
     name: 'accepts unsigned clicks',
-    from: 35,
+    from: 42,
     sign: /answered 200 instead of 401/,
     change: () => ({ slackInteractions: () => ({ statusCode: 200, headers: {}, body: '' }) }),
   },
@@ -56,7 +56,7 @@ testDefects([
   {
     name: 'loses a reminder',
     often: [start, days],
-    from: 68,
+    from: 75,
     sign: /messages on \w+ to/,
     change: { calls: pretended(/chat\.postMessage$/, /still needed: /) },
   },
@@ -67,11 +67,11 @@ testDefects([
     sign: /still has buttons/,
     change: { calls: pretended(/chat\.update$/, /./) },
   },
-  { name: 'sends an email twice', from: 4, sign: /mails on \w+ to/, change: { calls: twice(/\/notify$/) } },
+  { name: 'sends an email twice', from: 6, sign: /mails on \w+ to/, change: { calls: twice(/\/notify$/) } },
   {
     name: 'applies the effects of an outcome twice',
     often: [start, decide, click],
-    from: 36,
+    from: 48,
     sign: /effects of/,
     change: {
       async calls(call) {
@@ -84,7 +84,7 @@ testDefects([
   {
     name: 'ignores product events',
     often: [start, remove],
-    from: 13,
+    from: 23,
     sign: /has not started|does not know that its subject|still runs on what was deleted/,
     change: () => ({ productEvents: () => undefined }),
   },
@@ -174,7 +174,7 @@ testDefects([
   {
     name: 'gives up when Slack rate-limits it',
     often: [start, click, throttle],
-    from: 18,
+    from: 22,
     sign: /still has buttons/,
     change: {
       async calls(call) {

@@ -41,7 +41,7 @@ testDefects([
   {
     name: 'applies a click on a stale message',
     often: [start, clickStale],
-    from: 31,
+    from: 37,
     sign: /Seen: .* on content that they were not shown/,
     change: { calls: missesEdits },
   },
@@ -92,7 +92,7 @@ testDefects([
   },
   {
     name: 'does not return the comment of a refused decision',
-    from: 61,
+    from: 69,
     often: [start, decideInForm],
     sign: /Answered: .* is lost/,
     change: { calls: pretended(/(chat\.postMessage|views\.update)$/, /Remark \d+/) },

@@ -13,7 +13,7 @@ const withoutRejections = (app: Readonly<Record<string, unknown>>) =>
 testDefects([
   {
     name: 'opens the gate by an approval that was rejected since',
-    from: 25,
+    from: 43,
     stressesLines: true,
     often: [approveOne, restartOld, objectToOne],
     sign: /opens the gate \(.*Last word/,
@@ -29,7 +29,7 @@ testDefects([
   },
   {
     name: 'takes the silence of a person who is away as consent',
-    from: 6,
+    from: 21,
     stressesLines: true,
     often: [spoilSilence],
     sign: /Asked: .* who had too little time/,
@@ -37,7 +37,7 @@ testDefects([
   },
   {
     name: 'counts the role of one space in another',
-    from: 1,
+    from: 4,
     stressesSpaces: true,
     often: [approveInARow, moveDecided],
     sign: /opens the gate \(Current|places that came from another space/,

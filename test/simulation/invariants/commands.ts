@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { type Act, type Role, rolesFor } from '../../model/rights';
+import { CALM_ORDER } from '../bursts';
 import { handleOf, isAdmin, OUTSIDERS } from '../cast';
 import { type Order, outcomesOf } from '../oversight/log';
 import { isFault } from '../panel';
@@ -49,8 +50,12 @@ function commandsIn(order: Order, { id, changes }: Observed): readonly Command[]
     return [{ type: 'remind', step: -1, ...sender, ...period, operation: first.operation }];
   }
   const asks = ({ steps }: Poll, step: number) => steps[step]?.approvers.some((each) => each.id === handover.to);
+  // Once the faults are over, a poll no longer names the operation that caused it.
+  const isDoneInCalm = order.id === CALM_ORDER && outcomesOf(order, id).includes('done');
   return changes.flatMap(({ before, after }) => {
-    const sent = sends.find(({ operation }) => operation === after.operation);
+    const sent = sends.find(
+      ({ operation, sentAt }) => operation === after.operation || (isDoneInCalm && sentAt <= after.at),
+    );
     if (sent === undefined) return [];
     const about = { ...handover, ...sender, readFrom: sent.sentAt, at: after.at, operation: sent.operation };
     const steps = [...after.steps.keys()].filter((step) => asks(after, step) && !asks(before, step));

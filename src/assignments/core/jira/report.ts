@@ -126,10 +126,13 @@ export function applyReport(t: AssignmentTransition, report: ItemReport): Assign
  */
 function noteSentBack(
   t: AssignmentTransition,
-  { status, progress, space, updatedAt }: ItemReport['item'],
+  { status, progress, space, updatedAt, assignee }: ItemReport['item'],
 ): AssignmentTransition {
-  const { item: known, unstarted } = t.next;
-  const isNewer = updatedAt > known.updatedAt && space === known.space;
+  const { item: known, unstarted, holder, asked } = t.next;
+  // The report may arrive after that read, and even after its assignee has passed the work on.
+  const wasHeld = holder?.isPassedOn === true && assignee !== holder.id && asked.some((id) => id === assignee);
+  const isNewer =
+    (wasHeld || updatedAt > Math.min(known.updatedAt, holder?.since ?? known.updatedAt)) && space === known.space;
   if (unstarted === undefined || known.progress !== 'in-progress' || progress !== 'to-do' || !isNewer) return t;
   return set(t, { item: { ...known, status, progress }, unstarted: undefined });
 }

@@ -55,4 +55,17 @@ describe('unstarted work that is back in its status in progress when Baton next 
 
     expect(events.some(({ type }) => type === 'assignment.started')).toBe(hasStarted);
   });
+
+  it('has started if the event of the to-do status arrives after that read', () => {
+    const read = item({ assignee: ANA, status: '3', progress: 'in-progress', updatedAt: NOW + 200 });
+    const holder = { id: ANA, how: 'accepted', since: NOW } as const;
+    const t = begin(assignment({ item: read, holder, unstarted: { status: '3' } }), { at: NOW + 300, sequence: 7 });
+
+    const reported = applyReport(t, {
+      item: { ...read, status: '1', progress: 'to-do', updatedAt: NOW + 100 },
+      by: EVA,
+    });
+
+    expect(observe(reported ?? t, read).events.map(({ type }) => type)).toContain('assignment.started');
+  });
 });
