@@ -89,7 +89,11 @@ export const decideTooLate: Action = {
     const seen = stage.random.pick(othersMessages(day));
     const minutes = loseRight(day, seen);
     await stage.jump(minutes * MINUTE);
-    day.clicks.push(await send(stage, makeClick(stage, seen, seen.choices[0]?.id ?? 'approve')));
+    const action = seen.choices[0]?.id ?? 'approve';
+    const shown = messagesIn(stage.sandbox).find(({ channel, ts }) => channel === seen.channel && ts === seen.ts);
+    // Baton may have removed the buttons in the meantime.
+    if (shown?.choices.some(({ id }) => id === action))
+      day.clicks.push(await send(stage, makeClick(stage, seen, action)));
   },
 };
 
