@@ -24,7 +24,7 @@ type Deps = Parameters<typeof sendTaskList>[0] & {
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'post'>;
   progress: Pick<ClickProgress, 'begin'>;
-  answers: Pick<ReturnType<typeof createLateAnswers>, 'confirm' | 'refuse' | 'sendRefusal'>;
+  answers: Pick<ReturnType<typeof createLateAnswers>, 'refuse' | 'sendRefusal'>;
   forms: Pick<Forms, 'fill'>;
   home: Pick<AppHome, 'publish' | 'showDelay'>;
   delegationsChanged: (whose: AccountId) => Promise<void>;
@@ -67,7 +67,9 @@ export function createTaskRunner(deps: Deps) {
     const click = { id: command.id, answerTo: { ...to, row: undefined } };
     if (!outcome.ok) return answers.refuse(click, outcome.error);
     await progress.begin(outcome.value);
-    if (outcome.value.text !== undefined) await answers.confirm(click, outcome.value.text);
+    const { text } = outcome.value;
+    // The task may come twice, so this answer takes the path of a refusal, which is sent only once.
+    if (text !== undefined) await answers.refuse({ ...click, id: `${click.id}:answer` }, { text });
   }
 
   async function post(
