@@ -3,7 +3,7 @@ import type { ContentChange, Fingerprint } from '../../../site/subjects/core/mod
 import type { ApprovalEvent } from '../event';
 import type { PendingApproval, Step } from '../model';
 import { withRoundFields } from '../steps/last-round';
-import { askAfterEditsStop, askLater, askNow } from '../steps/round';
+import { askAfterEditsStop, askLater, askNow, withoutKeptRejections } from '../steps/round';
 import { groupsOf } from '../steps/steps';
 import { awaitsModerator, lastAnswerIn } from '../steps/vote';
 import type { ApprovalTransition } from '../transition';
@@ -42,7 +42,7 @@ export function askAgain(
   const running = groupsOf(approval.steps).find((group) =>
     group.some((index) => approval.steps[index]?.status !== 'left-out'),
   );
-  const steps = approval.steps.map((step, index): Step => {
+  const steps = approval.steps.map(withoutKeptRejections).map((step, index): Step => {
     if (!running?.includes(index)) return askLater(step, at);
     if (step.status === 'left-out' || step.status === 'resolving') return step;
     const eligible = { ...step, approvers: withoutExcluded(approval, step, at) };

@@ -56,6 +56,15 @@ export function askAfterEditsStop({ due }: Pick<Approval, 'due'>, step: Step, at
   return { ...toOpenStep(withoutRound(step, at), at), clock, nextRequest: nextRequestOf(step, at) };
 }
 
+/** A step that isn't open yet has decisions only after a move, which keeps its rejections. */
+export const withoutKeptRejections = (step: Step): Step =>
+  step.status === 'waiting' || step.status === 'resolving'
+    ? {
+        ...step,
+        approvers: step.approvers.map((each) => (each.decision ? withNewRequest(withoutDecision(step, each)) : each)),
+      }
+    : step;
+
 /** Sends a step back to waiting. If it had asked anyone, its round begins when it is reached again. */
 export function askLater(step: Step, at: Instant): Step {
   if (step.status === 'waiting' || step.status === 'left-out') return step;

@@ -223,6 +223,22 @@ it('recounts the approvals needed from a role when the subject moves to another 
   expect(story.do(decision(DEV)).approval().status).toBe('approved');
 });
 
+it.each([
+  ['in the same read', (story: Story) => story.read({ ...OTHER, content: { parts: { summary: 'Pay 5.' } } })],
+  ['before the lookup', (story: Story) => story.read(OTHER).edit('Pay 5.')],
+])('asks a person who rejected again if an edit follows a move %s', async (_name, moveAndEdit) => {
+  const watching = terms({ changes: changePolicy({ onChange: 'ask-again' }) });
+  const story = await inHome([{ ...ROLE, quorum: { type: 'any', fail: 2 } }], { terms: watching }).lookUp([ADA, BEN]);
+  await moveAndEdit(story.do(decision(ADA, 'reject', 'No.'))).lookUp([ADA, DEV]);
+
+  expect(
+    story
+      .approval()
+      .steps[0]?.approvers.filter(isUndecided)
+      .map(({ id }) => id),
+  ).toEqual([ADA, DEV]);
+});
+
 it('still counts a rejection after the subject moves to another space', async () => {
   const twoReject = { ...ROLE, quorum: { type: 'any', fail: 2 } } as const;
   const story = (await inHome([twoReject]).lookUp([ADA, BEN])).do(decision(ADA, 'reject', 'No.'));
