@@ -124,7 +124,9 @@ const NOTICES = {
     isKept: true,
     isSettled(approval, notice) {
       const step = approval.steps[notice.step];
-      return step === undefined || !awaitsModerator(approval, step) || step.vote?.moderator !== notice.recipient;
+      if (step === undefined || !awaitsModerator(approval, step)) return true;
+      // A vote that is undone and cast again starts a new turn, with its own notice.
+      return step.vote?.moderator !== notice.recipient || notice.round < lastAnswerIn(step);
     },
     asks: ({ steps }, { step }) => [steps[step]?.vote?.moderator].filter((each) => each !== undefined),
     causeOf: ({ steps }, { step }) => steps[step] && lastAnswerIn(steps[step]),
