@@ -57,7 +57,7 @@ export function createMissedEventSearch({ store, clock, log, quota, jira, defini
     const clauses = [...withApproval, ...automatic.map(toClause).filter(({ strict }) => strict !== false)];
     if (clauses.length === 0) return;
 
-    await searchSinceLast({ store, clock }, SEARCHED_KEY, (since) =>
+    await searchSinceLast({ store, clock }, SEARCHED_KEY, automatic, (since) =>
       inParallel(1, inChunks(CLAUSES_PER_SEARCH, clauses), (some) =>
         searchAll(some, { definitions: automatic, since }),
       ),

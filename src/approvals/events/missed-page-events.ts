@@ -41,7 +41,7 @@ export function createMissedPageSearch({ store, clock, log, quota, confluence, d
     const automatic = (await definitions.automaticFor({ kind: 'page' })).filter((each) => startCql(each) !== false);
     if (automatic.length === 0) return;
     await quota.yieldIfLow();
-    await searchSinceLast({ store, clock }, SEARCHED_KEY, (since) =>
+    await searchSinceLast({ store, clock }, SEARCHED_KEY, automatic, (since) =>
       inParallel(1, inChunks(DEFINITIONS_PER_SEARCH, automatic), (some) => searchOrSplit(some, since)),
     );
   };

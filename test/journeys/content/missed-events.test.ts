@@ -61,6 +61,16 @@ it('starts an approval within an hour if the event for a new work item is lost',
   expect(started(story)).toBe(1);
 });
 
+it('finds a lost start although the first search comes a day late', async () => {
+  const story = await startsWhen(LEGAL);
+  await editUnnoticed(story, { labels: ['legal'] });
+  story.sandbox.clock.advance(24 * 3_600_000);
+
+  await story.settle(AN_HOUR);
+
+  expect(started(story)).toBe(1);
+});
+
 it('starts nothing on an edited work item that met the condition before the definition was saved', async () => {
   const story = await openStory();
   await story.editItem('SHOP-1', dev.accountId, { labels: ['legal'] });
