@@ -136,8 +136,13 @@ async function playAndCheck(
   day.stage.sandbox.clock.advance(INDEX_LAG_MS);
   const evidence = gather(day);
   addLogsToStory(stage, evidence);
+  const clicked = new Set(unconfirmedMessages(before).map(({ token }) => token));
   const unhealed = unconfirmedMessages(evidence).filter(
-    (each) => each.choices.length > 0 && !isCutOff(day, each) && clickerOf(each, evidence) !== undefined,
+    (each) =>
+      clicked.has(each.token) &&
+      each.choices.length > 0 &&
+      !isCutOff(day, each) &&
+      clickerOf(each, evidence) !== undefined,
   );
   for (const plan of stage.plans) await tryGate(day, plan);
   const broken = [

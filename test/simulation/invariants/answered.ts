@@ -40,13 +40,16 @@ function unanswered(day: Day, all: readonly Observed[], sent: SentClick): string
     ({ postedAt }) => postedAt >= sentAt,
   );
   if (isReplaced(day, sent) && own.some((each) => hasDecidedSince(each, sent))) return [];
-  const isTimely = own.some((each) => isClickOn(each, click) && isBeforeDeadline(each, sent));
+  const isTimely = !wasSlow(sent) && own.some((each) => isClickOn(each, click) && isBeforeDeadline(each, sent));
   return brokenOf({
     'is neither applied nor refused':
       answers.length === 0 && !isReplaced(day, sent) && !isUnreachable(day, click.on.team, sentAt),
     'is overtaken by the deadline': isTimely && answers.length > 0 && answers.every(({ text }) => EXPIRED.test(text)),
   }).map((text) => `${operation.name}, which ${text}`);
 }
+
+/** If the store is slower than Slack waits, the click is queued, and may be stored after the deadline (docs/limits.md). */
+const wasSlow = ({ sentAt, answeredAt = sentAt }: SentClick): boolean => answeredAt - sentAt > 3_000;
 
 const EXPIRED = /Too late: the (deadline|approval expired)/;
 

@@ -107,9 +107,14 @@ const wasListed = ({ polls }: Observed, { by, step, at }: Command): boolean =>
 
 const PLAIN_ACTS = ['cancel', 'restart', 'resubmit', 'remind', 'delete', 'close-vote', 'move-due-date'] as const;
 
-function actOf({ applied, polls }: Observed, { type, step, from = '', who = '', to = who, readFrom }: Command): Act {
+function actOf(
+  { applied, polls }: Observed,
+  { type, step, from = '', who = '', to = who, readFrom, at }: Command,
+): Act {
   const giving = { to, isAddress: OUTSIDERS.includes(to) };
-  const since = polls.slice(Math.max(0, lastBefore(polls, readFrom))).map(({ steps }) => steps[step]?.approvers ?? []);
+  const later = polls.slice(Math.max(0, lastBefore(polls, readFrom)));
+  const since = later.map(({ steps }) => steps[step]?.approvers ?? []);
+  const isLast = later.some((poll) => poll.readFrom <= at && poll.steps[step]?.approvers.length === 0);
   function taking(holder: string) {
     const last = applied.findLast((each) => each.step === step && each.approver === holder && each.poll.at < readFrom);
     const hasDecided = since.every((approvers) => approvers.some(({ id, decision }) => id === holder && decision));
@@ -121,7 +126,7 @@ function actOf({ applied, polls }: Observed, { type, step, from = '', who = '', 
     case 'reassign':
       return { do: 'reassign', ...taking(from), ...giving };
     case 'remove-approver':
-      return { do: 'remove', ...taking(who), isLast: since.some(({ length }) => length === 0) };
+      return { do: 'remove', ...taking(who), isLast };
     default:
       return { do: PLAIN_ACTS.find((each) => each === type) ?? 'archive' };
   }

@@ -150,8 +150,10 @@ function topicPromises(each: Case): string[] {
   const { plan, entries, rows, kept } = each;
   return entries.flatMap(({ event, sequence, actor }) => {
     if (kept.approval.notRenewed === 'succeeded' && /renewing|lapsed/.test(event.type)) return [];
-    // The preceding decision is the one that returned the step.
-    const by = event.type === 'step.returned' ? entries.find((one) => one.sequence === sequence - 1)?.actor : actor;
+    const returnedBy = entries.findLast(
+      (one) => one.sequence < sequence && one.event.step === event.step && one.event.kind === 'request-changes',
+    );
+    const by = event.type === 'step.returned' ? returnedBy?.actor : actor;
     const faultsFor = (requester: string): string[] => {
       const owner = plan.direct ? requester : accountOf(plan.owner ?? OWNER);
       const [topic, to] = noticeFor(event, { requester, owner, isOwn: by === requester });

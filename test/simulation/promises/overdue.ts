@@ -3,6 +3,7 @@ import { handleOf } from '../cast';
 import type { Day } from '../day-log';
 import { returnsOf } from '../outside';
 import { keepsWaiting } from '../plan';
+import { asksCrowd } from '../plans';
 import type { StoredEntry } from '../records';
 import { brokenOf } from '../routing/evidence';
 import { canAnswer } from './decisions';
@@ -19,13 +20,21 @@ const HOURS_OF_DAY = [2, 10, 15];
 /** Leaves the overdue steps alone until their requesters should have heard, and returns the evidence at that time. */
 export async function passOverdueDays(day: Day): Promise<Evidence> {
   const before = gather(day);
-  if (!before.cases.some((each) => waitingSteps(each).some((index) => isUnanswered(each, index)))) return before;
+  const deadlines = before.cases.flatMap((each) =>
+    waitingSteps(each).flatMap((index) =>
+      isUnanswered(each, index) ? (each.kept.approval.steps[index]?.clock?.dueAt ?? []) : [],
+    ),
+  );
+  if (deadlines.length === 0) return before;
   const { sandbox, now } = day.stage;
   const today = now() - (now() % DAY_MS);
-  for (let days = 1; days <= DAYS; days += 1) {
+  const untilDue = Math.max(0, Math.floor((Math.max(...deadlines) - today) / DAY_MS));
+  for (let days = 1; days <= untilDue + DAYS; days += 1) {
     for (const hour of HOURS_OF_DAY) {
       sandbox.clock.advance(Math.max(0, today + days * DAY_MS + hour * HOUR_MS - now()));
       await sandbox.drain();
+      // A crowd's messages are paced, and need time to pass.
+      if (day.stage.plans.some(asksCrowd)) await sandbox.travel(10 * 60_000);
     }
   }
   return gather(day);
