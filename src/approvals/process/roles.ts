@@ -32,8 +32,8 @@ export function createRoles({ store, jira, confluence, definitions }: Deps) {
   const isConfluenceAdmin = lazilyFor(async (id: AccountId) => (await confluence.licenseOf(id)) === 'admin');
   const isExternalAllowed = lazily(() => allowsExternal(store));
   const administers = lazilyFor(
-    ({ kind, container }: Pick<Subject, 'kind' | 'container'>) =>
-      kind === 'page' ? confluence.isSpaceAdmin(container) : jira.isProjectAdmin(container),
+    ({ kind, container, containerId }: Pick<Subject, 'kind' | 'container' | 'containerId'>) =>
+      kind === 'page' ? confluence.isSpaceAdmin(container, containerId) : jira.isProjectAdmin(container),
     spaceRef,
   );
 

@@ -61,7 +61,9 @@ export function confluenceSpaces(calls: ProductCalls) {
         throw error instanceof PermanentError && !(await isConnected()) ? new NotConnectedError() : error;
       }),
 
-    async isSpaceAdmin(spaceKey: string): Promise<boolean> {
+    /** Older records have no `spaceId`. */
+    async isSpaceAdmin(spaceKey: string, spaceId?: string): Promise<boolean> {
+      if (spaceId !== undefined) return administers(spaceId);
       const found = await find(calls.asUserIfVisible, 'key', spaceKey);
       return found !== undefined && (await administers(found.id));
     },
