@@ -31,6 +31,8 @@ const batch = z.object({
   left: z.array(z.string()),
   total: z.number(),
   routed: z.number(),
+  /** The total time spent waiting for the site's share, and the end of the latest wait. */
+  waited: z.optional(z.object({ ms: z.number(), until: z.number() })),
   /** Routing was turned off before the batch was finished. */
   isStopped: z.optional(z.literal(true)),
 });
@@ -69,7 +71,7 @@ const MAX_CONCURRENT = 4;
 const PAUSE_SECONDS = 10;
 const STALLED_MS = 5 * MINUTE_MS;
 const SHOWN_MS = 10 * MINUTE_MS;
-/** After this long, the preview that the person confirmed is too old to act on. */
+/** After this long, the preview that the person confirmed is too old to act on. Waiting for the share doesn't count. */
 const LONGEST_MS = DAY_MS;
 
 /** Routes existing work items on request, one page at a time. Each space has at most one running batch. */
@@ -77,8 +79,8 @@ export function createBatches({ store, clock, queue, correlation, jira, quota, t
   const { records } = assignments;
   const push = (space: string, delaySeconds?: number): Promise<void> =>
     queue.push('commands', batchTask.of({ type: 'route-batch', space }), delaySeconds);
-  const isRunning = ({ left, isStopped, startedAt }: Batch): boolean =>
-    left.length > 0 && !isStopped && clock.now() - startedAt < LONGEST_MS;
+  const isRunning = ({ left, isStopped, startedAt, waited }: Batch): boolean =>
+    left.length > 0 && !isStopped && clock.now() - startedAt - (waited?.ms ?? 0) < LONGEST_MS;
 
   /** Returns true if this batch has started the search, now or in an earlier attempt. */
   async function route(workItem: WorkItem, space: RoutedSpace, { by, startedAt }: Batch): Promise<boolean> {
@@ -95,6 +97,15 @@ export function createBatches({ store, clock, queue, correlation, jira, quota, t
     const now = { at: clock.now(), sequence: 1 };
     const { stored } = await records.create(id, command, request(tracked(item, space, now).next, now));
     return stored.commands.includes(command.id);
+  }
+
+  /** Counts each wait once, however many tasks run into it. */
+  async function noteWait(space: string, version: number, running: Batch): Promise<void> {
+    const until = await quota.yieldsUntil();
+    const from = Math.max(clock.now(), running.waited?.until ?? 0);
+    if (until <= from) return;
+    const waited = { ms: (running.waited?.ms ?? 0) + until - from, until };
+    await documentOf(space).save(store, { version, data: { v: 1, batch: { ...running, waited } } });
   }
 
   async function routePage(space: RoutedSpace, running: Batch): Promise<Batch> {
@@ -123,6 +134,7 @@ export function createBatches({ store, clock, queue, correlation, jira, quota, t
       const [{ version, data }, space] = await Promise.all([documentOf(id).load(store), tables.space(id)]);
       if (data.batch === undefined || !isRunning(data.batch)) return;
       const isOn = space !== undefined && positionOf(space) === 'on';
+      if (isOn) await noteWait(id, version, data.batch);
       const advanced: Batch = isOn ? await routePage(space, data.batch) : { ...data.batch, isStopped: true };
       const next = { ...advanced, advancedAt: clock.now() };
       // If another run has finished this page first, that run queues the next one.

@@ -3,7 +3,7 @@ import { sequenceOf } from '../../base/ledger/define-document';
 import { retryOnConflict } from '../../base/ledger/document';
 import { judge } from '../../base/ledger/judge';
 import type { EntityWrite } from '../../base/ports';
-import type { AccountId } from '../../base/shared/brand';
+import type { AccountId, Instant } from '../../base/shared/brand';
 import { DAY_MS, MAX_DELAY_SECONDS, MINUTE_MS } from '../../base/shared/durations';
 import { describeError } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
@@ -29,7 +29,7 @@ const PAUSE_SECONDS = 3;
 const MESSAGE_POINTS = 6;
 /** A step that is this late counts as lost. */
 const LOST_MS = 2 * MINUTE_MS;
-/** Only a page can check admin rights with Jira, so Baton trusts that check for at most this long. */
+/** Only a page can check admin rights with Jira, so Baton trusts that check for this long, plus waits for the share. */
 const LONGEST_RUN_MS = DAY_MS;
 const KEPT_MS = 7 * DAY_MS;
 
@@ -37,6 +37,12 @@ const withResult = (run: ReplacementRun, result: PlaceResult): ReplacementRun =>
   ...run,
   results: [...run.results, result],
   attempts: 0,
+});
+
+const withWait = (run: ReplacementRun, until: Instant, now: Instant): ReplacementRun => ({
+  ...run,
+  nextAt: until,
+  waitedMs: (run.waitedMs ?? 0) + until - now,
 });
 
 /** Runs replacements in steps that can safely be repeated, lost, or run concurrently. */
@@ -118,7 +124,7 @@ export function createRuns(deps: Deps, replacers: () => Promise<readonly Replace
     // Only approvals wait for the site's share. The settings before them are few, and decide who is on call.
     const isBulk = before.places[before.results.length]?.kind === 'approval';
     const waitsUntil = isBulk ? await quota.admitBulk() : undefined;
-    if (waitsUntil !== undefined) return { ...before, nextAt: waitsUntil };
+    if (waitsUntil !== undefined) return withWait(before, waitsUntil, clock.now());
     const until = clock.now() + STEP.ms;
     const last = Math.min(before.places.length, before.results.length + STEP.places);
     let run: ReplacementRun = { ...before, nextAt: clock.now() + PAUSE_SECONDS * 1_000 };
@@ -145,8 +151,9 @@ export function createRuns(deps: Deps, replacers: () => Promise<readonly Replace
   async function runStep(person: AccountId, version: number): Promise<void> {
     const loaded = await load(person);
     if (loaded?.version !== version || loaded.run.endedAt !== undefined) return;
-    const { startedAt, nextAt, stoppedBy } = loaded.run;
-    if (stoppedBy !== undefined || clock.now() > startedAt + LONGEST_RUN_MS) await end(loaded, stoppedBy ?? 'system');
+    const { startedAt, nextAt, stoppedBy, waitedMs = 0 } = loaded.run;
+    const isTooOld = clock.now() > startedAt + waitedMs + LONGEST_RUN_MS;
+    if (stoppedBy !== undefined || isTooOld) await end(loaded, stoppedBy ?? 'system');
     // A pause can outlast the maximum task delay.
     else if (clock.now() < nextAt - 1_000) await queueStep(loaded);
     else await step(loaded);

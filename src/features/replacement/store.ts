@@ -25,6 +25,8 @@ const run = z.object({
   attempts: z.number(),
   /** When the queued step should run. */
   nextAt: z.number(),
+  /** The time spent waiting for the site's share, including all of the current wait. */
+  waitedMs: z.optional(z.number()),
   /** The admin who has asked to stop. */
   stoppedBy: z.optional(account),
   endedAt: z.optional(z.number()),

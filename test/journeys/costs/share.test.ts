@@ -16,8 +16,8 @@ const share = async () => accepted(await story.admin('health/figures')).share;
 const statesOn = async (place = SHOP_1) => (await story.look(place)).approvals.map(({ state }) => state);
 
 /** Stores that this hour's share, and its first 50 of each kind, are gone. */
-async function spendShare(points = 100): Promise<void> {
-  const data = { v: 1, hour: at(10), points, starts: 50, routing: 50, usedUpUntil: 0 };
+async function spendShare(points = 100, usedUpUntil = 0): Promise<void> {
+  const data = { v: 1, hour: at(10), points, starts: 50, routing: 50, usedUpUntil };
   const { kvs, world } = story.sandbox;
   const row = { entityName: 'lease', key: 'share', value: { version: 1_000, data } };
   await kvs.handle(world.site.installationId, '/api/v1/entity/set', row);
@@ -250,6 +250,38 @@ describe('jobs', () => {
     await story.settle(60);
     expect(await status()).toMatchObject({ state: 'done', replaced: 1 });
   });
+
+  it('a replacement finishes after waiting for more than a day', async () => {
+    story = await openStory(options);
+    await defineLegal(story);
+    const places = [{ kind: 'approval', id: (await story.start('Legal')).id }];
+    const person = PEOPLE.ben.accountId;
+    await spendShare(0, at(40));
+    accepted(
+      await story.admin('replacement/start', { person, to: dev, reason: 'Left', requestId: 'replace-1', places }),
+    );
+
+    await story.settle(31 * 60);
+
+    expect(accepted(await story.admin('replacement/status', { person }))).toMatchObject({ state: 'done', replaced: 1 });
+  }, 60_000);
+
+  it('a batch finishes after waiting for more than a day', async () => {
+    story = await openStory(options);
+    const ids = await importItems(story, 1);
+    await story.settle(1);
+    const pool = accepted(await story.admin('pools/save', { pool: { name: 'All', lead: ada, people: [{ id: dev }] } }));
+    const rules = [{ name: 'Everything', pool: pool.id, strategy: 'round-robin' }];
+    accepted(await story.admin('routing/save', { space: 'SHOP', version: 0, table: { rules } }));
+    await spendShare(0, at(40));
+    accepted(await story.admin('unrouted/start', { space: 'SHOP', ids }));
+    const isRouted = () => story.stored('assignment').some(({ key }) => key === `asg-${ids[0]}`);
+
+    await story.settle(29 * 60);
+    expect(isRouted()).toBe(false);
+    await story.settle(3 * 60);
+    expect(isRouted()).toBe(true);
+  }, 60_000);
 
   it('an audit export waits halfway, and continues in the next hour', async () => {
     story = await openStory({ startAt: at(10) });
