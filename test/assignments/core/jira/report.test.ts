@@ -68,4 +68,22 @@ describe('unstarted work that is back in its status in progress when Baton next 
 
     expect(observe(reported ?? t, read).events.map(({ type }) => type)).toContain('assignment.started');
   });
+
+  it.each([
+    ['the person who passed it on', BERT, true, true],
+    ['its present holder', ANA, true, false],
+    ['a person who was never asked', EVA, true, false],
+    ['an earlier nominee, if it was not passed on', BERT, undefined, false],
+  ] as const)('judges an event from before the holder’s time that names %s', (_, assignee, isPassedOn, hasStarted) => {
+    const read = item({ assignee: ANA, status: '3', progress: 'in-progress', updatedAt: NOW + 200 });
+    const holder = { id: ANA, how: 'accepted', since: NOW + 150, isPassedOn } as const;
+    const held = assignment({ item: read, holder, asked: [BERT, ANA], unstarted: { status: '3' } });
+    const t = begin(held, { at: NOW + 300, sequence: 7 });
+
+    const reported = applyReport(t, {
+      item: { ...read, assignee, status: '1', progress: 'to-do', updatedAt: NOW + 100 },
+    });
+
+    expect(observe(reported ?? t, read).events.some(({ type }) => type === 'assignment.started')).toBe(hasStarted);
+  });
 });
