@@ -11,6 +11,7 @@ function isRoutine(task: RoutingTask): boolean {
   switch (task.type) {
     case 'reconcile':
     case 'refresh-routing':
+    case 'search-moved':
       return true;
     case 'search-space':
       return task.what !== 'assigned';

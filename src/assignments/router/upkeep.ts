@@ -7,7 +7,7 @@ import { inChunks, inParallel } from '../../base/shared/parallel';
 import type { Pools } from '../definition/pools';
 import type { Tables } from '../definition/tables';
 import { createProgress } from '../events/reconcile/progress';
-import { createSearch, type SpaceSearchDeps } from '../events/reconcile/search';
+import { createSearch, findMovedOffers, type SpaceSearchDeps } from '../events/reconcile/search';
 import { type AssignmentQueries, OPEN_LISTS, type ReviewScope } from '../store/store';
 import { type RoutingTask, routingTask } from '../store/tasks';
 import { queueRelays } from './relays';
@@ -139,6 +139,11 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
     if (next !== undefined) await pushPaced([next], PAUSE_SECONDS);
   }
 
+  async function searchMoved(): Promise<void> {
+    const ids = await findMovedOffers(deps.jira, await routedSpaces());
+    if (ids.length > 0) await pushPaced(reviewsOf(ids, true));
+  }
+
   async function refresh({ scope }: TaskOf<'refresh-routing'>): Promise<void> {
     if (scope.space !== undefined) await tables.refresh(scope.space);
     if (scope.pool !== undefined && (await pools.refresh(scope.pool)))
@@ -172,6 +177,8 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
           return reconcile(task);
         case 'search-space':
           return unlessRefused(task, search(task));
+        case 'search-moved':
+          return unlessRefused(task, searchMoved());
         case 'refresh-routing':
           return unlessRefused(task, refresh(task));
       }
@@ -180,7 +187,9 @@ export function createRoutingUpkeep(deps: Deps): RoutingUpkeep {
     async hourly() {
       const spaces = await routedSpaces();
       const waiting = spaces.length === 0 ? [] : await queries.idsIn('waiting', {});
+      const hasOffers = spaces.length > 0 && (await queries.idsIn('offered', {})).length > 0;
       await pushPaced(searchesOf(spaces, 'changed'));
+      if (hasOffers) await pushPaced([{ type: 'search-moved' }]);
       if (waiting.length > 0) await pushPaced(reviewsOf(waiting));
     },
 

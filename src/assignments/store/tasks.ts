@@ -32,6 +32,7 @@ const routing = z.discriminatedUnion('type', [
     /** When the previous page was read. */
     readAt: z.optional(z.number()),
   }),
+  z.object({ type: z.literal('search-moved') }),
   z.object({ type: z.literal('refresh-routing'), scope: z.object({ pool: maybeText, space: maybeText }) }),
 ]);
 

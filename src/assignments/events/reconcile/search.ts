@@ -4,6 +4,7 @@ import type { Instant } from '../../../base/shared/brand';
 import { MINUTE_MS } from '../../../base/shared/durations';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { WorkItem } from '../../../clients/atlassian/jira/work-items';
+import { assignmentId } from '../../core/assignment';
 import { SHOWN_FIELDS } from '../../core/choose/tested-fields';
 import type { Tables } from '../../definition/tables';
 import type { RoutedSpace } from '../../schema/table-schema';
@@ -18,18 +19,13 @@ export type SpaceSearchDeps = Pick<Ports, 'store' | 'clock'> & {
 };
 type Task = Extract<RoutingTask, { type: 'search-space' }>;
 
-const WITH_HISTORY = ['status', 'priority'];
-
-const changesSince = (time: string, { testedFields = [] }: RoutedSpace): readonly string[] => [
+const changesSince = (time: string): readonly string[] => [
   `(created >= ${time} AND batonWork is EMPTY)`,
   `assignee CHANGED AFTER ${time}`,
   `status CHANGED AFTER ${time}`,
   `priority CHANGED AFTER ${time}`,
-  // Other edits can let waiting or offered work match another rule, and JQL can't search the history of most fields.
-  `(batonWork = unassigned AND updated >= ${time})`,
-  ...(testedFields.every((field) => WITH_HISTORY.includes(field))
-    ? []
-    : [`(batonWork = routed AND updated >= ${time})`]),
+  // A move or another edit can let waiting or offered work match another rule, and JQL can't search their history.
+  `(batonWork in (unassigned, routed, reassigned) AND updated >= ${time})`,
 ];
 
 /** Each result costs a REST point. The state in the property shows which work items Baton already knows to be closed. */
@@ -41,7 +37,7 @@ const closesWhenDone = ({ doneStatuses, statusMap }: RoutedSpace): boolean =>
 
 const searches = (space: RoutedSpace, minutes: number): Record<Task['what'], string> => ({
   changed: [
-    `(${changesSince(`"-${minutes}m"`, space).join(' OR ')})`,
+    `(${changesSince(`"-${minutes}m"`).join(' OR ')})`,
     ...(closesWhenDone(space) ? [NOT_KNOWN_CLOSED] : []),
   ].join(' AND '),
   missed: 'created >= "-26h" AND assignee is EMPTY AND statusCategory != Done',
@@ -126,4 +122,18 @@ export function createSearch({
     if (items.length > 0) await noteProgress(task, space, period.at, items.at(-1));
     return { ...task, cursor, period, readAt: clock.now() };
   };
+}
+
+/**
+ * The assignments whose offered work has left the routed `spaces`. This needs no period, because withdrawing an offer
+ * takes its work item out of the results.
+ */
+export async function findMovedOffers(
+  jira: SpaceSearchDeps['jira'],
+  spaces: readonly string[],
+): Promise<readonly string[]> {
+  if (spaces.length === 0) return [];
+  const jql = `batonWork in (routed, reassigned) AND project not in (${spaces.join(', ')}) ORDER BY updated DESC`;
+  const { items } = await jira.searchWorkItems({ jql, fields: ['project'], limit: PAGE });
+  return items.map(({ id }) => assignmentId(id));
 }
