@@ -91,6 +91,8 @@ export function createApprovalServices(services: Services) {
       readStory: subjects.readWithHistory,
       reportMissedStart: async (...missed) =>
         (await import('./definition/space/missed-starts')).reportMissedStart(services, ...missed),
+      reportLargePage: async (...missed) =>
+        (await import('./definition/space/missed-starts')).reportLargePage(services, ...missed),
     });
   });
   const backlog = onDemand(async () => (await import('./events/event-backlog')).createEventBacklog(services));

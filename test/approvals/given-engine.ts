@@ -163,6 +163,7 @@ export function givenEngine(first: Partial<World> = {}, around: StoreInterceptor
       activeOf: async (ids) => new Map(ids.map((id) => [id, id !== BATON && !world.gone.includes(id)])),
       ownAccount: async () => BATON,
       putProperty: () => Promise.reject(new Error('no work item is copied')),
+      reportLargePage: async () => {},
       reportMissedStart: async () => {},
       readStory: () =>
         ask('subject', () => world.subject && { state: world.subject, past: world.past, owners: world.owners }),

@@ -56,6 +56,7 @@ type Deps = CopyDeps & {
   /** Reads as the app. Undefined if the subject is gone. */
   readStory: (subject: SubjectKey, told?: ReportedChange) => Promise<SubjectWithHistory | undefined>;
   reportMissedStart: (definition: Definition, because: SpaceRefusal) => Promise<void>;
+  reportLargePage: (definition: Definition, page: Subject, requester: AccountId) => Promise<void>;
 };
 
 type SubjectChange = Omit<Extract<KnownSubjectEvent, { type: 'subject-changed' }>, 'type'>;
@@ -281,7 +282,9 @@ export function createSubjectChanges(deps: Deps) {
       subject: subjectRef(state.subject),
       ...(begun.ok ? { record: begun.value.id } : { refused: begun.error }),
     });
-    const because = begun.ok ? undefined : SPACE_REFUSALS.find((each) => each === begun.error);
+    if (begun.ok) return;
+    if (begun.error === 'page-too-large') return deps.reportLargePage(definition, state.subject, requester);
+    const because = SPACE_REFUSALS.find((each) => each === begun.error);
     if (because !== undefined) await deps.reportMissedStart(definition, because);
   }
 

@@ -74,6 +74,9 @@ export type SubjectState = {
 
 /** The largest page that Baton can compare within a function's memory, in Confluence's storage format. */
 export const MAX_PAGE_MB = 2;
+/** Baton reads one more than this, so a longer list may have been cut. */
+export const MAX_ATTACHMENTS = 4_999;
+export const OVER_PAGE_LIMITS = `over ${MAX_PAGE_MB} MB of text and formatting or over ${MAX_ATTACHMENTS} attachments`;
 
 /**
  * The content that approvers decide on. Its parts are the `title` and `body` of a page, or the fields of a work item.
@@ -86,7 +89,7 @@ export type SubjectContent = {
   readonly parts: Readonly<Record<string, string>>;
   /** The trees that `parts` were rendered from. A part without a tree is plain text. */
   readonly trees?: Readonly<Record<string, Tree>>;
-  /** The page is over `MAX_PAGE_MB`, so its body is only a checksum. */
+  /** The page is over `MAX_PAGE_MB` or `MAX_ATTACHMENTS`, so its body is only a checksum. */
   readonly isTooLarge?: boolean;
   /** The names of a work item's fields, by ID. */
   readonly names?: Readonly<Record<string, string>>;
