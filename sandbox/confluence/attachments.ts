@@ -7,13 +7,15 @@ import { type ConfluenceHandlers, type ConfluenceSite, currentPageOf } from './s
 export function attachmentHandlers(site: ConfluenceSite) {
   return {
     'GET /wiki/api/v2/pages/{id}/attachments': (call) => {
-      const filter = [...call.query.keys()].find((name) => name !== 'limit' && name !== 'cursor');
+      const isNewestFirst = call.query.get('sort') === '-modified-date';
+      const known = ['limit', 'cursor', ...(isNewestFirst ? ['sort'] : [])];
+      const filter = [...call.query.keys()].find((name) => !known.includes(name));
       if (filter !== undefined) throw new NotEmulatedError(`confluence attachments by ${filter}`);
       const { id: pageId, attachments = [] } = currentPageOf(site, call, call.param('id'));
       const all = attachments.map(({ id, name, version }) => {
         return { id, status: 'current', title: name, pageId, version: showVersion(version) };
       });
-      const body = listOf(all, call, {
+      const body = listOf(isNewestFirst ? all.toReversed() : all, call, {
         path: `/wiki/api/v2/pages/${pageId}/attachments`,
         base: `${site.siteUrl}/wiki`,
       });

@@ -10,7 +10,7 @@ import type { FindPerson } from '../../features/web-api/people';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { AccessProof } from '../../site/subjects/access/rights';
 import type { Subject, SubjectKey, SubjectState } from '../../site/subjects/core/model';
-import { MAX_PAGE_MB } from '../../site/subjects/core/model';
+import { OVER_PAGE_LIMITS } from '../../site/subjects/core/model';
 import { isDeleted, isTrial } from '../core/approval';
 import type { EnteredChoices } from '../core/check-request';
 import type { StartRefusal } from '../core/commands/start';
@@ -272,7 +272,7 @@ export function createOperations(deps: Deps) {
 }
 
 const REFUSED: Record<StartRefusal, string> = {
-  'page-too-large': `The page has over ${MAX_PAGE_MB} MB of text and formatting, so nothing was started.`,
+  'page-too-large': `The page has ${OVER_PAGE_LIMITS}, so nothing was started.`,
   'no-step-applies': 'No step of this definition applies to the subject, so nothing was started.',
   'outside-space': 'This definition belongs to another space than the subject, so nothing was started.',
   'owner-without-access':

@@ -1,5 +1,5 @@
 import { plainChangeText } from '../../../site/subjects/core/change-text';
-import { MAX_PAGE_MB } from '../../../site/subjects/core/model';
+import { OVER_PAGE_LIMITS } from '../../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../../core/command';
 import type { StartRefusal } from '../../core/commands/start';
 import { changesSince } from '../../core/content/seen';
@@ -89,7 +89,7 @@ const REFUSALS: Record<RefusalReason, Text> = {
   unchanged: 'This is already done.',
   'not-found': (about) => `This approval does not exist on ${about}. Reload the page.`,
   'page-too-large': () =>
-    `This page has over ${MAX_PAGE_MB} MB of text and formatting, which is more than Baton can compare. Split it into smaller pages.`,
+    `This page has ${OVER_PAGE_LIMITS}, which is more than Baton can compare. Split it into smaller pages.`,
   'no-step-applies': (about) => `No step applies to ${about}. Choose another definition.`,
   'not-licensed':
     'This site has no active license for Baton, so no new approval can start. Open ones can be finished. A Jira admin can renew the license under Manage apps.',

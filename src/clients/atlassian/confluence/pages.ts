@@ -162,8 +162,9 @@ export function confluencePages(calls: ProductCalls) {
     return body === undefined ? undefined : readOrThrow(space, body, 'confluence space');
   }
 
+  /** Newest first, so that an upload also changes a list that is cut. */
   const allAttachments = (id: string, ask: SendRequest = calls.asApp) =>
-    readAllPages(ask, getConfluence(['pages', id, 'attachments']), {
+    readAllPages(ask, getConfluence(['pages', id, 'attachments'], { sort: '-modified-date' }), {
       item: attachment,
       what: 'confluence attachments',
     });

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { normalizeUnicode } from '../../../base/shared/names';
 import type { Attachment, ConfluencePage } from '../../../clients/atlassian/confluence/pages';
-import { MAX_PAGE_MB, type SubjectContent } from '../core/model';
+import { MAX_ATTACHMENTS, MAX_PAGE_MB, type SubjectContent } from '../core/model';
 import { storageTree } from './storage-tree';
 import { type Attributes, type Element, elementsIn, walk } from './tree';
 import { createTreeBuilder } from './tree-builder';
@@ -9,7 +9,10 @@ import { treeText } from './tree-text';
 
 export function pageContent(page: ConfluencePage): SubjectContent {
   const { title, body, version } = page;
-  if (Buffer.byteLength(body) > MAX_PAGE_MB * 1_000_000) return oversizedContent(page);
+  // A minor edit must not excuse an upload, and the checksum can't tell them apart.
+  if (page.attachments.length > MAX_ATTACHMENTS)
+    return { ...oversizedContent(page, `${MAX_ATTACHMENTS} attachments`), minor: false };
+  if (Buffer.byteLength(body) > MAX_PAGE_MB * 1_000_000) return oversizedContent(page, `${MAX_PAGE_MB} MB`);
   const { tree, files } = withCurrentFiles(page);
   return {
     version: version.number,
@@ -22,9 +25,9 @@ export function pageContent(page: ConfluencePage): SubjectContent {
 }
 
 /** A page that outgrows the limit must count as changed, not as unreadable, or it would stay approved. */
-function oversizedContent({ title, body, version, attachments }: ConfluencePage): SubjectContent {
+function oversizedContent({ title, body, version, attachments }: ConfluencePage, limit: string): SubjectContent {
   const checksum = createHash('sha256').update(body).update(JSON.stringify(attachments)).digest('hex').slice(0, 32);
-  const parts = { title, body: `[over ${MAX_PAGE_MB} MB, too large to compare: ${checksum}]` };
+  const parts = { title, body: `[over ${limit}, too large to compare: ${checksum}]` };
   return { version: version.number, minor: version.minor, parts, isTooLarge: true };
 }
 

@@ -199,7 +199,9 @@ describe('a page', () => {
     await confluence.pageAsUser('50001');
     expect(calls.flatMap(({ request }) => request.path)).not.toContain('attachments');
 
-    expect((await confluence.pageAsApp('50001'))?.attachments[250]).toMatchObject({ name: '250.png', version: 2 });
+    const attachments = (await confluence.pageAsApp('50001'))?.attachments;
+    expect(attachments).toHaveLength(251);
+    expect(attachments?.[0]).toMatchObject({ name: '250.png', version: 2 });
   });
 
   it('includes labels beyond the first page of results', async () => {
