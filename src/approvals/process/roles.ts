@@ -34,7 +34,7 @@ export function createRoles({ store, jira, confluence, definitions }: Deps) {
   const administers = lazilyFor(
     ({ kind, container, containerId }: Pick<Subject, 'kind' | 'container' | 'containerId'>) =>
       kind === 'page' ? confluence.isSpaceAdmin(container, containerId) : jira.isProjectAdmin(container),
-    spaceRef,
+    (space) => `${spaceRef(space)}:${space.containerId}`,
   );
 
   async function roleOf(approval: Approval, id: AccountId, { token, present }: Origin): Promise<AdminRole | undefined> {
