@@ -124,16 +124,14 @@ export function createSearch({
   };
 }
 
-/**
- * The assignments whose offered work has left the routed `spaces`. This needs no period, because withdrawing an offer
- * takes its work item out of the results.
- */
+/** The assignments whose offered work has left the routed `spaces`. The daily comparison finds older moves. */
 export async function findMovedOffers(
   jira: SpaceSearchDeps['jira'],
   spaces: readonly string[],
 ): Promise<readonly string[]> {
   if (spaces.length === 0) return [];
-  const jql = `batonWork in (routed, reassigned) AND project not in (${spaces.join(', ')}) ORDER BY updated DESC`;
+  const elsewhere = `project not in (${spaces.join(', ')})`;
+  const jql = `batonWork in (routed, reassigned) AND ${elsewhere} AND updated >= "-26h" ORDER BY updated DESC`;
   const { items } = await jira.searchWorkItems({ jql, fields: ['project'], limit: PAGE });
   return items.map(({ id }) => assignmentId(id));
 }
