@@ -188,7 +188,7 @@ function errorOfResponse(response: Response, text: string, effect: Repeatability
 }
 
 /** What Slack says besides its code. Links are removed, because they can hold a page's title or a secret. */
-function explanationIn(body: unknown): string | undefined {
+export function explanationIn(body: unknown): string | undefined {
   const { errors, response_metadata, needed } = asRecord(body);
   const problems = [errors, asRecord(response_metadata).messages].flat().map(problemText);
   const parts = new Set([...problems, typeof needed === 'string' ? `needed: ${needed}` : '']);

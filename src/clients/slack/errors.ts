@@ -137,6 +137,7 @@ const ISOLATED_CODES = [
     slack_connect_file_link_sharing_blocked slack_connect_canvas_sharing_blocked slack_connect_lists_sharing_blocked
     cannot_reply_to_message restricted_action_thread_locked thread_locked thread_not_found
     expired_trigger_id exchanged_trigger_id hash_conflict not_found view_not_found
+    used_url expired_url invalid_url
   `),
 ];
 

@@ -51,7 +51,12 @@ export function createSlackRefusals({ clock, outages, usable }: Deps): SlackRefu
 }
 
 function toView({ team, code, since, kinds, explanation }: SharedRefusal, workspace: string): SlackRefusalView {
-  const names: Readonly<Record<string, string>> = { home: 'Home tab', form: 'forms' };
+  const names: Readonly<Record<string, string>> = {
+    home: 'Home tab',
+    form: 'forms',
+    reply: 'answers',
+    ephemeral: 'answers',
+  };
   const what = list([...new Set(kinds.map((kind) => names[kind] ?? 'messages'))]);
   return {
     team,

@@ -101,7 +101,7 @@ export function createBridge(deps: BridgeDeps) {
     senders,
     knownIn,
     progress,
-    confirm: (...answer): Promise<void> => answers.confirm(...answer),
+    confirm: (click, sentence): Promise<void> => answers.confirm(click, sentence, { isUrgent: true }),
   });
   const answers = onDemand(async () => {
     const { createLateAnswers } = await import('./clicks/late-answers');

@@ -1,3 +1,4 @@
+import type { Ports } from '../../base/ports';
 import type { PersonId, SlackTeamId } from '../../base/shared/brand';
 import type { People } from '../../site/people/core/model';
 import { linkToSubject, sentenceIn, slackDate } from '../blocks/elements';
@@ -5,13 +6,14 @@ import { escapeMrkdwn } from '../blocks/limits';
 import { spokenTask } from '../blocks/spoken-task';
 import { countText } from '../core/count-text';
 import { dueWords, EMPTY_INBOX_TEXT, type InboxLoader, type OpenTask, peopleIn } from '../core/inbox';
+import { createOutages } from '../delivery/failures/outages';
 import type { Senders } from './clicks/senders';
 import type { PauseTexts } from './pause';
 import type { SlackReply } from './requests/reply';
 import type { SlackTask } from './requests/tasks';
 import { refusedText } from './words';
 
-type Deps = {
+type Deps = Pick<Ports, 'store' | 'clock' | 'log'> & {
   senders: Pick<Senders, 'linkOf'>;
   inboxOf: InboxLoader;
   knownIn: (team: SlackTeamId, ids: readonly PersonId[]) => Promise<People>;
@@ -28,7 +30,14 @@ const MAX_SHOWN_TASKS = 20;
 export async function sendTaskList(deps: Deps, task: ListTask): Promise<void> {
   const { paragraphs, spoken } = await listFor(deps, task);
   const [text, ...more] = paragraphs;
-  await deps.reply(task.responseUrl, text, { more, spoken });
+  const outages = createOutages(deps, 'slack');
+  const sent = { team: task.team, surface: 'reply', kind: 'list' } as const;
+  await deps.reply(task.responseUrl, text, {
+    more,
+    spoken,
+    onAccepted: () => outages.noteAccepted(sent),
+    onRefused: (error) => outages.noteRefusal(sent, error),
+  });
 }
 
 type List = { readonly paragraphs: readonly [string, ...string[]]; readonly spoken?: readonly string[] };

@@ -1,10 +1,11 @@
 import type { ReplyTarget } from '../../base/ledger/submission';
-import type { Clock, Log } from '../../base/ports';
+import type { Clock, Log, Store } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
-import { describeError, TransientError, UnknownOutcomeError } from '../../base/shared/errors';
+import { describeError, PermanentError, TransientError, UnknownOutcomeError } from '../../base/shared/errors';
 import type { SlackClient } from '../../clients/slack/client';
 import { escapeMrkdwn } from '../blocks/limits';
 import { renderAnswer } from '../blocks/render';
+import { createOutages } from '../delivery/failures/outages';
 import type { Connections } from '../workspaces/connections';
 import type { ConnectionEvent } from '../workspaces/events';
 import { type Connection, isUsable } from '../workspaces/model';
@@ -20,6 +21,7 @@ import { sendTaskList } from './task-list';
 type Deps = Parameters<typeof sendTaskList>[0] & {
   clock: Clock;
   log: Log;
+  store: Store;
   engines: readonly SlackEngine[];
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'post'>;
@@ -44,6 +46,11 @@ export function createTaskRunner(deps: Deps) {
         return runCommand(task);
       case 'answer':
         return post(task, task.text);
+      case 'answer-refused':
+        return createOutages(deps, 'slack').noteRefusal(
+          task,
+          new PermanentError(task.code, { explanation: task.explanation }),
+        );
       case 'refusal':
         return answers.sendRefusal(task);
       case 'fill':
@@ -85,7 +92,10 @@ export function createTaskRunner(deps: Deps) {
     const own = userTeam === undefined ? undefined : await connections.byTeam(userTeam);
     await inWorkspace(own !== undefined && isUsable(own) ? own.team : team, async (connection) => {
       try {
-        await clientOf(connection).post(user, renderAnswer([said, ...kept]));
+        const sent = { team: connection.team, surface: 'direct', kind: 'answer' } as const;
+        await createOutages(deps, 'slack').watchRefusals(sent, () =>
+          clientOf(connection).post(user, renderAnswer([said, ...kept])),
+        );
       } catch (error) {
         if (error instanceof TransientError) throw error;
         // A post that may have arrived is retried only if it is a refusal. A person who missed the refusal would assume

@@ -130,3 +130,55 @@ it('tells a mention in a page’s comment from an email', async () => {
     { isMention: true },
   ]);
 });
+
+async function approveByButton(): Promise<void> {
+  await story.press('ben', 'approve');
+}
+
+async function approveByForm(): Promise<void> {
+  await story.press('ben', 'approve-with-comment');
+  await story.submit('ben', { comment: 'Fine by me.' });
+}
+
+it.each([
+  ['response_url', 'invalid_blocks', approveByButton],
+  ['response_url', 'a_new_code', approveByButton],
+  ['chat.postEphemeral', 'missing_scope', approveByForm],
+])('reports an answer that %s refuses with %s, until Slack accepts one', async (method, code, approve) => {
+  await story.start('Launch');
+  refuse(code, method);
+  await approve();
+  await story.settle(61);
+  expect(await slack()).toMatchObject({
+    state: 'unsure',
+    refusals: [{ code, title: expect.stringContaining('answers') }],
+  });
+  expect(alerts()).toBe(1);
+  expect(story.messages('ben').filter(({ text }) => text.startsWith('You approved'))).toHaveLength(1);
+
+  story.sandbox.faults.clear();
+  await story.start('Launch', { place: RETURN_POLICY });
+  await approve();
+  expect(await slack()).toEqual(WORKING);
+});
+
+it.each([
+  ['response_url', 'expired_url', approveByButton],
+  ['response_url', 'used_url', approveByButton],
+  ['response_url', 'ratelimited', approveByButton],
+  ['chat.postEphemeral', 'user_not_in_channel', approveByForm],
+])('doesn’t report an answer that %s refuses with %s', async (method, code, approve) => {
+  await story.start('Launch');
+  refuse(code, method);
+  await approve();
+
+  expect(await slack()).toEqual(WORKING);
+});
+
+it('reports a refused answer to /baton list', async () => {
+  await story.start('Launch');
+  refuse('invalid_blocks', 'response_url');
+  await story.command('ben', 'list');
+
+  expect(await slack()).toMatchObject({ refusals: [{ code: 'invalid_blocks' }] });
+});

@@ -7,11 +7,13 @@ import { describeError, PermanentError, TransientError, UnknownOutcomeError } fr
 import type { SlackClient } from '../../../clients/slack/client';
 import { renderAnswer } from '../../blocks/render';
 import type { Sentence } from '../../core/inbox';
+import { createOutages } from '../../delivery/failures/outages';
+import { isSharedRefusal } from '../../delivery/failures/slack-refusals';
 import type { Connections } from '../../workspaces/connections';
 import type { Connection } from '../../workspaces/model';
 import type { RefusedClick } from '../engine';
 import type { Enqueue, FollowUp } from '../requests/enqueue';
-import { addressOf, type SendAnswer, type SlackReply } from '../requests/reply';
+import { addressOf, type ReplyOptions, reportRefusal, type SendAnswer, type SlackReply } from '../requests/reply';
 import type { SlackTask } from '../requests/tasks';
 import type { ActionRunner } from './action-runner';
 import type { ClickProgress } from './progress';
@@ -53,12 +55,12 @@ export function createLateAnswers(deps: Deps) {
     if (row !== undefined && !expected.has(row)) await progress.redraw(row);
   }
 
-  /** Never throws. */
-  async function confirm({ answerTo: to }: StoredClick, sentence: Sentence): Promise<void> {
+  /** Never throws. `isUrgent` means that Slack is waiting, so there is no time to end a refusal in Health. */
+  async function confirm({ answerTo: to }: StoredClick, sentence: Sentence, { isUrgent = false } = {}): Promise<void> {
     if (to === undefined) return;
     await redraw(to);
     const text = await inWords(sentence, to);
-    if (!(await showInPlace(to, text))) await tell(addressOf(to), text);
+    if (!(await showInPlace(to, text, { isUrgent }))) await tell(addressOf(to), text);
   }
 
   /** Shows the delay where the person clicked, and sends nothing. */
@@ -103,26 +105,42 @@ export function createLateAnswers(deps: Deps) {
   /** Answers in App Home and ephemeral ones disappear, so any text that the person typed is sent back in a message. */
   async function showRefusal(task: RefusalTask): Promise<void> {
     const { to, text, written } = task;
-    if (written === undefined && (await showInPlace(to, text, true))) return;
+    if (written === undefined && (await showInPlace(to, text, { mustArrive: true }))) return;
     if (to.atHome === true) await followUp({ type: 'home', team: to.team, user: to.user });
     await post(to, text, task);
   }
 
   /** Returns false if the answer can no longer be shown where the person clicked. */
-  async function showInPlace(to: ReplyTarget, text: string, mustArrive = false): Promise<boolean> {
+  async function showInPlace(
+    to: ReplyTarget,
+    text: string,
+    { mustArrive = false, isUrgent = false },
+  ): Promise<boolean> {
     const { team, user, responseUrl, atHome, channel } = to;
     if (atHome === true) {
       await followUp({ type: 'home', team, user, said: text });
       return true;
     }
-    if (channel === undefined) return reply(responseUrl, text, { mustArrive });
+    const surface = channel === undefined ? 'reply' : 'ephemeral';
+    const onAccepted = isUrgent ? undefined : () => createOutages(deps, 'slack').noteAccepted({ team, surface });
+    const options = { mustArrive, onAccepted, onRefused: reportRefusal(followUp, team, surface) };
+    return channel === undefined ? reply(responseUrl, text, options) : postEphemeral({ ...to, channel }, text, options);
+  }
+
+  async function postEphemeral(
+    { team, user, channel }: ReplyTarget & { channel: string },
+    text: string,
+    { mustArrive, onAccepted, onRefused }: ReplyOptions,
+  ): Promise<boolean> {
     try {
       const connection = await connections.byTeam(team);
       if (connection === undefined) throw new PermanentError('not-connected');
       await clientOf(connection).postEphemeral(channel, user, renderAnswer([text]));
+      await onAccepted?.();
       return true;
     } catch (error) {
       log.warn('reply-lost', describeError(error));
+      if (isSharedRefusal(error)) await onRefused?.(error);
       return !mustArrive && error instanceof UnknownOutcomeError;
     }
   }

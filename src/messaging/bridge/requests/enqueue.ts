@@ -14,7 +14,9 @@ export const createEnqueue =
  * Queues follow-up work after a successful action. A failed follow-up must not make the action look as if it failed. If
  * the queue is full, the work runs immediately. If that fails too, the next App Home view or people lookup catches up.
  */
-export type FollowUp = (task: Extract<SlackTask, { type: 'home' | 'list' | 'delegations' }>) => Promise<void>;
+export type FollowUp = (
+  task: Extract<SlackTask, { type: 'home' | 'list' | 'delegations' | 'answer-refused' }>,
+) => Promise<void>;
 
 export function createFollowUp({
   log,

@@ -1,16 +1,26 @@
 import type { ReplyTarget } from '../../../base/ledger/submission';
 import type { HttpFetch, Log } from '../../../base/ports';
-import { describeError } from '../../../base/shared/errors';
+import { describeError, PermanentError } from '../../../base/shared/errors';
 import { neverSent } from '../../../base/shared/http-answer';
 import type { Message } from '../../../clients/slack/client';
 import { renderAnswer } from '../../blocks/render';
 import type { Enqueue, FollowUp } from './enqueue';
+import type { AnswerSurface } from './tasks';
 
 /** Kept short because a click must be acknowledged within three seconds, even if the reply hasn't arrived yet. */
 export const REPLY_TIMEOUT_MS = 1_000;
 
+/** Tells Health what Slack did with an answer. */
+type AnswerWatch = { onAccepted?(): Promise<void>; onRefused?(error: PermanentError): Promise<void> };
+
+/** Leaves the store to a task, because Slack may be waiting for the acknowledgement. */
+export const reportRefusal =
+  (followUp: FollowUp, team: ReplyTarget['team'], surface: AnswerSurface) =>
+  ({ code, explanation }: PermanentError): Promise<void> =>
+    followUp({ type: 'answer-refused', team, surface, code, explanation });
+
 /** `more` holds further paragraphs. `spoken` replaces all paragraphs for screen readers. */
-type ReplyOptions = { more?: readonly string[]; spoken?: readonly string[]; mustArrive?: boolean };
+export type ReplyOptions = AnswerWatch & { more?: readonly string[]; spoken?: readonly string[]; mustArrive?: boolean };
 
 type ResponseDeps = { http: HttpFetch; log: Log; origins: readonly string[] };
 
@@ -22,6 +32,7 @@ async function respond(
   { http, log, origins }: ResponseDeps,
   responseUrl: string | undefined,
   body: object,
+  { onAccepted, onRefused }: AnswerWatch = {},
 ): Promise<ResponseOutcome> {
   if (responseUrl === undefined) return 'not-sent';
   if (!origins.includes(originOf(responseUrl))) {
@@ -37,12 +48,26 @@ async function respond(
       redirect: 'error',
       signal: AbortSignal.timeout(REPLY_TIMEOUT_MS),
     });
-    if (!response.ok) log.warn('reply-lost', { status: response.status });
-    return response.ok ? 'sent' : 'not-sent';
+    const refusal = await refusalIn(response);
+    if (response.ok && refusal === undefined) {
+      await onAccepted?.();
+      return 'sent';
+    }
+    log.warn('reply-lost', { status: response.status });
+    if (refusal !== undefined) await onRefused?.(refusal);
+    return 'not-sent';
   } catch (error) {
     log.warn('reply-lost', { ...describeError(error) });
     return neverSent(error) ? 'not-sent' : 'unknown';
   }
+}
+
+async function refusalIn(response: Awaited<ReturnType<HttpFetch>>): Promise<PermanentError | undefined> {
+  // If the body breaks off, the status alone decides.
+  const text = await response.text().catch(() => '');
+  if (response.status === 429 || (response.ok && !text.includes('"error"'))) return undefined;
+  const fault = (await import('../../../clients/slack/response-url')).faultInResponse(text);
+  return fault instanceof PermanentError ? fault : undefined;
 }
 
 /**
@@ -53,10 +78,10 @@ export function createReply(deps: ResponseDeps) {
   return async function reply(
     responseUrl: string | undefined,
     text: string,
-    { more = [], spoken, mustArrive = false }: ReplyOptions = {},
+    { more = [], spoken, mustArrive = false, ...watch }: ReplyOptions = {},
   ): Promise<boolean> {
     const body = { response_type: 'ephemeral', replace_original: false, ...renderAnswer([text, ...more], spoken) };
-    const outcome = await respond(deps, responseUrl, body);
+    const outcome = await respond(deps, responseUrl, body, watch);
     return outcome === 'sent' || (outcome === 'unknown' && !mustArrive);
   };
 }
@@ -93,7 +118,7 @@ type AnswerSenderDeps = { log: Log; reply: SlackReply; enqueue: Enqueue; followU
 export function createAnswerSender({ log, reply, enqueue, followUp }: AnswerSenderDeps): SendAnswer {
   return async function tell({ team, user, userTeam, responseUrl, atHome }, text) {
     if (atHome === true) return followUp({ type: 'home', team, user, said: text });
-    if (await reply(responseUrl, text)) return;
+    if (await reply(responseUrl, text, { onRefused: reportRefusal(followUp, team, 'reply') })) return;
     try {
       await enqueue({ type: 'answer', team, user, userTeam, text });
     } catch (error) {

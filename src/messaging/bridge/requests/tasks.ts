@@ -12,6 +12,9 @@ const account = z.pipe(z.string(), z.transform(toAccountId));
 const sender = z.object({ team, user, userTeam: z.optional(team), enterprise: z.optional(z.string()) });
 const view = z.object({ id: z.string(), hash: z.string() });
 const message = z.object({ channel: z.string(), ts: z.string() });
+/** A `reply` goes to a response URL. */
+const answerSurface = z.enum(['reply', 'ephemeral']);
+export type AnswerSurface = z.output<typeof answerSurface>;
 
 const commandFields = {
   type: z.literal('command'),
@@ -26,6 +29,13 @@ const commandFields = {
 const task = z.discriminatedUnion('type', [
   z.object({ ...commandFields, record: z.string() }),
   z.object({ type: z.literal('answer'), team, user, userTeam: z.optional(team), text: z.string() }),
+  z.object({
+    type: z.literal('answer-refused'),
+    team,
+    surface: answerSurface,
+    code: z.string(),
+    explanation: z.optional(z.string()),
+  }),
   z.object({
     type: z.literal('refusal'),
     id: z.string(),

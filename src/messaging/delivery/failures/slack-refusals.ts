@@ -21,7 +21,7 @@ export type RefusalId = Pick<SharedRefusal, 'team' | 'code'>;
 /** What Baton sent to Slack. `kind` tells the messages of one surface apart, such as requests and reminders. */
 export type SlackTraffic = {
   readonly team: SlackTeamId;
-  readonly surface: 'direct' | 'channel' | 'update' | 'home' | 'form';
+  readonly surface: 'direct' | 'channel' | 'update' | 'home' | 'form' | 'reply' | 'ephemeral';
   readonly kind?: string;
 };
 

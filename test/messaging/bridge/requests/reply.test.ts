@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import type { HttpFetch } from '../../../../src/base/ports';
-import { createReply } from '../../../../src/messaging/bridge/requests/reply';
+import { toSlackTeamId, toSlackUserId } from '../../../../src/base/shared/brand';
+import { createAnswerSender, createReply } from '../../../../src/messaging/bridge/requests/reply';
 import { fakeLog } from '../../../support/fake-ports';
-import { RESPONSE_URL } from '../../../support/slack-requests';
+import { PERSON, RESPONSE_URL, TEAM } from '../../../support/slack-requests';
 
 const ORIGINS = ['https://hooks.slack.com', 'http://127.0.0.1:4700'];
 
@@ -110,4 +111,23 @@ it('reports a reply as undelivered after a timeout if mustArrive is set', async 
   const { reply } = given(() => Promise.reject(new DOMException('too late', 'TimeoutError')));
 
   expect(await reply(RESPONSE_URL, 'Not recorded.', { mustArrive: true })).toBe(false);
+});
+
+it.each([
+  [400, 'invalid_blocks', [{ code: 'invalid_blocks' }]],
+  [
+    404,
+    '{"ok":false,"error":"invalid_blocks","errors":["no text"]}',
+    [{ code: 'invalid_blocks', explanation: 'no text' }],
+  ],
+  [429, 'too_many_requests', []],
+  [502, '<html>Bad gateway</html>', []],
+])('queues a direct message, and any refusal for Health, after %i %s', async (status, body, refusals) => {
+  const tasks: unknown[] = [];
+  const enqueue = async (task: unknown) => void tasks.push(task);
+  const tell = createAnswerSender({ ...given(async () => new Response(body, { status })), enqueue, followUp: enqueue });
+
+  await tell({ team: toSlackTeamId(TEAM), user: toSlackUserId(PERSON), responseUrl: RESPONSE_URL }, 'Too late.');
+
+  expect(tasks).toMatchObject([...refusals, { type: 'answer' }]);
 });
