@@ -3,6 +3,7 @@ import { createSlackBridge } from './app/slack';
 import { bylineOf, lozengeOf } from './approvals/module';
 import type { Config } from './base/config';
 import type { Ports } from './base/ports';
+import type { AccountId } from './base/shared/brand';
 import { lazily, onDemand } from './base/shared/lazily';
 import type { Engine } from './features/engine';
 import type { Services } from './features/module';
@@ -44,7 +45,7 @@ export function createApp(ports: Ports, config: Config, engines: readonly Engine
     integrations: async () => (await import('./app/usage')).openChargedIntegrations(await services()),
     macro: async () => (await import('./app/usage')).openChargedMacro(await services()),
     bylineOf: async (pageId: string) => bylineOf(await services(), pageId),
-    statusOf: async (subject: SubjectKey) => lozengeOf(await services(), subject),
+    statusOf: async (subject: SubjectKey, reader?: AccountId) => lozengeOf(await services(), subject, reader),
   };
 }
 

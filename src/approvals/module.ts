@@ -1,3 +1,4 @@
+import type { AccountId } from '../base/shared/brand';
 import type { Engine, EngineRecordType } from '../features/engine';
 import type { Module, Services } from '../features/module';
 import type { SubjectKey } from '../site/subjects/core/model';
@@ -26,8 +27,8 @@ export const signOffs = {
 } satisfies Module;
 
 /** The lozenge that Jira shows beside the approvals of a work item. Undefined if there are no approvals. */
-export const lozengeOf = async (services: Services, subject: SubjectKey) =>
-  (await import('./panel/lozenge')).lozengeFor(await own(services), subject);
+export const lozengeOf = async (services: Services, subject: SubjectKey, reader?: AccountId) =>
+  (await import('./panel/lozenge')).lozengeFor(await own(services), subject, reader);
 
 export const bylineOf = async (services: Services, pageId: string) =>
   (await import('./panel/lozenge')).bylineFor(await own(services), pageId);

@@ -1,4 +1,6 @@
 import * as z from 'zod/mini';
+import { type AccountId, toAccountId } from '../base/shared/brand';
+import { asRecord } from '../base/shared/parse';
 
 /** The account ID of a reader who isn't signed in. */
 export const ANONYMOUS = 'unidentified';
@@ -21,4 +23,10 @@ export const space = z.catch(z.optional(z.object({ id: productId, key: z.string(
 export function placeOfContent(shown: z.output<typeof content> | undefined) {
   if (shown === undefined) return { kind: 'nowhere' } as const;
   return shown.type === 'blogpost' ? ({ kind: 'blog-post' } as const) : ({ kind: 'page', id: shown.id } as const);
+}
+
+/** The signed-in person for whom Forge runs a function, if it names one. */
+export function readerIn(runtime: unknown): AccountId | undefined {
+  const { accountId } = asRecord(asRecord(runtime).principal);
+  return typeof accountId === 'string' && accountId !== ANONYMOUS ? toAccountId(accountId) : undefined;
 }

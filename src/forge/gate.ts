@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { describeError, PausedError } from '../base/shared/errors';
 import { parseOrThrow } from '../base/shared/parse';
-import { tryAfterPauseText } from '../base/shared/pause';
+import { readerIn } from './context';
 import { openInvocation } from './invocation';
 
 const edits = z.nullish(z.record(z.string(), z.unknown()));
@@ -17,7 +17,7 @@ const request = z.object({
  * A workflow validator. If the check fails, the transition is blocked with an explanation.
  * https://developer.atlassian.com/platform/forge/manifest-reference/modules/jira-workflow-validator/
  */
-export async function approvalGate(payload: unknown) {
+export async function approvalGate(payload: unknown, runtime?: unknown) {
   const { app, log, correlation } = openInvocation();
   try {
     const { issue, configuration, transition, modifiedFields } = parseOrThrow(request, payload, 'transition');
@@ -30,11 +30,11 @@ export async function approvalGate(payload: unknown) {
     ]);
     return verdict;
   } catch (error) {
-    if (error instanceof PausedError)
-      return {
-        result: false,
-        errorMessage: `This transition needs an approval check. ${tryAfterPauseText(error.until)}`,
-      };
+    if (error instanceof PausedError) {
+      const { pauseTextFor } = await import('../messaging/delivery/reader-zone');
+      const paused = await pauseTextFor(await app.services(), readerIn(runtime), error.until);
+      return { result: false, errorMessage: `This transition needs an approval check. ${paused}` };
+    }
     log.error('gate-failed', describeError(error));
     const errorMessage = `Baton could not check the approval. Try again. If it keeps happening, give an admin this reference: ${correlation}`;
     return { result: false, errorMessage };

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { describeError } from '../base/shared/errors';
 import { parseOrThrow } from '../base/shared/parse';
+import { readerIn } from './context';
 import { openInvocation } from './invocation';
 
 const id = z.pipe(z.union([z.string(), z.number()]), z.transform(String));
@@ -11,11 +12,11 @@ const bylineRequest = z.object({ extension: z.object({ content: z.object({ id })
  * Returns the status that Jira shows next to the collapsed approvals of a work item, or nothing if it has no approvals.
  * https://developer.atlassian.com/platform/forge/manifest-reference/modules/jira-issue-context/
  */
-export async function approvalStatus(payload: unknown) {
+export async function approvalStatus(payload: unknown, runtime?: unknown) {
   const { app, log } = openInvocation();
   try {
     const { issue } = parseOrThrow(request, payload, 'work item').extension;
-    const value = await app.statusOf({ kind: 'work-item', id: issue.id });
+    const value = await app.statusOf({ kind: 'work-item', id: issue.id }, readerIn(runtime));
     return value === undefined ? {} : { status: { type: 'lozenge', value } };
   } catch (error) {
     log.error('status-failed', describeError(error));

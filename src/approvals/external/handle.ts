@@ -5,13 +5,14 @@ import type { Instant, PersonId } from '../../base/shared/brand';
 import { ConflictError, describeError, PausedError, TransientError } from '../../base/shared/errors';
 import { NOTHING } from '../../base/shared/html';
 import type { PageAnswer } from '../../base/shared/html-page';
-import { clockTimeInUtc } from '../../base/shared/pause';
+import { clockTime } from '../../base/time/instant';
 import { currentContent } from '../core/approval';
 import type { ApprovalRefusal } from '../core/command';
 import type { Approval } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
 import { principalsOf } from '../core/steps/seat';
 import { type DecisionLink, readToken, toPersonMark } from '../notify/link';
+import { deadlineZoneOf } from '../notify/words/due';
 import type { ApprovalUpkeep } from '../process/upkeep';
 import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
@@ -80,10 +81,12 @@ export function createExternalPage(deps: Deps) {
     if (body.length > MAX_BODY_CHARS) return toNoticePage(TOO_LARGE, NOTHING);
     const visit = await visitOf(link, token);
     return respondTo(visit, request).catch(async (error: unknown) => {
+      if (!(error instanceof PausedError) || visit === undefined) throw error;
       // The deadline may pass during the pause, and a person who tried to object wasn't silent.
-      if (error instanceof PausedError && visit !== undefined && method === 'POST')
-        await noteRefused(visit, inputOf(request));
-      throw error;
+      if (method === 'POST') await noteRefused(visit, inputOf(request));
+      const { state } = visit.stored;
+      const timeZone = deadlineZoneOf(state, state.steps[link.step]);
+      return toNoticePage(paused(error.until, timeZone), retryForm(inputOf(request)));
     });
   }
 
@@ -200,9 +203,9 @@ const BUSY = {
   title: 'Baton can’t check this request right now',
   sentences: ['Try again in a minute. Your decision can’t count twice.'],
 };
-const paused = (until: Instant): typeof BUSY => ({
+const paused = (until: Instant, timeZone?: string): typeof BUSY => ({
   status: 503,
-  title: `Baton is paused until ${clockTimeInUtc(until)}`,
+  title: `Baton is paused until ${clockTime(until, timeZone)}`,
   sentences: [
     'Atlassian’s hourly API limit is used up, so Baton can’t check this request or save a decision. Try again then.',
   ],

@@ -1,3 +1,4 @@
+import { calendarDay, dayAndTime, zoneName } from '../../base/time/instant';
 import {
   type AdfBlock,
   type AdfDocument,
@@ -13,14 +14,10 @@ import type { SignOff, SignOffRow, SignOffText } from './contract';
 export type ExportedMacro = AdfDocument<AdfBlock | AdfTable>;
 
 type Names = ReadonlyMap<string, string>;
+/** `timeZone` is that of the person who exports. Every time names it, because the file may be read anywhere. */
+type ExportContext = { readonly names: Names; readonly timeZone?: string };
 
 const COLUMNS = ['Step', 'Approver', 'Decision', 'Date'];
-
-/** An exported file can be read in any time zone, so its times are in UTC. */
-const inUtc = (at: number, options: Intl.DateTimeFormatOptions): string =>
-  new Intl.DateTimeFormat('en-US', { ...options, timeZone: 'UTC' }).format(at).replace(/\s/g, ' ');
-const dayOf = (at: number): string => inUtc(at, { dateStyle: 'medium' });
-const timeOf = (at: number): string => `${inUtc(at, { dateStyle: 'medium', timeStyle: 'short' })} UTC`;
 
 export const peopleIn = (signOffs: readonly SignOff[]): readonly string[] =>
   signOffs.flatMap(({ rows, notes, origin }) => [
@@ -33,39 +30,47 @@ export const peopleIn = (signOffs: readonly SignOff[]): readonly string[] =>
 /**
  * The macro in a PDF or Word file. Includes the export time, because the file doesn't update when the approval changes.
  */
-export function toAdf(signOffs: readonly SignOff[], names: Names, at: number): ExportedMacro {
-  const blocks = signOffs.flatMap((each) => blocksOf(each, names));
-  return document<AdfBlock | AdfTable>(...blocks, paragraph(...text(`Approval status as of ${timeOf(at)}.`)));
+export function toAdf(signOffs: readonly SignOff[], context: ExportContext, at: number): ExportedMacro {
+  const blocks = signOffs.flatMap((each) => blocksOf(each, context));
+  return document<AdfBlock | AdfTable>(
+    ...blocks,
+    paragraph(...text(`Approval status as of ${dayAndTime(at, context.timeZone)}.`)),
+  );
 }
 
-function blocksOf(signOff: SignOff, names: Names): readonly (AdfBlock | AdfTable)[] {
+function blocksOf(signOff: SignOff, context: ExportContext): readonly (AdfBlock | AdfTable)[] {
   const { headline, validUntil, notes, rows, links, origin } = signOff;
-  const validity = validUntil === undefined ? '' : ` · Valid until ${timeOf(validUntil)}`;
+  const validity = validUntil === undefined ? '' : ` · Valid until ${dayAndTime(validUntil, context.timeZone)}`;
   const linked = links.flatMap(({ label, url }, index) => [...text(index === 0 ? '' : ' · '), link(label, url)]);
   return [
     paragraph(...text(headline, true), ...text(validity)),
-    ...notes.map((note) => paragraph(...text(fillIn(note, names)))),
+    ...notes.map((note) => paragraph(...text(fillIn(note, context)))),
     ...table(
       COLUMNS,
-      rows.map((row) => cellsOf(row, names)),
+      rows.map((row) => cellsOf(row, context)),
     ),
     ...(linked.length === 0 ? [] : [paragraph(...linked)]),
-    ...(origin.length === 0 ? [] : [paragraph(...text(fillIn(origin, names)))]),
+    ...(origin.length === 0 ? [] : [paragraph(...text(fillIn(origin, context)))]),
   ];
 }
 
-function cellsOf({ step, person, inPlaceOf, decision, at, dueAt, dueOn }: SignOffRow, names: Names): readonly string[] {
+function cellsOf(
+  { step, person, inPlaceOf, decision, at, dueAt, dueOn }: SignOffRow,
+  { names, timeZone }: ExportContext,
+): readonly string[] {
   const approver = [person, inPlaceOf].flatMap((id) => (id === undefined ? [] : nameOf(id, names))).join(' for ');
-  const due = dueAt === undefined ? '' : `Due ${dueOn ? dayOf(Date.parse(dueOn)) : timeOf(dueAt)}`;
-  return [step, approver, decision, at === undefined ? due : timeOf(at)];
+  const due = dueAt === undefined ? '' : `Due ${dueOn ? calendarDay(Date.parse(dueOn)) : dayAndTime(dueAt, timeZone)}`;
+  return [step, approver, decision, at === undefined ? due : dayAndTime(at, timeZone)];
 }
 
-const fillIn = (parts: SignOffText, names: Names): string =>
+const fillIn = (parts: SignOffText, { names, timeZone }: ExportContext): string =>
   parts
     .map((part) => {
       if (typeof part === 'string') return part;
       if ('person' in part) return nameOf(part.person, names);
-      return 'day' in part ? `${dayOf(part.day)} (UTC)` : timeOf(part.time);
+      return 'day' in part
+        ? `${calendarDay(part.day, timeZone)} (${zoneName(part.day, timeZone)})`
+        : dayAndTime(part.time, timeZone);
     })
     .join('');
 

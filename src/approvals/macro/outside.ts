@@ -1,5 +1,6 @@
 import { type AccountId, isExternal, toAccountId, toPersonId } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
+import { readerZoneOf } from '../../messaging/delivery/reader-zone';
 import type { Viewer } from '../../site/subjects/viewer';
 import type { ApprovalServices } from '../services';
 import { outsidePages, UNREADABLE } from './calls';
@@ -54,7 +55,9 @@ export function createOutsideSignOffs(services: ApprovalServices) {
     const signOffs = await signOffsAt(request, { hidesPeople, isVersionKnown });
     const accounts = peopleIn(signOffs).filter((id) => !isExternal(toPersonId(id)) && !id.startsWith('former:'));
     const found = await profiles.load(accounts.map(toAccountId));
-    return toAdf(signOffs, new Map([...found].map(([id, { name }]) => [id, name])), clock.now());
+    const names = new Map([...found].map(([id, { name }]) => [id, name]));
+    const timeZone = hidesPeople ? undefined : await readerZoneOf(services, request.accountId, 'find');
+    return toAdf(signOffs, { names, timeZone }, clock.now());
   }
 
   return {
@@ -68,7 +71,8 @@ export function createOutsideSignOffs(services: ApprovalServices) {
         return await exportOf(request);
       } catch (error) {
         log.warn('macro-not-exported', describeError(error));
-        return toAdf([UNCHECKED], new Map(), clock.now());
+        const timeZone = await readerZoneOf(services, request.accountId, 'cached');
+        return toAdf([UNCHECKED], { names: new Map(), timeZone }, clock.now());
       }
     },
   };

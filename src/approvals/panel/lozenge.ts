@@ -1,4 +1,6 @@
-import { clockTimeInUtc } from '../../base/shared/pause';
+import type { AccountId } from '../../base/shared/brand';
+import { clockTime } from '../../base/time/instant';
+import { readerZoneOf } from '../../messaging/delivery/reader-zone';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import { archivedAmong } from '../notify/archived';
 import { type Byline, toByline, toLozenge } from '../notify/subject/state-property';
@@ -7,11 +9,15 @@ import type { ApprovalServices } from '../services';
 /**
  * The stored state is still accurate during a pause, unless a decision or a deadline is waiting for the pause to end.
  */
-export async function lozengeFor({ clock, quota, definitions, storedOn }: ApprovalServices, subject: SubjectKey) {
+export async function lozengeFor(services: ApprovalServices, subject: SubjectKey, reader?: AccountId) {
+  const { clock, quota, definitions, storedOn } = services;
   const all = await storedOn(subject);
   const isWaiting = all.some(({ state, pausedUntil }) => state.status === 'pending' && pausedUntil !== undefined);
   const until = isWaiting ? await quota.pausedUntil() : undefined;
-  if (until !== undefined) return { label: `Paused until ${clockTimeInUtc(until)}`, type: 'moved' };
+  if (until !== undefined) {
+    const timeZone = await readerZoneOf(services, reader, 'cached');
+    return { label: `Paused until ${clockTime(until, timeZone)}`, type: 'moved' };
+  }
   const approvals = all.map(({ state }) => state);
   return toLozenge(approvals, clock.now(), await archivedAmong(definitions, approvals));
 }

@@ -27,3 +27,25 @@ function isKnownZone(timeZone: string): boolean {
     throw error;
   }
 }
+
+/** "5:00 PM CET". */
+export const clockTime = (at: Instant, timeZone = 'UTC'): string =>
+  `${new Intl.DateTimeFormat('en-US', { timeZone, timeStyle: 'short' }).format(at).replace(/\s/g, ' ')} ${zoneName(at, timeZone)}`;
+
+/** "Dec 22, 2026". */
+export const calendarDay = (at: Instant, timeZone = 'UTC'): string =>
+  new Intl.DateTimeFormat('en-US', { timeZone, dateStyle: 'medium' }).format(at);
+
+/** "Dec 22, 2026, 5:00 PM CET". */
+export const dayAndTime = (at: Instant, timeZone?: string): string =>
+  `${calendarDay(at, timeZone)}, ${clockTime(at, timeZone)}`;
+
+/** Each locale abbreviates only the zones of its own region, and gives the others as an offset from GMT. */
+export function zoneName(at: Instant, timeZone = 'UTC'): string {
+  const nameIn = (locale: string): string =>
+    new Intl.DateTimeFormat(locale, { timeZone, timeZoneName: 'short' })
+      .formatToParts(at)
+      .find(({ type }) => type === 'timeZoneName')?.value ?? timeZone;
+  const american = nameIn('en-US');
+  return american.startsWith('GMT') ? nameIn('en-GB') : american;
+}

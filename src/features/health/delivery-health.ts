@@ -1,5 +1,6 @@
 import { createAlertSenders } from '../../messaging/delivery/failures/alerts';
 import { createOutages } from '../../messaging/delivery/failures/outages';
+import { readerZoneOf } from '../../messaging/delivery/reader-zone';
 import type { Connection } from '../../messaging/workspaces/connections';
 import { isUsable } from '../../messaging/workspaces/model';
 import type { Services } from '../module';
@@ -25,6 +26,7 @@ export function createDeliveryHealth(services: Services): DeliveryHealth {
     ...services,
     refusals,
     contacts: async () => (await workspaceMaintenance.contacts()).accounts,
+    zoneOf: (reader) => readerZoneOf(services, reader, 'find'),
     webhooks: { outages: createOutages(services, 'webhooks'), alert: () => webhookAlert(services) },
     failures: createFailures({
       ...services,

@@ -1,10 +1,11 @@
 import type { Ports } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
+import { dayAndTime } from '../../base/time/instant';
 import { isMissedRequest } from '../../messaging/core/failure';
 import type { Notification } from '../../messaging/core/model';
 import { startsWithEmail } from '../../messaging/core/progress';
-import type { Alert, AlertSender } from '../../messaging/delivery/failures/alerts';
+import type { Alert, AlertSender, TimedAlert } from '../../messaging/delivery/failures/alerts';
 import {
   LASTING_MS,
   type Outage,
@@ -27,10 +28,11 @@ type MonitoredService = {
 
 type Deps = Pick<Ports, 'clock' | 'log'> & {
   services: Record<Service, MonitoredService>;
-  webhooks: { outages: Pick<Outages, 'claimAlert'>; alert: () => Promise<Alert | undefined> };
+  webhooks: { outages: Pick<Outages, 'claimAlert'>; alert: () => Promise<TimedAlert | undefined> };
   failures: Failures;
   refusals: SlackRefusals;
   contacts: () => Promise<readonly AccountId[]>;
+  zoneOf: (reader: AccountId) => Promise<string | undefined>;
 };
 
 export type ServiceChecks = {
@@ -75,8 +77,6 @@ const REFUSED: Readonly<Record<string, OutageText>> = {
   },
 };
 
-const UTC = new Intl.DateTimeFormat('en-US', { timeZone: 'UTC', dateStyle: 'medium', timeStyle: 'short' });
-
 /** Checks whether Slack and the email service work. */
 export function createServiceChecks({
   clock,
@@ -86,6 +86,7 @@ export function createServiceChecks({
   failures,
   refusals,
   contacts,
+  zoneOf,
 }: Deps): ServiceChecks {
   async function currentOutage({ outages, probe }: MonitoredService): Promise<Outage | undefined> {
     const known = await outages.current();
@@ -113,11 +114,13 @@ export function createServiceChecks({
 
   /** If no contact can be reached, the daily alert stays unclaimed, so that a later run can send it. */
   async function sendAlert(
-    alert: Alert,
+    alertIn: TimedAlert,
     outages: Pick<Outages, 'claimAlert'>,
     views: readonly ServiceView[],
   ): Promise<void> {
-    const routes = await Promise.all((await contacts()).map((to) => routesTo(to, alert, views)));
+    const routes = await Promise.all(
+      (await contacts()).map(async (to) => routesTo(to, alertIn(await zoneOf(to)), views)),
+    );
     if (routes.flat().length === 0 || !(await outages.claimAlert())) return;
     for (const each of routes) await sendByAny(each);
   }
@@ -174,8 +177,10 @@ function countUnreached(service: Service, failed: readonly Notification[]): numb
   return new Set(missed.map(({ recipient }) => recipient)).size;
 }
 
-const toAlert = (service: Service, { title, since, remedy }: OutageView): Alert => ({
-  key: `outage-${service}`,
-  subject: `Baton: ${title}`,
-  text: `${title} since ${UTC.format(since)} UTC. ${remedy}`,
-});
+const toAlert =
+  (service: Service, { title, since, remedy }: OutageView): TimedAlert =>
+  (timeZone) => ({
+    key: `outage-${service}`,
+    subject: `Baton: ${title}`,
+    text: `${title} since ${dayAndTime(since, timeZone)}. ${remedy}`,
+  });

@@ -1,7 +1,7 @@
 import type { Ports } from '../../base/ports';
 import { DAY_MS } from '../../base/shared/durations';
-import { formatUtc } from '../../base/time/instant';
-import type { Alert } from '../../messaging/delivery/failures/alerts';
+import { dayAndTime } from '../../base/time/instant';
+import type { TimedAlert } from '../../messaging/delivery/failures/alerts';
 import { LASTING_MS } from '../../messaging/delivery/failures/outages';
 import { loadReceiver } from './receivers';
 import { loadWebhooks, type Webhook } from './store';
@@ -9,21 +9,26 @@ import { webhookReason } from './words';
 
 const REMEDY = 'In Baton’s settings, open API and webhooks. Events that have failed can be resent from History.';
 
+type Trouble = { readonly name: string; readonly since: number; readonly reason: string };
+
+const troubleText = ({ name, since, reason }: Trouble, timeZone: string | undefined): string =>
+  `The webhook “${name}” has been failing since ${dayAndTime(since, timeZone)}. ${webhookReason(reason) ?? reason}`;
+
 /** Returns one alert for all webhooks that keep failing. A single refused event or test doesn't cause an alert. */
-export async function webhookAlert({ store, clock }: Pick<Ports, 'store' | 'clock'>): Promise<Alert | undefined> {
-  async function describeFailure({ id, name, isPaused }: Webhook): Promise<readonly string[]> {
+export async function webhookAlert({ store, clock }: Pick<Ports, 'store' | 'clock'>): Promise<TimedAlert | undefined> {
+  async function troubleOf({ id, name, isPaused }: Webhook): Promise<readonly Trouble[]> {
     const { failure } = await loadReceiver(store, id);
     if (isPaused || failure === undefined) return [];
     const { since, lastAt = since, reason } = failure;
     if (lastAt - since < LASTING_MS || clock.now() - lastAt >= DAY_MS) return [];
-    return [`The webhook “${name}” has been failing since ${formatUtc(since)}. ${webhookReason(reason) ?? reason}`];
+    return [{ name, since, reason }];
   }
 
-  const troubles = (await Promise.all((await loadWebhooks(store)).map(describeFailure))).flat();
+  const troubles = (await Promise.all((await loadWebhooks(store)).map(troubleOf))).flat();
   if (troubles.length === 0) return undefined;
-  return {
+  return (timeZone) => ({
     key: 'outage-webhooks',
     subject: 'Baton: Webhook events aren’t arriving',
-    text: [...troubles, REMEDY].join('\n'),
-  };
+    text: [...troubles.map((each) => troubleText(each, timeZone)), REMEDY].join('\n'),
+  });
 }

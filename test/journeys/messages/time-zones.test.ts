@@ -2,7 +2,7 @@ import { afterEach, expect, it } from 'vitest';
 import { defaultWorld } from '../../../sandbox/world/world';
 import { DIRECT } from '../../../src/approvals/core/direct';
 import { wordsOf } from '../../support/slack-reading';
-import { accepted, openStory, PEOPLE, type Story, step } from '../../support/story';
+import { accepted, openStory, PEOPLE, RETURN_POLICY, type Story, step } from '../../support/story';
 
 let story: Story;
 afterEach(() => story.sandbox.close());
@@ -64,4 +64,60 @@ it('shows a due date without a time as the same day everywhere', async () => {
   expect([...(await story.inbox('ben')), ...(await story.approval()).steps]).toMatchObject([{ dueOn }, { dueOn }]);
   await story.press('ben', 'view');
   expect(wordsOf(story.modal('ben'))).toContain('due Wed, Dec 30');
+});
+
+it('exports the macro in the zone of the person who exports it', async () => {
+  await openInTokyo();
+  accepted(await story.own('own-mechanism/save', 'cleo', { mechanism: 'email', timeZone: 'Europe/Berlin' }));
+  await story.define('Go', [step(['ben'], { deadline })]);
+  await story.start('Go', { place: RETURN_POLICY });
+  const exportedBy = async ({ accountId }: { accountId: string }) =>
+    JSON.stringify(await story.sandbox.exportMacro({ id: RETURN_POLICY.id, exportType: 'pdf', accountId }));
+
+  expect(await exportedBy(PEOPLE.cleo)).toContain('Due Oct 16, 2026, 2:30 AM CEST');
+  expect(await exportedBy(PEOPLE.ben)).toContain('Due Oct 16, 2026, 9:30 AM GMT+9');
+  expect(await exportedBy(PEOPLE.dev)).toContain('Due Oct 15, 2026, 8:30 PM EDT');
+});
+
+it('alerts a contact to an outage in their zone', async () => {
+  await openInTokyo();
+  await story.admin('slack/save-contacts', { accounts: [PEOPLE.ada.accountId] });
+  await story.define('Go', [step(['ben'])]);
+  story.sandbox.faults.add(
+    ['slack:chat.postMessage', 'slack:auth.test'].map((at) => ({ at, kind: 'server-error', times: 999 })),
+  );
+  await story.start('Go');
+  await story.hours(2);
+
+  const alert = story.sandbox.mail.all().find(({ subject }) => subject.includes('reachable'));
+  expect(alert?.text).toContain('since Oct 12, 2026, 5:00 PM GMT+9');
+});
+
+it('gives the end of a pause in the reader’s zone, without another call to Jira', async () => {
+  await openInTokyo();
+  const definitionId = await story.define('Go', [step(['ben'])]);
+  story.sandbox.jira.setValidators({ project: 'SHOP', transition: '21' }, [
+    { module: 'approval-gate', configuration: { definitionId } },
+  ]);
+  await story.start('Go');
+  story.sandbox.quota.leave(0);
+  await story.press('ben', 'approve');
+  const { refused } = story.sandbox.quota.state();
+  const { accountId } = PEOPLE.ben;
+
+  expect(await story.sandbox.issueStatus('SHOP-1', accountId)).toMatchObject({ label: 'Paused until 6:00 PM GMT+9' });
+  expect(JSON.stringify(await story.move('SHOP-1', accountId, '21'))).toContain('paused until 6:00 PM GMT+9');
+  expect(story.sandbox.quota.state().refused).toBe(refused);
+});
+
+it('gives an external approver the end of a pause in the deadline’s zone', async () => {
+  story = await openStory();
+  await story.define('Go', [step([], { asks: { type: 'external', emails: ['eve@partner.example'] }, deadline })]);
+  await story.start('Go');
+  const [url = ''] = /https:\S+\/public\/\S+/.exec(story.sandbox.mail.all()[0]?.text ?? '') ?? [];
+  story.sandbox.quota.leave(0);
+
+  const page = await story.sandbox.webTrigger(url, { body: 'decision=reject&comment=No' });
+
+  expect(await page.text()).toContain('Baton is paused until 2:00 AM PDT');
 });

@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
-import type { Clock, Log } from '../../../base/ports';
+import type { Clock } from '../../../base/ports';
 import type { AccountId, ApprovalId, PersonId } from '../../../base/shared/brand';
 import { describeError, PausedError } from '../../../base/shared/errors';
 import { failureText } from '../../../base/shared/known-states';
 import { lazily } from '../../../base/shared/lazily';
 import { inParallel } from '../../../base/shared/parallel';
-import { tryAfterPauseText } from '../../../base/shared/pause';
 import { MAX_SINGLE_MESSAGES } from '../../../messaging/core/model';
+import { pauseTextFor, type ReaderZoneDeps } from '../../../messaging/delivery/reader-zone';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
 import type { ShownSubject } from '../../../site/subjects/core/model';
 import type { Subjects } from '../../../site/subjects/subjects';
@@ -27,9 +27,8 @@ import { reassignments, reminders, type StepCommand, type Successor } from './of
 import { toApprovalRow } from './row-view';
 import { NOT_FOUND, type Skip, skipFor } from './skips';
 
-export type BulkDeps = {
+export type BulkDeps = ReaderZoneDeps & {
   clock: Clock;
-  log: Log;
   correlation: string;
   approvals: Pick<Approvals, 'load'>;
   subjects: Pick<Subjects, 'load'>;
@@ -128,7 +127,9 @@ export function createBulkActions(deps: BulkDeps, viewer: Viewer, requestId: str
     } catch (error) {
       log.warn('upkeep-failed', { record: action.approvalId, ...describeError(error) });
       const text =
-        error instanceof PausedError ? tryAfterPauseText(error.until) : failureText(error, 'Try again.', correlation);
+        error instanceof PausedError
+          ? await pauseTextFor(deps, id, error.until)
+          : failureText(error, 'Try again.', correlation);
       return { approvalId: action.approvalId, outcome: 'failed', text };
     }
   }

@@ -49,6 +49,9 @@ export function createOneOffSenders(deps: AlertDeps): OneOffSenders {
 /** `why` is the email footer for readers who aren't being alerted as contacts. */
 export type Alert = { readonly key: string; readonly subject: string; readonly text: string; readonly why?: string };
 
+/** An alert that names a time, and so is written for each reader. */
+export type TimedAlert = (timeZone: string | undefined) => Alert;
+
 /** Returns the function that sends the alert, or undefined if this sender can't reach the person. */
 export type AlertSender = (to: AccountId, alert: Alert) => Promise<Send | undefined>;
 

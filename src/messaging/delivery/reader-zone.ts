@@ -1,0 +1,44 @@
+import type { Ports } from '../../base/ports';
+import type { AccountId, Instant } from '../../base/shared/brand';
+import { describeError } from '../../base/shared/errors';
+import { tryAfterPauseText } from '../../base/shared/pause';
+import { clockTime, firstKnownZone } from '../../base/time/instant';
+import type { PeopleServices } from './people';
+import { createPreferences } from './preferences';
+
+export type ReaderZoneDeps = Pick<Ports, 'store' | 'log'> & {
+  people: Pick<PeopleServices, 'directory' | 'known' | 'profiles'>;
+};
+
+/**
+ * The zone of the reader's setting, Slack profile, or Atlassian profile. `cached` reads only the store, so it works
+ * during a pause. Never throws, because a text in UTC is better than none.
+ */
+export async function readerZoneOf(
+  deps: ReaderZoneDeps,
+  reader: AccountId | undefined,
+  lookup: 'find' | 'cached',
+): Promise<string | undefined> {
+  if (reader === undefined) return undefined;
+  const { directory, known, profiles } = deps.people;
+  const find = lookup === 'find' ? directory.find : known;
+  try {
+    return firstKnownZone(
+      (await createPreferences(deps).load(reader))?.timeZone ??
+        (await find([reader])).get(reader)?.timeZone ??
+        (await profiles.cached([reader]))[0]?.timeZone,
+    );
+  } catch (error) {
+    deps.log.warn('people-lookup-failed', { people: 1, ...describeError(error) });
+    return undefined;
+  }
+}
+
+export async function pauseTextFor(
+  deps: ReaderZoneDeps,
+  reader: AccountId | undefined,
+  until: Instant,
+): Promise<string> {
+  const timeZone = await readerZoneOf(deps, reader, 'cached');
+  return tryAfterPauseText(until, (at) => clockTime(at, timeZone));
+}
