@@ -63,3 +63,11 @@ export async function pickInMenu(page: Page, menu: string, item: string): Promis
   await tabTo(page.getByRole('menuitem', { name: item }), 'ArrowDown');
   await page.keyboard.press('Enter');
 }
+
+/** Adds an option to the sentence in this step, rule, or section. */
+export async function addOption(scope: Scope, option: string): Promise<void> {
+  await activate(scope, 'Add an option');
+  const item = scope.getByRole('menuitem', { name: option, exact: true });
+  await tabTo(item, 'ArrowDown');
+  await item.page().keyboard.press('Enter');
+}

@@ -5,7 +5,7 @@ import type { TableView } from '../../src/app/contract';
 import { type Checkout, openCheckout } from '../support/checkout';
 import { accepted, RELEASES, step, TEAM } from '../support/story';
 import { seriousFaults } from './axe';
-import { activate, button, confirm, pick, pickInMenu, pressOn, typeInto } from './keys';
+import { activate, addOption, button, confirm, pick, pickInMenu, pressOn, typeInto } from './keys';
 import { addressOf, choose, dialogOn, focusOn, pageForEach, press } from './page';
 
 let checkout: Checkout;
@@ -29,8 +29,10 @@ describe('the rule editor', () => {
     const page = await open('space-routing', 'priya', { project: 'SHOP' });
     const second = page.getByRole('listitem', { name: 'Rule 2' });
     await activate(page, 'Add rule');
-    await activate(page, 'Publish');
+    await page.keyboard.press('Escape');
     await second.getByText('Condition: Add at least one value.').waitFor();
+    await activate(page, 'Publish');
+    await focusOn(second.getByRole('combobox', { name: 'Values' }));
     await pick(page, 'Values', 'Bug');
 
     await pressOn(page.getByRole('button', { name: 'Move rule 2' }), 'ArrowUp');
@@ -57,7 +59,7 @@ describe('the rule editor', () => {
     expect(await seriousFaults(page)).toEqual([]);
     await confirm(page, 'Add rule');
     await page.getByText('If Work type is Task and Budget check isn’t approved, don’t assign it yet.').waitFor();
-    await pickInMenu(page, 'rule 1', 'Edit');
+    await activate(page, 'don’t assign it yet');
     await page.getByText('The work item waits until another rule matches.').waitFor();
     expect(await seriousFaults(page)).toEqual([]);
     await activate(page, 'Publish');
@@ -67,13 +69,14 @@ describe('the rule editor', () => {
     expect(first).toMatchObject({ notYet: true, when: { of: [{}, { of: { fact: `approval:${id}` } }] } });
   });
 
-  it('suggests a wait for a new rule that doesn’t require acceptance, and keeps the other options collapsed', async () => {
+  it('suggests a wait for a new rule that doesn’t require acceptance', async () => {
     const page = await open('space-routing', 'ada', { project: 'WARE' });
     await activate(page, 'Set up routing');
+    await activate(page, '30 minutes');
     await pressOn(page.getByLabel('The person accepts before'), 'Space');
-    await pressOn(page.locator('summary', { hasText: 'Waits 30 seconds' }));
-    await pressOn(page.getByLabel('Remind the assignee to start'), 'Space');
-    await pressOn(page.getByLabel('Hand over unstarted work'), 'Space');
+    await button(page, 'Waits 30 seconds').waitFor();
+    await addOption(page, 'Time to start');
+    await addOption(page, 'Hand over unstarted work');
     expect(await seriousFaults(page)).toEqual([]);
     await activate(page, 'Publish');
 

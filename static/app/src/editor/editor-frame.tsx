@@ -46,8 +46,6 @@ type Props = {
   afterSave?: () => void;
   /** Drops the draft, and shows the newest saved version. */
   discard: () => void;
-  /** What Escape does if there is no `back`. By default, it offers to discard the draft. */
-  onEscape?: () => void;
   children: ReactNode;
 };
 
@@ -56,7 +54,7 @@ type Props = {
  * a conflict the draft stays, and the viewer chooses between the two versions.
  */
 export function EditorFrame(props: Props): ReactElement {
-  const { title, back, beside, tools, menu, save, afterSave, onEscape, children } = props;
+  const { title, back, beside, tools, menu, save, afterSave, children } = props;
   const [typing, countTyping] = useReducer((count: number, change: number) => count + change, 0);
   const isUnsaved = props.isUnsaved || typing > 0;
   const status = (props.isUnsaved && props.status) || texts.unsaved;
@@ -76,12 +74,7 @@ export function EditorFrame(props: Props): ReactElement {
       saveButton.current?.focus();
       setTimeout(() => saveButton.current?.click());
     },
-    close() {
-      if (back) return goTo(back.route);
-      if (onEscape === undefined) return setDiscarding(isUnsaved);
-      if (typing > 0 && document.activeElement instanceof HTMLElement) document.activeElement.blur();
-      onEscape();
-    },
+    close: () => (back ? goTo(back.route) : setDiscarding(isUnsaved)),
   });
   // An editor can be opened from far down a long list.
   useEffect(scrollToTop, []);

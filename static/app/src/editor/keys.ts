@@ -3,10 +3,14 @@ import { useEffect } from 'react';
 /** While one of these is open, it handles the key presses. */
 const POPUP = '[role="dialog"], [role="menu"], :is([role="combobox"], [aria-haspopup])[aria-expanded="true"]';
 
+export const isForPopup = ({ isComposing }: KeyboardEvent): boolean =>
+  isComposing || document.querySelector(POPUP) !== null;
+
 type Actions = { save: () => void; close: () => void };
 
-function actionFor({ key, ctrlKey, metaKey, isComposing }: KeyboardEvent, actions: Actions): (() => void) | undefined {
-  if (isComposing || document.querySelector(POPUP) !== null) return undefined;
+function actionFor(event: KeyboardEvent, actions: Actions): (() => void) | undefined {
+  const { key, ctrlKey, metaKey } = event;
+  if (isForPopup(event)) return undefined;
   if (key === 'Escape') return actions.close;
   return key === 'Enter' && (ctrlKey || metaKey) ? actions.save : undefined;
 }

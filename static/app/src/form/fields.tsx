@@ -116,6 +116,25 @@ export const CheckField = ({ part, label }: { part: FormPart<boolean>; label: st
   </>
 );
 
+type ChecksProps<T> = { part: FormPart<readonly T[]>; label: string; options: readonly Option<T>[] };
+
+export const ChecksField = <T extends string>({ part, label, options }: ChecksProps<T>): ReactElement => (
+  <fieldset className="field" id={part.path}>
+    <legend className="label">{label}</legend>
+    {options.map(({ value, label }) => (
+      <Checkbox
+        key={value}
+        label={label}
+        isChecked={part.value.includes(value)}
+        onChange={({ currentTarget }) =>
+          part.onChange(currentTarget.checked ? [...part.value, value] : part.value.filter((each) => each !== value))
+        }
+      />
+    ))}
+    <PartProblem part={part} deep />
+  </fieldset>
+);
+
 type OptionalProps<T> = {
   part: FormPart<T | undefined>;
   label: string;

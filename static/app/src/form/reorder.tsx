@@ -5,7 +5,7 @@ import styles from './form.module.css';
 
 type HandleProps = { index: number; moveBy: (by: number) => void; startDrag: () => void };
 
-type Reorder = {
+export type Reorder = {
   /** Returns the props for each `li`. `data-target` marks where a dragged item would land. */
   item(
     index: number,

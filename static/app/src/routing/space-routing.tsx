@@ -65,7 +65,7 @@ function SpaceTabs({ view, list, chooser }: TabsProps): ReactElement {
             table={editor.table}
             isDraft={editor.changes > 0}
             showRules={() => {
-              editor.openRule(undefined);
+              editor.open(undefined);
               showRules();
             }}
           />

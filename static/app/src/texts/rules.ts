@@ -18,51 +18,34 @@ export const rulesTexts = {
 
 export const ruleCardTexts = {
   openPool: (pool: string) => `Open the pool ${pool}`,
-  edit: 'Edit',
+  rename: 'Rename',
+  changeMode: 'Change mode',
   up: 'Move up',
   down: 'Move down',
   duplicate: 'Duplicate',
   remove: 'Remove',
-  fix: 'Fix',
-  notYet: 'don’t assign it yet',
   count: (count: number, day: string) => `${formatNumber(count)} since ${day}`,
   countHint: 'Work items that this rule applied to under its present name. Those with a security level aren’t counted.',
-  archivedPool: 'an archived pool',
   menu: (number: number) => `rule ${number}`,
   moveAbove: (number: number) => `Move above rule ${number}`,
-  skillsFrom: (field: string) => `its ${field}`,
-  skills: (names: readonly string[]) => list(names),
-  actions: {
-    'least-loaded': { asking: 'ask the least busy person', assigning: 'assign the least busy person' },
-    'round-robin': { asking: 'take turns', assigning: 'assign in turns' },
-    'on-call': { asking: 'ask the person on call', assigning: 'assign the person on call' },
-  },
 };
 
-type RuleParts<Link> = { action: string; pool: Link; condition?: Link; skills?: Link; fallback?: Link };
+type RuleParts<Part> = { condition?: Part; strategy: Part; pool?: Part; acceptance?: Part };
 
-/** A rule as a sentence with links: “If Work type is Bug, ask the person on call in Checkout.” */
-export const ruleSentence = <Link>({
-  action,
-  pool,
-  condition,
-  skills,
-  fallback,
-}: RuleParts<Link>): (string | Link)[] => [
-  ...(condition === undefined ? ['For everything else'] : ['If ', condition]),
-  `, ${action} in `,
-  pool,
-  ...(skills === undefined ? ['.'] : [', among those who know ', skills, '.']),
-  ...(fallback === undefined ? [] : [' Then try ', fallback, '.']),
-];
-
-/** “If Status is Triage, don’t assign it yet.” */
-export const notYetSentence = <Link>(condition: Link | undefined, action: Link): (string | Link)[] => [
-  ...(condition === undefined ? ['For everything else'] : ['If ', condition]),
-  ', ',
-  action,
-  '.',
-];
+/** “If Work type is Bug, ask the person on call in Checkout. Each person has 15 minutes to accept.” */
+export function ruleSentence<Part>(
+  { notYet, needsAcceptance }: { notYet?: boolean; needsAcceptance: boolean },
+  { condition, strategy, pool, acceptance }: RuleParts<Part>,
+): (string | Part)[] {
+  const start = condition ? ['If ', condition] : ['For everything else'];
+  if (notYet) return [...start, ', ', strategy, '.'];
+  const action = [...start, needsAcceptance ? ', ask ' : ', assign ', strategy, ...(pool ? [' in ', pool] : [])];
+  if (!acceptance) return [...action, '.'];
+  return [
+    ...action,
+    ...(needsAcceptance ? ['. Each person has ', acceptance, ' to accept.'] : [', ', acceptance, '.']),
+  ];
+}
 
 export const approveThenAssignTexts = {
   title: 'Approve, then assign',
@@ -93,9 +76,9 @@ export const ruleLabels = {
   strategy: 'Who gets it',
   mode: 'Mode',
   skills: 'Required skills',
-  skillsFrom: 'More skills from a field',
+  skillsFrom: 'Skills from a field',
   acceptMinutes: 'Time to accept',
-  fallbackPool: 'If nobody accepts',
+  fallbackPool: 'Fallback pool',
   waitSeconds: 'Time to wait',
   startMinutes: 'Time to start',
 };
@@ -106,43 +89,79 @@ export const ruleFormTexts = {
   components: 'Components',
   label: 'Labels',
   status: 'Status',
-  leastLoaded: 'The least busy person',
-  roundRobin: 'Each person in turn',
-  onCall: 'The person on call',
-  notYet: 'Nobody yet',
+  strategies: {
+    'least-loaded': 'The least busy person',
+    'round-robin': 'Each person in turn',
+    'on-call': 'The person on call',
+    'not-yet': 'Nobody yet',
+  },
+  strategyWords: {
+    'least-loaded': 'the least busy person',
+    'round-robin': 'the next person',
+    'on-call': 'the person on call',
+    'not-yet': 'don’t assign it yet',
+  },
+  archivedPool: 'an archived pool',
+  withoutAsking: 'without asking',
   notYetHint: 'The work item waits until another rule matches.',
   needsAcceptance: 'The person accepts before Baton assigns them',
   tellLeadAfter: 'Tell the lead about waiting work after',
   allHours: 'Every minute counts, also at night.',
   workingHours: 'Only working hours count.',
-  leadDecides: 'The lead decides',
-  tryPool: (pool: string) => `Try ${pool}, then the lead`,
-  more: 'More options',
-  moreNote: (waitSeconds = 0) =>
-    waitSeconds > 0
-      ? `Waits ${plural(waitSeconds, '# second', '# seconds')}, so that automation can finish`
-      : 'Name, skills, preferences, waiting, time to start',
   nameHint: 'People read it on the work item.',
-  none: 'None',
+  whatPool: 'the pool',
+  load: (pool: string) => `Open work in ${pool}`,
+};
+
+export const ruleOptionTexts = {
+  skills: (names: readonly string[]) => `Must know ${list(names) || '…'}`,
+  skillsFrom: (field = '…') => `Must know its ${field}`,
+  field: 'Field',
   skillsFromHint: 'Each of its values is a required skill.',
-  prefer: 'Within capacity, prefer a person who',
-  preferParent: 'Works on the parent item',
-  preferComponent: 'Knows the component',
-  preferReporter: 'Has helped the reporter',
-  also: 'Also',
-  excludesReporter: 'Never choose the reporter',
-  takesBack: 'Replace an assignee who was chosen in Jira',
-  comments: 'Explain the choice in a comment',
-  handsOver: 'Hand over unstarted work if another pool’s rule matches',
-  keepsCapacity: 'Skip the person on call if they’re at capacity',
-  waits: 'Wait before choosing someone',
+  prefer: 'Who to prefer',
+  preferWho: 'Within capacity, prefer a person who',
+  preferences: {
+    parent: 'Works on the parent item',
+    component: 'Knows the component',
+    reporter: 'Has helped the reporter',
+  },
+  prefers: (reasons: readonly string[]) =>
+    `Prefers someone who ${list(reasons, { conjunction: 'or' }).toLowerCase() || '…'}`,
+  excludesReporter: {
+    label: 'Never choose the reporter',
+    words: 'Never the reporter',
+    hint: 'Baton skips the person who reported the work item.',
+  },
+  keepsCapacity: {
+    label: 'Respect capacity on call',
+    words: 'Respects capacity',
+    hint: 'Baton skips the person on call if they’re at capacity.',
+  },
+  wait: {
+    label: 'Wait before choosing someone',
+    words: (seconds: number) => `Waits ${plural(seconds, '# second', '# seconds')}`,
+  },
   waitHint: 'Gives automation time to set the priority and other fields.',
   seconds: 'seconds',
-  hasStart: 'Remind the assignee to start',
-  startHint: 'After twice this time, Baton tells the lead.',
-  whatPool: 'the pool',
-  done: 'Done',
-  load: (pool: string) => `Open work in ${pool}`,
+  fallback: (pool: string) => `Then try ${pool}`,
+  fallbackHint: 'If nobody accepts, Baton tries this pool before the lead decides.',
+  start: (time: string) => `${time} to start`,
+  startHint: 'Then Baton reminds the assignee. After twice this time, it tells the lead.',
+  takesBack: {
+    label: 'Replace an assignee',
+    words: 'Replaces an assignee',
+    hint: 'Baton replaces an assignee who was chosen in Jira.',
+  },
+  handsOver: {
+    label: 'Hand over unstarted work',
+    words: 'Hands over unstarted work',
+    hint: 'If another pool’s rule matches, Baton hands the work over without asking.',
+  },
+  comments: {
+    label: 'Explain the choice',
+    words: 'Explains the choice',
+    hint: 'An internal comment says why Baton chose the person.',
+  },
 };
 
 export const ruleFaultTexts = {

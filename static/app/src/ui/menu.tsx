@@ -5,7 +5,7 @@ import { sharedTexts as texts } from '../texts/shared';
 import { itemForKey } from './arrow-keys';
 import styles from './menu.module.css';
 
-export type MenuItem = { label: string; choose: () => void };
+export type MenuItem = { label: string; choose: () => void; startsGroup?: boolean };
 
 type Props = {
   /** The name that completes “More actions for …”. */
@@ -13,12 +13,14 @@ type Props = {
   items: readonly (MenuItem | false)[];
   /** Replaces the ⋯, for a menu with no buttons beside it. */
   label?: string;
+  /** Stands before the label, in place of the arrow after it. */
+  icon?: ReactNode;
   /** Loads more items before the menu opens, so that they never move under the pointer. Resolves to false if it fails. */
   loadItems?: () => Promise<boolean>;
 };
 
 /** The ⋯ button and its menu. Keyboard handling follows the ARIA menu pattern. */
-export function Menu({ name, items, label, loadItems }: Props): ReactNode {
+export function Menu({ name, items, label, icon, loadItems }: Props): ReactNode {
   const [isOpen, setOpen] = useState(false);
   const [loading, setLoading] = useState<'running' | 'failed'>();
   const trigger = useRef<HTMLButtonElement>(null);
@@ -65,8 +67,9 @@ export function Menu({ name, items, label, loadItems }: Props): ReactNode {
         onMouseDown={preventFocusChange}
         onClick={() => (isOpen ? close() : void open())}
       >
+        {icon}
         {label}
-        {label === undefined ? <MoreIcon label="" /> : <ChevronDownIcon label="" size="small" />}
+        {label === undefined ? <MoreIcon label="" /> : !icon && <ChevronDownIcon label="" size="small" />}
       </button>
       {isOpen ? (
         <div
@@ -77,12 +80,13 @@ export function Menu({ name, items, label, loadItems }: Props): ReactNode {
           onMouseDown={preventFocusChange}
           onBlur={({ currentTarget, relatedTarget }) => setOpen(currentTarget.contains(relatedTarget))}
         >
-          {offered.map(({ label, choose }) => (
+          {offered.map(({ label, choose, startsGroup }) => (
             <button
               key={label}
               type="button"
               role="menuitem"
               tabIndex={-1}
+              data-starts-group={startsGroup}
               onClick={() => {
                 close();
                 choose();

@@ -2,12 +2,13 @@ import { type ReactElement, useState } from 'react';
 import type { PoolSummary, RuleInput, TableView } from '../../../../../src/assignments/settings/contract';
 import { useAnswer } from '../../api';
 import type { FormPart } from '../../form/part';
-import { DragHandle, useReorder } from '../../form/reorder';
+import { useReorder } from '../../form/reorder';
 import { usePeople } from '../../people/people';
+import { Cards } from '../../sentence/cards';
+import { OpeningContext } from '../../sentence/setting';
 import { rulesTexts as texts } from '../../texts/rules';
 import { type RuleRow, withRuleMoved } from './draft';
 import { RuleCard } from './rule-card';
-import styles from './rules.module.css';
 import type { TableEditor } from './table-editor';
 
 type Props = { view: TableView; editor: TableEditor; pools: readonly PoolSummary[] };
@@ -37,32 +38,26 @@ export function RuleList({ view, editor, pools }: Props): ReactElement {
   });
 
   return (
-    <>
-      <ol className={styles.rules} aria-label={texts.label}>
+    <OpeningContext.Provider value={editor}>
+      <Cards aria-label={texts.label}>
         {rows.map((row, index) => (
-          <li key={row.key} aria-label={texts.rule(index + 1)} {...reorder.item(index)}>
-            {index === rows.length - 1 ? (
-              <span />
-            ) : (
-              <DragHandle label={texts.move(index + 1)} {...reorder.handle(index)} />
-            )}
-            <span className={styles.number}>{index + 1}</span>
-            <RuleCard
-              view={view}
-              editor={editor}
-              pools={pools}
-              counts={counts?.ok ? counts.value : undefined}
-              part={partOf(row, index)}
-              rowKey={row.key}
-              index={index}
-              moveTo={(to) => move(index, to)}
-            />
-          </li>
+          <RuleCard
+            key={row.key}
+            view={view}
+            editor={editor}
+            pools={pools}
+            counts={counts?.ok ? counts.value : undefined}
+            part={partOf(row, index)}
+            rowKey={row.key}
+            index={index}
+            reorder={reorder}
+            moveTo={(to) => move(index, to)}
+          />
         ))}
-      </ol>
+      </Cards>
       <p className="visually-hidden" role="status">
         {announcement}
       </p>
-    </>
+    </OpeningContext.Provider>
   );
 }

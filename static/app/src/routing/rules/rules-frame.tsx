@@ -16,7 +16,7 @@ type Props = { space: string; editor: TableEditor; chooser: ReactNode; showRules
  * change.
  */
 export function RulesFrame({ space, editor, chooser, showRules, children }: Props): ReactElement {
-  const { changes, save, faults, openKey } = editor;
+  const { changes, save, faults } = editor;
   const isUnsaved = changes > 0;
 
   function publish(version?: number, isShadow?: boolean): void {
@@ -47,7 +47,6 @@ export function RulesFrame({ space, editor, chooser, showRules, children }: Prop
       keeps={(address) => showsRulesOf(space, address)}
       save={isUnsaved ? { ...saving, send: () => publish(), resend } : undefined}
       discard={editor.discard}
-      onEscape={openKey === undefined ? undefined : () => editor.openRule(undefined)}
     >
       {save.data?.ok === false && save.data.faults !== undefined && faults.length > 0 ? (
         <Refusal reason={texts.faulty(faults.length)} />

@@ -4,33 +4,32 @@ import type { Answer } from '../../../../../src/app/contract';
 import type { RoutingCheck, RuleInput, TableInput, TableView } from '../../../../../src/assignments/settings/contract';
 import { type CallValue, queries, query, useChange } from '../../api';
 import { remainingFaults } from '../../form/part';
+import type { Opening } from '../../sentence/setting';
 import { publishTexts as texts } from '../../texts/rules';
 import { countChanges, draftOf, type TableForm, tableOf, unusedKey } from './draft';
 
-export type TableEditor = RoutingCheck & {
-  draft: TableForm;
-  table: TableInput;
-  changes: number;
-  /** True if the space has no published rules yet. */
-  isFirst: boolean;
-  /** The key of the rule whose form is open. */
-  openKey: number | undefined;
-  check: UseQueryResult<Answer<RoutingCheck>>;
-  save: ReturnType<typeof useChange<'routing/save'>>;
-  /**
-   * Applies an edit that doesn't move any rule. The draft is only checked when the form closes, because each check
-   * calls Jira.
-   */
-  edit: (draft: TableForm) => void;
-  /** Replaces the draft and checks it. */
-  replace: (draft: TableForm) => void;
-  openRule: (key: number | undefined) => void;
-  /** Inserts a rule and opens its form. */
-  addRule: (rule: RuleInput, index: number) => void;
-  discard: () => void;
-  /** `version` is a newer version to overwrite. */
-  publish: (options: { version?: number; isShadow?: boolean }) => void;
-};
+export type TableEditor = RoutingCheck &
+  Opening & {
+    draft: TableForm;
+    table: TableInput;
+    changes: number;
+    /** True if the space has no published rules yet. */
+    isFirst: boolean;
+    check: UseQueryResult<Answer<RoutingCheck>>;
+    save: ReturnType<typeof useChange<'routing/save'>>;
+    /**
+     * Applies an edit that doesn't move any rule. The draft is only checked when the user leaves the rule or closes
+     * its form, because each check calls Jira.
+     */
+    edit: (draft: TableForm) => void;
+    /** Replaces the draft and checks it. */
+    replace: (draft: TableForm) => void;
+    /** Inserts a rule and opens its form. */
+    addRule: (rule: RuleInput, index: number) => void;
+    discard: () => void;
+    /** `version` is a newer version to overwrite. */
+    publish: (options: { version?: number; isShadow?: boolean }) => void;
+  };
 
 type State = {
   /** The version that the draft started from. */
@@ -38,14 +37,16 @@ type State = {
   draft: TableForm;
   /** The table that was last checked. The problems on the page refer to it. */
   checked?: TableInput;
-  openKey?: number;
+  target?: Opening['target'];
 };
 
 const startFrom = (base: TableView): State => ({ base, draft: draftOf(base.table), checked: base.table });
 
+const ruleAt = (path: string | undefined): string | undefined => path?.split('.')[0];
+
 export function useTableEditor(latest: TableView): TableEditor {
   const [state, setState] = useState(() => startFrom(latest));
-  const { base, draft, checked, openKey } = state;
+  const { base, draft, checked, target } = state;
   const space = latest.space.key;
   const table = tableOf(draft);
   const changes = countChanges(base.table, draft);
@@ -64,7 +65,12 @@ export function useTableEditor(latest: TableView): TableEditor {
   function showAnswer(answer: Answer<CallValue<'routing/save'>>): void {
     if (!answer.ok) {
       if (answer.faults !== undefined) remember(table, { faults: answer.faults, warnings: [] });
-      setState((present) => ({ ...present, checked: tableOf(present.draft) }));
+      const first = answer.faults?.[0];
+      setState((present) => ({
+        ...present,
+        checked: tableOf(present.draft),
+        target: first ? { path: first.field } : present.target,
+      }));
       if (answer.field === 'version') void queries.invalidateQueries({ queryKey: ['routing/get'] });
       return;
     }
@@ -79,17 +85,26 @@ export function useTableEditor(latest: TableView): TableEditor {
     table,
     changes,
     isFirst: latest.space.version === 0,
-    openKey,
+    target,
     check,
     save,
     faults: remainingFaults(found.faults, checked, table),
     warnings: remainingFaults(found.warnings, checked, table),
     edit: (next) => setState({ ...state, draft: next }),
     replace: (next) => setState({ base, draft: next, checked: tableOf(next) }),
-    openRule: (key) => setState((present) => ({ ...present, openKey: key, checked: tableOf(present.draft) })),
+    open: (path) =>
+      setState((present) => ({
+        ...present,
+        target: path === undefined ? undefined : { path },
+        checked:
+          path !== undefined && ruleAt(path) === ruleAt(present.target?.path)
+            ? present.checked
+            : tableOf(present.draft),
+      })),
     addRule(rule, index) {
       const key = unusedKey(draft.rows);
-      setState({ base, draft: { ...draft, rows: draft.rows.toSpliced(index, 0, { key, rule }) }, openKey: key });
+      const path = `rules[${index}].${rule.when === undefined ? 'strategy' : 'when'}`;
+      setState({ base, draft: { ...draft, rows: draft.rows.toSpliced(index, 0, { key, rule }) }, target: { path } });
     },
     discard() {
       save.reset();

@@ -1,0 +1,7 @@
+export const sentenceTexts = {
+  add: 'Add an option',
+  remove: 'Remove',
+  form: (label: string) => `Setting: ${label}`,
+  fault: (label: string | undefined, problems: readonly string[]) =>
+    `${label === undefined ? '' : `${label.replace('…', '')}: `}${problems.join(' ')}`,
+};
