@@ -2,8 +2,8 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import type { DefinitionForm } from '../../src/app/contract';
 import { everything } from '../static/definition-forms';
-import { accepted, PEOPLE, step, storyOf, TEAM } from '../support/story';
-import { activate, tabTo } from './keys';
+import { accepted, step, storyOf, TEAM } from '../support/story';
+import { addOption } from './keys';
 import { addressOf, choose, pageForEach, press } from './page';
 
 /** The space that Jira's sidebar and top bar leave in a 1280 × 800 window. */
@@ -13,8 +13,7 @@ const opened = pageForEach();
 
 const button = (name: string): Locator => opened.page.getByRole('button', { name, exact: true });
 const focused = (control: Locator): Locator => control.and(opened.page.locator(':focus'));
-const unfold = (title: string): Promise<void> =>
-  opened.page.locator('summary', { hasText: title }).first().press('Enter');
+const whole = (): Locator => opened.page.getByRole('region', { name: 'The whole approval' });
 
 async function openList(): Promise<Page> {
   const { page, sandbox } = opened;
@@ -40,8 +39,8 @@ async function saved(name: string): Promise<DefinitionForm> {
 it('saves the fields shown as details without adding them to the watched fields', async () => {
   const page = await openList();
   await button('Edit Purchase').click();
-  await unfold('Details to show');
-  await page.getByRole('combobox', { name: 'Fields that requests show' }).fill('Prior');
+  await page.getByTitle('Details to show').press('Enter');
+  await page.getByRole('combobox', { name: 'Details to show' }).fill('Prior');
   await page.getByRole('option', { name: 'Priority', exact: true }).click();
   await button('Save').click();
 
@@ -50,72 +49,21 @@ it('saves the fields shown as details without adding them to the watched fields'
   expect(terms.changes.parts).not.toContain('priority');
 });
 
-it('renames a definition, and offers the rarer quorums under Other', async () => {
+it('renames a definition, and sets a percentage as the quorum', async () => {
   const page = await openList();
   await press(page, 'Edit Release approval');
   await focused(button('Rename or describe')).press('Enter');
   await focused(page.getByLabel('Name', { exact: true })).fill('Launch');
-  await page.getByRole('radio', { name: 'Other…' }).first().press('Space');
-  await page.getByLabel('Percentage').fill('60');
+  await page.getByTitle('Must approve').first().press('Space');
+  await page.keyboard.press('ArrowDown');
+  await page.getByRole('option', { name: 'A percentage…' }).click();
+  await page.getByLabel('Percentage', { exact: true }).fill('60');
   await press(page, 'Save');
 
   expect((await saved('Launch')).steps[0]?.quorum).toEqual({ type: 'percent', percent: 60 });
 });
 
-it('suggests a deadline in working days, after which the step keeps waiting', async () => {
-  const page = await openList();
-  await button('Edit Purchase').click();
-  await unfold('More options');
-  await page.getByRole('checkbox', { name: 'Set a deadline' }).press('Space');
-  await page.getByText('Keep waiting and remind daily').waitFor();
-  await page.getByRole('spinbutton', { name: 'Due in' }).fill('3');
-  await page
-    .getByText(/due in 3 working days/i)
-    .first()
-    .waitFor({ state: 'attached' });
-  await button('Save').click();
-
-  const { deadline } = (await saved('Purchase')).steps[0] ?? {};
-  expect(deadline).toMatchObject({
-    dueInMinutes: 4_320,
-    inWorkingDays: true,
-    onExpiry: 'wait',
-    timeZone: expect.any(String),
-  });
-});
-
-it('creates and reorders two steps by keyboard alone, on one screen', async () => {
-  const page = await openList();
-  const { keyboard } = page;
-  async function addApprover(name: string): Promise<void> {
-    await tabTo(page.getByRole('combobox', { name: 'People' }).last());
-    await keyboard.insertText(name);
-    await page.getByRole('option', { name }).waitFor();
-    await keyboard.press('Enter');
-  }
-
-  await activate(page, 'Create definition');
-  await activate(page, 'Start from scratch');
-  await focused(page.getByLabel('Name', { exact: true })).waitFor();
-  await keyboard.insertText('Launch');
-  await addApprover('Ben');
-  await activate(page, 'Add step');
-  await focused(page.getByLabel('Step name')).waitFor();
-  await keyboard.insertText('Legal');
-  await addApprover('Cleo');
-  await tabTo(button('Move step 1'), 'Shift+Tab');
-  await keyboard.press('ArrowDown');
-  await focused(button('Move step 2')).waitFor();
-  expect((await page.getByRole('main').boundingBox())?.height).toBeLessThanOrEqual(FRAME.height);
-  await activate(page, 'Save');
-
-  expect((await saved('Launch')).steps).toMatchObject([
-    { name: 'Legal', asks: { people: [PEOPLE.cleo.accountId] } },
-    { name: 'Approval', asks: { people: [PEOPLE.ben.accountId] } },
-  ]);
-});
-
-it('moves a step by dragging, and undoes a removal', async () => {
+it('moves a step by dragging and by keyboard, and undoes a removal', async () => {
   await storyOf(opened.sandbox).define(
     'Launch',
     ['Design', 'Legal', 'Finance'].map((name) => ({ ...step(['ben']), name })),
@@ -125,28 +73,33 @@ it('moves a step by dragging, and undoes a removal', async () => {
   await button('Move step 3').dragTo(page.getByRole('listitem', { name: 'Step 1' }));
   await pick('Step 2', 'Remove');
   await press(page, 'Undo');
-  await focused(page.getByLabel('Step name')).waitFor();
+  await page.getByRole('listitem', { name: 'Step 2' }).locator(':focus').waitFor();
+  await button('Move step 2').press('ArrowDown');
+  await focused(button('Move step 3')).waitFor();
   await press(page, 'Save');
 
-  expect((await saved('Launch')).steps.map(({ name }) => name)).toEqual(['Finance', 'Design', 'Legal']);
+  expect((await saved('Launch')).steps.map(({ name }) => name)).toEqual(['Finance', 'Legal', 'Design']);
 });
 
-it('expands the sections that a template leaves incomplete, and tests the draft beside the form', async () => {
+it('leads to what an example leaves incomplete, and tests the draft beside the form', async () => {
   const page = await openList();
   await press(page, 'Create definition');
   await press(page, 'Use example Reporter sign-off');
-  await page.getByRole('combobox', { name: 'Approvers' }).press('ArrowDown');
+  await press(page, 'the people in Reporter');
+  await page.getByRole('combobox', { name: 'Ask' }).press('ArrowDown');
   await page.getByRole('option', { name: 'People', exact: true }).click();
   await press(page, 'Save');
   await page.getByText('Fix 2 problems to save').waitFor();
-  await choose(page, 'People', 'Cleo');
   await choose(page, 'Jira spaces', 'SHOP');
+  await press(page, 'nobody yet');
+  await choose(page, 'People', 'Cleo');
 
   await press(page, 'Test');
   await focused(page.getByLabel('Work item or page')).fill('SHOP-1');
   await page.keyboard.press('Enter');
   const test = page.getByRole('region', { name: 'Test run' });
   await test.getByText('Cleo Dale').last().waitFor();
+  await press(page, 'Rename or describe');
   await page.getByLabel('Name', { exact: true }).fill('Acceptance');
   await test.getByText('You changed the definition since this test.').waitFor();
   await press(page, 'Save');
@@ -167,7 +120,7 @@ it('keeps every option when switching between JSON and the form, and stays in th
   await press(page, 'Restore the last valid text');
   await press(page, 'Back to the form');
   await page.getByLabel('Name', { exact: true }).fill('Renamed');
-  await pick('Purchase', 'Edit as JSON');
+  await pick('Renamed', 'Edit as JSON');
 
   expect(JSON.parse(await json.inputValue())).toEqual({ ...everything, name: 'Renamed' });
 });
@@ -186,31 +139,10 @@ it('archives a definition in place, undoes that, and duplicates it', async () =>
   expect(await button('Edit Purchase').count()).toBe(1);
 });
 
-it('saves an action and a holiday, and focuses the newly added action', async () => {
-  const page = await openList();
-  await press(page, 'Edit Purchase');
-  await unfold('After the decision');
-  await press(page, 'Add action');
-  await focused(page.getByRole('combobox', { name: 'Action' })).waitFor();
-  await page.getByLabel('Label', { exact: true }).last().fill('declined');
-  await unfold('Messages and hours');
-  await page.getByLabel('Count only working hours').press('Space');
-  await page.getByLabel('Add a holiday').first().fill('2030-12-24');
-  await page.keyboard.press('Enter');
-  await button('Remove Dec 24, 2030').waitFor();
-  await press(page, 'Save');
-
-  expect((await saved('Purchase')).terms).toMatchObject({
-    onRejected: [{ label: 'declined' }],
-    calendar: { holidays: ['2030-12-24'] },
-  });
-});
-
 async function overrideDelivery(): Promise<Page> {
   const page = await openList();
   await press(page, 'Edit Release approval');
-  await unfold('Messages and hours');
-  await page.getByLabel('Override the default delivery').press('Space');
+  await addOption(whole(), 'Slack workspace and channel');
   return page;
 }
 
@@ -218,13 +150,13 @@ it('joins a definition’s channel when the definition is saved', async () => {
   const page = await overrideDelivery();
   await page.getByRole('radio', { name: /^Channel/ }).press('Space');
   await pick('Release approval', 'Check for problems');
-  await button('Delivery, channel').waitFor();
+  await page.getByText('Fix 1 problem to save').waitFor();
   await choose(page, 'Channel', 'shop-floor');
   await press(page, 'Use this channel');
   await page.getByText('Baton joins #shop-floor when you save.').waitFor();
   await button('Save').click();
   await press(page, 'Edit Release approval');
-  await unfold('Asked in #shop-floor');
+  await press(page, 'Asked in #shop-floor');
 
   await page.getByText('Baton is in #shop-floor.').waitFor();
 });
@@ -247,7 +179,7 @@ it('warns about an unwatched field that a step depends on, and adds it to the de
   const warning = page.getByText('The steps depend on Amount');
   await warning.waitFor();
 
-  await unfold('Notify approvers');
+  await page.getByTitle('Content to watch').press('Enter');
   await page.getByRole('combobox', { name: 'Content to watch' }).fill('Amount');
   await page.getByRole('option', { name: 'Amount', exact: true }).click();
   await press(page, 'Require new decisions after a change');

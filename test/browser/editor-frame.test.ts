@@ -35,10 +35,11 @@ it('asks before discarding a draft on Back, Escape, or a URL change, and keeps S
   const page = await open('administration', 'approvals', 400);
   await press(page, 'Edit Order');
   await expectAddress(`approvals/${id}`);
-  await page.locator('summary', { hasText: '2. Finance' }).getByText('if Amount is at least 5,000').waitFor();
+  await button(page, 'Only if Amount is at least 5,000').waitFor();
   await press(page, 'Rename or describe');
   await input('Name').fill('Big order');
-  await page.locator('summary', { hasText: 'Messages and hours' }).focus();
+  await page.keyboard.press('Escape');
+  await button(page, 'Add an option').last().focus();
   expect(await page.evaluate('scrollY')).toBeGreaterThan(100);
   expect((await button(page, 'Save').boundingBox())?.y).toBeGreaterThanOrEqual(0);
 
@@ -53,7 +54,7 @@ it('asks before discarding a draft on Back, Escape, or a URL change, and keeps S
     await leave();
     await confirm(page, 'Keep editing');
     await expectAddress(`approvals/${id}`);
-    expect(await input('Name').inputValue()).toBe('Big order');
+    expect(await page.locator('h1').textContent()).toBe('Big order');
   }
   await page.keyboard.press('Escape');
   await confirm(page, 'Discard changes');
@@ -122,7 +123,7 @@ async function editDuringSave(page: Page, save: string, edit: () => Promise<void
 it('keeps what is typed during a save, and a holiday that isn’t added yet', async () => {
   const page = await open('administration', `approvals/${await checkout.define('Order', [step(['ben'])])}/copy`);
   await editDuringSave(page, 'Save', () => input('Name').fill('Big order'));
-  await page.getByRole('heading', { name: 'Copy of Order', level: 1 }).waitFor();
+  await page.locator('button:enabled', { hasText: /^Save$/ }).waitFor();
   await press(page, 'Save');
   await focusOn(button(page, 'Edit Big order'));
   expect(await button(page, 'Edit Copy of Order').count()).toBe(0);

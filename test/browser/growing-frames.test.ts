@@ -30,8 +30,9 @@ it('keeps Save and dialogs in view while the page around a long editor scrolls',
   await press(app, 'Edit Order');
   await press(app, 'Rename or describe');
   await app.getByLabel('Name', { exact: true }).fill('Big order');
+  await opened.page.keyboard.press('Escape');
 
-  await app.locator('summary', { hasText: 'Messages and hours' }).focus();
+  await button(app, 'Add step').focus();
   expect((await frame.boundingBox())?.y).toBeLessThan(-HEIGHT);
   await expectInView(button(app, 'Save'));
 

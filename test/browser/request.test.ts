@@ -218,7 +218,7 @@ it('lets an admin choose the fields of direct requests and turn them off', async
 });
 
 it.each([
-  ['Chosen by the requester', 'can’t start automatically', 'chosen'],
+  ['People the requester chooses', 'can’t start automatically', 'chosen'],
   ['The page’s owner', 'owns the Confluence page', 'page-owner'],
 ])('saves a step whose approvers are "%s"', async (kind, explanation, type) => {
   const { page, sandbox } = opened;
@@ -226,7 +226,8 @@ it.each([
   const id = await story.define('Sign-off', [step(['ben'])]);
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/approvals`);
   await press(page, 'Edit Sign-off');
-  await page.getByRole('combobox', { name: 'Approvers' }).press('ArrowDown');
+  await press(page, 'Ben Castle');
+  await page.getByRole('combobox', { name: 'Ask' }).press('ArrowDown');
   await page.getByRole('option', { name: kind }).click();
   await page.getByText(explanation).waitFor();
   expect(await seriousFaults(page)).toEqual([]);

@@ -23,19 +23,28 @@ it('lets an admin without Jira write and test the first definition of a Confluen
   expect(await seriousFaults(page)).toEqual([]);
 
   await press(page, 'Use example Simple approval');
-  await page.getByRole('combobox', { name: 'Approvers' }).press('ArrowDown');
-  await page.getByRole('option', { name: 'Groups' }).waitFor();
-  expect((await page.getByRole('option').allTextContents()).join()).not.toMatch(/Jira|Work item|Email/);
-  await page.getByRole('option', { name: 'Groups' }).click();
+  await press(page, 'nobody yet');
+  await page.getByRole('combobox', { name: 'Ask' }).press('ArrowDown');
+  await page.getByRole('option', { name: 'A group' }).waitFor();
+  expect((await page.getByRole('option').allTextContents()).join()).not.toMatch(/role|field|Email/);
+  await page.getByRole('option', { name: 'A group' }).click();
   await choose(page, 'Groups', 'finance');
   await press(page, 'Test');
   await page.getByRole('textbox', { name: 'Page', exact: true }).fill('50001');
   await press(page, 'Run');
   await page.getByText('Dev Ellis').waitFor();
   expect(await seriousFaults(page)).toEqual([]);
+  const whileLoading: string[] = [];
+  await page.route('**/__bridge*', async (route) => {
+    if (route.request().postData()?.includes('definitions/list"'))
+      whileLoading.push(...(await page.getByRole('main').allTextContents()));
+    await route.continue();
+  });
   await press(page, 'Save');
 
   await focusOn(page.getByRole('button', { name: /^Edit .* \(POL\)$/ }));
+  expect(whileLoading[0]).toContain('Owned by this space');
+  expect(whileLoading[0]).not.toContain('no definitions of its own');
   expect(toJira).toEqual([]);
 
   await openInConfluence(opened, 'space-definitions', 'ben');

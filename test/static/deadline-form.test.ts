@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { localZone } from '../../static/app/src/form/calendar-hours';
 import { newDeadline, withDueIn, withLocalZones } from '../../static/app/src/settings/definitions/deadline-form';
 import type { DeadlineForm } from '../../static/app/src/settings/definitions/form';
-import { summarizeOptions } from '../../static/app/src/settings/definitions/summary';
+import { deadlineWords } from '../../static/app/src/settings/definitions/words';
 import { form, step } from './definition-forms';
 
 const OLD: DeadlineForm = { dueInMinutes: 960, remindBeforeMinutes: [480, 60], escalate: [], onExpiry: 'expire' };
@@ -14,11 +14,11 @@ it('suggests a two-working-day deadline that keeps waiting once it passes', () =
 it.each([
   ['Due in 2 working days', newDeadline(), 1_440],
   ['Due in 2 working days', newDeadline(), 480],
-  ['Due in 2 working days', OLD, 480],
-  ['Due in 2 days', { ...OLD, dueInMinutes: 2_880 }, 1_440],
-  ['Due in 16 hours', OLD, 1_440],
+  ['Due in 2 working days, then expires', OLD, 480],
+  ['Due in 2 days, then expires', { ...OLD, dueInMinutes: 2_880 }, 1_440],
+  ['Due in 16 hours, then expires', OLD, 1_440],
 ])('summarizes a deadline as "%s"', (text, deadline, dayMinutes) => {
-  expect(summarizeOptions(step({ deadline }), dayMinutes).split(' · ')[0]).toBe(text);
+  expect(deadlineWords(deadline, dayMinutes)).toBe(text);
 });
 
 it('keeps the number of days in reminders when the unit changes', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { describeCondition } from '../../static/app/src/form/describe-condition';
 import { addEnteredTexts } from '../../static/app/src/form/lists';
 import { isSame } from '../../static/app/src/form/part';
 import {
@@ -20,7 +21,7 @@ import {
   withWorkspace,
 } from '../../static/app/src/settings/definitions/form';
 import { parseSubject } from '../../static/app/src/settings/definitions/subject';
-import { summarizeDelivery, summarizeStep } from '../../static/app/src/settings/definitions/summary';
+import { deliveryWords, flowWords } from '../../static/app/src/settings/definitions/words';
 import { everything, form, step } from './definition-forms';
 
 describe('a draft', () => {
@@ -140,36 +141,34 @@ describe('the delivery setting', () => {
   });
 
   it.each<[DeliveryForm, string]>([
-    [{ mode: 'direct', workspace: 'T1' }, 'asked directly'],
-    [inChannel, 'asked in #releases'],
-    [{ ...inChannel, mode: 'both' }, 'asked directly and in #releases'],
-    [{ mode: 'channel' }, 'asked in the default channel'],
+    [{ mode: 'direct', workspace: 'T1' }, 'Asked directly'],
+    [inChannel, 'Asked in #releases'],
+    [{ ...inChannel, mode: 'both' }, 'Asked directly and in #releases'],
+    [{ mode: 'channel' }, 'Asked in the default channel'],
   ])('%j is summarized as “%s”', (delivery, summary) => {
-    expect(summarizeDelivery(delivery)).toBe(summary);
+    expect(deliveryWords(delivery)).toBe(summary);
   });
 });
 
 it.each([
-  [5000, 'CLEO · if Amount is at least 5,000'],
-  [0.0125, 'CLEO · if Amount is at least 0.0125'],
-])('summarizes a collapsed condition with the number %d', (value, text) => {
+  [5000, 'Amount is at least 5,000'],
+  [0.0125, 'Amount is at least 0.0125'],
+])('describes a condition with the number %d', (value, text) => {
   const when = { op: 'at-least', fact: 'field:amount', value } as const;
-  const finance = step({ asks: { type: 'user', people: ['cleo'] }, when });
 
-  expect(summarizeStep(finance, { nameOf: (id) => id.toUpperCase() }, 60, [{ id: 'amount', name: 'Amount' }])).toBe(
-    text,
-  );
+  expect(describeCondition(when, [{ id: 'amount', name: 'Amount' }])).toBe(text);
 });
 
-it('summarizes a step in one line', () => {
-  const asks = { type: 'user' as const, people: ['ada', 'ben', 'cleo', 'dora'] };
-  const summary = summarizeStep(
-    step({ asks, quorum: { type: 'any' }, delivery: { mode: 'direct' } }),
-    { nameOf: (id) => id.toUpperCase() },
-    60,
-  );
+const asking = (...people: string[]) => step({ asks: { type: 'user', people } });
 
-  expect(summary).toBe('ADA, BEN, CLEO and 1 more · anyone can approve · asked directly');
+it.each([
+  ['TOM, then DEV', [asking('tom'), asking('dev')]],
+  ['A, B, C, D, and 2 others', [asking(...'abcdef')]],
+  ['People the requester chooses', [step({ asks: { type: 'chosen' } })]],
+  ['eve@partner.example', [step({ asks: { type: 'external', emails: ['eve@partner.example'] } })]],
+  ['ADA and BEN + the group Finance, then the people in Approvers, and 4 more steps', everything.steps],
+])('says who approves: %s', (words, flow) => {
+  expect(flowWords({ flow }, (id) => id.toUpperCase())).toBe(words);
 });
 
 it.each([

@@ -26,7 +26,12 @@ export type DefinitionForm = Plain<Omit<DefinitionDraft, 'id'>>;
 export type SpaceOfDefinition = OwningSpace;
 
 /** A definition in a settings list. `space` is omitted for a site definition. */
-export type DefinitionRow = DefinitionSummary & { space?: SpaceOfDefinition; startWhen?: DefinitionForm['startWhen'] };
+export type DefinitionRow = DefinitionSummary & {
+  space?: SpaceOfDefinition;
+  startWhen?: DefinitionForm['startWhen'];
+  /** Who each step asks. */
+  flow: readonly Pick<DefinitionForm['steps'][number], 'asks' | 'together'>[];
+};
 
 export type GateChoice = Pick<DefinitionRow, 'id' | 'name' | 'description' | 'archived' | 'space'>;
 

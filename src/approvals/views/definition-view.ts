@@ -29,6 +29,7 @@ export const toDefinitionRow = (stored: StoredDefinition): DefinitionRow => ({
   ...toDefinitionSummary(stored),
   space: stored.definition.space,
   startWhen: stored.definition.startWhen,
+  flow: stored.definition.steps.map(({ asks, together }) => ({ asks, together })),
 });
 
 const stepQuorumText = ({ quorum, vote, asks }: StepDefinition) =>

@@ -83,7 +83,7 @@ const someLeaf: fc.Arbitrary<Condition> = fc.oneof(
     .tuple(fc.constantFrom('at-least' as const, 'below' as const), someField, fc.integer())
     .map(([op, id, value]): Condition => ({ op, fact: `field:${id}`, value })),
 );
-const { tree: anyCondition } = fc.letrec<{ tree: Condition }>((tie) => ({
+export const { tree: anyCondition } = fc.letrec<{ tree: Condition }>((tie) => ({
   tree: fc.oneof(
     { maxDepth: 3, withCrossShrink: true },
     someLeaf,

@@ -76,7 +76,7 @@ function Group({ node, place, depth, onChange }: GroupProps): ReactElement {
   const isSingle = depth === 1 && of.length === 1 && node.kind === 'all';
   const setItems = (next: readonly Node[]) => onChange({ ...node, of: next });
   return (
-    <div className={styles.group}>
+    <div className={styles.group} data-nested={depth > 1}>
       {isSingle ? null : (
         <OptionField
           part={{ ...place, path: `${path}.op`, value: node.kind, onChange: (kind) => onChange({ ...node, kind }) }}

@@ -70,16 +70,14 @@ type TypeProps<T extends { type: string }> = Omit<OptionProps<T['type']>, 'part'
 
 /** Selects the type of a part, which determines its other fields. */
 export const TypeField = <T extends { type: string }>({ part, create, ...field }: TypeProps<T>): ReactElement => (
-  <div>
-    <OptionField<T['type']>
-      {...field}
-      part={{
-        ...member(part, 'type'),
-        onChange: (type) => (type === part.value.type ? undefined : part.onChange(create(type))),
-      }}
-    />
-    <PartProblem part={part} />
-  </div>
+  <SelectField<T['type']>
+    {...field}
+    id={`${part.path}.type`}
+    error={bind(member(part, 'type')).error ?? bind(part).error}
+    isSearchable={false}
+    value={part.value.type}
+    onChange={(type) => (type === part.value.type ? undefined : part.onChange(create(type)))}
+  />
 );
 
 type NumberProps = Labels & { part: FormPart<number>; min?: number; max?: number; unit?: string };
@@ -406,7 +404,7 @@ const toChoices = <C extends NamedChoice>({ data, error, isFetching, refetch }: 
 
 const CACHE_MS = 5 * 60_000;
 
-/** Empty if the definition belongs to a Confluence space. */
+/** Empty if the definition applies only to pages. */
 export function useFields(): Choices<NamedChoice & { people: boolean }> {
   const isForPages = useIsForPages();
   const fields = useQuery({ ...query('choices/fields'), enabled: !isForPages, staleTime: CACHE_MS });

@@ -7,6 +7,8 @@ export type EditorSource = {
   api: 'definitions' | 'space-definitions';
   /** The space that the page, or the definition in the editor, belongs to. */
   space?: SpaceOfDefinition;
+  /** Set if a site definition names spaces of only one product. */
+  onlyIn?: SpaceOfDefinition['product'];
   /** The saved definition that the editor shows. */
   id?: string;
   allowsExternal: boolean;
@@ -16,5 +18,7 @@ export const SourceContext = createContext<EditorSource>({ api: 'definitions', a
 
 export const useSource = (): EditorSource => useContext(SourceContext);
 
+export const productOf = ({ space, onlyIn }: EditorSource): EditorSource['onlyIn'] => space?.product ?? onlyIn;
+
 /** A Confluence space admin may not have access to Jira, so nothing is loaded from Jira. */
-export const useIsForPages = (): boolean => useSource().space?.product === 'confluence';
+export const useIsForPages = (): boolean => productOf(useSource()) === 'confluence';

@@ -21,7 +21,8 @@ type Props = {
   path?: string;
 };
 
-const wordsId = ({ path }: Setting): string => `${path}-words`;
+/** The ID of what opens a setting, and gets the focus back when its form closes. */
+export const wordsId = (path: string): string => `${path}-words`;
 const faultId = (path = ''): string => `${path}-fault`;
 
 /** Settings as a sentence. Its underlined words and its options each open a form below it. */
@@ -64,7 +65,7 @@ export function Sentence({ parts, options = [], others = [], faults, path }: Pro
       key={open.path}
       setting={open}
       target={target}
-      close={() => close(document.getElementById(wordsId(open)))}
+      close={() => close(document.getElementById(wordsId(open.path)))}
       remove={open.remove && remove}
     />
   );
@@ -107,7 +108,7 @@ function Words({ setting, isOpen, isWrong }: { setting: Setting; isOpen: boolean
   return (
     // biome-ignore lint/a11y/useSemanticElements: a button's text doesn't wrap with the sentence.
     <span
-      id={wordsId(setting)}
+      id={wordsId(setting.path)}
       role="button"
       tabIndex={0}
       title={setting.label}

@@ -1,15 +1,16 @@
-import { type ReactElement, useEffect, useRef } from 'react';
+import { type ReactElement, useContext, useEffect, useRef } from 'react';
 import { isForPopup } from '../editor/keys';
 import { enclosingPaths } from '../form/part';
 import { sentenceTexts as texts } from '../texts/sentence';
 import { PlainButton } from '../ui/plain-button';
 import styles from './sentence.module.css';
-import type { Setting } from './setting';
+import { OpeningContext, type Setting } from './setting';
 
 type Props = { setting: Setting; target: { path: string }; close: () => void; remove?: () => void };
 
 /** The small form below a sentence. Edits go straight to the draft, so closing it loses nothing. */
-export function SettingForm({ setting: { label, form }, target, close, remove }: Props): ReactElement {
+export function SettingForm({ setting: { label, form, moveUp }, target, close, remove }: Props): ReactElement {
+  const opening = useContext(OpeningContext);
   const frame = useRef<HTMLFieldSetElement>(null);
   useEffect(() => {
     if (frame.current !== null) focusField(frame.current, target.path);
@@ -18,6 +19,11 @@ export function SettingForm({ setting: { label, form }, target, close, remove }:
   return (
     <fieldset ref={frame} className={styles.form} tabIndex={-1} aria-label={texts.form(label)}>
       <div className={styles.fields}>{typeof form === 'string' ? <p className="field secondary">{form}</p> : form}</div>
+      {moveUp && (
+        <PlainButton appearance="subtle" isCompact onClick={() => opening?.open(moveUp())}>
+          {texts.moveUp}
+        </PlainButton>
+      )}
       {remove && (
         <PlainButton appearance="subtle" isCompact onClick={remove}>
           {texts.remove}

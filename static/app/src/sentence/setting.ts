@@ -1,4 +1,5 @@
 import { createContext, type ReactNode } from 'react';
+import { moveItem } from '../form/lists';
 import { enclosingPaths, type FormPart, items } from '../form/part';
 
 /** A value as words in a sentence, with the form that those words open. */
@@ -12,6 +13,8 @@ export type Setting = {
   words: string;
   /** A text takes the place of fields if there is nothing to enter. */
   form: ReactNode;
+  /** Swaps an item of a list with the one before it, and returns its new path. */
+  moveUp?: () => string;
   remove?: () => void;
 };
 
@@ -74,15 +77,23 @@ export const flag = (
 });
 
 /** One option for each item of a list, and one in the menu that adds the next. */
-export function repeated<T>(list: FormPart<readonly T[]>, kind: OptionKind<NoInfer<T>>): OptionalSetting[] {
+export function repeated<T>(
+  list: FormPart<readonly T[]>,
+  { isOrdered, ...kind }: OptionKind<NoInfer<T>> & { isOrdered?: boolean },
+): OptionalSetting[] {
   const withNext = items<T | undefined>({
     ...list,
     value: [...list.value, undefined],
     onChange: (values) => list.onChange(values.filter((value) => value !== undefined)),
   });
-  // A fault of the whole list, such as its length, leads to the last item.
+  function moveUp(index: number): string {
+    list.onChange(moveItem(list.value, index, -1));
+    return `${list.path}[${index - 1}]`;
+  }
   return withNext.map((item, index) => ({
     ...optional(item, kind),
+    // A fault of the whole list, such as its length, leads to the last item.
     alsoOwns: index === list.value.length - 1 ? [list.path] : [],
+    moveUp: isOrdered && index > 0 ? () => moveUp(index) : undefined,
   }));
 }

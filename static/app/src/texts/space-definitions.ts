@@ -21,7 +21,7 @@ export const spaceDefinitionTexts = {
   shared: 'Shared by the site',
   sharedHint: 'Only Jira admins can change these. You can copy one to this space.',
   noneShared: 'The site shares no definitions with this space.',
-  direct: { name: 'Direct request', who: 'Chosen by the requester' },
+  direct: 'Direct request',
   view: (name: string) => `View ${name}`,
   copy: 'Copy to this space',
   copyName: (name: string, space: Space) => `${name} (${shortName(space)})`,

@@ -4,6 +4,7 @@ import type { Answer } from '../../../../../src/app/contract';
 import type { RoutingCheck, RuleInput, TableInput, TableView } from '../../../../../src/assignments/settings/contract';
 import { type CallValue, queries, query, useChange } from '../../api';
 import { remainingFaults } from '../../form/part';
+import { firstFaultPath } from '../../sentence/first-fault';
 import type { Opening } from '../../sentence/setting';
 import { publishTexts as texts } from '../../texts/rules';
 import { countChanges, draftOf, type TableForm, tableOf, unusedKey } from './draft';
@@ -42,6 +43,18 @@ type State = {
 
 const startFrom = (base: TableView): State => ({ base, draft: draftOf(base.table), checked: base.table });
 
+const READING_ORDER = [
+  'rules',
+  'when',
+  'name',
+  'strategy',
+  'pool',
+  'acceptMinutes',
+  'skills',
+  'skillsFrom',
+  'waitSeconds',
+];
+
 const ruleAt = (path: string | undefined): string | undefined => path?.split('.')[0];
 
 export function useTableEditor(latest: TableView): TableEditor {
@@ -65,11 +78,11 @@ export function useTableEditor(latest: TableView): TableEditor {
   function showAnswer(answer: Answer<CallValue<'routing/save'>>): void {
     if (!answer.ok) {
       if (answer.faults !== undefined) remember(table, { faults: answer.faults, warnings: [] });
-      const first = answer.faults?.[0];
+      const first = firstFaultPath(answer.faults ?? [], READING_ORDER);
       setState((present) => ({
         ...present,
         checked: tableOf(present.draft),
-        target: first ? { path: first.field } : present.target,
+        target: first ? { path: first } : present.target,
       }));
       if (answer.field === 'version') void queries.invalidateQueries({ queryKey: ['routing/get'] });
       return;

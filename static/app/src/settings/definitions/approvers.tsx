@@ -14,10 +14,11 @@ import {
 import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
 import { useSource } from '../../form/source';
+import type { Setting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
-import styles from './definitions.module.css';
-import { type Approvers, newApprovers } from './form';
+import { type Approvers, newApprovers, type ScopeForm } from './form';
 import { offeredAmong } from './offered';
+import { approverWords } from './words';
 
 const texts = definitionTexts.approvers;
 
@@ -27,8 +28,14 @@ const PERMISSIONS = optionsOf(texts.permissions);
 
 type Props = { part: FormPart<Approvers>; project: string };
 
-/** The fields that select a step's approvers. */
-export const ApproverFields = ({ part, project }: Props): ReactElement => (
+export const approverSetting = (part: FormPart<Approvers>, scope: ScopeForm): Setting => ({
+  path: part.path,
+  label: texts.label,
+  words: approverWords(part.value, part.people.nameOf),
+  form: <ApproverFields part={part} project={(scope.type === 'chosen' && scope.projects[0]) || ''} />,
+});
+
+const ApproverFields = ({ part, project }: Props): ReactElement => (
   <>
     <TypeField
       part={part}
@@ -79,7 +86,7 @@ function Details({ part, project }: Props): ReactElement {
       );
     case 'chosen':
     case 'page-owner':
-      return <p className={styles.explanation}>{texts.explanations[value.type]}</p>;
+      return <p className="subtle">{texts.explanations[value.type]}</p>;
   }
 }
 
@@ -101,7 +108,7 @@ function RoleField({ part, initialProject }: { part: FormPart<NamedChoice>; init
   const [project, setProject] = useState(initialProject);
   const hasOneSpace = useSource().space !== undefined;
   return (
-    <div>
+    <>
       {hasOneSpace ? null : (
         <KeysField
           part={{
@@ -122,6 +129,6 @@ function RoleField({ part, initialProject }: { part: FormPart<NamedChoice>; init
         choices={useRoles(project)}
         emptyHint={project === '' ? texts.noProject : texts.noRoles}
       />
-    </div>
+    </>
   );
 }

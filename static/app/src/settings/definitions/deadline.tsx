@@ -1,18 +1,61 @@
 import type { ReactElement } from 'react';
-import { describeZone, formatMinutes, type NamedUnit, WHOLE_DAY_MINUTES } from '../../form/calendar-hours';
+import {
+  describeZone,
+  formatMinutes,
+  minutesPerDay,
+  type NamedUnit,
+  WHOLE_DAY_MINUTES,
+} from '../../form/calendar-hours';
 import { DurationField } from '../../form/duration-field';
-import { ListField, OptionField, PersonField } from '../../form/fields';
-import styles from '../../form/form.module.css';
+import { OptionField, PersonField } from '../../form/fields';
 import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
+import { type OptionalSetting, optional, repeated } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
-import { dayOf, withDueIn, withLocalZone } from './deadline-form';
-import type { DeadlineForm } from './form';
+import { dayOf, newDeadline, withDueIn, withLocalZone } from './deadline-form';
+import type { DeadlineForm, TermsForm } from './form';
+import { deadlineWords, durationWords } from './words';
 
 const texts = definitionTexts.deadline;
 
 const EXPIRY_EFFECTS = optionsOf(texts.expiries);
 const EXPIRY_HINTS: Partial<Record<DeadlineForm['onExpiry'], string>> = { wait: texts.waiting, approve: texts.silence };
+
+/** The deadline, and once there is one, its reminders and escalations. */
+export function deadlineOptions(part: FormPart<DeadlineForm | undefined>, { calendar }: TermsForm): OptionalSetting[] {
+  const { value } = part;
+  const dayMinutes = minutesPerDay(calendar);
+  const due = optional(part, {
+    label: texts.label,
+    create: newDeadline,
+    words: (deadline) => deadlineWords(deadline, dayMinutes),
+    form: (deadline) => <DeadlineFields part={deadline} dayMinutes={dayMinutes} hasCalendar={calendar !== undefined} />,
+  });
+  if (value === undefined) return [due];
+
+  const day = dayOf(value, dayMinutes);
+  const half = (minutes: number): number => Math.max(1, Math.floor(minutes / 2));
+  const reminders = repeated(member({ ...part, value }, 'remindBeforeMinutes'), {
+    label: texts.reminder,
+    create: () => half(Math.min(value.dueInMinutes, ...value.remindBeforeMinutes)),
+    words: (minutes) => texts.reminds(durationWords(minutes, value, dayMinutes)),
+    form: (minutes) => <DurationField part={minutes} label={texts.before} {...day} />,
+  });
+  const escalations = repeated(member({ ...part, value }, 'escalate'), {
+    label: texts.escalation,
+    isOrdered: true,
+    create: () => ({ afterMinutes: half(value.dueInMinutes + (value.escalate.at(-1)?.afterMinutes ?? 0)), to: '' }),
+    words: ({ afterMinutes, to }) =>
+      texts.escalates(to && part.people.nameOf(to), durationWords(afterMinutes, value, dayMinutes)),
+    form: (level) => (
+      <>
+        <PersonField part={member(level, 'to')} label={texts.to} hint={texts.toHint} />
+        <DurationField part={member(level, 'afterMinutes')} label={texts.after} {...day} />
+      </>
+    ),
+  });
+  return [due, ...reminders, ...escalations];
+}
 
 type Props = { part: FormPart<DeadlineForm>; dayMinutes: number; hasCalendar: boolean };
 
@@ -22,7 +65,7 @@ function dueHint({ part: { value }, dayMinutes, hasCalendar }: Props): string {
   return hasCalendar ? texts.workingDay(formatMinutes(dayMinutes, Number.POSITIVE_INFINITY)) : texts.everyHour;
 }
 
-export function DeadlineFields(props: Props): ReactElement {
+function DeadlineFields(props: Props): ReactElement {
   const { part, dayMinutes } = props;
   const day = dayOf(part.value, dayMinutes);
   // With working hours, a day is always a working day.
@@ -33,41 +76,21 @@ export function DeadlineFields(props: Props): ReactElement {
     ...member(part, 'onExpiry'),
     onChange: (chosen: DeadlineForm['onExpiry']) => part.onChange(withLocalZone({ ...part.value, onExpiry: chosen })),
   };
-  const half = () => Math.max(1, Math.floor(part.value.dueInMinutes / 2));
   return (
     <>
-      <div className={styles.columns}>
-        <DurationField
-          part={member(part, 'dueInMinutes')}
-          label={texts.due}
-          hint={dueHint(props)}
-          {...day}
-          units={{ offered: ['minutes', 'hours', ...days], choose }}
-        />
-        <OptionField
-          part={onExpiry}
-          label={texts.overdue}
-          hint={EXPIRY_HINTS[part.value.onExpiry]}
-          options={EXPIRY_EFFECTS}
-        />
-      </div>
-      <ListField part={member(part, 'remindBeforeMinutes')} label={texts.reminders} item={texts.reminder} create={half}>
-        {(reminder) => <DurationField part={reminder} label={texts.before} {...day} />}
-      </ListField>
-      <ListField
-        part={member(part, 'escalate')}
-        label={texts.escalation}
-        item={texts.level}
-        isOrdered
-        create={() => ({ afterMinutes: half(), to: '' })}
-      >
-        {(level) => (
-          <div className={styles.columns}>
-            <DurationField part={member(level, 'afterMinutes')} label={texts.after} {...day} />
-            <PersonField part={member(level, 'to')} label={texts.to} hint={texts.toHint} />
-          </div>
-        )}
-      </ListField>
+      <DurationField
+        part={member(part, 'dueInMinutes')}
+        label={texts.due}
+        hint={dueHint(props)}
+        {...day}
+        units={{ offered: ['minutes', 'hours', ...days], choose }}
+      />
+      <OptionField
+        part={onExpiry}
+        label={texts.overdue}
+        hint={EXPIRY_HINTS[part.value.onExpiry]}
+        options={EXPIRY_EFFECTS}
+      />
     </>
   );
 }

@@ -7,19 +7,37 @@ import { bind, PartProblem } from '../../form/fields';
 import { type FormPart, member, problemAt } from '../../form/part';
 import { useSource } from '../../form/source';
 import { useNavigation } from '../../frame/navigation';
+import { type OptionalSetting, optional } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
+import { spaceDefinitionTexts } from '../../texts/space-definitions';
 import { Answered } from '../../ui/feedback';
 import { SelectField } from '../../ui/field';
 import { DeliveryModeField } from '../slack-setup/behavior';
 import { ChannelField } from '../slack-setup/channel-field';
-import { type DeliveryForm, withChannel, withMode, withWorkspace } from './form';
+import { type DeliveryForm, newDelivery, withChannel, withMode, withWorkspace } from './form';
 import { SpaceDeliveryFields } from './space-delivery';
+import { deliveryWords } from './words';
 
 const texts = definitionTexts.delivery;
 
-/** The fields that set where approvers are asked in Slack. */
-export const DeliveryFields = ({ part }: { part: FormPart<DeliveryForm> }): ReactElement =>
-  useSource().api === 'definitions' ? <SiteDeliveryFields part={part} /> : <SpaceDeliveryFields part={part} />;
+/** Where approvers are asked in Slack. */
+export const deliveryOption = (part: FormPart<DeliveryForm | undefined>, label: string): OptionalSetting =>
+  optional(part, {
+    label,
+    create: newDelivery,
+    words: deliveryWords,
+    form: (delivery) => <DeliveryFields part={delivery} />,
+  });
+
+function DeliveryFields({ part }: { part: FormPart<DeliveryForm> }): ReactElement {
+  const isSite = useSource().api === 'definitions';
+  return (
+    <>
+      <p className="field secondary">{isSite ? texts.hint : spaceDefinitionTexts.deliveryHint}</p>
+      {isSite ? <SiteDeliveryFields part={part} /> : <SpaceDeliveryFields part={part} />}
+    </>
+  );
+}
 
 const SiteDeliveryFields = ({ part }: { part: FormPart<DeliveryForm> }): ReactElement => (
   <Answered query={useAnswer('slack/get')} what={texts.what}>

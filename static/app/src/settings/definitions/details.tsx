@@ -3,9 +3,11 @@ import type { NamedChoice } from '../../../../../src/app/contract';
 import { isShowable, MAX_DETAILS } from '../../../../../src/base/shared/fields';
 import { TextsField, useFields } from '../../form/fields';
 import { type FormPart, member } from '../../form/part';
+import type { Setting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import type { Form } from './form';
 import { conditionFields, hasOnlyPages } from './watching';
+import { shortList } from './words';
 
 const texts = definitionTexts.details;
 
@@ -20,11 +22,16 @@ export const isDetail = (id: string): boolean => isShowable(id) && !CONTENT.incl
 export const namesOf = (ids: readonly string[], fields: readonly NamedChoice[]): readonly string[] =>
   [...new Set(ids)].map((id) => [...fields, LABELS].find((field) => field.id === id)?.name ?? id);
 
-export const summarizeDetails = (form: Form, fields: readonly NamedChoice[]): string =>
-  namesOf([...(form.terms.details ?? []), ...conditionFields(form)], fields).join(', ') || texts.none;
+export const detailsSetting = (part: FormPart<Form>, fields: readonly NamedChoice[]): Setting => ({
+  path: 'terms.details',
+  label: texts.label,
+  words:
+    shortList(namesOf([...(part.value.terms.details ?? []), ...conditionFields(part.value)], fields)) || texts.none,
+  form: <DetailsField part={part} />,
+});
 
 /** The fields shown in requests. Fields used by conditions are always shown, so the hint lists them. */
-export function DetailsField({ part }: { part: FormPart<Form> }): ReactElement {
+function DetailsField({ part }: { part: FormPart<Form> }): ReactElement {
   const { list, failure } = useFields();
   const details = member(member(part, 'terms'), 'details');
   const offered = hasOnlyPages(part.value) ? [LABELS] : list.filter(({ id }) => isDetail(id));

@@ -16,11 +16,14 @@ export function withForm(draft: EditorDraft, form: Form): EditorDraft {
   return { form, keys, nextKey: draft.nextKey + form.steps.length };
 }
 
-export const withStepAdded = (draft: EditorDraft): EditorDraft => insertStep(draft, draft.keys.length, newStep());
+export function withStepAdded(draft: EditorDraft): EditorDraft {
+  const step = newStep();
+  return insertStep(draft, draft.keys.length, { ...step, name: unusedName(step.name, draft) });
+}
 
 export function withStepCopied(draft: EditorDraft, index: number): EditorDraft {
   const step = draft.form.steps[index];
-  return step === undefined ? draft : insertStep(draft, index + 1, { ...step, name: copyName(step.name, draft) });
+  return step === undefined ? draft : insertStep(draft, index + 1, { ...step, name: unusedName(step.name, draft) });
 }
 
 export const withStepMoved = (draft: EditorDraft, index: number, by: number): EditorDraft =>
@@ -40,9 +43,10 @@ function withSteps(draft: EditorDraft, steps: readonly StepForm[], keys: readonl
   return { ...draft, form: { ...draft.form, steps: valid }, keys };
 }
 
-function copyName(name: string, { form }: EditorDraft): string {
+function unusedName(name: string, { form }: EditorDraft): string {
   const stem = name.replace(/ \(\d+\)$/, '');
   const taken = new Set(form.steps.map((step) => step.name));
+  if (!taken.has(name)) return name;
   for (let number = 2; ; number += 1) {
     const candidate = `${stem} (${number})`;
     if (!taken.has(candidate)) return candidate;

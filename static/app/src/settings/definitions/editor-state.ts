@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { isSame, type PartFaults, remainingFaults } from '../../form/part';
+import type { Opening } from '../../sentence/setting';
 import { type EditorDraft, openDraft, withForm } from './draft';
 import type { Form } from './form';
 import { readJson } from './read-json';
@@ -13,7 +14,7 @@ type State = {
   text?: { json: string; broken?: PartFaults };
 };
 
-export type EditorState = {
+export type EditorState = Opening & {
   draft: EditorDraft;
   form: Form;
   faults: PartFaults;
@@ -31,6 +32,7 @@ export type EditorState = {
 /** Holds the draft that the form and the JSON view share. It is unsaved while it differs from `base`. */
 export function useEditor(base: Form, isNew: boolean): EditorState {
   const [state, setState] = useState<State>({ draft: openDraft(base), faults: [], suggested: [] });
+  const [target, setTarget] = useState(isNew ? { path: 'name' } : undefined);
   const { draft, faults, suggested, text } = state;
 
   function setDraft(next: EditorDraft, json?: string): void {
@@ -48,6 +50,8 @@ export function useEditor(base: Form, isNew: boolean): EditorState {
   }
 
   return {
+    target,
+    open: (path) => setTarget(path === undefined ? undefined : { path }),
     draft,
     form: draft.form,
     faults: text?.broken ?? faults,

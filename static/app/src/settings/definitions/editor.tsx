@@ -10,6 +10,8 @@ import { EditorFrame } from '../../editor/editor-frame';
 import { focusPath } from '../../form/fields';
 import { isBlank, isWithin, type PartFaults } from '../../form/part';
 import { useSource } from '../../form/source';
+import { firstFaultPath } from '../../sentence/first-fault';
+import { wordsId } from '../../sentence/sentence';
 import { definitionTexts } from '../../texts/definitions';
 import { problemText } from '../../texts/faults';
 import { Outcome } from '../../ui/feedback';
@@ -33,6 +35,14 @@ type Props = {
 
 const texts = definitionTexts.editor;
 const JSON_FIELD = 'definition-as-json';
+const FAULT_LIST = 'definition-faults';
+const READING_ORDER = [
+  ...['name', 'description', 'scope', 'startWhen', 'steps', 'terms'],
+  ...['together', 'asks', 'quorum', 'when', 'deadline', 'exclude', 'vote'],
+  ...['details', 'changes', 'onApproved', 'onRejected', 'undoMinutes', 'validity', 'calendar'],
+];
+
+const hasSentence = (path: string): boolean => /^(name|description|scope|startWhen|steps\[|terms)/.test(path);
 
 export function Editor({ saved, initial, blanks = [], back, onSaved }: Props): ReactElement {
   const [base, rebase] = useBase(initial, ({ id }: DefinitionView) => onSaved(id));
@@ -44,9 +54,10 @@ export function Editor({ saved, initial, blanks = [], back, onSaved }: Props): R
     outdates: [`${api}/list`, `${api}/activity`],
   });
   const check = useChange(`${api}/check`, { isRead: true });
-  const [showsName, setShowsName] = useState(saved === undefined);
   const rename = useRef<HTMLButtonElement>(null);
-  useEffect(() => void (focusPath('name') || rename.current?.focus()), []);
+  const isSaved = saved !== undefined;
+  // A new definition opens with the form for its name.
+  useEffect(() => (isSaved ? rename.current?.focus() : undefined), [isSaved]);
   const [isJson, setJson] = useState(false);
   const [isTesting, setTesting] = useState(false);
   const { form, faults, isBroken } = editor;
@@ -58,9 +69,9 @@ export function Editor({ saved, initial, blanks = [], back, onSaved }: Props): R
   function goTo(field: string): void {
     const target = isBroken ? JSON_FIELD : field;
     setJson(target === JSON_FIELD);
-    if (target === 'name' || target === 'description') setShowsName(true);
-    // Defer the focus, because the field may not be rendered yet.
-    setTimeout(() => focusPath(target));
+    editor.open(hasSentence(target) ? target : undefined);
+    // Defer the focus, because its place may not be rendered yet.
+    if (!hasSentence(target)) setTimeout(() => focusPath(target) || focusPath(FAULT_LIST));
   }
 
   function send(version = stored?.version): void {
@@ -81,13 +92,14 @@ export function Editor({ saved, initial, blanks = [], back, onSaved }: Props): R
       }),
     );
 
-  /** Expands the section of each fault, and focuses the first fault. */
   function showFaults(found: PartFaults = []): void {
     editor.setFaults(found);
-    for (const { field } of found.toReversed()) goTo(field);
+    const first = firstFaultPath(found, READING_ORDER);
+    if (first !== undefined) goTo(first);
   }
 
-  const title = stored ? base.draft.name : texts.newTitle;
+  const title = form.name.trim() || (stored ? base.draft.name : texts.newTitle);
+  const isRenaming = editor.target?.path === 'name';
   const more = [
     !isBroken && { label: texts.check, choose: runCheck },
     { label: texts.editJson, choose: () => goTo(JSON_FIELD) },
@@ -97,15 +109,15 @@ export function Editor({ saved, initial, blanks = [], back, onSaved }: Props): R
       title={title}
       back={back}
       beside={
-        saved && (
-          <IconButton
-            ref={rename}
-            icon={EditIcon}
-            appearance="subtle"
-            label={texts.rename}
-            onClick={() => goTo('name')}
-          />
-        )
+        <IconButton
+          ref={rename}
+          id={wordsId('name')}
+          aria-expanded={isRenaming}
+          icon={EditIcon}
+          appearance="subtle"
+          label={texts.rename}
+          onClick={() => (isRenaming ? editor.open(undefined) : goTo('name'))}
+        />
       }
       tools={
         <Button isSelected={isTesting} aria-expanded={isTesting} onClick={() => setTesting(!isTesting)}>
@@ -133,11 +145,7 @@ export function Editor({ saved, initial, blanks = [], back, onSaved }: Props): R
       <div className={styles.panes}>
         {isTesting ? <TestRun editor={editor} /> : null}
         <div className={styles.form}>
-          {isJson ? (
-            <JsonView editor={editor} back={() => goTo('name')} />
-          ) : (
-            <DefinitionForm editor={editor} showsName={showsName} />
-          )}
+          {isJson ? <JsonView editor={editor} back={() => goTo('name')} /> : <DefinitionForm editor={editor} />}
         </div>
       </div>
     </EditorFrame>
@@ -172,21 +180,24 @@ const JsonView = ({
 
 type FaultListProps = { faults: PartFaults; showsPaths: boolean; goTo: (field: string) => void };
 
+/** Counts the faults, and lists those that no sentence on the page names. */
 const FaultList = ({ faults, showsPaths, goTo }: FaultListProps): ReactNode =>
   faults.length === 0 ? null : (
-    <div role="alert">
+    <div id={FAULT_LIST} className={styles.faults} tabIndex={-1} role="alert">
       <SectionMessage appearance="error" title={texts.faults(faults.length)}>
         <ul className={styles.places}>
-          {faults.map(({ field, problem }) => (
-            <li key={`${field} ${problem}`}>
-              {field === '' ? null : (
-                <button type="button" onClick={() => goTo(field)}>
-                  {showsPaths ? field : labelOf(field)}
-                </button>
-              )}{' '}
-              {problemText(problem)}
-            </li>
-          ))}
+          {faults
+            .filter(({ field }) => showsPaths || !hasSentence(field))
+            .map(({ field, problem }) => (
+              <li key={`${field} ${problem}`}>
+                {field === '' ? null : (
+                  <button type="button" onClick={() => goTo(field)}>
+                    {showsPaths ? field : labelOf(field)}
+                  </button>
+                )}{' '}
+                {problemText(problem)}
+              </li>
+            ))}
         </ul>
       </SectionMessage>
     </div>

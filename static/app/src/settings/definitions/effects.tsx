@@ -1,36 +1,39 @@
 import type { ReactElement } from 'react';
-import { bind, CheckField, ChoiceField, ListField, TypeField, useFields } from '../../form/fields';
-import styles from '../../form/form.module.css';
+import type { NamedChoice } from '../../../../../src/app/contract';
+import { bind, CheckField, ChoiceField, TypeField, useFields } from '../../form/fields';
 import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
 import { useIsForPages, useSource } from '../../form/source';
+import { type OptionalSetting, repeated } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import { TextAreaField } from '../../ui/text-area-field';
 import { TextField } from '../../ui/text-field';
-import { type EffectForm, newEffect } from './form';
+import { type EffectForm, newEffect, type TermsForm } from './form';
 import { offeredAmong } from './offered';
+import { effectWords } from './words';
 
 const texts = definitionTexts.effects;
 
 const TYPES = optionsOf(texts.types);
 
-/** Edits the actions that Baton takes after a decision. */
-export const EffectsField = ({
-  part,
-  label,
-}: {
-  part: FormPart<readonly EffectForm[]>;
-  label: string;
-}): ReactElement => (
-  <ListField part={part} label={label} item={texts.item} isOrdered create={() => newEffect('add-label')}>
-    {(effect) => (
-      <div className={styles.columns}>
+/** The actions that Baton takes after an outcome. */
+export const effectOptions = (
+  terms: FormPart<TermsForm>,
+  outcome: 'onApproved' | 'onRejected',
+  fields: readonly NamedChoice[],
+): OptionalSetting[] =>
+  repeated(member(terms, outcome), {
+    label: texts[outcome].label,
+    isOrdered: true,
+    create: () => newEffect('add-label'),
+    words: (effect) => texts[outcome].words(effectWords(effect, fields)),
+    form: (effect) => (
+      <>
         <EffectType part={effect} />
         <Details part={effect} />
-      </div>
-    )}
-  </ListField>
-);
+      </>
+    ),
+  });
 
 const EffectType = ({ part }: { part: FormPart<EffectForm> }): ReactElement => (
   <TypeField

@@ -16,7 +16,7 @@ export type TermsForm = Form['terms'];
 export type EffectForm = TermsForm['onApproved'][number];
 
 export const newStep = (): StepForm => ({
-  name: '',
+  name: texts.step,
   together: false,
   asks: { type: 'user', people: [] },
   quorum: { type: 'all' },
@@ -29,7 +29,7 @@ export const newForm = (): Form => ({
   name: '',
   description: '',
   scope: { type: 'global' },
-  steps: [{ ...newStep(), name: texts.step }],
+  steps: [newStep()],
   terms: {
     changes: { onChange: 'ask-again', parts: [], ignoreMinorEdits: false, ignoreWhitespace: true },
     undoMinutes: 5,

@@ -1,25 +1,33 @@
-import type { EditorSource } from '../../form/source';
+import { type EditorSource, productOf } from '../../form/source';
 import type { Option } from '../../ui/field';
+import type { ScopeForm } from './form';
 
 /** The approvers, exclusions, actions, watched parts and facts that exist in only one product. */
 const ONLY_IN: Readonly<Record<'jira' | 'confluence', readonly string[]>> = {
   jira: [
     ...['field', 'role', 'assignee', 'reporter', 'transition', 'set-field'],
-    ...['summary', 'description', 'type', 'status', 'priority'],
+    ...['summary', 'description', 'type', 'status', 'priority', 'project'],
   ],
-  confluence: ['space-permission', 'page-owner', 'last-editor', 'title', 'body'],
+  confluence: ['space-permission', 'page-owner', 'last-editor', 'title', 'body', 'ignoreMinorEdits', 'space'],
 };
 
 /** In a single space, these conditions always have the same result. */
 const ABOUT_SPACES = ['project', 'space'];
 
-export function isOffered(value: string, { space, allowsExternal }: EditorSource): boolean {
-  if (space === undefined) return true;
-  if (value === 'external') return allowsExternal;
-  return ![...ONLY_IN[space.product === 'jira' ? 'confluence' : 'jira'], ...ABOUT_SPACES].includes(value);
+export function onlyProductIn(scope: ScopeForm): EditorSource['onlyIn'] {
+  if (scope.type === 'global') return undefined;
+  if (scope.projects.length > 0) return scope.spaces.length > 0 ? undefined : 'jira';
+  return scope.spaces.length > 0 ? 'confluence' : undefined;
 }
 
-/** Leaves out what doesn't apply in the definition's space. A `chosen` value stays, so that it can be changed. */
+export function isOffered(value: string, source: EditorSource): boolean {
+  if (value === 'external') return source.allowsExternal;
+  if (source.space !== undefined && ABOUT_SPACES.includes(value)) return false;
+  const product = productOf(source);
+  return product === undefined || !ONLY_IN[product === 'jira' ? 'confluence' : 'jira'].includes(value);
+}
+
+/** Leaves out what doesn't apply in the definition's spaces. A `chosen` value stays, so that it can be changed. */
 export const offeredAmong = <T extends string>(
   options: readonly Option<T>[],
   source: EditorSource,

@@ -9,10 +9,11 @@ import { useSource } from '../../form/source';
 import { AppLink, useOpen } from '../../frame/app-link';
 import { to } from '../../frame/destinations';
 import { PageHeading } from '../../frame/page-heading';
+import { type PeopleNames, usePeople } from '../../people/people';
 import { definitionTexts } from '../../texts/definitions';
 import { spaceDefinitionTexts as spaceTexts } from '../../texts/space-definitions';
 import { formatDate } from '../../ui/dates';
-import { Answered, Empty, Outcome } from '../../ui/feedback';
+import { Answered, Empty, Loading, Outcome } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
 import { Menu } from '../../ui/menu';
 import { saveFile } from '../../ui/save-file';
@@ -25,7 +26,7 @@ import { DirectRequest } from './direct-request';
 import type { Form } from './form';
 import { Examples } from './gallery';
 import { SpacePolicy } from './space-policy';
-import { summarizeFlow } from './summary';
+import { flowWords, peopleInFlow } from './words';
 
 type OpenHandlers = { edit: (id: string) => void; copy: (id: string) => void };
 /** `focused` is the definition whose editor was just closed. */
@@ -44,13 +45,14 @@ const focus = (element: HTMLElement | null): void => element?.focus();
 /** The built-in definition isn't stored, and has nothing to open or copy. */
 const DIRECT_ROW: DefinitionRow = {
   id: 'def-direct',
-  name: spaceTexts.direct.name,
+  name: spaceTexts.direct,
   description: '',
   version: 0,
   archived: false,
   scope: '',
   automatic: false,
-  steps: [{ name: spaceTexts.direct.who, asks: '', quorum: '', together: false }],
+  steps: [],
+  flow: [{ asks: { type: 'chosen' }, together: false }],
 };
 
 export function Overview({ create, begin, allowsDirect, ...rows }: Props): ReactElement {
@@ -97,13 +99,32 @@ function ViewApprovals({ space }: { space: Space }): ReactElement {
   return <Button onClick={view}>{spaceTexts.viewApprovals(space)}</Button>;
 }
 
+/** `isCached` is true while the list is from an earlier visit, since which a first definition may have been saved. */
+type Listing = { listed: readonly DefinitionRow[]; isCached: boolean };
+
+function Listed({
+  archived,
+  children,
+}: {
+  archived: boolean;
+  children: (listing: Listing) => ReactNode;
+}): ReactElement {
+  const list = useAnswer(`${useSource().api}/list`, { archived });
+  const isCached = list.isFetching && !list.isFetchedAfterMount;
+  return (
+    <Answered query={list} what={texts.what}>
+      {(listed) => children({ listed, isCached })}
+    </Answered>
+  );
+}
+
 const SpaceLists = ({ begin, allowsDirect, ...rows }: Omit<Props, 'create'>): ReactElement => (
-  <Answered query={useAnswer('space-definitions/list', { archived: false })} what={texts.what}>
-    {(listed) => (
+  <Listed archived={false}>
+    {(listing) => (
       <>
         <section className={styles.group}>
           <h2>{spaceTexts.own}</h2>
-          <Rows {...rows} listed={listed} only="own" isArchive={false}>
+          <Rows {...rows} {...listing} only="own" isArchive={false}>
             <Empty title={spaceTexts.empty}>{spaceTexts.emptyHint}</Empty>
             <Examples begin={begin} count={EXAMPLES} />
           </Rows>
@@ -111,34 +132,33 @@ const SpaceLists = ({ begin, allowsDirect, ...rows }: Omit<Props, 'create'>): Re
         <section className={styles.group}>
           <h2>{spaceTexts.shared}</h2>
           <p className="secondary">{spaceTexts.sharedHint}</p>
-          <Rows {...rows} listed={listed} only="shared" hasDirect={allowsDirect} isArchive={false}>
+          <Rows {...rows} {...listing} only="shared" hasDirect={allowsDirect} isArchive={false}>
             <p>{spaceTexts.noneShared}</p>
           </Rows>
         </section>
       </>
     )}
-  </Answered>
+  </Listed>
 );
 
 /** `children` are shown when there is nothing to list. */
 type ListProps = RowProps & { isArchive: boolean; children: ReactNode };
 
 const List = (props: ListProps): ReactElement => (
-  <Answered query={useAnswer(`${useSource().api}/list`, { archived: props.isArchive })} what={texts.what}>
-    {(listed) => <Rows {...props} listed={listed} />}
-  </Answered>
+  <Listed archived={props.isArchive}>{(listing) => <Rows {...props} {...listing} />}</Listed>
 );
 
 /** A definition that was just archived or restored stays in the list, with an Undo button. */
 function Rows({
   listed,
+  isCached,
   isArchive,
   only,
   hasDirect,
   focused,
   children,
   ...openers
-}: ListProps & { listed: readonly DefinitionRow[]; only?: 'own' | 'shared'; hasDirect?: boolean }): ReactNode {
+}: ListProps & Listing & { only?: 'own' | 'shared'; hasDirect?: boolean }): ReactNode {
   const [search, setSearch] = useState<string>();
   const { api, space } = useSource();
   const { data: answer } = useAnswer(`${api}/activity`);
@@ -153,7 +173,8 @@ function Rows({
     [listed, isArchive, only, hasDirect],
   );
   const { rows } = useStableOrder(present, ({ id }) => id);
-  if (rows.length === 0) return children;
+  const people = usePeople(rows.flatMap(({ item }) => peopleInFlow(item)));
+  if (rows.length === 0) return isCached ? <Loading what={texts.what} /> : children;
   const found = rows
     .map(({ item, isListed }) => ({ ...item, archived: isArchive === isListed, isMoved: !isListed }))
     .filter((each) =>
@@ -196,7 +217,7 @@ function Rows({
         columns={[
           { title: texts.name, cell: nameOf },
           ...onSite({ title: texts.where, cell: (row) => <Where {...row} /> }),
-          { title: texts.who, cell: (row) => <Approvers row={row} activity={activity} /> },
+          { title: texts.who, cell: (row) => <Approvers people={people} row={row} activity={activity} /> },
           { title: texts.starts, cell: (row) => <Start row={row} activity={activity} /> },
           { title: texts.open, cell: (row) => <OpenNow row={row} activity={activity} /> },
           ...onSite({
@@ -241,11 +262,11 @@ const Warning = ({ text }: { text: string | undefined }): ReactNode =>
     </p>
   );
 
-function Approvers({ row: { id, steps }, activity }: CellProps): ReactElement {
-  const deactivated = activity?.deactivated[id];
+function Approvers({ row, activity, people }: CellProps & { people: PeopleNames }): ReactElement {
+  const deactivated = activity?.deactivated[row.id];
   return (
     <>
-      {summarizeFlow(steps)}
+      {flowWords(row, people.nameOf)}
       <Warning text={deactivated && spaceTexts.deactivated(deactivated)} />
     </>
   );

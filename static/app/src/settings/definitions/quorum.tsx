@@ -1,72 +1,73 @@
-import type { ReactElement, ReactNode } from 'react';
-import { ListField, NumberField, OptionalPart, PartProblem, PeopleField, TypeField } from '../../form/fields';
+import type { ReactNode } from 'react';
+import { ListField, NumberField, PeopleField, TypeField } from '../../form/fields';
 import { optionsOf } from '../../form/lists';
-import { type FormPart, member } from '../../form/part';
+import { capitalize, type FormPart, member } from '../../form/part';
+import { type OptionalSetting, optional, type Setting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
-import { SegmentedField } from '../../ui/segmented-field';
-import styles from './definitions.module.css';
-import { newRule, type QuorumForm, type QuorumRuleForm, withQuorumType } from './form';
+import { newRule, type QuorumRuleForm, type StepForm, withQuorumType } from './form';
+import { quorumWords } from './words';
 
 const texts = definitionTexts.quorum;
 
 const RULES = optionsOf(texts.rules);
-const { all, any, number, ...rare } = texts.rules;
-const CHOICES = optionsOf({ all, any, number, other: texts.other });
-const OTHER_QUORUMS = optionsOf({ ...rare, 'any-of': texts.anyOf });
+const QUORUMS = optionsOf({ ...texts.rules, 'any-of': texts.anyOf });
 /** A vote only counts voters, so quorums that depend on specific people aren't offered. */
-const OTHER_VOTE_QUORUMS = OTHER_QUORUMS.filter(({ value }) => value !== 'named' && value !== 'any-of');
+const VOTE_QUORUMS = QUORUMS.filter(({ value }) => value !== 'named' && value !== 'any-of');
 
-/** The fields that set how many approvals a step needs. */
-export function QuorumFields({ part, isVote }: { part: FormPart<QuorumForm>; isVote: boolean }): ReactElement {
-  const { value } = part;
-  const choice = CHOICES.find((each) => each.value === value.type)?.value ?? 'other';
-  return (
-    <>
-      <div className={styles.quorum}>
-        <SegmentedField
-          id={part.path}
-          label={isVote ? texts.mustVote : texts.mustApprove}
-          options={CHOICES}
-          value={choice}
-          onChange={(chosen) => part.onChange(withQuorumType(value, chosen === 'other' ? 'percent' : chosen))}
-        />
-        {choice === 'other' ? (
-          <TypeField
-            part={part}
-            label={texts.rule}
-            options={isVote ? OTHER_VOTE_QUORUMS : OTHER_QUORUMS}
-            create={(type) => withQuorumType(value, type)}
-          />
-        ) : (
-          <PartProblem part={part} />
-        )}
-        {value.type === 'number' || value.type === 'percent' ? <RuleDetails part={{ ...part, value }} /> : null}
-      </div>
-      {value.type === 'named' ? <RuleDetails part={{ ...part, value }} /> : null}
-      {value.type === 'any-of' ? (
-        <ListField
-          part={member({ ...part, value }, 'rules')}
-          label={texts.alternatives}
-          item={texts.item}
-          create={() => newRule('any')}
-        >
-          {(rule) => (
-            <>
-              <TypeField part={rule} label={texts.rule} options={RULES} create={newRule} />
-              <RuleDetails part={rule} />
-            </>
-          )}
-        </ListField>
-      ) : null}
-    </>
-  );
+/** With a single approver, “all of them” and “one of them” say nothing. */
+export function isQuorumShown({ asks, quorum }: StepForm): boolean {
+  if (quorum.type !== 'all' && quorum.type !== 'any') return true;
+  if (asks.type === 'user') return asks.people.length > 1;
+  return asks.type === 'external' ? asks.emails.length > 1 : asks.type !== 'page-owner';
 }
 
-export const RejectionsField = ({ part }: { part: FormPart<QuorumForm> }): ReactElement => (
-  <OptionalPart part={member(part, 'fail')} label={texts.fails} create={() => 1}>
-    {(fail) => <NumberField part={fail} label={texts.rejections} hint={texts.rejectionsHint} min={1} max={100} />}
-  </OptionalPart>
-);
+export function quorumSetting(step: FormPart<StepForm>): Setting {
+  const part = member(step, 'quorum');
+  const isVote = step.value.vote !== undefined;
+  const label = isVote ? texts.mustVote : texts.mustApprove;
+  const { value } = part;
+  return {
+    path: part.path,
+    label,
+    words: capitalize(quorumWords(value, part.people.nameOf, isVote)),
+    form: (
+      <>
+        <TypeField
+          part={part}
+          label={label}
+          options={isVote ? VOTE_QUORUMS : QUORUMS}
+          create={(type) => withQuorumType(value, type)}
+        />
+        {value.type === 'any-of' ? (
+          <ListField
+            part={member({ ...part, value }, 'rules')}
+            label={texts.alternatives}
+            item={texts.item}
+            create={() => newRule('any')}
+          >
+            {(rule) => (
+              <>
+                <TypeField part={rule} label={texts.rule} options={RULES} create={newRule} />
+                <RuleDetails part={rule} />
+              </>
+            )}
+          </ListField>
+        ) : (
+          <RuleDetails part={{ ...part, value }} />
+        )}
+      </>
+    ),
+  };
+}
+
+export const rejectionsOption = (step: FormPart<StepForm>): OptionalSetting =>
+  optional(member(member(step, 'quorum'), 'fail'), {
+    label: texts.fails,
+    applies: step.value.vote === undefined,
+    create: () => 1,
+    words: texts.failsAfter,
+    form: (fail) => <NumberField part={fail} label={texts.rejections} hint={texts.rejectionsHint} min={1} max={100} />,
+  });
 
 function RuleDetails({ part }: { part: FormPart<QuorumRuleForm> }): ReactNode {
   const { value } = part;

@@ -2,38 +2,33 @@ import Button from '@atlaskit/button/new';
 import AddIcon from '@atlaskit/icon/core/add';
 import { type ReactElement, useState } from 'react';
 import { MAX_STEPS } from '../../../../../src/approvals/schema/definition-contract';
-import { minutesPerDay } from '../../form/calendar-hours';
-import { focusPath, PartProblem, useFields } from '../../form/fields';
 import { type FormPart, items, member } from '../../form/part';
 import { DragHandle, useReorder } from '../../form/reorder';
+import { Card, Cards } from '../../sentence/cards';
 import { definitionTexts } from '../../texts/definitions';
-import { Fold } from '../../ui/fold';
 import { Menu } from '../../ui/menu';
 import styles from './definitions.module.css';
 import { type EditorDraft, withStepAdded, withStepCopied, withStepMoved, withStepRemoved } from './draft';
+import type { EditorState } from './editor-state';
 import type { Form } from './form';
-import { StepFields } from './step-fields';
-import { summarizeStep } from './summary';
+import { StepSentence } from './step-sentence';
 
-type Props = { draft: EditorDraft; part: FormPart<Form>; setDraft: (draft: EditorDraft) => void };
+type Props = { editor: EditorState; part: FormPart<Form> };
 /** A change to the list of steps. It can be undone until the draft changes again and gets a new list of keys. */
 type Change = { text: string; index: number; before: EditorDraft; after: EditorDraft };
 
 const texts = definitionTexts.steps;
-/** Lists with more steps than this start collapsed. */
-const MAX_UNFOLDED = 2;
 
-export function StepList({ draft, part, setDraft }: Props): ReactElement {
+export function StepList({ editor: { draft, setDraft, open }, part }: Props): ReactElement {
   const steps = items(member(part, 'steps'));
   const last = steps.length - 1;
   const isFull = steps.length >= MAX_STEPS;
-  const dayMinutes = minutesPerDay(draft.form.terms.calendar);
-  const fields = useFields().list;
   const [latest, setLatest] = useState<Change>();
   const reorder = useReorder(last, move);
 
   function change(index: number, after: EditorDraft, text: string): void {
     setDraft(after);
+    open(undefined);
     setLatest({ text, index, before: draft, after });
   }
 
@@ -41,63 +36,53 @@ export function StepList({ draft, part, setDraft }: Props): ReactElement {
     change(from, withStepMoved(draft, from, to - from), texts.moved(from + 1, to + 1));
   }
 
-  function openStep(next: EditorDraft, index: number): void {
+  function changeAndOpen(next: EditorDraft, path: string): void {
     setDraft(next);
-    setTimeout(() => focusPath(`steps[${index}].name`));
+    open(path);
   }
 
+  const menuOf = (index: number): ReactElement => (
+    <Menu
+      name={texts.numbered(index + 1)}
+      items={[
+        { label: texts.rename, choose: () => open(`steps[${index}].name`) },
+        index > 0 && { label: texts.up, choose: () => move(index, index - 1) },
+        index < last && { label: texts.down, choose: () => move(index, index + 1) },
+        !isFull && {
+          label: texts.duplicate,
+          choose: () => changeAndOpen(withStepCopied(draft, index), `steps[${index + 1}].name`),
+        },
+        last > 0 && {
+          label: texts.remove,
+          choose: () => change(index, withStepRemoved(draft, index), texts.removed(index + 1)),
+        },
+      ]}
+    />
+  );
+
   return (
-    <section className={styles.steps} id="steps" tabIndex={-1} aria-label={texts.title}>
-      <ol>
+    <section aria-label={texts.title}>
+      <Cards>
         {steps.map((step, index) => (
-          <li
+          <Card
             key={draft.keys[index]}
-            id={step.path}
-            tabIndex={-1}
-            aria-label={texts.numbered(index + 1)}
             {...reorder.item(index)}
+            aria-label={texts.numbered(index + 1)}
+            number={index + 1}
+            name={step.value.name}
+            handle={last > 0 && <DragHandle label={texts.move(index + 1)} {...reorder.handle(index)} />}
+            tools={menuOf(index)}
           >
-            {index === 0 ? null : (
-              <p className={styles.joint} data-together={step.value.together}>
-                {step.value.together ? texts.meanwhile : texts.next}
-              </p>
-            )}
-            <div className={styles.step}>
-              {last === 0 ? <span /> : <DragHandle label={texts.move(index + 1)} {...reorder.handle(index)} />}
-              <Fold
-                title={texts.heading(index + 1, step.value.name)}
-                note={summarizeStep(step.value, part.people, dayMinutes, fields)}
-                startsOpen={steps.length <= MAX_UNFOLDED}
-              >
-                <StepFields part={step} number={index + 1} form={draft.form} />
-              </Fold>
-              <Menu
-                name={texts.numbered(index + 1)}
-                items={[
-                  index > 0 && { label: texts.up, choose: () => move(index, index - 1) },
-                  index < last && { label: texts.down, choose: () => move(index, index + 1) },
-                  !isFull && {
-                    label: texts.duplicate,
-                    choose: () => openStep(withStepCopied(draft, index), index + 1),
-                  },
-                  last > 0 && {
-                    label: texts.remove,
-                    choose: () => change(index, withStepRemoved(draft, index), texts.removed(index + 1)),
-                  },
-                ]}
-              />
-            </div>
-            <PartProblem part={step} />
-          </li>
+            <StepSentence part={step} index={index} form={draft.form} />
+          </Card>
         ))}
-      </ol>
-      <PartProblem part={member(part, 'steps')} />
+      </Cards>
       <div className={styles.tools}>
         <Button
           appearance="subtle"
           iconBefore={AddIcon}
           isDisabled={isFull}
-          onClick={() => openStep(withStepAdded(draft), steps.length)}
+          onClick={() => changeAndOpen(withStepAdded(draft), `steps[${steps.length}].asks.people`)}
         >
           {isFull ? texts.full(MAX_STEPS) : texts.add}
         </Button>
@@ -105,7 +90,7 @@ export function StepList({ draft, part, setDraft }: Props): ReactElement {
           {latest?.after.keys === draft.keys ? latest.text : ''}
         </span>
         {latest?.after.keys === draft.keys ? (
-          <button type="button" className="link" onClick={() => openStep(latest.before, latest.index)}>
+          <button type="button" className="link" onClick={() => changeAndOpen(latest.before, `steps[${latest.index}]`)}>
             {texts.undo}
           </button>
         ) : null}

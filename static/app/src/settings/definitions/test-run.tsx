@@ -60,7 +60,7 @@ export function TestRun({ editor: { form, isBroken, setFaults } }: { editor: Edi
           )}
         </Field>
       </form>
-      {/* The editor already lists the faults. */}
+      {/* The editor already shows the faults. */}
       {data?.ok === false && data.faults !== undefined ? null : <Outcome change={run} what={texts.failed} />}
       {data?.ok && !isSame(run.variables?.definition, form) ? (
         <p className={`warning ${styles.result}`} role="status">

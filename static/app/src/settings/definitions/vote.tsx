@@ -2,9 +2,10 @@ import type { ReactElement } from 'react';
 import { bind, CheckField, ListField, OptionField, PersonField } from '../../form/fields';
 import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
+import { type OptionalSetting, optional } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import { TextField } from '../../ui/text-field';
-import type { VoteForm } from './form';
+import { newVote, type StepForm, type VoteForm, withVote } from './form';
 
 const texts = definitionTexts.vote;
 
@@ -12,7 +13,18 @@ const CHOICES = optionsOf(texts.choices);
 
 const TIES = optionsOf(texts.ties);
 
-export function VoteFields({ part }: { part: FormPart<VoteForm> }): ReactElement {
+export const voteOption = (step: FormPart<StepForm>): OptionalSetting =>
+  optional<VoteForm>(
+    { ...member(step, 'vote'), onChange: (vote) => step.onChange(withVote(step.value, vote)) },
+    {
+      label: texts.label,
+      create: newVote,
+      words: ({ options }) => texts.words(options.length),
+      form: (vote) => <VoteFields part={vote} />,
+    },
+  );
+
+function VoteFields({ part }: { part: FormPart<VoteForm> }): ReactElement {
   const moderator = member(part, 'moderator');
   return (
     <>

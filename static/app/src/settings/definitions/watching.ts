@@ -1,4 +1,5 @@
 import type { Form, StepForm } from './form';
+import { onlyProductIn } from './offered';
 
 /** The parts that Baton watches if a definition doesn't specify any. */
 const DEFAULT_PARTS = ['summary', 'description', 'title', 'body'];
@@ -34,8 +35,7 @@ function fieldsIn(condition: StepForm['when']): readonly string[] {
 
 export const conditionFields = ({ steps }: Form): readonly string[] => steps.flatMap(({ when }) => fieldsIn(when));
 
-export const hasOnlyPages = ({ scope }: Form): boolean =>
-  scope.type !== 'global' && scope.projects.length === 0 && scope.spaces.length > 0;
+export const hasOnlyPages = ({ scope }: Form): boolean => onlyProductIn(scope) === 'confluence';
 
 /** Returns the fields that determine which steps run and who is asked. Confluence pages have no fields. */
 function fieldsReadBy(form: Form): readonly string[] {

@@ -1,0 +1,102 @@
+import type { ReactElement } from 'react';
+import { ConditionField, useNewCondition } from '../../form/condition-field';
+import { describeCondition } from '../../form/describe-condition';
+import { bind, ChecksField, useFields } from '../../form/fields';
+import { optionsOf } from '../../form/lists';
+import { type FormPart, member } from '../../form/part';
+import { type EditorSource, useSource } from '../../form/source';
+import { Sentence } from '../../sentence/sentence';
+import { flag, type OptionalSetting, optional, type Setting } from '../../sentence/setting';
+import { definitionTexts } from '../../texts/definitions';
+import { RadioField } from '../../ui/radio-field';
+import { SegmentedField } from '../../ui/segmented-field';
+import { TextField } from '../../ui/text-field';
+import { approverSetting } from './approvers';
+import { deadlineOptions } from './deadline';
+import { deliveryOption } from './delivery';
+import type { Form, StepForm } from './form';
+import { offeredAmong } from './offered';
+import { isQuorumShown, quorumSetting, rejectionsOption } from './quorum';
+import { voteOption } from './vote';
+
+type StepPart = FormPart<StepForm>;
+
+const texts = definitionTexts.step;
+
+export function StepSentence({ part, index, form }: { part: StepPart; index: number; form: Form }): ReactElement {
+  const fields = useFields().list;
+  const isVote = part.value.vote !== undefined;
+  const allow = member(part, 'allow');
+  const quorum = quorumSetting(part);
+  const parts = texts.sentence({
+    // An imported first step can be wrongly set to run with another one.
+    order: index > 0 || part.value.together ? orderSetting(member(part, 'together')) : undefined,
+    approvers: approverSetting(member(part, 'asks'), form.scope),
+    quorum: isQuorumShown(part.value) ? quorum : undefined,
+    isVote,
+  });
+  const condition = optional(member(part, 'when'), {
+    label: texts.conditional,
+    create: useNewCondition(),
+    words: (when) => texts.onlyIf(describeCondition(when, fields)),
+    form: (when) => <ConditionField part={when} label={texts.condition(index + 1)} />,
+  });
+  const options = [
+    [condition, ...deadlineOptions(member(part, 'deadline'), form.terms)],
+    [
+      exclusionOption(member(part, 'exclude'), useSource()),
+      commentOption(member(part, 'comment')),
+      flag(member(allow, 'requestChanges'), texts.requestChanges),
+      flag(member(allow, 'abstain'), texts.abstain),
+    ],
+    [voteOption(part), rejectionsOption(part), deliveryOption(member(part, 'delivery'), texts.delivery)],
+  ];
+  // The quorum's form stays open when a choice takes its words out of the sentence.
+  const others = [nameSetting(member(part, 'name')), quorum];
+  return <Sentence path={part.path} faults={part.faults} parts={parts} options={options} others={others} />;
+}
+
+const nameSetting = (name: FormPart<string>): Setting => ({
+  path: name.path,
+  label: texts.name,
+  words: name.value,
+  form: <TextField {...bind(name)} label={texts.name} maxLength={100} />,
+});
+
+const ORDERS = [
+  { value: false, label: texts.afterPrevious },
+  { value: true, label: texts.meanwhile },
+];
+
+const orderSetting = (together: FormPart<boolean>): Setting => ({
+  path: together.path,
+  label: texts.order,
+  words: together.value ? texts.meanwhile : texts.next,
+  form: <SegmentedField {...bind(together)} label={texts.order} options={ORDERS} />,
+});
+
+const exclusionOption = (exclude: FormPart<StepForm['exclude']>, source: EditorSource): OptionalSetting => ({
+  path: exclude.path,
+  label: texts.exclude,
+  isSet: exclude.value.length > 0,
+  words: texts.excluded(exclude.value.map((each) => texts.exclusions[each])),
+  form: (
+    <ChecksField
+      part={exclude}
+      label={texts.exclude}
+      options={offeredAmong(optionsOf(texts.exclusions), source, exclude.value)}
+    />
+  ),
+  remove: () => exclude.onChange([]),
+});
+
+const commentOption = ({ value, onChange, ...place }: FormPart<StepForm['comment']>): OptionalSetting =>
+  optional<'on-reject' | 'always'>(
+    { ...place, value: value === 'never' ? undefined : value, onChange: (next) => onChange(next ?? 'never') },
+    {
+      label: texts.comment,
+      create: () => 'on-reject',
+      words: (when) => texts.commentWords[when],
+      form: (when) => <RadioField {...bind(when)} label={texts.comment} options={optionsOf(texts.comments)} />,
+    },
+  );

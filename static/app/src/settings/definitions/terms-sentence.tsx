@@ -1,0 +1,125 @@
+import type { ReactElement } from 'react';
+import type { NamedChoice } from '../../../../../src/app/contract';
+import { CalendarFields } from '../../form/calendar';
+import { describeHours, localHours } from '../../form/calendar-hours';
+import { CheckField, NumberField, OptionField, TextsField, useFields } from '../../form/fields';
+import { optionsOf } from '../../form/lists';
+import { type FormPart, member } from '../../form/part';
+import { type EditorSource, useSource } from '../../form/source';
+import { Sentence } from '../../sentence/sentence';
+import { type OptionalSetting, optional, type Setting } from '../../sentence/setting';
+import { definitionTexts } from '../../texts/definitions';
+import styles from './definitions.module.css';
+import { deliveryOption } from './delivery';
+import { detailsSetting, namesOf } from './details';
+import { effectOptions } from './effects';
+import { type Form, newForm, type TermsForm } from './form';
+import { isOffered, offeredAmong } from './offered';
+import { isOptionalPart, watchedIn } from './watching';
+import { shortList } from './words';
+
+type ChangesPart = FormPart<TermsForm['changes']>;
+
+const texts = definitionTexts.terms;
+const DEFAULT_PARTS = optionsOf(texts.defaultParts);
+
+/** The settings of the whole approval. */
+export function TermsSentence({ part }: { part: FormPart<Form> }): ReactElement {
+  const fields = useFields().list;
+  const terms = member(part, 'terms');
+  const changes = member(terms, 'changes');
+  const parts = texts.sentence(
+    detailsSetting(part, fields),
+    watchedSetting(changes, fields, useSource()),
+    policySetting(changes),
+  );
+  const calendar = optional(member(terms, 'calendar'), {
+    label: texts.calendar,
+    create: localHours,
+    words: (hours) => texts.counts(describeHours(hours)),
+    form: (hours) => <CalendarFields part={hours} />,
+  });
+  const options = [
+    [...effectOptions(terms, 'onApproved', fields), ...effectOptions(terms, 'onRejected', fields)],
+    [undoOption(member(terms, 'undoMinutes')), validityOption(member(terms, 'validity'))],
+    [calendar, deliveryOption(member(terms, 'delivery'), texts.delivery)],
+  ];
+  return (
+    <section className={styles.whole} aria-label={texts.title}>
+      <Sentence path={terms.path} faults={part.faults} parts={parts} options={options} />
+    </section>
+  );
+}
+
+function watchedSetting(part: ChangesPart, fields: readonly NamedChoice[], source: EditorSource): Setting {
+  const shown = watchedIn(part.value).filter((each) => isOffered(each, source));
+  const names = namesOf(shown, [...DEFAULT_PARTS.map(({ value, label }) => ({ id: value, name: label })), ...fields]);
+  return {
+    path: part.path,
+    label: texts.parts,
+    words: shortList(names, 'or') || texts.noParts,
+    form: <WatchedFields part={part} shown={shown} />,
+  };
+}
+
+function WatchedFields({ part, shown }: { part: ChangesPart; shown: readonly string[] }): ReactElement {
+  const { list, failure } = useFields();
+  const source = useSource();
+  const parts = member(part, 'parts');
+  // The other product's parts stay watched, in case the definition gets one of its spaces later.
+  const hidden = watchedIn(part.value).filter((each) => !shown.includes(each));
+  const others = list.filter(({ id }) => isOptionalPart(id)).map(({ id, name }) => ({ value: id, label: name }));
+  return (
+    <>
+      <TextsField
+        part={{
+          ...parts,
+          value: shown,
+          onChange: (ids) => parts.onChange(ids.length === 0 ? [] : [...new Set([...ids, ...hidden])]),
+        }}
+        label={texts.parts}
+        hint={failure ?? texts.partsHint}
+        options={[...offeredAmong(DEFAULT_PARTS, source), ...others]}
+      />
+      <fieldset className="field">
+        {isOffered('ignoreMinorEdits', source) ? (
+          <CheckField part={member(part, 'ignoreMinorEdits')} label={texts.ignoreMinorEdits} />
+        ) : null}
+        <CheckField part={member(part, 'ignoreWhitespace')} label={texts.ignoreWhitespace} />
+      </fieldset>
+    </>
+  );
+}
+
+function policySetting(part: ChangesPart): Setting {
+  const policy = member(part, 'onChange');
+  return {
+    path: policy.path,
+    label: texts.policy,
+    words: texts.policyWords[policy.value],
+    form: <OptionField part={policy} label={texts.policy} options={optionsOf(texts.policies)} />,
+  };
+}
+
+const undoOption = (minutes: FormPart<number>): OptionalSetting => ({
+  path: minutes.path,
+  label: texts.undo,
+  isSet: minutes.value !== 0,
+  words: texts.undoWords(minutes.value),
+  form: <NumberField part={minutes} label={texts.undo} hint={texts.undoHint} unit={texts.minutes} max={60} />,
+  add: () => minutes.onChange(newForm().terms.undoMinutes),
+  remove: () => minutes.onChange(0),
+});
+
+const validityOption = (part: FormPart<TermsForm['validity']>): OptionalSetting =>
+  optional(part, {
+    label: texts.validity,
+    create: () => ({ days: 365, renewDaysBefore: 30 }),
+    words: ({ days }) => texts.validityWords(days),
+    form: (validity) => (
+      <>
+        <NumberField part={member(validity, 'days')} label={texts.validFor} unit={texts.days} min={1} />
+        <NumberField part={member(validity, 'renewDaysBefore')} label={texts.renewal} unit={texts.daysBefore} />
+      </>
+    ),
+  });

@@ -1,0 +1,103 @@
+import type { DefinitionRow, NamedChoice } from '../../../../../src/app/contract';
+import { list } from '../../../../../src/base/shared/format';
+import { formatMinutes } from '../../form/calendar-hours';
+import { capitalize } from '../../form/part';
+import type { PeopleNames } from '../../people/people';
+import { definitionTexts } from '../../texts/definitions';
+import { dayOf } from './deadline-form';
+import type { Approvers, DeadlineForm, DeliveryForm, EffectForm, QuorumForm } from './form';
+
+type NameOf = PeopleNames['nameOf'];
+
+const texts = definitionTexts.words;
+const MAX_NAMES = 5;
+const MAX_LISTED_STEPS = 3;
+
+export const shortList = (names: readonly string[], conjunction: 'and' | 'or' = 'and'): string =>
+  list(
+    names.length > MAX_NAMES ? [...names.slice(0, MAX_NAMES - 1), texts.others(names.length - MAX_NAMES + 1)] : names,
+    { conjunction },
+  );
+
+/** Who approves, for a list of definitions: “Tom Okafor, then Dev Ellis”. */
+export function flowWords({ flow }: Pick<DefinitionRow, 'flow'>, nameOf: NameOf): string {
+  const listed = flow.slice(0, MAX_LISTED_STEPS).map(({ asks, together }, index) => {
+    const who = approverWords(asks, nameOf);
+    if (index > 0) return (together ? texts.meanwhile : texts.next)(who);
+    return asks.type === 'external' ? who : capitalize(who);
+  });
+  return listed.join('') + texts.moreSteps(flow.length - listed.length);
+}
+
+/** Only the people whom `flowWords` names. */
+export const peopleInFlow = ({ flow }: DefinitionRow): readonly string[] =>
+  flow.slice(0, MAX_LISTED_STEPS).flatMap(({ asks }) => (asks.type === 'user' ? asks.people.slice(0, MAX_NAMES) : []));
+
+export function approverWords(asks: Approvers, nameOf: NameOf): string {
+  switch (asks.type) {
+    case 'user':
+      return shortList(asks.people.map(nameOf)) || texts.nobody;
+    case 'group':
+      return texts.groups(shortList(asks.groups.map(({ name }) => name)), asks.groups.length);
+    case 'field':
+      return texts.field(asks.field.name);
+    case 'role':
+      return texts.role(asks.role.name);
+    case 'space-permission':
+      return texts.permission(definitionTexts.approvers.permissions[asks.permission]);
+    case 'external':
+      return shortList(asks.emails) || texts.nobody;
+    case 'chosen':
+    case 'page-owner':
+      return definitionTexts.approvers.types[asks.type].toLowerCase();
+  }
+}
+
+/** The subject of “… must approve” or “… must vote”. */
+export function quorumWords(quorum: QuorumForm, nameOf: NameOf, isVote = false): string {
+  switch (quorum.type) {
+    case 'all':
+    case 'any':
+      return texts.quorums[quorum.type];
+    case 'all-responded':
+      return texts.quorums[isVote ? 'all' : quorum.type];
+    case 'number':
+      return texts.atLeast(quorum.pass);
+    case 'percent':
+      return texts.percent(quorum.percent);
+    case 'named':
+      return shortList(quorum.people.map(nameOf)) || texts.nobody;
+    case 'any-of':
+      return (
+        shortList(
+          quorum.rules.map((rule) => quorumWords(rule, nameOf)),
+          'or',
+        ) || texts.nobody
+      );
+  }
+}
+
+/** A time within a deadline, in that deadline's kind of days. */
+export function durationWords(minutes: number, deadline: DeadlineForm, hoursMinutes: number): string {
+  const { dayMinutes, dayUnit } = dayOf(deadline, hoursMinutes);
+  return formatMinutes(minutes, dayMinutes, dayUnit);
+}
+
+export const deadlineWords = (deadline: DeadlineForm, hoursMinutes: number): string =>
+  texts.due(durationWords(deadline.dueInMinutes, deadline, hoursMinutes)) + texts.expiries[deadline.onExpiry];
+
+export const deliveryWords = ({ mode, channel }: DeliveryForm): string =>
+  mode === 'direct' ? texts.direct : texts[mode](channel === undefined ? texts.defaultChannel : `#${channel.name}`);
+
+export function effectWords(effect: EffectForm, fields: readonly NamedChoice[]): string {
+  switch (effect.type) {
+    case 'transition':
+      return texts.transition(effect.to);
+    case 'set-field':
+      return texts.setField(fields.find(({ id }) => id === effect.field)?.name ?? effect.field);
+    case 'add-label':
+      return texts.addLabel(effect.label);
+    case 'comment':
+      return texts.addComment;
+  }
+}
