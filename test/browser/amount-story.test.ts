@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { createSandbox } from '../../sandbox/sandbox';
 import { routingWorld } from '../../sandbox/world/checkout';
 import { openChapter, pageForEach, press, startApproval } from './page';
+import { endOfChapter, stepOn } from './ring';
 
 const opened = pageForEach({
   path: '/',
@@ -14,7 +15,7 @@ it('plays “The amount changes”: a late click is refused with the old and new
   const ben = page.getByRole('region', { name: 'Slack of Ben Castle' });
   const cleo = page.getByRole('region', { name: 'Slack of Cleo Dale' });
   const approve = { name: 'Approve', exact: true };
-  const reach = (step: string) => page.locator('.story [aria-current]').getByText(step).waitFor();
+  const reach = (step: string) => stepOn(page, step).waitFor();
 
   await openChapter(page, 'The amount changes');
   await press(page, 'Create the order');
@@ -24,16 +25,16 @@ it('plays “The amount changes”: a late click is refused with the old and new
   await panel.getByText('Amount: 500').waitFor();
 
   await press(page, 'Lose the next event');
-  await reach('Raise the amount');
+  await reach('The order grows');
   await page.getByRole('spinbutton', { name: 'Amount' }).fill('50000');
   await press(page, 'Save');
-  await reach('Approve as Ben, too late');
+  await reach('Ben still sees the old amount');
 
   // The visitor takes their time.
   await sandbox.travel(10 * 60_000);
   await sandbox.drain();
   await ben.getByRole('button', approve).click();
-  await reach('Approve as Ben, then as Cleo');
+  await reach('Baton noticed the change');
   await ben.getByText('Amount changed from 500 to 50,000').last().waitFor();
   await ben.getByText(/^Amount\s*50,000/).waitFor();
   expect(await cleo.getByRole('button', approve).count()).toBe(0);
@@ -42,5 +43,5 @@ it('plays “The amount changes”: a late click is refused with the old and new
   await ben.getByRole('dialog', { name: 'Approve the changed version?' }).getByRole('button', approve).click();
   await cleo.getByText(/^Amount\s*50,000/).waitFor();
   await cleo.getByRole('button', approve).click();
-  await page.getByText('That is the whole story.').waitFor();
+  await endOfChapter(page).waitFor();
 });

@@ -3,7 +3,8 @@ import { createSandbox, type Sandbox } from '../../sandbox/sandbox';
 import { withAuthor } from '../../sandbox/world/author';
 import { defaultWorld } from '../../sandbox/world/world';
 import { accepted, storyOf } from '../support/story';
-import { dialogOn, pageForEach, press } from './page';
+import { dialogOn, pageForEach } from './page';
+import { followRing, stepOn } from './ring';
 
 const MAX_CLICKS = 4;
 
@@ -24,7 +25,7 @@ it('plays “Ask anyone”: an author without Jira gets a page approved, and the
   const macro = page.frameLocator('iframe[title="Approvals macro"]');
   const row = page.frameLocator('iframe[title="Approvals in Confluence"]').getByRole('row', { name: 'Remote work' });
   const dialog = dialogOn(page);
-  const reach = (step: string) => page.locator('.story [aria-current]').getByText(step).waitFor();
+  const reach = (step: string) => stepOn(page, step).waitFor();
   await page.getByRole('tab', { name: 'Ask anyone' }).click();
   await page.getByRole('heading', { name: 'Remote work' }).waitFor();
 
@@ -49,7 +50,7 @@ it('plays “Ask anyone”: an author without Jira gets a page approved, and the
   expect(clicks).toBeGreaterThan(1);
   expect(clicks).toBeLessThanOrEqual(MAX_CLICKS);
 
-  await reach('Approve as both in Slack');
+  await reach('Baton asks both in Slack');
   for (const name of ['Ben Castle', 'Cleo Dale']) {
     const slack = page.getByRole('region', { name: `Slack of ${name}` });
     await slack.getByRole('button', { name: 'Approve', exact: true }).click();
@@ -57,20 +58,14 @@ it('plays “Ask anyone”: an author without Jira gets a page approved, and the
   await macro.getByText('Version 1 is approved').waitFor();
   // Until the time to undo is over, the row reads “Not final yet”.
   await sandbox.travel(10 * 60_000);
-  await press(page, 'Open the space’s approvals');
+  await followRing(page, stepOn(page, 'The list links to'));
   await row.getByText('Approved', { exact: true }).waitFor();
   await row.getByText('Ben Castle').waitFor();
 
-  await press(page, 'Open the page');
-  await press(page, 'Edit');
-  const text = page.getByRole('form', { name: 'Edit page' }).getByLabel('Text');
-  await text.fill((await text.inputValue()).replace('three days', 'five days'));
-  await press(page, 'Publish');
+  await followRing(page, stepOn(page, 'The new version isn’t approved'));
   await macro.getByText('Approval outdated').waitFor();
-  await reach('See the edit in the space');
   await sandbox.drain();
-  await press(page, 'Open the space’s approvals');
+  await followRing(page);
   await row.getByText('Hana Ito edited the page').waitFor();
   await row.getByText('Version 1').waitFor();
-  await page.getByText('That is the whole story.').waitFor();
 });

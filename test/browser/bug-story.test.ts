@@ -4,6 +4,7 @@ import { createSandbox, type Sandbox } from '../../sandbox/sandbox';
 import { routingWorld } from '../../sandbox/world/checkout';
 import { accountId } from '../../sandbox/world/world';
 import { openChapter, pageForEach } from './page';
+import { followRing, stepOn } from './ring';
 
 const DAY_MS = 86_400_000;
 
@@ -17,41 +18,31 @@ async function open(): Promise<Sandbox> {
 const opened = pageForEach({ path: '/', open });
 
 const slackOf = (name: string): Locator => opened.page.getByRole('region', { name: `Slack of ${name}` });
-const reach = (hint: string): Promise<void> => opened.page.locator('[aria-current="step"]').getByText(hint).waitFor();
+const reach = (hint: string): Promise<void> => followRing(opened.page, stepOn(opened.page, hint));
 
-it('plays “A bug finds its owner” at night, from the bug report to a manual reassignment', async () => {
+it('plays “Route a bug” at night, from the bug report to a manual reassignment', async () => {
   const { page, sandbox } = opened;
-  const [sam, priya] = [slackOf('Sam Reyes'), slackOf('Priya Nair')];
-  await page.getByRole('tab', { name: 'A bug finds its owner' }).click();
-  await page.getByRole('button', { name: 'Report a work item' }).click();
-  const form = page.getByRole('form', { name: 'Report a work item' });
-  await form.getByLabel('Summary').fill('Card payments fail');
-  await form.getByLabel('Priority').selectOption('Highest');
-  await form.getByRole('button', { name: 'Create in SHOP' }).click();
+  const priya = slackOf('Priya Nair');
+  await page.getByRole('tab', { name: 'Route a bug' }).click();
 
   await reach('Why Sam Reyes?');
   await page.frameLocator('.work-item iframe').getByText('Why Sam Reyes?').click();
-  await sam.getByRole('button', { name: /^Accept/ }).click();
   await reach('Sam’s message');
   expect(sandbox.jira.workItem('SHOP-3')?.assignee).toBe(accountId('sam'));
 
-  await sam.getByRole('button', { name: /^Reassign/ }).click();
-  await sam.getByLabel('Reason').fill('Busy with the outage');
-  await sam.getByRole('dialog').getByRole('button', { name: 'Reassign', exact: true }).click();
   await reach('Priya’s Slack');
-  await priya.getByRole('button', { name: /^Accept/ }).click();
   await reach('assign the bug to Ben');
   await expect.poll(() => sandbox.jira.workItem('SHOP-3')?.assignee).toBe(accountId('priya'));
 
-  await page.getByLabel('Assignee').selectOption({ label: 'Ben Castle' });
+  await reach('Baton follows Jira');
   await priya
     .getByText(/Ben Castle is now the assignee/)
     .first()
     .waitFor();
-  await page.getByRole('button', { name: 'Open Team load' }).click();
+  await followRing(page);
   await page.frameLocator('iframe[title="Baton in Jira"]').getByRole('heading', { name: 'Team load' }).waitFor();
-  await page.getByText('That is the whole story.').waitFor();
   expect(await slackOf('Lena Vogt').count()).toBe(0);
+  await page.getByRole('switch', { name: 'Test controls' }).click();
   await page.getByRole('button', { name: 'Show everyone' }).click();
   await slackOf('Lena Vogt').waitFor();
 });
@@ -64,28 +55,20 @@ async function play(chapter: string, steps: readonly string[]): Promise<void> {
 
 it('plays “Nobody accepts”, from the person on call to the lead', async () => {
   const { page, sandbox } = opened;
-  const ada = slackOf('Ada Brook');
-  await play('Nobody accepts', ['Report an urgent bug', 'Ignore the offer', 'Ignore the next one']);
+  await play('Nobody accepts', ['Ben finds an urgent bug', 'Ignore the offer', 'Ignore the next one']);
 
   for (const name of ['Sam Reyes', 'Priya Nair']) await slackOf(name).getByText('Offer ended').waitFor();
-  await ada.getByRole('button', { name: /^Assign/ }).click();
-  await ada.getByLabel('Or someone else').selectOption({ label: 'Sam Reyes' });
-  await ada.getByRole('dialog').getByRole('button', { name: 'Assign' }).click();
+  await followRing(page);
 
-  await page.getByText('That is the whole story.').waitFor();
   expect(sandbox.jira.workItem('SHOP-3')?.assignee).toBe(accountId('sam'));
 });
 
 it('plays “A bad day”, in which exactly one offer is sent, by email', async () => {
   const { page, sandbox } = opened;
-  await play('A bad day', ['Break three things', 'Report an urgent bug', 'Sit out the outage', 'Accept in Jira']);
+  await play('A bad day', ['Break three things', 'Ben finds an urgent bug', 'Sit out the outage']);
 
-  await page
-    .frameLocator('.work-item iframe')
-    .getByRole('button', { name: /^Accept/ })
-    .click();
+  await followRing(page);
 
-  await page.getByText('That is the whole story.').waitFor();
   expect(sandbox.mail.all().filter(({ subject }) => subject.includes('SHOP-3'))).toHaveLength(1);
   expect(await slackOf('Sam Reyes').getByText('Work offered').count()).toBe(0);
 });

@@ -7,6 +7,7 @@ import { seriousFaults } from './axe';
 import { choose, openInConfluence, pageForEach, press } from './page';
 
 const opened = pageForEach({
+  testControls: true,
   path: '/',
   open: () => createSandbox({ world: withAuthor(defaultWorld), clock: 'running', port: 0, log: () => undefined }),
 });

@@ -5,7 +5,7 @@ import { seriousFaults } from './axe';
 import { addressOf, dialogOn, pageForEach, press } from './page';
 import { measureScreen, SCREENS, stopPolling } from './screens';
 
-const opened = pageForEach();
+const opened = pageForEach({ testControls: true });
 const place = RETURN_POLICY;
 
 it('inserts the macro, accepts a decision in it, shows it as outdated after an edit, and links to the approved version', async () => {

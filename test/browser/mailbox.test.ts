@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { pageForEach } from './page';
 
-const opened = pageForEach();
+const opened = pageForEach({ testControls: true });
 
 it('shows who receives each email and opens its links in a new tab', async () => {
   const { page, sandbox } = opened;

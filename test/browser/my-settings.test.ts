@@ -3,7 +3,7 @@ import { storyOf } from '../support/story';
 import { activate, button } from './keys';
 import { addressOf, focusOn, pageForEach } from './page';
 
-const opened = pageForEach();
+const opened = pageForEach({ testControls: true });
 
 it('saves an absence without a delegate by keyboard', async () => {
   const { page, sandbox } = opened;

@@ -8,14 +8,18 @@ type Options = {
   /** Where the page starts. Without it, the page is blank. */
   readonly path?: string;
   readonly open?: () => Promise<Sandbox>;
+  /** Turns on the sandbox page's Test controls, as if the browser remembered them. */
+  readonly testControls?: boolean;
   /** Errors that the console may show. */
   readonly allowed?: RegExp;
 };
 
 const openSandbox = () => createSandbox({ clock: 'running', port: 0, log: () => undefined });
 
+const REMEMBER_TEST_CONTROLS = `if (location.pathname === '/') localStorage.setItem('test-controls', 'on')`;
+
 /** Opens a new sandbox and a new page for each test. A test fails when its page reports an error. */
-export function pageForEach({ path, open = openSandbox, allowed = /^$/ }: Options = {}): Opened {
+export function pageForEach({ path, open = openSandbox, testControls, allowed = /^$/ }: Options = {}): Opened {
   let browser: Browser;
   let opened: Opened;
   beforeAll(async () => {
@@ -32,6 +36,7 @@ export function pageForEach({ path, open = openSandbox, allowed = /^$/ }: Option
       if (message.type() === 'error' && !allowed.test(message.text())) errors.push(message.text());
     });
     page.on('pageerror', (error) => errors.push(error.message));
+    if (testControls) await page.addInitScript(REMEMBER_TEST_CONTROLS);
     if (path !== undefined) await page.goto(`${sandbox.url}${path}`);
     opened = { sandbox, page };
     return async () => {
@@ -70,7 +75,7 @@ export async function openInConfluence(
 
 /** Opens a chapter on the sandbox's page, also one that is behind More. */
 export async function openChapter(page: Page, name: string): Promise<void> {
-  const stories = page.getByRole('region', { name: 'Stories' });
+  const stories = page.getByRole('region', { name: 'Chapters' });
   const more = stories.getByRole('button', { name: /^(More|Fewer)$/ });
   if ((await more.getAttribute('aria-expanded')) === 'false') await more.click();
   await stories.getByRole('tab', { name }).click();

@@ -2,7 +2,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { PEOPLE } from '../support/story';
 import { pageForEach } from './page';
 
-const opened = pageForEach({ path: '/' });
+const opened = pageForEach({ testControls: true, path: '/' });
 
 // The sandbox refuses a panel's requests if the panel is removed while it is loading.
 beforeEach(() => opened.page.frameLocator('iframe[title="Approvals"]').getByText('No approvals yet').waitFor());

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import { PEOPLE } from '../support/story';
 import { dialogOn, openChapter, pageForEach, startApproval } from './page';
+import { stepOn } from './ring';
 
-const opened = pageForEach({ path: '/#page-50001' });
+const opened = pageForEach({ testControls: true, path: '/#page-50001' });
 
 it('plays the policy story: changes requested, page edited, submitted again and approved by both', async () => {
   const { page, sandbox } = opened;
@@ -37,8 +38,7 @@ it('plays the policy story: changes requested, page edited, submitted again and 
     await slackOf(name).getByRole('button', { name: 'Approve', exact: true }).click();
     await slackOf(name).getByText('You approved').first().waitFor();
   }
-  const stepsDone = page.getByRole('list', { name: 'A story to try' }).locator('li.done');
-  await expect.poll(() => stepsDone.count(), { timeout: 10_000 }).toBe(5);
+  await stepOn(page, 'Cleo can undo').waitFor();
   await page.getByRole('button', { name: '+1 h' }).click();
   await page.getByRole('button', { name: 'Remove label approved' }).waitFor();
   await page.getByText('Policy page: approved. Requested by Ada Brook.', { exact: false }).waitFor();

@@ -10,6 +10,7 @@ import { button } from './keys';
 import { addressOf, choose, dialogOn, focusOn, pageForEach, press, pressKeys } from './page';
 
 const opened = pageForEach({
+  testControls: true,
   allowed: /net::ERR_FAILED/,
   open: () => createSandbox({ world: withAuthor(defaultWorld), clock: 'running', port: 0, log: () => undefined }),
 });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { PEOPLE } from '../support/story';
 import { pageForEach } from './page';
 
-const opened = pageForEach({ path: '/' });
+const opened = pageForEach({ testControls: true, path: '/' });
 
 it('lets a visitor report, take, flag, close, reopen and move a work item', async () => {
   const { page, sandbox } = opened;

@@ -12,6 +12,7 @@ const BEN = PEOPLE.ben.slack;
 let bodies: string[] = [];
 
 const opened = pageForEach({
+  testControls: true,
   // The app of this test has no pages of its own.
   allowed: /^Failed to load resource/,
   open() {

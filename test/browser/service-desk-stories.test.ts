@@ -4,6 +4,7 @@ import { createSandbox, type Sandbox } from '../../sandbox/sandbox';
 import { companyWorld } from '../../sandbox/world/service-desk';
 import { accountId } from '../../sandbox/world/world';
 import { openChapter, pageForEach } from './page';
+import { followRing } from './ring';
 
 const DAY_MS = 86_400_000;
 
@@ -25,21 +26,18 @@ async function acceptAs(name: string, because: RegExp): Promise<void> {
   await step(`Why ${name}?`).waitFor();
   await panel.getByText(`Why ${name}?`).click();
   await panel.getByText(because).first().waitFor();
-  await slackOf(name)
-    .getByRole('button', { name: /^Accept/ })
-    .click();
-  await opened.page.getByText('That is the whole story.').waitFor();
+  await followRing(opened.page);
 }
 
 it('plays “Approve, then assign”, in which the rejected request is offered to no one', async () => {
   const { page, sandbox } = opened;
   const ben = slackOf('Ben Castle');
   await openChapter(page, 'Approve, then assign');
-  await take('Request a massage chair');
+  await take('wants a massage chair');
   await ben.getByRole('button', { name: /^Reject/ }).click();
   await page.locator('dialog[open]').getByRole('button', { name: 'Reject' }).click();
   await page.frameLocator('.work-item iframe').getByText('Offered to no one').waitFor();
-  await take('Request a laptop');
+  await take('needs a laptop');
   await ben.getByRole('button', { name: /^Approve/ }).click();
   await acceptAs('Omar Haddad', /waited for the approval/);
 
@@ -53,7 +51,7 @@ it('plays “Approve, then assign”, in which the rejected request is offered t
 it('plays “The priority comes late”, from the agent on shift to the person on call', async () => {
   const { page, sandbox } = opened;
   await openChapter(page, 'The priority comes late');
-  await take('Report an outage');
+  await take('reports an outage');
   await take('If Omar hasn’t accepted');
   await acceptAs('Yuki Tanaka', /priority changed to Highest/);
 
@@ -68,7 +66,7 @@ it('plays “The priority comes late”, from the agent on shift to the person o
 it('plays “A shift ends”, from the night shift to the day shift', async () => {
   const { page, sandbox } = opened;
   await openChapter(page, 'A shift ends');
-  await take('Ask for help as a shift ends');
+  await take('asks for help as a shift ends');
   await take('Don’t accept as Omar');
   await slackOf('Omar Haddad').getByText('Your shift ended').first().waitFor();
   await acceptAs('Nora Lind', /asked before/);

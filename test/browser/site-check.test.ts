@@ -8,6 +8,7 @@ import { addressOf, pageForEach, press } from './page';
 import { THEMES, WIDTHS } from './views';
 
 const opened = pageForEach({
+  testControls: true,
   open: () => createSandbox({ clock: 'running', port: 0, env: { COUNT_API_USE: 'on' }, log: () => undefined }),
 });
 

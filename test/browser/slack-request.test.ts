@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { seriousFaults } from './axe';
 import { pageForEach } from './page';
 
-const opened = pageForEach({ path: '/' });
+const opened = pageForEach({ testControls: true, path: '/' });
 
 const slackOf = (name: string) => opened.page.getByRole('region', { name: `Slack of ${name}` });
 

@@ -1,42 +1,9 @@
 import { expect, it } from 'vitest';
-import { chooseDefinition, dialogOn, openChapter, pageForEach, startApproval } from './page';
+import { chooseDefinition, dialogOn, openChapter, pageForEach } from './page';
 
-const opened = pageForEach({ path: '/' });
+const opened = pageForEach({ testControls: true, path: '/' });
 
 const panel = () => opened.page.frameLocator('iframe[title="Approvals"]');
-const slackOf = (name: string) => opened.page.getByRole('region', { name: `Slack of ${name}` });
-
-it('plays the release story from the panel through Slack to the comment in Jira, then offers the next story', async () => {
-  const { page } = opened;
-  await startApproval(panel(), 'Release approval');
-  const flag = page.getByRole('list', { name: 'Told in passing' }).getByRole('status');
-  await flag.getByText('“Release approval” has started').waitFor();
-  await flag.getByRole('button', { name: 'Dismiss' }).click();
-  await flag.waitFor({ state: 'detached' });
-
-  await slackOf('Ben Castle')
-    .getByRole('button', { name: /^Approve/ })
-    .click();
-  await slackOf('Ben Castle').getByText('You approved').first().waitFor();
-  await slackOf('Cleo Dale').getByText('1 of 2 approvals').first().waitFor();
-  await slackOf('Cleo Dale')
-    .getByRole('button', { name: /^Approve/ })
-    .click();
-
-  for (const name of ['Ben Castle', 'Cleo Dale']) {
-    await slackOf(name).getByText('Approved: SHOP-1').first().waitFor();
-    expect(
-      await slackOf(name)
-        .getByRole('button', { name: /^(Approve|Reject)/ })
-        .count(),
-    ).toBe(0);
-  }
-  await panel().getByText('Approved', { exact: false }).first().waitFor();
-  await page.getByText('Release approval: approved', { exact: true }).waitFor();
-  await page.getByText('That is the whole story.').waitFor();
-  await page.getByRole('button', { name: /^Next: / }).click();
-  await page.getByRole('tab', { name: 'Slack is down', selected: true }).waitFor();
-});
 
 it('shows why an approver gets an email, and fits the request dialog on a laptop screen', async () => {
   const { page, sandbox } = opened;
@@ -83,6 +50,6 @@ it('asks for confirmation before starting over', async () => {
   expect(sandbox.clock.now()).toBeGreaterThanOrEqual(before);
   await page.getByRole('button', { name: 'Start over', exact: true }).click();
 
-  await page.getByRole('tab', { name: 'A release', selected: true }).waitFor();
+  await page.getByRole('tab', { name: 'Approve a release', selected: true }).waitFor();
   expect(sandbox.clock.now()).toBeLessThan(before);
 });

@@ -1,7 +1,8 @@
 import './base.css';
 import './top/top.css';
-import './story/story.css';
 import './windows.css';
+import './story/story.css';
+import './ring/ring.css';
 import './jira/jira.css';
 import './confluence/confluence.css';
 import './slack/slack.css';
@@ -10,11 +11,13 @@ import { setGlobalTheme } from '@atlaskit/tokens/set-global-theme';
 import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { useState } from 'react';
 import { createRoot } from 'react-dom/client';
-import { followChanges, usePages, useSandboxState, useScreens, useWorkItems, useWorld } from './api';
+import { followChanges, useMail, usePages, useSandboxState, useScreens, useWorkItems, useWorld } from './api';
 import { Backstage } from './backstage/backstage';
+import { ShownControls, TestControls, useTestSwitch } from './controls';
 import { Flags } from './flags';
 import { JiraWindow } from './jira/jira-window';
-import { followNavigation } from './places';
+import { COLOR_MODE } from './parts';
+import { followNavigation, hrefOf, usePlace } from './places';
 import { SlackWindow } from './slack/slack-window';
 import { Story } from './story/story';
 import { TopBar } from './top/top-bar';
@@ -26,11 +29,15 @@ function App() {
   // Used as a key to remount the frames after a reset. Otherwise they would keep showing the old world.
   const [generation, setGeneration] = useState(1);
   const faults = useSandboxState().data?.faults ?? [];
-  const [visits, setVisits] = useState<readonly { href: string; as: string }[]>([]);
-  const visited = visits.map(({ href }) => href);
+  const mails = useMail().data ?? [];
+  const [isTesting, setTesting] = useTestSwitch();
+  const place = usePlace();
+  const [route, setRoute] = useState('');
+  const [viewers, setViewers] = useState<readonly string[]>([]);
   function visit(href: string, as: string): void {
     location.hash = href;
-    setVisits((before) => [...before, { href, as }]);
+    scrollTo(0, 0);
+    setViewers((before) => [...before, as]);
   }
   const members = (world.data?.workspaces ?? []).flatMap(({ teamId, members: all }) =>
     all.filter(({ bot, deactivated }) => !(bot || deactivated)).map(({ userId }) => ({ team: teamId, user: userId })),
@@ -41,25 +48,37 @@ function App() {
     return <p className="waiting">{world.isError || items.isError ? 'The sandbox does not answer.' : 'Loading…'}</p>;
   }
   const first = items.data[0]?.key ?? '';
+  const href = hrefOf(place || first);
+  const sandbox = { ...world.data, items: items.data, pages, screens, faults, mails, href, route, visit };
+  function reset(): void {
+    location.hash = first;
+    setViewers([]);
+    setGeneration(generation + 1);
+  }
   return (
     <>
-      <TopBar
-        onReset={() => {
-          location.hash = first;
-          setVisits([]);
-          setGeneration(generation + 1);
-        }}
-      />
+      <TopBar isTesting={isTesting} onTesting={setTesting} onReset={reset} />
       <main>
-        <Story key={generation} sandbox={{ ...world.data, items: items.data, pages, screens, faults, visit, visited }}>
-          {(chapter) => (
-            <div className="stage">
-              <JiraWindow key={visits.length} firstViewer={visits.at(-1)?.as} world={world.data} items={items.data} />
-              <SlackWindow world={world.data} screens={screens} involves={chapter?.involves} />
-            </div>
+        <Story key={generation} sandbox={sandbox} onReset={reset}>
+          {({ id, viewer = 'Ada', involves, controls = [] }) => (
+            <ShownControls.Provider value={isTesting ? 'all' : controls}>
+              <div className="stage">
+                <JiraWindow
+                  key={viewers.length}
+                  firstViewer={viewers.at(-1)}
+                  world={world.data}
+                  items={items.data}
+                  cast={[viewer, ...screens.filter(involves).map(({ user }) => user.name)]}
+                  onRoute={setRoute}
+                />
+                <SlackWindow key={`${id} ${isTesting}`} world={world.data} screens={screens} involves={involves} />
+              </div>
+              <TestControls name="mailbox">
+                <Backstage />
+              </TestControls>
+            </ShownControls.Provider>
           )}
         </Story>
-        <Backstage />
       </main>
       <Flags />
     </>
@@ -69,9 +88,9 @@ function App() {
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no element with the id root');
 
-// The frames use the light theme, and so does the page around them.
 await setGlobalTheme({
-  colorMode: 'light',
+  colorMode: COLOR_MODE,
+  dark: 'dark',
   light: 'light',
   spacing: 'spacing',
   typography: 'typography',

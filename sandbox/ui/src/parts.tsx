@@ -1,5 +1,27 @@
 import type { KeyboardEvent, ReactNode } from 'react';
 
+/** Read once, because a frame would have to reload to change its theme. */
+export const COLOR_MODE = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
+
+/** The purple frame around what comes from the real app. */
+export const RealApp = ({ children }: { children: ReactNode }): ReactNode => (
+  <div className="real-app">
+    <span className="real-app-tag" aria-hidden="true">
+      Baton
+    </span>
+    {children}
+  </div>
+);
+
+export const WindowBar = ({ product, children }: { product: string; children: ReactNode }): ReactNode => (
+  <div className="window-bar">
+    <p>
+      <strong>{product}</strong> stand-in
+    </p>
+    {children}
+  </div>
+);
+
 type Tab = { id: string; label: string; count?: number; content: () => ReactNode };
 type TabsProps = { label: string; tabs: readonly Tab[]; open: string; onOpen: (id: string) => void; after?: ReactNode };
 
@@ -70,7 +92,7 @@ export function Portrait({ name, isApp = false }: { name: string; isApp?: boolea
   );
 }
 
-const HUES = ['teal', 'orange', 'purple', 'green', 'magenta', 'yellow'];
+const HUES = ['teal', 'orange', 'purple', 'green', 'magenta', 'yellow', 'blue'];
 
 type Comment = { id: string; author: string; created: number };
 type CommentsProps<C> = {
@@ -79,23 +101,23 @@ type CommentsProps<C> = {
   children: (comment: C) => ReactNode;
 };
 
-export const Comments = <C extends Comment>({ comments, nameOf, children }: CommentsProps<C>) => (
-  <>
-    <h3>Comments</h3>
-    {comments.length === 0 ? <p className="quiet">Nobody has said anything yet.</p> : null}
-    <ul className="comments">
-      {comments.map((comment) => (
-        <li key={comment.id}>
-          <Portrait name={nameOf(comment.author)} isApp={nameOf(comment.author) === 'Baton'} />
-          <div>
-            <strong>{nameOf(comment.author)}</strong> <span className="quiet">{toDay(comment.created)}</span>
-            {children(comment)}
-          </div>
-        </li>
-      ))}
-    </ul>
-  </>
-);
+export const Comments = <C extends Comment>({ comments, nameOf, children }: CommentsProps<C>) =>
+  comments.length === 0 ? null : (
+    <>
+      <h3>Comments</h3>
+      <ul className="comments">
+        {comments.map((comment) => (
+          <li key={comment.id}>
+            <Portrait name={nameOf(comment.author)} isApp={nameOf(comment.author) === 'Baton'} />
+            <div>
+              <strong>{nameOf(comment.author)}</strong> <span className="quiet">{toDay(comment.created)}</span>
+              {children(comment)}
+            </div>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
 
 export const Properties = ({ title, properties }: { title: string; properties: Record<string, unknown> }) => (
   <details>

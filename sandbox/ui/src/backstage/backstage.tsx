@@ -14,23 +14,16 @@ import {
   useSandboxState,
   useWorld,
 } from '../api';
+import { useTestControl } from '../controls';
 import { Failure, Tabs, toClock, toDay } from '../parts';
 import { toLocal } from '../places';
 import { PeopleAndAccess } from './people';
 import { Platform } from './platform';
 
-const ID = 'backstage';
-
-/** Opens the mailbox, which is the first tab. */
-export function showMailbox(): void {
-  const tab = document.querySelector<HTMLElement>(`#${ID} [role="tab"]`);
-  tab?.click();
-  tab?.focus();
-}
-
 /** The behind-the-scenes panel: email, faults, and the cost of each invocation. */
 export function Backstage() {
   const [open, setOpen] = useState('mail');
+  const isTesting = useTestControl();
   const mail = useMail();
   const productMails = useProductMail().data ?? [];
   const state = useSandboxState();
@@ -62,9 +55,14 @@ export function Backstage() {
     },
   ];
   return (
-    <section id={ID} className="window" aria-label="Behind the scenes">
+    <section className="window" aria-label="Behind the scenes">
       <div className="window-body">
-        <Tabs label="Behind the scenes" tabs={tabs} open={open} onOpen={setOpen} />
+        <Tabs
+          label="Behind the scenes"
+          tabs={isTesting ? tabs : tabs.slice(0, 1)}
+          open={isTesting ? open : 'mail'}
+          onOpen={setOpen}
+        />
       </div>
     </section>
   );

@@ -2,6 +2,7 @@ import { type FormEvent, useId, useState } from 'react';
 import { z } from 'zod';
 import { MACRO_LINE } from '../../../confluence/macro';
 import { type ConfluencePage, call, type ShownWorld, useAction, useByline } from '../api';
+import { TestControls } from '../controls';
 import { Frame } from '../jira/frame';
 import { Comments, Failure, Properties, toDay } from '../parts';
 import { hrefOfPage, pageVersionsOf, usePlace } from '../places';
@@ -39,13 +40,15 @@ export function PageView({ page, surfaces, viewerId, nameOf }: Props) {
                 <button type="button" onClick={() => setEditing(true)}>
                   Edit
                 </button>
-                <button
-                  type="button"
-                  disabled={trash.isPending}
-                  onClick={() => trash.mutate({ viewerId, pageId: page.id })}
-                >
-                  Move to trash
-                </button>
+                <TestControls>
+                  <button
+                    type="button"
+                    disabled={trash.isPending}
+                    onClick={() => trash.mutate({ viewerId, pageId: page.id })}
+                  >
+                    Move to trash
+                  </button>
+                </TestControls>
               </>
             )}
           </header>
@@ -63,20 +66,22 @@ export function PageView({ page, surfaces, viewerId, nameOf }: Props) {
       <Comments comments={page.comments} nameOf={nameOf}>
         {({ text }) => <Paragraphs text={text} />}
       </Comments>
-      <Restrictions page={page} />
-      <PageTools page={page} viewerId={viewerId} />
-      <details>
-        <summary>Versions ({page.history.length})</summary>
-        <ul>
-          {page.history.map(({ number, by, at, minorEdit, message }) => (
-            <li key={number}>
-              <a href={`${hrefOfPage(page.id)}/${number}`}>{number}</a>: {nameOf(by)}, {toDay(at)}
-              {minorEdit ? ' (minor edit)' : ''} {message}
-            </li>
-          ))}
-        </ul>
-      </details>
-      <Properties title="Content properties" properties={page.properties} />
+      <TestControls>
+        <Restrictions page={page} />
+        <PageTools page={page} viewerId={viewerId} />
+        <details>
+          <summary>Versions ({page.history.length})</summary>
+          <ul>
+            {page.history.map(({ number, by, at, minorEdit, message }) => (
+              <li key={number}>
+                <a href={`${hrefOfPage(page.id)}/${number}`}>{number}</a>: {nameOf(by)}, {toDay(at)}
+                {minorEdit ? ' (minor edit)' : ''} {message}
+              </li>
+            ))}
+          </ul>
+        </details>
+        <Properties title="Content properties" properties={page.properties} />
+      </TestControls>
     </div>
   );
 }
@@ -207,25 +212,29 @@ function Labels({ page: { id: pageId, labels }, viewerId }: EditProps) {
         {labels.map((each) => (
           <span key={each} className="label">
             {each}
-            <button
-              type="button"
-              aria-label={`Remove label ${each}`}
-              onClick={() => remove.mutate({ viewerId, pageId, label: each })}
-            >
-              ×
-            </button>
+            <TestControls>
+              <button
+                type="button"
+                aria-label={`Remove label ${each}`}
+                onClick={() => remove.mutate({ viewerId, pageId, label: each })}
+              >
+                ×
+              </button>
+            </TestControls>
           </span>
         ))}
-        <input
-          aria-label="New label"
-          placeholder="Add a label"
-          required
-          value={label}
-          onChange={(event) => setLabel(event.target.value)}
-        />
-        <button type="submit" disabled={add.isPending}>
-          Add
-        </button>
+        <TestControls>
+          <input
+            aria-label="New label"
+            placeholder="Add a label"
+            required
+            value={label}
+            onChange={(event) => setLabel(event.target.value)}
+          />
+          <button type="submit" disabled={add.isPending}>
+            Add
+          </button>
+        </TestControls>
       </form>
       <Failure errors={[add.error, remove.error]} />
     </>

@@ -1,5 +1,6 @@
 import { type ReactElement, type SyntheticEvent, useEffect, useState } from 'react';
 import type { ShownWorkItem, ShownWorld } from '../api';
+import { COLOR_MODE, RealApp } from '../parts';
 
 type Props = {
   title: string;
@@ -22,7 +23,7 @@ export function Frame({
   route,
   onRoute,
 }: Props & Partial<Routing>) {
-  const src = `/apps/${surface}/?${new URLSearchParams(query)}`;
+  const src = `/apps/${surface}/?${new URLSearchParams({ ...query, theme: COLOR_MODE })}`;
 
   function follow(event: SyntheticEvent<HTMLIFrameElement>): void {
     fitToContent(event.currentTarget, minHeightPx);
@@ -32,13 +33,15 @@ export function Frame({
 
   // The key omits the fragment, so that a route change doesn't reload the frame.
   return (
-    <iframe
-      key={src}
-      className={isFullPage ? 'frame full-page' : 'frame'}
-      title={title}
-      src={route === undefined ? src : `${src}#/${route}`}
-      onLoad={follow}
-    />
+    <RealApp>
+      <iframe
+        key={src}
+        className={isFullPage ? 'frame full-page' : 'frame'}
+        title={title}
+        src={route === undefined ? src : `${src}#/${route}`}
+        onLoad={follow}
+      />
+    </RealApp>
   );
 }
 
@@ -50,7 +53,7 @@ export function WorkItemFrame({ item, ...frame }: Props & { item: ShownWorkItem 
     bridge.postMessage({ event: 'JIRA_ISSUE_CHANGED', payload: { changes: [{ changeType: 'updated' }] } });
     bridge.close();
   }, [item.status, item.assignee]);
-  return <Frame {...frame} />;
+  return <Frame {...frame} minHeightPx={0} />;
 }
 
 /** The table of All approvals doesn't fit beside Slack. */
@@ -60,9 +63,14 @@ const WIDEST_PAGE = 'all';
 export function FrameWithSidebar({
   world,
   first = '',
+  onRoute,
   ...frame
-}: Props & { world: ShownWorld; first?: string }): ReactElement {
+}: Props & { world: ShownWorld; first?: string; onRoute?: Routing['onRoute'] }): ReactElement {
   const [route, setRoute] = useState(first);
+  useEffect(() => {
+    onRoute?.(route);
+    return () => onRoute?.('');
+  }, [route, onRoute]);
   const sections = world.surfaces.find(({ key }) => key === frame.surface)?.sections ?? [];
   return (
     <div className={route.split('/')[0] === WIDEST_PAGE ? 'with-sidebar needs-room' : 'with-sidebar'}>

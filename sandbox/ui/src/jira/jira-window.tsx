@@ -1,16 +1,24 @@
 import { useId, useState } from 'react';
 import type { ShownWorkItem, ShownWorld } from '../api';
 import { ConfluenceView } from '../confluence/confluence-view';
-import { Tabs } from '../parts';
+import { useTestControl } from '../controls';
+import { Tabs, WindowBar } from '../parts';
 import { globalRouteOf, pageIdOf, settingsRouteOf, useFollowedLinks, usePlace, wikiAppOf } from '../places';
 import { FrameWithSidebar } from './frame';
 import { WorkItemView } from './work-item';
 
 /** `firstViewer` is a first name. Without it, the window opens as the admin. */
-type Props = { firstViewer?: string; world: ShownWorld; items: readonly ShownWorkItem[] };
+type Props = {
+  firstViewer?: string;
+  world: ShownWorld;
+  items: readonly ShownWorkItem[];
+  /** The chapter's people, by first or full name. */
+  cast: readonly string[];
+  onRoute: (route: string) => void;
+};
 
 /** Jira and Confluence as the chosen person sees them. */
-export function JiraWindow({ firstViewer, world, items }: Props) {
+export function JiraWindow({ firstViewer, world, items, cast, onRoute }: Props) {
   const first =
     world.people.find(({ name, admin }) => (firstViewer ? name.startsWith(`${firstViewer} `) : admin)) ??
     world.people[0];
@@ -22,6 +30,10 @@ export function JiraWindow({ firstViewer, world, items }: Props) {
   const [chosen, setChosen] = useState<{ tab: string; visit: string }>();
   // A link opens its tab, until the visitor chooses another one.
   const open = chosen?.visit === visit ? chosen.tab : tabOf(place);
+  const isTesting = useTestControl();
+  const viewers = world.people.filter(
+    ({ accountId, name }) => isTesting || accountId === viewerId || cast.some((each) => name.startsWith(each)),
+  );
   const selectId = useId();
   const item = items.find(({ key }) => key === place) ?? items[0];
   const project = item?.key.split('-')[0] ?? world.projects[0]?.key ?? '';
@@ -47,6 +59,7 @@ export function JiraWindow({ firstViewer, world, items }: Props) {
           world={world}
           key={visit}
           first={globalRouteOf(place)}
+          onRoute={onRoute}
           title="Baton in Jira"
           surface="my-approvals"
           query={{ accountId: viewerId }}
@@ -62,6 +75,7 @@ export function JiraWindow({ firstViewer, world, items }: Props) {
             world={world}
             key={visit}
             first={settingsRouteOf(place)}
+            onRoute={onRoute}
             title="Baton’s settings"
             surface="administration"
             query={{ accountId: viewerId }}
@@ -96,20 +110,21 @@ export function JiraWindow({ firstViewer, world, items }: Props) {
 
   return (
     <section className="window jira" aria-label="Jira and Confluence">
-      <div className="window-bar">
-        <strong>Jira and Confluence</strong>
-        <label htmlFor={selectId}>You are</label>
-        <select id={selectId} value={viewerId} onChange={(event) => setViewer(event.target.value)}>
-          {world.people.map(({ accountId, name, admin: isAdmin, hasJira: isInJira, active }) => (
-            <option key={accountId} value={accountId}>
-              {name}
-              {isAdmin ? ' (admin)' : ''}
-              {isInJira ? '' : ' (no Jira)'}
-              {active ? '' : ' (deactivated)'}
-            </option>
-          ))}
-        </select>
-      </div>
+      <WindowBar product={open === 'confluence' ? 'Confluence' : 'Jira'}>
+        <div className="viewer">
+          <label htmlFor={selectId}>You are</label>
+          <select id={selectId} value={viewerId} onChange={(event) => setViewer(event.target.value)}>
+            {viewers.map(({ accountId, name, admin: isAdmin, hasJira: isInJira, active }) => (
+              <option key={accountId} value={accountId}>
+                {name}
+                {isAdmin ? ' (admin)' : ''}
+                {isInJira ? '' : ' (no Jira)'}
+                {active ? '' : ' (deactivated)'}
+              </option>
+            ))}
+          </select>
+        </div>
+      </WindowBar>
       <div className="window-body">
         <Tabs label="Jira and Confluence" tabs={shown} open={open} onOpen={(tab) => setChosen({ tab, visit })} />
       </div>

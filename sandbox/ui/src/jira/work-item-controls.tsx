@@ -5,6 +5,7 @@ import { statusNamed, transitionsFrom } from '../../../jira/workflow';
 import { AMOUNT } from '../../../world/definitions';
 import { SERVICE_SPACE } from '../../../world/service-desk';
 import { call, type ShownWorkItem, useAction, useWorld } from '../api';
+import { TestControls } from '../controls';
 import { Failure } from '../parts';
 import { hrefOf } from '../places';
 
@@ -41,51 +42,59 @@ export function WorkItemControls({ item, viewerId }: Props): ReactNode {
 
   return (
     <>
-      <div className="controls">
-        <label>
-          Assignee
-          <select
-            value={item.assignee ?? ''}
-            onChange={(event) => change.mutate({ action: 'assign', assignee: event.target.value || undefined })}
-          >
-            <option value="">Unassigned</option>
-            {assignees.map(({ accountId, name }) => (
-              <option key={accountId} value={accountId}>
-                {name}
-              </option>
-            ))}
-          </select>
-        </label>
-        {isRequest(item) ? (
+      <TestControls name="assignee">
+        <div className="controls">
           <label>
-            Priority
+            Assignee
             <select
-              value={item.priority}
-              onChange={(event) =>
-                change.mutate({ action: 'edit', fields: { priority: { name: event.target.value } } })
-              }
+              value={item.assignee ?? ''}
+              onChange={(event) => change.mutate({ action: 'assign', assignee: event.target.value || undefined })}
             >
-              {PRIORITIES.map(({ name }) => (
-                <option key={name}>{name}</option>
+              <option value="">Unassigned</option>
+              {assignees.map(({ accountId, name }) => (
+                <option key={accountId} value={accountId}>
+                  {name}
+                </option>
               ))}
             </select>
           </label>
-        ) : null}
-        {item.assignee === viewerId ? null : button('Assign to me', 'assign', { assignee: viewerId })}
-      </div>
-      <div className="controls">
-        {statusesAfter(item).map((status) => button(status, 'status', { status }))}
-        {item.statusCategory === 'new' ? button('Start review', 'start') : null}
-        {item.statusCategory === 'done' ? button('Reopen', 'reopen') : button('Close', 'close')}
-        {button(item.flagged ? 'Remove flag' : 'Add flag', 'flag', { flagged: !item.flagged })}
-        {targets.map(({ key, name }) => button(`Move to ${name}`, 'move', { project: key }))}
-      </div>
+          <TestControls>
+            {isRequest(item) ? (
+              <label>
+                Priority
+                <select
+                  value={item.priority}
+                  onChange={(event) =>
+                    change.mutate({ action: 'edit', fields: { priority: { name: event.target.value } } })
+                  }
+                >
+                  {PRIORITIES.map(({ name }) => (
+                    <option key={name}>{name}</option>
+                  ))}
+                </select>
+              </label>
+            ) : null}
+            {item.assignee === viewerId ? null : button('Assign to me', 'assign', { assignee: viewerId })}
+          </TestControls>
+        </div>
+      </TestControls>
+      <TestControls>
+        <div className="controls">
+          {statusesAfter(item).map((status) => button(status, 'status', { status }))}
+          {item.statusCategory === 'new' ? button('Start review', 'start') : null}
+          {item.statusCategory === 'done' ? button('Reopen', 'reopen') : button('Close', 'close')}
+          {button(item.flagged ? 'Remove flag' : 'Add flag', 'flag', { flagged: !item.flagged })}
+          {targets.map(({ key, name }) => button(`Move to ${name}`, 'move', { project: key }))}
+        </div>
+      </TestControls>
       {typeof amount === 'number' ? (
-        <AmountForm
-          key={`${item.id} ${amount}`}
-          amount={amount}
-          save={(value) => change.mutate({ action: 'edit', fields: { [AMOUNT]: value } })}
-        />
+        <TestControls name="amount">
+          <AmountForm
+            key={`${item.id} ${amount}`}
+            amount={amount}
+            save={(value) => change.mutate({ action: 'edit', fields: { [AMOUNT]: value } })}
+          />
+        </TestControls>
       ) : null}
       <Failure errors={[change.error]} />
     </>

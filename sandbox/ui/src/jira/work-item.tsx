@@ -2,6 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { z } from 'zod';
 import { findRequestType, REQUEST_TYPE } from '../../../jira/service-desk/catalog';
 import { call, type ShownWorkItem, useAction, useWorld } from '../api';
+import { TestControls } from '../controls';
 import { Comments, numbered, Properties } from '../parts';
 import { hrefOf } from '../places';
 import { WorkItemFrame } from './frame';
@@ -19,15 +20,19 @@ export function WorkItemView({ item, items, viewerId, nameOf }: Props): ReactNod
   const [isReporting, setReporting] = useState(false);
   return (
     <article className="work-item">
-      <nav aria-label="Work items">
-        <WorkItemLinks item={item} items={items} />
-        <button type="button" aria-expanded={isReporting} onClick={() => setReporting(!isReporting)}>
-          Report a work item
-        </button>
-      </nav>
-      {isReporting ? (
-        <ReportForm project={projectOf(item)} viewerId={viewerId} onClose={() => setReporting(false)} />
-      ) : null}
+      <TestControls name="report">
+        <nav aria-label="Work items">
+          <TestControls>
+            <WorkItemLinks item={item} items={items} />
+          </TestControls>
+          <button type="button" aria-expanded={isReporting} onClick={() => setReporting(!isReporting)}>
+            Report a work item
+          </button>
+        </nav>
+        {isReporting ? (
+          <ReportForm project={projectOf(item)} viewerId={viewerId} onClose={() => setReporting(false)} />
+        ) : null}
+      </TestControls>
       {item.readers.includes(viewerId) ? (
         <Content item={item} viewerId={viewerId} nameOf={nameOf} />
       ) : (
@@ -71,16 +76,20 @@ function WorkItemLinks({ item, items }: Pick<Props, 'item' | 'items'>) {
 
 const Content = ({ item, viewerId, nameOf }: Omit<Props, 'items'>) => (
   <>
+    <p className="work-item-key">{item.key}</p>
     <h2>{item.summary}</h2>
-    <p className="facts">
+    <p className="description">
       <span className="status">{item.status}</span>
       {item.flagged ? <span className="status flagged">Flagged</span> : null}
-      {findRequestType(item.fields[REQUEST_TYPE])?.name ?? item.type} · {item.priority} priority · reported by{' '}
-      {nameOf(item.reporter)}
+      {item.description}
     </p>
+    <TestControls name="priority">
+      <p className="facts">
+        {findRequestType(item.fields[REQUEST_TYPE])?.name ?? item.type} · {item.priority} priority · reported by{' '}
+        {nameOf(item.reporter)}
+      </p>
+    </TestControls>
     <WorkItemControls item={item} viewerId={viewerId} />
-    <p>{item.description}</p>
-    <h3>Approvals and routing</h3>
     {item.hasPanel ? (
       <WorkItemFrame
         item={item}
@@ -94,7 +103,9 @@ const Content = ({ item, viewerId, nameOf }: Omit<Props, 'items'>) => (
     <Comments comments={item.comments} nameOf={nameOf}>
       {({ body }) => <Adf node={body} nameOf={nameOf} />}
     </Comments>
-    <Properties title="Entity properties" properties={item.properties} />
+    <TestControls>
+      <Properties title="Entity properties" properties={item.properties} />
+    </TestControls>
   </>
 );
 

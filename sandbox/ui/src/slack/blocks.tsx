@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import { Message, type Block as RenderedBlock } from 'slack-blocks-to-jsx';
 import { z } from 'zod';
 import { useSandboxState } from '../api';
-import { numbered } from '../parts';
+import { COLOR_MODE, numbered } from '../parts';
 import { toLocal } from '../places';
 import type { ActionRef } from './calls';
 import { toSlackDate } from './dates';
@@ -155,7 +155,7 @@ function StaticBlock({ block, nameOf }: { block: ShownBlock; nameOf: (userId: st
       blocks={[rest as RenderedBlock]}
       name="Baton"
       logo=""
-      theme="light"
+      theme={COLOR_MODE}
       withoutWrapper
       hooks={{
         user: ({ id }) => <span className="mention">@{nameOf(id)}</span>,

@@ -1,7 +1,7 @@
 import 'slack-blocks-to-jsx/dist/style.css';
-import type { FormEvent } from 'react';
+import type { FormEvent, ReactElement } from 'react';
 import { type MemberRef, useAction, useWorld } from '../api';
-import { Failure, Portrait, toClock, toDay } from '../parts';
+import { Failure, Portrait, RealApp, toClock, toDay } from '../parts';
 import { withSiteLinks } from '../places';
 import { Blocks } from './blocks';
 import { clickMessage, enter, inviteApp } from './calls';
@@ -10,7 +10,29 @@ import type { Conversation, Screen, ShownBlock, ShownMessage } from './schema';
 
 type Props = { message: ShownMessage; member: MemberRef; directory: Directory; nameOf: (userId: string) => string };
 
-export function MessageView({ message, member: { user }, directory, nameOf }: Props) {
+/** The direct message with Baton doesn't exist before its first message. */
+export function Messages({
+  conversation,
+  ...shared
+}: Omit<Props, 'message'> & { conversation?: Conversation }): ReactElement {
+  const { kind = 'dm', messages = [] } = conversation ?? {};
+  const empty = kind === 'dm' ? 'The request will arrive here.' : 'No messages yet';
+  const content =
+    messages.length === 0 ? (
+      <p className="no-messages">{empty}</p>
+    ) : (
+      <div className="newest-in-view">
+        <ol className="messages">
+          {messages.map((message) => (
+            <MessageView key={message.ts} message={message} {...shared} />
+          ))}
+        </ol>
+      </div>
+    );
+  return kind === 'dm' ? <RealApp>{content}</RealApp> : content;
+}
+
+function MessageView({ message, member: { user }, directory, nameOf }: Props) {
   const click = useAction(clickMessage);
   const { team, channel, ts, threadTs, blocks, botId, edited, ephemeralTo } = message;
   const isApp = botId !== undefined;

@@ -1,19 +1,21 @@
 import { type MouseEvent, useState } from 'react';
 import { type ShownWorld, useAction } from '../api';
-import { Portrait } from '../parts';
+import { TestControls, useTestControl } from '../controls';
+import { Portrait, RealApp, WindowBar } from '../parts';
 import { openHome, uninstallApp } from './calls';
-import { EntryBox, MessageView } from './conversation';
+import { EntryBox, Messages } from './conversation';
 import { type Directory, openDecisions } from './elements';
 import type { Conversation, Screen } from './schema';
 import { Home, Modal } from './views';
 
 type Workspace = ShownWorld['workspaces'][number];
 
-type Props = { world: ShownWorld; screens: readonly Screen[]; involves?: (screen: Screen) => boolean };
+type Props = { world: ShownWorld; screens: readonly Screen[]; involves: (screen: Screen) => boolean };
 
-/** Members of one workspace, side by side: those in the open story, and those who have been asked something since the visitor came. */
-export function SlackWindow({ world, screens, involves = () => true }: Props) {
+/** The open chapter's people. Test controls adds those who have been asked something since the visitor came. */
+export function SlackWindow({ world, screens, involves }: Props) {
   const [chosen, choose] = useState<string>();
+  const isTesting = useTestControl();
   const [showsAll, setShowsAll] = useState(false);
   // The most recently used window stays open, so that it doesn't vanish when a click settles its request.
   const [lastUsed, setLastUsed] = useState<string>();
@@ -25,35 +27,37 @@ export function SlackWindow({ world, screens, involves = () => true }: Props) {
   const all = screens.filter(({ team }) => team.id === teamId);
   const isInStory = workspace === world.workspaces[0] ? involves : () => true;
   const involved = all.filter(
-    (screen) => isInStory(screen) || isAsked(screen, world.past?.until) || screen.user.id === lastUsed,
+    (screen) => isInStory(screen) || (isTesting && (isAsked(screen, world.past?.until) || screen.user.id === lastUsed)),
   );
   return (
     <section className="slack" aria-label="Slack">
       {world.workspaces.length < 2 ? null : (
-        <nav className="workspaces" aria-label="Workspaces">
-          {world.workspaces.map((each) => (
-            <button
-              key={each.teamId}
-              type="button"
-              aria-pressed={each.teamId === teamId}
-              onClick={() => choose(each.teamId)}
-            >
-              {each.name}
-            </button>
-          ))}
-          {involved.length < all.length ? (
-            <button type="button" aria-pressed={showsAll} onClick={() => setShowsAll(!showsAll)}>
-              Show everyone
-            </button>
-          ) : null}
-          {installed ? (
-            <button type="button" disabled={uninstall.isPending} onClick={() => uninstall.mutate(teamId)}>
-              Remove Baton from {name}
-            </button>
-          ) : (
-            <span className="quiet">Baton is not installed in {name}: connect it on Baton’s Slack settings.</span>
-          )}
-        </nav>
+        <TestControls>
+          <nav className="workspaces" aria-label="Workspaces">
+            {world.workspaces.map((each) => (
+              <button
+                key={each.teamId}
+                type="button"
+                aria-pressed={each.teamId === teamId}
+                onClick={() => choose(each.teamId)}
+              >
+                {each.name}
+              </button>
+            ))}
+            {involved.length < all.length ? (
+              <button type="button" aria-pressed={showsAll} onClick={() => setShowsAll(!showsAll)}>
+                Show everyone
+              </button>
+            ) : null}
+            {installed ? (
+              <button type="button" disabled={uninstall.isPending} onClick={() => uninstall.mutate(teamId)}>
+                Remove Baton from {name}
+              </button>
+            ) : (
+              <span className="quiet">Baton is not installed in {name}: connect it on Baton’s Slack settings.</span>
+            )}
+          </nav>
+        </TestControls>
       )}
       <div className="panes">
         {(showsAll ? all : involved).map((screen) => (
@@ -66,9 +70,11 @@ export function SlackWindow({ world, screens, involves = () => true }: Props) {
         ))}
       </div>
       {others.length > 0 && installed ? (
-        <p className="quiet">
-          {others.map((person) => person.name).join(', ')} has no Slack user: look into the mailbox below.
-        </p>
+        <TestControls>
+          <p className="quiet">
+            {others.map((person) => person.name).join(', ')} has no Slack user: look into the mailbox below.
+          </p>
+        </TestControls>
       ) : null}
     </section>
   );
@@ -89,7 +95,9 @@ function SlackPane({ screen, workspace, onUse }: PaneProps) {
   const member = { team: team.id, user: user.id };
   const [chosen, choose] = useState<string>();
   const visit = useAction(openHome);
-  const latestFirst = conversations.toSorted((one, other) => latestIn(other) - latestIn(one));
+  const isTesting = useTestControl();
+  const listed = conversations.filter(({ kind }) => isTesting || kind === 'dm');
+  const latestFirst = listed.toSorted((one, other) => latestIn(other) - latestIn(one));
   const open = conversations.find(({ id }) => id === chosen) ?? latestFirst[0];
   const isHome = chosen === HOME;
   const directory = directoryOf(workspace, conversations);
@@ -113,20 +121,19 @@ function SlackPane({ screen, workspace, onUse }: PaneProps) {
   }
   return (
     <section className="pane" aria-label={`Slack of ${user.name}`} onClickCapture={noteClick}>
-      <div className="pane-bar">
+      <WindowBar product="Slack">
         <Portrait name={user.name} />
-        <strong>{user.name}</strong>
-        {restriction && <span className="lozenge">{restriction.label}</span>}
-        <span className="team">{team.name}</span>
-      </div>
+        {user.name}
+        {restriction && <span className="status">{restriction.label}</span>}
+      </WindowBar>
       {restriction && <p className="quiet outsider-note">{restriction.note}</p>}
-      <nav aria-label={`Conversations of ${user.name}`}>
+      <nav aria-label={`Conversations of ${user.name}`} hidden={!(isTesting || isHome)}>
         {screen.hasApp ? (
           <button type="button" aria-pressed={isHome} onClick={showHome}>
             Home of Baton
           </button>
         ) : null}
-        {conversations.map((conversation) => {
+        {listed.map((conversation) => {
           const waiting = conversation.messages.filter(({ blocks }) => openDecisions(blocks).length > 0).length;
           return (
             <button
@@ -142,18 +149,15 @@ function SlackPane({ screen, workspace, onUse }: PaneProps) {
         })}
       </nav>
       {isHome ? (
-        <Home view={screen.home} {...shared} />
+        <RealApp>
+          <Home view={screen.home} {...shared} />
+        </RealApp>
       ) : (
         <>
-          <div className="newest-in-view">
-            <ol className="messages">
-              {open === undefined || open.messages.length === 0 ? <li className="quiet">No messages yet</li> : null}
-              {open?.messages.map((message) => (
-                <MessageView key={message.ts} message={message} {...shared} />
-              ))}
-            </ol>
-          </div>
-          {open && <EntryBox key={open.id} conversation={open} screen={screen} member={member} />}
+          <Messages conversation={open} {...shared} />
+          <TestControls>
+            {open && <EntryBox key={open.id} conversation={open} screen={screen} member={member} />}
+          </TestControls>
         </>
       )}
       {modal && <Modal key={modal.id} view={modal} {...shared} />}

@@ -2,7 +2,18 @@ import { AMOUNT } from '../../../world/definitions';
 import { accountId } from '../../../world/world';
 import { addFaults, createWorkItem } from '../api';
 import { hrefOf } from '../places';
-import { type Chapter, hasDecided, isReported, isStarted, messagesTo, only, type SandboxView } from './progress';
+import { approving, inJira, tab, typing } from './paths';
+import {
+  approveStep,
+  backTo,
+  type Chapter,
+  isReported,
+  messagesTo,
+  only,
+  outcome,
+  requestStep,
+  type SandboxView,
+} from './progress';
 
 const ORDER = {
   project: { key: 'WARE' },
@@ -37,40 +48,46 @@ export function amountChapter(sandbox: SandboxView): Chapter {
     id: 'amount',
     title: 'The amount changes',
     href: order && hrefOf(order.key),
+    controls: ['amount'],
     involves: only('Ben', 'Cleo'),
     steps: [
       {
-        title: 'Order scanners for 500',
+        title: 'Ada orders scanners for 500.',
         hint: 'Ben approves every order. From 1,000, Cleo in Finance does too.',
         action: { label: 'Create the order', act: create },
         done: order !== undefined,
       },
+      requestStep(sandbox, approval, 'The order needs approval.'),
       {
-        title: 'Start the approval',
-        hint: 'Press “Request approval”, then “Use a definition”, and choose “Equipment order”.',
-        done: isStarted(sandbox, approval),
-      },
-      {
-        title: 'Hide the next edit',
-        hint: 'Don’t approve yet. Jira sometimes fails to tell Baton about an edit.',
+        title: 'Don’t approve yet.',
+        hint: 'Jira sometimes fails to tell Baton about an edit. Make that happen.',
         action: { label: 'Lose the next event', act: () => addFaults([EDIT_IS_LOST, NO_SEARCH]) },
         done: isKnown || isOvertaken || sandbox.faults.some(({ at }) => at === EDIT_IS_LOST.at),
       },
       {
-        title: 'Raise the amount',
-        hint: 'In Jira, change “Amount” to 50000 and press “Save”.',
+        title: 'The order grows.',
+        hint: 'Change “Amount” to 50000, and select “Save”.',
+        action: backTo(sandbox, order?.key),
+        path: [
+          tab('Work item'),
+          typing(inJira('Amount'), 'Type 50000', (text) => Number(text) >= 1_000),
+          inJira('Save'),
+        ],
         done: isRaised && (isKnown || isOvertaken),
       },
       {
-        title: 'Approve as Ben, too late',
-        hint: 'Until the page is reloaded, his message shows the old amount. Baton refuses the click and says what changed.',
+        title: 'Ben still sees the old amount.',
+        hint: 'Select “Approve” in his message.',
+        path: [approving('Ben', approval.subject)],
         done: isKnown,
       },
-      {
-        title: 'Approve as Ben, then as Cleo',
-        hint: 'Ben now sees the change and confirms it, and Finance has joined. “History” in the panel’s menu says why.',
-        done: hasDecided(sandbox, 'Cleo', approval) && isReported(sandbox, approval),
-      },
+      approveStep(sandbox, approval, 'Ben', 'Baton noticed the change, and asks Ben again.'),
+      approveStep(sandbox, approval, 'Cleo', 'At this amount, Finance decides too.'),
+      outcome(
+        'Both decided on the real amount.',
+        '“History” in the panel’s menu says what changed.',
+        isReported(sandbox, approval),
+      ),
     ],
   };
 }

@@ -1,6 +1,7 @@
 import { AUTHOR, REMOTE_WORK } from '../../../world/author';
 import { hrefOfPage, hrefOfWikiApp } from '../places';
-import { type Chapter, hasDecided, messagesTo, only, type SandboxView, visiting } from './progress';
+import { choosing, editingPage, inJira, tab } from './paths';
+import { approveStep, type Chapter, messagesTo, only, outcome, type SandboxView } from './progress';
 
 const APPROVERS = ['Ben', 'Cleo'];
 const [VIEWER = ''] = AUTHOR.name.split(' ');
@@ -12,43 +13,51 @@ export function askAnyoneChapter(sandbox: SandboxView): Chapter | undefined {
   const approval = { definition: 'Direct request', subject: page.title };
   const href = hrefOfPage(page.id);
   const spacePage = hrefOfWikiApp({ type: 'spacePage', spaceKey: 'POL' });
-  const seeSpace = visiting(sandbox, { label: 'Open the space’s approvals', href: spacePage, as: VIEWER });
+  const toSpace = [tab('Confluence'), { ...inJira('Approvals'), kind: `a[href="${spacePage}"]` }];
+  const toPage = [tab('Confluence'), { ...inJira(page.title), kind: '.page nav a' }];
+  const isInSpace = sandbox.href.startsWith(spacePage);
+  const decisions = [
+    approveStep(sandbox, approval, 'Ben', 'Baton asks both in Slack.'),
+    approveStep(sandbox, approval, 'Cleo', 'The macro on the page follows each decision.'),
+  ];
   const needsSlack = sandbox.isReinstalled ? ' Slack must be connected first.' : '';
   const isEdited = page.version > 1;
-  // The last step opens the same place as an earlier one.
-  const visitsOfSpace = sandbox.visited.filter((each) => each === spacePage).length;
 
   return {
     id: 'ask-anyone',
-    role: 'Author',
     title: 'Ask anyone',
     href,
     viewer: VIEWER,
     involves: only(...APPROVERS),
     steps: [
       {
-        title: 'Ask Ben and Cleo',
-        hint: `You’re ${VIEWER}, who has no Jira. On “${page.title}”, press “Request approval” and choose both.${needsSlack}`,
+        title: `${VIEWER} wrote a policy, and has no Jira.`,
+        hint: `Select “Request approval” on her page, and choose Ben and Cleo.${needsSlack}`,
+        path: [...toPage, ...APPROVERS.map((name) => choosing(inJira('Approvers'), name)), inJira('Request approval')],
         done: APPROVERS.every((name) => messagesTo(sandbox, name, approval).length > 0),
       },
+      ...decisions,
       {
-        title: 'Approve as both in Slack',
-        hint: 'The macro on the page follows each decision.',
-        done: APPROVERS.every((name) => hasDecided(sandbox, name, approval)),
+        title: 'The space keeps track of its pages.',
+        hint: 'Open “Approvals” under Policies.',
+        path: toSpace,
+        done: isEdited || (isInSpace && decisions.every(({ done }) => done)),
+        staysDone: true,
       },
-      { title: 'Find it in the space', hint: 'The list links to the approved version.', ...seeSpace },
       {
-        title: 'Edit the page',
-        hint: 'Press “Edit”, change the text, and publish it. The macro says that the new version isn’t approved.',
-        action: { label: 'Open the page', act: async () => sandbox.visit(href, VIEWER) },
+        title: 'The list links to the approved version.',
+        hint: `Go back to “${page.title}”, select “Edit”, change the text, and publish it.`,
+        path: [...toPage, ...editingPage(page.text)],
         done: isEdited,
       },
       {
-        title: 'See the edit in the space',
-        hint: 'The list says who edited the page, and still links to the version that Ben and Cleo approved.',
-        action: seeSpace.action,
-        done: isEdited && visitsOfSpace > 1,
+        title: 'The new version isn’t approved, and the macro says so.',
+        hint: 'Open “Approvals” under Policies again.',
+        path: toSpace,
+        done: isEdited && isInSpace,
+        staysDone: true,
       },
+      outcome('No edit goes unnoticed.', 'The list says who made it, and still links to the approved version.'),
     ],
   };
 }

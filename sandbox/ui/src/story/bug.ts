@@ -1,7 +1,8 @@
 import { CHECKOUT_TEAM, URGENT } from '../../../world/checkout';
 import { isRequest } from '../jira/work-item-controls';
-import { hrefOf, MY_APPROVALS } from '../places';
-import { type Chapter, type SandboxView, type Step, visiting } from './progress';
+import { hrefOf } from '../places';
+import { choosing, inJira, inSlack, sidebarPage, tab, typing } from './paths';
+import { backTo, type Chapter, outcome, type SandboxView, type Step } from './progress';
 import { firstOf, routingOf } from './routed-work';
 import { SETBACK_BUGS } from './setbacks';
 
@@ -18,62 +19,75 @@ export function bugChapter(sandbox: SandboxView): Chapter | undefined {
 
   return {
     id: 'bug',
-    role: 'Team lead',
-    title: 'A bug finds its owner',
+    title: 'Route a bug',
+    href: bug && hrefOf(bug.key),
+    controls: ['report', 'assignee'],
     involves: ({ user }) => ['Sam', 'Priya'].includes(firstOf(user.name)) || textsTo(user.name).length > 0,
     steps: [
-      ...stepsOf({
-        isReported: bug !== undefined,
+      ...stepsOf(sandbox, {
+        key: bug?.key,
         asked,
         assignee,
         isPassedOn: state === 'reassigned',
         isHandedOver: CHECKOUT_TEAM.some(({ name }) => textsTo(name).some((text) => text.startsWith('Reassigned'))),
       }),
       {
-        title: 'See the team’s load',
-        hint: 'Ada leads the pool. She sees who has how much, and how fast work is accepted.',
-        ...visiting(sandbox, {
-          label: 'Open Team load',
-          href: hrefOf(`${MY_APPROVALS}/load`),
-          as: 'Ada',
-        }),
+        title: 'Baton follows Jira, and updates its messages.',
+        hint: 'Under “Baton”, open “Team load”.',
+        path: sidebarPage('Baton', 'Team load'),
+        done: bug !== undefined && sandbox.route.startsWith('load'),
+        staysDone: true,
       },
+      outcome('Ada leads the pool.', 'She sees who has how much, and how fast work is accepted.'),
     ],
   };
 }
 
-type Progress = { isReported: boolean; asked?: string; assignee?: string; isPassedOn: boolean; isHandedOver: boolean };
+type Progress = { key?: string; asked?: string; assignee?: string; isPassedOn: boolean; isHandedOver: boolean };
 
-function stepsOf({ isReported, asked, assignee, isPassedOn, isHandedOver }: Progress): Step[] {
+function stepsOf(sandbox: SandboxView, { key, asked, assignee, isPassedOn, isHandedOver }: Progress): Step[] {
   const [offered, holder] = [asked, assignee].map((name) => name && firstOf(name));
+  const accept = offered ? [inSlack(offered, /^Accept/, key)] : [];
   return [
     {
-      title: 'Report an urgent bug',
-      hint: 'In Jira, press “Report a work item” and create a bug with the priority Highest.',
-      done: isReported,
+      title: 'The checkout is broken.',
+      hint: 'Select “Report a work item”, and create a bug with the priority Highest.',
+      path: [
+        tab('Work item'),
+        inJira('Report a work item'),
+        typing(inJira('Summary'), 'Type what is broken'),
+        choosing(inJira(/^Priority/), 'Highest'),
+        inJira(/^Create in/),
+      ],
+      done: key !== undefined,
     },
     {
-      title: 'Accept as the person on call',
+      title: 'Baton asks the person on call.',
       hint: offered
-        ? `Read “Why ${asked}?” on the bug, then press “Accept” in ${offered}’s Slack.`
-        : 'Baton asks them in Slack within seconds, day or night. If their time has run out, report another bug.',
+        ? `Read “Why ${asked}?” on the bug, then select “Accept” in ${offered}’s Slack.`
+        : 'That takes a few seconds, day or night. If their time has run out, report another bug.',
+      path: accept,
       done: holder !== undefined || isHandedOver,
     },
     {
-      title: 'Reassign the bug',
-      hint: `Press “Reassign…” in ${holder ? `${holder}’s` : 'the same'} message, and give a reason.`,
+      title: `${holder ?? 'The assignee'} has no time after all.`,
+      hint: `Select “Reassign…” in ${holder ? `${holder}’s` : 'the same'} message, and give a reason.`,
+      path: holder ? [typing(inSlack(holder, 'Reason'), 'Type a reason'), inSlack(holder, /^Reassign/, key)] : [],
       done: isPassedOn || isHandedOver,
     },
     {
-      title: 'Accept as the next person',
+      title: 'Baton asks the next person.',
       hint: isPassedOn
-        ? `Press “Accept” in ${offered}’s Slack. Until then, ${holder} stays the assignee.`
+        ? `Select “Accept” in ${offered}’s Slack. Until then, ${holder} stays the assignee.`
         : 'Jira follows, and the first message says who has the bug now.',
+      path: accept,
       done: isHandedOver,
     },
     {
-      title: 'Change the assignee by hand',
-      hint: 'In Jira, assign the bug to Ben. Baton accepts that, and updates its messages.',
+      title: 'You can still assign work by hand.',
+      hint: 'In Jira, assign the bug to Ben.',
+      action: backTo(sandbox, key),
+      path: [tab('Work item'), choosing(inJira(/^Assignee/), 'Ben Castle')],
       done: isHandedOver && !isInTeam(assignee),
     },
   ];

@@ -1,11 +1,12 @@
-import { showMailbox } from '../backstage/backstage';
+import { travel } from '../api';
 import { hrefOf, hrefOfPage } from '../places';
 import { amountChapter } from './amount';
 import { askAnyoneChapter } from './ask-anyone';
 import { bugChapter } from './bug';
 import { outageChapter } from './outage';
+import { choosing, editingPage, inJira, inSlack, requesting, tab, typing, viewingAs } from './paths';
 import {
-  type ApprovalRef,
+  approveStep,
   type Chapter,
   hasDecided,
   isApproved,
@@ -13,6 +14,8 @@ import {
   isStarted,
   messagesTo,
   only,
+  outcome,
+  requestStep,
   type SandboxView,
   type Step,
 } from './progress';
@@ -22,6 +25,7 @@ import { setupChapter } from './setup';
 import { wholePictureChapter } from './whole-picture';
 
 const POLICY = { definition: 'Policy page', subject: 'Return policy' };
+const HOUR_MS = 3_600_000;
 
 /** Stories to try, the main ones first, with the progress of each. */
 export function chaptersOf(sandbox: SandboxView): readonly Chapter[] {
@@ -30,8 +34,7 @@ export function chaptersOf(sandbox: SandboxView): readonly Chapter[] {
   if (sandbox.isReinstalled) return [setupChapter(sandbox), askAnyone].flat();
   const approver: Chapter = {
     id: 'release',
-    role: 'Approver',
-    title: 'A release',
+    title: 'Approve a release',
     steps: release(sandbox),
     involves: only('Ben', 'Cleo'),
   };
@@ -45,8 +48,9 @@ export function chaptersOf(sandbox: SandboxView): readonly Chapter[] {
       id: 'supplier',
       title: 'A supplier',
       href: hrefOf('SHOP-2'),
+      controls: ['mailbox'],
       steps: supplier(sandbox),
-      involves: only('Ada', 'Cleo'),
+      involves: only('Cleo'),
     },
     { id: 'away', title: 'Someone is away', href: hrefOf('SHOP-2'), steps: away(sandbox), involves },
   ];
@@ -55,20 +59,21 @@ export function chaptersOf(sandbox: SandboxView): readonly Chapter[] {
   const desk = serviceDeskChapters(sandbox);
   // Only the whole company has a past.
   const owner = desk.length === 0 ? [] : wholePictureChapter(sandbox);
-  const main = [approver, owner, askAnyone, bug ?? []];
-  return [...main, desk, outageChapter(sandbox), setupChapter(sandbox), more, setbacks].flat();
+  const main = [approver, setupChapter(sandbox), bug ?? [], askAnyone, owner];
+  return [...main, desk, outageChapter(sandbox), more, setbacks].flat();
 }
 
 function release(sandbox: SandboxView): Step[] {
   const approval = { definition: 'Release approval', subject: 'SHOP-1' };
   return [
-    started(sandbox, approval),
-    ...['Ben', 'Cleo'].map((name) => decided(sandbox, approval, name, 'Approve')),
-    {
-      title: 'Read the outcome in Jira',
-      hint: 'SHOP-1 gets a comment, and both messages say how it ended.',
-      done: isReported(sandbox, approval),
-    },
+    requestStep(sandbox, approval, 'Ada needs a release approved.', 'Start here'),
+    approveStep(sandbox, approval, 'Ben', 'Baton asks Ben and Cleo in Slack.'),
+    approveStep(sandbox, approval, 'Cleo', 'Ben has decided, and Cleo’s message says so.'),
+    outcome(
+      'Everyone knows the outcome.',
+      'It’s in the panel, in a comment, and in both messages.',
+      isReported(sandbox, approval),
+    ),
   ];
 }
 
@@ -77,70 +82,82 @@ function policy(sandbox: SandboxView): Step[] {
   const page = sandbox.pages.find(({ title }) => title === approval.subject);
   const requests = messagesTo(sandbox, 'Ben', approval);
   const isAskedAgain = requests.length > 1;
+  const toPage = [tab('Confluence'), inJira(approval.subject)];
+  const toByline = [...toPage, { ...inJira(/./), kind: '.byline > button' }];
   return [
     {
-      title: 'Start the approval of a page',
-      hint: 'In Confluence, open “Return policy”, press “Approvals” under its title, and start “Policy page”.',
+      title: 'The return policy needs a review.',
+      hint: 'Select “Approvals” under its title, and request approval with the definition “Policy page”.',
+      path: [...toByline, ...requesting(approval.definition)],
       done: isStarted(sandbox, approval),
     },
     {
-      title: 'Request changes as Ben',
-      hint: 'In Ben’s message, select “Request changes…” and say what is missing.',
+      title: 'Ben isn’t happy with it yet.',
+      hint: 'Select “Request changes…” in his Slack, and say what is missing.',
+      path: [
+        { ...typing(inSlack('Ben', /./), 'Type what is missing'), kind: 'textarea' },
+        inSlack('Ben', /^Request changes/),
+      ],
       done:
         isAskedAgain || messagesTo(sandbox, 'Ada', approval).some(({ text }) => text.startsWith('Changes requested')),
     },
     {
-      title: 'Edit the page',
-      hint: 'As Ada in Confluence, press “Edit”, change the text and publish it.',
-      done: (page?.version ?? 1) > 1,
+      title: 'Ada hears what is missing.',
+      hint: 'Select “Edit”, change the text, and publish it.',
+      path: [...toPage, ...editingPage(page?.text)],
+      done: isAskedAgain || (page?.version ?? 1) > 1,
     },
     {
-      title: 'Submit it again',
-      hint: 'Open “Changes requested” under the title, press “Submit again”, and confirm. Ben gets a new message.',
+      title: 'The new version is ready.',
+      hint: 'Open “Changes requested” under the title, and select “Submit again”.',
+      path: [...toByline, inJira(/^Submit again/)],
       done: isAskedAgain,
     },
+    approveStep(sandbox, approval, 'Ben', 'Ben gets a new message.'),
+    approveStep(sandbox, approval, 'Cleo', 'Now it’s Cleo’s turn.'),
     {
-      title: 'Approve as Ben, then as Cleo',
-      hint: 'Cleo is asked once Ben has approved.',
-      done: isAskedAgain && hasDecided(sandbox, 'Ben', approval) && hasDecided(sandbox, 'Cleo', approval),
-    },
-    {
-      title: 'Find the label on the page',
-      hint: 'Cleo can undo for five minutes. Press “+1\u00a0h” at the top, and the page gets its label.',
+      title: 'Cleo can undo for five minutes.',
+      hint: 'After that, the approval is final.',
+      action: { label: 'Wait an hour', act: () => travel(HOUR_MS) },
       done: page?.labels.includes('approved') === true,
     },
+    outcome('The policy is approved.', 'Baton gave the page a label and a comment.'),
   ];
 }
 
 function vote(sandbox: SandboxView): Step[] {
   const approval = { definition: 'Release date', subject: 'SHOP-1' };
   return [
-    started(sandbox, approval),
-    ...['Ada', 'Ben', 'Cleo'].map((name) => decided(sandbox, approval, name, 'Vote')),
-    {
-      title: 'See which day won',
-      hint: 'The panel counts the votes, and SHOP-1 gets a comment.',
-      done: isReported(sandbox, approval),
-    },
+    requestStep(sandbox, approval, 'The team has to pick a day.'),
+    ...['Ada', 'Ben', 'Cleo'].map((name) => ({
+      title: `${name} has a vote.`,
+      hint: `Choose a day in ${name}’s Slack.`,
+      path: [inSlack(name, /^Thursday/, approval.definition), inSlack(name, /^Vote/, approval.definition)],
+      done: hasDecided(sandbox, name, approval),
+    })),
+    outcome('The votes are in.', 'The panel counts them, and a comment has the result.', isReported(sandbox, approval)),
   ];
 }
 
 function supplier(sandbox: SandboxView): Step[] {
   const approval = { definition: 'Supplier contract', subject: 'SHOP-2' };
   return [
-    started(sandbox, approval),
-    decided(sandbox, approval, 'Cleo', 'Approve'),
+    requestStep(sandbox, approval, 'A contract needs the supplier’s signature.'),
+    approveStep(sandbox, approval, 'Cleo', 'Cleo checks it for Legal.'),
     {
-      title: 'Sign as the supplier',
-      hint: 'Open the email to signatory@supplier.example, follow its link, and approve.',
-      action: { label: 'Show the mailbox', act: async () => showMailbox() },
+      title: 'The supplier needs no account.',
+      hint: 'In the mailbox below, open the email to signatory@supplier.example, follow its link, and approve.',
+      path: [
+        { within: '.mails', name: /signatory@/ },
+        { within: '.mails', name: /./, kind: 'iframe', tip: 'Follow the link' },
+      ],
       done: isApproved(sandbox, approval),
     },
-    {
-      title: 'Read the outcome in Jira',
-      hint: 'The comment on SHOP-2 names the supplier by their email address.',
-      done: isReported(sandbox, approval),
-    },
+    outcome(
+      'Both have signed.',
+      'The comment names the supplier by their email address.',
+      isReported(sandbox, approval),
+    ),
   ];
 }
 
@@ -148,34 +165,22 @@ function away(sandbox: SandboxView): Step[] {
   const approval = { definition: 'Release approval', subject: 'SHOP-2' };
   const delegated = messagesTo(sandbox, 'Ada', approval);
   return [
-    started(sandbox, approval),
+    requestStep(sandbox, approval, 'Ada needs Ben’s and Cleo’s approval.'),
     {
-      title: 'Hand over as Ben',
-      hint: 'Choose Ben at “You are”. Under “Baton”, select “Set as away” and let Ada decide for you until the end of today.',
+      title: 'Ben takes the day off.',
+      hint: 'Choose Ben at “You are”. Under “Baton”, select “Set as away”, and make Ada his delegate for today.',
+      path: [
+        viewingAs('Ben'),
+        tab('Baton'),
+        inJira('Set as away'),
+        inJira('End of today'),
+        choosing(inJira(/^Delegate for/), 'Ada Brook'),
+        inJira('Save'),
+      ],
       done: delegated.length > 0,
     },
-    {
-      title: 'Approve as Ada, in Ben’s place',
-      hint: 'Ada got a message too, which says that she is Ben’s delegate.',
-      done: hasDecided(sandbox, 'Ada', approval),
-    },
-    decided(sandbox, approval, 'Cleo', 'Approve'),
-    {
-      title: 'Read who decided for whom',
-      hint: 'The panel and the comment on SHOP-2 name both.',
-      done: isReported(sandbox, approval),
-    },
+    approveStep(sandbox, approval, 'Ada', 'Baton asks Ada, as Ben’s delegate.'),
+    approveStep(sandbox, approval, 'Cleo', 'Only Cleo’s decision is missing.'),
+    outcome('Nothing waited for Ben.', 'The work item says who decided for whom.', isReported(sandbox, approval)),
   ];
 }
-
-const started = (sandbox: SandboxView, approval: ApprovalRef): Step => ({
-  title: `Start the approval on ${approval.subject}`,
-  hint: `In Jira, open ${approval.subject}, press “Request approval”, then “Use a definition”, and choose “${approval.definition}”.`,
-  done: isStarted(sandbox, approval),
-});
-
-const decided = (sandbox: SandboxView, approval: ApprovalRef, name: string, button: string): Step => ({
-  title: `${button} as ${name} in Slack`,
-  hint: `Press “${button}” in the message that ${name} got.`,
-  done: hasDecided(sandbox, name, approval),
-});

@@ -1,47 +1,57 @@
-import { addFaults, clearFaults, SLACK_IS_DOWN } from '../api';
-import { hrefOfSettings } from '../places';
-import { type Chapter, isStarted, only, type SandboxView, visiting } from './progress';
+import { addFaults, clearFaults, SLACK_IS_DOWN, travel } from '../api';
+import { hrefOf } from '../places';
+import { sidebarPage } from './paths';
+import { type Chapter, only, outcome, requestStep, type SandboxView } from './progress';
 
 const APPROVAL = { definition: 'Purchase', subject: 'SHOP-2' };
 
 /** Shows that no request is lost during a Slack outage. */
 export function outageChapter(sandbox: SandboxView): Chapter {
   const isDown = sandbox.faults.some(({ at }) => at === SLACK_IS_DOWN.at);
-  const health = visiting(sandbox, {
-    label: 'Open Health 15 minutes later',
-    href: hrefOfSettings('health'),
-    as: 'Ada',
-    afterMs: 15 * 60_000,
-  });
+  const isEmailed = sandbox.mails.some(
+    ({ to, subject }) => to.name?.startsWith('Ben ') && subject.includes(APPROVAL.subject),
+  );
   return {
     id: 'outage',
-    role: 'Outage',
     title: 'Slack is down',
+    href: hrefOf(APPROVAL.subject),
+    controls: ['mailbox'],
     involves: only('Ben'),
     steps: [
       {
-        title: 'Break Slack',
-        hint: 'Every call that Baton makes to Slack fails from then on.',
+        title: 'What if Slack fails?',
+        hint: 'Make every call from Baton to Slack fail.',
         action: { label: 'Take Slack down', act: () => addFaults([SLACK_IS_DOWN]) },
-        done: isDown || health.done,
+        done: isDown || isEmailed,
+      },
+      requestStep(sandbox, APPROVAL, 'Ada asks Ben anyway.'),
+      {
+        title: 'Ben’s Slack stays silent.',
+        hint: 'Baton keeps trying for a while.',
+        action: { label: 'Wait 15 minutes', act: () => travel(15 * 60_000) },
+        done: isEmailed,
       },
       {
-        title: 'Ask Ben anyway',
-        hint: 'In Jira, open SHOP-2, press “Request approval”, then “Use a definition”, and choose “Purchase”. Ben’s Slack stays silent.',
-        done: isStarted(sandbox, APPROVAL),
-      },
-      { title: 'See the outage', hint: 'Health tells admins what is down, and since when.', ...health },
-      {
-        title: 'Find out what Ben got',
-        hint: 'His row says “Emailed instead”, and why. The email is in the mailbox at the bottom.',
-        ...visiting(sandbox, { label: 'Open the history', href: hrefOfSettings('history'), as: 'Ada' }),
+        title: 'Ben got an email instead.',
+        hint: 'It’s in the mailbox below. In Baton’s settings, open “Health”.',
+        path: sidebarPage('Baton’s settings', 'Health'),
+        done: isEmailed && sandbox.route.startsWith('health'),
+        staysDone: true,
       },
       {
-        title: 'Repair Slack',
-        hint: 'New requests go to Slack again. Ben isn’t asked twice.',
+        title: 'Admins see what is down, and since when.',
+        hint: 'Open “History” to find out what Ben got.',
+        path: sidebarPage('Baton’s settings', 'History'),
+        done: isEmailed && sandbox.route.startsWith('history'),
+        staysDone: true,
+      },
+      {
+        title: 'Ben’s row says that he was emailed.',
+        hint: 'Now end the outage.',
         action: { label: 'Bring Slack back', act: clearFaults },
-        done: health.done && !isDown,
+        done: isEmailed && !isDown,
       },
+      outcome('No request was lost.', 'New ones go to Slack again, and Ben isn’t asked twice.'),
     ],
   };
 }

@@ -1,22 +1,32 @@
-import { type ConfluencePage, type ShownState, type ShownWorkItem, type ShownWorld, travel } from '../api';
+import type { ConfluencePage, ShownMail, ShownState, ShownWorkItem, ShownWorld } from '../api';
+import type { TestControl } from '../controls';
+import { hrefOf } from '../places';
+import type { RingTarget } from '../ring/targets';
 import { openDecisions } from '../slack/elements';
 import type { Screen, ShownMessage } from '../slack/schema';
+import { approving, requesting, tab } from './paths';
 
 export type Step = {
+  /** Says how things stand, because the step before is no longer shown. */
   title: string;
   hint: string;
+  /** A button beside the step. While it's there, it has the ring. */
   action?: { label: string; act: () => Promise<unknown> };
+  /** The controls that the ring leads through. */
+  path?: readonly RingTarget[];
   done: boolean;
+  /** For a step that only looks at a page, and so is `done` only while that page is open. */
+  staysDone?: boolean;
 };
 /** `involves` selects the Slack windows to show beside the chapter. */
 export type Chapter = {
   id: string;
-  role?: string;
   title: string;
   /** The page on which the chapter begins. Default: the first work item. */
   href?: string;
   /** The first name of the person who opens `href`. Default: Ada. */
   viewer?: string;
+  controls?: readonly TestControl[];
   steps: readonly Step[];
   involves: (screen: Screen) => boolean;
 };
@@ -32,22 +42,39 @@ export type SandboxView = Pick<ShownWorld, 'people' | 'projects' | 'workspaces' 
   pages: readonly ConfluencePage[];
   screens: readonly Screen[];
   faults: ShownState['faults'];
+  mails: readonly ShownMail[];
+  /** The place that the address names. */
+  href: string;
+  /** The route of Baton's open page in Jira, however the visitor got there. */
+  route: string;
   /** Opens a place as the person with this first name. */
   visit: (href: string, as: string) => void;
-  visited: readonly string[];
 };
 
-/** A step that only shows a page, and is done once the visitor has opened it. */
-export function visiting(
-  { visit, visited }: SandboxView,
-  { label, href, as, afterMs }: { label: string; href: string; as: string; afterMs?: number },
-): Pick<Step, 'action' | 'done'> {
-  async function act(): Promise<void> {
-    if (afterMs !== undefined) await travel(afterMs);
-    visit(href, as);
-  }
-  return { action: { label, act }, done: visited.includes(href) };
-}
+/** A chapter's last step, in which nothing is left to do. */
+export const outcome = (title: string, hint: string, done = true): Step => ({ title, hint, done });
+
+/** Leads back to a work item, since only Test controls lists them. */
+export const backTo = ({ href, visit }: SandboxView, key: string | undefined): Step['action'] =>
+  key === undefined || href === hrefOf(key)
+    ? undefined
+    : { label: `Open ${key}`, act: async () => visit(hrefOf(key), 'Ada') };
+
+/** The step that starts an approval on a work item. `tip` is for the panel's button. */
+export const requestStep = (sandbox: SandboxView, approval: ApprovalRef, title: string, tip?: string): Step => ({
+  title,
+  hint: `Select “Request approval”, and use the definition “${approval.definition}”.`,
+  action: backTo(sandbox, approval.subject),
+  path: [tab('Work item'), ...requesting(approval.definition, tip)],
+  done: isStarted(sandbox, approval),
+});
+
+export const approveStep = (sandbox: SandboxView, approval: ApprovalRef, who: string, title: string): Step => ({
+  title,
+  hint: `Select “Approve” in ${who}’s message.`,
+  path: [approving(who, approval.subject)],
+  done: hasDecided(sandbox, who, approval),
+});
 
 /** Identifies an approval by its definition's name and its subject's key or title. */
 export type ApprovalRef = { definition: string; subject: string };

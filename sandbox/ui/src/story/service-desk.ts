@@ -11,7 +11,8 @@ import {
 import { accountId } from '../../../world/world';
 import { call, createWorkItem, type ShownWorkItem, travel } from '../api';
 import { hrefOf } from '../places';
-import { type Chapter, isApproved, isRejected, only, type SandboxView, type Step } from './progress';
+import { approving, inSlack } from './paths';
+import { type Chapter, isApproved, isRejected, only, outcome, type SandboxView, type Step } from './progress';
 import { firstOf, routingOf } from './routed-work';
 
 /** Each story finds its requests again by their summaries. */
@@ -49,13 +50,12 @@ function approveChapter(sandbox: SandboxView): Chapter {
 
   return {
     id: 'approve-then-assign',
-    role: 'Service desk',
     title: 'Approve, then assign',
     href: hrefOfRequest(laptop ?? chair),
     involves: only('Ben', ...AGENTS.map(firstOf)),
     steps: [
       {
-        title: 'Request a massage chair',
+        title: 'Cleo wants a massage chair.',
         hint: isChairApproved
           ? 'Ben approved that one. Request another, to see what a rejection does.'
           : 'Hardware needs Ben’s approval, which starts by itself.',
@@ -63,12 +63,13 @@ function approveChapter(sandbox: SandboxView): Chapter {
         done: chair !== undefined && !isChairApproved,
       },
       {
-        title: 'Reject it as Ben',
-        hint: 'Press “Reject” in Ben’s Slack, and confirm. The agents, Nora and Omar, hear nothing.',
+        title: 'Ben thinks that goes too far.',
+        hint: 'Select “Reject” in Ben’s Slack, and confirm. The agents, Nora and Omar, hear nothing.',
+        path: [inSlack('Ben', /^Reject/, chair?.key)],
         done: isRejected(sandbox, approvalOf(chair)),
       },
       {
-        title: 'Request a laptop',
+        title: 'Cleo also needs a laptop.',
         hint: isLaptopRejected
           ? 'Ben rejected that one. Request another, to see what an approval does.'
           : 'The rejected chair is offered to no one. This request waits for Ben too.',
@@ -76,11 +77,13 @@ function approveChapter(sandbox: SandboxView): Chapter {
         done: laptop !== undefined && !isLaptopRejected,
       },
       {
-        title: 'Approve it as Ben',
-        hint: 'Press “Approve” in Ben’s Slack.',
+        title: 'This time, Ben agrees.',
+        hint: 'Select “Approve” in Ben’s Slack.',
+        path: [approving('Ben', laptop?.key)],
         done: isApproved(sandbox, approvalOf(laptop)),
       },
-      acceptStep('Accept as the agent on shift', { asked, assignee }, 'Only approved requests reach the agents.'),
+      acceptStep('Baton asks the agent on shift.', { asked, assignee }),
+      outcome('The laptop has an assignee.', 'Only approved requests reach the agents.'),
     ],
   };
 }
@@ -92,33 +95,35 @@ function latePriorityChapter(sandbox: SandboxView): Chapter {
   const [agent] = notified(AGENTS);
   const [responder, holder] = [asked, assignee].map((name) => ON_CALL.find((each) => each === name));
   const isHeldByAgent = assignee !== undefined && holder === undefined && responder === undefined;
-  const accept = acceptStep(
-    'Accept as the person on call',
-    { asked: responder, assignee: holder },
-    'The request follows its new priority to the Incidents pool.',
-  );
+  const accept = acceptStep('Baton asks the person on call.', { asked: responder, assignee: holder });
 
   return {
     id: 'late-priority',
     title: 'The priority comes late',
     href: hrefOfRequest(outage),
+    controls: ['priority'],
     involves: only('Yuki', ...notified([...AGENTS, ...ON_CALL])),
     steps: [
       {
-        title: 'Report an outage',
+        title: 'Cleo reports an outage.',
         hint: 'It arrives with the priority Medium, so Baton offers it to the agent on shift.',
         action: { label: 'Report it', act: () => report(sandbox, SUMMARIES.outage, REQUEST_TYPES.problem) },
         done: outage !== undefined,
       },
       {
-        title: 'Let Jira raise the priority',
+        title: 'Jira is about to raise the priority.',
         hint: `An automation rule sets Highest after ${RAISE_OUTAGES.afterSeconds} seconds. If ${agent ?? 'the agent'} hasn’t accepted by then, the offer moves.`,
         action: { label: 'Skip ahead', act: () => travel(RAISE_OUTAGES.afterSeconds * 1_000) },
         done: outage?.priority === 'Highest',
       },
       isHeldByAgent
-        ? { ...accept, hint: `${firstOf(assignee)} accepted first, and may keep it. Press “Hand over” in their Slack.` }
+        ? {
+            ...accept,
+            hint: `${firstOf(assignee)} accepted first, and may keep it. Select “Hand over” in their Slack.`,
+            path: [inSlack(firstOf(assignee), /^Hand over/)],
+          }
         : accept,
+      outcome('The right person has the outage.', 'It followed its new priority to the Incidents pool.'),
     ],
   };
 }
@@ -141,7 +146,7 @@ function shiftChapter(sandbox: SandboxView): Chapter {
     involves: only(...AGENTS.map(firstOf)),
     steps: [
       {
-        title: 'Ask for help as a shift ends',
+        title: 'Cleo asks for help as a shift ends.',
         hint: isTakenEarly
           ? `${firstOf(assignee)} took that one before the shift ended, and keeps it. Send another.`
           : 'Nora works days, and Omar nights. The clock jumps to 10 minutes before they change over.',
@@ -149,30 +154,24 @@ function shiftChapter(sandbox: SandboxView): Chapter {
         done: printer !== undefined && !isTakenEarly,
       },
       {
-        title: 'Let the shift end',
+        title: 'Let the shift end.',
         hint: `Don’t accept${asked === undefined || hasMoved ? '' : ` as ${firstOf(asked)}`}. The open offer moves to the next shift, and doesn’t count as missed.`,
         action: { label: 'Wait for the next shift', act: async () => travel((await msUntil(0)) + MINUTE_MS) },
         done: hasMoved,
       },
-      acceptStep(
-        'Accept as the next agent',
-        hasMoved ? { asked, assignee } : {},
-        'No request waits for someone who went home.',
-      ),
+      acceptStep('Baton asks the next agent.', hasMoved ? { asked, assignee } : {}),
+      outcome('The next shift has it.', 'No request waits for someone who went home.'),
     ],
   };
 }
 
-function acceptStep(
-  title: string,
-  { asked, assignee }: { asked?: string; assignee?: string },
-  otherwise: string,
-): Step {
+function acceptStep(title: string, { asked, assignee }: { asked?: string; assignee?: string }): Step {
   const hint =
     asked === undefined
-      ? otherwise
-      : `Read “Why ${asked}?” on the request, then press “Accept” in ${firstOf(asked)}’s Slack.`;
-  return { title, hint, done: assignee !== undefined };
+      ? 'That takes a few seconds.'
+      : `Read “Why ${asked}?” on the request, then select “Accept” in ${firstOf(asked)}’s Slack.`;
+  const path = asked === undefined ? [] : [inSlack(firstOf(asked), /^Accept/)];
+  return { title, hint, path, done: assignee !== undefined };
 }
 
 const latest = ({ items }: SandboxView, summary: string): ShownWorkItem | undefined =>

@@ -1,7 +1,8 @@
 import { accountId } from '../../../world/world';
 import { addFaults, clearFaults, createWorkItem, EVENT_COMES_TWICE, JIRA_IS_BUSY, SLACK_IS_DOWN, travel } from '../api';
 import { hrefOf } from '../places';
-import { type Chapter, only, type SandboxView, type Step } from './progress';
+import { choosing, inJira, inSlack, tab, viewingAs } from './paths';
+import { backTo, type Chapter, only, outcome, type SandboxView, type Step } from './progress';
 import { firstOf, routingOf } from './routed-work';
 
 /** Each of these stories reports its own bug, and finds it again by the summary. */
@@ -21,7 +22,7 @@ function reportBugStep({ items, visit }: SandboxView, summary: string, hint: str
     visit(hrefOf(key), 'Ada');
   }
   const done = items.some((each) => each.summary === summary);
-  return { title: 'Report an urgent bug', hint, action: { label: 'Report it', act }, done };
+  return { title: 'Ben finds an urgent bug.', hint, action: { label: 'Report it', act }, done };
 }
 
 /** Each offer expires, until Baton notifies the lead. */
@@ -38,18 +39,24 @@ export function timeoutChapter(sandbox: SandboxView): Chapter {
     steps: [
       reportBugStep(sandbox, SETBACK_BUGS.ignored, 'The person on call has 30 minutes to accept it.'),
       {
-        title: 'Ignore the offer',
-        hint: 'Its buttons disappear, and Baton asks the backup.',
+        title: 'Ignore the offer.',
+        hint: 'Its buttons will disappear, and Baton will ask the backup.',
         action: WAIT_OUT,
         done: notified.length > 1 || notified.includes('Ada') || isAssigned,
       },
       {
-        title: 'Ignore the next one too',
-        hint: 'Everyone on call was asked, so Baton tells Ada, the lead.',
+        title: 'Ignore the next one too.',
+        hint: 'Then everyone on call has been asked.',
         action: WAIT_OUT,
         done: notified.includes('Ada') || isAssigned,
       },
-      { title: 'Choose as the lead', hint: 'Press “Assign…” in Ada’s Slack, and choose a person.', done: isAssigned },
+      {
+        title: 'Baton tells Ada, the lead.',
+        hint: 'Select “Assign…” in her Slack, and choose a person.',
+        path: [choosing(inSlack('Ada', 'Or someone else'), 'Sam Reyes'), inSlack('Ada', /^Assign…?$/, bug?.key)],
+        done: isAssigned,
+      },
+      outcome('The bug has an assignee.', 'Work that nobody accepts ends up with someone who can decide.'),
     ],
   };
 }
@@ -68,27 +75,30 @@ export function faultsChapter(sandbox: SandboxView): Chapter {
     id: 'faults',
     title: 'A bad day',
     href: bug && hrefOf(bug.key),
+    controls: ['mailbox'],
     involves: only(person),
     steps: [
       {
-        title: 'Break three things',
+        title: 'Break three things.',
         hint: 'Slack is down. Jira sends its next event twice, and answers “too many requests”.',
         action: { label: 'Break them', act: () => addFaults([SLACK_IS_DOWN, EVENT_COMES_TWICE, JIRA_IS_BUSY]) },
         done: bug !== undefined || [SLACK_IS_DOWN, EVENT_COMES_TWICE].every(isPlanned),
       },
-      reportBugStep(sandbox, SETBACK_BUGS.unlucky, 'The panel shows one offer, and Slack stays silent.'),
+      reportBugStep(sandbox, SETBACK_BUGS.unlucky, 'It still has to reach the person on call.'),
       {
-        title: 'Sit out the outage',
-        hint: `${person} gets one email instead. It’s in the mailbox at the bottom.`,
+        title: 'Sit out the outage.',
+        hint: 'The panel shows one offer, and Slack stays silent.',
         action: { label: 'Repair Slack 10 minutes later', act: repair },
         done: assignee !== undefined || (bug !== undefined && !isPlanned(SLACK_IS_DOWN)),
       },
       {
-        title: 'Accept in Jira',
-        hint: `Press “Accept” on the bug as ${person}, who becomes the assignee and isn’t asked twice.`,
-        action: bug && { label: `Open it as ${person}`, act: async () => sandbox.visit(hrefOf(bug.key), person) },
+        title: `${person} got one email instead.`,
+        hint: `It’s in the mailbox below. Choose ${person} at “You are”, and select “Accept” on the bug.`,
+        action: backTo(sandbox, bug?.key),
+        path: [viewingAs(person), tab('Work item'), inJira(/^Accept/)],
         done: assignee !== undefined,
       },
+      outcome('Three faults did no harm.', `${person} is the assignee, and was asked only once.`),
     ],
   };
 }

@@ -1,7 +1,18 @@
 import { z } from 'zod';
 import { call, resetWorld } from '../api';
 import { hrefOfSettings } from '../places';
-import { type Chapter, hasDecided, messagesTo, type SandboxView } from './progress';
+import { find, textIn } from '../ring/targets';
+import { approving, inJira, sidebarPage, typing } from './paths';
+import { type Chapter, hasDecided, messagesTo, outcome, type SandboxView } from './progress';
+
+const GET_STARTED = sidebarPage('Baton’s settings', 'Get started');
+const TOKEN = typing(inJira('Configuration token'), 'Paste the token');
+
+/** “Get a token in Slack” leaves the cursor in the field. */
+function isAtToken(): boolean {
+  const field = find(TOKEN);
+  return field === undefined || field === field.ownerDocument.activeElement || textIn(field) !== '';
+}
 
 /** From a fresh installation to the first decision in Slack. */
 export function setupChapter(sandbox: SandboxView): Chapter {
@@ -9,32 +20,41 @@ export function setupChapter(sandbox: SandboxView): Chapter {
   const tests = items.map(({ key }) => ({ definition: 'Baton test', subject: key }));
   return {
     id: 'setup',
-    role: 'Admin',
     title: 'Set up Baton',
     href: isReinstalled ? hrefOfSettings('get-started') : undefined,
     involves: ({ user }) => user.name.startsWith('Ada '),
     steps: [
       {
-        title: 'Install Baton',
-        hint: 'You’re Ada, the admin. This starts over with nothing set up, so what you did in other stories is lost.',
+        title: 'Ada, the admin, installs Baton.',
+        hint: 'This starts over with nothing set up, so what you did in other chapters is lost.',
         action: { label: 'Start with a fresh installation', act: () => install(sandbox) },
         done: isReinstalled,
       },
       {
-        title: 'Connect Slack',
-        hint: 'Below, press “Get a token in Slack”, paste the token, and press “Create app”. Then connect a workspace, and press “Allow”.',
+        title: 'Baton creates its own Slack app.',
+        hint: 'Get a token in Slack, paste it, and select “Create app”. Then connect a workspace, and select “Allow”.',
+        path: [
+          ...GET_STARTED,
+          { ...inJira('Get a token in Slack'), isDone: isAtToken },
+          TOKEN,
+          inJira(/^Create app/),
+          inJira('Connect a workspace'),
+        ],
         done: isReinstalled && workspaces.some(({ authorized }) => authorized),
       },
       {
-        title: 'Send a test',
-        hint: 'Press “Send test request”.',
+        title: 'Slack is connected.',
+        hint: 'Select “Send test request”.',
+        path: [...GET_STARTED, inJira('Send test request')],
         done: tests.some((test) => messagesTo(sandbox, 'Ada', test).length > 0),
       },
       {
-        title: 'Approve in Slack',
-        hint: 'Press “Open Slack”, then “Approve” in Ada’s message. The last step checks itself.',
+        title: 'The test has arrived.',
+        hint: 'Select “Approve” in Ada’s Slack, below.',
+        path: [approving('Ada')],
         done: tests.some((test) => hasDecided(sandbox, 'Ada', test)),
       },
+      outcome('Baton is set up.', 'Anyone can now ask colleagues for approval.'),
     ],
   };
 }

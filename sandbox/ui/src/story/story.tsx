@@ -1,94 +1,103 @@
-import { type ReactNode, useState } from 'react';
-import { Tabs } from '../parts';
+import { type ReactElement, type ReactNode, useState } from 'react';
+import { numbered, Tabs } from '../parts';
 import { hrefOf } from '../places';
+import { Ring } from '../ring/ring';
+import type { RingTarget } from '../ring/targets';
+import { StartOver } from '../top/top-bar';
 import { chaptersOf } from './chapters';
 import type { Chapter, SandboxView, Step } from './progress';
 import { StepButton } from './step-button';
 
-/** `children` renders the windows for the open story. */
-type Props = { sandbox: SandboxView; children: (chapter: Chapter | undefined) => ReactNode };
+/** `children` renders the windows for the open chapter. */
+type Props = { sandbox: SandboxView; onReset: () => void; children: (chapter: Chapter) => ReactNode };
 
-const MAIN_CHAPTERS = 4;
+const MAIN_CHAPTERS = 5;
+const STEP_BUTTON: readonly RingTarget[] = [{ within: '.step', name: /./ }];
 
-/** Opens the first unfinished story, and stays there until the visitor chooses another. */
-export function Story({ sandbox, children }: Props): ReactNode {
-  const chapters = chaptersOf(sandbox);
-  const next = chapters.find((chapter) => !isFinished(chapter));
-  const [open, setOpen] = useState(next?.id ?? chapters[0]?.id ?? '');
+/** Opens the first chapter, and stays there until the visitor chooses another. */
+export function Story({ sandbox, onReset, children }: Props): ReactNode {
+  const chapters = useChapters(sandbox);
+  const [chosen, setChosen] = useState<string>();
   const [showsAll, setShowsAll] = useState(false);
-  const shown = chapters.filter(({ id }, index) => showsAll || index < MAIN_CHAPTERS || id === open);
-  /** Resets the view: the previous story may have ended as another person, or in the settings, which hide Slack. */
+  const open = chapters.find(({ id }) => id === chosen) ?? chapters[0];
+  if (open === undefined) return null;
+
+  /** Resets the view: the previous chapter may have ended as another person, or in the settings. */
   function choose(id: string): void {
-    setOpen(id);
+    setChosen(id);
     const { href = hrefOf(sandbox.items[0]?.key ?? ''), viewer = 'Ada' } =
       chapters.find((each) => each.id === id) ?? {};
     sandbox.visit(href, viewer);
   }
-  const tabs = shown.map((chapter) => ({
-    id: chapter.id,
-    label: `${isFinished(chapter) ? '✓ ' : ''}${chapter.role ? `${chapter.role}: ` : ''}${chapter.title}`,
-    content: () => (
-      <>
-        <Steps steps={chapter.steps} />
-        {isFinished(chapter) ? <NextStory next={next} choose={choose} /> : null}
-      </>
-    ),
-  }));
-  const more = (
+
+  const unfinished = chapters.filter((chapter) => !isFinished(chapter));
+  // The setup removes what the other chapters need, so it's suggested last.
+  const next = unfinished.find(({ id }) => id !== 'setup') ?? unfinished[0];
+  const onward = next && { label: `Next: ${next.title}`, act: async () => choose(next.id) };
+  const tabs = chapters
+    .filter((chapter, index) => showsAll || index < MAIN_CHAPTERS || chapter === open)
+    .map((chapter) => ({
+      id: chapter.id,
+      label: `${isFinished(chapter) ? '✓ ' : ''}${chapter.title}`,
+      content: () => <CurrentStep steps={chapter.steps} onward={onward} />,
+    }));
+  const more = sandbox.isReinstalled ? (
+    <StartOver label="Bring back the other chapters…" onReset={onReset} />
+  ) : (
     <button type="button" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
       {showsAll ? 'Fewer' : 'More'}
     </button>
   );
   return (
     <>
-      <section className="window" aria-label="Stories">
-        <div className="window-body">
-          <Tabs
-            label="Stories to try"
-            tabs={tabs}
-            open={open}
-            onOpen={choose}
-            after={chapters.length > MAIN_CHAPTERS && more}
-          />
-          {sandbox.isReinstalled && next ? (
-            <p className="story-after">“Start over…” at the top brings the other stories back.</p>
-          ) : null}
-        </div>
+      <section className="window story" aria-label="Chapters">
+        <Tabs label="Chapters" tabs={tabs} open={open.id} onOpen={choose} after={more} />
       </section>
-      {children(chapters.find(({ id }) => id === open))}
+      {children(open)}
     </>
   );
 }
 
-function NextStory({ next, choose }: { next: Chapter | undefined; choose: (id: string) => void }) {
-  if (next === undefined) return <p className="story-after">That was the last story. “Start over…” is at the top.</p>;
-  return (
-    <p className="story-after">
-      That is the whole story.{' '}
-      <button type="button" onClick={() => choose(next.id)}>
-        Next: {next.title}
-      </button>
-    </p>
-  );
+/** Looking at a page leaves no trace in the sandbox, so those steps are remembered here until the company changes. */
+function useChapters(sandbox: SandboxView): readonly Chapter[] {
+  const [seen, setSeen] = useState<readonly string[]>([]);
+  const chapters = chaptersOf(sandbox);
+  const keyOf = ({ title }: Step): string => [sandbox.isReinstalled, sandbox.past?.until, title].join();
+  const wasSeen = (step: Step): boolean => seen.includes(keyOf(step));
+  const fresh = chapters.flatMap(({ steps }) => steps).filter((step) => step.staysDone && step.done && !wasSeen(step));
+  if (fresh.length > 0) setSeen([...seen, ...fresh.map(keyOf)]);
+  return chapters.map((chapter) => ({
+    ...chapter,
+    steps: chapter.steps.map((step) => ({ ...step, done: step.done || wasSeen(step) })),
+  }));
 }
 
 const isFinished = ({ steps }: Chapter): boolean => steps.every(({ done }) => done);
 
-/** The last step keeps its hint, because that step often completes before the visitor has read the hint. */
-function Steps({ steps }: { steps: readonly Step[] }) {
-  const next = steps.findIndex(({ done }) => !done);
+/** A finished chapter stays at its last step, which tells the outcome. */
+function CurrentStep({ steps, onward }: { steps: readonly Step[]; onward: Step['action'] }): ReactElement | null {
+  const step = steps.find(({ done }) => !done) ?? steps.at(-1);
+  if (step === undefined) return null;
+  const position = steps.indexOf(step) + 1;
+  const action = step.done ? onward : step.action;
   return (
-    <ol className="story" aria-label="A story to try">
-      {steps.map(({ title, hint, action, done }, index) => (
-        <li key={title} className={done ? 'done' : ''} aria-current={index === next ? 'step' : undefined}>
-          <span className="story-mark">{done ? '✓' : index + 1}</span>
-          <span>
-            <strong>{title}</strong>
-            <span>{done && action === undefined && index < steps.length - 1 ? 'Done' : hint}</span>
-            {index === next && action ? <StepButton {...action} /> : null}
-          </span>
-        </li>
-      ))}
-    </ol>
+    <>
+      <div className={step.done ? 'step finished' : 'step'} aria-current="step">
+        <span className="step-mark" aria-hidden="true">
+          {step.done ? '✓' : position}
+        </span>
+        <p className="step-text" aria-live="polite" aria-atomic="true">
+          <strong>{step.title}</strong> {step.hint}
+        </p>
+        {action && <StepButton key={step.title} {...action} />}
+        <span className="step-count">
+          Step {position} of {steps.length}
+          {numbered(steps).map(({ number }) => (
+            <i key={number} className={number <= position ? 'reached' : undefined} />
+          ))}
+        </span>
+      </div>
+      <Ring key={step.title} path={action === undefined ? (step.path ?? []) : STEP_BUTTON} />
+    </>
   );
 }

@@ -1,22 +1,24 @@
 import { FINANCE, STUCK_REQUEST } from '../../../past/company';
 import { accountId } from '../../../world/world';
 import { resetWorld, travel } from '../api';
-import { hrefOf, hrefOfSettings, MY_APPROVALS } from '../places';
-import { type Chapter, messagesTo, only, type SandboxView, type Step, visiting } from './progress';
+import { hrefOf, MY_APPROVALS } from '../places';
+import { choosing, inJira, sidebarPage, tab } from './paths';
+import { type Chapter, messagesTo, only, outcome, type SandboxView, type Step } from './progress';
 
 const ALL_APPROVALS = hrefOf(`${MY_APPROVALS}/all`);
-const OVERDUE = `${ALL_APPROVALS}/list/${new URLSearchParams({ state: 'overdue', space: `jira:${FINANCE.key}` })}`;
-const LENA = hrefOfSettings(`people/${encodeURIComponent(accountId('lena'))}`);
+const TO_ALL = sidebarPage('Baton', 'All approvals');
+const TO_LENA = [...sidebarPage('Baton’s settings', 'People'), inJira(/^Lena Vogt/)];
 /** A list is sent once no request has joined it for a minute. */
 const LIST_MS = 70_000;
 
 /** The three questions of the person who is accountable. They need the company's past. */
 export function wholePictureChapter(sandbox: SandboxView): Chapter {
   const hasPast = sandbox.past !== undefined;
-  const open = (label: string, href: string) => visiting(sandbox, { label, href, as: 'Ada' });
+  const shows = (...parts: readonly string[]): boolean => parts.every((part) => sandbox.route.includes(part));
   const stuck = sandbox.items.find(({ summary }) => summary === STUCK_REQUEST);
   const isTomAsked =
     stuck !== undefined && messagesTo(sandbox, 'Tom', { definition: '', subject: stuck.key }).length > 0;
+  const isReplaced = isTomAsked || JSON.stringify(stuck?.properties ?? {}).includes(accountId('tom'));
 
   async function playPast(): Promise<void> {
     await resetWorld({ past: true });
@@ -24,44 +26,62 @@ export function wholePictureChapter(sandbox: SandboxView): Chapter {
   }
 
   const getPast: Step = {
-    title: 'Give the company a past',
-    hint: 'This starts over with four weeks of work, so what you did in other stories is lost.',
+    title: 'Give the company a past.',
+    hint: 'This starts over with four weeks of work, so what you did in other chapters is lost.',
     action: { label: 'Start over with a past', act: playPast },
     done: false,
   };
   const questions: readonly Step[] = [
     {
       title: 'What is overdue in Finance?',
-      hint: 'In All approvals, select “Overdue” and the space Finance. “Waiting for” says with whom.',
-      ...open('Show the answer', OVERDUE),
+      hint: 'In All approvals, select “Overdue” and the space Finance.',
+      path: [
+        ...TO_ALL,
+        { ...inJira(/Overdue$/), kind: '[type="radio"]' },
+        { ...inJira(/^Space(:|$)/), kind: '[aria-haspopup]', choice: 'Finance' },
+      ],
+      done: isReplaced || shows('state=overdue', encodeURIComponent(`jira:${FINANCE.key}`)),
+      staysDone: true,
     },
     {
       title: 'Which step is slowest?',
-      hint: '“Where time goes” compares the steps of all definitions.',
-      ...open('Open Where time goes', `${ALL_APPROVALS}/time`),
+      hint: '“Waiting for” says who has these requests. Open “Where time goes” to compare the steps.',
+      path: [...TO_ALL, tab('Where time goes')],
+      done: isReplaced || shows('all/time'),
+      staysDone: true,
     },
     {
-      title: 'What depends on Lena?',
-      hint: 'She has left. Her page under People lists her approvals, definitions, and pools.',
-      ...open('Open Lena’s page', LENA),
+      title: 'Lena has left. What depends on her?',
+      hint: 'In Baton’s settings, open her page under “People”.',
+      path: TO_LENA,
+      done: isReplaced || shows(`people/${encodeURIComponent(accountId('lena'))}`),
+      staysDone: true,
     },
     {
-      title: 'Give everything to Tom',
-      hint: 'Press “Replace everywhere with…”, choose Tom, and confirm. A minute later, he gets her requests as one list.',
+      title: 'Approvals, definitions, and pools still name Lena.',
+      hint: 'Select “Replace everywhere with…”, choose Tom, and confirm.',
+      path: [
+        ...TO_LENA,
+        inJira('Replace everywhere with…'),
+        choosing(inJira('Replace with'), 'Tom Okafor'),
+        inJira(/^Replace in/),
+      ],
+      done: isReplaced,
+    },
+    {
+      title: 'Tom takes over.',
+      hint: 'Baton collects his new requests for a minute.',
       action: { label: 'Skip ahead', act: () => travel(LIST_MS) },
       done: isTomAsked,
     },
+    outcome('Nothing waits for Lena anymore.', 'Tom has her requests in his Slack, below.'),
   ];
 
   return {
     id: 'whole-picture',
-    role: 'Process owner',
-    title: 'The whole picture',
+    title: 'See the whole picture',
     href: hasPast ? ALL_APPROVALS : undefined,
     involves: only('Tom'),
-    // Once Tom has taken over, the story is over, however the visitor got there.
-    steps: hasPast
-      ? questions.map((step) => ({ ...step, done: step.done || isTomAsked }))
-      : [getPast, ...questions.map((step) => ({ ...step, done: false }))],
+    steps: hasPast ? questions : [getPast, ...questions],
   };
 }

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { type ReactElement, useState } from 'react';
 import { resetWorld, travel, useAction, useSandboxState, useWorld } from '../api';
 import { Failure, toDay } from '../parts';
 
@@ -8,34 +8,51 @@ const JUMPS = [
   { label: '+1 day', ms: 86_400_000 },
 ];
 
-type Props = { onReset: () => void };
+type Props = { isTesting: boolean; onTesting: (isOn: boolean) => void; onReset: () => void };
 
-export function TopBar({ onReset }: Props) {
+export const TopBar = ({ isTesting, onTesting, onReset }: Props): ReactElement => (
+  <header className="top">
+    <img src="./icon.svg" alt="" />
+    <div className="intro">
+      <h1>
+        <b>Baton</b> brings approvals and assignments from Jira and Confluence to the right person in Slack.
+      </h1>
+      <p>
+        Purple frames are the real app. The rest is a stand-in with made-up people, and nothing leaves this machine.
+      </p>
+    </div>
+    <button type="button" role="switch" aria-checked={isTesting} onClick={() => onTesting(!isTesting)}>
+      Test controls
+    </button>
+    {isTesting ? (
+      <div className="top-clock">
+        <Clock />
+        <StartOver label="Start over…" onReset={onReset} />
+      </div>
+    ) : null}
+  </header>
+);
+
+function Clock(): ReactElement {
   const state = useSandboxState();
   const jump = useAction(travel);
   return (
-    <header className="top">
-      <img src="./icon.svg" alt="" />
-      <h1>Baton</h1>
-      <p>A whole made-up company to try it in. Nothing here leaves this machine.</p>
-      <div className="top-clock">
-        <span className="now" title="The time in the sandbox">
-          {state.data ? toDay(state.data.now) : ''}
-        </span>
-        {JUMPS.map(({ label, ms }) => (
-          <button key={ms} type="button" disabled={jump.isPending} onClick={() => jump.mutate(ms)}>
-            {label}
-          </button>
-        ))}
-      </div>
-      <StartOver onReset={onReset} />
+    <>
+      <span className="now" title="The time in the sandbox">
+        {state.data ? toDay(state.data.now) : ''}
+      </span>
+      {JUMPS.map(({ label, ms }) => (
+        <button key={ms} type="button" disabled={jump.isPending} onClick={() => jump.mutate(ms)}>
+          {label}
+        </button>
+      ))}
       <Failure errors={[jump.error]} />
-    </header>
+    </>
   );
 }
 
 /** Needs a second click, because a reset deletes everything. */
-function StartOver({ onReset }: Props) {
+export function StartOver({ label, onReset }: { label: string; onReset: () => void }): ReactElement {
   const [isAsking, setAsking] = useState(false);
   const past = useWorld().data?.past !== undefined;
   const reset = useAction(() => resetWorld({ past }));
@@ -47,7 +64,7 @@ function StartOver({ onReset }: Props) {
   if (!isAsking) {
     return (
       <button type="button" onClick={() => setAsking(true)}>
-        Start over…
+        {label}
       </button>
     );
   }

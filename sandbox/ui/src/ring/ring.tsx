@@ -1,0 +1,72 @@
+import { type ReactElement, useEffect, useRef, useState } from 'react';
+import { type NextControl, nextControl, type RingTarget, visibleBoxOf } from './targets';
+
+/** Frames load, grow, and open menus without telling the page, so the ring keeps looking. */
+const LOOK_MS = 150;
+/** A form closes a moment before its step is done. Meanwhile, the ring must not lead back to the start. */
+const REST_MS = 3_000;
+
+/**
+ * Rings the next control of the path. It never scrolls the page or takes the focus. Its button does both, and shows
+ * when it has the focus or the control is out of sight.
+ */
+export function Ring({ path }: { path: readonly RingTarget[] }): ReactElement {
+  const ring = useRef<HTMLDivElement>(null);
+  const [tip, setTip] = useState<string>();
+  const [isOutOfSight, setOutOfSight] = useState(false);
+  const ringed = useRef<HTMLElement>();
+  const restsUntil = useRef(0);
+
+  useEffect(() => {
+    function wanted(): NextControl | undefined {
+      const next = nextControl(path);
+      const sendsForm = next?.isLast && next.control.matches('[type="submit"]');
+      if (sendsForm) restsUntil.current = performance.now() + REST_MS;
+      return sendsForm || performance.now() > restsUntil.current ? next : undefined;
+    }
+    function look(): void {
+      const next = wanted();
+      const isModal = document.querySelector(':modal') !== null;
+      if (next?.control !== ringed.current) {
+        // Showing the ring anew lifts it above a dialog that has opened since.
+        ring.current?.togglePopover(false);
+        // A dialog blocks the button.
+        if (isModal) next?.control.scrollIntoView({ block: 'nearest' });
+      }
+      ringed.current = next?.control;
+      const box = next && visibleBoxOf(next.control);
+      if (ring.current !== null) draw(ring.current, box);
+      setTip(next?.tip);
+      setOutOfSight(next !== undefined && box === undefined && !isModal);
+    }
+    look();
+    const timer = setInterval(look, LOOK_MS);
+    addEventListener('scroll', look, true);
+    return () => {
+      clearInterval(timer);
+      removeEventListener('scroll', look, true);
+    };
+  }, [path]);
+
+  function goThere(): void {
+    ringed.current?.scrollIntoView({ block: 'center' });
+    ringed.current?.focus();
+  }
+
+  return (
+    <>
+      <button type="button" className={isOutOfSight ? 'to-ring needed' : 'to-ring'} onClick={goThere}>
+        Show what’s next
+      </button>
+      <div ref={ring} className="ring" aria-hidden="true" {...{ popover: 'manual' }}>
+        {tip && <span>{tip}</span>}
+      </div>
+    </>
+  );
+}
+
+function draw(ring: HTMLElement, box: DOMRect | undefined): void {
+  ring.togglePopover(box !== undefined);
+  if (box === undefined) return;
+  for (const side of ['left', 'top', 'width', 'height'] as const) ring.style[side] = `${box[side]}px`;
+}
