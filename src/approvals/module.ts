@@ -134,6 +134,8 @@ export const approvals = {
   trailOf: async (services, subject, person) =>
     (await import('./history/trail')).approvalTrail(await approvalsOn(services, subject), person),
 
+  laterRequests: async (services, search) =>
+    (await import('./history/later-requests')).findLaterRequests(await own(services), search),
   async sections(services) {
     const { definitionSection, directSection, spacePolicySection } = await import('./settings/site-file');
     const calls = await services.once(openCalls);
@@ -154,6 +156,7 @@ export const approvals = {
     (await import('./definition/usage')).channelsIn(await own(services), connection),
   personReferences: async (services) => (await import('./people/person-page')).createPersonPage(await own(services)),
   waitingForShare: async (services, most) => ({ starts: await (await own(services)).waitingStarts.count(most) }),
+  delayedWork: async (services) => (await import('./store/delayed')).delayedDecisions(services),
   needingMail: async (services) => (await import('./definition/usage')).definitionsNeedingMail(await own(services)),
   unmatchedNames: async (services) => (await import('./definition/usage')).unmatchedNames(await own(services)),
 } satisfies Engine;

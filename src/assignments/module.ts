@@ -89,6 +89,7 @@ export const assignments = {
   trailOf: async (services, subject, person) =>
     (await import('./history/trail')).trailOn(await openAssignments(services), subject, person),
 
+  laterRequests: null,
   sections: async (services) =>
     (await import('./calls')).sectionsOf(await openAssignments(services), await services.once(openCalls)),
   replacers: async (services) =>
@@ -102,6 +103,7 @@ export const assignments = {
   waitingForShare: async (services, most) => ({
     routing: await (await import('./router/share')).countWaiting(services, most),
   }),
+  delayedWork: async (services) => (await import('./store/delayed')).delayedRouting(services),
   needingMail: async () => [],
   unmatchedNames: async (services) =>
     (await import('./definition/usage')).unmatchedNames(await openAssignments(services)),

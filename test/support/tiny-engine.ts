@@ -377,6 +377,8 @@ export const errands = {
   owners: none,
   channels: none,
   personReferences: async () => ({ of: async () => ({}), everyone: async () => ({ mentions: [], isCut: false }) }),
+  laterRequests: null,
+  delayedWork: async () => (async function* () {})(),
   waitingForShare: async () => ({}),
   needingMail: none,
   unmatchedNames: none,

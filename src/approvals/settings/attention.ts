@@ -29,10 +29,16 @@ const NO_APPROVAL = refused('Baton can’t find this approval.');
 
 /** Calls for approvals that need an administrator, and for the history of any approval. */
 export function createAttentionCalls({ approvals, queries, audit, messagesOf, names }: AttentionDeps) {
-  async function stuck(cursor?: string): Promise<{ rows: readonly AttentionEntry[]; cursor?: string }> {
+  async function stuck(
+    cursor?: string,
+    withoutTitles = false,
+  ): Promise<{ rows: readonly AttentionEntry[]; cursor?: string }> {
     const page = await queries.inList('stuck', cursor);
-    const visible = await names.of(page.approvals.map(({ state }) => state.subject));
-    const rows = page.approvals.flatMap(({ state }) => toEntries(state, visible.has(subjectRef(state.subject))));
+    const visible = await names.of(withoutTitles ? [] : page.approvals.map(({ state }) => state.subject));
+    const rows = page.approvals.flatMap(({ state }) => {
+      const lookUp = withoutTitles ? { kind: state.subject.kind, id: state.subject.id } : undefined;
+      return toEntries(state, visible.has(subjectRef(state.subject))).map((entry) => ({ ...entry, lookUp }));
+    });
     return { rows, cursor: page.cursor };
   }
 
@@ -46,9 +52,9 @@ export function createAttentionCalls({ approvals, queries, audit, messagesOf, na
     /** Newest first. */
     'approvals/stuck': call({
       access: 'admin',
-      input: pageInput,
-      run: async ({ cursor }): Promise<Answer<{ rows: readonly AttentionEntry[]; cursor?: string }>> =>
-        answered(await stuck(cursor)),
+      input: z.extend(pageInput, { withoutTitles: z.optional(z.boolean()) }),
+      run: async ({ cursor, withoutTitles }): Promise<Answer<{ rows: readonly AttentionEntry[]; cursor?: string }>> =>
+        answered(await stuck(cursor, withoutTitles)),
     }),
 
     /** The history of any approval, including deleted ones. */

@@ -447,6 +447,8 @@ export type AttentionEntry = {
   approvalId: string;
   definitionName: string;
   subject: { key: string; title: string; url: string };
+  /** Set if the call asked for no titles. The subject reads as hidden until the page has looked it up as the viewer. */
+  lookUp?: { kind: 'work-item' | 'page'; id: string };
   step: string;
   problem: string;
   since: number;

@@ -17,6 +17,12 @@ export type KnownState = { readonly text: string; readonly isTemporary: boolean 
 
 const PRODUCTS: Readonly<Record<string, string>> = { jira: 'Jira', confluence: 'Confluence' };
 
+const notResponding = (product: string | undefined): string => `${product} isn’t responding.`;
+
+/** The product that isn't responding, according to the text of a known state or of a failure. */
+export const productDownIn = (text = ''): 'jira' | 'confluence' | undefined =>
+  (['jira', 'confluence'] as const).find((product) => text.startsWith(notResponding(PRODUCTS[product])));
+
 /** Names the state of Jira, Confluence or Forge that caused an error. Returns undefined for a defect in Baton. */
 export function knownStateOf(error: unknown): KnownState | undefined {
   if (error instanceof NotConnectedError) return { text: CONNECT_CONFLUENCE, isTemporary: false };
@@ -42,7 +48,7 @@ function outageOf(error: unknown): string | undefined {
   const product = PRODUCTS[service];
   if (product !== undefined) {
     if (error.message.endsWith(' 409')) return `${product} was saving another change at the same time.`;
-    return isLimited ? `${product} is getting too many requests right now.` : `${product} isn’t responding.`;
+    return isLimited ? `${product} is getting too many requests right now.` : notResponding(product);
   }
   if (!['store', 'batch', 'queue'].includes(service)) return undefined;
   return isLimited

@@ -6,18 +6,28 @@ import { SHARED_QUOTA } from '../../clients/atlassian/points';
 import { readUsage } from '../../clients/atlassian/usage';
 import type { CheckOwners } from '../../site/people/former-admins';
 import { call } from '../call';
-import type { FiguresView, ServiceView, ShareView, UnmatchedNamesView, UsageView } from './contract';
+import type { FiguresView, ProductHealth, ServiceView, ShareView, UnmatchedNamesView, UsageView } from './contract';
 import type { DeliveryHealth } from './delivery-health';
 
 type Deps = Pick<Host, 'clock' | 'store'> & {
   health: DeliveryHealth;
   checkOwners: CheckOwners;
   share: () => Promise<ShareView | undefined>;
+  products: () => Promise<readonly ProductHealth[]>;
   jira: Pick<Jira, 'mayBrowseUsers'>;
   unmatchedNames: () => Promise<readonly UnmatchedNamesView[]>;
 };
 
-export const createHealthCalls = ({ clock, store, health, checkOwners, jira, unmatchedNames, share }: Deps) => ({
+export const createHealthCalls = ({
+  clock,
+  store,
+  health,
+  checkOwners,
+  jira,
+  unmatchedNames,
+  share,
+  products,
+}: Deps) => ({
   /**
    * Also checks that owners are still admins: every settings page makes this call, and only an admin's call can ask
    * Jira about other admins.
@@ -29,6 +39,8 @@ export const createHealthCalls = ({ clock, store, health, checkOwners, jira, unm
       return answered(services);
     },
   }),
+
+  'health/products': call({ access: 'admin', run: async () => answered(await products()) }),
 
   /** Removes a refusal by Slack from Health, until it happens again. */
   'health/dismiss-refusal': call({

@@ -18,6 +18,15 @@ export type ServiceView = {
   refusals?: readonly SlackRefusalView[];
 };
 
+/** Work that Baton has stored, and that waits after a failed attempt. `since` is when the oldest began to wait. */
+export type DelayedView = { kind: 'decision' | 'routing'; count: number; since: number; isCut: boolean };
+
+export type ProductHealth = {
+  product: 'jira' | 'confluence';
+  state: 'working' | 'unsure' | 'down' | 'not-set-up';
+  delayed: readonly DelayedView[];
+};
+
 export type Counts = { sent: number; fallenBack: number; failed: number; retries: number; rateLimits: number };
 
 /**

@@ -13,8 +13,9 @@ export const health = (engines: readonly EngineWithHealthChecks[]) =>
       const { createBatchCall } = await import('./batch');
       const unmatchedNames = () => gather(engines, (engine) => engine.unmatchedNames(services));
       const share = async () => (await import('./share')).viewShare(services, engines);
+      const products = async () => (await import('./products')).checkProducts(services, engines);
       return [
-        createHealthCalls({ ...services, health: await openHealth(services), unmatchedNames, share }),
+        createHealthCalls({ ...services, health: await openHealth(services), unmatchedNames, share, products }),
         createBatchCall(services),
       ];
     },

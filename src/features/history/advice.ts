@@ -2,7 +2,7 @@ import type { DeliveryRoute } from '../../messaging/core/mechanism';
 import type { Notification, Reason } from '../../messaging/core/model';
 import { NOT_SEEN } from '../../messaging/core/progress';
 
-const LINK_ADVICE = 'Link this person to their Slack user under People.';
+export const LINK_ADVICE = 'Link this person to their Slack user under People.';
 const ASK_ADVICE =
   'Ask the reader whether it arrived. They also find open requests under Baton’s My work, in Jira or Confluence.';
 
@@ -22,7 +22,7 @@ const ADVICE: Readonly<Record<Reason, string>> = {
     'To send it, give that admin access, or have one with access save the webhook. Then select Resend.',
   'channel-in-shadow':
     'To post there, turn the channel on under Site settings, in Switches. Restricted work items and pages never go to a channel.',
-  'told-in-channel': 'Select Related messages to see the message in the channel.',
+  'told-in-channel': 'Under What happened, select Related messages to see the message in the channel.',
 };
 
 const ROUTE_EXPLANATIONS: Record<DeliveryRoute, string> = {

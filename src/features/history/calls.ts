@@ -11,16 +11,19 @@ import type { NotificationStore } from '../../messaging/delivery/store';
 import { HIDDEN_SUBJECT, NO_SUBJECT, type ViewerNames } from '../../site/subjects/access/viewer-names';
 import { type SubjectKey, subjectRef } from '../../site/subjects/core/model';
 import { call } from '../call';
-import { adviceFor } from './advice';
+import { adviceFor, LINK_ADVICE } from './advice';
 import type {
   ListedNotification,
+  MessagesPage,
   NotificationDetail,
   NotificationPage,
   NotificationRow,
   ReplayableRow,
   TranscriptView,
 } from './contract';
+import type { LaterRequests, LaterSearch } from './engine';
 import { filterInput, type HistoryFilter, statusesOf, toRowFilter } from './filter';
+import { toLaterView } from './later';
 import { canSendToSlack, type Replay } from './replay';
 import { CHOICES, canDismiss, type UnconfirmedResolver } from './unconfirmed';
 import { type ReasonTexts, toNotificationView, withExplanation } from './view';
@@ -33,10 +36,14 @@ type Deps = {
   /** Returns undefined unless the key names an action. */
   retryAction: (key: string, by: AccountId) => Promise<RetryOutcome | undefined>;
   digestNoteOn: (account: AccountId) => Promise<string>;
+  laterRequests: (search: LaterSearch) => Promise<readonly LaterRequests[]>;
   engine: EngineHistory;
   names: ViewerNames;
   words: ReasonTexts;
 };
+
+type SearchScope = { subject?: SubjectKey; records?: readonly string[]; notes: readonly string[] };
+type RowTest = (row: Notification) => boolean;
 
 const PAGE_SIZE = 50;
 const MAX_REPLAYED = 100;
@@ -66,24 +73,41 @@ const OBSTACLES: Record<ReplayObstacle, string | undefined> = {
 export function createHistoryCalls(deps: Deps) {
   const { search, replay, engine, names, words } = deps;
 
-  async function pageOf<Row>(
-    filter: HistoryFilter,
-    toRows: (found: readonly Notification[], filter: HistoryFilter) => Promise<readonly Row[]>,
-    only: (row: Notification) => boolean = () => true,
-  ): Promise<Answer<NotificationPage<Row>>> {
+  /** Returns undefined if the filter names a subject that the viewer can't open. */
+  async function scopeOf(filter: HistoryFilter): Promise<SearchScope | undefined> {
     const subject = filter.subject === undefined ? undefined : await names.find(filter.subject);
-    if (filter.subject !== undefined && subject === undefined) return refused(NO_SUBJECT, 'subject');
+    if (filter.subject !== undefined && subject === undefined) return undefined;
     const { records, notes = [] } = (subject && (await engine.trailOf(subject, filter.person))) ?? {};
+    return { subject, records, notes: (await digestNotes(filter)) ?? notes };
+  }
+
+  function find(filter: HistoryFilter, { records }: SearchScope, only?: RowTest): Promise<SearchResult> {
     const matches = toRowFilter(filter, engine.productOf);
-    const narrow = (row: Notification) => matches(row) && only(row);
-    const found = await search({
+    const narrow: RowTest = (row) => matches(row) && only?.(row) !== false;
+    return search({
       ...filter,
       statuses: statusesOf(filter),
       records,
       narrow,
       isOldestFirst: filter.order === 'oldest',
     });
-    return answered({ ...found, rows: await toRows(found.rows, filter), notes: (await digestNotes(filter)) ?? notes });
+  }
+
+  async function pageOf<Row>(
+    filter: HistoryFilter,
+    toRows: (found: readonly Notification[], filter: HistoryFilter) => Promise<readonly Row[]>,
+    only?: RowTest,
+  ): Promise<Answer<NotificationPage<Row>>> {
+    const scope = await scopeOf(filter);
+    if (scope === undefined) return refused(NO_SUBJECT, 'subject');
+    const found = await find(filter, scope, only);
+    return answered({ ...found, rows: await toRows(found.rows, filter), notes: scope.notes });
+  }
+
+  async function canResendAny(filter: HistoryFilter, scope: SearchScope): Promise<boolean> {
+    const { rows, cursor } = await find(toReplayFilter(filter), scope);
+    if (cursor !== undefined) return true;
+    return (await replay.check(rows.map((row) => row.key))).some(({ obstacle }) => obstacle === undefined);
   }
 
   async function digestNotes({ type, person }: HistoryFilter): Promise<readonly string[] | undefined> {
@@ -160,6 +184,7 @@ export function createHistoryCalls(deps: Deps) {
       canResend: obstacle === undefined,
       canDismiss: canDismiss(row),
       advice: adviceFor(row),
+      needsLink: adviceFor(row) === LINK_ADVICE,
       firstReason:
         progress.status === 'dead' && progress.fallback ? words.reason(asDirect(progress.fallback)) : undefined,
       sent: sent && { at: sent.at, ...(await toTranscriptView(sent, view)) },
@@ -167,6 +192,18 @@ export function createHistoryCalls(deps: Deps) {
       retryAt: view.status === 'pending' && row.retryAt > 0 ? row.retryAt : undefined,
       updatedAt,
       replayed,
+    };
+  }
+
+  async function loadDetail(key: string): Promise<NotificationDetail | undefined> {
+    const [checked] = await replay.check([key]);
+    const [view] = checked === undefined ? [] : await toVisibleRows([checked.row]);
+    if (checked === undefined || view === undefined) return undefined;
+    return {
+      ...(await detailOf(checked.row, view, checked.obstacle)),
+      canSendToSlack: canSendToSlack(checked),
+      isUnconfirmed:
+        checked.missingPost === 'unconfirmed' || (checked.obstacle === 'may-have-arrived' && !checked.row.isDismissed),
     };
   }
 
@@ -198,6 +235,27 @@ export function createHistoryCalls(deps: Deps) {
       run: async (input) => pageOf(input, toVisibleRows),
     }),
 
+    /** Everything that the list of messages shows, after one check of the admin's rights. */
+    'notifications/view': call({
+      access: 'admin',
+      input: filterInput,
+      async run(filter): Promise<Answer<MessagesPage>> {
+        const scope = await scopeOf(filter);
+        if (scope === undefined) return refused(NO_SUBJECT, 'subject');
+        const { subject, notes } = scope;
+        const found = await find(filter, scope);
+        const page = { ...found, rows: await toVisibleRows(found.rows.map(withoutQuotes), filter), notes };
+        if (filter.cursor !== undefined) return answered(page);
+        const first = (subject ?? filter.person) === undefined ? undefined : firstUnsent(page.rows);
+        const [canResend, later, unsent] = await Promise.all([
+          canResendAny(filter, scope),
+          deps.laterRequests({ subject, person: filter.person }),
+          first && loadDetail(first.key),
+        ]);
+        return answered({ ...page, canResend, later: await toLaterView(later, names, subject !== undefined), unsent });
+      },
+    }),
+
     /**
      * Lists the failed notifications that match a filter, or the suppressed webhook events if the filter asks for
      * those.
@@ -205,10 +263,7 @@ export function createHistoryCalls(deps: Deps) {
     'notifications/preview-replay': call({
       access: 'admin',
       input: filterInput,
-      async run(filter): Promise<Answer<NotificationPage<ReplayableRow>>> {
-        const isWithheld = (filter.result ?? filter.status) === 'suppressed' && filter.type === 'webhook';
-        return pageOf({ ...filter, result: undefined, status: isWithheld ? 'suppressed' : 'dead' }, toReplayPreview);
-      },
+      run: async (filter) => pageOf(toReplayFilter(filter), toReplayPreview),
     }),
 
     /** Lists the open requests and offers that were emailed because their post failed. */
@@ -234,16 +289,8 @@ export function createHistoryCalls(deps: Deps) {
       access: 'admin',
       input: getInput,
       async run({ key }): Promise<Answer<NotificationDetail>> {
-        const [checked] = await replay.check([key]);
-        const [view] = checked === undefined ? [] : await toVisibleRows([checked.row]);
-        if (checked === undefined || view === undefined) return refused('This notification is no longer stored.');
-        return answered({
-          ...(await detailOf(checked.row, view, checked.obstacle)),
-          canSendToSlack: canSendToSlack(checked),
-          isUnconfirmed:
-            checked.missingPost === 'unconfirmed' ||
-            (checked.obstacle === 'may-have-arrived' && !checked.row.isDismissed),
-        });
+        const detail = await loadDetail(key);
+        return detail === undefined ? refused('This notification is no longer stored.') : answered(detail);
       },
     }),
 
@@ -276,6 +323,17 @@ export function createHistoryCalls(deps: Deps) {
     }),
   };
 }
+
+function toReplayFilter(filter: HistoryFilter): HistoryFilter {
+  const isWithheld = (filter.result ?? filter.status) === 'suppressed' && filter.type === 'webhook';
+  return { ...filter, result: undefined, status: isWithheld ? 'suppressed' : 'dead' };
+}
+
+/** The list shows no reasons, and quoting a service takes an access check. */
+const withoutQuotes = ({ explanation, slackExplanation, ...row }: Notification): Notification => row;
+
+const firstUnsent = (rows: readonly NotificationRow[]): NotificationRow | undefined =>
+  rows.find(({ kind, status }) => kind !== 'digest' && !['sent', 'updated', 'sending'].includes(status));
 
 const untitled = ({ kind, id }: SubjectKey, isChecked: boolean): Pick<NotificationRow, 'subject' | 'lookUp'> => ({
   subject: HIDDEN_SUBJECT[kind],

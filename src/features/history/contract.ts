@@ -86,6 +86,26 @@ export type NotificationPage<Row = NotificationRow> = {
   notes: readonly string[];
 };
 
+export type LaterRequestView = {
+  /** Set if the search wasn't for one work item or page. */
+  subject?: string;
+  /** Empty if the approvers are looked up when the step opens. */
+  people: readonly string[];
+  /** True if one of them was asked in another step or an earlier round. */
+  wasAsked: boolean;
+  /** A sentence that says when the step opens. */
+  when: string;
+};
+
+/** Only the first page has the additional members. */
+export type MessagesPage = NotificationPage & {
+  /** Also true if there were too many failed messages to check them all. */
+  canResend?: boolean;
+  later?: { requests: readonly LaterRequestView[]; isCut: boolean };
+  /** In a search for a person or a subject, the first message that wasn't delivered the usual way. */
+  unsent?: NotificationDetail;
+};
+
 /** `obstacle` explains why a failed notification can't be resent. */
 export type ReplayableRow = NotificationRow & {
   obstacle?: string;
@@ -104,6 +124,8 @@ export type NotificationDetail = ReplayableRow & {
   canRetry?: boolean;
   /** True for an open request or offer that was emailed because Slack was down or refused it. */
   canSendToSlack: boolean;
+  /** The advice is to link the recipient to Slack. */
+  needsLink?: boolean;
   advice?: string;
   /** The reason why Slack wasn't used, if the fallback email also failed. */
   firstReason?: string;

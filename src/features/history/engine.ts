@@ -2,8 +2,15 @@ import type { PersonId } from '../../base/shared/brand';
 import type { Trail } from '../../messaging/delivery/describe';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Services } from '../module';
+import type { LaterRequestView } from './contract';
+
+export type LaterSearch = { readonly subject?: SubjectKey; readonly person?: PersonId };
+export type LaterRequest = Omit<LaterRequestView, 'subject'> & { readonly on: SubjectKey };
+export type LaterRequests = { readonly requests: readonly LaterRequest[]; readonly isCut?: boolean };
 
 export type EngineWithTrail = {
   /** Answers "Why did this person get no message about this subject?" */
   readonly trailOf: (services: Services, subject: SubjectKey, person: PersonId | undefined) => Promise<Trail>;
+  /** Answers "Who will be asked later?" Doesn't check the viewer's access. */
+  readonly laterRequests: ((services: Services, search: LaterSearch) => Promise<LaterRequests>) | null;
 };

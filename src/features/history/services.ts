@@ -53,6 +53,7 @@ export async function openHistoryCalls(services: Services, engines: readonly Eng
       return (await byPrefix(services.recordTypes, row.record)?.history(services))?.retryAction?.(row, by);
     },
     digestNoteOn: async (account) => digestNote(await createPreferences(services).load(account)),
+    laterRequests: (search) => Promise.all(engines.flatMap((each) => each.laterRequests?.(services, search) ?? [])),
     engine,
     names,
     words: REASONS,

@@ -31,6 +31,7 @@ function given(
     names: { of: async () => new Map(), find: unused, seesAll: unused },
     replay: { check: unused, send: unused, sendToSlack: unused },
     retryAction: unused,
+    laterRequests: unused,
     search: unused,
     digestNoteOn: unused,
     words: { reason: (code) => `because of ${code}` },

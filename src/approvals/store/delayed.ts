@@ -1,0 +1,23 @@
+import { pagesOf } from '../../base/ledger/paging';
+import type { Ports } from '../../base/ports';
+import type { DelayedWork } from '../../features/health/engine';
+import { approvalCodec } from './store';
+
+/** The stored decisions whose check has failed at least once. */
+export async function* delayedDecisions({
+  store,
+  clock,
+}: Pick<Ports, 'store' | 'clock'>): AsyncGenerator<readonly DelayedWork[]> {
+  for await (const rows of pagesOf(store, {
+    entity: 'approval',
+    index: 'by-owed',
+    range: { from: 1, to: clock.now() },
+  })) {
+    yield rows.flatMap(({ value }) => {
+      const { state, submitted = [] } = approvalCodec.parse(value);
+      return submitted
+        .filter(({ isDelayed, command }) => isDelayed && command.type === 'decide')
+        .map(({ receivedAt }): DelayedWork => ({ kind: 'decision', on: state.subject, since: receivedAt }));
+    });
+  }
+}

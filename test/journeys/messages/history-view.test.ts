@@ -1,0 +1,81 @@
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { APP_ACCOUNT } from '../../../sandbox/atlassian/people';
+import { whileRefused } from '../../support/failed-messages';
+import { JIRA_MOSTLY_DOWN } from '../../support/jira-outage';
+import { accepted, openStory, PEOPLE, RETURN_POLICY, SHOP_2, type Story, step } from '../../support/story';
+
+const { ben, cleo, dev } = PEOPLE;
+
+let story: Story;
+beforeEach(async () => {
+  story = await openStory();
+  await story.define('Buying', [
+    step(['cleo'], { name: 'Finance' }),
+    step(['dev'], { name: 'Legal', together: true }),
+    step(['ben'], { name: 'CFO' }),
+  ]);
+});
+afterEach(() => story.sandbox.close());
+
+async function view(filter: object) {
+  await story.settle(1);
+  return accepted(await story.admin('notifications/view', filter));
+}
+const laterOnItem = async () => (await view({ subject: 'SHOP-1' })).later?.requests;
+
+it('says who will be asked later, until their step opens', async () => {
+  await story.start('Buying');
+  expect(await laterOnItem()).toEqual([
+    { people: [ben.accountId], wasAsked: false, when: 'Step 3, CFO, opens after Finance and Legal approve.' },
+  ]);
+  expect((await view({ person: cleo.accountId })).later?.requests).toEqual([]);
+
+  await story.decide('dev', 'approve');
+  expect(await laterOnItem()).toMatchObject([{ when: 'Step 3, CFO, opens after Finance approves.' }]);
+  await story.decide('cleo', 'approve');
+  expect(await laterOnItem()).toEqual([]);
+});
+
+it('notes who was already asked, leaves out excluded people, and ends with the approval', async () => {
+  await story.define('Twice', [step(['ben']), step(['ben', 'ada'], { exclude: ['requester'] })]);
+  await story.start('Twice');
+  expect(await laterOnItem()).toMatchObject([{ people: [ben.accountId], wasAsked: true }]);
+
+  await story.cancel('ada');
+  expect(await laterOnItem()).toEqual([]);
+});
+
+it('lists a person’s later steps only where the admin has access, and says that there are more', async () => {
+  for (const place of [RETURN_POLICY, SHOP_2, undefined]) {
+    await story.start('Buying', { place });
+    await story.settle(1);
+  }
+  story.sandbox.confluence.restrict(RETURN_POLICY.id, { users: [ben.accountId, APP_ACCOUNT.accountId] }, ben.accountId);
+
+  expect((await view({ person: ben.accountId })).later).toMatchObject({
+    requests: [{ subject: 'SHOP-2' }],
+    isCut: true,
+  });
+  expect(await story.admin('notifications/view', { subject: RETURN_POLICY.id })).toMatchObject({ ok: false });
+});
+
+it('shows no stored title or text while Jira can’t confirm access', async () => {
+  await story.start('Buying');
+  story.sandbox.faults.add(JIRA_MOSTLY_DOWN);
+  await story.settle(1);
+
+  for (const person of [undefined, ben.accountId, dev.accountId]) {
+    expect(JSON.stringify(await story.admin('notifications/view', { person, withoutTitles: true }))).not.toMatch(
+      /SHOP-1|checkout/,
+    );
+  }
+});
+
+it('offers to resend only while a failed message is still needed', async () => {
+  const filter = { person: cleo.accountId };
+  await whileRefused(story, () => story.start('Buying'));
+  expect(await view(filter)).toMatchObject({ canResend: true, unsent: { status: 'dead' } });
+
+  await story.decide('cleo', 'approve');
+  expect((await view(filter)).canResend).toBe(false);
+});
