@@ -3,7 +3,7 @@ import { buffer } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
 import { addOlderEntries, openHandedOver } from '../support/audited-work';
 import { step, storyOf } from '../support/story';
-import { activate, button, pressOn, typeInto } from './keys';
+import { activate, button, pickInMenu, pressOn, typeInto } from './keys';
 import { addressOf, focusOn, pageForEach } from './page';
 
 const opened = pageForEach({ open: async () => (await openHandedOver({ port: 0 })).sandbox });
@@ -46,6 +46,10 @@ it('navigates by keyboard from a person’s name to their work item and to the t
 
   await created.getByRole('blockquote').getByText('Cart is empty').waitFor();
   await focusOn(created.getByRole('button', { name: 'To Ben Castle' }));
+
+  expect(await created.locator('header').textContent()).not.toContain('Correlation ID');
+  await pickInMenu(page, 'the timeline', 'Show IDs');
+  await created.locator('header').getByText('Correlation ID').waitFor();
 });
 
 it('downloads a long export that matches its recorded hash, and detects a modified file', async () => {
@@ -74,6 +78,7 @@ it('shows the approved values and the messages in an approval’s history', asyn
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/history`);
 
   await pressOn(page.getByRole('button', { name: /Approval request/ }).first());
+  await pressOn(page.locator('summary', { hasText: 'What happened' }));
   await activate(page, 'Approval history');
   await page.getByText(/^Messages \(\d+\)$/).click();
 

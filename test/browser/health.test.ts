@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
-import { PEOPLE, SHOP_2, step, storyOf } from '../support/story';
+import { JIRA_DOWN, JIRA_MOSTLY_DOWN } from '../support/jira-outage';
+import { PEOPLE, SHOP_1_NAME, SHOP_2, step, storyOf } from '../support/story';
+import { seriousFaults } from './axe';
 import { activate, button, pressOn, typeInto } from './keys';
 import { addressOf, focusOn, pageForEach } from './page';
 
@@ -19,6 +21,7 @@ it('shows an outage and the day’s message counts, and saves the retention peri
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/health`);
   await page.getByText('Slack hasn’t been reachable since').waitFor();
   await page.getByText('3 messages went by email since then.').waitFor();
+  await pressOn(page.locator('summary', { hasText: 'Details' }));
   await pressOn(page.locator('summary', { hasText: 'Show as a table' }));
   expect(await page.locator('td[data-label="Fell back"]').allTextContents()).toEqual(['1', '3']);
 
@@ -28,6 +31,32 @@ it('shows an outage and the day’s message counts, and saves the retention peri
   await activate(page, 'Save');
   await page.getByText('90 days after its approval').waitFor();
   await focusOn(button(page, 'Edit retention'));
+});
+
+it('shows what waits for Jira, and only the outage while Jira can’t confirm the admin', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  await story.start('Release approval');
+  sandbox.faults.add(JIRA_MOSTLY_DOWN);
+  await story.press('ben', 'approve');
+  await story.settle(2);
+  const headings = () => page.getByRole('tabpanel').getByRole('heading').allTextContents();
+
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/health`);
+  await page.getByText('Jira: no answer').waitFor();
+  expect(await headings()).toEqual(['Jira isn’t responding', 'Waiting until Jira is back', '1 decision']);
+  expect(await seriousFaults(page)).toEqual([]);
+
+  sandbox.faults.clear();
+  sandbox.faults.add([JIRA_DOWN]);
+  await activate(page, 'Refresh');
+  await page.getByText('once Jira can confirm that you’re an admin').waitFor();
+  expect(await headings()).toEqual(['Jira isn’t responding']);
+
+  sandbox.faults.clear();
+  await story.settle(6);
+  await activate(page, 'Refresh');
+  await page.getByText('Baton is working').waitFor();
 });
 
 it('resends requests in Slack that were emailed during an outage', async () => {
@@ -69,6 +98,22 @@ it('lists an approver who can’t open the work item, until they get access', as
   await finding.waitFor({ state: 'detached' });
 });
 
+it('names a stuck approval only if the admin can open it', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  await story.define('Launch', [
+    step(['ben'], { exclude: ['assignee'], asks: { type: 'field', field: { id: 'assignee', name: 'Assignee' } } }),
+  ]);
+  await story.start('Launch');
+  await story.settle(1);
+
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/health`);
+  await page.getByRole('heading', { name: SHOP_1_NAME }).waitFor();
+  sandbox.jira.restrict('SHOP-1', { users: [PEOPLE.ben.accountId, APP_ACCOUNT.accountId] }, PEOPLE.ben.accountId);
+  await activate(page, 'Refresh');
+  await page.getByRole('heading', { name: 'A work item you can’t open' }).waitFor();
+});
+
 it('names the permission that Baton lacks', async () => {
   const { page, sandbox } = opened;
   await fetch(`${sandbox.url}/sandbox/jira/browse-users`, { method: 'POST', body: '{"granted":false}' });
@@ -106,15 +151,17 @@ it('counts rate-limited writes to Jira, and reruns a failed action from History'
   await story.settle(2);
 
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/health`);
+  await pressOn(page.locator('summary', { hasText: 'Details' }));
   const limits = page.getByRole('row').filter({ hasText: 'Jira’s rate limit' });
   expect(await limits.locator('td[data-label="24 hours"]').textContent()).toBe('8');
 
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/history/messages/status=dead`);
   await page.reload();
   await page
-    .getByRole('row', { name: /Jira refused it/ })
+    .getByRole('row', { name: /FAILED/ })
     .getByRole('button')
     .click();
+  await page.getByText('Jira refused it').waitFor();
   await page.getByText('Fix the cause, then select Try again.').waitFor();
   await activate(page, 'Try again');
 

@@ -24,11 +24,13 @@ it('explains why the chosen person got no message, and keeps the choice in the U
   const { page } = opened;
   await openHistory();
 
+  await activate(page, 'Recipient');
   await pick(page, 'Recipient', 'Cleo Dale');
 
-  await page.getByRole('region', { name: 'Details' }).getByText('Baton sent nothing to Cleo Dale').waitFor();
+  await page.getByRole('region', { name: 'Details' }).getByText('Baton sent nothing to Cleo').waitFor();
   await page.reload();
-  await page.getByRole('row', { name: /Cleo Dale.*NOT SENT.*edited the page last/ }).waitFor();
+  await page.getByRole('row', { name: /Cleo Dale.*NOT SENT/ }).waitFor();
+  await page.getByRole('region', { name: 'Details' }).getByText('edited the page last').waitFor();
   expect(await page.getByRole('row', { name: 'Ben Castle' }).count()).toBe(0);
 
   await typeInto(page.getByRole('searchbox'), 'SHOP-1');
@@ -66,7 +68,8 @@ it('previews and resends failed messages with two button presses, by keyboard', 
 
   await page.getByRole('row', { name: /SHOP-1.*Ben Castle.*SENT/ }).waitFor();
   expect(story.messages('ben')).toHaveLength(2);
-  await focusOn(button(page, 'Resend failed'));
+  await button(page, 'Resend failed').waitFor({ state: 'detached' });
+  await page.locator('main :focus').waitFor();
 });
 
 it('downloads the filtered rows as CSV', async () => {

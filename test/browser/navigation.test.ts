@@ -55,7 +55,7 @@ it('links from a rule to its pool, and lists a switch under Health only while it
 
   const open = page.getByRole('link', { name: 'Open Switches' });
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/health`);
-  await page.getByRole('heading', { name: 'Services' }).waitFor();
+  await page.getByRole('list', { name: 'Services' }).waitFor();
   expect(await open.count()).toBe(0);
   accepted(await company.admin('pools/switch', { id: company.pool, position: 'off' }));
   await page.reload();

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { PEOPLE } from '../support/story';
 import { openWorkStory, type WorkStory } from '../support/work-story';
-import { activate, button } from './keys';
+import { activate, button, pressOn } from './keys';
 import { addressOf, focusOn, pageForEach } from './page';
 
 let story: WorkStory;
@@ -22,6 +22,7 @@ it('starts a comparison with Jira by keyboard, and lists the restored property',
   const change = new Request(url, { method: 'PUT', body: JSON.stringify({ state: 'closed' }) });
   await sandbox.jira.fetch(change, { type: 'user', accountId: PEOPLE.ada.accountId });
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/health`);
+  await pressOn(page.locator('summary', { hasText: 'Details' }));
   await page.getByText('No differences since').waitFor();
 
   await activate(page, 'Compare now');
@@ -41,6 +42,7 @@ it('says that a comparison is on hold while the hourly API limit is nearly used 
   sandbox.quota.leave(1_000);
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/health`);
 
+  await pressOn(page.locator('summary', { hasText: 'Details' }));
   await activate(page, 'Compare now');
 
   await page.getByText(/The comparison is waiting .* It continues shortly after \d/).waitFor();

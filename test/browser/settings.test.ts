@@ -140,7 +140,8 @@ it('previews a file of linked accounts, imports it by keyboard, and lists people
 
 it('lists problems that need an administrator, with a link that works by keyboard', async () => {
   const page = await openTab('Health');
-  await page.getByText('All clear').waitFor();
+  await page.getByText('Baton is working').waitFor();
+  expect(await page.getByText('Needs your attention').count()).toBe(0);
 
   opened.sandbox.slack.revoke(TEAM);
   const problem = page.getByRole('listitem').filter({ hasText: 'Baton’s access was revoked.' });

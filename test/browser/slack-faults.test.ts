@@ -28,12 +28,12 @@ it('filters and sorts the Notification History', async () => {
   await open('slack');
   await page.getByLabel('Actions without login').waitFor();
   await page.getByRole('tab', { name: 'Notification History' }).click();
-  await page.getByRole('row', { name: /Launch.*Ben Castle.*SENT/ }).waitFor();
+  await page.getByRole('row', { name: /Ben Castle.*SENT/ }).waitFor();
 
   await press(page, 'Status');
   await page.getByRole('option', { name: 'FAILED' }).click();
   const rows = () => page.locator('tbody tr').allInnerTexts();
-  const failed = ['Legal', 'Budget'].map((name) =>
+  const failed = ['Ben Castle', 'Cleo Dale'].map((name) =>
     expect.stringMatching(new RegExp(`${name}.*FAILED.*Emailed instead`, 's')),
   );
   await expect.poll(rows).toEqual(failed);
@@ -47,7 +47,7 @@ it('filters and sorts the Notification History', async () => {
 it('dismisses a refusal in Health, and sends an unconfirmed post anyway', async () => {
   const { page, sandbox } = opened;
   await open('health');
-  await page.getByText('Refusing messages').waitFor();
+  await page.getByText('Slack: refusing messages').waitFor();
   await press(page, 'Dismiss');
   await page.getByText('Slack has refused').waitFor({ state: 'detached' });
 

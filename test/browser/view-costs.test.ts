@@ -1,20 +1,63 @@
 import { text } from 'node:stream/consumers';
 import { describe, expect, it } from 'vitest';
 import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
+import { createSandbox } from '../../sandbox/sandbox';
+import { companyWorld } from '../../sandbox/world/service-desk';
 import type { Approval } from '../../src/approvals/core/model';
 import { openFilledSite } from '../support/filled-site';
 import { PEOPLE, RETURN_POLICY } from '../support/story';
-import { addressOf, pageForEach, press } from './page';
+import { seriousFaults } from './axe';
+import { wordsOn } from './budget';
+import { activate, pressOn } from './keys';
+import { addressOf, focusOn, pageForEach, press } from './page';
 import { measureScreen, openBusyCompany, SCREENS } from './screens';
+
+async function pointsOf({ page, sandbox }: ReturnType<typeof pageForEach>, route: string): Promise<number> {
+  const screen = SCREENS.find(({ name }) => name === `administration/${route.split('/')[0]}`);
+  if (screen === undefined) throw new Error(`there is no page ${route}`);
+  return (await measureScreen(page, sandbox, { ...screen, route })).points;
+}
+
+describe('a company with a past', () => {
+  const opened = pageForEach({
+    open: () => createSandbox({ world: companyWorld, past: true, port: 0, log: () => undefined }),
+  });
+
+  // One test, because playing the past is slow.
+  it('keeps Health and History short, and leads from a failed message to its fix by keyboard', async () => {
+    const { page, sandbox } = opened;
+    await sandbox.drain();
+    // The first view of a day also fills the daily caches.
+    expect(await pointsOf(opened, 'health')).toBeLessThanOrEqual(35);
+    expect(await pointsOf(opened, 'health')).toBeLessThanOrEqual(15);
+    expect(await wordsOn(page)).toBeLessThanOrEqual(100);
+
+    const rows = page.locator('td > button');
+    expect(await pointsOf(opened, 'history')).toBe(6);
+    expect(await wordsOn(page)).toBeLessThanOrEqual(400);
+    expect(await rows.count()).toBe(25);
+    await press(page, 'Load more');
+    await expect.poll(() => rows.count()).toBe(50);
+
+    expect(await pointsOf(opened, `history/messages/person=${PEOPLE.dev.accountId}`)).toBeLessThanOrEqual(15);
+    await page
+      .getByText('Dev Ellis hasn’t been asked about FIN-13 yet. Step 2, Finance, opens after Manager')
+      .waitFor();
+    await activate(page, 'More actions for the history');
+    expect(await seriousFaults(page)).toEqual([]);
+    await page.keyboard.press('Escape');
+    await pressOn(page.locator('summary', { hasText: 'Message text' }), 'Escape');
+    await focusOn(rows.first());
+    await page.keyboard.press('Enter');
+    await activate(page, 'Link Dev to Slack');
+    await page.waitForURL(/people\/.*\/slack$/);
+  }, 120_000);
+});
 
 describe('the settings', () => {
   const opened = pageForEach({ open: async () => (await openBusyCompany()).sandbox, allowed: /ERR_FAILED/ });
 
-  async function view(route: string): Promise<number> {
-    const screen = SCREENS.find(({ name }) => name === `administration/${route}`);
-    if (screen === undefined) throw new Error(`there is no page ${route}`);
-    return (await measureScreen(opened.page, opened.sandbox, screen)).points;
-  }
+  const view = (route: string) => pointsOf(opened, route);
 
   it('shows Health within its budget, and notices a deactivated person at once', async () => {
     expect(await view('health')).toBeLessThanOrEqual(15);

@@ -184,11 +184,17 @@ describe('one row for each cause', () => {
     expect(itemsOf({ people, names, shutOut, stuck: [stuck, other] })).toMatchObject([
       {
         title: 'Lena Vogt is deactivated',
-        text: '1 approval is stuck. 1 other approval, 2 definitions, and 1 pool name Lena.',
+        text: '1 approval is stuck.',
         link: { route: 'people/1%3Alena/replace', label: 'Replace Lena' },
       },
       { title: 'OPS-2 Open the new bridge' },
     ]);
+  });
+
+  it('says what names a deactivated person if nothing is stuck', () => {
+    const [item] = itemsOf({ people: { ...people, inactive: [{ ...left, stuck: 0 }] } });
+
+    expect(item?.text).toBe('2 open approvals, 2 definitions, and 1 pool name Lena.');
   });
 
   it('merges approvals that are stuck in the same step for the same reason', () => {

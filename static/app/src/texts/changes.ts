@@ -13,6 +13,8 @@ export const traceTexts = {
   pathWith: (name: string) => `What happened, with ${name}`,
   newestFirst: 'What happened, newest first',
   cut: 'Only the latest steps are shown. An export has all events, and the tab Messages has all messages.',
+  showIds: 'Show IDs',
+  hideIds: 'Hide IDs',
   older: 'Show older steps',
   correlation: (id: string) => `Correlation ID ${id}`,
   kinds: {

@@ -4,6 +4,31 @@ import { placeCounts, stuckCount } from './person';
 import { plural } from './plural';
 
 export const healthTexts = {
+  verdict: {
+    working: 'Baton is working',
+    partlyWorking: 'Baton is only partly working',
+    paused: 'Baton is paused',
+    incomplete: 'Baton couldn’t check everything',
+    delivered: (count: number, isCut: boolean): string =>
+      `It delivered ${isCut ? 'at least ' : ''}${count === 0 && !isCut ? 'no messages' : plural(count, '# message', '# messages')} in the last 24 hours.`,
+    notResponding: (products: readonly string[]): string =>
+      `${list(products)} ${products.length === 1 ? 'isn’t' : 'aren’t'} responding`,
+    keepsTrying: (since: string | undefined): string =>
+      `${since ? `Since ${since}. ` : ''}Baton keeps trying, and there’s nothing you need to do.`,
+    unconfirmed:
+      'Baton keeps trying, and decisions made in Slack are saved. You’ll see more here once Jira can confirm that you’re an admin.',
+  },
+  waiting: {
+    title: (products: readonly string[]): string =>
+      products.length === 0
+        ? 'Baton will catch up'
+        : `Waiting until ${list(products)} ${products.length === 1 ? 'is' : 'are'} back`,
+    decision: (count: number): string => plural(count, '# decision', '# decisions'),
+    routing: (count: number): string => plural(count, '# work item to route', '# work items to route'),
+    atLeast: (counted: string): string => `At least ${counted}`,
+    saved: (count: number): string => `${count === 1 ? 'It’s' : 'They’re'} saved, so nobody has to decide again.`,
+    waited: (count: number, duration: string): string => `${count === 1 ? 'It' : 'The oldest'} has waited ${duration}.`,
+  },
   share: {
     title: 'Bulk work is waiting',
     waiting({ starts, routing, isCut }: ShareView, time: string): string {
@@ -25,15 +50,14 @@ export const healthTexts = {
     what: 'what needs attention',
     refresh: 'Refresh',
     updated: (time: string): string => `Updated at ${time}`,
-    notLoaded: 'Couldn’t load everything',
+    incomplete: 'Some checks couldn’t run, so more may need your attention.',
+    details: 'Details',
+    inDetails: 'Messages, writes to Jira, repairs, personal data',
     loadMore: 'Load more',
   },
 
   attention: {
     title: 'Needs your attention',
-    allClear: 'All clear',
-    allWorks: 'Messages arrive, and every open approval has someone who can decide.',
-    nothingElse: 'Nothing else was found.',
     open: 'Open',
     dismiss: 'Dismiss',
     notDismissed: 'Couldn’t dismiss this',
@@ -125,19 +149,15 @@ export const healthTexts = {
     deactivated: (name: string): string => `${name} is deactivated`,
     customer: (name: string): string => `${name} is only a portal customer`,
     places(counts: PlaceCounts, isCut: boolean, who: string): string {
-      const { stuck, definitions, pools } = counts;
-      const approvals = counts.approvals - stuck;
-      const named = list(placeCounts({ approvals, definitions, pools }, stuck > 0));
-      const verb = approvals + definitions + pools === 1 ? 'names' : 'name';
-      return [stuck > 0 && `${stuckCount(stuck, isCut)}.`, named && `${named} ${verb} ${who}.`]
-        .filter(Boolean)
-        .join(' ');
+      const { stuck, approvals, definitions, pools } = counts;
+      if (stuck > 0) return `${stuckCount(stuck, isCut)}.`;
+      return `${list(placeCounts(counts))} ${approvals + definitions + pools === 1 ? 'names' : 'name'} ${who}.`;
     },
     replace: (who: string): string => `Replace ${who}`,
-    withoutSlack: (name: string): string => `${name} has no Slack account`,
-    manyWithoutSlack: (count: number): string => `${count} people have no Slack account`,
-    getsEmail: 'They get email until you link them.',
-    allGetEmail: (names: readonly string[]): string => `${somePeople(names)} get email until you link them.`,
+    withoutSlack: (name: string): string => `${name} isn’t linked to Slack`,
+    manyWithoutSlack: (count: number): string => `${count} people aren’t linked to Slack`,
+    getsEmail: (who: string): string => `${who} gets email instead.`,
+    allGetEmail: (names: readonly string[]): string => `${somePeople(names)} get email instead.`,
     link: (who: string): string => `Link ${who}`,
     linkAll: 'Link them',
   },
@@ -160,17 +180,20 @@ export const healthTexts = {
     seeEmailed: 'See what went by email',
     slackStatus: 'Slack status',
     seeFailed: 'See failed messages',
-    names: { slack: 'Slack', mail: 'Email service', jira: 'Jira', confluence: 'Confluence' },
+    names: { slack: 'Slack', mail: 'Email', jira: 'Jira', confluence: 'Confluence' },
     states: {
-      working: 'Working',
-      unsure: 'Last attempt failed',
-      down: 'Not working',
-      'not-set-up': 'Not connected',
-      paused: 'Paused',
-      failed: 'Check failed',
-      'not-checked': 'Not checked',
+      working: '',
+      unsure: 'last attempt failed',
+      down: 'not working',
+      'not-set-up': 'not connected',
+      disconnected: 'disconnected',
+      throughJira: 'sent by Jira',
+      refusing: 'refusing messages',
+      noAnswer: 'no answer',
+      delayed: 'delayed',
+      paused: 'paused',
+      failed: 'check failed',
     },
-    refusing: 'Refusing messages',
     unreached: (count: number): string => plural(count, '# person not reached', '# people not reached'),
     since: (outage: string, time: string): string => `${outage} since ${time}`,
     emailed: (count: number): string =>
@@ -224,6 +247,7 @@ export const healthTexts = {
 
   personalData: {
     title: 'Personal data',
+    what: 'the report on personal data',
     rule: 'Once a week, Baton reports the accounts that it stores to Atlassian, and erases those that were closed.',
     none: 'No report has finished yet.',
     finished: (day: string): string => `The last report finished on ${day}.`,
@@ -238,7 +262,7 @@ export const healthTexts = {
 
 const MAX_NAMES = 3;
 
-const somePeople = (names: readonly string[]): string =>
+export const somePeople = (names: readonly string[]): string =>
   list(names.length > MAX_NAMES + 1 ? [...names.slice(0, MAX_NAMES), `${names.length - MAX_NAMES} more`] : names);
 
 function listNames(names: readonly string[]): string {

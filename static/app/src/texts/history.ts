@@ -1,5 +1,6 @@
-import type { SubjectMatch } from '../../../../src/app/contract';
+import type { LaterRequestView, SubjectMatch } from '../../../../src/app/contract';
 import { formatNumber } from '../ui/locale';
+import { somePeople } from './health';
 import { plural } from './plural';
 
 export const historyTexts = {
@@ -11,6 +12,7 @@ export const historyTexts = {
     person: 'Person',
     recipient: 'Recipient',
     anyone: 'Anyone',
+    searching: 'Searching…',
     what: 'the matches',
     whatPages: 'the matching work items and pages',
     whatPeople: 'the matching people',
@@ -46,6 +48,17 @@ export const historyTexts = {
     enterSubject:
       'Search for a work item or page to see why this person wasn’t asked, or choose the type Digests under More filters.',
     removeFilter: 'Remove a filter to see more.',
+  },
+
+  later: {
+    line({ subject, wasAsked, when }: LaterRequestView, names: readonly string[]): string {
+      if (names.length === 0) return `${when} Baton looks up its approvers then.`;
+      const about = subject === undefined ? '' : ` about ${subject}`;
+      const verb = names.length === 1 ? 'hasn’t' : 'haven’t';
+      return `${somePeople(names)} ${wasAsked ? `will be asked${about} later` : `${verb} been asked${about} yet`}. ${when}`;
+    },
+    cut: 'Other approvals may ask this person later.',
+    openPerson: 'See their approvals',
   },
 
   row: {
@@ -115,7 +128,6 @@ export const historyTexts = {
     time: 'Time',
     result: 'Status',
     dismissed: 'Dismissed by an admin',
-    attempts: (count: number): string => plural(count, '# attempt', '# attempts'),
   },
 
   paging: {
@@ -130,10 +142,10 @@ export const historyTexts = {
     what: 'the notification',
     headings: {
       shadow: 'What Baton would have posted',
-      sent: 'What was sent',
+      sent: (name: string): string => `Sent to ${name}`,
       delivered: 'Delivered',
       missed: (name: string): string => `${name} didn’t get this message`,
-      failed: 'What to do',
+      failed: 'This didn’t go through',
       leftOut: (name?: string): string => (name === undefined ? 'Baton sent nothing' : `Baton sent nothing to ${name}`),
       waiting: 'Still on its way',
       mentioned: (name: string): string => `${name} was mentioned in a comment instead`,
@@ -144,7 +156,8 @@ export const historyTexts = {
     leftOut: 'Baton left this message out on purpose.',
     waiting: 'Baton will send this message automatically.',
     sending: 'Baton is sending this message now.',
-    noText: 'Baton kept no text.',
+    text: 'Message text',
+    link: (name = ''): string => `Link ${name} to Slack`,
     missed: 'Fix the cause, then select Resend.',
     resend: 'Resend',
     actionFailed: 'Baton couldn’t make this change. Fix the cause, then select Try again.',
@@ -162,7 +175,9 @@ export const historyTexts = {
     sent: 'Sent',
     updated: 'Last updated in Slack',
     nextAttempt: 'Next attempt',
-    logIds: 'IDs in the logs',
+    emailed: 'Emailed',
+    today: (time: string): string => `today, ${time}`,
+    closeDetails: 'Close details',
     correlationId: (id: string): string => `Correlation ID: ${id}`,
     notificationId: (id: string): string => `Notification ID: ${id}`,
     approvalHistory: 'Approval history',

@@ -2,19 +2,16 @@ import type { AccountStatus, DefinitionRoleView, PlaceCounts, PoolPlaceView } fr
 import { list } from '../../../../src/base/shared/format';
 import { plural } from './plural';
 
-const approvals = (count: number, areOthers: boolean): string =>
-  areOthers
-    ? plural(count, '# other approval', '# other approvals')
-    : plural(count, '# open approval', '# open approvals');
+const approvals = (count: number): string => plural(count, '# open approval', '# open approvals');
 const definitions = (count: number): string => plural(count, '# definition', '# definitions');
 const pools = (count: number): string => plural(count, '# pool', '# pools');
 const workItems = (count: number): string => plural(count, '# work item', '# work items');
 
 const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** Omits kinds with a count of zero. `areOthers` is for approvals other than the stuck ones. */
-export const placeCounts = (counts: Omit<PlaceCounts, 'stuck'>, areOthers = false): readonly string[] => [
-  ...(counts.approvals > 0 ? [approvals(counts.approvals, areOthers)] : []),
+/** Omits kinds with a count of zero. */
+export const placeCounts = (counts: Omit<PlaceCounts, 'stuck'>): readonly string[] => [
+  ...(counts.approvals > 0 ? [approvals(counts.approvals)] : []),
   ...(counts.definitions > 0 ? [definitions(counts.definitions)] : []),
   ...(counts.pools > 0 ? [pools(counts.pools)] : []),
 ];

@@ -3,7 +3,7 @@ import type { PageDestination } from '../../frame/destinations';
 /** Where to fix the problem: a settings page, another page of Baton, or the affected work item or page. */
 type Link = { route: string; label: string } | { to: PageDestination; label: string } | { url: string };
 
-/** Something that an administrator should fix. */
+/** Something that an administrator should fix, or work that waits. */
 export type AttentionItem = {
   id: string;
   title: string;
@@ -17,4 +17,6 @@ export type AttentionItem = {
   link?: Link;
   /** Set for a refusal by Slack, which an admin can dismiss. */
   refusal?: { team: string; code: string };
+  /** Offers to send the open requests that were emailed since this time to Slack. */
+  emailedFrom?: number;
 };

@@ -27,6 +27,10 @@ const texts = healthTexts.findings;
 /** The results of the health checks. A member is undefined if it could not be loaded. */
 export type Findings = {
   services?: readonly ServiceView[];
+  /** The services that are down, apart from the one that the verdict is about. */
+  outages?: readonly ServiceView[];
+  /** The open requests that were emailed since `from`, because their post failed. */
+  emailed?: { from: number; count: number; hasMore: boolean };
   stuck?: readonly AttentionEntry[];
   shutOut?: readonly AttentionEntry[];
   people?: PeopleAttention;
@@ -46,12 +50,14 @@ export type Findings = {
 const NO_PEOPLE: PeopleAttention = { inactive: [], withoutSlack: [], isCut: false };
 const MAX_SECRET_AGE_MS = 90 * DAY_MS;
 const EXPIRY_NOTICE_MS = 14 * DAY_MS;
-const RECENT_MS = 7 * DAY_MS;
+export const RECENT_MS = 7 * DAY_MS;
 
 /** Sorts the items with the widest impact first, and individual approvals last. */
 export const toItems = (
   {
     services = [],
+    outages = [],
+    emailed,
     siteChecks = [],
     missingPermissions = [],
     stuck = [],
@@ -69,7 +75,9 @@ export const toItems = (
   now: number,
   nameOf: (id: string) => string,
 ): AttentionItem[] => [
+  ...outages.flatMap(outageItems),
   ...services.flatMap(refusalItems),
+  ...(canSendToSlack(services) ? emailedItems(emailed) : []),
   ...siteChecks.flatMap(failedCheckItems),
   ...missingPermissions.filter((name) => !namesPermission(siteChecks, name)).map(permissionItem),
   ...(slack === undefined ? [] : slackItems(slack)),
@@ -99,6 +107,23 @@ export const toItems = (
 /** When a person has left, their row covers the approvals and definitions that stopped because of them. */
 const isStoppedBy = ({ inactive }: PeopleAttention, id: string): boolean =>
   inactive.some(({ stopped }) => stopped.includes(id));
+
+function outageItems({ service, outage }: ServiceView): AttentionItem[] {
+  if (outage === undefined) return [];
+  const link = { route: 'history/messages/status=failed', label: texts.openHistory };
+  return [{ id: `outage ${service}`, title: outage.title, since: outage.since, text: outage.remedy, link }];
+}
+
+const canSendToSlack = (services: readonly ServiceView[]): boolean =>
+  services.some(({ service, state }) => service === 'slack' && state !== 'not-set-up' && state !== 'down');
+
+function emailedItems(emailed: Findings['emailed']): AttentionItem[] {
+  if (emailed === undefined || emailed.count === 0) return [];
+  const { stillOpen, sendAgain } = healthTexts.services;
+  return [
+    { id: 'emailed', title: stillOpen(emailed.count, emailed.hasMore), text: sendAgain, emailedFrom: emailed.from },
+  ];
+}
 
 const refusalItems = ({ refusals = [] }: ServiceView): AttentionItem[] =>
   refusals.map(({ team, code, title, since, remedy, quote = '' }) => ({

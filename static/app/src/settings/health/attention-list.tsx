@@ -1,41 +1,44 @@
 import Button from '@atlaskit/button/new';
-import type { ReactElement } from 'react';
+import { type ReactElement, type ReactNode, useState } from 'react';
 import { openTab, useChange } from '../../api';
 import { useOpen } from '../../frame/app-link';
 import { useNavigation } from '../../frame/navigation';
 import { healthTexts } from '../../texts/health';
+import { historyTexts } from '../../texts/history';
 import { formatInstant } from '../../ui/dates';
 import { Outcome } from '../../ui/feedback';
 import { OutsideLink } from '../../ui/outside-link';
+import { ResendDialog } from '../history/replay';
 import type { AttentionItem } from './attention-item';
 import styles from './health.module.css';
 
 const texts = healthTexts.attention;
 
-type Props = {
-  items: readonly AttentionItem[];
-  /** True if there is no outage and every check succeeded. */
-  isAllClear: boolean;
-};
+type Props = { title: string; items: readonly AttentionItem[] };
 
-export const AttentionList = ({ items, isAllClear }: Props): ReactElement => (
-  <section className={styles.attention}>
-    <header>
-      <h2>{isAllClear ? texts.allClear : texts.title}</h2>
-    </header>
-    {items.length === 0 ? (
-      <p className="secondary">{isAllClear ? texts.allWorks : texts.nothingElse}</p>
-    ) : (
+export const AttentionList = ({ title, items }: Props): ReactNode =>
+  items.length > 0 && (
+    <section className={styles.attention}>
+      <h2 className="label">{title}</h2>
       <ul>
         {items.map((item) => (
           <Item key={item.id} {...item} />
         ))}
       </ul>
-    )}
-  </section>
-);
+    </section>
+  );
 
-function Item({ title, context, since, text, remedy, subjects, link, refusal }: AttentionItem): ReactElement {
+function Item({
+  title,
+  context,
+  since,
+  text,
+  remedy,
+  subjects,
+  link,
+  refusal,
+  emailedFrom,
+}: AttentionItem): ReactElement {
   const facts = [context, since && texts.since(formatInstant(since))].filter(Boolean).join(' · ');
   return (
     <li>
@@ -48,6 +51,7 @@ function Item({ title, context, since, text, remedy, subjects, link, refusal }: 
         {facts === '' ? null : <p className="subtle">{facts}</p>}
       </div>
       {refusal && <Dismiss refusal={refusal} />}
+      {emailedFrom !== undefined && <SendToSlack from={emailedFrom} />}
       {link && <OpenButton title={title} link={link} />}
     </li>
   );
@@ -61,6 +65,16 @@ function Dismiss({ refusal }: Required<Pick<AttentionItem, 'refusal'>>): ReactEl
       <Button appearance="subtle" isLoading={dismiss.isPending} onClick={() => dismiss.mutate(refusal)}>
         {texts.dismiss}
       </Button>
+    </>
+  );
+}
+
+function SendToSlack({ from }: { from: number }): ReactElement {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <Button onClick={() => setOpen(true)}>{historyTexts.replay.emailed.open}</Button>
+      {isOpen && <ResendDialog which="emailed" filter={{ from }} close={() => setOpen(false)} />}
     </>
   );
 }

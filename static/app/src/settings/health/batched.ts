@@ -1,5 +1,6 @@
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import type { Answer } from '../../../../../src/app/contract';
+import { productDownIn } from '../../../../../src/base/shared/known-states';
 import { ask, type CallName, type CallValue, query } from '../../api';
 
 type Batch = {
@@ -18,12 +19,18 @@ function openBatch(): Batch {
   return { calls, answers };
 }
 
+export const isJiraDown = (error: unknown): boolean =>
+  error instanceof Error && productDownIn(error.message) === 'jira';
+
 /** Like `ask`, but reads that start together are sent as one call. A read that gets no answer that way is sent alone. */
 export const askBatched: typeof ask = async (name, ...input) => {
   collecting ??= openBatch();
   const index = collecting.calls.push({ name, input: input[0] }) - 1;
   // One slow read can make the whole batch time out, and must not hide what the others return.
-  const answers = await collecting.answers.catch(() => undefined);
+  const answers = await collecting.answers.catch((error: unknown) => {
+    if (isJiraDown(error)) throw error;
+    return undefined;
+  });
   if (answers?.ok === false) return answers;
   return (answers?.value[index] as Answer<CallValue<typeof name>> | null | undefined) ?? ask(name, ...input);
 };

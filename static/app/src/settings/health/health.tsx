@@ -1,44 +1,73 @@
 import Button from '@atlaskit/button/new';
 import { type UseQueryResult, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { ReactElement } from 'react';
+import { type ReactElement, useState } from 'react';
 import type {
   Answer,
   AttentionEntry,
   FiguresView,
   ListedNotification,
   PeopleAttention,
-  ServiceView,
-  SiteCheckRow,
+  ProductHealth,
 } from '../../../../../src/app/contract';
+import { productDownIn } from '../../../../../src/base/shared/known-states';
+import type { CallValue } from '../../api';
 import { HeadingActions } from '../../frame/page-heading';
 import { inactiveAmong, usePeople } from '../../people/people';
 import { RARELY_RELOADED } from '../../polling/polled';
-import { PauseRefusal } from '../../retries';
+import { reasonOf } from '../../retries';
 import { healthTexts } from '../../texts/health';
+import { sharedTexts } from '../../texts/shared';
 import { formatTime } from '../../ui/dates';
-import { Loading, Problem, Refusal } from '../../ui/feedback';
+import { Answered, Loading } from '../../ui/feedback';
+import { Fold } from '../../ui/fold';
 import styles from '../../ui/layout.module.css';
+import { usePause } from '../../ui/pause-notice';
 import { usePages } from '../../ui/table';
 import { useNow } from '../../ui/time';
-import { toItems } from './attention-items';
+import { lookUpTitles } from '../history/titles';
+import { RECENT_MS, toItems } from './attention-items';
 import { AttentionList } from './attention-list';
 import { askBatched, useBatched } from './batched';
 import { Calls } from './calls';
 import { Corrected } from './corrected';
-import { EmailedRequests } from './emailed-requests';
 import { Figures } from './figures';
 import own from './health.module.css';
 import { PersonalData } from './personal-data';
+import { type ProductsQuery, useProducts } from './products';
 import { Reconciliation } from './reconciliation';
-import { Outage, Services } from './services';
-import { Share } from './share';
 import { SwitchedOff } from './switched-off';
+import { JIRA_IS_DOWN, namesOfDown, toVerdict } from './verdict';
+import { VerdictBox } from './verdict-box';
+import { delayedItems, shareItems } from './waiting-items';
 
 const texts = healthTexts.page;
 
 export function Health(): ReactElement {
+  const products = useProducts();
+  const cache = useQueryClient();
+  // Skips the `page` query, because refetching it would remount the frame and return to its first tab.
+  const refetch = () =>
+    void cache.refetchQueries({ type: 'active', predicate: ({ queryKey }) => queryKey[0] !== 'page' });
+  return (
+    <>
+      <HeadingActions>
+        {products.data !== undefined && (
+          <span className={`secondary ${own.updated}`}>{texts.updated(formatTime(products.dataUpdatedAt))}</span>
+        )}
+        <Button isLoading={products.isRefetching} onClick={refetch}>
+          {texts.refresh}
+        </Button>
+      </HeadingActions>
+      {products.data === null ? <VerdictBox {...JIRA_IS_DOWN} /> : <Overview probed={products} />}
+    </>
+  );
+}
+
+function Overview({ probed }: { probed: ProductsQuery }): ReactElement {
+  const now = useNow();
+  const [from] = useState(now - RECENT_MS);
   // These are separate reads, so that one failure does not hide what the others return.
-  const stuck = usePages(['approvals/stuck', 'pages'], (cursor) => askBatched('approvals/stuck', { cursor }));
+  const stuck = usePages(['approvals/stuck', 'pages'], loadStuck);
   const shutOut = usePages(['approvals/without-access', 'pages'], (cursor) =>
     askBatched('approvals/without-access', { cursor }),
   );
@@ -49,11 +78,10 @@ export function Health(): ReactElement {
   const webhooks = useBatched('webhooks/list');
   const names = useBatched('health/names');
   const permissions = useBatched('health/permissions');
-  const personalData = useBatched('privacy/report');
+  const emailed = useBatched('notifications/preview-slack', { from, withUnconfirmed: true, withoutTitles: true });
   const retention = useBatched('retention/get');
   const siteCheck = useBatched('site-check/get');
   const [services, figures] = [useBatched('health/services'), useBatched('health/figures')];
-  const down = (answerOf(services) ?? []).filter(({ outage }) => outage !== undefined);
   const channels = answerOf(inUse) ?? [];
   const single = [
     siteCheck,
@@ -67,7 +95,8 @@ export function Health(): ReactElement {
     names,
     inUse,
     retention,
-    personalData,
+    emailed,
+    probed,
     services,
     figures,
   ];
@@ -77,14 +106,34 @@ export function Health(): ReactElement {
   const unfinished = paged.find(({ hasNextPage }) => hasNextPage);
   const withoutAccess = rowsOf(shutOut.data?.pages);
   const { nameOf } = usePeople([...withoutAccess.flatMap(peopleIn), ...recipientsOf(answerOf(dead)?.rows)]);
-  const now = useNow();
-  const cache = useQueryClient();
-  const isLoading = queries.some(({ isPending }) => isPending);
+
+  const errors = queries.flatMap(errorsOf);
+  const refusals = [...pages, ...single.map(({ data }) => data)].flatMap((each) =>
+    each?.ok === false ? [each.error] : [],
+  );
+  const products = (answerOf(probed) ?? []).map((each) => withErrors(each, errors));
+  const down = namesOfDown(products);
+  const isPending = queries.some(({ isFetched }) => !isFetched);
+  // In an outage, the verdict doesn't wait for the retries of other reads.
+  const isLoading = isPending && down.length === 0;
+  const [failure] = [...refusals, ...errors];
+  const verdict = toVerdict({
+    services: answerOf(services) ?? [],
+    products,
+    checks: answerOf(siteCheck)?.checks ?? [],
+    day: answerOf(figures)?.day,
+    hasWorkspaces: Boolean(answerOf(slack)?.connections.length),
+    isPaused: usePause().until !== undefined,
+    failure,
+  });
 
   const items = toItems(
     {
       services: answerOf(services),
-      stuck: rowsOf(stuck.data?.pages),
+      outages: answerOf(services)?.filter((each) => each !== verdict.about),
+      emailed: { from, count: answerOf(emailed)?.rows.length ?? 0, hasMore: answerOf(emailed)?.cursor !== undefined },
+      // While an outage hides who has left, each of their approvals would look like a cause of its own.
+      stuck: down.length > 0 && people.data === undefined ? [] : rowsOf(stuck.data?.pages),
       shutOut: withoutAccess,
       people: answerOf(people),
       siteChecks: answerOf(siteCheck)?.checks,
@@ -101,54 +150,71 @@ export function Health(): ReactElement {
     now,
     nameOf,
   );
-  const hasFailed = queries.some(({ isError }) => isError);
-  const failure = queries.map(({ error }) => error).find((error) => error && !(error instanceof PauseRefusal));
-  const answers = [...pages, ...single.map(({ data }) => data)];
-  const refused = answers.find((answer) => answer?.ok === false);
-  // Skips the `page` query, because refetching it would remount the frame and return to its first tab.
-  const refetch = () =>
-    void cache.refetchQueries({ type: 'active', predicate: ({ queryKey }) => queryKey[0] !== 'page' });
   return (
     <>
-      {isLoading ? (
-        <Loading what={texts.what} />
-      ) : (
-        <HeadingActions>
-          {services.data && <span className="secondary">{texts.updated(formatTime(services.dataUpdatedAt))}</span>}
-          <Button isLoading={queries.some(({ isRefetching }) => isRefetching)} onClick={refetch}>
-            {texts.refresh}
-          </Button>
-        </HeadingActions>
-      )}
-      {failure ? <Problem what={texts.notLoaded} error={failure} retry={refetch} /> : null}
-      {refused?.ok === false ? <Refusal reason={refused.error} /> : null}
-      {/* Mounted while the page loads, so that the cards' own reads join the batch. */}
-      <div className={isLoading ? undefined : styles.stack} hidden={isLoading}>
-        {down.map((each) => (
-          <Outage key={each.service} {...each} />
-        ))}
-        <Share share={answerOf(figures)?.share} />
-        <EmailedRequests now={now} canSend={canSendToSlack(answerOf(services))} />
+      {isLoading ? <Loading what={texts.what} /> : <VerdictBox {...verdict} />}
+      {/* Mounted while the page loads, so that the notes' own reads join the batch. */}
+      <div className={own.rows} hidden={isLoading}>
         <AttentionList
-          items={items}
-          isAllClear={items.length + down.length === 0 && !hasFailed && !unfinished && refused === undefined}
+          title={healthTexts.waiting.title(down)}
+          items={[...delayedItems(products, now), ...shareItems(answerOf(figures)?.share)]}
         />
+        <AttentionList title={healthTexts.attention.title} items={items} />
+        {verdict.tone === 'bad' && (isPending || failure !== undefined) && (
+          <p className="secondary">{texts.incomplete}</p>
+        )}
         <SwitchedOff />
         <Corrected />
-        {unfinished ? (
+        {unfinished && (
           <div className="centered">
             <Button isLoading={unfinished.isFetchingNextPage} onClick={() => unfinished.fetchNextPage()}>
               {texts.loadMore}
             </Button>
           </div>
-        ) : null}
-        <Delivery services={answerOf(services)} checks={answerOf(siteCheck)?.checks} figures={answerOf(figures)} />
-        {figures.data?.ok ? <Calls figures={figures.data.value} /> : null}
-        <Reconciliation />
-        {personalData.data?.ok ? <PersonalData report={personalData.data.value} /> : null}
+        )}
+        <div className={own.details}>
+          <Fold title={texts.details} note={texts.inDetails} isLazy>
+            <Details figures={answerOf(figures)} />
+          </Fold>
+        </div>
       </div>
     </>
   );
+}
+
+const Details = ({ figures }: { figures?: FiguresView }): ReactElement => (
+  <div className={`field ${styles.stack}`}>
+    {figures && <Figures figures={figures} />}
+    {figures && <Calls figures={figures} />}
+    <Reconciliation />
+    <Answered query={useBatched('privacy/report')} what={healthTexts.personalData.what}>
+      {(report) => <PersonalData report={report} />}
+    </Answered>
+  </div>
+);
+
+/** A query without data forgets its error while it is fetched again. */
+const errorsOf = ({
+  error,
+  failureReason,
+  isFetched,
+  data,
+}: Pick<UseQueryResult, 'error' | 'failureReason' | 'isFetched' | 'data'>): readonly string[] =>
+  error !== null || (isFetched && data === undefined)
+    ? [reasonOf(error ?? failureReason, sharedTexts.checkConnection)]
+    : [];
+
+const withErrors = (health: ProductHealth, errors: readonly string[]): ProductHealth =>
+  errors.some((text) => productDownIn(text) === health.product) ? { ...health, state: 'down' } : health;
+
+/** The page reads the titles itself, which costs no REST points. If that fails, the app reads them. */
+async function loadStuck(cursor: string | undefined): Promise<Answer<CallValue<'approvals/stuck'>>> {
+  const page = await askBatched('approvals/stuck', { cursor, withoutTitles: true });
+  if (!page.ok) return page;
+  const titles = await lookUpTitles(page.value.rows).catch(() => undefined);
+  if (titles === undefined) return askBatched('approvals/stuck', { cursor });
+  const rows = page.value.rows.map((row, index) => ({ ...row, subject: { ...row.subject, ...titles[index] } }));
+  return { ...page, value: { ...page.value, rows } };
 }
 
 /** The page's own lookups cost no REST points, so the app looks up only the people whom the page finds inactive. */
@@ -170,22 +236,4 @@ const peopleIn = ({ withoutAccess = [], unconfirmed = [] }: AttentionEntry): rea
   ...unconfirmed.flatMap(({ people }) => people),
 ];
 
-const canSendToSlack = (services: readonly ServiceView[] = []): boolean =>
-  services.some(({ service, state }) => service === 'slack' && state !== 'not-set-up' && state !== 'down');
-
-const answerOf = <T,>({ data }: UseQueryResult<Answer<T>>): T | undefined => (data?.ok ? data.value : undefined);
-
-const Delivery = ({
-  services,
-  checks,
-  figures,
-}: {
-  services?: readonly ServiceView[];
-  checks?: readonly SiteCheckRow[];
-  figures?: FiguresView;
-}): ReactElement => (
-  <div className={own.delivery}>
-    {services && <Services services={services} checks={checks} />}
-    {figures && <Figures figures={figures} />}
-  </div>
-);
+const answerOf = <T,>({ data }: { data?: Answer<T> | null }): T | undefined => (data?.ok ? data.value : undefined);

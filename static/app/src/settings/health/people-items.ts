@@ -32,5 +32,5 @@ export function withoutSlackItems(people: readonly AccountView[]): AttentionItem
     ];
   }
   const link = { route: `${to.person(first.accountId).route}/slack`, label: texts.link(firstNameOf(first)) };
-  return [{ id, title: texts.withoutSlack(fullNameOf(first)), text: texts.getsEmail, link }];
+  return [{ id, title: texts.withoutSlack(fullNameOf(first)), text: texts.getsEmail(firstNameOf(first)), link }];
 }

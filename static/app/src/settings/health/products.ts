@@ -1,28 +1,36 @@
-import type { SiteCheckRow } from '../../../../../src/app/contract';
+import { type UseQueryResult, useQuery } from '@tanstack/react-query';
+import type { Answer, ProductHealth } from '../../../../../src/app/contract';
+import { ask } from '../../api';
+import { polled } from '../../polling/polled';
+import { pauseMs } from '../../retries';
+import { askBatched, isJiraDown } from './batched';
 
-type Product = 'jira' | 'confluence';
-type State = 'working' | 'paused' | 'failed' | 'not-checked';
+/** Null if Jira doesn't even answer whether the viewer is an admin. */
+type Products = Answer<readonly ProductHealth[]> | null;
+export type ProductsQuery = UseQueryResult<Products>;
 
-const CHECKS: readonly { product: Product; ids: readonly SiteCheckRow['id'][] }[] = [
-  { product: 'jira', ids: ['people', 'names', 'transition-edits', 'jira-events'] },
-  { product: 'confluence', ids: ['page-access', 'confluence-events'] },
-];
+const POLL_MS = 60_000;
 
-function stateOf(checks: readonly SiteCheckRow[], isPaused: boolean): State {
-  if (checks.some(({ status }) => status === 'failed')) return 'failed';
-  if (!checks.some(({ status }) => status === 'works')) return 'not-checked';
-  return isPaused ? 'paused' : 'working';
+function nullIfJiraIsDown(error: unknown): null {
+  if (isJiraDown(error)) return null;
+  throw error;
 }
 
-/** Summarizes the site check for each product, without calling the product. */
-export const productStates = (
-  checks: readonly SiteCheckRow[],
-  isPaused: boolean,
-): readonly { product: Product; state: State }[] =>
-  CHECKS.map(({ product, ids }) => ({
-    product,
-    state: stateOf(
-      checks.filter(({ id }) => ids.includes(id)),
-      isPaused,
-    ),
-  }));
+/** Asks twice, because one failed request isn't an outage. */
+async function loadProducts(): Promise<Products> {
+  const first = await askBatched('health/products').catch(nullIfJiraIsDown);
+  if (!isOutage(first)) return first;
+  await new Promise((resolve) => setTimeout(resolve, pauseMs(0)));
+  return ask('health/products').catch(nullIfJiraIsDown);
+}
+
+const isOutage = (products: Products | undefined): boolean =>
+  products === null || (products?.ok === true && products.value.some(({ state }) => state === 'down'));
+
+/** Keeps asking during an outage, so that the page notices its end. */
+export const useProducts = (): ProductsQuery =>
+  useQuery({
+    queryKey: ['health/products'],
+    queryFn: loadProducts,
+    ...polled<Products>(({ data }) => isOutage(data) && POLL_MS),
+  });

@@ -1,68 +1,134 @@
-import Button from '@atlaskit/button/new';
+import Button, { IconButton } from '@atlaskit/button/new';
+import CrossIcon from '@atlaskit/icon/core/cross';
 import Modal, { ModalBody, ModalFooter, ModalHeader, ModalTitle, ModalTransition } from '@atlaskit/modal-dialog';
-import { type ReactElement, type ReactNode, useState } from 'react';
+import { useQuery } from '@tanstack/react-query';
+import { type KeyboardEvent, type ReactElement, type ReactNode, useState } from 'react';
 import type { NotificationDetail } from '../../../../../src/app/contract';
-import { useAnswer, useChange } from '../../api';
+import { query, useChange } from '../../api';
 import { History } from '../../approval/history';
+import { to } from '../../frame/destinations';
+import { useNavigation } from '../../frame/navigation';
+import { firstNameOf } from '../../people/account';
 import { usePeople } from '../../people/people';
 import { historyTexts } from '../../texts/history';
+import { formatInstant, formatTime, isToday } from '../../ui/dates';
 import { Answered, Outcome } from '../../ui/feedback';
 import { Fold } from '../../ui/fold';
 import { Instant } from '../../ui/time';
 import styles from './history.module.css';
-import { headingOf, subjectOf } from './labels';
+import { headingOf, subjectOf, surfaceLabel, typeOf } from './labels';
 import { SendAnyway, useReplay } from './replay';
 
 const texts = historyTexts.detail;
 
-type Props = { rowKey: string; showSubject: (subject: string) => void };
+/** `loaded` are the details, if the list already has them. */
+type Props = { rowKey: string; loaded?: NotificationDetail; close?: () => void };
 type RowProps = { row: NotificationDetail };
 
-/** Shows a notification's text, its delivery history, and the actions that an admin can take. */
-export function Detail({ rowKey, showSubject }: Props): ReactElement {
+/** Shows what became of a notification and why, then the fix, and then its history and its text. */
+export function Detail({ rowKey, loaded, close }: Props): ReactElement {
+  const detail = useQuery({ ...query('notifications/get', { key: rowKey }), enabled: loaded === undefined });
+
+  function closeOnEscape({ key, target, currentTarget }: KeyboardEvent): void {
+    // The keys of a dialog arrive here too.
+    if (key === 'Escape' && currentTarget.contains(target as Node)) close?.();
+  }
+
+  return (
+    <section className={styles.detail} aria-label={texts.title} onKeyDown={closeOnEscape}>
+      {close && (
+        <div className={styles.close}>
+          <IconButton
+            appearance="subtle"
+            spacing="compact"
+            icon={(icon) => <CrossIcon {...icon} size="small" />}
+            label={texts.closeDetails}
+            onClick={close}
+          />
+        </div>
+      )}
+      {loaded ? (
+        <Content row={loaded} />
+      ) : (
+        <Answered query={detail} what={texts.what}>
+          {(row) => <Content row={row} />}
+        </Answered>
+      )}
+    </section>
+  );
+}
+
+function Content({ row }: RowProps): ReactElement {
+  const { recipient } = row;
+  const { nameOf } = usePeople([recipient]);
+  const name = recipient && firstNameOf({ accountId: recipient, name: nameOf(recipient) });
+  const advice = adviceOf(row);
+  return (
+    <>
+      <h2>{headingOf(row, name)}</h2>
+      {row.reason && <p>{row.reason}</p>}
+      {advice && <p>{advice}</p>}
+      <Fixes row={row} name={name} />
+      <div>
+        <Trace row={row} />
+        <SentText row={row} />
+      </div>
+    </>
+  );
+}
+
+function adviceOf({ canRetry, obstacle, advice, needsLink, status, reason }: NotificationDetail): string | undefined {
+  if (canRetry) return texts.actionFailed;
+  const given = [obstacle, !needsLink && advice].filter(Boolean).join(' ');
+  if (given !== '') return given;
+  if (status === 'suppressed') return reason === undefined ? texts.leftOut : undefined;
+  return NEXT_STEPS[status];
+}
+
+const NEXT_STEPS: Partial<Record<NotificationDetail['status'], string>> = {
+  dead: texts.missed,
+  pending: texts.waiting,
+  sending: texts.sending,
+};
+
+function Fixes({ row, name }: RowProps & { name?: string }): ReactElement {
+  const { goTo } = useNavigation();
   const replay = useReplay('failed');
   const toSlack = useReplay('emailed');
+  const unlinked = row.needsLink ? row.recipient : undefined;
+  const appearance = unlinked ? 'default' : 'primary';
   return (
-    <Answered query={useAnswer('notifications/get', { key: rowKey })} what={texts.what}>
-      {(row) => (
-        <section className={styles.detail} aria-label={texts.title}>
-          <div>
-            <Heading row={row} />
-            <SentText row={row} />
-            <p>{[row.obstacle, row.advice].join(' ').trim()}</p>
-            <div className="actions">
-              {row.canResend ? (
-                <Button appearance="primary" isLoading={replay.isPending} onClick={() => replay.mutate([row.key])}>
-                  {texts.resend}
-                </Button>
-              ) : null}
-              {row.canSendToSlack ? (
-                <Button appearance="primary" isLoading={toSlack.isPending} onClick={() => toSlack.mutate([row.key])}>
-                  {historyTexts.replay.emailed.open}
-                </Button>
-              ) : null}
-              {row.canRetry ? <TryAgain rowKey={row.key} /> : null}
-              {row.isUnconfirmed && <SendAnyway rowKey={row.key} />}
-              {row.canDismiss && <Dismiss row={row} />}
-              {row.subjectFilter === undefined ? null : (
-                <Button onClick={() => showSubject(row.subjectFilter ?? '')}>{texts.related}</Button>
-              )}
-              {row.label === undefined ? <ApprovalHistory approvalId={row.approvalId} name={subjectOf(row)} /> : null}
-            </div>
-            <Outcome change={replay} what={texts.notResent} />
-            <Outcome change={toSlack} what={texts.notResent} />
-          </div>
-          <Trace row={row} />
-        </section>
-      )}
-    </Answered>
+    <>
+      <div className="actions">
+        {unlinked && (
+          <Button appearance="primary" onClick={() => goTo(`${to.person(unlinked).route}/slack`)}>
+            {texts.link(name)}
+          </Button>
+        )}
+        {row.canResend && (
+          <Button appearance={appearance} isLoading={replay.isPending} onClick={() => replay.mutate([row.key])}>
+            {texts.resend}
+          </Button>
+        )}
+        {row.canSendToSlack && (
+          <Button appearance={appearance} isLoading={toSlack.isPending} onClick={() => toSlack.mutate([row.key])}>
+            {historyTexts.replay.emailed.open}
+          </Button>
+        )}
+        {row.canRetry && <TryAgain rowKey={row.key} />}
+        {row.isUnconfirmed && <SendAnyway rowKey={row.key} />}
+        {row.canDismiss && <Dismiss row={row} />}
+      </div>
+      <Outcome change={replay} what={texts.notResent} />
+      <Outcome change={toSlack} what={texts.notResent} />
+    </>
   );
 }
 
 function TryAgain({ rowKey: key }: Pick<Props, 'rowKey'>): ReactElement {
   const retry = useChange('notifications/retry-action', {
     done: ({ queued }) => (queued > 0 ? texts.retrying : texts.alreadyRetried),
-    outdates: ['notifications/search', 'notifications/get', 'notifications/list'],
+    outdates: ['notifications/view', 'notifications/get', 'notifications/list'],
   });
   return (
     <>
@@ -76,7 +142,7 @@ function TryAgain({ rowKey: key }: Pick<Props, 'rowKey'>): ReactElement {
 
 function Dismiss({ row: { key } }: RowProps): ReactElement {
   const resolve = useChange('notifications/resolve', {
-    outdates: ['notifications/search', 'notifications/get', 'notifications/list', 'health/services'],
+    outdates: ['notifications/view', 'notifications/get', 'notifications/list', 'health/services'],
   });
   return (
     <>
@@ -88,39 +154,35 @@ function Dismiss({ row: { key } }: RowProps): ReactElement {
   );
 }
 
-function Heading({ row }: RowProps): ReactElement {
-  const { nameOf } = usePeople([row.recipient]);
-  return <h2>{headingOf(row, row.recipient && nameOf(row.recipient))}</h2>;
-}
+const PREVIEW_WORDS = 3;
 
-const NO_TEXT_REASONS: Partial<Record<NotificationDetail['status'], string>> = {
-  suppressed: texts.leftOut,
-  pending: texts.waiting,
-  sending: texts.sending,
-};
-
-function SentText({ row: { shadow, sent: message, status, obstacle, advice, canRetry } }: RowProps): ReactNode {
+/** The text is open at first if nothing went wrong, because it is then what the viewer came for. */
+function SentText({ row: { shadow, sent: message, status } }: RowProps): ReactNode {
   const sent = message ?? shadow;
   const { nameOf } = usePeople(sent?.text?.map((part) => (typeof part === 'string' ? undefined : part.person)) ?? []);
-  if (canRetry) return <p>{texts.actionFailed}</p>;
-  if (sent === undefined) {
-    if (status === 'dead') return obstacle === undefined && <p>{texts.missed}</p>;
-    return advice === undefined && <p>{NO_TEXT_REASONS[status] ?? texts.noText}</p>;
-  }
-  if (sent.text === undefined) return <p>{texts.hidden}</p>;
+  if (sent === undefined) return null;
+  const text = sent.text?.map((part) => (typeof part === 'string' ? part : nameOf(part.person))).join('');
   return (
-    <>
-      <blockquote>
-        {sent.text.map((part) => (typeof part === 'string' ? part : nameOf(part.person))).join('')}
-      </blockquote>
-      {sent.isCut ? <p className="subtle">{texts.cut}</p> : null}
-    </>
+    <Fold
+      title={texts.text}
+      note={text && `${text.split(/[:\n]/, 1).join().split(' ', PREVIEW_WORDS).join(' ')}…`}
+      startsOpen={shadow !== undefined || status === 'sent' || status === 'updated'}
+    >
+      {text === undefined ? <p>{texts.hidden}</p> : <blockquote>{text}</blockquote>}
+      {text !== undefined && sent.isCut && <p className="subtle">{texts.cut}</p>}
+    </Fold>
   );
 }
 
-function Trace({
-  row: { key, correlation, createdAt, replayed, sent, updatedAt, retryAt, attempts, firstReason },
-}: RowProps): ReactElement {
+function summaryOf({ sent, createdAt, surface, isMention }: NotificationDetail): string {
+  const at = sent?.at ?? createdAt;
+  const how = surface === 'email' && !isMention ? texts.emailed : texts.sent;
+  return `${sent ? how : texts.created} ${isToday(at) ? texts.today(formatTime(at)) : formatInstant(at)}`;
+}
+
+function Trace({ row }: RowProps): ReactElement {
+  const { key, correlation, createdAt, replayed, sent, updatedAt, retryAt, attempts, firstReason, subjectFilter } = row;
+  const { goTo } = useNavigation();
   const { nameOf } = usePeople([replayed?.by]);
   const moments: readonly [number | undefined, string][] = [
     [createdAt, texts.created],
@@ -130,8 +192,8 @@ function Trace({
     [retryAt, texts.nextAttempt],
   ];
   return (
-    <div>
-      <h2>{texts.whatHappened}</h2>
+    <Fold title={texts.whatHappened} note={summaryOf(row)}>
+      <p>{[typeOf(row), surfaceLabel(row)].filter(Boolean).join(' · ')}</p>
       <ol>
         {moments
           .toSorted(([one = 0], [other = 0]) => one - other)
@@ -145,11 +207,17 @@ function Trace({
       </ol>
       {firstReason === undefined ? null : <p>{texts.triedEmail(firstReason)}</p>}
       {attempts === 0 ? null : <p>{texts.attempts(attempts)}</p>}
-      <Fold title={texts.logIds}>
-        {correlation === undefined ? null : <p>{texts.correlationId(correlation)}</p>}
-        <p>{texts.notificationId(key)}</p>
-      </Fold>
-    </div>
+      {correlation === undefined ? null : <p className="subtle">{texts.correlationId(correlation)}</p>}
+      <p className="subtle">{texts.notificationId(key)}</p>
+      <div className="actions">
+        {subjectFilter && (
+          <Button spacing="compact" onClick={() => goTo(to.history('messages', { q: subjectFilter }).route)}>
+            {texts.related}
+          </Button>
+        )}
+        {row.label === undefined && <ApprovalHistory approvalId={row.approvalId} name={subjectOf(row)} />}
+      </div>
+    </Fold>
   );
 }
 
@@ -159,7 +227,9 @@ function ApprovalHistory({ approvalId, name }: { approvalId: string; name: strin
   const close = () => setOpen(false);
   return (
     <>
-      <Button onClick={() => setOpen(true)}>{texts.approvalHistory}</Button>
+      <Button spacing="compact" onClick={() => setOpen(true)}>
+        {texts.approvalHistory}
+      </Button>
       <ModalTransition>
         {isOpen ? (
           <Modal onClose={close} width="large">

@@ -21,7 +21,7 @@ export async function saveCsv(filter: NotificationFilter): Promise<Answer<undefi
   let cursor: string | undefined;
   for (let requests = 0; requests === 0 || (cursor !== undefined && requests < MAX_REQUESTS); requests += 1) {
     const query = { ...filter, cursor };
-    const page = await load(['notifications/export', query], () => searchWithTitles(query));
+    const page = await load(['notifications/export', query], () => searchWithTitles('notifications/search', query));
     if (!page.ok) return page;
     rows.push(...page.value.rows);
     cursor = page.value.cursor;

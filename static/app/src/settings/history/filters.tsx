@@ -7,7 +7,7 @@ import { Filter } from '../../ui/filter';
 import { PlainButton } from '../../ui/plain-button';
 import { type ChoiceProps, type HistoryChoices, instantOf } from './address';
 import styles from './history.module.css';
-import { SearchBar } from './search-bar';
+import { PersonFilter, SearchBar } from './search-bar';
 
 const texts = historyTexts.filters;
 
@@ -22,8 +22,9 @@ export function Filters(props: ChoiceProps): ReactElement {
   const [isExpanded, setExpanded] = useState(more > 0);
   return (
     <>
-      <SearchBar {...props} personLabel={historyTexts.search.recipient}>
+      <SearchBar {...props}>
         <ChoiceFilter {...props} name="status" label={texts.result} anyLabel={texts.anyResult} labels={statuses} />
+        <PersonFilter {...props} label={historyTexts.search.recipient} />
         <ChoiceFilter
           choices={props.choices}
           change={(changed) => props.change({ ...changed, from: undefined, to: undefined })}

@@ -12,7 +12,7 @@ import type { HistoryChoices } from './address';
 import { Filters } from './filters';
 import { type HistoryMatch, Matches } from './matches';
 import { Notifications } from './notifications';
-import { SearchBar } from './search-bar';
+import { PersonFilter, SearchBar } from './search-bar';
 
 const { tabs, page: texts, search: searchTexts } = historyTexts;
 
@@ -53,7 +53,13 @@ export function HistoryTab({ tab, route }: { tab: Tab; route: string }): ReactEl
 
   return (
     <>
-      {tab === 'messages' ? <Filters {...props} /> : <SearchBar {...props} />}
+      {tab === 'messages' ? (
+        <Filters {...props} />
+      ) : (
+        <SearchBar {...props}>
+          <PersonFilter {...props} label={searchTexts.person} />
+        </SearchBar>
+      )}
       <Matches search={choices} choose={props.change} correct={(changed) => replace(routeAfter(changed))}>
         {content}
       </Matches>

@@ -14,6 +14,9 @@ export const subjectOf = ({ subject }: NotificationView): string => subject || t
 export const typeOf = ({ kind, label = texts.kinds[kind], topic, definitionName }: NotificationView): string =>
   [topic === undefined ? label : `${label}: ${topic}`, definitionName].filter(Boolean).join(' · ');
 
+export const shortTypeOf = ({ kind, label = texts.kinds[kind], topic }: NotificationView): string =>
+  topic?.replace(/^./, (first) => first.toUpperCase()) ?? label;
+
 export function recipientLabel(
   { recipient, surface, channel, webhook }: NotificationView,
   nameOf: (id: string) => string,
@@ -28,7 +31,7 @@ export function recipientLabel(
 export function headingOf(row: NotificationDetail, name: string | undefined): string {
   const { headings } = historyTexts.detail;
   if (row.shadow !== undefined) return headings.shadow;
-  const delivered = row.sent === undefined ? headings.delivered : headings.sent;
+  const delivered = name === undefined ? headings.delivered : headings.sent(name);
   const instead = row.isMention ? headings.mentioned : headings.emailed;
   switch (row.status) {
     case 'dead':
@@ -39,7 +42,7 @@ export function headingOf(row: NotificationDetail, name: string | undefined): st
     case 'sending':
       return headings.waiting;
     case 'fallen-back':
-      return name !== undefined && row.surface === 'email' ? instead(name) : delivered;
+      return name !== undefined && row.surface === 'email' ? instead(name) : texts.instead.direct;
     case 'sent':
     case 'updated':
       return delivered;

@@ -12,14 +12,21 @@ const texts = historyTexts.paging;
 type Props = {
   list: UseInfiniteQueryResult<InfiniteData<Answer<NotificationPage>>>;
   order: NotificationFilter['order'];
+  /** True if some loaded rows aren't shown yet. The button then only calls `onMore`. */
+  hasHidden?: boolean;
+  onMore?: () => void;
 };
 
 /** The footer of a list. Shows how far the search got, and a button to continue it. */
-export function MoreRows({ list, order }: Props): ReactNode {
+export function MoreRows({ list, order, hasHidden, onMore }: Props): ReactNode {
   const last = list.data?.pages.at(-1);
   if (last?.ok === false) return <Refusal reason={last.error} />;
-  if (!list.hasNextPage) return null;
-  const searchedTo = last?.value.searchedTo;
+  if (!list.hasNextPage && !hasHidden) return null;
+  const searchedTo = hasHidden ? undefined : last?.value.searchedTo;
+  function more(): void {
+    onMore?.();
+    if (!hasHidden) void list.fetchNextPage();
+  }
   return (
     <div className={styles.more}>
       {searchedTo === undefined ? null : (
@@ -27,7 +34,7 @@ export function MoreRows({ list, order }: Props): ReactNode {
           {(order === 'oldest' ? texts.searchedUpTo : texts.searchedBackTo)(formatInstant(searchedTo))}
         </span>
       )}
-      <Button isLoading={list.isFetchingNextPage} onClick={() => list.fetchNextPage()}>
+      <Button isLoading={list.isFetchingNextPage} onClick={more}>
         {searchedTo === undefined ? texts.loadMore : texts.keepSearching}
       </Button>
     </div>

@@ -1,20 +1,17 @@
 import ArrowDownIcon from '@atlaskit/icon/core/arrow-down';
 import ArrowUpIcon from '@atlaskit/icon/core/arrow-up';
-import { type ReactElement, useState } from 'react';
+import { type ReactElement, useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import type { NotificationRow } from '../../../../../src/app/contract';
-import { to } from '../../frame/destinations';
-import { useNavigation } from '../../frame/navigation';
+import type { NotificationDetail, NotificationRow } from '../../../../../src/app/contract';
 import { usePeople } from '../../people/people';
 import { historyTexts } from '../../texts/history';
-import layout from '../../ui/layout.module.css';
+import { formatDate, formatInstant, formatTime, isToday } from '../../ui/dates';
 import { Status } from '../../ui/status';
 import { Table } from '../../ui/table';
-import { Instant } from '../../ui/time';
 import type { Tone } from '../../ui/tone';
 import { Detail } from './detail';
 import styles from './history.module.css';
-import { fallbackOf, recipientLabel, resultOf, subjectOf, surfaceLabel, typeOf } from './labels';
+import { fallbackOf, recipientLabel, resultOf, shortTypeOf, subjectOf } from './labels';
 
 const texts = historyTexts.table;
 
@@ -28,20 +25,24 @@ const TONES: Record<ReturnType<typeof resultOf>, Tone> = {
 
 type Props = {
   rows: readonly NotificationRow[];
-  /** Initially expands the first row that wasn't delivered normally. */
-  opensUnsent: boolean;
+  /** The message whose details are open at first. */
+  unsent?: NotificationDetail;
   isOldestFirst: boolean;
   reverse: () => void;
 };
 
-const firstUnsent = (rows: readonly NotificationRow[]): NotificationRow | undefined =>
-  rows.find(({ kind, status }) => kind !== 'digest' && ['dead', 'suppressed', 'pending'].includes(status)) ??
-  rows.find(({ status }) => status === 'fallen-back');
-
-export function NotificationTable({ rows, opensUnsent, isOldestFirst, reverse }: Props): ReactElement {
-  const { goTo } = useNavigation();
+export function NotificationTable({ rows, unsent, isOldestFirst, reverse }: Props): ReactElement {
   const { nameOf } = usePeople(rows.map(({ recipient }) => recipient));
-  const [open, setOpen] = useState(opensUnsent ? firstUnsent(rows)?.key : undefined);
+  const [open, setOpen] = useState(rows.find(({ key }) => key === unsent?.key)?.key);
+  const list = useRef<HTMLDivElement>(null);
+  useEffect(() => (open === undefined ? undefined : makeRoomForDetails(list.current)), [open]);
+
+  function close(): void {
+    const button = list.current?.querySelector<HTMLElement>('td > [aria-expanded="true"]');
+    if (!button || open === undefined) return;
+    button.focus();
+    toggle(open, button);
+  }
 
   /**
    * Opening the details narrows the table and makes rows taller, so scroll by the difference to keep the selected row
@@ -60,26 +61,19 @@ export function NotificationTable({ rows, opensUnsent, isOldestFirst, reverse }:
       className="link"
       aria-expanded={row.key === open}
       onClick={({ currentTarget }) => toggle(row.key, currentTarget)}
+      onKeyDown={({ key }) => key === 'Escape' && close()}
     >
-      {subjectOf(row)} <span className="subtle">{typeOf(row)}</span>
+      {subjectOf(row)} <span className="subtle">{shortTypeOf(row)}</span>
     </button>
   );
   return (
-    <div className={styles.list}>
+    <div ref={list} className={styles.list}>
       <Table
         rows={rows}
         keyOf={({ key }) => key}
         columns={[
           { title: texts.message, cell: message },
-          {
-            title: texts.to,
-            cell: (row) => (
-              <>
-                {recipientLabel(row, nameOf)}
-                <p className="subtle">{surfaceLabel(row)}</p>
-              </>
-            ),
-          },
+          { title: texts.to, cell: (row) => recipientLabel(row, nameOf) },
           {
             title: texts.time,
             order: isOldestFirst ? 'ascending' : 'descending',
@@ -89,24 +83,42 @@ export function NotificationTable({ rows, opensUnsent, isOldestFirst, reverse }:
                 <OrderIcon label="" size="small" />
               </button>
             ),
-            cell: ({ createdAt }) => <Instant at={createdAt} />,
+            cell: ({ createdAt }) => <TimeOrDate at={createdAt} />,
           },
           { title: texts.result, cell: (row) => <Result row={row} /> },
         ]}
         below={({ key }) =>
-          key === open && <Detail rowKey={key} showSubject={(q) => goTo(to.history('messages', { q }).route)} />
+          key === open && <Detail rowKey={key} loaded={key === unsent?.key ? unsent : undefined} close={close} />
         }
       />
     </div>
   );
 }
 
+/** Beside the table, the details add no height to the page, and the frame would cut them off. */
+function makeRoomForDetails(list: HTMLElement | null): (() => void) | undefined {
+  const details = list?.querySelector('section');
+  if (!list || !details) return undefined;
+  const observer = new ResizeObserver(() => {
+    list.style.minHeight = `${details.getBoundingClientRect().bottom - list.getBoundingClientRect().top}px`;
+  });
+  observer.observe(details);
+  return () => {
+    observer.disconnect();
+    list.style.minHeight = '';
+  };
+}
+
+const TimeOrDate = ({ at }: { at: number }): ReactElement => (
+  <time dateTime={new Date(at).toISOString()} title={formatInstant(at)}>
+    {isToday(at) ? formatTime(at) : formatDate(at)}
+  </time>
+);
+
 const Result = ({ row }: { row: NotificationRow }): ReactElement => (
   <>
     <Status tone={TONES[resultOf(row)]} label={historyTexts.row.results[resultOf(row)]} />
-    {row.status === 'fallen-back' ? <p>{fallbackOf(row)}</p> : null}
-    {row.reason === undefined ? null : <p className={layout.note}>{row.reason}</p>}
+    {row.status === 'fallen-back' ? <p className="subtle">{fallbackOf(row)}</p> : null}
     {row.isDismissed ? <p className="subtle">{texts.dismissed}</p> : null}
-    {row.attempts > 1 ? <p className="subtle">{texts.attempts(row.attempts)}</p> : null}
   </>
 );

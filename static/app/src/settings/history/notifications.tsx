@@ -1,7 +1,7 @@
 import Button from '@atlaskit/button/new';
 import { useMutation } from '@tanstack/react-query';
-import type { ReactElement, ReactNode } from 'react';
-import type { NotificationFilter, NotificationPage } from '../../../../../src/app/contract';
+import { type ReactElement, useEffect, useRef, useState } from 'react';
+import type { MessagesPage, NotificationFilter } from '../../../../../src/app/contract';
 import { HeadingActions } from '../../frame/page-heading';
 import { historyTexts } from '../../texts/history';
 import { Empty, Loaded, Outcome } from '../../ui/feedback';
@@ -10,36 +10,48 @@ import { usePages } from '../../ui/table';
 import { type ChoiceProps, toFilter } from './address';
 import { saveCsv } from './export';
 import styles from './history.module.css';
+import { Later } from './later';
 import { MoreRows } from './more-rows';
 import { NotificationTable } from './notification-table';
-import { Resend, refresh } from './replay';
+import { ResendDialog, refresh, resendTexts } from './replay';
 import { searchWithTitles } from './titles';
 
 const texts = historyTexts.page;
+
+const ROWS_AT_A_TIME = 25;
 
 /** Lists every notification that Baton had to send, with its outcome. */
 export function Notifications({ choices, change, subject }: ChoiceProps & { subject?: string }): ReactElement {
   const filter = toFilter(choices, subject);
   const search = JSON.stringify({ ...filter, order: undefined });
   const list = usePages(
-    ['notifications/search', search, filter.order],
-    (cursor) => searchWithTitles({ ...filter, cursor }),
+    ['notifications/view', search, filter.order],
+    (cursor) => searchWithTitles('notifications/view', { ...filter, cursor }),
     // The table stays while its order changes, so that its header keeps the focus.
     ([, earlier]) => earlier === search,
   );
   const saving = useMutation({ mutationFn: saveCsv });
+  const [dialog, setDialog] = useState<'failed' | 'emailed' | 'closed'>();
+  const first = list.data?.pages[0];
+  const canResend = first?.ok && first.value.canResend;
+  const results = useRef<HTMLDivElement>(null);
+  // The button disappears once everything is resent, so the list takes the focus.
+  useEffect(() => {
+    if (dialog === 'closed' && !canResend && document.activeElement === document.body)
+      results.current?.focus({ preventScroll: true });
+  }, [dialog, canResend]);
   return (
     <>
       <HeadingActions>
         <span role="status">{saving.isPending ? texts.preparing : ''}</span>
-        <Resend which="emailed" filter={filter} />
-        <Resend which="failed" filter={filter} />
-        <Button isLoading={list.isRefetching} onClick={refresh}>
-          {texts.refresh}
-        </Button>
+        {canResend && (
+          <Button onClick={() => setDialog('failed')}>{resendTexts({ which: 'failed', filter }).open}</Button>
+        )}
         <Menu
           name={texts.menu}
           items={[
+            { label: texts.refresh, choose: refresh },
+            { label: historyTexts.replay.emailed.open, choose: () => setDialog('emailed') },
             !saving.isPending && { label: texts.saveCsv, choose: () => saving.mutate(filter) },
             {
               label: filter.technical ? texts.hideTechnical : texts.showTechnical,
@@ -49,34 +61,43 @@ export function Notifications({ choices, change, subject }: ChoiceProps & { subj
         />
       </HeadingActions>
       <Outcome change={saving} what={texts.notSaved} />
-      <Loaded query={list} what={texts.what}>
-        {({ pages }) => (
-          <>
+      {dialog && dialog !== 'closed' && (
+        <ResendDialog which={dialog} filter={filter} close={() => setDialog('closed')} />
+      )}
+      <div ref={results} tabIndex={-1} className={styles.results}>
+        <Loaded query={list} what={texts.what}>
+          {() => (
             <Results
               key={search}
-              reverse={() => change({ order: filter.order === 'oldest' ? undefined : 'oldest' })}
-              pages={pages.flatMap((page) => (page.ok ? [page.value] : []))}
+              list={list}
               filter={filter}
+              reverse={() => change({ order: filter.order === 'oldest' ? undefined : 'oldest' })}
             />
-            <MoreRows list={list} order={filter.order} />
-          </>
-        )}
-      </Loaded>
+          )}
+        </Loaded>
+      </div>
     </>
   );
 }
 
-type ResultsProps = { pages: readonly NotificationPage[]; filter: NotificationFilter; reverse: () => void };
+type ResultsProps = {
+  list: ReturnType<typeof usePages<MessagesPage>>;
+  filter: NotificationFilter;
+  reverse: () => void;
+};
 
-function Results({ pages, filter, reverse }: ResultsProps): ReactNode {
-  const last = pages.at(-1);
-  if (last === undefined) return null;
+function Results({ list, filter, reverse }: ResultsProps): ReactElement {
+  const [limit, setLimit] = useState(ROWS_AT_A_TIME);
+  const pages = list.data?.pages.flatMap((page) => (page.ok ? [page.value] : [])) ?? [];
+  const [first, last] = [pages[0], pages.at(-1)];
+  if (first === undefined || last === undefined) return <MoreRows list={list} order={filter.order} />;
   // A work item's results are paged by approval, and approvals can overlap in time, so the rows need sorting.
   const rows = pages
     .flatMap((page) => page.rows)
     .sort((one, other) => (one.createdAt - other.createdAt) * (filter.order === 'oldest' ? 1 : -1));
   return (
     <>
+      {first.later && <Later {...first.later} person={filter.person} />}
       {last.notes.length === 0 ? null : (
         <section className={`card ${styles.notes}`}>
           <h2>{filter.type === 'digest' ? texts.digest : texts.notAsked}</h2>
@@ -89,12 +110,18 @@ function Results({ pages, filter, reverse }: ResultsProps): ReactNode {
         <NoRows filter={filter} isFinished={last.cursor === undefined} />
       ) : (
         <NotificationTable
-          rows={rows}
-          opensUnsent={filter.person !== undefined}
+          rows={rows.slice(0, limit)}
+          unsent={first.unsent}
           isOldestFirst={filter.order === 'oldest'}
           reverse={reverse}
         />
       )}
+      <MoreRows
+        list={list}
+        order={filter.order}
+        hasHidden={rows.length > limit}
+        onMore={() => setLimit(Math.min(limit, rows.length) + ROWS_AT_A_TIME)}
+      />
     </>
   );
 }

@@ -17,7 +17,7 @@ const texts = historyTexts.replay;
 
 type Props = { which: Which; filter: NotificationFilter };
 
-function textsFor({ which, filter: { result, type } }: Props): typeof texts.withheld {
+export function resendTexts({ which, filter: { result, type } }: Props): typeof texts.withheld {
   if (which === 'emailed') return texts.emailed;
   return result === 'suppressed' && type === 'webhook' ? texts.withheld : texts;
 }
@@ -27,7 +27,7 @@ const KEYS_PER_CALL = 50;
 const REFRESH_DELAY_MS = 3_000;
 
 export const refresh = (): Promise<unknown> =>
-  outdate(['notifications/search', 'notifications/get', 'notifications/preview-replay', 'notifications/preview-slack']);
+  outdate(['notifications/view', 'notifications/get', 'notifications/preview-replay', 'notifications/preview-slack']);
 
 /** Failed messages are resent by their first route. Requests that were emailed instead go to Slack. */
 const CALLS = {
@@ -59,19 +59,9 @@ async function replayAll(which: Which, keys: readonly string[], withUnconfirmed?
   return { ok: true, value: queued };
 }
 
-export function Resend(props: Props): ReactElement {
-  const [isOpen, setOpen] = useState(false);
-  return (
-    <>
-      <Button onClick={() => setOpen(true)}>{textsFor(props).open}</Button>
-      {isOpen ? <Preview {...props} close={() => setOpen(false)} /> : null}
-    </>
-  );
-}
-
 /** Previews the notifications to resend. Only the rows shown are resent. */
-function Preview({ which, filter, close }: Props & { close: () => void }): ReactElement {
-  const words = textsFor({ which, filter });
+export function ResendDialog({ which, filter, close }: Props & { close: () => void }): ReactElement {
+  const words = resendTexts({ which, filter });
   const [withUnconfirmed, setWithUnconfirmed] = useState<boolean>();
   const replay = useReplay(which, withUnconfirmed);
   const list = usePages([CALLS[which].preview, 'pages', filter, withUnconfirmed], (cursor) =>
@@ -151,7 +141,7 @@ export function SendAnyway({ rowKey: key }: { rowKey: string }): ReactElement {
   const resolve = useChange('notifications/resolve', {
     done: ({ queued }) => texts.done(queued),
     outdates: [
-      'notifications/search',
+      'notifications/view',
       'notifications/get',
       'notifications/list',
       'notifications/preview-slack',

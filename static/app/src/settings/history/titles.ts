@@ -1,8 +1,9 @@
-import type { Answer, NotificationPage, NotificationRow } from '../../../../../src/app/contract';
+import type { Answer, MessagesPage, NotificationRow } from '../../../../../src/app/contract';
 import { inChunks } from '../../../../../src/base/shared/parallel';
 import { ask, type Input, readConfluence, readJira } from '../../api';
 
 type Kind = NonNullable<NotificationRow['lookUp']>['kind'];
+type Untitled = Pick<NotificationRow, 'lookUp'>;
 /** A page has an empty key. */
 type Titled = { id: string; key: string; title: string };
 
@@ -23,16 +24,24 @@ const READERS: Record<Kind, (ids: readonly string[]) => Promise<readonly Titled[
   },
 };
 
-async function titlesOf(kind: Kind, rows: readonly NotificationRow[]): Promise<readonly Titled[]> {
+async function titlesOf(kind: Kind, rows: readonly Untitled[]): Promise<readonly Titled[]> {
   const ids = new Set(rows.flatMap(({ lookUp }) => (lookUp?.kind === kind ? [lookUp.id] : [])));
   return (await Promise.all(inChunks(MAX_IDS_PER_CALL, [...ids]).map(READERS[kind]))).flat();
 }
 
-async function withTitles(rows: readonly NotificationRow[]): Promise<readonly NotificationRow[]> {
+/** Returns the title for each row, or undefined if the viewer can't open its subject. */
+export async function lookUpTitles(rows: readonly Untitled[]): Promise<readonly (Titled | undefined)[]> {
   const [workItems, pages] = await Promise.all([titlesOf('work-item', rows), titlesOf('page', rows)]);
-  return rows.map(({ lookUp, ...row }) => {
-    const found =
-      lookUp && (lookUp.kind === 'page' ? pages : workItems).find(({ id, key }) => [id, key].includes(lookUp.id));
+  return rows.map(
+    ({ lookUp }) =>
+      lookUp && (lookUp.kind === 'page' ? pages : workItems).find(({ id, key }) => [id, key].includes(lookUp.id)),
+  );
+}
+
+async function withTitles(rows: readonly NotificationRow[]): Promise<readonly NotificationRow[]> {
+  const titles = await lookUpTitles(rows);
+  return rows.map(({ lookUp, ...row }, index) => {
+    const found = titles[index];
     return found
       ? { ...row, subject: `${found.key} ${found.title}`.trim(), subjectFilter: found.key || found.id }
       : row;
@@ -40,11 +49,14 @@ async function withTitles(rows: readonly NotificationRow[]): Promise<readonly No
 }
 
 /** The page reads the titles itself, which costs no REST points. If that fails, the app reads them. */
-export async function searchWithTitles(search: Input<'notifications/search'>): Promise<Answer<NotificationPage>> {
-  const page = await ask('notifications/search', { ...search, withoutTitles: true });
+export async function searchWithTitles(
+  call: 'notifications/search' | 'notifications/view',
+  search: Input<'notifications/search'>,
+): Promise<Answer<MessagesPage>> {
+  const page = await ask(call, { ...search, withoutTitles: true });
   if (!page.ok) return page;
   return withTitles(page.value.rows).then(
     (rows) => ({ ...page, value: { ...page.value, rows } }),
-    () => ask('notifications/search', search),
+    () => ask(call, search),
   );
 }

@@ -6,6 +6,7 @@ import { to } from '../../../frame/destinations';
 import { useNavigation } from '../../../frame/navigation';
 import { type PeopleNames, usePeople } from '../../../people/people';
 import { traceTexts as texts } from '../../../texts/changes';
+import { historyTexts } from '../../../texts/history';
 import { formatDay, formatInstant } from '../../../ui/dates';
 import { Fold } from '../../../ui/fold';
 import { dateFormat } from '../../../ui/locale';
@@ -15,11 +16,11 @@ import type { Chain, TimelineStep } from './steps';
 import styles from './trace.module.css';
 
 /** `marked` is the correlation ID that the user searched for. */
-type Props = { title: string; chains: readonly Chain[]; namesSubjects?: boolean; marked?: string };
+type Props = { title: string; chains: readonly Chain[]; namesSubjects?: boolean; marked?: string; showsIds: boolean };
 
 const formatTime = dateFormat({ timeStyle: 'medium' });
 
-export function Path({ title, chains, namesSubjects = false, marked }: Props): ReactElement {
+export function Path({ title, chains, namesSubjects = false, marked, showsIds }: Props): ReactElement {
   const { goTo } = useNavigation();
   const people = usePeople(chains.flatMap(({ steps }) => steps.flatMap(peopleOf)));
   const linkTo = (q: string | undefined, label: string): ReactElement =>
@@ -38,14 +39,14 @@ export function Path({ title, chains, namesSubjects = false, marked }: Props): R
           <header>
             <strong>{formatDay(at)}</strong>
             {namesSubjects && subject && linkTo(subject.query, subject.name)}
-            {correlation && <small className="subtle">{texts.correlation(correlation)}</small>}
+            {showsIds && correlation && <small className="subtle">{texts.correlation(correlation)}</small>}
           </header>
           <ol>
             {steps.map((step) => (
               <li key={step.id} data-kind={kindOf(step)}>
                 <time dateTime={new Date(step.at).toISOString()}>{formatTime(step.at)}</time>
                 {'line' in step ? (
-                  <Line line={step.line} people={people} />
+                  <Line line={step.line} people={people} showsIds={showsIds} />
                 ) : (
                   <Message row={step.message} people={people} />
                 )}
@@ -69,7 +70,7 @@ export function peopleOf(step: TimelineStep): readonly (string | undefined)[] {
   return [actor, from, to, ...peopleIn({ text: [text, ...grounds, ...approved].flat() })];
 }
 
-function Line({ line, people }: { line: AuditLine; people: PeopleNames }): ReactElement {
+function Line({ line, people, showsIds }: { line: AuditLine; people: PeopleNames; showsIds: boolean }): ReactElement {
   const { kind, remark, grounds = [] } = line;
   return (
     <>
@@ -78,7 +79,7 @@ function Line({ line, people }: { line: AuditLine; people: PeopleNames }): React
         <p>{textOf(line, people)}</p>
         {remark && <blockquote>{remark}</blockquote>}
         <ApprovedValues lines={line.approved} people={people} />
-        <p className="subtle">{factsOf(line, people).filter(Boolean).join(' · ')}</p>
+        <p className="subtle">{factsOf(line, people, showsIds).filter(Boolean).join(' · ')}</p>
         {grounds.length > 0 && (
           <Fold title={texts.candidates(grounds.length)}>
             {grounds.map((text) => (
@@ -94,7 +95,7 @@ function Line({ line, people }: { line: AuditLine; people: PeopleNames }): React
 }
 
 /** Mentions the rule only on lines where it made a decision. */
-function factsOf(line: AuditLine, { nameOf }: PeopleNames): readonly (string | false | undefined)[] {
+function factsOf(line: AuditLine, { nameOf }: PeopleNames, showsIds: boolean): readonly (string | false | undefined)[] {
   const { kind, actor, source, from, to, before, rule, grounds, content } = line;
   return [
     kind === 'setting' && actor && texts.by(nameOf(actor)),
@@ -103,7 +104,7 @@ function factsOf(line: AuditLine, { nameOf }: PeopleNames): readonly (string | f
     before && from !== to && texts.handOver(from && nameOf(from), to && nameOf(to)),
     grounds && rule?.name && texts.rule(rule.name, rule.version),
     content && rule?.name && texts.definition(rule.name, rule.version),
-    content && !line.approved && contentText(content),
+    content && !line.approved && (showsIds || content.version !== undefined) && contentText(content),
   ];
 }
 
@@ -111,7 +112,6 @@ const contentText = ({ version, fingerprint }: NonNullable<AuditLine['content']>
   version === undefined ? texts.fingerprint(fingerprint.slice(0, 12)) : texts.pageVersion(version);
 
 function Message({ row, people }: { row: NotificationRow; people: PeopleNames }): ReactElement {
-  const { goTo } = useNavigation();
   const [isOpen, setOpen] = useState(false);
   return (
     <>
@@ -121,9 +121,9 @@ function Message({ row, people }: { row: NotificationRow; people: PeopleNames })
           {(row.recipient ?? row.channel) ? texts.sentTo(typeOf(row), recipientLabel(row, people.nameOf)) : typeOf(row)}
         </button>
         <p className={row.status === 'dead' ? 'error' : 'subtle'}>
-          {[resultOf(row), row.reason].filter(Boolean).join(' · ')}
+          {[historyTexts.row.results[resultOf(row)], row.reason].filter(Boolean).join(' · ')}
         </p>
-        {isOpen && <Detail rowKey={row.key} showSubject={(q) => goTo(to.history('messages', { q }).route)} />}
+        {isOpen && <Detail rowKey={row.key} />}
       </div>
     </>
   );

@@ -1,5 +1,5 @@
 import Button from '@atlaskit/button/new';
-import type { ReactElement } from 'react';
+import { type ReactElement, useState } from 'react';
 import type { TracePage, TraceQuery } from '../../../../../../src/app/contract';
 import { ask } from '../../../api';
 import { to } from '../../../frame/destinations';
@@ -8,6 +8,7 @@ import { HeadingActions } from '../../../frame/page-heading';
 import { usePeople } from '../../../people/people';
 import { traceTexts as texts } from '../../../texts/changes';
 import { Empty, Loaded, Refusal } from '../../../ui/feedback';
+import { Menu } from '../../../ui/menu';
 import { usePages } from '../../../ui/table';
 import { Holders } from './holders';
 import { Path, peopleOf } from './path';
@@ -24,6 +25,7 @@ export function Trace({ text, person }: { text?: string; person?: string }): Rea
 type Props = { query: TraceQuery; person?: string };
 
 function Result({ query, person }: Props): ReactElement {
+  const [showsIds, setShowsIds] = useState(false);
   const list = usePages<TracePage>(['audit/trace', query], (cursor) => ask('audit/trace', { ...query, cursor }));
   return (
     <Loaded query={list} what={texts.what}>
@@ -33,11 +35,20 @@ function Result({ query, person }: Props): ReactElement {
         return (
           <>
             <HeadingActions>
-              <Button isLoading={list.isRefetching} onClick={() => list.refetch()}>
-                {texts.refresh}
-              </Button>
+              <Menu
+                name={texts.what}
+                items={[
+                  { label: texts.refresh, choose: () => list.refetch() },
+                  { label: showsIds ? texts.hideIds : texts.showIds, choose: () => setShowsIds(!showsIds) },
+                ]}
+              />
             </HeadingActions>
-            <Pages query={query} person={person} pages={pages.flatMap((page) => (page.ok ? [page.value] : []))} />
+            <Pages
+              showsIds={showsIds}
+              query={query}
+              person={person}
+              pages={pages.flatMap((page) => (page.ok ? [page.value] : []))}
+            />
             {list.hasNextPage && (
               <div className="centered">
                 <Button isLoading={list.isFetchingNextPage} onClick={() => list.fetchNextPage()}>
@@ -52,7 +63,12 @@ function Result({ query, person }: Props): ReactElement {
   );
 }
 
-function Pages({ query, person, pages }: Props & { pages: readonly TracePage[] }): ReactElement {
+function Pages({
+  query,
+  person,
+  pages,
+  showsIds,
+}: Props & { pages: readonly TracePage[]; showsIds: boolean }): ReactElement {
   const { goTo } = useNavigation();
   const { nameOf } = usePeople(['person' in query ? query.person : person]);
   const { subject, holdings = [], at = 0, isCut, cursor } = pages.at(-1) ?? {};
@@ -65,7 +81,7 @@ function Pages({ query, person, pages }: Props & { pages: readonly TracePage[] }
     return (
       <div className={styles.result}>
         <h2>{'person' in query ? nameOf(query.person) : texts.correlation(query.text)}</h2>
-        <Path title={texts.newestFirst} chains={[...chains].reverse()} namesSubjects />
+        <Path title={texts.newestFirst} chains={[...chains].reverse()} namesSubjects showsIds={showsIds} />
       </div>
     );
   }
@@ -81,6 +97,7 @@ function Pages({ query, person, pages }: Props & { pages: readonly TracePage[] }
         <Path
           title={person === undefined ? texts.path : texts.pathWith(nameOf(person))}
           chains={chains}
+          showsIds={showsIds}
           marked={'text' in query ? query.text.toLowerCase() : undefined}
         />
       )}

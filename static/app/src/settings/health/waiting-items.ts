@@ -1,0 +1,33 @@
+import type { ProductHealth, ShareView } from '../../../../../src/app/contract';
+import { formatDuration } from '../../../../../src/base/shared/format';
+import { healthTexts } from '../../texts/health';
+import { formatInstant, formatTime } from '../../ui/dates';
+import type { AttentionItem } from './attention-item';
+
+const { waiting: texts, share: shareTexts } = healthTexts;
+
+export const delayedItems = (products: readonly ProductHealth[], now: number): AttentionItem[] =>
+  (['decision', 'routing'] as const).flatMap((kind) => {
+    const own = products.flatMap(({ delayed }) => delayed).filter((each) => each.kind === kind);
+    if (own.length === 0) return [];
+    const count = own.reduce((sum, each) => sum + each.count, 0);
+    const counted = texts[kind](count);
+    const waited = formatDuration(now - Math.min(...own.map(({ since }) => since)), {
+      units: ['day', 'hour', 'minute'],
+    });
+    return {
+      id: kind,
+      title: own.some(({ isCut }) => isCut) ? texts.atLeast(counted) : counted,
+      text: kind === 'decision' ? texts.saved(count) : texts.waited(count, waited),
+    };
+  });
+
+export function shareItems(share: ShareView | undefined): AttentionItem[] {
+  if (share === undefined) return [];
+  const { doneBy, jobsWaitUntil } = share;
+  const sentences = [
+    doneBy && shareTexts.waiting(share, formatInstant(doneBy)),
+    jobsWaitUntil && shareTexts.jobs(formatTime(jobsWaitUntil)),
+  ];
+  return [{ id: 'share', title: shareTexts.title, text: sentences.filter(Boolean).join(' '), context: shareTexts.why }];
+}
