@@ -49,7 +49,7 @@ async function saveReadme(page: Page): Promise<void> {
     await story.createItem(accountId('ada'), { summary, issuetype: { name: 'Story' } });
     await story.settle(4);
   }
-  await saveReport(page, 'team-load', 'load', 'To accept');
+  await saveReport(page, 'team-load', 'load', 'accepted in time');
 }
 
 async function saveReport(page: Page, image: string, route: string, text: string): Promise<void> {

@@ -2,8 +2,8 @@ import { text } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
 import { account, berlin, OFFICE_HOURS, openHelpDesk } from '../support/help-desk';
 import { seriousFaults } from './axe';
-import { activate, button, confirm, pick, pickInMenu } from './keys';
-import { dialogOn, focusOn, pageForEach } from './page';
+import { activate, button, confirm, pick, pickInMenu, pressOn } from './keys';
+import { dialogOn, focusOn, pageForEach, pressKeys } from './page';
 
 let desk: Awaited<ReturnType<typeof openHelpDesk>>;
 
@@ -28,40 +28,51 @@ const opened = pageForEach({
 it('lets a lead read and download the figures, assign waiting work, and turn summaries off by keyboard', async () => {
   const { page, sandbox } = opened;
   await page.goto(`${sandbox.url}/apps/my-approvals/?accountId=${account('lea')}#/load`);
-  await page.getByRole('button', { name: 'To accept Half within 12 min' }).waitFor();
+  await page.getByText('Half of the work was accepted within 12 minutes.').waitFor();
+  await page.getByText(/ · Offered to .+ until /).waitFor();
 
-  await pick(page, 'Period', 'Last 7 days');
+  await activate(page, 'Last 30 days');
+  await pressKeys(page, 'ArrowUp', 'Enter');
   await page.getByText('Dec 9').first().waitFor();
   expect(page.url()).toMatch(/\/days=7$/);
-  await activate(page, 'More actions for Offers');
-  await page.keyboard.press('Enter');
-  await page.getByRole('row', { name: 'Dec 14 3 0 1 0' }).waitFor();
-  const [file] = await Promise.all([
-    page.waitForEvent('download'),
-    pickInMenu(page, 'How long it takes', 'Download CSV'),
-  ]);
-  expect((await text(await file.createReadStream())).replaceAll('"', '')).toContain('2026-12-14,3,720,2400');
+  await pressOn(page.locator('summary'));
+  await page.getByRole('row', { name: 'To accept 12 min 40 min' }).waitFor();
+  const [file] = await Promise.all([page.waitForEvent('download'), activate(page, 'Export CSV')]);
+  const csv = (await text(await file.createReadStream())).replaceAll('"', '');
+  const [titles = [], ...rows] = csv.split('\r\n').map((line) => line.split(','));
+  expect(rows.map((cells) => Object.fromEntries(titles.map((title, n) => [title, cells[n]])))).toEqual(
+    expect.arrayContaining([
+      expect.objectContaining({ Name: '2026-12-14', Accepted: '3', Missed: '1', 'To accept: median (seconds)': '720' }),
+      expect.objectContaining({ Name: expect.stringMatching(/^Ana/), Capacity: '4', Declined: '0', 'Handed over': '' }),
+      expect.objectContaining({ Name: 'SHOP', 'Never routed': '1', Offers: '' }),
+    ]),
+  );
 
   await activate(page, 'Assign SHOP-7');
   await pick(dialogOn(page), 'Person', 'Ana');
   await activate(dialogOn(page), 'Assign');
-  await button(page, 'Assign SHOP-7').waitFor({ state: 'detached' });
+  await page.getByRole('heading', { name: 'Nothing is waiting' }).waitFor();
   await page.locator('section:focus').waitFor();
 
-  await activate(page, 'Change summaries');
+  await pickInMenu(page, 'Team load', 'Change summaries');
   await pick(page, 'Send a summary', 'Never');
-  await activate(page, 'Save');
-  await page.getByText('The lead gets no summaries.').waitFor();
-  await focusOn(button(page, 'Change summaries'));
+  await confirm(page, 'Save');
+  await focusOn(button(page, 'More actions for Team load'));
+  await pickInMenu(page, 'Team load', 'Change summaries');
+  await page.getByRole('dialog').getByText('Never', { exact: true }).waitFor();
 });
 
 it('shows a lead how often work was accepted in time, and routes existing work after a preview', async () => {
   const { page, sandbox } = opened;
   await page.goto(`${sandbox.url}/apps/my-approvals/?accountId=${account('lea')}#/load`);
-  await page.getByRole('button', { name: 'Accepted in time 80% 4 of 5 offers' }).waitFor();
-  await page.getByText('1 unassigned work item in SHOP: route it?').waitFor();
-  await page.getByRole('row', { name: 'SHOP 1 0 0' }).waitFor();
+  await page.getByRole('heading', { name: '4 of 5 offers were accepted in time' }).waitFor();
+  await page.getByText('1 older work item in SHOP was never routed.').waitFor();
+  await pressOn(page.locator('summary'));
+  await page.getByRole('row', { name: 'Never routed 1' }).waitFor();
+  expect(await page.getByRole('row', { name: 'Handed over' }).count()).toBe(0);
+  await activate(page, 'Last 30 days');
   expect(await seriousFaults(page)).toEqual([]);
+  await pressKeys(page, 'Escape');
 
   await activate(page, 'Preview routing…');
   await page.getByRole('dialog').getByRole('row', { name: 'SHOP-2' }).waitFor();

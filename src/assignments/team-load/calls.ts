@@ -80,7 +80,10 @@ export function createTeamLoadCalls(deps: Deps) {
     const waiting = found.flatMap(({ state }): readonly WaitingItem[] => {
       const { id, key, title, url } = subjectOf(state);
       if (state.search === undefined || !visible.some((each) => each.id === id)) return [];
-      return [{ id, key, title, url, ageMs: reading.at - state.search.since, view: toView(state, reading) }];
+      const { since, phase } = state.search;
+      const offerEndsAt = phase.type === 'offered' ? phase.until : undefined;
+      const obstacle = phase.type === 'waiting' ? phase.obstacle : undefined;
+      return [{ id, key, title, url, ageMs: reading.at - since, view: toView(state, reading), offerEndsAt, obstacle }];
     });
     return {
       waiting: waiting.sort((a, b) => b.ageMs - a.ageMs),

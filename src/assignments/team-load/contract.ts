@@ -1,3 +1,4 @@
+import type { RoutingObstacle } from '../core/codes';
 import type { AssignmentView } from '../panel/contract';
 import type { PoolView } from '../settings/contract';
 
@@ -37,7 +38,17 @@ export type PeriodFigures = {
   people: readonly (RoutingFigures & { id: string })[];
 };
 
-export type WaitingItem = { id: string; key: string; title: string; url: string; ageMs: number; view: AssignmentView };
+export type WaitingItem = {
+  id: string;
+  key: string;
+  title: string;
+  url: string;
+  ageMs: number;
+  view: AssignmentView;
+  offerEndsAt?: number;
+  /** Why no one has an offer. */
+  obstacle?: RoutingObstacle;
+};
 
 export type LoadView = {
   pool: PoolView;

@@ -3,11 +3,16 @@ import type { Phrase } from '../../../../src/assignments/panel/contract';
 import type { PeopleNames } from '../people/people';
 import { formatInstant } from '../ui/dates';
 
+export const phraseText = (phrase: Phrase, people: PeopleNames): string =>
+  phrase
+    .map((part) => {
+      if (typeof part === 'string') return part;
+      return 'person' in part ? people.nameOf(part.person) : formatInstant(part.at);
+    })
+    .join('');
+
 export const PhraseText = ({ phrase, people }: { phrase: Phrase; people: PeopleNames }): ReactNode =>
-  phrase.map((part) => {
-    if (typeof part === 'string') return part;
-    return 'person' in part ? people.nameOf(part.person) : formatInstant(part.at);
-  });
+  phraseText(phrase, people);
 
 export const DetailLines = ({ details, people }: { details: readonly Phrase[]; people: PeopleNames }): ReactNode =>
   details.map((phrase) => (

@@ -6,7 +6,7 @@ import { PersonLine } from '../people/person-line';
 import { memberNotes } from '../routing/pools/load-bars';
 import { teamLoadTexts } from '../texts/team-load';
 import { describeRow, Legend, type Series } from '../ui/column-chart';
-import { FigureCard } from './figure-card';
+import { formatNumber } from '../ui/locale';
 import styles from './team-load.module.css';
 
 type Row = MemberView & { inProgress: number; blocked: number };
@@ -25,37 +25,39 @@ const BY_PROGRESS: readonly Series<Row>[] = [
 
 const lengthOf = ({ open, capacity }: Row): number => Math.max(1, open, capacity);
 
-/** Lists the members by open work, busiest first. */
-export function OpenWork({ pool: { name, members }, progress }: LoadView): ReactElement {
-  const people = usePeople(members.map(({ id }) => id));
-  const rows = members
+/** The members, busiest first, and the parts of their open work that are known. */
+export const openWorkOf = ({ pool, progress }: LoadView): { rows: readonly Row[]; series: readonly Series<Row>[] } => ({
+  rows: pool.members
     .map((member) => ({ ...member, inProgress: 0, blocked: 0, ...progress?.[member.id] }))
-    .sort((a, b) => b.open * a.capacity - a.open * b.capacity);
-  const series = progress === undefined ? [OPEN] : BY_PROGRESS;
+    .sort((a, b) => b.open * a.capacity - a.open * b.capacity),
+  series: progress === undefined ? [OPEN] : BY_PROGRESS,
+});
+
+export function OpenWork(view: LoadView): ReactElement {
+  const { rows, series } = openWorkOf(view);
+  const people = usePeople(rows.map(({ id }) => id));
+  const total = rows.reduce((sum, { open }) => sum + open, 0);
+  const busy = rows.filter(({ open, capacity }) => open > 0 && open >= capacity).map(({ id }) => people.nameOf(id));
   const longest = Math.max(...rows.map(lengthOf));
   return (
-    <FigureCard<Row>
-      title={texts.title}
-      note={rows.length === 0 ? texts.noMembers : texts.note}
-      scope={name}
-      rows={rows}
-      heading={{ title: teamLoadTexts.person, text: ({ id }) => people.nameOf(id) }}
-      measures={[...new Set([...series, OPEN]), { title: texts.capacity, value: ({ capacity }) => capacity }]}
-      legend={<Legend series={series} />}
-      chart={
-        <ul className={styles.loads}>
-          {rows.map((row) => (
-            <li key={row.id}>
-              <PersonLine id={row.id} people={people} notes={memberNotes(row)} />
-              <Bar row={row} series={series} longest={longest} />
-              <span className={row.open > row.capacity ? 'warning' : undefined}>
-                {texts.ofCapacity(row.open, row.capacity)}
-              </span>
-            </li>
-          ))}
-        </ul>
-      }
-    />
+    <section className={`card ${styles.card} ${styles.wide}`} aria-label={texts.title}>
+      <header>
+        <h2>{texts.answer(total, busy)}</h2>
+        {total === 0 ? null : <Legend series={series} />}
+      </header>
+      {rows.length === 0 ? <p className="secondary">{texts.noMembers}</p> : null}
+      <ul className={styles.loads}>
+        {rows.map((row) => (
+          <li key={row.id}>
+            <PersonLine id={row.id} people={people} notes={memberNotes(row)} />
+            <Bar row={row} series={series} longest={longest} />
+            <span className={row.open > row.capacity ? 'warning' : undefined}>
+              <strong>{formatNumber(row.open)}</strong> {texts.ofCapacity(row.capacity)}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
   );
 }
 

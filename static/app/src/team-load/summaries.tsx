@@ -1,6 +1,7 @@
 import { type ReactElement, type ReactNode, useState } from 'react';
 import type { PoolInput, PoolView } from '../../../../src/assignments/settings/contract';
 import { outdate, useChange } from '../api';
+import { HeadingActions } from '../frame/page-heading';
 import { POOL_READS } from '../routing/pools/pool-reads';
 import { editorTexts } from '../texts/editor';
 import { poolFormTexts } from '../texts/pools';
@@ -8,6 +9,7 @@ import { teamLoadTexts } from '../texts/team-load';
 import { Outcome } from '../ui/feedback';
 import { SelectField } from '../ui/field';
 import { FormDialog } from '../ui/form-dialog';
+import { Menu } from '../ui/menu';
 
 const texts = teamLoadTexts.summaries;
 const OPTIONS = (['both', 'daily', 'weekly', 'off'] as const).map((value) => ({ value, label: texts.options[value] }));
@@ -17,13 +19,12 @@ export function Summaries({ pool }: { pool: PoolView }): ReactNode {
   const [isOpen, setOpen] = useState(false);
   if (pool.draft === undefined) return null;
   return (
-    <div className="secondary">
-      {texts.now[pool.draft.summaries ?? 'both']}{' '}
-      <button type="button" className="link" onClick={() => setOpen(true)}>
-        {texts.change}
-      </button>
+    <>
+      <HeadingActions>
+        <Menu name={teamLoadTexts.title} items={[{ label: texts.change, choose: () => setOpen(true) }]} />
+      </HeadingActions>
       {isOpen ? <SummariesDialog pool={pool} draft={pool.draft} close={() => setOpen(false)} /> : null}
-    </div>
+    </>
   );
 }
 

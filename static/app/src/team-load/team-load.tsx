@@ -1,5 +1,4 @@
 import Button from '@atlaskit/button/new';
-import Select from '@atlaskit/select';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import type { PoolSummary } from '../../../../src/assignments/settings/contract';
@@ -12,16 +11,17 @@ import { UnroutedOffer } from '../routing/unrouted/unrouted-offer';
 import { teamLoadTexts as texts } from '../texts/team-load';
 import { unroutedTexts } from '../texts/unrouted';
 import { Answered, Empty } from '../ui/feedback';
-import type { Option } from '../ui/field';
+import { Filter } from '../ui/filter';
+import { Fold } from '../ui/fold';
+import { Details } from './details';
 import { OpenWork } from './open-work';
-import { Period } from './period';
+import { Speed } from './speed';
 import { Summaries } from './summaries';
 import styles from './team-load.module.css';
-import { UnroutedWork } from './unrouted';
 import { WaitingWork } from './waiting';
 
 const DEFAULT_DAYS = 30;
-const PERIODS = [7, 30, 90].map((days) => ({ value: days, label: texts.period.last(days) }));
+const PERIODS = [7, 30, 90].map((days) => ({ value: String(days), label: texts.period.last(days) }));
 /** Each refresh costs one REST point per waiting work item. */
 const REFRESH_MS = 5 * 60_000;
 
@@ -31,7 +31,7 @@ export function TeamLoad(): ReactElement {
     below: [poolId, ...rest],
     goTo,
   } = useNavigation();
-  const days = PERIODS.find(({ value }) => String(value) === paramsOf(rest).days)?.value ?? DEFAULT_DAYS;
+  const days = Number(PERIODS.find(({ value }) => value === paramsOf(rest).days)?.value ?? DEFAULT_DAYS);
   const open = (id: string, period: number): void =>
     goTo(routeWith(`load/${id}`, { days: period === DEFAULT_DAYS ? undefined : String(period) }));
   const list = useAnswer('pools/list', {});
@@ -45,14 +45,15 @@ export function TeamLoad(): ReactElement {
             <Filter
               label={texts.pool}
               options={pools.map(({ id, name }) => ({ value: id, label: name }))}
-              value={pool.id}
-              onChange={(id) => open(id, days)}
+              chosen={pool.id}
+              onChoose={(id = pool.id) => open(id, days)}
             />
             <Filter
-              label={texts.period.label}
+              label={texts.period.last(days)}
+              title={texts.period.label}
               options={PERIODS}
-              value={days}
-              onChange={(period) => open(pool.id, period)}
+              chosen={String(days)}
+              onChoose={(period) => open(pool.id, Number(period))}
             />
           </div>
         )}
@@ -75,19 +76,6 @@ export function TeamLoad(): ReactElement {
   );
 }
 
-type FilterProps<T> = { label: string; options: readonly Option<T>[]; value: T; onChange: (value: T) => void };
-
-const Filter = <T,>({ label, options, value, onChange }: FilterProps<T>): ReactElement => (
-  <Select<Option<T>>
-    aria-label={label}
-    spacing="compact"
-    menuPosition="fixed"
-    options={options}
-    value={options.find((option) => option.value === value)}
-    onChange={(option) => option && onChange(option.value)}
-  />
-);
-
 function PoolLoad({ pool: { id: pool, name }, days }: { pool: PoolSummary; days: number }): ReactElement {
   const now = useQuery({ ...query('load/now', { pool }), ...polledEvery(REFRESH_MS) });
   const figures = useQuery({
@@ -96,28 +84,38 @@ function PoolLoad({ pool: { id: pool, name }, days }: { pool: PoolSummary; days:
     placeholderData: keepPreviousData,
   });
   const unrouted = useQuery({ ...query('unrouted/count', { pool }), ...RARELY_RELOADED, staleTime: REFRESH_MS });
-  const counts = unrouted.data?.ok ? unrouted.data.value.spaces : [];
+  const load = now.data?.ok ? now.data.value : undefined;
   return (
-    <div className={styles.page}>
-      <Answered query={now} what={texts.what.now}>
-        {(view) => (
-          <>
-            <OpenWork {...view} />
-            <WaitingWork {...view} hasUnrouted={counts.some(({ routable }) => routable > 0)}>
-              {counts.map((count) => (
-                <UnroutedOffer key={count.space} count={count} pool={pool} />
-              ))}
-            </WaitingWork>
-          </>
-        )}
-      </Answered>
-      <Answered query={figures} what={texts.what.figures}>
-        {(period) => <Period {...period} poolName={name} />}
-      </Answered>
-      <Answered query={unrouted} what={unroutedTexts.what.count}>
-        {(view) => <UnroutedWork {...view} poolName={name} />}
-      </Answered>
-      {now.data?.ok ? <Summaries pool={now.data.value.pool} /> : null}
-    </div>
+    <>
+      {load && <Summaries pool={load.pool} />}
+      <div className={styles.cards}>
+        <Answered query={now} what={texts.what.now}>
+          {(view) => (
+            <>
+              <OpenWork {...view} />
+              <WaitingWork {...view}>
+                <Answered query={unrouted} what={unroutedTexts.what.count}>
+                  {({ spaces }) => spaces.map((count) => <UnroutedOffer key={count.space} count={count} pool={pool} />)}
+                </Answered>
+              </WaitingWork>
+            </>
+          )}
+        </Answered>
+        <Answered query={figures} what={texts.what.figures}>
+          {(period) => <Speed {...period} />}
+        </Answered>
+      </div>
+      {figures.data?.ok && (
+        <Fold title={texts.details.title} note={texts.details.note} isLazy>
+          <Details
+            poolName={name}
+            period={figures.data.value}
+            now={load}
+            unrouted={unrouted.data?.ok ? unrouted.data.value : undefined}
+            isLoading={now.isLoading || unrouted.isLoading || figures.isPlaceholderData}
+          />
+        </Fold>
+      )}
+    </>
   );
 }

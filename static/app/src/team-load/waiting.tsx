@@ -3,11 +3,13 @@ import { type ReactElement, type ReactNode, useState } from 'react';
 import type { LoadView, WaitingItem } from '../../../../src/assignments/team-load/contract';
 import { formatDuration } from '../../../../src/base/shared/format';
 import { openTab, outdate } from '../api';
-import { PhraseText } from '../assignment/phrase-text';
+import { phraseText } from '../assignment/phrase-text';
 import { dialogInput, peopleNamedIn } from '../assignment/view';
 import { openDialog } from '../dialog/open-dialog';
 import { type PeopleNames, usePeople } from '../people/people';
 import { teamLoadTexts } from '../texts/team-load';
+import { formatInstant, formatTime, isToday } from '../ui/dates';
+import { Status } from '../ui/status';
 import styles from './team-load.module.css';
 
 const texts = teamLoadTexts.waiting;
@@ -16,9 +18,9 @@ const INITIAL_ROWS = 5;
 const ROUTER_DELAY_MS = 6_000;
 
 /** The children offer to route the work that Baton doesn't know of yet. */
-type Props = LoadView & { hasUnrouted: boolean; children: ReactNode };
+type Props = LoadView & { children: ReactNode };
 
-export function WaitingWork({ waiting, isWaitingCut, hasUnrouted, children }: Props): ReactElement {
+export function WaitingWork({ waiting, isWaitingCut, children }: Props): ReactElement {
   const people = usePeople(waiting.flatMap(({ view }) => peopleNamedIn(view)));
   const [isAll, setAll] = useState(false);
   const assign = ({ id, key, view }: WaitingItem): void =>
@@ -30,22 +32,23 @@ export function WaitingWork({ waiting, isWaitingCut, hasUnrouted, children }: Pr
   }
 
   return (
-    <section className={styles.waiting} aria-label={texts.title}>
-      <h2>{waiting.length === 0 ? texts.title : texts.counted(waiting.length, isWaitingCut)}</h2>
-      {waiting.length === 0 && !isWaitingCut && !hasUnrouted ? <p className="secondary">{texts.empty}</p> : null}
+    <section className={`card ${styles.card} ${styles.waiting}`} aria-label={texts.title}>
+      <header>
+        <h2>{texts.answer(waiting.length, isWaitingCut)}</h2>
+      </header>
       <ul>
         {waiting.slice(0, isAll ? undefined : INITIAL_ROWS).map((item) => (
           <Row key={item.id} item={item} people={people} assign={() => assign(item)} />
         ))}
       </ul>
       {waiting.length > INITIAL_ROWS ? (
-        <p>
+        <p className={styles.more}>
           <button type="button" className="link" onClick={() => setAll(!isAll)}>
             {isAll ? texts.showFewer : texts.showAll(waiting.length)}
           </button>
         </p>
       ) : null}
-      {isWaitingCut ? <p className="subtle">{texts.cut}</p> : null}
+      {isWaitingCut && waiting.length > 0 ? <p className="subtle">{texts.cut}</p> : null}
       {children}
     </section>
   );
@@ -53,23 +56,31 @@ export function WaitingWork({ waiting, isWaitingCut, hasUnrouted, children }: Pr
 
 type RowProps = { item: WaitingItem; people: PeopleNames; assign: () => void };
 
-function Row({ item: { key, title, url, ageMs, view }, people, assign }: RowProps): ReactElement {
-  const { headline, details, problem, offeredTo, suggested, actions } = view;
-  const [detail] = details;
-  const status = (offeredTo ?? suggested) && detail ? [...headline, '. ', ...detail] : detail;
+function reasonToWait({ view, offerEndsAt, obstacle }: WaitingItem, people: PeopleNames): string {
+  const { headline, details, problem, offeredTo, suggested } = view;
+  if (problem !== undefined) return phraseText(problem, people);
+  if (offeredTo !== undefined && offerEndsAt !== undefined)
+    return texts.offered(people.nameOf(offeredTo), (isToday(offerEndsAt) ? formatTime : formatInstant)(offerEndsAt));
+  if (obstacle === 'unavailable') return texts.unavailable;
+  return phraseText(suggested === undefined ? (details[0] ?? headline) : headline, people);
+}
+
+function Row({ item, people, assign }: RowProps): ReactElement {
+  const { key, title, url, ageMs, view, obstacle } = item;
   return (
     <li>
       <div>
         <button type="button" className="link" onClick={() => openTab(url)}>
-          {key}
-        </button>{' '}
-        {title}
-        <p className="secondary">
-          <PhraseText phrase={problem ?? status ?? headline} people={people} />
+          {key} {title}
+        </button>
+        <p>
+          <Status
+            tone={(view.problem ?? obstacle) === undefined ? 'waiting' : 'warning'}
+            label={`${formatDuration(ageMs, { round: Math.floor })} · ${reasonToWait(item, people)}`}
+          />
         </p>
       </div>
-      <span className="secondary">{texts.age(formatDuration(ageMs, { round: Math.floor }))}</span>
-      {actions.some(({ type }) => type === 'assign') ? (
+      {view.actions.some(({ type }) => type === 'assign') ? (
         <Button spacing="compact" aria-label={texts.assignItem(key)} onClick={assign}>
           {texts.assign}
         </Button>

@@ -1,5 +1,13 @@
+import { list } from '../../../../src/base/shared/format';
 import { formatNumber } from '../ui/locale';
 import { plural } from './plural';
+
+const MAX_NAMED = 2;
+
+function atCapacity(names: readonly string[]): string {
+  const who = names.length > MAX_NAMED ? `${formatNumber(names.length)} people` : list(names);
+  return `${who} ${names.length === 1 ? 'is' : 'are'} at capacity`;
+}
 
 export const teamLoadTexts = {
   title: 'Team load',
@@ -14,102 +22,98 @@ export const teamLoadTexts = {
     title: 'You’re not in a pool yet',
     text: 'A pool is a team that shares incoming work. Its lead or a Jira admin can add you.',
   },
-  showTable: 'Show as a table',
-  showChart: 'Show as a chart',
-  download: 'Download CSV',
-  chartLabel: (title: string) => `${title}. The menu has the same figures as a table.`,
-  inSeconds: (title: string) => `${title} (seconds)`,
-  person: 'Person',
-  day: 'Day',
-  none: '–',
   open: {
-    title: 'Open work now',
-    note: 'Everything offered or assigned to a person in any routed space, except work that waits for others. A bar is as long as their capacity.',
+    title: 'Open work',
+    answer(count: number, busy: readonly string[]) {
+      if (count === 0) return 'No open work';
+      const open = plural(count, '# work item is open', '# work items are open');
+      return busy.length === 0 ? open : `${open}, and ${atCapacity(busy)}`;
+    },
     noMembers: 'This pool has no members. Its lead can add people under Pools.',
     inProgress: 'In progress',
     notStarted: 'Not started',
     blocked: 'Blocked',
     open: 'Open',
     capacity: 'Capacity',
-    ofCapacity: (open: number, capacity: number) => `${formatNumber(open)} of ${formatNumber(capacity)}`,
+    ofCapacity: (capacity: number) => `of ${formatNumber(capacity)}`,
   },
   waiting: {
-    title: 'Waiting for someone',
-    counted: (count: number, isCut: boolean) => `Waiting for someone · ${formatNumber(count)}${isCut ? '+' : ''}`,
-    empty: 'None of the work items that you can open is waiting.',
-    cut: 'More work items are waiting. These are the most urgent ones that you can open.',
+    title: 'Waiting work',
+    answer(count: number, isCut: boolean) {
+      if (count === 0) return isCut ? 'Work that you can’t open is waiting' : 'Nothing is waiting';
+      return `${isCut ? 'More than ' : ''}${plural(count, '# work item is waiting', '# work items are waiting')}`;
+    },
+    cut: 'These are the most urgent ones that you can open.',
     showAll: (count: number) => `Show all ${formatNumber(count)}`,
     showFewer: 'Show fewer',
-    age: (duration: string) => `${duration} so far`,
-    assign: 'Assign…',
+    offered: (name: string, until: string) => `Offered to ${name} until ${until}`,
+    unavailable: 'Everyone is busy or not available',
+    assign: 'Assign',
     assignItem: (key: string) => `Assign ${key}`,
   },
   period: {
     label: 'Period',
     last: (days: number) => `Last ${days} days`,
-    empty: 'Baton routed no work to this pool in this period. Rules in shadow mode don’t count.',
     countedUntil: (time: string) => `Counted until ${time}. Baton adds later events every hour.`,
-    zone: (zone: string) => `Days follow the time zone ${zone.replaceAll('_', ' ')}.`,
   },
-  times: {
-    title: 'How long it takes',
-    note: 'Per new work item, from its creation, in the pool’s working hours. On-call work counts around the clock.',
-    toRoute: 'To find someone',
-    toAccept: 'To accept',
-    toStart: 'To start work',
-    median: 'Median',
-    p90: '90th percentile',
-    count: 'Work items',
-    half: (duration: string) => `Half within ${duration}`,
-    most: (duration: string, count: number) =>
-      `9 in 10 within ${duration} · ${plural(count, '# work item', '# work items')}`,
-    empty: 'No work items yet',
-  },
-  offers: {
+  speed: {
     title: 'Offers',
-    note: 'By the day of the offer. Missed: the time to accept ran out. Moved: the work item changed, a shift ended, or the person went away. Other: still open, or ended early.',
+    answer: (accepted: number, all: number) =>
+      `${formatNumber(accepted)} of ${plural(all, '# offer', '# offers')} ${accepted === 1 || all === 1 ? 'was' : 'were'} accepted in time`,
+    noOffers: 'No offers in this period',
+    undecided: 'No offer was accepted or missed',
+    half: (duration: string) => `Half of the work was accepted within ${duration}.`,
+    chart: 'Offers per day. The export under Details has the same figures.',
+    peak: (count: number) => `${formatNumber(count)} a day`,
+    today: 'Today',
+    inTime: 'In time',
+  },
+  counts: {
     offers: 'Offers',
     accepted: 'Accepted',
     declined: 'Declined',
     missed: 'Missed',
     moved: 'Moved',
-    other: 'Other',
+    startedInTime: 'Started in time',
+    startedLate: 'Not started in time',
+    handOvers: 'Handed over',
+    overrides: 'Reassigned in Jira',
+    repairs: 'Repaired by Baton',
   },
-  inTime: {
-    title: 'Response targets',
-    inTime: 'In time',
-    late: 'Not in time',
-    empty: 'Nothing to count yet',
-    // Rounded down, so that 100% means all of them.
-    share: (met: number, all: number) => formatNumber(Math.floor((100 * met) / all) / 100, { style: 'percent' }),
-    accepted: {
-      title: 'Accepted in time',
-      note: 'Offers that were accepted, or whose time to accept ran out. An offer that was declined or moved counts as neither.',
-      emptyHint: 'No offer was accepted or missed',
-      counts: (met: number, all: number) => `${formatNumber(met)} of ${plural(all, '# offer', '# offers')}`,
-    },
-    started: {
-      title: 'Started in time',
-      note: 'Work whose rule has a time to start, once per assignee: on the day they started it, or the day that time ran out.',
-      emptyHint: 'Counts work whose rule has a time to start',
-      counts: (met: number, all: number) => `${formatNumber(met)} of ${plural(all, '# work item', '# work items')}`,
-    },
+  times: {
+    toRoute: 'To find someone',
+    toAccept: 'To accept',
+    toStart: 'To start work',
+    toAnswer: 'To accept an offer',
   },
-  handOvers: {
-    title: 'Hand-overs',
-    note: 'Work that this pool had, and that went from one assignee to another through Baton. Changes in Jira count as overrides.',
-  },
-  corrections: {
-    title: 'Overrides and repairs',
-    note: 'Override: a person changed the assignee in Jira. Repair: Baton found and fixed a difference from Jira or Slack.',
-    overrides: 'Overrides',
-    repairs: 'Repairs',
-  },
-  people: {
-    title: 'Offers per person',
-    note: 'Time to accept counts from a person’s own offer, in their working hours. Only the lead and admins see everyone.',
-    median: 'Half accepted within',
+  unrouted: { routable: 'Never routed', released: 'Unassigned by a person', withoutRule: 'Matched no rule' },
+  details: {
+    title: 'Details',
+    note: 'Times, offers per person, hand-overs, and export',
+    fromCreation: 'From a work item’s creation',
+    median: 'Half within',
     p90: '9 in 10 within',
+    events: 'What else happened',
+    workItems: 'Work items',
+    person: 'Person',
+    none: '–',
+    share: (part: number, all: number) => `${formatNumber(part)} of ${formatNumber(all)}`,
+    cut: 'Baton stopped counting unassigned work, so there may be more.',
+    moreSpaces: (count: number) =>
+      `Unassigned work in ${plural(count, '# more space', '# more spaces')} isn’t counted.`,
+    export: 'Export CSV',
+    exportNote: 'Every figure, by day.',
+    notExported: 'Couldn’t export the figures',
+  },
+  file: {
+    name: (pool: string) => `${pool} - Team load.csv`,
+    headings: ['Figures for', 'Name'],
+    pool: 'Pool',
+    day: (timeZone: string) => `Day (${timeZone})`,
+    person: 'Person',
+    space: (isCut: boolean) => (isCut ? 'Space (at least)' : 'Space'),
+    otherOffers: 'Still open or ended early',
+    timing: { count: 'count', medianSeconds: 'median (seconds)', p90Seconds: '90th percentile (seconds)' },
   },
   summaries: {
     title: 'Summaries for the lead',
@@ -117,11 +121,5 @@ export const teamLoadTexts = {
     label: 'Send a summary',
     hint: 'Sent when the working day begins, if there is news. On a week’s first day, the weekly one replaces the daily one.',
     options: { both: 'Daily and weekly', daily: 'Daily', weekly: 'Weekly', off: 'Never' },
-    now: {
-      both: 'The lead gets a daily and a weekly summary.',
-      daily: 'The lead gets a daily summary.',
-      weekly: 'The lead gets a weekly summary.',
-      off: 'The lead gets no summaries.',
-    },
   },
 };

@@ -9,6 +9,8 @@ export const unroutedTexts = {
     const counted = plural(count, '# unassigned work item', '# unassigned work items');
     return `${isCut ? 'At least ' : ''}${counted} in ${space}: route ${count === 1 && !isCut ? 'it' : 'them'}?`;
   },
+  neverRouted: (count: number, isCut: boolean, space: string) =>
+    `${isCut ? 'At least ' : ''}${plural(count, `# older work item in ${space} was`, `# older work items in ${space} were`)} never routed.`,
   reason: 'Baton routes only new work by itself. You’ll see who would get what before anything changes.',
   open: 'Preview routing…',
   held: (time: string) =>
@@ -35,16 +37,5 @@ export const unroutedTexts = {
     stopped: (routed: number, total: number, space: string) =>
       `Routing in ${space} stopped after ${formatNumber(routed)} of ${workItems(total)}.`,
     skipped: (count: number) => `${formatNumber(count)} no longer needed routing.`,
-  },
-  card: {
-    title: 'Unassigned work that Baton doesn’t route',
-    note: 'Open work items that you can open and that no rule gives to another pool. Not routed: created while routing wasn’t on. Released: unassigned by a person. No rule: no matching rule is turned on.',
-    cut: 'Baton stopped counting, so there may be more.',
-    moreSpaces: (count: number) => plural(count, '# more space isn’t counted.', '# more spaces aren’t counted.'),
-    space: 'Space',
-    cutSpace: (space: string) => `${space} (at least)`,
-    routable: 'Not routed',
-    released: 'Released',
-    withoutRule: 'No rule',
   },
 };

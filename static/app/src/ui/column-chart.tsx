@@ -11,36 +11,25 @@ type Props<Row> = {
   /** Must return a unique name for each row. */
   nameOf: (row: Row) => string;
   series: readonly Series<Row>[];
-  format?: (value: number) => string;
-  /** True if each series includes the previous one, as percentiles do. */
-  isCumulative?: boolean;
+  /** Labels the top of the scale. */
+  formatPeak?: (value: number) => string;
 };
 
 const MAX_AXIS_LABELS = 7;
 
-/** A stacked column chart. Always offer a table as well, for keyboard and screen reader users. */
-export function ColumnChart<Row>({
-  label,
-  rows,
-  nameOf,
-  series,
-  format = formatNumber,
-  isCumulative,
-}: Props<Row>): ReactElement {
+/** A stacked column chart. Always offer a table or a file as well, for keyboard and screen reader users. */
+export function ColumnChart<Row>({ label, rows, nameOf, series, formatPeak = formatNumber }: Props<Row>): ReactElement {
   const partsOf = (row: Row): { color: string; size: number }[] =>
-    series.map(({ color, value }, n) => ({
-      color,
-      size: (value(row) ?? 0) - (isCumulative ? (series[n - 1]?.value(row) ?? 0) : 0),
-    }));
+    series.map(({ color, value }) => ({ color, size: value(row) ?? 0 }));
   const most = Math.max(1, ...rows.map((row) => partsOf(row).reduce((sum, { size }) => sum + size, 0)));
   const named =
     rows.length <= MAX_AXIS_LABELS ? rows : rows.filter((_, n) => [0, rows.length >> 1, rows.length - 1].includes(n));
   return (
     <div className={styles.chart} role="img" aria-label={label}>
-      {format(most)}
+      {formatPeak(most)}
       <div className={styles.columns}>
         {rows.map((row) => (
-          <div key={nameOf(row)} title={[nameOf(row), ...describeRow(series, row, format)].join('\n')}>
+          <div key={nameOf(row)} title={[nameOf(row), ...describeRow(series, row)].join('\n')}>
             {partsOf(row).map(({ color, size }) =>
               size > 0 ? <span key={color} style={{ background: color, height: `${(100 * size) / most}%` }} /> : null,
             )}
@@ -56,14 +45,10 @@ export function ColumnChart<Row>({
   );
 }
 
-export const describeRow = <Row,>(
-  series: readonly Series<Row>[],
-  row: Row,
-  format: (value: number) => string = formatNumber,
-): readonly string[] =>
+export const describeRow = <Row,>(series: readonly Series<Row>[], row: Row): readonly string[] =>
   series.flatMap(({ title, value }) => {
     const number = value(row);
-    return number === undefined ? [] : [`${title}: ${format(number)}`];
+    return number === undefined ? [] : [`${title}: ${formatNumber(number)}`];
   });
 
 export const Legend = <Row,>({ series, total }: { series: readonly Series<Row>[]; total?: Row }): ReactElement => (

@@ -59,8 +59,8 @@ type FilterProps<Value extends string> = {
   label: string;
   /** The filter's name, for when `label` describes its default value instead. */
   title?: string;
-  /** The first option, which turns the filter off. */
-  anyLabel: string;
+  /** The first option, which turns the filter off. Omit it if one option must always be chosen. */
+  anyLabel?: string;
   options: readonly Option<Value>[];
   chosen: Value | undefined;
   onChoose: (value: Value | undefined) => void;
@@ -100,14 +100,14 @@ export function Filter<Value extends string>({
     setOpen(false);
   }
   return (
-    <div ref={place} className={styles.filter} data-chosen={chosen !== undefined}>
+    <div ref={place} className={styles.filter} data-chosen={chosen !== undefined && anyLabel !== undefined}>
       <PlainButton
         aria-haspopup="listbox"
         aria-expanded={isOpen}
         onMouseDown={keepFocus}
         onClick={() => (isOpen ? close() : open())}
       >
-        <span>{name === undefined ? label : texts.chosen(title, name)}</span>
+        <span>{name === undefined || name === label ? label : texts.chosen(title, name)}</span>
         <ChevronDownIcon label="" size="small" />
       </PlainButton>
       {isOpen ? (
@@ -115,7 +115,7 @@ export function Filter<Value extends string>({
           label={title}
           note={note}
           onType={onType}
-          options={[{ value: undefined, label: anyLabel }, ...options]}
+          options={anyLabel === undefined ? options : [{ value: undefined, label: anyLabel }, ...options]}
           chosen={chosen}
           onChoose={(value) => {
             close();

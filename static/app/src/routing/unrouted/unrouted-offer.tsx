@@ -13,6 +13,7 @@ import styles from './unrouted.module.css';
 const POLL_MS = 4_000;
 const HELD_POLL_MS = 60_000;
 
+/** With `pool`, the offer is one row among that pool's waiting work. */
 type Props = { count: UnroutedCount; pool?: string };
 
 function pollInterval(answer: Answer<BatchView | null> | undefined): number | false {
@@ -43,12 +44,18 @@ export function UnroutedOffer({ count: { space, routable, isCut, mayRoute }, poo
         {batch && <Progress batch={batch} space={space} />}
       </p>
       {mayRoute && routable > 0 && !isRunning ? (
-        <div className={styles.offer}>
-          <div>
-            <strong>{texts.question(routable, isCut, space)}</strong>
-            <p className="subtle">{texts.reason}</p>
-          </div>
-          <Button onClick={() => setOpen(true)}>{texts.open}</Button>
+        <div className={pool === undefined ? styles.offer : styles.row}>
+          {pool === undefined ? (
+            <div>
+              <strong>{texts.question(routable, isCut, space)}</strong>
+              <p className="subtle">{texts.reason}</p>
+            </div>
+          ) : (
+            <p className="secondary">{texts.neverRouted(routable, isCut, space)}</p>
+          )}
+          <Button spacing={pool === undefined ? 'default' : 'compact'} onClick={() => setOpen(true)}>
+            {texts.open}
+          </Button>
         </div>
       ) : null}
       {isOpen ? <PreviewDialog space={space} pool={pool} close={() => setOpen(false)} /> : null}

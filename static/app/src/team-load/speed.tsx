@@ -1,0 +1,41 @@
+import type { ReactElement } from 'react';
+import type { PeriodFigures, RoutingFigures } from '../../../../src/assignments/team-load/contract';
+import { teamLoadTexts } from '../texts/team-load';
+import { ColumnChart, Legend, type Series } from '../ui/column-chart';
+import { formatInstant } from '../ui/dates';
+import { formatChartDate, formatSeconds } from './format';
+import styles from './team-load.module.css';
+
+const { speed: texts, counts, period } = teamLoadTexts;
+const SERIES: readonly Series<RoutingFigures>[] = [
+  { title: texts.inTime, color: 'var(--ds-chart-brand)', value: ({ accepted }) => accepted },
+  { title: counts.missed, color: 'var(--ds-chart-danger)', value: ({ missed }) => missed },
+];
+
+function answerOf({ offers, accepted, missed }: RoutingFigures): string {
+  if (accepted + missed > 0) return texts.answer(accepted, accepted + missed);
+  return offers === 0 ? texts.noOffers : texts.undecided;
+}
+
+/** Whether the team accepts its offers in time. An offer that was declined or moved counts neither way. */
+export const Speed = ({ total, days, countedUntil }: PeriodFigures): ReactElement => (
+  <section className={`card ${styles.card} ${styles.speed}`} aria-label={texts.title}>
+    <header>
+      <h2>{answerOf(total)}</h2>
+      {total.toAccept && <p className="secondary">{texts.half(formatSeconds(total.toAccept.medianSeconds, 'long'))}</p>}
+      {countedUntil === undefined ? null : <p className="subtle">{period.countedUntil(formatInstant(countedUntil))}</p>}
+    </header>
+    {total.accepted + total.missed === 0 ? null : (
+      <>
+        <ColumnChart<PeriodFigures['days'][number]>
+          label={texts.chart}
+          rows={days}
+          nameOf={(day) => (day === days.at(-1) ? texts.today : formatChartDate(day.date))}
+          series={SERIES}
+          formatPeak={texts.peak}
+        />
+        <Legend series={SERIES} />
+      </>
+    )}
+  </section>
+);
