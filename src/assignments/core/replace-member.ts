@@ -3,7 +3,8 @@ import type { Pool, PoolDraft } from '../schema/pool-schema';
 
 /** How a pool changes when one person takes over from another. */
 
-type Swap = { readonly from: AccountId; readonly to: AccountId };
+/** `skills` limits the skills that pass on. */
+type Swap = { readonly from: AccountId; readonly to: AccountId; readonly skills?: readonly string[] };
 type Entry = PoolDraft['people'][number];
 
 export const isMember = ({ members }: Pool, person: AccountId): boolean => members.some(({ id }) => id === person);
@@ -14,9 +15,9 @@ export const entryOf = ({ people }: PoolDraft, person: AccountId): Entry | undef
 
 const draftOf = ({ id: _id, members: _members, ...draft }: Pool): PoolDraft => draft;
 
-export const skillsToPassOn = (pool: Pool, { from, to }: Swap): readonly string[] => {
+export const skillsToPassOn = (pool: Pool, { from, to, skills }: Swap): readonly string[] => {
   const own = pool.people.find(({ id }) => id === to)?.skills ?? [];
-  return entryOf(pool, from)?.skills.filter((skill) => !own.includes(skill)) ?? [];
+  return entryOf(pool, from)?.skills.filter((skill) => !own.includes(skill) && (skills?.includes(skill) ?? true)) ?? [];
 };
 
 /** Adds the person as a named member, and keeps any settings from when they were a member through a group. */
@@ -27,7 +28,7 @@ export function withMember(pool: Pool, person: AccountId): PoolDraft {
 }
 
 /**
- * Skills are transferred, because rules may need them. Hours, capacity and share are personal, so they aren't. An
+ * Skills can pass on, because rules may need them. Hours, capacity and share are personal, so they don't. An
  * existing member isn't added twice.
  */
 export function withReplacedMember(pool: Pool, swap: Swap): PoolDraft {

@@ -110,11 +110,13 @@ export function createAssignmentReplacers(services: AssignmentServices): readonl
       const { from, to } = handover;
       const found = await pools.load(id);
       if (found === undefined || !namesPerson(found, from)) return { obstacle: 'gone' };
+      const skills = skillsToPassOn(found, handover);
       return {
         obstacle: await obstacleInPool(found, handover),
         joins: entryOf(found, from) !== undefined && !isMember(found, to),
         leads: found.lead === from,
-        getsSkills: skillsToPassOn(found, handover).length > 0,
+        getsSkills: skills.length > 0,
+        skills,
       };
     },
     apply: (id, replacement) => retryOnConflict(`pool ${id}`, () => replaceInPool(id, replacement)),

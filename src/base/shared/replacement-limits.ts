@@ -6,3 +6,9 @@ export const REPLACEMENT_LIMITS = {
   placesPerCheck: 20,
   reasonChars: 500,
 } as const;
+
+/**
+ * The reason that Baton fills in for a deactivated person. Stored approvals are compared with it, so it can't change. It
+ * has no name, which would remain after the account is erased.
+ */
+export const DEACTIVATED_REASON = 'Account deactivated';

@@ -30,8 +30,10 @@ const startInput = z.object({
   person: account,
   to: account,
   reason: z.string().check(z.trim()),
-  /** `to` overrides the new person for that place. */
-  places: z.array(z.object({ kind, id, to: z.optional(account) })).check(atMost(LIMITS.places)),
+  /** `to` overrides the new person for that place. `skills` limits the skills that pass on in a pool. */
+  places: z
+    .array(z.object({ kind, id, to: z.optional(account), skills: z.optional(z.array(z.string())) }))
+    .check(atMost(LIMITS.places)),
   requestId: z.string().check(z.regex(/^[A-Za-z0-9-]{8,64}$/, 'must be 8 to 64 letters, digits or hyphens')),
 });
 const runInput = z.object({ person: account, id });
@@ -79,7 +81,7 @@ export function createReplacementCalls(
     const left = places.flatMap((place, index) => {
       const because = results[index];
       if (because === undefined || because === 'replaced' || because === 'gone') return [];
-      return [{ ...place, to: place.to ?? to, because }];
+      return [{ kind: place.kind, id: place.id, to: place.to ?? to, because }];
     });
     // A running replacement is polled, so its view makes no call to Jira.
     const listed = endedAt === undefined ? [] : left.slice(0, MAX_LISTED);

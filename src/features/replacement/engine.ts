@@ -12,6 +12,8 @@ export type Replacement = Handover & {
   readonly reason: string;
   /** Set if so many places change that their messages should become lists. */
   readonly isBulk?: boolean;
+  /** In a pool, the skills that pass on. Without a list, all do. */
+  readonly skills?: readonly string[];
 };
 
 type PlacesPage = { places: readonly Omit<ReplaceablePlace, 'kind'>[]; hidden?: number; cursor?: string };

@@ -103,7 +103,7 @@ export function createRuns(deps: Deps, replacers: () => Promise<readonly Replace
     const to = place.to ?? run.to;
     if (!(await isActive(to))) return withResult(run, 'inactive');
     const isBulk = places.filter(({ kind }) => kind === place.kind).length > MAX_SINGLE_MESSAGES;
-    return withResult(run, await replacer.apply(place.id, { id, from, to, by, reason, isBulk }));
+    return withResult(run, await replacer.apply(place.id, { id, from, to, by, reason, isBulk, skills: place.skills }));
   }
 
   /** A place that keeps failing is skipped, so that it doesn't hold up the others. */

@@ -17,8 +17,15 @@ const run = z.object({
   by: account,
   reason: z.string(),
   startedAt: z.number(),
-  /** `to` overrides the new person for that place. */
-  places: z.array(z.object({ kind: z.enum(PLACE_KINDS), id: z.string(), to: z.optional(account) })),
+  /** `to` overrides the new person for that place. `skills` limits the skills that pass on in a pool. */
+  places: z.array(
+    z.object({
+      kind: z.enum(PLACE_KINDS),
+      id: z.string(),
+      to: z.optional(account),
+      skills: z.optional(z.array(z.string())),
+    }),
+  ),
   /** One for each place that has been handled, in the same order. */
   results: z.array(z.enum(RESULTS)),
   /** The number of failed attempts for the next place. */

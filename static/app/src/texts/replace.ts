@@ -36,10 +36,9 @@ function inApprovals(places: readonly ReplaceablePlace[], _pair: Pair, showsAll:
   ];
 }
 
-function inPool({ name, joins, leads, getsSkills }: Named & Takeover, { from, to }: Pair): string {
-  const skills = getsSkills ? `, with ${from}’s skills` : '';
-  if (joins) return `${to} joins ${leads ? 'and leads ' : ''}${name}${skills}`;
-  return leads ? `${to} leads ${name}${skills}` : `${from} leaves ${name}, and ${to} stays${skills}`;
+function inPool({ name, joins, leads }: Named & Takeover, { from, to }: Pair): string {
+  if (joins) return `${to} joins ${leads ? 'and leads ' : ''}${name}`;
+  return leads ? `${to} leads ${name}` : `${from} leaves ${name}, and ${to} stays`;
 }
 
 function inRotation({ name, leaves, onCallFrom, isOnCallNow }: Named & Takeover, { from, to }: Pair): string {
@@ -95,8 +94,7 @@ export const replaceTexts = {
   title: (name: string) => `Replace ${name} everywhere`,
   to: 'Replace with',
   reason: 'Reason',
-  /** Omits the person's name, which would otherwise remain in the stored reason after the account is erased. */
-  deactivated: 'Account deactivated',
+  skills: (pool: string, { from, to }: Pair) => `Which of ${from}’s skills in ${pool} does ${to} have?`,
   enterReason: 'Enter a reason.',
   confirm: (count: number) => (count === 0 ? 'Replace' : `Replace in ${inPlaces(count)}`),
   failed: 'Couldn’t start the replacement',

@@ -23,25 +23,43 @@ export type Conflict = ReplaceablePlace & {
   otherCheck?: PlaceCheck;
 };
 
-type Choices = { readonly leftOut: ReadonlySet<PlaceKind>; readonly others: ReadonlyMap<string, ShownPerson> };
+type Choices = {
+  readonly leftOut: ReadonlySet<PlaceKind>;
+  readonly others: ReadonlyMap<string, ShownPerson>;
+  /** The keys of the checked skills. */
+  readonly skills: ReadonlySet<string>;
+};
+
+/** The skills that could pass on in a pool. `other` is set if someone other than the chosen person takes over there. */
+export type SkillChoice = ReplaceablePlace & {
+  other?: ShownPerson;
+  options: readonly { key: string; skill: string }[];
+};
 
 export type Preview = {
   readonly total: number;
   /** The places that the chosen person can take, even if their kind is excluded. */
   readonly taken: readonly Taken[];
   readonly conflicts: readonly Conflict[];
+  readonly skillChoices: readonly SkillChoice[];
   /** What the button sends. */
-  readonly wanted: readonly (PlaceRef & { to?: string })[];
+  readonly wanted: readonly (PlaceRef & { to?: string; skills?: string[] })[];
 };
 
 export const keyOf = ({ kind, id }: PlaceRef): string => `${kind}:${id}`;
 
 export const isSolved = ({ otherCheck }: Conflict): boolean => otherCheck !== undefined && !otherCheck.obstacle;
 
+const withSkills = (place: ReplaceablePlace, { skills = [] }: Takeover = {}, other?: ShownPerson): SkillChoice => ({
+  ...place,
+  other,
+  options: skills.map((skill) => ({ key: [place.id, other?.accountId, skill].join(), skill })),
+});
+
 export function previewOf(
   places: readonly ReplaceablePlace[],
   checks: Checks,
-  { leftOut, others }: Choices,
+  { leftOut, others, skills }: Choices,
   checksOf: (person: ShownPerson) => Checks | undefined,
 ): Preview {
   const checked = places.map((place) => ({ ...place, ...checks.get(keyOf(place)) }));
@@ -52,13 +70,20 @@ export function previewOf(
     return [{ ...place, obstacle, other, otherCheck: other && checksOf(other)?.get(keyOf(place)) }];
   });
   const conflicts = blocked.filter(({ kind }) => !leftOut.has(kind));
+  const wanted = [
+    ...taken.filter(({ kind }) => !leftOut.has(kind)).map((place) => withSkills(place, place)),
+    ...conflicts.filter(isSolved).map((place) => withSkills(place, place.otherCheck, place.other)),
+  ];
   return {
     total: taken.length + blocked.length,
     taken,
     conflicts,
-    wanted: [
-      ...taken.flatMap(({ kind, id }) => (leftOut.has(kind) ? [] : [{ kind, id }])),
-      ...conflicts.filter(isSolved).map(({ kind, id, other }) => ({ kind, id, to: other?.accountId })),
-    ],
+    skillChoices: wanted.filter(({ options }) => options.length > 0),
+    wanted: wanted.map(({ kind, id, other, options }) => ({
+      kind,
+      id,
+      to: other?.accountId,
+      skills: kind === 'pool' ? options.flatMap(({ key, skill }) => (skills.has(key) ? [skill] : [])) : undefined,
+    })),
   };
 }

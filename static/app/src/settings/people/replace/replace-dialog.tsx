@@ -1,7 +1,8 @@
+import Checkbox from '@atlaskit/checkbox';
 import { useQueries, useQuery } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import type { AccountView, PlaceKind, ReplaceablePlace } from '../../../../../../src/app/contract';
-import { REPLACEMENT_LIMITS } from '../../../../../../src/base/shared/replacement-limits';
+import { DEACTIVATED_REASON, REPLACEMENT_LIMITS } from '../../../../../../src/base/shared/replacement-limits';
 import { type Input, queries, query, useChange, whenAccepted } from '../../../api';
 import { firstNameOf, fullNameOf } from '../../../people/account';
 import { PersonField } from '../../../people/people-picker';
@@ -15,7 +16,7 @@ import { Status } from '../../../ui/status';
 import { TextField } from '../../../ui/text-field';
 import { Conflicts } from './conflicts';
 import { Kinds } from './kinds';
-import { keyOf, previewOf } from './preview';
+import { keyOf, previewOf, type SkillChoice } from './preview';
 import { checksQuery, placesQuery } from './reads';
 import styles from './replace.module.css';
 
@@ -25,10 +26,11 @@ type Props = { person: AccountView; close: () => void };
 export function ReplaceDialog({ person, close }: Props): ReactElement {
   const from = firstNameOf(person);
   const [to, setTo] = useState<ShownPerson>();
-  const [reason, setReason] = useState(person.status === 'deactivated' ? texts.deactivated : '');
+  const [reason, setReason] = useState(person.status === 'deactivated' ? DEACTIVATED_REASON : '');
   const [reasonError, setReasonError] = useState<string>();
   const [leftOut, setLeftOut] = useState<ReadonlySet<PlaceKind>>(new Set());
   const [others, setOthers] = useState<ReadonlyMap<string, ShownPerson>>(new Map());
+  const [skills, setSkills] = useState<ReadonlySet<string>>(new Set());
   const { start, begin } = useStart(close);
 
   const found = useQuery(placesQuery(person.accountId));
@@ -39,7 +41,7 @@ export function ReplaceDialog({ person, close }: Props): ReactElement {
   });
   const otherChecks = useOtherChecks(person.accountId, places, others);
   const preview = checks.data?.ok
-    ? previewOf(places, checks.data.value, { leftOut, others }, otherChecks.of)
+    ? previewOf(places, checks.data.value, { leftOut, others, skills }, otherChecks.of)
     : undefined;
   const wanted = preview?.wanted ?? [];
   const isChecked = preview?.conflicts.every(({ other, otherCheck }) => !other || otherCheck) === true;
@@ -47,6 +49,7 @@ export function ReplaceDialog({ person, close }: Props): ReactElement {
   function choose(chosen: ShownPerson | undefined): void {
     setTo(chosen);
     setOthers(new Map());
+    setSkills(new Set());
   }
 
   function send(): void {
@@ -113,6 +116,15 @@ export function ReplaceDialog({ person, close }: Props): ReactElement {
           errorOf={otherChecks.errorOf}
           onChange={setOthers}
         />
+        {preview?.skillChoices.map(({ id, name, other = to, options }) => (
+          <Skills
+            key={id}
+            label={texts.skills(name, { from, to: shortNameOf(other, from) })}
+            options={options}
+            checked={skills}
+            onChange={setSkills}
+          />
+        ))}
         <Notes hidden={hidden} cutAt={isCut ? places.length : undefined} from={from} />
         <Outcome change={start} what={texts.failed} />
       </div>
@@ -135,6 +147,25 @@ function useStart(onStarted: () => void) {
     );
   }
   return { start, begin };
+}
+
+type SkillsProps = Pick<SkillChoice, 'options'> & {
+  label: string;
+  checked: ReadonlySet<string>;
+  onChange: (checked: ReadonlySet<string>) => void;
+};
+
+function Skills({ label, options, checked, onChange }: SkillsProps): ReactElement {
+  const toggle = (key: string): void =>
+    onChange(new Set(checked.has(key) ? [...checked].filter((each) => each !== key) : [...checked, key]));
+  return (
+    <fieldset>
+      <legend className="label">{label}</legend>
+      {options.map(({ key, skill }) => (
+        <Checkbox key={key} label={skill} isChecked={checked.has(key)} onChange={() => toggle(key)} />
+      ))}
+    </fieldset>
+  );
 }
 
 type NotesProps = { hidden: number; cutAt: number | undefined; from: string };
