@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { PEOPLE, SHOP_2, step, storyOf } from '../support/story';
+import { accepted, PEOPLE, SHOP_2, step, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { addressOf, choose, pageForEach, press } from './page';
 
@@ -39,4 +39,28 @@ it('previews a replacement, refuses to replace a person with themselves, and app
   expect(story.stored('definition').find(({ key }) => key === definition)?.value.version).toBe(1);
   await press(page, 'Dismiss');
   await page.getByText('Replaced Ben in 2 places').waitFor({ state: 'hidden' });
+});
+
+it('passes on only the checked skills of a leaver, and names the leaver in the panel', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  const { ada, ben, dev } = PEOPLE;
+  const people = [{ id: ben.accountId, skills: ['German', 'payments'] }];
+  accepted(await story.admin('pools/save', { pool: { name: 'Platform', lead: ada.accountId, people } }));
+  await story.start('Release approval');
+  sandbox.jira.setActive(ben.accountId, false);
+  await page.goto(`${addressOf('administration', sandbox, 'ada')}#/people/${encodeURIComponent(ben.accountId)}`);
+  await press(page, 'Replace everywhere with…');
+  await choose(page, 'Replace with', 'Dev Ellis');
+
+  const skills = page.getByRole('group', { name: 'Which of Ben’s skills in Platform does Dev have?' });
+  await skills.getByLabel('payments').press('Space');
+  await page.getByRole('button', { name: /^Replace in/ }).press('Enter');
+  await page.getByText(/^Replaced Ben in/).waitFor();
+
+  const pools = story.stored('pool').flatMap(({ value }) => Object(value.data).pool ?? []);
+  expect(pools).toMatchObject([{ people: [{ id: dev.accountId, skills: ['payments'] }] }]);
+  await page.goto(addressOf('approval-context', sandbox, 'ada', { issueKey: 'SHOP-1' }));
+  await page.getByText('In place of Ben Castle, who left').waitFor();
+  expect(await page.getByText('Account deactivated').count()).toBe(0);
 });

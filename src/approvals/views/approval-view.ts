@@ -1,4 +1,5 @@
 import type { Instant, PersonId } from '../../base/shared/brand';
+import { DEACTIVATED_REASON } from '../../base/shared/replacement-limits';
 import { dateFormatterFor } from '../../base/time/dates';
 import { type ReasonTexts, toNoticeView } from '../../features/history/view';
 import type { Notification } from '../../messaging/core/model';
@@ -216,7 +217,14 @@ function toApproverView(
     added,
     onTop,
     called,
+    predecessor: called && predecessorOf(step, id),
   };
+}
+
+function predecessorOf({ approvers }: Step, person: PersonId): ApproverView['predecessor'] {
+  const giver = approvers.findLast(({ left }) => left?.to === person);
+  const hasLeft = giver?.successor?.to === person && giver.successor.reason === DEACTIVATED_REASON;
+  return giver && { id: giver.id, hasLeft };
 }
 
 /** Why this person is no longer asked or cannot answer. */

@@ -167,6 +167,8 @@ export type ApproverView = {
   onTop?: true;
   /** The person who added this approver, and the reason. */
   called?: { by: string; reason: string };
+  /** The person who had this place before. `hasLeft` is true if they were replaced for being deactivated. */
+  predecessor?: { id: string; hasLeft: boolean };
 };
 
 export type StepView = {

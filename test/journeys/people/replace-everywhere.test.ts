@@ -104,6 +104,32 @@ describe('Replace everywhere', () => {
     expect(await start(story, places)).toMatchObject({ ok: false });
   });
 
+  it.each([
+    [[], []],
+    [['payments'], ['payments']],
+    [['German'], []],
+  ])('passes on only chosen skills that the replaced person has: %j', async (skills, passed) => {
+    const company = await openCompany();
+
+    accepted(await start(company.story, [{ kind: 'pool', id: company.pool, skills }]));
+    await company.story.settle(1);
+
+    expect((await outcomeOf(company)).pool.people).toContainEqual({ id: CLEO, skills: passed, sharePercent: 100 });
+  });
+
+  it.each([
+    ['Account deactivated', true],
+    ['Moves to another team', false],
+  ])('tells the panel whose place the new person has, for the reason "%s"', async (reason, hasLeft) => {
+    const { story, places } = await openCompany();
+
+    accepted(await start(story, places, { reason }));
+    await story.settle(1);
+
+    const approvers = (await story.approval()).steps[0]?.approvers;
+    expect(approvers?.map(({ predecessor }) => predecessor)).toEqual([undefined, { id: BEN, hasLeft }]);
+  });
+
   it('asks for someone else if the new person is the requester, already has a place, or lacks access', async () => {
     const { story, places } = await openCompany();
     const { id: own } = await story.start('Sign-off', { by: 'cleo', place: SHOP_2 });

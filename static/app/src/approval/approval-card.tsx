@@ -13,7 +13,7 @@ import { PlainButton } from '../ui/plain-button';
 import { Message, Status } from '../ui/status';
 import styles from './approval.module.css';
 import { badgeOf, headingOf } from './approvals';
-import { showChange } from './change';
+import { failureOf, showChange } from './change';
 import { Changes } from './changes';
 import { Conditions } from './conditions';
 import { isButton, useControls } from './controls';
@@ -34,7 +34,7 @@ type Props = {
   isNext: boolean;
 };
 
-/** The buttons are placed above all content that can change height, so that they never move. */
+/** The buttons follow the facts to decide on. The steps come last, so that other people's decisions don't move them. */
 export function ApprovalCard({ approval, people, viewer, isNext }: Props): ReactElement {
   const { id, steps } = approval;
   const heading = headingOf(approval, people.nameOf);
@@ -64,6 +64,19 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
         />
       </header>
       <Facts items={requestFacts(approval, people)} />
+      <ShownChange change={approval.may.decide?.change} />
+      {approval.note && (
+        <blockquote className={styles.note}>{texts.note(approval.note, approval.noteLabel)}</blockquote>
+      )}
+      <Conditions approval={approval} people={people} />
+      <Changes approval={approval} />
+      <PageLinks links={linksOf(approval)} />
+      {notes.map((note) => (
+        <p key={note} className={styles.note}>
+          {note}
+        </p>
+      ))}
+      {approval.paused && <p className={styles.note}>{approval.paused}</p>}
       <div className={styles.turn}>
         {answers.filter(isButton).map(({ name, label, choose }) => (
           <PlainButton
@@ -79,12 +92,6 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
         {decision && <Status {...ownDecisionBadge(decision.kind)} />}
         <UndoButton approval={approval} mutation={mutation} data-undo />
       </div>
-      {notes.map((note) => (
-        <p key={note} className={styles.note}>
-          {note}
-        </p>
-      ))}
-      {approval.paused && <p className={styles.note}>{approval.paused}</p>}
       {approval.failedActions?.map(({ index, text, canRetry }) => (
         <Message key={index} tone="warning" title={texts.actionFailed}>
           <p>{text}</p>
@@ -100,14 +107,7 @@ export function ApprovalCard({ approval, people, viewer, isNext }: Props): React
           )}
         </Message>
       ))}
-      <Outcome change={mutation} what={texts.failed} />
-      <ShownChange change={approval.may.decide?.change} />
-      {approval.note && (
-        <blockquote className={styles.note}>{texts.note(approval.note, approval.noteLabel)}</blockquote>
-      )}
-      <Conditions approval={approval} people={people} />
-      <Changes approval={approval} />
-      <PageLinks links={linksOf(approval)} />
+      <Outcome change={mutation} what={failureOf(mutation)} />
       <Suspense>{approval.questions && <Questions approval={approval} people={people} />}</Suspense>
       <Timeline steps={steps} people={people} viewer={viewer} startedAt={approval.startedAt} />
       {approval.closedAt === undefined ? null : (

@@ -12,7 +12,7 @@ import { approverBadge, awayText } from './steps';
 type Props = { approver: ApproverView; state: StepView['state']; people: PeopleNames; isViewer: boolean };
 
 export function ApproverRow({ approver, state, people, isViewer }: Props): ReactElement {
-  const { id, away, decision, notice, delegates, left, added, onTop, called } = approver;
+  const { id, away, decision, notice, delegates, left, onTop } = approver;
   const badge = approverBadge(approver, state);
   const isAwaited = badge.tone === 'waiting';
   return (
@@ -24,7 +24,7 @@ export function ApproverRow({ approver, state, people, isViewer }: Props): React
           ...(decision === undefined ? [] : decisionFacts(decision, people)),
           left,
           away && awayText(away),
-          called === undefined ? added && texts.added[added] : texts.addedBy(people.nameOf(called.by), called.reason),
+          ...originFacts(approver, people),
           onTop && left === undefined && (decision?.kind === 'vote' ? texts.voteOnTop : texts.onTop),
           ...delegates.map((each) => isAwaited && texts.delegate(people.nameOf(each.id), formatDay(each.until - 1))),
         ]}
@@ -34,6 +34,13 @@ export function ApproverRow({ approver, state, people, isViewer }: Props): React
     </li>
   );
 }
+
+const originFacts = ({ added, called, predecessor }: ApproverView, { nameOf }: PeopleNames): readonly Fact[] => [
+  predecessor && texts.inPlaceOf(nameOf(predecessor.id), predecessor.hasLeft),
+  called === undefined
+    ? added && texts.added[added]
+    : !predecessor?.hasLeft && texts.addedBy(nameOf(called.by), called.reason),
+];
 
 const decisionFacts = ({ by, via, at, options, about }: DecisionView, { nameOf }: PeopleNames): readonly Fact[] => [
   options && texts.votedFor(options.join(', ')),

@@ -42,6 +42,12 @@ function changeTypeOf(command: PanelCommand): AppliedChange['type'] {
   }
 }
 
+const ATTEMPTS: Partial<Record<AppliedChange['type'], string>> = approvalTexts.attempts;
+
+/** The title for a command that got no answer. */
+export const failureOf = ({ variables }: { variables: PanelCommand | undefined }): string =>
+  approvalTexts.failed(variables && ATTEMPTS[changeTypeOf(variables)]);
+
 const APPROVAL_QUERIES: readonly CallName[] = [
   'approvals/list',
   'approvals/get',

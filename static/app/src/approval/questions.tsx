@@ -5,7 +5,7 @@ import { approvalTexts } from '../texts/approval';
 import { formatInstant } from '../ui/dates';
 import { Outcome } from '../ui/feedback';
 import { PlainButton } from '../ui/plain-button';
-import { showChange, useApprovalMutation } from './change';
+import { failureOf, showChange, useApprovalMutation } from './change';
 
 const texts = approvalTexts.questions;
 
@@ -46,7 +46,7 @@ function AnswerForm({ approvalId, question }: { approvalId: string; question: nu
         <span className="label">{texts.label}</span>
         <textarea className="input" required value={comment} onChange={({ target }) => setComment(target.value)} />
       </label>
-      <Outcome change={mutation} what={approvalTexts.failed} />
+      <Outcome change={mutation} what={failureOf(mutation)} />
       <PlainButton type="submit" isBusy={mutation.isPending}>
         {texts.send}
       </PlainButton>

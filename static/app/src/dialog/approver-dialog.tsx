@@ -1,6 +1,6 @@
 import { type ReactElement, useState } from 'react';
 import type { ApprovalAction } from '../../../../src/app/contract';
-import { useApprovalMutation } from '../approval/change';
+import { failureOf, useApprovalMutation } from '../approval/change';
 import { SecondStepWarning } from '../approval/second-step';
 import { usePeople } from '../people/people';
 import { PersonField } from '../people/people-picker';
@@ -93,7 +93,7 @@ export function ApproverDialog({ type, approval, close }: DialogProps<'approver'
         onChange={setReason}
       />
       {isConfirming && person ? <SecondStepWarning name={person.name} /> : null}
-      <Outcome change={{ ...mutation, mutate: send }} what={approvalTexts.failed} inputs={['asksFirst']} />
+      <Outcome change={{ ...mutation, mutate: send }} what={failureOf(mutation)} inputs={['asksFirst']} />
     </DialogForm>
   );
 }

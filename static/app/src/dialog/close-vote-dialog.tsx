@@ -1,5 +1,5 @@
 import { type ReactElement, useState } from 'react';
-import { useApprovalMutation } from '../approval/change';
+import { failureOf, useApprovalMutation } from '../approval/change';
 import { isEdited } from '../approval/seen';
 import { approvalTexts } from '../texts/approval';
 import { dialogTexts as texts } from '../texts/dialog';
@@ -32,7 +32,7 @@ export function CloseVoteDialog({
       close={close}
     >
       <p>{texts.closeVote.effect}</p>
-      <Outcome change={mutation} what={approvalTexts.failed} />
+      <Outcome change={mutation} what={failureOf(mutation)} />
       {tied.length === 0 ? null : (
         <OptionsField label={texts.closeVote.tie} options={tied} chosen={chosen} onChange={setChosen} />
       )}

@@ -1,5 +1,5 @@
 import type { ReactElement } from 'react';
-import { useApprovalMutation } from '../approval/change';
+import { failureOf, useApprovalMutation } from '../approval/change';
 import { approvalTexts } from '../texts/approval';
 import { dialogTexts as texts } from '../texts/dialog';
 import { Outcome } from '../ui/feedback';
@@ -22,7 +22,7 @@ export function ConfirmDialog({ approvalId, definitionName, action, close }: Dia
       close={close}
     >
       <p>{effect}</p>
-      <Outcome change={mutation} what={approvalTexts.failed} />
+      <Outcome change={mutation} what={failureOf(mutation)} />
     </DialogForm>
   );
 }

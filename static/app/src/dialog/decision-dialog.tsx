@@ -1,6 +1,6 @@
 import { type ReactElement, useState } from 'react';
 import type { ShownChangeView } from '../../../../src/app/contract';
-import { useApprovalMutation } from '../approval/change';
+import { failureOf, useApprovalMutation } from '../approval/change';
 import { isEdited } from '../approval/seen';
 import { ShownChange } from '../approval/shown-change';
 import { type ApproverTurn, type ShownDecisionKind, titleOf } from '../approval/turns';
@@ -89,7 +89,7 @@ export function DecisionDialog({ kind, task, notes, draft, close, ...turn }: Dia
       <p className="field" hidden={isStale}>
         {effect} <strong>{endsOf(kind, task)}</strong>
       </p>
-      <Outcome change={{ ...mutation, mutate: send }} what={approvalTexts.failed} inputs={['comment', 'options']} />
+      <Outcome change={{ ...mutation, mutate: send }} what={failureOf(mutation)} inputs={['comment', 'options']} />
       {vote && (
         <OptionsField
           label={texts.choose[vote.choice]}

@@ -1,8 +1,7 @@
 import { type ReactElement, useState } from 'react';
-import { useApprovalMutation } from '../approval/change';
+import { failureOf, useApprovalMutation } from '../approval/change';
 import { localZone } from '../form/calendar-hours';
 import { usePeople } from '../people/people';
-import { approvalTexts } from '../texts/approval';
 import { dialogTexts as texts } from '../texts/dialog';
 import { requestTexts } from '../texts/request';
 import { DateField } from '../ui/date-field';
@@ -44,7 +43,7 @@ export function RemoveApproverDialog({ approval, close }: DialogProps<'remove-ap
         value={index}
         onChange={setIndex}
       />
-      <Outcome change={{ ...mutation, mutate: send }} what={approvalTexts.failed} />
+      <Outcome change={{ ...mutation, mutate: send }} what={failureOf(mutation)} />
     </DialogForm>
   );
 }
@@ -82,7 +81,7 @@ export function DueDateDialog({ approval, close }: DialogProps<'move-due-date'>)
         value={dueOn}
         onChange={setDueOn}
       />
-      <Outcome change={{ ...mutation, mutate: send }} what={approvalTexts.failed} inputs={['dueOn']} />
+      <Outcome change={{ ...mutation, mutate: send }} what={failureOf(mutation)} inputs={['dueOn']} />
     </DialogForm>
   );
 }

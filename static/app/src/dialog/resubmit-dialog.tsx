@@ -1,5 +1,5 @@
 import { type ReactElement, useState } from 'react';
-import { useApprovalMutation } from '../approval/change';
+import { failureOf, useApprovalMutation } from '../approval/change';
 import { approvalTexts } from '../texts/approval';
 import { dialogTexts } from '../texts/dialog';
 import { Outcome } from '../ui/feedback';
@@ -32,7 +32,7 @@ export function ResubmitDialog({ approvalId, definitionName, step, close }: Dial
         value={comment}
         onChange={setComment}
       />
-      <Outcome change={{ ...mutation, mutate: send }} what={approvalTexts.failed} />
+      <Outcome change={{ ...mutation, mutate: send }} what={failureOf(mutation)} />
     </DialogForm>
   );
 }

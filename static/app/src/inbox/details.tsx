@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import { type CallValue, query } from '../api';
 import { peopleIn } from '../approval/approvals';
-import { showChange } from '../approval/change';
+import { failureOf, showChange } from '../approval/change';
 import { Changes } from '../approval/changes';
 import { Conditions } from '../approval/conditions';
 import { useControls } from '../approval/controls';
@@ -10,7 +10,6 @@ import { Timeline } from '../approval/timeline';
 import { UndoButton } from '../approval/undo-button';
 import { usePeople } from '../people/people';
 import { RARELY_RELOADED } from '../polling/polled';
-import { approvalTexts } from '../texts/approval';
 import { inboxTexts as texts } from '../texts/inbox';
 import { Answered, Outcome } from '../ui/feedback';
 import { Menu } from '../ui/menu';
@@ -54,7 +53,7 @@ function Content({ approval, text, hasUndo }: CallValue<'approvals/get'> & { has
         {hasUndo ? <UndoButton approval={approval} mutation={mutation} aria-keyshortcuts="Alt+U" /> : null}
         <Menu name={approval.definitionName} items={controls.slice(MAX_BUTTONS)} />
       </div>
-      <Outcome change={mutation} what={approvalTexts.failed} />
+      <Outcome change={mutation} what={failureOf(mutation)} />
     </>
   );
 }

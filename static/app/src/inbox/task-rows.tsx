@@ -1,5 +1,6 @@
 import type { ReactElement } from 'react';
 import { openTab, outdate } from '../api';
+import { failureOf } from '../approval/change';
 import { type Control, isButton, useControls } from '../approval/controls';
 import type { SeenContent } from '../approval/seen';
 import { ShownChange } from '../approval/shown-change';
@@ -10,7 +11,6 @@ import { showAssignment, useAssignmentMutation } from '../assignment/act';
 import { DetailLines } from '../assignment/phrase-text';
 import { openDialog } from '../dialog/open-dialog';
 import { type PeopleNames, usePeople } from '../people/people';
-import { approvalTexts } from '../texts/approval';
 import { assignmentTexts } from '../texts/assignment';
 import { inboxTexts as texts } from '../texts/inbox';
 import { formatInstant } from '../ui/dates';
@@ -84,7 +84,7 @@ export function ApprovalRow(
     >
       {entry.task.type === 'resubmit' && entry.task.remark ? <blockquote>{entry.task.remark}</blockquote> : null}
       {failure !== undefined && mutation.isIdle ? <Refusal reason={failure} /> : null}
-      <Outcome change={mutation} what={approvalTexts.failed} />
+      <Outcome change={mutation} what={failureOf(mutation)} />
     </Row>
   );
 }
