@@ -237,3 +237,35 @@ it.each([
   await focusOn(button(page, 'Edit Sign-off'));
   expect(accepted(await story.admin('definitions/get', { id })).form.steps[0]?.asks).toEqual({ type });
 });
+
+it('shows the list of names above the fields below it', async () => {
+  const dialog = await openDialog('approval-context', { issueKey: 'SHOP-2' });
+  await add('Approvers', 'Ben', 'Cleo');
+  const segment = await dialog.getByRole('radio', { name: 'Everyone' }).boundingBox();
+  await picker().fill('Dev');
+  await dialog.getByRole('option', { name: 'Dev Ellis' }).waitFor();
+
+  await opened.page.mouse.click((segment?.x ?? 0) + 20, (segment?.y ?? 0) + 3);
+
+  await dialog.getByRole('listbox').waitFor({ state: 'detached' });
+  await dialog.getByText('Dev Ellis', { exact: true }).waitFor();
+});
+
+it('shows the note above the buttons, and names a decision that got no answer', async () => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  const definitionId = await story.define('Sign-off', [step(['ben'])]);
+  accepted(await story.at(SHOP_2, 'approvals/start', 'ada', { definitionId, note: NOTE, requestId: 'request-1' }));
+  await page.route('**/__bridge*', (route) =>
+    route.request().postData()?.includes('approvals/decide') ? route.abort() : route.continue(),
+  );
+  await page.goto(addressOf('approval-context', sandbox, 'ben', { issueKey: 'SHOP-2' }));
+  expect(await page.getByRole('article', { name: 'Sign-off' }).textContent()).toContain(`${NOTE}ApproveReject`);
+
+  await press(page, 'Approve');
+  await page.getByText('Couldn’t confirm your approval').waitFor();
+  await press(page, 'Reject');
+  await dialogOn(page).getByRole('textbox').fill('Too late');
+  await press(dialogOn(page), 'Reject');
+  await dialogOn(page).getByText('Couldn’t confirm your rejection').waitFor();
+});
