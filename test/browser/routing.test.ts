@@ -67,6 +67,14 @@ describe('the rule editor', () => {
     await page.getByText('Version 2').first().waitFor();
     const [first] = (await published()).table.rules;
     expect(first).toMatchObject({ notYet: true, when: { of: [{}, { of: { fact: `approval:${id}` } }] } });
+
+    await page.route('**/__bridge*', (route) =>
+      route.request().postData()?.includes('definitions/names') ? undefined : route.continue(),
+    );
+    await page.reload();
+    await page.getByText('Version 2').first().waitFor();
+    await page.locator('.loading').waitFor();
+    expect(await page.getByText('Unknown approval').count()).toBe(0);
   });
 
   it('suggests a wait for a new rule that doesn’t require acceptance', async () => {

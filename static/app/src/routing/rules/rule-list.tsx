@@ -7,9 +7,11 @@ import { usePeople } from '../../people/people';
 import { Cards } from '../../sentence/cards';
 import { OpeningContext } from '../../sentence/setting';
 import { rulesTexts as texts } from '../../texts/rules';
+import { Loading } from '../../ui/feedback';
 import { type RuleRow, withRuleMoved } from './draft';
 import { RuleCard } from './rule-card';
 import type { TableEditor } from './table-editor';
+import { useAwaitsNames } from './vocabulary';
 
 type Props = { view: TableView; editor: TableEditor; pools: readonly PoolSummary[] };
 
@@ -21,6 +23,8 @@ export function RuleList({ view, editor, pools }: Props): ReactElement {
   const { draft, faults } = editor;
   const { rows } = draft;
   const reorder = useReorder(rows.length - 2, move);
+  const awaitsNames = useAwaitsNames(view.table.rules);
+  if (awaitsNames) return <Loading what={texts.label} />;
 
   function move(from: number, to: number): void {
     const next = withRuleMoved(rows, from, to);

@@ -1,7 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import type { NamedChoice } from '../../../../../src/app/contract';
+import type { RuleInput } from '../../../../../src/assignments/settings/contract';
+import type { Condition } from '../../../../../src/site/subjects/core/condition';
 import { query, readJira } from '../../api';
-import { factOfApproval, factOfField } from '../../form/condition';
+import { factOfApproval, factOfField, isApprovalFact } from '../../form/condition';
 import type { ConditionChoices } from '../../form/condition-field';
 import { useFields } from '../../form/fields';
 import { ruleFormTexts as texts } from '../../texts/rules';
@@ -19,9 +21,19 @@ const RULE_FACTS: readonly Option[] = [
 
 const CACHE_MS = 5 * 60_000;
 
+const useApprovalNames = (jiraSpace?: string) =>
+  useQuery({ ...query('definitions/names', { jiraSpace }), staleTime: CACHE_MS });
+
+const testsApproval = (condition: Condition): boolean =>
+  'of' in condition ? [condition.of].flat().some(testsApproval) : isApprovalFact(condition.fact);
+
+/** Whether one of these rules tests an approval whose name is still loading. */
+export const useAwaitsNames = (rules: readonly RuleInput[]): boolean =>
+  !useApprovalNames().isFetched && rules.some(({ when }) => when !== undefined && testsApproval(when));
+
 /** The approval definitions, each with its fact as the ID. `jiraSpace` leaves out those that other spaces own. */
 export function useApprovals(jiraSpace?: string): readonly NamedChoice[] {
-  const { data } = useQuery({ ...query('definitions/names', { jiraSpace }), staleTime: CACHE_MS });
+  const { data } = useApprovalNames(jiraSpace);
   return data?.ok ? data.value.map(({ id, name }) => ({ id: factOfApproval(id), name })) : [];
 }
 
