@@ -39,6 +39,7 @@ it('lets a person without Jira link Slack, decide, and name a delegate, with no 
   expect(await links.allTextContents()).toEqual(['My work', 'All approvals', 'My settings']);
   await links.first().press('Enter');
   await app.getByText('Requested by Ada Brook').waitFor();
+  expect(await app.getByRole('radio', { name: 'Assignments' }).count()).toBe(0);
   await press(app, 'Approve Return policy');
   await press(app, 'Undo');
   await app.getByRole('button', { name: 'Approve Return policy' }).waitFor();

@@ -44,6 +44,10 @@ it.each([1280, 400])(
 
 it('searches, reads, approves, undoes, and rejects by keyboard alone', async () => {
   const page = await openInbox('ben');
+  const shortcuts = page.getByRole('list', { name: 'Keyboard shortcuts' });
+  expect(await shortcuts.count()).toBe(0);
+  await pressKeys(page, 'Shift+?');
+  await shortcuts.getByText('approve selected').waitFor();
   await pressKeys(page, 'Alt+a', 'j', 'j', 'ArrowDown', 'k');
   await focusOn(rows().nth(1).locator('[data-title]'));
   await page.getByRole('searchbox').pressSequentially('thursday');

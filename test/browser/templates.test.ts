@@ -83,6 +83,7 @@ it('finds a template’s special case, gives it a separate text for Confluence, 
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/templates`);
   await page.getByText('+9 special cases').waitFor();
   expect(await page.getByRole('row').count()).toBe(1 + 12);
+  expect(await page.locator('summary').count()).toBe(1);
   await page.getByRole('searchbox').fill('no such words');
   await page.getByText('No templates match').waitFor();
   await page.getByRole('searchbox').fill('');

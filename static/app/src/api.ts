@@ -169,6 +169,9 @@ export function loadContext(): Promise<ModuleContext> {
   return context;
 }
 
+export const useModuleContext = (): ModuleContext | undefined =>
+  useQuery({ queryKey: ['page', 'context'], queryFn: loadContext, staleTime: Number.POSITIVE_INFINITY }).data;
+
 async function readContext(): Promise<ModuleContext> {
   const { extension, theme, siteUrl, moduleKey, locale, localId } = await view.getContext();
   setLocale(locale);

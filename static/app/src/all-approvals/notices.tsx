@@ -1,7 +1,6 @@
-import { useQuery } from '@tanstack/react-query';
 import type { ReactElement, ReactNode } from 'react';
 import type { ApprovalList } from '../../../../src/app/contract';
-import { loadContext } from '../api';
+import { useModuleContext } from '../api';
 import { allApprovalsTexts as texts } from '../texts/all-approvals';
 import { listTexts } from '../texts/lists';
 import { sharedTexts } from '../texts/shared';
@@ -27,12 +26,10 @@ export const Unchecked = ({ products, isRetrying, retry }: UncheckedProps): Reac
 
 /** Shown whether or not a work item was left out, because that would give away a hidden one. */
 export function CountedInConfluence(): ReactNode {
-  const { data } = useQuery({
-    queryKey: ['page', 'context'],
-    queryFn: loadContext,
-    staleTime: Number.POSITIVE_INFINITY,
-  });
-  return data?.product === 'confluence' && <p className={`subtle ${styles.footnote}`}>{texts.countedInConfluence}</p>;
+  const context = useModuleContext();
+  return (
+    context?.product === 'confluence' && <p className={`subtle ${styles.footnote}`}>{texts.countedInConfluence}</p>
+  );
 }
 
 type NothingProps = { title: string; text: string; clear?: () => void; searchFurther?: () => void };

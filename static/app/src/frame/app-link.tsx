@@ -1,6 +1,5 @@
-import { useQuery } from '@tanstack/react-query';
 import { type AnchorHTMLAttributes, type ReactElement, useContext } from 'react';
-import { loadContext, navigateTo, openTab } from '../api';
+import { loadContext, navigateTo, openTab, useModuleContext } from '../api';
 import { locate, type PageDestination } from './destinations';
 import { NavigationContext } from './navigation';
 
@@ -20,17 +19,13 @@ type Props = { to: PageDestination } & Omit<AnchorHTMLAttributes<HTMLAnchorEleme
 /** A link to any of Baton's pages. The product follows it, because an ordinary link can't leave the app's frame. */
 export function AppLink({ to, className = 'link', ...anchor }: Props): ReactElement {
   const open = useOpen();
-  const { data } = useQuery({
-    queryKey: ['page', 'context'],
-    queryFn: loadContext,
-    staleTime: Number.POSITIVE_INFINITY,
-  });
-  const path = data && locate(to, data).path;
+  const context = useModuleContext();
+  const path = context && locate(to, context).path;
   return (
     <a
       {...anchor}
       className={className}
-      href={data === undefined ? `#/${to.route}` : `${data.siteUrl}${path}`}
+      href={context === undefined ? `#/${to.route}` : `${context.siteUrl}${path}`}
       onClick={(event) => {
         event.preventDefault();
         void (path !== undefined && (event.metaKey || event.ctrlKey) ? openTab(path) : open(to));

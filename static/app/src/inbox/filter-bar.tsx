@@ -1,4 +1,5 @@
-import type { ReactElement } from 'react';
+import { type ReactElement, useState } from 'react';
+import { useModuleContext } from '../api';
 import { inboxTexts as texts } from '../texts/inbox';
 import { Empty } from '../ui/feedback';
 import { PlainButton } from '../ui/plain-button';
@@ -11,22 +12,35 @@ export type FilterProps = { filter: InboxFilter; setFilter: (filter: InboxFilter
 
 const KINDS = ['all', 'approval', 'work'] as const;
 
-type BarProps = FilterProps & { hasKinds: boolean; onType: (text: string) => void; onTyped: () => void };
+export type FilterBarProps = FilterProps & { hasKinds: boolean; onType: (text: string) => void; onTyped: () => void };
 
-export const FilterBar = ({ filter, setFilter, hasKinds, onType, onTyped }: BarProps): ReactElement => (
-  <div className={styles.filters}>
-    {hasKinds ? (
-      <SegmentedField
-        label={texts.show}
-        isLabelHidden
-        options={KINDS.map((value) => ({ value, label: texts.kinds[value] }))}
-        value={filter.kind}
-        onChange={(kind) => setFilter({ ...filter, kind })}
-      />
-    ) : null}
-    <SearchField label={texts.search} value={filter.text} onChange={onType} onEnter={onTyped} onBlur={onTyped} />
-  </div>
-);
+/** A viewer in Confluence may not have Jira, so the kinds are offered there only once the list has had an assignment. */
+export function FilterBar({
+  filter,
+  setFilter,
+  hasKinds,
+  hasWork,
+  onType,
+  onTyped,
+}: FilterBarProps & { hasWork: boolean }): ReactElement {
+  const isInJira = useModuleContext()?.product === 'jira';
+  const [hadWork, setHadWork] = useState(false);
+  if (!hadWork && (hasWork || filter.kind !== 'all')) setHadWork(true);
+  return (
+    <div className={styles.filters}>
+      {hasKinds && (isInJira || hadWork) ? (
+        <SegmentedField
+          label={texts.show}
+          isLabelHidden
+          options={KINDS.map((value) => ({ value, label: texts.kinds[value] }))}
+          value={filter.kind}
+          onChange={(kind) => setFilter({ ...filter, kind })}
+        />
+      ) : null}
+      <SearchField label={texts.search} value={filter.text} onChange={onType} onEnter={onTyped} onBlur={onTyped} />
+    </div>
+  );
+}
 
 type NoRowsProps = Pick<FilterProps, 'setFilter'> & { list: keyof typeof texts.empty; isFiltered: boolean };
 

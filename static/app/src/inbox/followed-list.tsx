@@ -8,7 +8,7 @@ import { PlainButton } from '../ui/plain-button';
 import { Status } from '../ui/status';
 import { usePages } from '../ui/table';
 import { Details } from './details';
-import { type FilterProps, NoRows } from './filter-bar';
+import { FilterBar, type FilterBarProps, NoRows } from './filter-bar';
 import { type FollowedItem, peopleIn, toAccepted, toDone, toRequested } from './followed';
 import styles from './inbox.module.css';
 import { matches } from './item';
@@ -28,7 +28,8 @@ async function loadPage(list: List, cursor: string | undefined): Promise<Answer<
 }
 
 /** Lists the viewer's open requests or completed items, newest first. */
-export function FollowedList({ list, filter, setFilter }: FilterProps & { list: List }): ReactElement {
+export function FollowedList({ list, ...bar }: FilterBarProps & { list: List }): ReactElement {
+  const { filter, setFilter } = bar;
   const query = usePages([`approvals/${list}`], (cursor) => loadPage(list, cursor));
   const pages = query.data?.pages.flatMap((page) => (page.ok ? [page.value] : [])) ?? [];
   const approvals = [...new Map(pages.flatMap(({ rows }) => rows).map((row) => [row.approvalId, row])).values()];
@@ -41,28 +42,31 @@ export function FollowedList({ list, filter, setFilter }: FilterProps & { list: 
   const refusal = query.data?.pages.find((page) => !page.ok);
   const isEmpty = matching.length === 0 && !query.hasNextPage && refusal === undefined;
   return (
-    <Loaded query={query} what={texts.loading}>
-      {() => (
-        <>
-          {isEmpty ? (
-            <NoRows list={list} isFiltered={items.length > 0} setFilter={setFilter} />
-          ) : (
-            <ul className={styles.rows} data-plain>
-              {matching.map(toRow)}
-            </ul>
-          )}
-          {refusal && <Refusal reason={refusal.error} />}
-          {query.hasNextPage ? (
-            <footer className={styles.footer}>
-              <p>{texts.hasOlder}</p>
-              <PlainButton isBusy={query.isFetchingNextPage} onClick={() => query.fetchNextPage()}>
-                {texts.loadMore}
-              </PlainButton>
-            </footer>
-          ) : null}
-        </>
-      )}
-    </Loaded>
+    <>
+      <FilterBar {...bar} hasWork={pages.some(({ work = [] }) => work.length > 0)} />
+      <Loaded query={query} what={texts.loading}>
+        {() => (
+          <>
+            {isEmpty ? (
+              <NoRows list={list} isFiltered={items.length > 0} setFilter={setFilter} />
+            ) : (
+              <ul className={styles.rows} data-plain>
+                {matching.map(toRow)}
+              </ul>
+            )}
+            {refusal && <Refusal reason={refusal.error} />}
+            {query.hasNextPage ? (
+              <footer className={styles.footer}>
+                <p>{texts.hasOlder}</p>
+                <PlainButton isBusy={query.isFetchingNextPage} onClick={() => query.fetchNextPage()}>
+                  {texts.loadMore}
+                </PlainButton>
+              </footer>
+            ) : null}
+          </>
+        )}
+      </Loaded>
+    </>
   );
 }
 

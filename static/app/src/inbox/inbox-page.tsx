@@ -40,6 +40,7 @@ export function InboxPage(): ReactElement {
     { id: 'done', label: texts.done },
   ];
   const filtering = { filter, setFilter };
+  const bar = { ...filtering, hasKinds: tab !== 'requested', onType: type, onTyped: keepText };
   return (
     <>
       <PageHeading title={texts.title}>
@@ -51,7 +52,7 @@ export function InboxPage(): ReactElement {
         </div>
       </PageHeading>
       <Tabs label={texts.title} tabs={tabs} open={tab} onOpen={openTab}>
-        <FilterBar {...filtering} hasKinds={tab !== 'requested'} onType={type} onTyped={keepText} />
+        {tab === 'to-do' && <FilterBar {...bar} hasWork={tasks.latest.some((task) => 'offer' in task)} />}
         {tab === 'to-do' ? (
           <Answered query={tasks.query} what={texts.loading}>
             {({ view: { more }, heldUntil }) => (
@@ -68,7 +69,7 @@ export function InboxPage(): ReactElement {
             )}
           </Answered>
         ) : (
-          <FollowedList key={tab} {...filtering} list={tab} />
+          <FollowedList key={tab} {...bar} list={tab} />
         )}
       </Tabs>
     </>

@@ -1,6 +1,7 @@
-import { type ReactElement, useEffect } from 'react';
+import { type ReactElement, useEffect, useState } from 'react';
 import { isDialogOpen } from '../dialog/open-dialog';
 import { inboxTexts as texts } from '../texts/inbox';
+import { PlainButton } from '../ui/plain-button';
 import styles from './inbox.module.css';
 
 const ROW = '[data-row]';
@@ -24,7 +25,8 @@ function handleKey(event: KeyboardEvent): void {
   if (target.closest('[type="search"], [role="menu"]')) return;
   const row = target.closest(ROW);
   const step = altKey ? undefined : KEY_OFFSETS[key];
-  if (step === undefined) press(event, row, key === ' ' && target.matches(TITLE) ? 'x' : key);
+  if (key === '?') document.querySelector<HTMLElement>('[aria-keyshortcuts="?"]')?.click();
+  else if (step === undefined) press(event, row, key === ' ' && target.matches(TITLE) ? 'x' : key);
   else if (row !== null || !key.startsWith('Arrow')) move(event, row, step);
 }
 
@@ -48,12 +50,31 @@ function press(event: KeyboardEvent, row: Element | null, key: string): void {
 const letterOf = ({ key, code }: KeyboardEvent): string =>
   /^[a-z]$/i.test(key) ? key.toUpperCase() : code.replace('Key', '');
 
-export const ShortcutList = (): ReactElement => (
-  <ul className={styles.keys} aria-label={texts.shortcuts}>
-    {Object.entries(texts.keys).map(([key, effect]) => (
-      <li key={key}>
-        <kbd>{key}</kbd> {effect}
-      </li>
-    ))}
-  </ul>
-);
+export function ShortcutList(): ReactElement {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <div className={styles.keys}>
+      <PlainButton
+        isCompact
+        title={texts.shortcuts}
+        aria-label={texts.shortcuts}
+        aria-keyshortcuts="?"
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
+        {texts.help}
+      </PlainButton>
+      {isOpen && (
+        <ul ref={reveal} className={styles.keys} aria-label={texts.shortcuts}>
+          {Object.entries(texts.keys).map(([key, effect]) => (
+            <li key={key}>
+              <kbd>{key}</kbd> {effect}
+            </li>
+          ))}
+        </ul>
+      )}
+    </div>
+  );
+}
+
+const reveal = (list: HTMLElement | null): void => void list?.scrollIntoView({ block: 'nearest' });

@@ -27,7 +27,7 @@ export function RowTable({ rows, onRequested }: Props): ReactElement {
   const people = usePeople(rows.flatMap(peopleIn));
   const { page, state, approved, validUntil, actions } = texts.columns;
   return (
-    <div className={styles.list}>
+    <div className={`${styles.list} ${styles.approvals}`}>
       <Table
         rows={rows}
         keyOf={({ approvalId }) => approvalId}

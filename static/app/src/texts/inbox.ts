@@ -33,6 +33,7 @@ export const inboxTexts = {
   moreOffers: (count: number) =>
     plural(count, '# more offer appears as you accept these.', '# more offers appear as you accept these.'),
   shortcuts: 'Keyboard shortcuts',
+  help: '?',
   keys: {
     j: 'next',
     k: 'previous',

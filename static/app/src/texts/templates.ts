@@ -1,11 +1,5 @@
 import { plural } from './plural';
 
-const FOLDS: Readonly<Record<string, string>> = {
-  Approvals: 'votes, questions, renewals, access, and updates to sent requests',
-  Assignments: 'suggestions, reassigning, and team summaries',
-  'On call': 'swaps, gaps, and absences',
-};
-
 const editedNote = (count: number): string => (count === 0 ? '' : ` · ${count} edited`);
 const specialCases = (count: number): string => plural(count, '# special case', '# special cases');
 
@@ -35,8 +29,7 @@ export const templatesTexts = {
     others: 'Other messages',
 
     cases: (count: number, edited: number): string => `+${specialCases(count)}${editedNote(edited)}`,
-    fold: (group: string, count: number, edited: number): string =>
-      `${FOLDS[group] ? `${count} about ${FOLDS[group]}` : plural(count, '# message', '# messages')}${editedNote(edited)}`,
+    othersNote: (edited: number): string => `Votes, renewals, summaries, on call, and more${editedNote(edited)}`,
   },
 
   editor: {

@@ -14,9 +14,7 @@ type Props = { all: readonly TemplateView[]; open: (id: string) => void };
 
 export const linkIdOf = (templateId: string): string => `open-${templateId}`;
 
-/**
- * Lists the main messages, then the rest in collapsible groups. A search lists every match, including special cases.
- */
+/** Lists the main messages, then the rest in one fold. A search lists every match, including special cases. */
 export function TemplateList({ all, search, open }: Props & { search: string }): ReactElement {
   const { main, groups } = arrange(all);
   if (search.trim() !== '') {
@@ -27,14 +25,17 @@ export function TemplateList({ all, search, open }: Props & { search: string }):
   return (
     <>
       <Rows rows={main} all={all} open={open} />
-      <section className={styles.others} aria-label={texts.others}>
-        <h2 className="label">{texts.others}</h2>
+      <Fold
+        title={texts.others}
+        note={texts.othersNote(groups.flatMap(({ templates }) => templates).filter(isEdited).length)}
+      >
         {groups.map(({ name, templates }) => (
-          <Fold key={name} title={name} note={texts.fold(name, templates.length, templates.filter(isEdited).length)}>
+          <section key={name} className={styles.others}>
+            <h2>{name}</h2>
             <Rows rows={templates} all={all} open={open} />
-          </Fold>
+          </section>
         ))}
-      </section>
+      </Fold>
     </>
   );
 }
