@@ -104,6 +104,7 @@ it('keeps what was typed through every failure, and finishes an app that has no 
 it('renames the app with another paste, and then clears the token', async () => {
   const { page, sandbox } = opened;
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/slack`);
+  await page.getByText('Slack app', { exact: true }).click();
   await page.getByText('Update or rename').click();
   const form = page.getByRole('form', { name: 'Update app' });
   await form.getByLabel('Command').fill('/eu');
@@ -142,6 +143,7 @@ it('explains each mistake and how to fix it, resumes after a reload, and works b
   await page.reload();
   await page.locator('input[value="SHOP-1"]').waitFor();
 
+  await page.getByText('leaves a real approval and a comment').waitFor();
   await activate(page, 'Send test request');
   await page.getByText('Select Approve in Slack.').waitFor();
   await story.press('ada', 'approve');
@@ -151,6 +153,7 @@ it('explains each mistake and how to fix it, resumes after a reload, and works b
   await story.press('ada', 'approve');
 
   await page.getByText('select Request approval, and choose who approves').waitFor();
+  expect(await page.getByText('checks passed').count()).toBe(0);
   expect(await seriousFaults(page)).toEqual([]);
   expect(accepted(await story.admin('slack/get')).signingSecrets).toHaveLength(1);
 });

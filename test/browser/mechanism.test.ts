@@ -9,11 +9,12 @@ it('undoes the switch to Slack, and lets a person choose among the delivery meth
   const { admin, own } = storyOf(sandbox);
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/slack`);
   await press(page, 'Go back to email');
-  await page.getByText('How people get messages').click();
-  const form = page.getByRole('form', { name: 'How people get messages' });
+  await page.getByText('The default is email').waitFor();
+  await press(page, 'Change the notification mechanism');
+  const form = page.getByRole('dialog');
   await form.getByRole('checkbox', { name: 'Slack', exact: true }).uncheck();
   await form.getByRole('button', { name: 'Save' }).press('Enter');
-  await form.getByText('Not saved yet').waitFor({ state: 'hidden' });
+  await form.waitFor({ state: 'hidden' });
   expect(accepted(await admin('mechanism/get'))).toMatchObject({ usual: 'email', allowed: ['email', 'both'] });
 
   await page.goto(`${addressOf('my-approvals', sandbox, 'ben')}#/settings`);

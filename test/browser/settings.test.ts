@@ -34,6 +34,7 @@ it('creates the Slack app and connects a second workspace, even if the page is r
   const page = await openTab('Slack and email');
   const { clientId, clientSecret, signingSecret } = opened.sandbox.slack.app();
   const create = page.getByRole('button', { name: 'Create Slack app' });
+  await page.getByText('Slack app', { exact: true }).click();
   await page.getByText('Credentials', { exact: true }).click();
   const app = await follow(create);
   const shown = await app.locator('main').textContent();
@@ -82,13 +83,13 @@ it('requires a default channel before channel delivery can be saved, and tests S
   const page = await openTab('Slack and email');
   const { sandbox } = opened;
   const lighthouse = page.getByRole('article', { name: 'Lighthouse', exact: true });
-  const form = page.getByRole('form', { name: 'Message settings' });
+  const form = page.getByRole('tabpanel', { name: 'General' });
 
   await form.getByLabel('Action buttons').uncheck({ force: true });
   await form.getByRole('radio', { name: 'Both' }).check({ force: true });
   await form.getByRole('button', { name: 'Save' }).click();
   await form.getByRole('alert').getByText('Choose a default channel', { exact: false }).waitFor();
-  await chooseChannel(lighthouse, 'Default channel', 'releases');
+  await chooseChannel(form, 'Default channel', 'releases');
   await page.getByText('Default channel saved').waitFor();
   await form.getByRole('button', { name: 'Save' }).click();
   await page.getByText('Message settings saved').waitFor();

@@ -2,7 +2,7 @@ import type { FrameLocator, Locator } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { SANDBOX_MAIL_KEY } from '../../sandbox/mail/api';
 import { storyOf, TEAM } from '../support/story';
-import { activate, tabTo } from './keys';
+import { activate, pressOn, tabTo } from './keys';
 import { addressOf, pageForEach, press } from './page';
 
 const opened = pageForEach({ path: '/' });
@@ -123,6 +123,7 @@ it('says on each page that Slack is down, and links to Health', async () => {
 it('opens the email service at its former URL, and changes and tests it by keyboard', async () => {
   const { page, sandbox } = opened;
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/mail`);
+  await pressOn(page.locator('summary', { hasText: 'Email service' }));
   await activate(page, 'Change service');
   await tabTo(page.getByLabel('API key'));
   await page.keyboard.type(`${SANDBOX_MAIL_KEY}\n`);

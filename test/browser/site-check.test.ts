@@ -133,7 +133,7 @@ describe('the tab', () => {
 it('checks the site in Get started, once, and shows what failed', async () => {
   opened.sandbox.assumptions.set('roles', true);
   const page = await open('get-started');
-  await page.getByRole('heading', { name: 'checks failed' }).waitFor();
+  await reads(page, PEOPLE_CHECK, 'Failed');
   expect(await statesIn(page)).toEqual(['Failed', 'Not checked']);
   expect(await seriousFaults(page)).toEqual([]);
 

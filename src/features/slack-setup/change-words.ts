@@ -18,7 +18,7 @@ type SettingLabels = Pick<Setting, 'label' | 'choices'>;
 const MECHANISMS: Record<Mechanism, string> = { slack: 'Slack', email: 'Email', both: 'Slack and email' };
 
 const CONNECTION_CHANGES: Record<ConnectionChange, SettingLabels> = {
-  mechanism: { label: 'How people get messages', choices: MECHANISMS },
+  mechanism: { label: 'Notification mechanism', choices: MECHANISMS },
   'allowed-mechanisms': { label: 'What people can choose for their messages', choices: MECHANISMS },
   workspace: { label: 'Slack workspace' },
   access: { label: 'New access' },

@@ -28,7 +28,7 @@ const REFUSALS = {
   ],
   'no-default-channel': ['Choose a default channel for the default workspace first, under Workspaces.', 'delivery'],
   'channel-needed': [
-    'People are asked in this channel by default. Choose another one, or have people asked in direct messages first, under Message settings.',
+    'People are asked in this channel by default. Choose another one, or have people asked in direct messages first, under Delivery mode.',
     'channel',
   ],
   'default-needs-channel': [

@@ -28,7 +28,7 @@ export const SLACK_SETTINGS = {
   delivery: setting({
     schema: z.enum(DELIVERY_MODES),
     default: 'direct',
-    label: 'Send requests to',
+    label: 'Delivery mode',
     choices: { direct: 'Direct messages', channel: 'Channel', both: 'Both' },
   }),
 } satisfies Record<string, Setting>;

@@ -239,6 +239,6 @@ it('announces the switch to Slack when the first workspace is connected, and log
 
   expect(undone).toMatchObject({ usual: 'email', isJustSwitched: false });
   expect(accepted(await story.admin('settings/changes'))).toContainEqual(
-    expect.objectContaining({ what: 'How people get messages', before: 'Slack', after: 'Email' }),
+    expect.objectContaining({ what: 'Notification mechanism', before: 'Slack', after: 'Email' }),
   );
 });

@@ -2,7 +2,6 @@ import { plural } from './plural';
 
 export const setupTexts = {
   title: 'Set up Baton',
-  lead: 'You can leave and come back.',
   finished: 'You can change each step at any time.',
   what: 'the setup',
   progress: (done: number, all: number) => `${done} of ${all} done`,
@@ -54,11 +53,9 @@ export const setupTexts = {
     done: 'Your decision arrived from Slack',
     doneElsewhere: 'Your decision arrived',
     repeat: 'Repeat',
-    intro:
-      'Baton starts a real approval named “Baton test” and asks only you. The work item gets a comment. Searches, the API, and webhooks leave the test out.',
+    intro: 'The test asks only you, and leaves a real approval and a comment on this work item.',
     notInSlack: 'You decided outside Slack, so its buttons are still untested.',
     key: 'Work item',
-    keyHint: 'The key of a work item where a test does no harm.',
     send: 'Send test request',
     notSent: 'Couldn’t send the test request',
     sending: (key: string) => `Sending a test request for ${key}…`,

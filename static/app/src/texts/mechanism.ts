@@ -4,7 +4,9 @@ export const mechanismTexts = {
   notSaved: 'Couldn’t save your choice',
 
   site: {
-    title: 'How people get messages',
+    title: 'Notification mechanism',
+    change: 'Change',
+    changeLabel: 'Change the notification mechanism',
     usual: 'Default for everyone',
     about: {
       slack: 'Email only if Slack can’t reach someone.',
@@ -14,7 +16,6 @@ export const mechanismTexts = {
     },
     allowed: 'People can choose instead',
     save: 'Save',
-    unsaved: 'Not saved yet',
     saved: {
       slack: 'The default is Slack',
       email: 'The default is email',

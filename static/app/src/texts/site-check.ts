@@ -8,7 +8,6 @@ export const siteCheckTexts = {
   run: 'Check this site',
   running: 'Checking this site…',
   notRun: 'Couldn’t check this site',
-  purpose: 'Baton checks every day that it can do its work on this site.',
   open: 'Open site check',
   failedNamed: (title: string): string => `Site check failed: ${title}`,
 

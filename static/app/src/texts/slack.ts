@@ -6,6 +6,7 @@ export const slackTexts = {
   cancel: 'Cancel',
   app: {
     title: 'Slack app',
+    note: 'Credentials, permissions, and manual setup',
     intro: 'Slack opens with everything filled in. Choose a workspace, select Create, then come back.',
     create: 'Create Slack app',
     credentials: 'Credentials',
@@ -76,7 +77,7 @@ export const slackTexts = {
     none: 'Slack isn’t connected',
     noneText: 'Until then, requests arrive by email.',
     setUp: 'Set up Slack',
-    needsCredentials: 'To connect another one, enter the credentials of your Slack app below.',
+    needsCredentials: 'To connect another, enter credentials under Slack app.',
     unchecked: 'Not checked',
     uncheckedAdvice: 'Slack didn’t answer when Baton checked this connection. Send a test message to check it now.',
     states: { healthy: 'Connected', revoked: 'Access revoked', uninstalled: 'App removed', broken: 'Refused by Slack' },
@@ -88,6 +89,7 @@ export const slackTexts = {
     madeDefault: (name: string) => `${name} is the default workspace`,
     notChanged: 'Couldn’t change the workspace',
     channel: 'Default channel',
+    channelIn: (workspace: string) => `Default channel in ${workspace}`,
     channelSaved: 'Default channel saved',
     rename: 'Rename',
     renameOf: (name: string) => `Rename ${name}`,
@@ -101,8 +103,9 @@ export const slackTexts = {
     removed: (name: string) => `${name} removed`,
   },
   messages: {
-    title: 'Message settings',
-    buttons: 'Buttons and comments',
+    delivery: 'Delivery',
+    mode: 'Delivery mode',
+    inMessages: 'In messages',
     switches: {
       actionButtons: {
         label: 'Action buttons',
@@ -114,7 +117,7 @@ export const slackTexts = {
       },
       commentsInChannels: {
         label: 'Comments in channels',
-        note: 'Everyone in the channel, including guests, can read approvers’ comments once a step closes.',
+        note: 'Everyone in the channel, including guests, can read approvers’ comments.',
       },
     },
     sendTo: 'Send requests to',

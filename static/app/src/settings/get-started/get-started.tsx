@@ -40,7 +40,7 @@ export function GetStarted(): ReactElement {
   const unanswered = reads.find(({ data, isError }) => isError || !data?.ok);
   return (
     <>
-      <PageHeading title={texts.title} lead={setup && done === steps.length ? texts.finished : texts.lead}>
+      <PageHeading title={texts.title} lead={setup && done === steps.length ? texts.finished : undefined}>
         <span className="secondary" role="status">
           {setup && texts.progress(done, steps.length)}
         </span>

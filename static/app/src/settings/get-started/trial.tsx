@@ -43,14 +43,7 @@ export function Trial({ setup, close }: StepProps): ReactElement {
         {trial.state === 'decided' && trial.via !== 'slack' && usesSlack(setup) && texts.notInSlack} {texts.intro}
       </p>
       <div className={styles.fields}>
-        <TextField
-          label={texts.key}
-          hint={texts.keyHint}
-          error={refusalAt(start.data, 'key')}
-          isRequired
-          value={key}
-          onChange={setTyped}
-        />
+        <TextField label={texts.key} error={refusalAt(start.data, 'key')} isRequired value={key} onChange={setTyped} />
       </div>
       <Outcome change={start} what={texts.notSent} inputs={['key']} />
     </TextForm>

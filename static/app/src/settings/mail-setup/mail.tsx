@@ -5,6 +5,7 @@ import { useAnswer, useChange, whenAccepted } from '../../api';
 import { mailTexts as texts } from '../../texts/mail';
 import { Answered, Outcome } from '../../ui/feedback';
 import { SelectField } from '../../ui/field';
+import { Fold } from '../../ui/fold';
 import { refusalAt } from '../../ui/refusals';
 import { TextField } from '../../ui/text-field';
 import styles from '../slack-setup/slack.module.css';
@@ -16,12 +17,16 @@ const OPTIONS = (Object.keys(texts.providers) as MailProvider[]).map((value) => 
 }));
 
 export const Mail = (): ReactElement => (
-  <section aria-label={texts.title}>
-    <h2>{texts.title}</h2>
-    <Answered query={useAnswer('mail/get')} what={texts.what}>
-      {(mail) => <Service mail={mail} />}
-    </Answered>
-  </section>
+  <Answered query={useAnswer('mail/get')} what={texts.what}>
+    {(mail) => (
+      <Fold
+        title={texts.title}
+        note={mail.configured ? texts.sends(texts.providers[mail.provider].label, mail.from) : texts.none}
+      >
+        <Service mail={mail} />
+      </Fold>
+    )}
+  </Answered>
 );
 
 function Service({ mail }: { mail: MailView }): ReactElement {
@@ -31,9 +36,7 @@ function Service({ mail }: { mail: MailView }): ReactElement {
   return (
     <>
       <div className={styles.line}>
-        <p className="secondary">
-          {mail.configured ? texts.sends(texts.providers[mail.provider].label, mail.from) : texts.optional}
-        </p>
+        <p className="secondary">{texts.optional}</p>
         {mail.configured && (
           <Button isLoading={test.isPending} onClick={() => test.mutate()}>
             {texts.test}

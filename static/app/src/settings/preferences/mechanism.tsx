@@ -1,13 +1,12 @@
-import Button from '@atlaskit/button/new';
 import { Checkbox } from '@atlaskit/checkbox';
 import SectionMessage from '@atlaskit/section-message';
-import { type FormEvent, type ReactElement, type ReactNode, useState } from 'react';
+import { type ReactElement, type ReactNode, useState } from 'react';
 import type { MechanismPolicy, Mechanism as Way } from '../../../../../src/app/contract';
 import { useAnswer, useChange, whenAccepted } from '../../api';
-import { useUnsaved } from '../../frame/navigation';
 import { mechanismTexts } from '../../texts/mechanism';
 import { Answered, Outcome } from '../../ui/feedback';
-import { Fold } from '../../ui/fold';
+import { FormDialog } from '../../ui/form-dialog';
+import layout from '../../ui/layout.module.css';
 import { PlainButton } from '../../ui/plain-button';
 import { RadioField } from '../../ui/radio-field';
 
@@ -21,41 +20,39 @@ const SAVE_OPTIONS = {
 /**
  * Lets an admin choose Slack, email, or both for the site. There is nothing to choose until a workspace is connected.
  */
-export const Mechanism = (): ReactElement => (
-  <Answered query={useAnswer('mechanism/get')} what={what}>
-    {(view) =>
-      view.hasSlack ? (
-        <Fold title={texts.title} note={names[view.usual]}>
-          <PolicyForm saved={view} />
-        </Fold>
-      ) : null
-    }
-  </Answered>
-);
+export function Mechanism(): ReactElement {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <Answered query={useAnswer('mechanism/get')} what={what}>
+      {(view) =>
+        view.hasSlack && (
+          <div className="field">
+            <span className="label">{texts.title}</span>
+            <div className={layout.inline}>
+              {names[view.usual]}
+              <PlainButton aria-label={texts.changeLabel} onClick={() => setOpen(true)}>
+                {texts.change}
+              </PlainButton>
+            </div>
+            {isOpen && <PolicyDialog saved={view} close={() => setOpen(false)} />}
+          </div>
+        )
+      }
+    </Answered>
+  );
+}
 
-function PolicyForm({ saved }: { saved: MechanismPolicy }): ReactElement {
+function PolicyDialog({ saved, close }: { saved: MechanismPolicy; close: () => void }): ReactElement {
   const save = useChange('mechanism/save', SAVE_OPTIONS);
-  const [draft, setDraft] = useState<MechanismPolicy>();
-  const { usual, allowed } = draft ?? saved;
+  const [{ usual, allowed }, setDraft] = useState(saved);
   const others = MECHANISMS.filter((each) => each !== usual);
-  const isUnsaved =
-    usual !== saved.usual || others.some((each) => allowed.includes(each) !== saved.allowed.includes(each));
-
-  useUnsaved(isUnsaved);
-
   const toggle = (way: Way): void =>
     setDraft({ usual, allowed: allowed.includes(way) ? allowed.filter((each) => each !== way) : [...allowed, way] });
 
-  function send(event: FormEvent): void {
-    event.preventDefault();
-    save.mutate(
-      { usual, allowed },
-      whenAccepted(() => setDraft(undefined)),
-    );
-  }
+  const send = (): void => save.mutate({ usual, allowed }, whenAccepted(close));
 
   return (
-    <form aria-label={texts.title} onSubmit={send}>
+    <FormDialog title={texts.title} confirm={texts.save} isSending={save.isPending} send={send} close={close}>
       <RadioField
         label={texts.usual}
         options={MECHANISMS.map((value) => ({ value, label: names[value], about: texts.about[value] }))}
@@ -69,15 +66,7 @@ function PolicyForm({ saved }: { saved: MechanismPolicy }): ReactElement {
         ))}
       </fieldset>
       <Outcome change={save} what={notSaved} />
-      <div className="actions">
-        <Button type="submit" appearance={isUnsaved ? 'primary' : 'default'} isLoading={save.isPending}>
-          {texts.save}
-        </Button>
-        <span className="subtle" role="status">
-          {isUnsaved ? texts.unsaved : ''}
-        </span>
-      </div>
-    </form>
+    </FormDialog>
   );
 }
 

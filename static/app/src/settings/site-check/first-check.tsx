@@ -4,11 +4,12 @@ import { useNavigation } from '../../frame/navigation';
 import { siteCheckTexts as texts } from '../../texts/site-check';
 import { Answered, Outcome } from '../../ui/feedback';
 import { CheckList } from './check-list';
-import styles from './site-check.module.css';
-import { Summary } from './summary';
 import { useSiteCheck } from './use-site-check';
 
-/** The site check in Get started. It runs by itself unless there is a recent result, and lists only failures and Slack's events. */
+/**
+ * The site check in Get started. It runs by itself unless there is a recent result, and shows only what needs the admin:
+ * failures, and that Slack has sent no event yet.
+ */
 export function FirstCheck({ hasSlack }: { hasSlack: boolean }): ReactElement {
   const { goTo } = useNavigation();
   const { results, view, run, isRunning } = useSiteCheck();
@@ -29,27 +30,23 @@ export function FirstCheck({ hasSlack }: { hasSlack: boolean }): ReactElement {
     return () => window.removeEventListener('focus', reload);
   }, [awaitsEvent, isDue, isRunning, refetch]);
 
+  const shown =
+    view?.checks.filter(({ id, status }) => status === 'failed' || (awaitsEvent && id === 'slack-events')) ?? [];
   return (
-    <Answered query={results} what={texts.what}>
-      {(loaded) => (
-        <section className={`card ${styles.page}`} aria-label={texts.title}>
-          <div>
-            <Summary view={loaded} isRunning={isRunning || isDue} />
-            <CheckList
-              checks={loaded.checks.filter(
-                ({ id, status }) => status === 'failed' || (hasSlack && id === 'slack-events'),
-              )}
-            />
-          </div>
-          <Outcome change={run} what={texts.notRun} />
-          <p className="secondary">
-            {texts.purpose}{' '}
-            <button type="button" className="link" onClick={() => goTo('health/site-check')}>
-              {texts.open}
-            </button>
-          </p>
-        </section>
-      )}
-    </Answered>
+    <>
+      <Answered query={results} what={texts.what}>
+        {() =>
+          shown.length > 0 && (
+            <section aria-label={texts.title}>
+              <CheckList checks={shown} />
+              <button type="button" className="link field" onClick={() => goTo('health/site-check')}>
+                {texts.open}
+              </button>
+            </section>
+          )
+        }
+      </Answered>
+      <Outcome change={run} what={texts.notRun} />
+    </>
   );
 }

@@ -1,6 +1,6 @@
 import Button from '@atlaskit/button/new';
 import Checkbox from '@atlaskit/checkbox';
-import { type FormEvent, type ReactNode, useId, useState } from 'react';
+import { type ReactNode, useId, useState } from 'react';
 import type { SlackSettings, SlackView } from '../../../../../src/app/contract';
 import { useSlackChange } from '../../api';
 import { useUnsaved } from '../../frame/navigation';
@@ -8,6 +8,9 @@ import { slackTexts } from '../../texts/slack';
 import { Outcome } from '../../ui/feedback';
 import { RadioField } from '../../ui/radio-field';
 import { refusalAt } from '../../ui/refusals';
+import { SegmentedField } from '../../ui/segmented-field';
+import { Mechanism } from '../preferences/mechanism';
+import { DefaultChannel } from './channel-field';
 import styles from './slack.module.css';
 
 const texts = slackTexts.messages;
@@ -20,28 +23,36 @@ const SWITCHES: Record<SwitchKey, { label: string; note: string }> = texts.switc
 
 /** The settings for what Slack messages offer, and for where approvers are asked by default. */
 export function Behavior({ slack }: { slack: SlackView }) {
-  const { settings } = slack;
+  const { settings, connections } = slack;
   const [draft, setDraft] = useState(settings);
   const save = useSlackChange('slack/save-settings', texts.saved);
   const isUnsaved = (Object.keys(settings) as Key[]).some((key) => draft[key] !== settings[key]);
   useUnsaved(isUnsaved);
 
-  function send(event: FormEvent) {
-    event.preventDefault();
-    save.mutate(draft);
-  }
-
   return (
-    <form onSubmit={send} aria-label={texts.title}>
-      <h2>{texts.title}</h2>
-      <div className={styles.columns}>
-        <DeliveryModeField
-          error={refusalAt(save.data, 'delivery')}
-          value={draft.delivery}
-          onChange={(delivery) => setDraft({ ...draft, delivery })}
-        />
-        <fieldset className="field">
-          <legend className="label">{texts.buttons}</legend>
+    <>
+      <section className={styles.group}>
+        <h2>{texts.delivery}</h2>
+        <div className={styles.delivery}>
+          <Mechanism />
+          <div className={styles.mode}>
+            <SegmentedField
+              label={texts.mode}
+              error={refusalAt(save.data, 'delivery')}
+              options={MODES}
+              value={draft.delivery}
+              onChange={(delivery) => setDraft({ ...draft, delivery })}
+            />
+            {draft.delivery !== settings.delivery && <p className="subtle">{texts.modes[draft.delivery].about}</p>}
+          </div>
+          {connections.map((each) => (
+            <DefaultChannel key={each.teamId} connection={each} isOnly={connections.length === 1} />
+          ))}
+        </div>
+      </section>
+      <section className={styles.group}>
+        <h2>{texts.inMessages}</h2>
+        <div>
           {(Object.keys(SWITCHES) as SwitchKey[]).map((key) => (
             <Switch
               key={key}
@@ -52,18 +63,18 @@ export function Behavior({ slack }: { slack: SlackView }) {
               {SWITCHES[key].note}
             </Switch>
           ))}
-        </fieldset>
-      </div>
+        </div>
+      </section>
       <Outcome change={save} what={texts.notSaved} inputs={['delivery']} />
       {isUnsaved && (
         <div className={styles.line}>
-          <Button type="submit" appearance="primary" isLoading={save.isPending}>
+          <Button appearance="primary" onClick={() => save.mutate(draft)} isLoading={save.isPending}>
             {slackTexts.save}
           </Button>
           <p className="subtle">{texts.unsaved}</p>
         </div>
       )}
-    </form>
+    </>
   );
 }
 
@@ -79,7 +90,7 @@ function Switch({ label, isOn, onChange, children }: SwitchProps) {
         isChecked={isOn}
         onChange={(event) => onChange(event.currentTarget.checked)}
       />
-      <p className="subtle" id={noteId}>
+      <p className="secondary" id={noteId}>
         {children}
       </p>
     </div>

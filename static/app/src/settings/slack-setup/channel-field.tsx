@@ -36,17 +36,19 @@ export function ChannelField({ teamId, onChange, ...picker }: ChannelPickerProps
 
 /** Selects a workspace's default channel, and saves the selection immediately. */
 export function DefaultChannel({
-  connection: { teamId, defaultChannel },
+  connection: { teamId, name, defaultChannel },
+  isOnly,
 }: {
   connection: ConnectionView;
+  isOnly: boolean;
 }): ReactElement {
   const texts = slackTexts.workspaces;
   const change = useSlackChange('slack/set-channel', texts.channelSaved);
   return (
-    <div className={styles.narrow}>
+    <div className={styles.channel}>
       <ChannelField
         teamId={teamId}
-        label={texts.channel}
+        label={isOnly ? texts.channel : texts.channelIn(name)}
         error={refusalAt(change.data, 'channel')}
         isBusy={change.isPending}
         chosen={defaultChannel}

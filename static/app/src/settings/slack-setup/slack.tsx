@@ -9,7 +9,7 @@ import { Fold } from '../../ui/fold';
 import layout from '../../ui/layout.module.css';
 import { CopyField } from '../copy-field';
 import { Mail } from '../mail-setup/mail';
-import { Mechanism, SwitchedToSlack } from '../preferences/mechanism';
+import { SwitchedToSlack } from '../preferences/mechanism';
 import { AppForm, NamesFold } from './app-form';
 import { Behavior } from './behavior';
 import { Credentials, TokenForm } from './credentials';
@@ -27,14 +27,11 @@ export const Slack = (): ReactElement => (
         {slack.warnings.length > 0 && <Warnings slack={slack} />}
         <SwitchedToSlack />
         <Workspaces slack={slack} />
-        {slack.connections.length > 0 && (
-          <div>
-            <Behavior slack={slack} />
-            <Mechanism />
-          </div>
-        )}
-        <Mail />
-        <SlackApp slack={slack} />
+        {slack.connections.length > 0 && <Behavior slack={slack} />}
+        <div className={styles.folds}>
+          <Mail />
+          <SlackApp slack={slack} />
+        </div>
       </div>
     )}
   </Answered>
@@ -53,8 +50,7 @@ const Warnings = ({ slack: { warnings } }: Props): ReactElement => (
 );
 
 const SlackApp = ({ slack }: Props): ReactElement => (
-  <section aria-label={texts.title}>
-    <h2>{texts.title}</h2>
+  <Fold title={texts.title} note={texts.note}>
     {slack.app.exists && (
       <Fold title={slackAppTexts.updateTitle} note={slackAppTexts.updateNote} isLazy>
         <AppForm app={slack.app} isSubtle />
@@ -89,5 +85,5 @@ const SlackApp = ({ slack }: Props): ReactElement => (
     <Fold title={slackTexts.token.title} note={slackTexts.token.note}>
       <TokenForm />
     </Fold>
-  </section>
+  </Fold>
 );

@@ -12,7 +12,6 @@ import { FormDialog } from '../../ui/form-dialog';
 import { Menu } from '../../ui/menu';
 import { refusalAt } from '../../ui/refusals';
 import { TextField } from '../../ui/text-field';
-import { DefaultChannel } from './channel-field';
 import { useConnectFlow } from './connect';
 import { CheckResult } from './self-check';
 import styles from './slack.module.css';
@@ -37,18 +36,20 @@ export function Workspaces({ slack: { connections, most, client } }: { slack: Sl
     );
   }
   return (
-    <section className={styles.workspaces} aria-label={texts.title}>
-      <div className={styles.line}>
-        <h2>{texts.title}</h2>
-        <p className="secondary">{client ? texts.count(connections.length, most) : texts.needsCredentials}</p>
-        {canConnect && connections.length < most && (
-          <Button onClick={() => begin()}>{slackTexts.connect.button}</Button>
-        )}
+    <section className={styles.group} aria-label={texts.title}>
+      <h2>{texts.title}</h2>
+      <div className={styles.workspaces}>
+        {connections.map((each) => (
+          <Workspace key={each.teamId} connection={each} authorize={canConnect && (() => begin(each.teamId))} />
+        ))}
+        <div className={styles.line}>
+          {canConnect && connections.length < most && (
+            <Button onClick={() => begin()}>{slackTexts.connect.button}</Button>
+          )}
+          <p className="secondary">{client ? texts.count(connections.length, most) : texts.needsCredentials}</p>
+        </div>
+        {status}
       </div>
-      {status}
-      {connections.map((each) => (
-        <Workspace key={each.teamId} connection={each} authorize={canConnect && (() => begin(each.teamId))} />
-      ))}
     </section>
   );
 }
@@ -56,14 +57,18 @@ export function Workspaces({ slack: { connections, most, client } }: { slack: Sl
 const UncheckedAdvice = ({ connection }: { connection: ConnectionView }): ReactElement | null =>
   connection.isUnchecked ? <p>{texts.uncheckedAdvice}</p> : null;
 
+function Installation({ connection: { installedAt, installedBy } }: { connection: ConnectionView }): ReactElement {
+  const { nameOf } = usePeople([installedBy]);
+  return <p className="subtle">{texts.since(formatInstant(installedAt), installedBy && nameOf(installedBy))}</p>;
+}
+
 type WorkspaceProps = { connection: ConnectionView; authorize: (() => void) | false };
 
 function Workspace({ connection, authorize }: WorkspaceProps): ReactElement {
-  const { teamId, name, teamName, installedAt, installedBy, isDefault, state, isUnchecked } = connection;
+  const { teamId, name, teamName, isDefault, state, isUnchecked } = connection;
   const [open, setOpen] = useState<'rename' | 'remove'>();
   const makeDefault = useSlackChange('slack/set-default', texts.madeDefault(name));
   const check = useChange('slack/check', { outdates: ['slack/get'] });
-  const { nameOf } = usePeople([installedBy]);
   const close = (): void => setOpen(undefined);
   return (
     <article className="card" aria-label={name}>
@@ -75,10 +80,7 @@ function Workspace({ connection, authorize }: WorkspaceProps): ReactElement {
           <Lozenge appearance={state === 'healthy' ? 'success' : 'removed'}>{texts.states[state]}</Lozenge>
         )}
         {isDefault && <Lozenge>{texts.isDefault}</Lozenge>}
-        <p className="subtle">
-          {texts.since(formatInstant(installedAt), installedBy && nameOf(installedBy))}{' '}
-          {teamName !== name && texts.inSlack(teamName)}
-        </p>
+        <p className="subtle">{teamName !== name && texts.inSlack(teamName)}</p>
         {authorize && state !== 'healthy' && (
           <Button appearance="primary" onClick={authorize}>
             {texts.authorize}
@@ -99,9 +101,13 @@ function Workspace({ connection, authorize }: WorkspaceProps): ReactElement {
       </div>
       <UncheckedAdvice connection={connection} />
       <Outcome change={check} what={slackTexts.check.failed} />
-      {check.data?.ok && <CheckResult result={check.data.value} />}
+      {check.data?.ok && (
+        <>
+          <Installation connection={connection} />
+          <CheckResult result={check.data.value} />
+        </>
+      )}
       <Outcome change={makeDefault} what={texts.notChanged} />
-      <DefaultChannel connection={connection} />
       {open === 'rename' && <RenameDialog connection={connection} close={close} />}
       {open === 'remove' && <RemoveDialog connection={connection} close={close} />}
     </article>

@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { createSandbox } from '../../sandbox/sandbox';
+import { companyWorld } from '../../sandbox/world/service-desk';
+import { countOn, wordsOn } from './budget';
+import { pageForEach } from './page';
+import { openScreen, SCREENS } from './screens';
+
+const opened = pageForEach({
+  open: () => createSandbox({ world: companyWorld, past: true, port: 0, log: () => undefined }),
+});
+
+async function open(name: string): Promise<number> {
+  const screen = SCREENS.find((each) => each.name === name);
+  if (screen === undefined) throw new Error(`there is no page ${name}`);
+  await openScreen(opened.page, opened.sandbox, screen);
+  return wordsOn(opened.page);
+}
+
+// One test, because playing the company's past is slow.
+it('keeps Team load, the Slack settings, Get started, and a narrow list of approvals short', async () => {
+  const { page, sandbox } = opened;
+  await page.clock.setSystemTime(sandbox.clock.now());
+  expect.soft(await open('my-approvals/load')).toBeLessThanOrEqual(200);
+  expect.soft(await open('administration/slack')).toBeLessThanOrEqual(100);
+  expect.soft(await countOn(page, 'summary')).toBe(2);
+  expect.soft(await open('administration/get-started')).toBeLessThanOrEqual(80);
+
+  await page.setViewportSize({ width: 400, height: 800 });
+  await open('my-approvals/all');
+  expect.soft((await page.locator('tbody tr').nth(5).boundingBox())?.y).toBeLessThan(800);
+
+  await sandbox.reinstall();
+  expect.soft(await open('administration/get-started')).toBeLessThanOrEqual(80);
+});
