@@ -21,9 +21,12 @@ export function typedDay(
 ): Temporal.PlainDate | undefined {
   if (text === 'today') return today;
   if (text === 'tomorrow') return today.add({ days: 1 });
-  const weekday = numberIn(WEEKDAYS, text.replace(/^this /, ''));
+  const weekday = typedWeekday(text);
   return weekday === 0 ? calendarDay(text, base) : base.add({ days: (weekday - base.dayOfWeek + 7) % 7 || 7 });
 }
+
+/** 1 for Monday to 7 for Sunday, or 0 if the text isn't a weekday. */
+export const typedWeekday = (text: string): number => numberIn(WEEKDAYS, text.replace(/^this /, ''));
 
 function calendarDay(text: string, today: Temporal.PlainDate): Temporal.PlainDate | undefined {
   const typed = DATES.map((format) => format.exec(text)?.groups).find((groups) => groups !== undefined);

@@ -1,7 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
 import type { Instant } from '../shared/brand';
 import { err, ok, type Result } from '../shared/result';
-import { typedDay } from './typed-day';
+import { typedDay, typedWeekday } from './typed-day';
 import { instantOf, isTimeZone } from './wall-clock';
 
 /** `from` is missing for a period that begins now. `endsMidDay` is set unless the period ends at midnight. */
@@ -15,6 +15,14 @@ export type PeriodProblem =
   | 'unclear-day'
   /** An hour without minutes, `am` or `pm`. */
   | 'unclear-time'
+  /** Today's weekday, where both today and next week make sense. */
+  | 'which-week'
+  /** A day after `to` or a dash, which can be the last day away or the first day back. */
+  | 'last-day-or-back'
+  /** A time such as `2:30`, which is at night on a 24-hour clock. */
+  | 'am-or-pm'
+  /** A time in the hour that repeats when the clocks go back. */
+  | 'repeated-time'
   | 'no-end'
   /** The time was given without a day, and has already passed on the implied day. */
   | 'time-passed';
@@ -33,7 +41,7 @@ const MINUTES_IN: Record<string, number> = { m: 1, h: 60, d: 1_440, w: 10_080 };
 
 /**
  * Reads a period that a person typed in lowercase, such as `for 1 hour`, `until 14:00` or `from monday until friday`.
- * `until` excludes the named day, and `through` includes it. `friday` and `on friday` mean `until friday`. An unknown
+ * `until` excludes the named day, and `through` includes it. `friday` and `on friday` mean that whole day. An unknown
  * time zone falls back to UTC.
  */
 export function readTypedPeriod(typed: string, timeZone: string, at: Instant): ParseResult<TypedPeriod> {
@@ -63,21 +71,35 @@ function withoutRange(text: string, now: Zoned): ParseResult<TypedPeriod> {
   if (length.ok) return ok(toPeriod(now, length.value, now));
   const moment = momentOf(rest, now);
   if (!moment.ok) return moment;
-  const isDayBack = (word === undefined || word === 'on') && isMidnight(moment.value);
-  if (isDayBack) return ok(toPeriod(now, moment.value, now));
-  return err(word === undefined ? 'start-or-end' : 'no-end');
+  if (word === 'from' || word === 'starting') return err('no-end');
+  if (!isWholeDay(rest)) return err(word === undefined ? 'start-or-end' : 'no-end');
+  if (typedWeekday(rest) === now.dayOfWeek) return err('which-week');
+  return ok(toPeriod(moment.value, nextMidnight(moment.value), now));
 }
 
 function endOf(word: string, text: string, begin: Zoned, now: Zoned): ParseResult<Zoned> {
   if (word === 'for') return after(begin, text);
   const moment = momentOf(text, now, begin);
-  const includesDay = moment.ok && word.startsWith('thr') && isMidnight(moment.value) && !text.includes('midnight');
-  return includesDay ? ok(nextMidnight(moment.value)) : moment;
+  if (!moment.ok || !isWholeDay(text) || ['until', 'till', 'til'].includes(word)) return moment;
+  if (!word.startsWith('thr')) return err('last-day-or-back');
+  return typedWeekday(text) === begin.dayOfWeek ? err('which-week') : ok(nextMidnight(moment.value));
+}
+
+/** Refuses a time that has a second reading. */
+function momentOf(text: string, now: Zoned, base = now): ParseResult<Zoned> {
+  const moment = firstReadingOf(text, now, base);
+  const { day = '', time } = partsOf(text);
+  if (!moment.ok || time === undefined) return moment;
+  if (/^[1-5]:\d\d$/.test(time)) return err('am-or-pm');
+  const isAheadWeekBefore = moment.value.subtract({ weeks: 1 }).epochMilliseconds > base.epochMilliseconds;
+  if (typedWeekday(day) !== 0 && isAheadWeekBefore) return err('which-week');
+  const later = moment.value.toPlainDateTime().toZonedDateTime(now.timeZoneId, { disambiguation: 'later' });
+  return later.equals(moment.value) ? moment : err('repeated-time');
 }
 
 /** Weekdays, dates without a year and times without a day are relative to `base`. */
-function momentOf(text: string, now: Zoned, base = now): ParseResult<Zoned> {
-  const { day, time } = (TIME_LAST.exec(text) ?? TIME_FIRST.exec(text))?.groups ?? { day: text };
+function firstReadingOf(text: string, now: Zoned, base: Zoned): ParseResult<Zoned> {
+  const { day, time } = partsOf(text);
   const date = day === undefined ? base.toPlainDate() : typedDay(day, now.toPlainDate(), base.toPlainDate());
   if (date === undefined) return err(problemWith(day ?? ''));
   const clock = time === undefined ? '00:00' : clockTimeOf(time);
@@ -89,6 +111,11 @@ function momentOf(text: string, now: Zoned, base = now): ParseResult<Zoned> {
   if (day === undefined && instant <= base.epochMilliseconds) return err('time-passed');
   return ok(Temporal.Instant.fromEpochMilliseconds(instant).toZonedDateTimeISO(now.timeZoneId));
 }
+
+const partsOf = (text: string): { day?: string; time?: string } =>
+  (TIME_LAST.exec(text) ?? TIME_FIRST.exec(text))?.groups ?? { day: text };
+
+const isWholeDay = (text: string): boolean => partsOf(text).time === undefined;
 
 function problemWith(day: string): PeriodProblem {
   if (/^next |^\d\d?[/.]\d\d?([/.]\d*)?$/.test(day)) return 'unclear-day';

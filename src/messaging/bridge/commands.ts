@@ -64,7 +64,7 @@ const helpFor = (command: string): string =>
     `\`${command}\` or \`${command} list\` shows what’s waiting for you.`,
     `\`${command} request SHOP-12\` asks for approval of a work item. A link to a work item or page works too.`,
     `\`${command} away until friday\` or \`until 16 oct\` marks you as away. Name your first day back.`,
-    `\`${command} away for 1 hour\`, \`until 14:00\`, and \`from monday until friday\` work too.`,
+    `\`${command} away for 1 hour\`, \`tomorrow\`, \`until 14:00\`, and \`from monday until friday\` work too.`,
     `\`${command} back\` makes you available again. \`${command} away cancel\` cancels a planned absence.`,
     `\`${command} link\` links your Slack user to your Atlassian account.`,
     `\`${command} help\` shows this.`,

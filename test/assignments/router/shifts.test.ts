@@ -68,7 +68,7 @@ describe('at the end of a shift, an open offer', () => {
 
   it('doesn’t give the shift as the reason if an absence ended it', async () => {
     const { id, ...desk } = await givenLateOffer();
-    await desk.type('ana', 'away tuesday');
+    await desk.type('ana', 'away until tuesday');
 
     await desk.at('14:00');
 

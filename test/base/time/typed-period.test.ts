@@ -22,6 +22,9 @@ it.each([
   ['until 2:30 p.m.', '21T14:30'],
   ['until noon', '21T12:00'],
   ['until midnight', '22T00:00'],
+  ['21 oct', '22T00:00'],
+  ['until wednesday 9:00', '28T09:00'],
+  ['until tomorrow 02:30', '22T02:30'],
   ['today', '22T00:00'],
   ['for the rest of the day', '22T00:00'],
   ['until tomorrow 9:00', '22T09:00'],
@@ -40,7 +43,10 @@ it.each([
 
 it.each([
   ['from monday until friday', '26T00:00', '30T00:00'],
-  ['monday to friday', '26T00:00', '30T00:00'],
+  ['tomorrow', '22T00:00', '23T00:00'],
+  ['on friday', '23T00:00', '24T00:00'],
+  ['fri', '23T00:00', '24T00:00'],
+  ['on 25 oct', '25T00:00', '26T00:00'],
   ['from mon through thu', '26T00:00', '30T00:00'],
   ['from 24 oct for 2 days', '24T00:00', '26T00:00'],
   ['from 2026-10-22 until 2026-10-27', '22T00:00', '27T00:00'],
@@ -60,6 +66,15 @@ it.each([
   ['until 10/11', 'unclear-day'],
   ['until 2', 'unclear-time'],
   ['until friday at 9', 'unclear-time'],
+  ['midnight', 'start-or-end'],
+  ['on wednesday', 'which-week'],
+  ['through wednesday', 'which-week'],
+  ['until wednesday 14:00', 'which-week'],
+  ['wednesday from 2pm to 4pm', 'which-week'],
+  ['monday to friday', 'last-day-or-back'],
+  ['26 oct - 30 oct', 'last-day-or-back'],
+  ['until tomorrow 2:30', 'am-or-pm'],
+  ['until sunday 02:30', 'repeated-time'],
   ['from monday', 'no-end'],
   ['until 2:30', 'time-passed'],
   ['from 22:00 until 6:00', 'time-passed'],
@@ -79,8 +94,8 @@ it.each([
   ...['friday', 'fri', '23 oct', '23. oct', '23rd october 2026', 'oct 23', 'october 23rd, 2026', '2026-10-23'].map(
     (day) => [day, '23T00:00'],
   ),
-])('reads “%s” as the first day back, alone or after until, till or on', (day, until) => {
-  for (const word of ['', 'until ', 'till ', 'on '])
+])('reads “%s” as the first day back after until or till', (day, until) => {
+  for (const word of ['until ', 'till '])
     expect(read(word + day)).toEqual({ ok: true, value: { until: berlin(until) } });
 });
 

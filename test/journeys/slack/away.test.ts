@@ -68,3 +68,16 @@ it('keeps a planned absence when the person is back, and removes it only when th
   expect(await story.command('ben', 'away cancel')).toBe('Your planned absence is cancelled.');
   expect(await story.command('ben', 'away cancel')).toContain('no planned absence');
 });
+
+it('asks about a period with two readings and changes nothing, but plans a single day', async () => {
+  const story = await openStory();
+
+  expect(await story.command('ben', 'away on monday')).toContain('Which week do you mean?');
+  expect(await story.command('ben', 'away tuesday to friday')).toContain('Are you still away on that last day?');
+  expect(await story.own('delegations/list', 'ben')).toEqual({ ok: true, value: [] });
+
+  expect(await story.command('ben', 'away tomorrow')).toContain('You’ll be away from');
+  expect(await story.own('delegations/list', 'ben')).toMatchObject({
+    value: [{ from: Date.UTC(2026, 9, 13), until: Date.UTC(2026, 9, 14) }],
+  });
+});

@@ -27,6 +27,12 @@ const PROBLEMS: Record<PeriodProblem, string> = {
   'start-or-end': `Say whether you’re back then or away then, such as \`${APP_COMMAND} away until 14:00\` or \`from 14:00 until 16:00\`.`,
   'unclear-day': 'People read that day in different ways. Enter a date such as `16 oct`, or a time such as `14:00`.',
   'unclear-time': 'Enter a time such as `14:00` or `2pm`, or a date such as `16 oct`.',
+  'which-week': 'Which week do you mean? Instead of the weekday, enter `today` or a date such as `16 oct`.',
+  'last-day-or-back':
+    'Are you still away on that last day? If so, enter `through` before it. If it’s your first day back, enter `until`.',
+  'am-or-pm': 'Is that at night or in the afternoon? Add `am` or `pm`, such as `2:30pm`.',
+  'repeated-time':
+    'Is that before or after the clocks go back? That time comes twice, so enter an earlier or a later one.',
   'no-end': `Add when you’re back, such as \`${APP_COMMAND} away from monday until friday\`.`,
   'time-passed': 'That time has passed by then. Add the day or `pm`, such as `until tomorrow 9:00` or `until 2:30pm`.',
 };
