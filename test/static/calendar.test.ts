@@ -18,6 +18,7 @@ describe('a working day', () => {
     ['24 hours if there is no calendar', undefined, 24],
     ['24 hours if the calendar has no working hours', [], 24],
     ['eight hours in a new calendar', WEEK.hours, 8],
+    ['five hours from 21:00 to 02:00', [period(1, '21:00', '02:00')], 5],
     [
       'as long as all periods of the longest day combined',
       [period(1, '08:00', '12:00'), period(1, '13:00', '19:30')],

@@ -2,7 +2,6 @@ import type { Instant } from '../../base/shared/brand';
 import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
 import { type Calendar, loadWorkingTime } from '../../base/time/calendar';
 import { officeHoursIn, withoutWholeDays, withWholeDays } from '../../base/time/office-hours';
-import { loadZones } from '../../base/time/zone';
 import { stepClockOf } from '../core/deadlines/clock';
 import { nextOverdueReminderAt, type Workday } from '../core/deadlines/overdue';
 import type { Approval, Step, StepClock } from '../core/model';
@@ -36,15 +35,12 @@ export async function workdaysOf(approval: Approval, at: Instant): Promise<Reado
     ([, step]) => at >= (nextOverdueReminderAt(approval, step) ?? Number.POSITIVE_INFINITY),
   );
   if (due.length === 0) return new Map();
-  const [time, zones] = await Promise.all([loadWorkingTime(), loadZones()]);
-  const workdayIn = (hours: Calendar): Workday => {
-    const zone = zones(hours.timeZone);
-    return {
-      midnight: zone.instantOf(zone.dayOf(at), '00:00'),
-      workFrom: time.after(hours, at, 0),
-      nextDayFrom: time.nextDay(hours, at),
-    };
-  };
+  const time = await loadWorkingTime();
+  const workdayIn = (hours: Calendar): Workday => ({
+    startsAt: time.dayAround(hours, at).start,
+    workFrom: time.after(hours, at, 0),
+    nextDayFrom: time.nextDay(hours, at),
+  });
   return new Map(due.map(([index, step]) => [index, workdayIn(withoutWholeDays(workingHoursOf(approval, step)))]));
 }
 

@@ -2,12 +2,13 @@ import type { Temporal } from 'temporal-polyfill';
 import type { Instant } from '../shared/brand';
 import { DAY_MS, MINUTE_MS } from '../shared/durations';
 import { lazily } from '../shared/lazily';
+import { endsNextDay } from './dates';
 import { NEVER } from './instant';
 import { instantOf, isTimeZone } from './wall-clock';
 
 /**
  * If there are no working hours, every minute is working time. `day` is 1 (Monday) to 7; times are `HH:MM` in
- * `timeZone`.
+ * `timeZone`. Hours that run past midnight belong to the day on which they begin, also for holidays.
  */
 export type Calendar = {
   readonly timeZone: string;
@@ -28,6 +29,8 @@ export type WorkingTime = {
   stopsAt(calendar: Calendar | undefined, from: Instant): Instant;
   /** When work begins on the next working day. If work never stops, that is 24 hours later. */
   nextDay(calendar: Calendar | undefined, from: Instant): Instant;
+  /** The day that `at` belongs to. Days change at midnight, or at the end of a shift that runs past it. */
+  dayAround(calendar: Calendar, at: Instant): Span;
   isTimeZone(name: string): boolean;
 };
 
@@ -59,11 +62,11 @@ export async function loadWorkingTime(): Promise<WorkingTime> {
     nextDay(calendar, from) {
       if (calendar === undefined || !hasHours(calendar)) return from + DAY_MS;
       const today = startOf(calendar, from);
-      const midnight = instantOf(today.day.add({ days: 1 }), '00:00', calendar.timeZone);
-      // A night shift belongs to the day on which it began.
-      const dayEnd = Math.max(midnight, Math.min(endOfWork(calendar, today), from + DAY_MS));
+      // A night shift that is entered as two parts also belongs to the day on which it began.
+      const dayEnd = Math.max(dayAround(calendar, today).end, Math.min(endOfWork(calendar, today), from + DAY_MS));
       return addWorkingMinutes(calendar, startOf(calendar, dayEnd), 1) - MINUTE_MS;
     },
+    dayAround: (calendar, at) => dayAround(calendar, startOf(calendar, at)),
     isTimeZone: (name) => isTimeZone(Temporal, name),
   };
 }
@@ -107,7 +110,27 @@ function workingMsUntil(calendar: Calendar, { from, day }: Start, until: Instant
     .reduce((sum, { start, end }) => sum + Math.max(0, Math.min(end, until) - Math.max(start, from)), 0);
 }
 
-const hasHours = ({ hours }: Calendar) => hours.some(({ from, to }) => from < to);
+const hasHours = ({ hours }: Calendar) => hours.length > 0;
+
+function dayAround(calendar: Calendar, { from, day }: Start): Span {
+  function startAfter(days: number): Instant {
+    const date = day.add({ days });
+    return endAt(date, nightEndsOn(calendar, date).sort().at(-1) ?? '00:00', calendar.timeZone);
+  }
+  const change = startAfter(0);
+  return from < change ? { start: startAfter(-1), end: change } : { start: change, end: startAfter(1) };
+}
+
+const hoursBeginningOn = ({ hours, holidays }: Calendar, day: Temporal.PlainDate): Calendar['hours'] =>
+  hours.filter((each) => each.day === day.dayOfWeek && !holidays.includes(day.toString()));
+
+/** The times at which shifts from the day before end. Date arithmetic is slow, so it is skipped without night shifts. */
+const nightEndsOn = (calendar: Calendar, day: Temporal.PlainDate): string[] =>
+  calendar.hours.some(endsNextDay)
+    ? hoursBeginningOn(calendar, day.subtract({ days: 1 }))
+        .filter(endsNextDay)
+        .map(({ to }) => to)
+    : [];
 
 /** Returns the working time left on a day, starting at `from` and going in the given direction. */
 function spansAhead(calendar: Calendar, { from, day }: Start, direction: 1 | -1): readonly Span[] {
@@ -118,14 +141,15 @@ function spansAhead(calendar: Calendar, { from, day }: Start, direction: 1 | -1)
 }
 
 /**
- * Returns a day's working hours in ascending order, without overlaps. Lengths are elapsed time: a day may have 23 or 25
+ * Returns a date's working hours in ascending order, without overlaps. Lengths are elapsed time: a day may have 23 or 25
  * hours.
  */
-function spansOf({ timeZone, hours, holidays }: Calendar, day: Temporal.PlainDate): readonly Span[] {
-  const today = hours.filter((each) => each.day === day.dayOfWeek && each.from < each.to);
-  if (today.length === 0 || holidays.includes(day.toString())) return [];
-
-  return today
+function spansOf(calendar: Calendar, day: Temporal.PlainDate): readonly Span[] {
+  const { timeZone } = calendar;
+  return [
+    ...nightEndsOn(calendar, day).map((to) => ({ from: '00:00', to })),
+    ...hoursBeginningOn(calendar, day).map((each) => (endsNextDay(each) ? { ...each, to: '24:00' } : each)),
+  ]
     .map(({ from, to }): Span => ({ start: instantOf(day, from, timeZone), end: endAt(day, to, timeZone) }))
     .filter(({ start, end }) => start < end)
     .sort((a, b) => a.start - b.start)

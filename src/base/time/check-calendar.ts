@@ -1,5 +1,6 @@
 import { checkCount, checkEach, checkInteger, checkUnique, type DefinitionFaults, faultIf } from '../shared/faults';
 import type { Calendar } from './calendar';
+import { endsNextDay } from './dates';
 
 const MAX_SPANS = 50;
 const MAX_HOLIDAYS = 400;
@@ -23,7 +24,7 @@ export function checkCalendar(
       faultIf(
         calendar.hours.slice(0, index).some((other) => overlap(span, other)),
         path,
-        'must not overlap with other hours of its day',
+        'must not overlap with other working hours',
       ),
     ),
     ...checkCount(holidays, calendar.holidays, { max: MAX_HOLIDAYS, one: 'holiday', many: 'holidays' }),
@@ -36,15 +37,26 @@ export function checkCalendar(
 
 function checkSpan(field: string, { day, from, to }: Span): DefinitionFaults {
   const times = [
-    ...faultIf(!CLOCK.test(from), `${field}.from`, 'must be a time, such as 09:00'),
+    ...faultIf(!CLOCK.test(from) || from === '24:00', `${field}.from`, 'must be a time, such as 09:00'),
     ...faultIf(!CLOCK.test(to), `${field}.to`, 'must be a time, such as 17:30'),
   ];
-  const order = times.length > 0 ? times : faultIf(from >= to, `${field}.to`, 'must be later than its start');
+  const order =
+    times.length > 0
+      ? times
+      : faultIf(from === to, `${field}.to`, 'must differ from its start. For a whole day, enter 00:00 to 24:00');
   return [...checkInteger(`${field}.day`, day, 1, 7), ...order];
 }
 
+const overlap = (a: Span, b: Span): boolean => beginsDuring(a, b) || beginsDuring(b, a);
+
 /** Times in `HH:MM` format can be compared as strings. */
-const overlap = (a: Span, b: Span) => a.day === b.day && a.from < b.to && b.from < a.to;
+function beginsDuring({ day, from }: Span, other: Span): boolean {
+  if (day === other.day) return other.from <= from && (from < other.to || isNightShift(other));
+  return day === (other.day % 7) + 1 && isNightShift(other) && from < other.to;
+}
+
+/** Invalid hours have their own fault, and shouldn't cause another on the next day. */
+const isNightShift = (span: Span): boolean => endsNextDay(span) && checkSpan('', span).length === 0;
 
 export function isDate(text: string): boolean {
   const [year, month, day] = (DATE.exec(text) ?? []).slice(1).map(Number);

@@ -305,8 +305,8 @@ describe('checkDefinition rejects', () => {
     ['terms.calendar.hours[0].day', 'from 1 to 7', calendar({ hours: [span(8, '09:00', '17:00')] })],
     ['terms.calendar.hours[0].from', 'must be a time', calendar({ hours: [span(1, '9:00', '17:00')] })],
     ['terms.calendar.hours[0].to', 'must be a time', calendar({ hours: [span(1, '09:00', '24:01')] })],
-    ['terms.calendar.hours[0].to', 'later than', calendar({ hours: [span(1, '17:00', '09:00')] })],
-    ['terms.calendar.hours[0].to', 'later than', calendar({ hours: [span(1, '09:00', '09:00')] })],
+    ['terms.calendar.hours[0].from', 'must be a time', calendar({ hours: [span(1, '24:00', '09:00')] })],
+    ['terms.calendar.hours[0].to', 'For a whole day', calendar({ hours: [span(1, '09:00', '09:00')] })],
     [
       'terms.calendar.hours[2]',
       'overlap',

@@ -146,11 +146,8 @@ describe('working time', () => {
     expect(isoAfter(given, from, minutes)).toBe(expected);
   });
 
-  it.each<[string, Calendar]>([
-    ['has no hours', calendar('Europe/Berlin', [])],
-    ['has only hours that end before they start', calendar('Europe/Berlin', [['17:00', '09:00']])],
-  ])('counts every minute if the calendar %s', (_name, given) => {
-    expect(isoAfter(given, '2026-03-28T23:00Z', 60)).toBe('2026-03-29T00:00Z');
+  it('counts every minute if the calendar has no hours', () => {
+    expect(isoAfter(calendar('Europe/Berlin', []), '2026-03-28T23:00Z', 60)).toBe('2026-03-29T00:00Z');
   });
 
   it.each([1, -1])('stops after 4,000 days if the calendar has almost no hours (direction %i)', (direction) => {

@@ -109,7 +109,7 @@ export function createWorld(setup: Setup, core: Core) {
       role: action && roleOf(world, action.by),
       chosen: NO_CHOICES,
       readers,
-      workdays: state.due && new Map([[0, { midnight: world.at, workFrom: world.at, nextDayFrom: world.at + DAY_MS }]]),
+      workdays: state.due && new Map([[0, { startsAt: world.at, workFrom: world.at, nextDayFrom: world.at + DAY_MS }]]),
     };
     return facts as FreshApprovalFacts;
   }

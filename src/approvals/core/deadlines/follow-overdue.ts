@@ -39,7 +39,7 @@ export function remindOverdue(
     return { next: planned({ reminded }), events: [{ type: 'step.reminders-ended', step: index }] };
 
   const nextAt = today.nextDayFrom;
-  if (lastRemindedAt(step, clock) >= today.midnight) return { next: planned({ reminded, nextAt }), events: [] };
+  if (lastRemindedAt(step, clock) >= today.startsAt) return { next: planned({ reminded, nextAt }), events: [] };
   const number = step.reminders + 1;
   return {
     next: planned({ reminded: reminded + 1, nextAt }, { reminders: number, autoRemindedAt: at }),

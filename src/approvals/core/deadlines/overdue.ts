@@ -37,7 +37,7 @@ export function nextOverdueReminderAt(approval: Approval, step: Step): Instant |
 
 /** The current day in a step's calendar. */
 export type Workday = {
-  readonly midnight: Instant;
+  readonly startsAt: Instant;
   /** The current time during working hours. Otherwise, when they next begin. */
   readonly workFrom: Instant;
   /** When work begins on the next working day. */

@@ -7,7 +7,6 @@ import { lazilyFor } from '../../../base/shared/lazily';
 import { inChunks, inParallel } from '../../../base/shared/parallel';
 import { type Calendar, loadWorkingTime } from '../../../base/time/calendar';
 import { addDays, dateFormatterFor, mondayOf } from '../../../base/time/dates';
-import { loadWallClock } from '../../../base/time/wall-clock';
 import type { Quota } from '../../../clients/atlassian/quota';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import type { Notifier, Notify, Snapshot } from '../../../messaging/core/notifier';
@@ -188,9 +187,9 @@ const dayText = (date: string): string =>
 
 /** The start times of the most recent working days, latest first. */
 async function recentWorkdayStarts(hours: Calendar, now: Instant): Promise<readonly Instant[]> {
-  const [{ after }, { endOfDay }] = await Promise.all([loadWorkingTime(), loadWallClock()]);
+  const { after, dayAround } = await loadWorkingTime();
   // Add a minute and subtract it again. Adding zero would treat a shift that ends at midnight as the next day's.
-  const nextMorning = (at: Instant): Instant => after(hours, endOfDay(hours.timeZone, at), 1) - 60_000;
+  const nextMorning = (at: Instant): Instant => after(hours, dayAround(hours, at).end, 1) - 60_000;
   const found: Instant[] = [];
   for (let at = nextMorning(now - LOOK_BACK_MS); at <= now; at = nextMorning(at)) found.unshift(at);
   return found;

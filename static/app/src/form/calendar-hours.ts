@@ -12,10 +12,17 @@ export const newCalendar = (timeZone: string): Calendar => ({
   holidays: [],
 });
 
-/** Adds a working period to a day, starting where the day's last period ends. */
+/** False while a time is only partly typed. */
+export const isNightShift = ({ from, to }: Calendar['hours'][number]): boolean =>
+  to < from && [from, to].every((time) => /^\d\d:\d\d$/.test(time));
+
+/** Adds a working period to a day, starting where the day's last period ends, unless that is on the next day. */
 export function withPeriod(calendar: Calendar, day: number): Calendar {
   const last = calendar.hours.findLast((period) => period.day === day);
-  const added = last === undefined ? { day, from: '09:00', to: '17:00' } : { day, from: last.to, to: '24:00' };
+  const added =
+    last === undefined || isNightShift(last)
+      ? { day, from: '09:00', to: '17:00' }
+      : { day, from: last.to, to: '24:00' };
   return { ...calendar, hours: [...calendar.hours, added].sort((a, b) => a.day - b.day) };
 }
 
@@ -38,8 +45,10 @@ export const WHOLE_DAY_MINUTES = 24 * HOUR_MINUTES;
 /** Returns the length of the longest working day, or 24 hours if there is no calendar. */
 export function minutesPerDay(calendar: Calendar | undefined): number {
   const sums = new Map<number, number>();
-  for (const { day, from, to } of calendar?.hours ?? []) {
-    sums.set(day, (sums.get(day) ?? 0) + Math.max(0, minutesSinceMidnight(to) - minutesSinceMidnight(from)));
+  for (const period of calendar?.hours ?? []) {
+    const { day, from, to } = period;
+    const end = minutesSinceMidnight(to) + (isNightShift(period) ? WHOLE_DAY_MINUTES : 0);
+    sums.set(day, (sums.get(day) ?? 0) + Math.max(0, end - minutesSinceMidnight(from)));
   }
   return Math.max(0, ...sums.values()) || WHOLE_DAY_MINUTES;
 }

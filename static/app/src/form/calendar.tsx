@@ -7,7 +7,7 @@ import { DateField } from '../ui/date-field';
 import { formatIsoDate } from '../ui/dates';
 import { TimeZoneField } from '../ui/field';
 import { PlainButton } from '../ui/plain-button';
-import { DAYS, withMondayHours, withPeriod } from './calendar-hours';
+import { DAYS, isNightShift, withMondayHours, withPeriod } from './calendar-hours';
 import { bind, ItemButton, PartProblem } from './fields';
 import styles from './form.module.css';
 import { type FormPart, items, member } from './part';
@@ -64,6 +64,7 @@ const Period = ({ part, name, remove }: PeriodProps): ReactElement => (
     <TimeField part={member(part, 'from')} label={texts.from(name)} />
     <span aria-hidden="true">–</span>
     <TimeField part={member(part, 'to')} label={texts.to(name)} />
+    {isNightShift(part.value) ? <span className="subtle">{texts.nextDay}</span> : null}
     <ItemButton label="×" name={texts.removeHoursOn(name)} press={remove} />
     <PartProblem part={part} deep />
   </span>

@@ -21,6 +21,7 @@ export const formTexts = {
   calendar: {
     hours: 'Working hours',
     copyMonday: 'Copy Monday to all weekdays',
+    nextDay: 'next day',
     dayOff: 'Day off',
     addHours: 'Add hours',
     holidays: 'Holidays',
