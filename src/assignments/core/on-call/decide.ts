@@ -15,6 +15,7 @@ import { isAvailable } from './coverage';
 import { replaceOverrides } from './import-overrides';
 import { continueRotation } from './layer';
 import { LIMITS } from './limits';
+import { moveSwaps } from './move-swaps';
 import { changeNotices, withNotices } from './notices';
 import { canLeave, isScheduled, withoutTurns, withReplaced, wouldServeTwice } from './replace';
 import { review } from './review';
@@ -89,7 +90,8 @@ function save(
 ): ScheduleResult {
   if (revision !== schedule.revision) return err('changed-meanwhile');
   const rotation = continueRotation(schedule, draft, context.zones, context.at);
-  const next = { ...schedule, ...rotation, revision: revision + 1, lastSave: { revision: revision + 1, by } };
+  const saved = { ...schedule, ...rotation, revision: revision + 1, lastSave: { revision: revision + 1, by } };
+  const next = moveSwaps(schedule, saved, context);
   return ok(finishEdit(schedule, { next, event: { type: 'rotation.saved', by, rotation } }, context));
 }
 
@@ -99,7 +101,13 @@ function importShifts(
   context: ScheduleContext,
 ): ScheduleChange {
   const imported = shifts.toSorted((one, other) => one.from - other.from);
-  const next = { ...schedule, imported, vacant, timeZone: schedule.layers.length === 0 ? timeZone : schedule.timeZone };
+  const saved = {
+    ...schedule,
+    imported,
+    vacant,
+    timeZone: schedule.layers.length === 0 ? timeZone : schedule.timeZone,
+  };
+  const next = moveSwaps(schedule, saved, context);
   return finishEdit(schedule, { next, event: { type: 'shifts.imported', by, count: shifts.length } }, context);
 }
 
