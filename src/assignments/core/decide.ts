@@ -156,7 +156,9 @@ function declineOffer(t: AssignmentTransition, { by, round, reason }: CommandOf<
 
 function decline(t: AssignmentTransition, { by, to, pool, reason }: CommandOf<'reassign'>): Decision {
   const { search } = t.next;
-  const declined = reject(t, { who: by, because: 'declined', by, reason });
+  const own = t.next.asks.findLast((each) => each.kind === 'offer' && each.to === by);
+  const asks = t.next.asks.map((each) => (each === own ? { ...each, declinedAt: t.at } : each));
+  const declined = reject(set(t, { asks }), { who: by, because: 'declined', by, reason });
   if (to === undefined && pool === undefined) return ok(declined);
   const latest = reason === undefined ? authoredReason(search?.reason, search?.writtenBy) : authoredReason(reason, by);
   const wish = { by, to, pool: pool ?? search?.pool, ...latest };

@@ -1,8 +1,9 @@
 import type { AccountId } from '../../base/shared/brand';
+import { DAY_MS } from '../../base/shared/durations';
 import type { Assignment } from '../schema/assignment-schema';
 import { peopleCountedFor, placeInLine } from './assignment';
 import type { Resolution } from './choose/resolve';
-import { IDLE, type Workers, withTurn, withWork } from './choose/team';
+import { IDLE, type Workers, withDecline, withTurn, withWork } from './choose/team';
 import { conclude, type RoutingJob } from './reconsider';
 import { type AssignmentTransition, set } from './transition';
 
@@ -30,7 +31,7 @@ export function compareJobs(a: RoutingJob, b: RoutingJob): number {
 export function takeSteps<J extends RoutingJob>(jobs: readonly J[], before: Workers): readonly (J & RouterStep)[] {
   const workers = new Map(before);
   return jobs.map((job) => {
-    const step = count(conclude(job, workers), workers);
+    const step = countDeclines(count(conclude(job, workers), workers), job);
     for (const [id, worker] of step.workers) workers.set(id, worker);
     return { ...job, ...step };
   });
@@ -44,4 +45,16 @@ function count({ turn, ...t }: Resolution, all: Workers): RouterStep {
   if (turn !== undefined)
     workers.set(turn.person, withTurn(workers.get(turn.person) ?? all.get(turn.person) ?? IDLE, turn));
   return { transition: changed.length === 0 ? t : set(t, { counted: carriers }), workers };
+}
+
+/** A declined offer leaves the person's load, but counts as a turn until their next working day. */
+function countDeclines(step: RouterStep, { transition: { next, at }, roster }: RoutingJob): RouterStep {
+  const workers = new Map(step.workers);
+  for (const [id, worker] of step.workers) {
+    const declinedAt = next.asks.findLast(({ kind, to }) => kind === 'offer' && to === id)?.declinedAt;
+    if (declinedAt === undefined) continue;
+    const until = roster.teams.get(next.routing?.pool ?? '')?.nextDay(id, declinedAt) ?? declinedAt + DAY_MS;
+    workers.set(id, withDecline(worker, next.item.id, until, at));
+  }
+  return { ...step, workers };
 }

@@ -72,7 +72,7 @@ function summaryOf({ outcome, to, why, isBackup, ruleName, poolName }: Assignmen
 
 function noteOn(
   [id, open, capacity, exclusion]: RankedCandidate,
-  { skills = [], why, to, isBackup }: AssignmentResolvedEvent,
+  { skills = [], why, to, isBackup, declines }: AssignmentResolvedEvent,
   reader: Reader,
 ): string {
   const load = `${open} of ${capacity} open`;
@@ -90,6 +90,8 @@ function noteOn(
     'at-capacity': `Busy, ${load}`,
   };
   if (exclusion !== undefined) return notes[exclusion];
+  const declined = declines?.find(({ who }) => who === id);
+  if (declined !== undefined) return `${load}, ${declined.count} declined that day`;
   if (why !== 'on-call') return load;
   return `${id === to && !isBackup ? 'On call' : 'Backup'}, ${load}`;
 }

@@ -252,6 +252,7 @@ const ask = z.object({
   isBackup: flag,
   /** The recipient answered or got the work item, so they know that the ask is over. */
   isAnswered: flag,
+  declinedAt: z.optional(instant),
   /** The offer moved on because the recipient's shift had ended. */
   isShiftOver: flag,
   /** The change that ended the ask. */

@@ -72,6 +72,8 @@ export const assignmentEvent = z.discriminatedUnion('type', [
     skills: demand.shape.skills,
     /** Sorted with the best candidate first. */
     candidates: z.array(candidate),
+    /** The declined offers that counted toward the candidates' loads. */
+    declines: z.optional(z.array(z.object({ who: account, count: z.number() }))),
     gone: search.shape.gone,
     waited: search.shape.waited,
     change: z.optional(change),

@@ -4,6 +4,8 @@ import type { DeepReadonly } from '../../base/shared/parse';
 export const worker = z.object({
   /** Ids of the work items that are offered or assigned to them. */
   open: z.array(z.string()),
+  /** The work items that they declined, by id, with the time until which each counts as a turn. */
+  declined: z.optional(z.record(z.string(), z.number())),
   /** Their last turn in each pool. */
   turns: z.record(
     z.string(),

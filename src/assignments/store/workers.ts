@@ -26,9 +26,13 @@ export async function loadWorkers(
 }
 
 /** Replaces the row that has this version. */
-export const toWorkerWrite = (id: AccountId, { open, turns, topics }: Worker, version: number): EntityWrite => ({
+export const toWorkerWrite = (
+  id: AccountId,
+  { open, declined, turns, topics }: Worker,
+  version: number,
+): EntityWrite => ({
   entity: 'worker',
   key: keyPart(id),
-  value: { version: version + 1, data: { v: 1, worker: { open, turns, topics } } },
+  value: { version: version + 1, data: { v: 1, worker: { open, declined, turns, topics } } },
   ifVersion: version,
 });

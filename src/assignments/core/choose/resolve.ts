@@ -318,7 +318,7 @@ function endedShiftIn(t: AssignmentTransition): ResolvedEvent['endedShift'] {
 function explain(
   t: AssignmentTransition,
   attempt: Attempt,
-  { chosen, candidates }: RoutingChoice,
+  { chosen, candidates, declines }: RoutingChoice,
   result: Pick<ResolvedEvent, 'outcome' | 'until' | 'gone'>,
 ): AssignmentTransition {
   const { table, index, rule, team, demand } = attempt;
@@ -343,5 +343,6 @@ function explain(
     waited: attempt.search.waited,
     skills: skillsOf(attempt),
     candidates: withoutPrivateAbsences(candidates, team),
+    declines,
   });
 }

@@ -26,6 +26,8 @@ export type Candidate = {
   readonly capacity: number;
   /** Their open work items in all pools, not counting the one being routed. */
   readonly open: number;
+  /** For each offer that they declined, the time until which it counts as a turn. */
+  readonly declinedUntil?: readonly Instant[];
   /** When they last got an offer in this pool. */
   readonly turnAt: Instant;
   /** The end of their last absence, or when they joined. */
@@ -56,6 +58,7 @@ export type RoutingChoice = {
   readonly chosen?: { readonly id: AccountId; readonly why: ChoiceReason } & Pick<Candidate, 'headStart' | 'lap'>;
   /** Eligible candidates come first, ordered by rank, followed by the others. */
   readonly candidates: readonly RankedCandidate[];
+  readonly declines?: readonly { readonly who: AccountId; readonly count: number }[];
 };
 
 /** A head start fades out over this period. Ending it abruptly would only postpone the flood of work. */
@@ -77,7 +80,11 @@ export function route(request: RoutingRequest, pool: readonly Candidate[], at: I
   const ranked = withPreferences(inOrder, request);
   const excluded = judged.filter(({ exclusion }) => exclusion !== undefined).sort((a, b) => compareIds(a.each, b.each));
   const [best] = ranked;
+  const declines = ranked.flatMap(({ each, load }) =>
+    load > each.open ? { who: each.id, count: load - each.open } : [],
+  );
   return {
+    declines: declines.length === 0 ? undefined : declines,
     chosen: best && { id: best.each.id, why: best.why, headStart: best.each.headStart, lap: best.each.lap },
     candidates: [
       ...ranked.map(({ each }): RankedCandidate => [each.id, each.open, each.capacity]),
@@ -108,8 +115,13 @@ function dutyExclusionOf(each: Candidate, { strategy, keepsCapacity }: RoutingRe
 
 const isFull = ({ open, capacity }: Candidate): boolean => open >= capacity;
 
-/** The lowest score wins. */
-type ScoredCandidate = { readonly each: Candidate; readonly why: ChoiceReason; readonly score: readonly number[] };
+/** The lowest score wins. `load` is open work plus declined offers, which affect the order but take no capacity. */
+type ScoredCandidate = {
+  readonly each: Candidate;
+  readonly load: number;
+  readonly why: ChoiceReason;
+  readonly score: readonly number[];
+};
 
 const PREFERENCES: readonly ChoiceReason[] = ['before', 'parent', 'component', 'reporter'];
 
@@ -117,28 +129,31 @@ function rank(each: Candidate, request: RoutingRequest, at: Instant): ScoredCand
   const { from = 0, usage = 0, open = 0 } = each.headStart ?? {};
   const remaining = Math.max(0, 1 - (at - from) / HEAD_START_MS);
   const turnAt = each.id === request.keepsTurn ? 0 : Math.max(each.turnAt, each.backAt);
+  const declined = request.strategy === 'on-call' ? undefined : each.declinedUntil?.filter((until) => until > at);
+  const load = each.open + (declined?.length ?? 0);
   const byStrategy: Record<Strategy, number> = {
     'round-robin': each.lap ?? turnAt,
     // Rounded to thousandths, so that floating-point errors don't break ties.
-    'least-loaded': Math.round((usageOf(each) + usage * remaining) * 1_000),
+    'least-loaded': Math.round((usageOf({ open: load, capacity: each.capacity }) + usage * remaining) * 1_000),
     'on-call': each.layer ?? 0,
   };
   const withinLap = request.strategy === 'round-robin' ? turnAt : 0;
   return {
     each,
+    load,
     why: request.strategy,
-    score: [byStrategy[request.strategy], withinLap, each.open + Math.round(open * remaining), turnAt],
+    score: [byStrategy[request.strategy], withinLap, load + Math.round(open * remaining), turnAt],
   };
 }
 
 /** Moves the preferred people to the front. The sort is stable, so the strategy's order breaks ties. */
 function withPreferences(inOrder: readonly ScoredCandidate[], request: RoutingRequest): readonly ScoredCandidate[] {
-  const mostOpen = (inOrder[0]?.each.open ?? 0) + PREFERRED_EXTRA;
+  const maxLoad = (inOrder[0]?.load ?? 0) + PREFERRED_EXTRA;
   return inOrder
-    .map(({ each, why }): ScoredCandidate => {
-      const known = isFull(each) ? undefined : familiarityOf(each, request, mostOpen);
-      if (known === undefined) return { each, why, score: [PREFERENCES.length, 0] };
-      return { each, why: known.why, score: [PREFERENCES.indexOf(known.why), -(known.at ?? 0)] };
+    .map(({ each, load, why }): ScoredCandidate => {
+      const known = isFull(each) ? undefined : familiarityOf(each, request, load > maxLoad);
+      if (known === undefined) return { each, load, why, score: [PREFERENCES.length, 0] };
+      return { each, load, why: known.why, score: [PREFERENCES.indexOf(known.why), -(known.at ?? 0)] };
     })
     .sort((a, b) => compareScores(a.score, b.score));
 }
@@ -167,14 +182,14 @@ function nextLapsIn(
 }
 
 function familiarityOf(
-  { id, topics, open }: Candidate,
+  { id, topics }: Candidate,
   request: RoutingRequest,
-  mostOpen: number,
+  isFarAhead: boolean,
 ): { why: ChoiceReason; at?: Instant } | undefined {
   if (id === request.formerHolder) return { why: 'before' };
   if (id === request.parentHolder) return { why: 'parent' };
   const topic = request.topics?.find((each) => Object.hasOwn(topics, each));
-  if (topic === undefined || open > mostOpen) return undefined;
+  if (topic === undefined || isFarAhead) return undefined;
   return { why: topic.startsWith('component:') ? 'component' : 'reporter', at: topics[topic] };
 }
 
@@ -193,7 +208,7 @@ function headStartsIn(pool: readonly Candidate[], at: Instant): (each: Candidate
   };
 }
 
-const usageOf = ({ open, capacity }: Candidate): number => open / Math.max(1, capacity);
+const usageOf = ({ open, capacity }: Pick<Candidate, 'open' | 'capacity'>): number => open / Math.max(1, capacity);
 
 const median = (values: readonly number[]): number => values.toSorted((a, b) => a - b)[(values.length - 1) >> 1] ?? 0;
 

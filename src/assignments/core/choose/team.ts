@@ -59,9 +59,19 @@ const KEPT_TOPICS = 50;
 /** The members with their load, not counting the work item in question. */
 export function candidatesOf(team: Team, workers: Workers, itemId: string, queue = team.id): readonly Candidate[] {
   return team.members.map((member) => {
-    const { open, turns, topics } = workers.get(member.id) ?? IDLE;
+    const { open, declined, turns, topics } = workers.get(member.id) ?? IDLE;
     const { at: turnAt = 0, lap, headStart } = turns[queue] ?? {};
-    return { ...member, open: open.length - Number(open.includes(itemId)), turnAt, lap, headStart, topics };
+    const declinedUntil =
+      declined && Object.entries(declined).flatMap(([id, until]) => (id === itemId || open.includes(id) ? [] : until));
+    return {
+      ...member,
+      open: open.length - Number(open.includes(itemId)),
+      declinedUntil,
+      turnAt,
+      lap,
+      headStart,
+      topics,
+    };
   });
 }
 
@@ -97,4 +107,10 @@ export function withTurn(worker: Worker, { queue, at, lap, headStart, topics = [
 export function withWork(worker: Worker, itemId: string, isOpen: boolean): Worker {
   const others = worker.open.filter((id) => id !== itemId);
   return { ...worker, open: isOpen ? [...others, itemId] : others };
+}
+
+/** Also drops the declines that no longer count at `at`. */
+export function withDecline(worker: Worker, itemId: string, until: Instant, at: Instant): Worker {
+  const all = Object.entries({ ...worker.declined, [itemId]: until });
+  return { ...worker, declined: Object.fromEntries(all.filter(([, each]) => each > at)) };
 }
