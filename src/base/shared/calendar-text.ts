@@ -10,6 +10,7 @@ export const PAST_EVENTS = 'X-BATON-PAST:';
 
 const USED =
   /^(UID|SEQUENCE|STATUS|SUMMARY|ORGANIZER|ATTENDEE|DURATION|RRULE|RDATE|EXRULE|DTSTART|DTEND|EXDATE|RECURRENCE-ID)[;:]/;
+const REPEATS = /^(RRULE|RDATE|EXRULE|EXDATE)/;
 /** Dates are compared without their time zones. */
 const MARGIN_MS = 3 * DAY_MS;
 
@@ -55,8 +56,12 @@ export function trimCalendar(text: string, now: number): string {
   const lines = linesOf(text);
   if (!isComplete(lines)) return text;
   const events = componentsIn(lines, 'VEVENT').map(usedLinesOf);
-  // A revision that moved an event into the past still replaces the earlier one.
-  const current = new Set(events.filter((event) => !isOver(event, now) && lineOf(event, 'UID')).map(revisionKey));
+  // A revision that moved an event into the past still replaces the earlier one, and an exception needs its series.
+  const current = new Set(
+    events
+      .filter((event) => !isOver(event, now) && lineOf(event, 'UID'))
+      .flatMap((event) => [revisionKey(event), revisionKey([lineOf(event, 'UID') ?? ''])]),
+  );
   const kept = events.filter((event) => !isOver(event, now) || current.has(revisionKey(event)));
   const before = Number(lineOf(lines, PAST_EVENTS)?.slice(PAST_EVENTS.length)) || 0;
   return wrap('VCALENDAR', [
@@ -69,7 +74,9 @@ export function trimCalendar(text: string, now: number): string {
 /** Removes repeated lines, and alarms, whose summary and attendees could be mistaken for the event's. */
 function usedLinesOf(event: Lines): Lines {
   const [first, last] = [event.indexOf('BEGIN:VALARM'), event.lastIndexOf('END:VALARM')];
-  return [...new Set(event.filter((line, index) => (index < first || index > last) && USED.test(line)))];
+  const used = [...new Set(event.filter((line, index) => (index < first || index > last) && USED.test(line)))];
+  // An exception is one date, even if the export copies the repeats of its series into it.
+  return lineOf(used, 'RECURRENCE-ID') === undefined ? used : used.filter((line) => !REPEATS.test(line));
 }
 
 /** The date and time at the end of a line, read as if they were in UTC. NaN if there is none. */
@@ -90,10 +97,53 @@ export function lengthOf(event: Lines): number {
 
 /** Returns false if a date is unreadable, because comparisons with NaN are always false. */
 function isOver(event: Lines, now: number): boolean {
-  const rule = lineOf(event, 'RRULE');
-  const lastStart = wallTimeOf(rule === undefined ? lineOf(event, 'DTSTART') : /UNTIL=\w+/i.exec(rule)?.[0]);
   const replaced = lineOf(event, 'RECURRENCE-ID');
-  const last = replaced === undefined ? lastStart : Math.max(lastStart, wallTimeOf(replaced));
-  const reachesFurther = lineOf(event, 'RDATE') !== undefined || /THISANDFUTURE/i.test(replaced ?? '');
-  return !reachesFurther && last + Math.max(0, lengthOf(event)) + MARGIN_MS < now;
+  if (/THISANDFUTURE/i.test(replaced ?? '')) return false;
+  const added = event.filter((line) => line.startsWith('RDATE')).flatMap((line) => line.split(','));
+  const others = [...added, ...(replaced === undefined ? [] : [replaced])].map((each) => wallTimeOf(`:${each}`));
+  const limit = now - Math.max(0, lengthOf(event)) - MARGIN_MS;
+  return [lastStartOf(event), ...others].every((start) => start < limit);
+}
+
+export const partOf = (rule: string, name: string): string | undefined =>
+  new RegExp(`[:;]${name}=([^;]+)`).exec(rule)?.[1];
+
+/** A time after which the event's rule has no more dates. NaN if it has no end, or only expanding it would tell. */
+export function lastStartOf(event: Lines): number {
+  const start = wallTimeOf(lineOf(event, 'DTSTART'));
+  const rule = lineOf(event, 'RRULE')?.toUpperCase();
+  if (rule === undefined) return start;
+  const until = partOf(rule, 'UNTIL');
+  if (until !== undefined) return wallTimeOf(`:${until}`);
+  const [count, interval] = [Number(partOf(rule, 'COUNT')), Number(partOf(rule, 'INTERVAL') ?? 1)];
+  const pace = paceOf(rule, interval, new Date(start).getUTCDate());
+  if (pace === undefined || !(count > 0 && interval > 0)) return Number.NaN;
+  // The period in which the series starts may have no date left.
+  return start + (Math.ceil(count / pace.dates) + 1) * interval * pace.days * DAY_MS;
+}
+
+/** Days that each month has: up to the 28th, or up to the fourth of a weekday, counted from either end. */
+const IN_EVERY_MONTH = /^(BYMONTHDAY=-?(1?\d|2[0-8])|BYDAY=([+-]?[1-4])?[A-Z,]+|BYDAY=[A-Z,]+;BYSETPOS=-?[1-4])$/;
+
+/** The rule has at least `dates` dates in each period of `days`. Undefined for a rule that may skip a period. */
+function paceOf(rule: string, interval: number, dayOfMonth: number): { days: number; dates: number } | undefined {
+  const filters = (rule.match(/BY[A-Z]+=[^;]*/g) ?? []).toSorted();
+  const isByWeekday = filters.every((each) => /^BYDAY=[A-Z,]+$/.test(each));
+  const weekly = isByWeekday ? { days: 7, dates: new Set(partOf(rule, 'BYDAY')?.match(/\w\w/g)).size || 1 } : undefined;
+  const onceIn = (days: number, parts: Lines) =>
+    IN_EVERY_MONTH.test(parts.join(';') || `BYMONTHDAY=${dayOfMonth}`) ? { days, dates: 1 } : undefined;
+  const byFrequency = new Map([
+    ['HOURLY', filters.length === 0 ? { days: 1, dates: 24 } : undefined],
+    ['DAILY', filters.length === 0 ? { days: 1, dates: 1 } : interval === 1 && weekly],
+    ['WEEKLY', weekly],
+    ['MONTHLY', onceIn(31, filters)],
+    [
+      'YEARLY',
+      onceIn(
+        366,
+        filters.filter((each) => !each.startsWith('BYMONTH=')),
+      ),
+    ],
+  ]);
+  return byFrequency.get(partOf(rule, 'FREQ') ?? '') || undefined;
 }

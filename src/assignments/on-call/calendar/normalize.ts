@@ -27,6 +27,9 @@ const TIMED = /^(DTSTART|DTEND|EXDATE|RECURRENCE-ID)\b/;
 const UNSUPPORTED = /^(EXRULE|RECURRENCE-ID.*THISANDFUTURE|RRULE.*(SECONDLY|MINUTELY|BY(SECOND|MINUTE)=\d+,))/i;
 const DURATION = /^\+?P(?=.)(\d{1,3}W)?(\d{1,4}D)?(T(?=.)(\d{1,5}H)?(\d{1,6}M)?(\d{1,8}S)?)?$/;
 const TIME = /^(\d{4})(\d\d)(\d\d)(T([01]\d|2[0-3])[0-5]\d[0-5]\dZ?)?$/;
+/** Outlook's names for a zone of the file. If the file doesn't define it, the library uses the process's time zone. */
+const CUSTOM_ZONE = /;TZID="?((?:tzone:(?!\/\/Microsoft\/Utc)|Customized Time Zone|\(no TZ description\))[^";]*)/i;
+const OUTLOOK_UTC = /;TZID="?tzone:\/\/Microsoft\/Utc"?/i;
 
 export type Lines = readonly string[];
 
@@ -153,8 +156,15 @@ function hasValidDates(line: string): boolean {
   return isTime(start) && ends.length <= 1 && ends.every((end) => isTime(end) || DURATION.test(end));
 }
 
+export const definedZonesIn = (zones: readonly Lines[]): ReadonlySet<string> =>
+  new Set(
+    zones
+      .filter((zone) => has(zone, 'TZOFFSETTO'))
+      .flatMap((zone) => lineOf(zone, 'TZID')?.replace(/^[^:]*:|"/g, '') ?? []),
+  );
+
 /** Finds what the library would silently misread. The result completes a sentence that starts with the event's title. */
-export function problemOf(event: Lines): string | undefined {
+export function problemOf(event: Lines, definedZones: ReadonlySet<string>): string | undefined {
   if (linesNamed(event, 'ATTENDEE').length > MAX_GUESTS) return `has more than ${MAX_GUESTS} guests`;
   const long = event.find((line) => line.length > MAX_LINE_CHARS);
   if (long !== undefined) return `has a line that is too long: ${quoted(long)}`;
@@ -162,6 +172,10 @@ export function problemOf(event: Lines): string | undefined {
   if (unsupported !== undefined) return `repeats in a way that Baton can’t read: ${quoted(unsupported)}`;
   const invalid = event.find((line) => !hasValidDates(line));
   if (invalid !== undefined) return `has an invalid date: ${quoted(invalid)}`;
+  const zone = event
+    .map((line) => CUSTOM_ZONE.exec(split(line)[0])?.[1])
+    .find((name) => name && !definedZones.has(name));
+  if (zone !== undefined) return `names the unknown time zone ${quoted(zone)}`;
   const hasOneSpan = linesNamed(event, 'DTSTART').length === 1 && linesNamed(event, 'DTEND').length <= 1;
   return hasOneSpan ? undefined : 'needs one start and one end';
 }
@@ -174,5 +188,6 @@ export const forLibrary = (event: Lines, uid: string, timeZone: string): Lines =
   `UID:${uid}`,
   ...event
     .filter((line) => !/^(UID|RECURRENCE-ID|SEQUENCE|RDATE)/.test(line))
+    .map((line) => line.replace(OUTLOOK_UTC, ';TZID=UTC'))
     .map((line) => (/T\d{6}$/.test(line) && !/;TZID=/i.test(line) ? line.replace(TIMED, `$1;TZID=${timeZone}`) : line)),
 ];

@@ -9,7 +9,7 @@ import { daysFrom, overlap } from '../../core/on-call/spans';
 import type { TimeSpan } from '../../schema/schedule-schema';
 import { listedDatesOf, withAddedDates } from './added-dates';
 import { namesOf, spanOfInstance, unknownZoneOf } from './instances';
-import { forLibrary, type Lines, normalizeCalendar, problemOf, quoted, unreadable } from './normalize';
+import { definedZonesIn, forLibrary, type Lines, normalizeCalendar, problemOf, quoted, unreadable } from './normalize';
 import { effortOf } from './repeats';
 
 /** `name` is the title of the event or an attendee's email address. */
@@ -56,7 +56,8 @@ export function readCalendar(text: string, options: CalendarOptions, expand = ex
   const { zones, events, past } = normalizeCalendar(text, options.at);
   const spendDates = budgetOf(MAX_FILE_DATES, 'has too many repeating events. Export only the on-call calendar');
   const context = { ...options, year: daysFrom(options.at, LIMITS.daysAhead), expand, spendDates };
-  const problems = new Map(events.map((event) => [event, problemOf(event)]));
+  const definedZones = definedZonesIn(zones);
+  const problems = new Map(events.map((event) => [event, problemOf(event, definedZones)]));
   const readable = events.filter((event) => problems.get(event) === undefined);
   const parsed = parseEvents(readable, zones, options.timeZone);
 

@@ -1,4 +1,4 @@
-import { lengthOf, lineOf, wallTimeOf } from '../../../base/shared/calendar-text';
+import { lastStartOf, lengthOf, lineOf, partOf, wallTimeOf } from '../../../base/shared/calendar-text';
 import { DAY_MS } from '../../../base/shared/durations';
 import { entryOf } from '../../../base/shared/parse';
 import type { TimeSpan } from '../../schema/schedule-schema';
@@ -22,7 +22,7 @@ export function effortOf(event: Lines, span: TimeSpan): Effort {
 
   const start = wallTimeOf(lineOf(event, 'DTSTART'));
   const from = count === undefined ? Math.max(start, span.from - Math.max(0, lengthOf(event))) : start;
-  const until = Math.min(span.until, wallTimeOf(`:${part('UNTIL')}`) || span.until);
+  const until = Math.min(span.until, lastStartOf(event) || span.until);
   const interval = Math.max(1, Number(part('INTERVAL')) || 1);
   const all = Math.ceil(Math.max(0, until - from) / (days * interval * DAY_MS)) + 2;
 
@@ -31,12 +31,12 @@ export function effortOf(event: Lines, span: TimeSpan): Effort {
   return { periods, dates: periods * datesPerPeriod(rule, days) };
 }
 
-const partOf = (rule: string, name: string): string | undefined => new RegExp(`[:;]${name}=([^;]+)`).exec(rule)?.[1];
-
 function datesPerPeriod(rule: string, days: number): number {
   const entries = (name: string): number => partOf(rule, name)?.split(',').length ?? 1;
   if (days < 1) return 1;
   if (days === 7) return entries('BYDAY') * entries('BYHOUR');
+  if (days === 365 && rule.includes('BYMONTH=') && !/BY(YEARDAY|WEEKNO)/.test(rule))
+    return 31 * entries('BYMONTH') * entries('BYHOUR');
   const triesEachDay = days > 1 && /BY(DAY|MONTH|YEARDAY|WEEKNO|SETPOS)/.test(rule);
   // The longest month has three days more than the shortest.
   return (triesEachDay ? days + 3 : 1) * entries('BYHOUR');

@@ -119,6 +119,79 @@ describe('reading a calendar', () => {
   });
 });
 
+describe('an exception', () => {
+  const exception = ['UID:a', 'RECURRENCE-ID:20270308T090000', 'SUMMARY:Jon', ...hours('20270309')];
+
+  it.each(['RRULE:FREQ=WEEKLY', 'RRULE:FREQ=WEEKLY;UNTIL=20270401T000000Z', 'RDATE:20270308T090000,20270315T090000'])(
+    'is one shift if it repeats the line %s of its series',
+    (line) => {
+      const shifts = read(calendar([...SHIFT, line], [...exception, line]));
+
+      expect(shifts.filter(({ name }) => name === 'Jon')).toMatchObject([{ from: time('2027-03-09T07:00') }]);
+      expect(read(calendar([...exception, line]))).toHaveLength(1);
+    },
+  );
+
+  it('takes its name from a series that is over', () => {
+    const series = ['UID:a', 'SUMMARY:Ida', ...hours('20260302'), 'RRULE:FREQ=DAILY;COUNT=2'];
+
+    expect(read(calendar(series, ['UID:a', 'RECURRENCE-ID:20260303T090000', ...hours('20270309')]))).toMatchObject([
+      { name: 'Ida' },
+    ]);
+  });
+});
+
+describe('a series', () => {
+  const many = (length: number, rule: string) =>
+    Array.from({ length }, (_, n) => [`UID:${n}`, ...hours('20210104'), rule]);
+
+  it.each([
+    'RRULE:FREQ=WEEKLY;BYDAY=MO,TU,WE,TH,FR;COUNT=500',
+    'RRULE:FREQ=DAILY;BYDAY=MO,TU,WE,TH,FR;COUNT=500',
+    'RRULE:FREQ=DAILY;INTERVAL=2;COUNT=300',
+    'RRULE:FREQ=MONTHLY;BYDAY=1MO;COUNT=24',
+    'RRULE:FREQ=MONTHLY;BYSETPOS=-1;BYDAY=MO,TU;COUNT=24',
+    'RRULE:FREQ=YEARLY;BYMONTH=1;BYMONTHDAY=4;COUNT=2',
+    'RDATE:20210105T090000,20220105T090000',
+  ])('counts toward no limit once it is over: %s', (rule) => {
+    expect(read(calendar(SHIFT, ...many(4_000, rule)))).toHaveLength(1);
+  });
+
+  it.each([
+    ['20260101', 'WEEKLY;INTERVAL=4;BYDAY=MO,TH;COUNT=30', '2027-02-22'],
+    ['20260105', 'DAILY;INTERVAL=2;BYDAY=MO;COUNT=30', '2027-02-15'],
+    ['20250131', 'MONTHLY;BYMONTHDAY=31;COUNT=16', '2027-03-31'],
+    ['20250303', 'MONTHLY;BYMONTH=3;BYDAY=1MO;COUNT=3', '2027-03-01'],
+  ])('from %s with FREQ=%s keeps its last shift on %s', (start, rule, last) => {
+    const shifts = read(calendar([...hours(start), `RRULE:FREQ=${rule}`]));
+
+    expect(new Date(shifts.at(-1)?.from ?? 0).toISOString()).toContain(last);
+  });
+
+  it('is read beside a hundred yearly events', () => {
+    expect(read(calendar(SHIFT, ...many(100, 'RRULE:FREQ=YEARLY;BYMONTH=1;BYMONTHDAY=4')))).toHaveLength(2);
+  });
+});
+
+describe('Outlook’s time zones', () => {
+  it.each(['tzone://Microsoft/Custom', '"tzone://Microsoft/Custom"', 'Customized Time Zone 1', '(no TZ description)'])(
+    'reads %s only if the file defines it',
+    (written) => {
+      const name = written.replaceAll('"', '');
+      const text = calendar(hours('20270301', `;TZID=${written}`));
+      const offset = 'BEGIN:STANDARD\nDTSTART:16010101T000000\nTZOFFSETFROM:+0900\nTZOFFSETTO:+0900\nEND:STANDARD';
+      const defined = text.replace('BEGIN:VEVENT', `BEGIN:VTIMEZONE\nTZID:${name}\n${offset}\nEND:VTIMEZONE\n$&`);
+
+      expect(() => read(text)).toThrow(`names the unknown time zone “${name}”`);
+      expect(read(defined)).toMatchObject([{ from: time('2027-03-01T00:00') }]);
+    },
+  );
+
+  it('needs no definition of UTC', () => {
+    expect(read(calendar(hours('20270301', ';TZID=tzone://Microsoft/Utc')))[0]?.from).toBe(time('2027-03-01T09:00'));
+  });
+});
+
 describe('added dates', () => {
   const FIRST = span('2027-03-01T07:00', '2027-03-01T15:00');
   const FIFTH = span('2027-03-05T07:00', '2027-03-05T15:00');
