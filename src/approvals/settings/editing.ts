@@ -8,7 +8,7 @@ import { err, ok, type Result } from '../../base/shared/result';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import { refuseOlderVersion } from '../../site/people/newer-version';
 import type { Profiles } from '../../site/people/profiles';
-import { checkFieldTypes } from '../../site/subjects/conditions/check-fields';
+import { checkFieldTypes, isFutileComparison } from '../../site/subjects/conditions/check-fields';
 import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
 import { SUBJECT_KINDS, type SubjectKey, type SubjectState } from '../../site/subjects/core/model';
 import type { Subjects } from '../../site/subjects/subjects';
@@ -61,6 +61,7 @@ export const saveInput = z.object({
   ...target,
   version: z.optional(z.number()),
   confirmsChannels: z._default(z.boolean(), true),
+  isImport: z.optional(z.boolean()),
   definition: draftInput,
 });
 export const checkInput = z.object({ ...target, definition: draftInput });
@@ -180,7 +181,7 @@ export function createEditing(deps: EditingDeps) {
   }
 
   async function readToSave(
-    written: unknown,
+    { definition: written, isImport }: z.output<typeof saveInput>,
     where: Target,
     confirms: boolean,
   ): Promise<Result<UnsavedDraft, Refusal>> {
@@ -190,7 +191,8 @@ export function createEditing(deps: EditingDeps) {
     });
     if (draft === undefined) return err(unanswered(where));
     if (!draft.ok) return err(refusedFor(draft.error));
-    const faults = [...(await checkName(draft.value, where)), ...(await checkFields(draft.value, where))];
+    const found = [...(await checkName(draft.value, where)), ...(await checkFields(draft.value, where))];
+    const faults = found.filter((fault) => !(isImport && isFutileComparison(fault)));
     if (faults.length > 0) return err(refusedFor(faults));
     return where.stored === undefined && (await isFull(where.space)) ? err(FULL) : draft;
   }
@@ -232,7 +234,7 @@ export function createEditing(deps: EditingDeps) {
       if (!found.ok) return found.error;
       const where = found.value;
       const confirms = input.confirmsChannels && where.admin === undefined;
-      const draft = await readToSave(input.definition, where, confirms);
+      const draft = await readToSave(input, where, confirms);
       if (!draft.ok) return draft.error;
       const resolved = { ...(await withIds(draft.value, where)), id: input.id };
       if (confirms) await confirm(draft.value, author.accountId);

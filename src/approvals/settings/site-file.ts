@@ -5,6 +5,7 @@ import { parseOrThrow } from '../../base/shared/parse';
 import { channelNote, type References } from '../../features/site-file/references';
 import { accepted, type Section } from '../../features/site-file/section';
 import { settingSection } from '../../features/site-file/setting-section';
+import { isFutileComparison } from '../../site/subjects/conditions/check-fields';
 import { withoutIds } from '../../site/subjects/core/naming';
 import type { ApproverSource, DefinitionDraft, StepDefinition } from '../core/definition';
 import { mapDefinitionIds } from '../core/definition-ids';
@@ -61,7 +62,9 @@ export const definitionSection = (definitions: Pick<Definitions, 'list'>, calls:
     // The same file may be about to allow external approvers. The import itself checks again.
     const isPolicyPlanned = earlier.some(({ kind }) => kind === SPACE_POLICY);
     const faults = [
-      ...checked.value.faults.filter(({ problem }) => !isPolicyPlanned || problem !== EXTERNAL_NOT_ALLOWED),
+      ...checked.value.faults
+        .filter((fault) => !isFutileComparison(fault))
+        .filter(({ problem }) => !isPolicyPlanned || problem !== EXTERNAL_NOT_ALLOWED),
       ...checkReservedName(name, present?.name),
     ];
     if (faults.length > 0) return refusedFor(faults);
@@ -70,7 +73,14 @@ export const definitionSection = (definitions: Pick<Definitions, 'list'>, calls:
       wanted: contentOf({ ...definition, space }),
       notes: [...(space ? [`The admins of ${placeText(space)} can change it.`] : []), ...notesOn(definition)],
       alsoTurnsOn: await references.turnedOnBy([definition.terms, ...definition.steps].map(({ delivery }) => delivery)),
-      save: () => calls['definitions/save'](caller, { id: present?.id, version: present?.version, space, definition }),
+      save: () =>
+        calls['definitions/save'](caller, {
+          id: present?.id,
+          version: present?.version,
+          space,
+          definition,
+          isImport: true,
+        }),
     });
   },
 });
@@ -122,6 +132,7 @@ async function adapt(
   space: SpaceInFile | undefined,
 ): Promise<DefinitionDraft> {
   const { scope, terms } = draft;
+  await references.conditions([{ name: draft.name, when: draft.startWhen }, ...draft.steps]);
   const { projects, spaces } = scope.type === 'chosen' ? scope : { projects: [], spaces: [] };
   const absent = await references.absentSpaces(projects, spaces);
   // If the definition's own space doesn't exist, the definition is refused instead.

@@ -162,6 +162,7 @@ export const tableSection = (
       known.pool.map(({ id }) => id),
     );
     if (!table.ok) return refusedFor(table.error);
+    await references.conditions(table.value.rules);
 
     const { version } = view.value.space;
     const before = version === 0 ? undefined : positionOf(view.value.space);
@@ -178,6 +179,7 @@ export const tableSection = (
         version,
         table: table.value,
         isShadow: position !== 'on',
+        isImport: true,
       });
       return saved.ok && stopped === undefined ? flip() : saved;
     };

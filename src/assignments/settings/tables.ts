@@ -7,6 +7,7 @@ import { err } from '../../base/shared/result';
 import type { Project } from '../../clients/atlassian/jira/routing';
 import { call, parsedLater } from '../../features/call';
 import { refuseOlderVersion } from '../../site/people/newer-version';
+import { isFutileComparison } from '../../site/subjects/conditions/check-fields';
 import { mapRuleIds } from '../core/choose/match';
 import { readTable } from '../definition/check/drafts';
 import { checkReferences } from '../definition/check/references';
@@ -34,7 +35,7 @@ const getInput = z.object({ space: spaceName, version: z.optional(version) });
 const versionsInput = z.object({ space: spaceName, before: z.optional(version) });
 const draftInput = z.object({ space: spaceName, table: parsedLater<TableInput>() });
 const shadow = { isShadow: z.optional(z.boolean()) };
-const saveInput = z.object({ ...draftInput.shape, ...shadow, version });
+const saveInput = z.object({ ...draftInput.shape, ...shadow, version, isImport: z.optional(z.boolean()) });
 const switchInput = z.object({ space: spaceName, isOn: z.boolean(), ...shadow });
 
 const limits = { rules: MAX_RULES };
@@ -71,11 +72,12 @@ export function createTableCalls(deps: SettingsDeps) {
     return found && { id: found.space.id, key: found.space.key, name: found.name, isHidden: true };
   }
 
-  async function read({ id, key }: Space, input: unknown): Promise<ReturnType<typeof readTable>> {
+  async function read({ id, key }: Space, input: unknown, isImport = false): Promise<ReturnType<typeof readTable>> {
     const poolIds = (await pools.listed()).map((pool) => pool.id);
     const table = readTable(input, poolIds);
     if (!table.ok) return table;
-    const faults = await checkReferences(deps, { id, key }, table.value.rules);
+    const found = await checkReferences(deps, { id, key }, table.value.rules);
+    const faults = found.filter((fault) => !(isImport && isFutileComparison(fault)));
     if (faults.length > 0) return err(cutIssues(faults));
     const rules = await vocabulary.resolveDraft(table.value.rules, mapRuleIds, (await tables.space(id))?.savedBy);
     const resolved = readTable({ ...table.value, rules }, poolIds);
@@ -165,7 +167,7 @@ export function createTableCalls(deps: SettingsDeps) {
       run: inSpace(
         async (project, input, { accountId: by }): Promise<Answer<TableView & Pick<RoutingCheck, 'warnings'>>> => {
           if (project.isHidden) return HIDDEN;
-          const table = await read(project, input.table);
+          const table = await read(project, input.table, input.isImport);
           if (!table.ok) return refusedFor(table.error);
           // Call Jira before saving, so that a Jira failure cannot make a successful save look like a failed one.
           const [found, statuses] = await Promise.all([

@@ -15,6 +15,8 @@ import type { Connection, Connections } from '../../messaging/workspaces/connect
 import { defaultOf, isUsable } from '../../messaging/workspaces/model';
 import { accountsIn } from '../../site/people/core/erasure';
 import type { Profiles } from '../../site/people/profiles';
+import { checkFieldTypes, isFutileComparison } from '../../site/subjects/conditions/check-fields';
+import type { Condition } from '../../site/subjects/core/condition';
 import type { MissingReference } from './contract';
 import type { SiteItem } from './file-schema';
 
@@ -38,6 +40,8 @@ export type References = {
   peopleAndFields<T>(value: T): Promise<T>;
   /** Leaves out people who have no account on this site, and adds a note about them. */
   members<T extends { id: AccountId }>(people: readonly T[]): Promise<readonly T[]>;
+  /** Adds a note for each of these rules or steps whose condition has a comparison that never matches. */
+  conditions(owners: readonly { readonly name: string; readonly when?: Condition }[]): Promise<void>;
   groups(groups: readonly NamedRef[]): Promise<readonly NamedRef[]>;
   role(role: NamedRef, project?: string): Promise<NamedRef>;
   /** Returns the project and space keys that don't exist on this site. */
@@ -128,6 +132,12 @@ export function createReferences(deps: ReferenceDeps, { names = {} }: SiteItem):
       const absent = await absentPeople(people.map(({ id }) => id));
       if (absent.length > 0) notes.push(`Left out, with no active account here: ${absent.map(nameOf).join(', ')}.`);
       return people.filter(({ id }) => !absent.includes(id));
+    },
+    async conditions(owners) {
+      for (const { name, when } of owners) {
+        const fault = (await checkFieldTypes({ fields }, [['when', when]])).find(isFutileComparison);
+        if (fault) notes.push(`A condition of “${name}” doesn’t work. Its field ${fault.problem}.`);
+      }
     },
     groups: (groups) =>
       inParallel(MAX_CONCURRENT, groups, async (each) => match('group', each, await jira.findGroups(each.name))),

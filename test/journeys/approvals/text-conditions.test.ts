@@ -26,6 +26,11 @@ it('routes by text in the summary or the description', async () => {
 it.each([
   [{ op: 'below', fact: `field:${TIME_TO_RESOLUTION}`, value: 60 }, 'SLA field'],
   [{ op: 'not', of: { op: 'is', fact: `field:${AFFECTED_HARDWARE}`, values: ['Laptop'] } }, 'Assets field'],
+  [contains('field:reporter', '@example.com'), 'holds people'],
+  [{ op: 'not', of: { op: 'is', fact: 'field:assignee', values: ['Ana'] } }, 'holds people'],
+  [{ op: 'at-least', fact: 'field:creator', value: 1 }, 'holds people'],
+  [{ op: 'below', fact: 'field:duedate', value: 3 }, 'holds a date'],
+  [{ op: 'is', fact: 'field:reporter', values: [CHLOE] }, undefined],
   [contains('status', 'Waiting'), 'Jira translates'],
   [contains('field:summary', '\u200b'), 'empty'],
   [{ op: 'exists', fact: `field:${AFFECTED_HARDWARE}` }, undefined],
@@ -56,4 +61,22 @@ it('refuses a definition with a condition that depends on another approval', asy
   expect(accepted(await story.admin('definitions/check', { definition })).faults).toMatchObject([
     { field: 'startWhen.fact' },
   ]);
+});
+
+it('imports a comparison that never matches, with a warning', async () => {
+  const desk = await givenDesk();
+  await desk.pool({ name: 'Network' });
+  const when = contains('field:reporter', '@example.com');
+  const rule = { name: 'All', pool: 'Network', strategy: 'round-robin' };
+  const items = [
+    { kind: 'routing', name: 'SHOP', value: { rules: [{ ...rule, name: 'Partners', when }, rule] } },
+    { kind: 'definition', name: 'Partners', value: { steps: [step(['ben'])], startWhen: when } },
+  ];
+
+  for (const item of items) {
+    const { notes } = accepted(await desk.story.admin('site/preview', { item }));
+    expect(notes).toContainEqual(expect.stringContaining('A condition of “Partners” doesn’t work'));
+    await desk.after(desk.story.admin('site/import', { item }));
+    expect(accepted(await desk.story.admin('site/preview', { item })).outcome).toBe('same');
+  }
 });
