@@ -72,9 +72,9 @@ ${change?.isSinceAsked ? confirmedButtons(open, approval) : html`<div class="but
   );
 }
 
-const rejectionWarning = ({ step, kinds }: OpenLinkState, { listing }: Approval): Html =>
-  listing?.ends && kinds.some((kind) => canReject(step, kind))
-    ? html`<p><strong>${endsText(listing.ends)}</strong></p>`
+const rejectionWarning = ({ step, kinds }: OpenLinkState, approval: Approval): Html =>
+  approval.listing?.ends && kinds.some((kind) => canReject(step, kind))
+    ? html`<p><strong>${endsText(approval.listing.ends, (at) => mailTime(at, deadlineZoneOf(approval, step)))}</strong></p>`
     : NOTHING;
 
 function dueText(approval: Approval, step: OpenLinkState['step']): string {

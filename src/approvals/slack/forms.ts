@@ -111,7 +111,7 @@ function confirmationBlocks({ subject }: Approval, kind: DecisionKind, change: S
 }
 
 const endsBlocks = ({ listing }: Approval, step: Seat['step'], kind: DecisionKind): KnownBlock[] =>
-  listing?.ends && canReject(step, kind) ? [{ type: 'section', text: mrkdwn(endsText(listing.ends)) }] : [];
+  listing?.ends && canReject(step, kind) ? [{ type: 'section', text: mrkdwn(endsText(listing.ends, slackDate)) }] : [];
 
 /** Refuses a decision on changed content. It lists the changes only if the person's access is confirmed. */
 async function staleRefusal(

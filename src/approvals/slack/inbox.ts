@@ -78,9 +78,9 @@ export function toTask(waiting: View<WaitingApproval>, account: AccountId): Open
     ],
     changesUrl: card?.change?.url,
     blockId: waiting.type === 'decide' ? blockIdOf(waiting.token, seenOf(approval)) : undefined,
-    buttons: (behavior) =>
+    buttons: (behavior, timeZone) =>
       card?.offers.decide && waiting.type === 'decide'
-        ? messageButtons(subject, waiting.token, card.offers, behavior)
+        ? messageButtons(subject, waiting.token, { ...card.offers, timeZone }, behavior)
         : [openButton(subject)],
   };
 }

@@ -3,11 +3,13 @@ import { createAudit } from '../../base/ledger/audit';
 import type { Ports, Product } from '../../base/ports';
 import { type Answer, answered, refused } from '../../base/shared/answer';
 import { ACCOUNT_ID, type AccountId, toAccountId } from '../../base/shared/brand';
-import { formatUtc } from '../../base/time/instant';
+import { formatIn } from '../../base/time/instant';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { call } from '../../features/call';
+import { readerZoneOf } from '../../messaging/delivery/preferences';
 import { accountsNamed, formatPhrase } from '../../messaging/templates/phrase';
+import type { Directory } from '../../site/people/directory';
 import type { Profiles } from '../../site/people/profiles';
 import type { RightsCheck } from '../../site/subjects/access/rights';
 import { idOf } from '../../site/subjects/reading/field-value';
@@ -29,6 +31,7 @@ import { toOffer, toView, untrackedAssignment } from './view';
 type Deps = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
   jira: Pick<Jira, 'workItemAsUser' | 'workItemsAsUser' | 'rightsOn' | 'isAssignable' | 'mayView'>;
   profiles: Pick<Profiles, 'load'>;
+  directory: Pick<Directory, 'find'>;
   assignments: Assignments;
   commands: Pick<AssignmentCommands, 'handle'>;
   actors: RightsCheck;
@@ -97,7 +100,10 @@ export function createPanelCalls(deps: Deps) {
     const phrase = refusalText(refusal, state, reader);
     const names = await profiles.load(accountsNamed(phrase));
     const person = (id: AccountId) => names.get(id)?.name ?? 'someone else';
-    return refused(formatPhrase(phrase, { text: (text) => text, person, time: formatUtc }), FIELDS[refusal]);
+    const hasTime = phrase.some((part) => typeof part === 'object' && 'at' in part);
+    const zone = hasTime ? await readerZoneOf(deps, reader) : 'UTC';
+    const time = (at: number) => formatIn(zone, at);
+    return refused(formatPhrase(phrase, { text: (text) => text, person, time }), FIELDS[refusal]);
   }
 
   /** Checks the chosen person or pool up front, because the router checks them only after the call has returned. */

@@ -149,11 +149,11 @@ export function createTableCalls(deps: SettingsDeps) {
       access: 'shared',
       input: draftInput,
       limits,
-      run: inSpace(async (space, input): Promise<Answer<RoutingCheck>> => {
+      run: inSpace(async (space, input, { accountId }): Promise<Answer<RoutingCheck>> => {
         if (space.isHidden) return answered({ faults: [], warnings: [{ field: 'space', text: HIDDEN.error }] });
         const table = await read(space, input.table);
         if (!table.ok) return answered({ faults: table.error, warnings: [] });
-        return answered({ faults: [], warnings: await warnings.ofTable(space, table.value, 'draft') });
+        return answered({ faults: [], warnings: await warnings.ofTable(space, table.value, 'draft', accountId) });
       }),
     }),
 
@@ -171,7 +171,7 @@ export function createTableCalls(deps: SettingsDeps) {
           if (!table.ok) return refusedFor(table.error);
           // Call Jira before saving, so that a Jira failure cannot make a successful save look like a failed one.
           const [found, statuses] = await Promise.all([
-            warnings.ofTable(project, table.value, 'save'),
+            warnings.ofTable(project, table.value, 'save', by),
             jira.statusesOf(project.id),
           ]);
           const former = await tables.space(project.id);

@@ -23,7 +23,7 @@ export type OpenItem = {
   /** A paused item sends no reminders, so digests leave it out. */
   readonly isPaused?: boolean;
   /** Its buttons in App Home. */
-  readonly buttons: (behavior: SlackBehavior) => ActionsBlock['elements'];
+  readonly buttons: (behavior: SlackBehavior, timeZone?: string) => ActionsBlock['elements'];
 };
 
 /** An item that is waiting for one person to act. */

@@ -65,7 +65,9 @@ it('warns that a rejection would end an earlier approval', async () => {
 
   await story.start('Supplier contract', { place });
 
-  expect((await visit(story, linkTo(story))).html).toContain('A rejection also ends the approval from Oct 12, 2026');
+  expect((await visit(story, linkTo(story))).html).toContain(
+    'A rejection also ends the approval from Mon, Oct 12, 2026',
+  );
 });
 
 it('quotes no content in the email', async () => {

@@ -165,12 +165,13 @@ describe('warnings', () => {
     ]);
   });
 
-  it('name the first gap in the schedule', async () => {
+  it('name the first gap in the schedule, in the reader’s time zone', async () => {
+    accepted(await shop.own('quiet-hours/save', 'ada', { from: '03:00', to: '04:00', timeZone: 'Asia/Tokyo' }));
     const poolId = await addPool('ben');
     const layers = [{ people: [accountId('ben')], start: '2026-10-14', handOver: '09:00' }];
     accepted(await shop.admin('schedule/save', { poolId, rotation: { timeZone: 'UTC', layers } }));
     expect(await warningsOf({ pool: poolId, strategy: 'on-call' })).toEqual([
-      warning('rules[0].strategy', 'to 14 Oct 2026, 09:00 UTC'),
+      warning('rules[0].strategy', 'to 14 Oct 2026, 18:00 Asia/Tokyo'),
     ]);
   });
 });

@@ -1,10 +1,11 @@
 import type { ActionsBlock, Button, ConfirmationDialog } from '@slack/types';
+import type { Instant } from '../../../base/shared/brand';
+import { formatIn } from '../../../base/time/instant';
 import { CHECK_ACCESS } from '../../../messaging/blocks/actions';
 import { label, menuOf, plain, productOf, shortNameOf } from '../../../messaging/blocks/elements';
 import type { ButtonType } from '../../../messaging/bridge/engine';
 import { canDecideInSlack, type SlackBehavior } from '../../../messaging/core/delivery';
 import { DEFAULT_BEHAVIOR } from '../../../messaging/workspaces/model';
-import { formatValue } from '../../../site/subjects/core/format-value';
 import type { Subject } from '../../../site/subjects/core/model';
 import { isOffered, needsComment } from '../../core/commands/checks';
 import type { DecisionKind, Step } from '../../core/model';
@@ -28,6 +29,8 @@ export type OfferedActions = {
   /** Set if the content has changed since the reader was asked. */
   readonly isChanged?: boolean;
   readonly ends?: Listing['ends'];
+  /** The reader's time zone, because Slack doesn't format times in a confirmation. */
+  readonly timeZone?: string;
   readonly reassign?: boolean;
   readonly answer?: boolean;
   readonly undo?: boolean;
@@ -44,7 +47,7 @@ export type OfferedActions = {
 export function messageButtons(
   subject: Subject,
   token: string,
-  { decide: step, isChanged, ends, reassign, answer, undo, remind, retry, newer, isLinkOnly }: OfferedActions,
+  { decide: step, isChanged, ends, timeZone, reassign, answer, undo, remind, retry, newer, isLinkOnly }: OfferedActions,
   behavior: SlackBehavior = DEFAULT_BEHAVIOR,
 ): ActionsBlock['elements'] {
   if (newer !== undefined) return [{ type: 'button', action_id: 'newer', text: label('Go to message'), url: newer }];
@@ -56,7 +59,14 @@ export function messageButtons(
     return [...offered.map((kind) => decisionLink(subject, kind)), openButton(subject), details];
 
   const toButton = (kind: DecisionKind): Button =>
-    decisionButton(subject, { kind, token, form: step !== undefined && needsForm(step, kind), isChanged, ends });
+    decisionButton(subject, {
+      kind,
+      token,
+      form: step !== undefined && needsForm(step, kind),
+      isChanged,
+      ends,
+      timeZone,
+    });
   const rest = [...commentButtons(step, token), ...(reassign ? [button('reassign-approval', token)] : [])];
   return [
     ...offered.map(toButton),
@@ -139,13 +149,20 @@ export function openButton(subject: Subject): Button {
 
 function decisionButton(
   subject: Subject,
-  { kind, token, form, isChanged, ends }: OfferedActions & { kind: DecisionKind; token: string; form: boolean },
+  {
+    kind,
+    token,
+    form,
+    isChanged,
+    ends,
+    timeZone,
+  }: OfferedActions & { kind: DecisionKind; token: string; form: boolean },
 ): Button {
   const drawn = button(form ? `${kind}-form` : kind, token, `${DECISION_LABEL[kind]} ${shortNameOf(subject)}`);
   // A form already serves as a confirmation.
   if (form) return drawn;
   if (kind === 'approve' && isChanged) return { ...drawn, confirm: changedDialog(subject) };
-  return kind === 'reject' ? { ...drawn, confirm: rejectDialog(subject, ends) } : drawn;
+  return kind === 'reject' ? { ...drawn, confirm: rejectDialog(subject, ends, timeZone) } : drawn;
 }
 
 const changedDialog = (subject: Subject): ConfirmationDialog => ({
@@ -155,15 +172,17 @@ const changedDialog = (subject: Subject): ConfirmationDialog => ({
   deny: label('Cancel'),
 });
 
-/** The time is in UTC, because a confirmation takes only plain text. */
-export const endsText = ({ count, startedAt }: NonNullable<Listing['ends']>): string =>
-  `A rejection also ends the approval from ${formatValue(new Date(startedAt).toISOString())}${count > 1 ? `, and ${count - 1} more` : ''}.`;
+export const endsText = (
+  { count, startedAt }: NonNullable<Listing['ends']>,
+  formatTime: (at: Instant) => string,
+): string =>
+  `A rejection also ends the approval from ${formatTime(startedAt)}${count > 1 ? `, and ${count - 1} more` : ''}.`;
 
 /** Guards against an accidental click. */
-const rejectDialog = (subject: Subject, ends: Listing['ends']): ConfirmationDialog => ({
+const rejectDialog = (subject: Subject, ends: Listing['ends'], timeZone = 'UTC'): ConfirmationDialog => ({
   title: label('Reject?'),
   text: plain(
-    `${ends ? endsText(ends) : `You’re about to reject ${shortNameOf(subject)}.`} The requester can see your decision.`,
+    `${ends ? endsText(ends, (at) => formatIn(timeZone, at)) : `You’re about to reject ${shortNameOf(subject)}.`} The requester can see your decision.`,
     300,
   ),
   confirm: label('Reject'),

@@ -37,7 +37,7 @@ export function renderMessage(message: ApprovalMessage, rendering: RenderContext
   return renderSlackMessage(
     { ...message, facts: [...pageFactsOf(message.page ?? {}), ...(message.facts ?? [])] },
     { ...rendering, people, commentsInChannels },
-    controlsOf(rendering.row, { ...message.offers, ends: options.ends }, options),
+    controlsOf(rendering.row, { ...message.offers, ends: options.ends, timeZone: rendering.timeZone }, options),
   );
 }
 

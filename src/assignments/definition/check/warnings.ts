@@ -4,9 +4,10 @@ import { describeError, PermanentError, TransientError, UnknownOutcomeError } fr
 import { list, plural } from '../../../base/shared/format';
 import { lazilyFor } from '../../../base/shared/lazily';
 import { nameKey } from '../../../base/shared/names';
-import { formatUtc } from '../../../base/time/instant';
+import { formatIn } from '../../../base/time/instant';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Project, RoutingPermission } from '../../../clients/atlassian/jira/routing';
+import { readerZoneOf } from '../../../messaging/delivery/preferences';
 import type { Directory } from '../../../site/people/directory';
 import type { Profile, Profiles } from '../../../site/people/profiles';
 import type { Vocabulary } from '../../../site/subjects/conditions/vocabulary';
@@ -21,7 +22,7 @@ import type { Pools } from '../pools';
 import type { Tables } from '../tables';
 import { endlessWaits, unknownNames, unreachableRules } from './conditions';
 
-type Deps = Pick<Ports, 'clock' | 'log'> & {
+type Deps = Pick<Ports, 'clock' | 'log' | 'store'> & {
   jira: Pick<Jira, 'missingPermissions' | 'statusesOf' | 'fields'>;
   vocabulary: Pick<Vocabulary, 'draftDictionary'>;
   profiles: Pick<Profiles, 'load'>;
@@ -48,7 +49,7 @@ export type RoutingWarnings = {
     members: readonly AccountId[],
     occasion: WarningOccasion,
   ): Promise<WarningList>;
-  ofTable(space: Space, table: TableDraft, occasion: WarningOccasion): Promise<WarningList>;
+  ofTable(space: Space, table: TableDraft, occasion: WarningOccasion, reader: AccountId): Promise<WarningList>;
 };
 
 const PERMISSIONS: Record<RoutingPermission, string> = {
@@ -163,13 +164,14 @@ export function createWarnings(deps: Deps): RoutingWarnings {
     ];
   }
 
-  async function gapTexts({ id, name }: Pool): Promise<Texts> {
+  async function gapTexts({ id, name }: Pool, reader: AccountId): Promise<Texts> {
     const rota = await schedules.rotaOf(id);
     if (rota === undefined) return [`${name} has no on-call schedule. Add a rotation, or choose people another way.`];
     const [gap] = rota.gaps(clock.now(), clock.now() + GAPS_WITHIN_MS);
     if (gap === undefined) return [];
+    const zone = await readerZoneOf(deps, reader);
     return [
-      `Nobody in ${name} is on call from ${formatUtc(gap.from)} to ${formatUtc(gap.until)}, so work would wait. Add someone to the schedule.`,
+      `Nobody in ${name} is on call from ${formatIn(zone, gap.from)} to ${formatIn(zone, gap.until)}, so work would wait. Add someone to the schedule.`,
     ];
   }
 
@@ -183,6 +185,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
     space: Space,
     table: TableDraft,
     occasion: WarningOccasion,
+    reader: AccountId,
   ): AsyncGenerator<WarningList> {
     const { rules } = table;
     yield [...unreachableRules(rules, space.key), ...endlessWaits(rules)];
@@ -204,7 +207,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
       yield at(`${use.field}.skills`, missingSkills(use.rule, pool, 'the rule'));
       if (use === ofPool[0]) yield at(`${use.field}.${use.member}`, await memberTexts(space, pool, occasion));
       if (use === ofPool.find(({ rule, member }) => rule.strategy === 'on-call' && member === 'pool')) {
-        yield at(`${use.field}.strategy`, await gapTexts(pool));
+        yield at(`${use.field}.strategy`, await gapTexts(pool, reader));
       }
     }
   }

@@ -99,7 +99,7 @@ export function createHome(deps: AppHomeDeps) {
       overviews: await Promise.all((inbox.overviews ?? []).map((load) => load())),
       delegations: delegating,
       preferences: settings,
-      people: await knownIn(team, namesIn(inbox, delegating)),
+      people: await knownIn(team, [account, ...namesIn(inbox, delegating)]),
       behavior: how,
       paused: await pause.hiddenItems(),
       pausedUntil: hasDelayedClick(inbox) ? await pause.until() : undefined,

@@ -100,7 +100,9 @@ const nameOf = ({ subject, title }: OpenItem): string => nameOfSubject(subject) 
 const dueFacts = ({ dueAt, dueDay, isOverdue }: OpenTask): ReturnType<typeof mrkdwn>[] =>
   dueAt === undefined ? [] : [mrkdwn(`${isOverdue ? '*Overdue* since' : 'Due'} ${dueDay ?? slackDate(dueAt)}`)];
 
-function taskBlocks(task: OpenTask, { account, people, behavior, pausedUntil }: LinkedContent): KnownBlock[] {
+function taskBlocks(task: OpenTask, content: LinkedContent): KnownBlock[] {
+  const { account, people, preferences, behavior, pausedUntil } = content;
+  const timeZone = preferences?.timeZone ?? people.get(account)?.timeZone;
   const { title, requester, progress, inPlaceOf, lines, buttons } = task;
   const name = nameOf(task);
   return [
@@ -119,7 +121,7 @@ function taskBlocks(task: OpenTask, { account, people, behavior, pausedUntil }: 
       ...dueFacts(task),
     ]),
     task.click === undefined
-      ? { ...actions(buttons(behavior)), block_id: task.blockId }
+      ? { ...actions(buttons(behavior, timeZone)), block_id: task.blockId }
       : progressBlock(task.click, task.click.isDelayed && delayText(task.subject, pausedUntil)),
   ];
 }
