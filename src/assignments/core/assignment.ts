@@ -1,6 +1,15 @@
 import type { AccountId } from '../../base/shared/brand';
 import type { Subject } from '../../site/subjects/core/model';
-import type { Ask, AssignedItem, Assignment, Demand, Holder, HolderSearch, Routing } from '../schema/assignment-schema';
+import type {
+  Ask,
+  AssignedItem,
+  Assignment,
+  Demand,
+  Holder,
+  HolderSearch,
+  Page,
+  Routing,
+} from '../schema/assignment-schema';
 import type { WorkProgress } from './codes';
 
 /** The states of an assignment, as they appear in JQL and the audit log. */
@@ -38,6 +47,21 @@ export const waitsForOthers = ({ item }: Assignment): boolean => item.progress =
 export const offerOf = ({ search }: Assignment): Offer | undefined =>
   search?.phase.type === 'offered' ? search.phase : undefined;
 
+export const pagesIn = ({ search }: Pick<Assignment, 'search'>): readonly Page[] => search?.paging?.pages ?? [];
+
+export const pageFor = (assignment: Assignment, person: AccountId): Page | undefined =>
+  pagesIn(assignment).find(({ to }) => to === person);
+
+/** Whether the person has the open offer, or can still accept an on-call offer. */
+export const isOfferedTo = (assignment: Assignment, person: AccountId): boolean =>
+  offerOf(assignment)?.to === person || pageFor(assignment, person) !== undefined;
+
+/** Whether the offer stays open after its time to accept. A person's own request ends instead. */
+export const outlastsDeadline = (assignment: Assignment): boolean =>
+  assignment.routing?.isOnCall === true &&
+  assignment.search?.cause !== 'hand-over' &&
+  offerOf(assignment)?.why !== 'named';
+
 export const isResting = (assignment: Assignment): boolean => offerOf(assignment)?.isResting === true;
 
 /** Set while a rule tells the work item to wait. */
@@ -61,6 +85,12 @@ export const hasBegun = ({ item: { progress }, unstarted }: Assignment): boolean
 
 export const isStarted = (assignment: Assignment): boolean => assignment.holder !== undefined && hasBegun(assignment);
 
+/** Whether Baton assigned the work without acceptance, and it hasn't started. */
+export const movesUnasked = (assignment: Assignment): boolean =>
+  !hasBegun(assignment) &&
+  assignment.holder?.by === undefined &&
+  assignment.asks.some(({ kind, round }) => kind === 'assigned' && round === assignment.holder?.round);
+
 /** Whether a switch or a rule's mode has paused routing for the work item. It resumes once both allow it again. */
 export const isPaused = ({ routing, withdrawn }: Assignment): boolean =>
   routing !== undefined && (withdrawn === 'shadow' || withdrawn === 'no-rule');
@@ -81,22 +111,27 @@ export function stateOf(assignment: Assignment): State {
 export const canSkipAccessCheck = ({ item, isRenamed, isAccessUnknown }: Assignment): boolean =>
   item.security === undefined && !isRenamed && !isAccessUnknown;
 
-/** The asks of the latest round, unless it is older than `since`. There are several if stand-ins are asked. */
-export const latestAsks = (asks: readonly Ask[], since: number): readonly Ask[] =>
-  asks.filter(({ round }) => round >= since && round === asks.at(-1)?.round);
+export const asksSince = (asks: readonly Ask[], sequence: number): readonly Ask[] =>
+  asks.filter(({ round }) => round >= sequence);
 
 /** Whether this round's message is still waiting for an answer. */
 export const isAwaited = ({ search, escalation }: Assignment, { round }: Pick<Ask, 'round'>): boolean =>
-  escalation?.round === round || (search !== undefined && 'round' in search.phase && search.phase.round === round);
+  escalation?.round === round ||
+  pagesIn({ search }).some((page) => page.round === round) ||
+  (search !== undefined && 'round' in search.phase && search.phase.round === round);
 
 /** The other pool that the work item belongs to, as long as its holder can hand it over. */
 export const misplacementOf = ({ holder, search, closed, withdrawn }: Assignment): Holder['belongsTo'] =>
-  search === undefined && closed === undefined && withdrawn !== 'turned-off' ? holder?.belongsTo : undefined;
+  (search === undefined || search.cause === 'unattended') && closed === undefined && withdrawn !== 'turned-off'
+    ? holder?.belongsTo
+    : undefined;
 
 /** Whether the ask ended without its recipient's answer, and without the work item going to them. */
 export const hasLapsed = (assignment: Assignment, ask: Ask): boolean =>
   ask.kind !== 'assigned' &&
   ask.kind !== 'misplaced' &&
+  ask.kind !== 'relieved' &&
+  !ask.isRepeated &&
   !ask.isAnswered &&
   !isAwaited(assignment, ask) &&
   assignment.holder?.id !== ask.to;
@@ -140,4 +175,4 @@ export const logFieldsOf = ({ item, routing }: Assignment) => ({
 
 /** Whether an offer, a suggestion or an escalation is open. */
 export const isAsking = (assignment: Assignment): boolean =>
-  nomineeOf(assignment) !== undefined || assignment.escalation !== undefined;
+  nomineeOf(assignment) !== undefined || assignment.escalation !== undefined || pagesIn(assignment).length > 0;

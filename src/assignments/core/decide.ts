@@ -1,7 +1,17 @@
 import type { AccountId } from '../../base/shared/brand';
 import { err, ok, type Result } from '../../base/shared/result';
-import type { Assignment } from '../schema/assignment-schema';
-import { isAwaited, isPaused, isStarted, leadsOf, misplacementOf, type Offer, offerOf } from './assignment';
+import type { Assignment, Page } from '../schema/assignment-schema';
+import {
+  isAwaited,
+  isOfferedTo,
+  isPaused,
+  isStarted,
+  leadsOf,
+  misplacementOf,
+  type Offer,
+  offerOf,
+  pageFor,
+} from './assignment';
 import { isPassedOn } from './choose/resolve';
 import { type AssignmentActor, type AssignmentCommand, type AssignmentRefusal, MAX_REASON_CHARS } from './command';
 import {
@@ -29,7 +39,7 @@ export function decide(assignment: Assignment, command: AssignmentCommand, now: 
   const { round } = command;
   if (assignment.closed !== undefined) return err('closed');
   if (assignment.withdrawn === 'turned-off') return err('too-late');
-  if (round !== undefined && !isCurrent(assignment, round)) return err('too-late');
+  if (round !== undefined && !isCurrent(assignment, round) && !isRepeated(assignment, command)) return err('too-late');
   const reason = ('reason' in command && command.reason?.trim()) || undefined;
   if (reason !== undefined && reason.length > MAX_REASON_CHARS) return err('reason-too-long');
 
@@ -63,6 +73,15 @@ function apply(t: AssignmentTransition, command: AssignmentCommand, reason: stri
 const isCurrent = (assignment: Assignment, round: number): boolean =>
   round === assignment.holder?.round || round === misplacementOf(assignment)?.round || isAwaited(assignment, { round });
 
+/** A click can cross a repeat of the same question. */
+function isRepeated(assignment: Assignment, { by, round }: AssignmentCommand): boolean {
+  const own = assignment.asks.filter(({ to }) => to === by);
+  const clicked = own.find((each) => each.round === round && each.isRepeated);
+  const latest =
+    clicked && own.find((each) => each.kind === clicked.kind && each.round > clicked.round && !each.isRepeated);
+  return latest !== undefined && isAwaited(assignment, latest);
+}
+
 /** Returns why a command would be refused, so that buttons and forms follow the same rules. */
 export function refusalOf(assignment: Assignment, command: AssignmentCommand): AssignmentRefusal | undefined {
   const decided = decide(assignment, command, { at: 0, sequence: 0 });
@@ -78,7 +97,13 @@ const hasLostRights = (assignment: Assignment, actor: AssignmentActor): boolean 
   actor.hasLeftPool === true && !isInCharge(assignment, actor);
 
 /** The open offer, if this person may answer it. */
-function offerFor(assignment: Assignment, by: AccountId, round: number | undefined): Result<Offer, AssignmentRefusal> {
+function offerFor(
+  assignment: Assignment,
+  by: AccountId,
+  round: number | undefined,
+): Result<Offer | Page, AssignmentRefusal> {
+  const page = pageFor(assignment, by);
+  if (page !== undefined) return ok(page);
   const offer = offerOf(assignment);
   if (offer === undefined || (round ?? offer.round) !== offer.round) return err('too-late');
   return offer.to === by ? ok(offer) : err('not-asked');
@@ -90,10 +115,13 @@ function accept(t: AssignmentTransition, { by, round, hasLeftPool }: CommandOf<'
   if (hasLeftPool) return err('left-pool');
 
   const offer = found.value;
-  const { search, routing } = t.next;
+  const { search } = t.next;
+  // The search may have gone on to the fallback pool since the person was first asked.
+  const routing =
+    'pool' in offer && offer.pool === search?.paging?.routing.pool ? search.paging.routing : t.next.routing;
   const how = search?.cause === 'take-back' ? 'taken-back' : 'accepted';
   const pool = offer.why === 'named' ? undefined : routing?.pool;
-  const accepted = emit(t, { type: 'assignment.accepted', by });
+  const accepted = emit(set(t, { routing }), { type: 'assignment.accepted', by });
   return ok(
     assignHolder(
       accepted,
@@ -116,7 +144,7 @@ function reassign(t: AssignmentTransition, command: CommandOf<'reassign'>): Deci
   const offer = offerOf(t.next);
   if (hasLostRights(t.next, command)) return err('left-pool');
   if (to !== undefined && (to === holder?.id || to === offer?.to)) return err('same-person');
-  if (offer?.to === by) return decline(t, command);
+  if (isOfferedTo(t.next, by)) return decline(t, command);
 
   if (holder?.id !== by && !isInCharge(t.next, command)) return err(refusalForOthers(t.next));
   if (holder === undefined)
@@ -164,7 +192,7 @@ function decline(t: AssignmentTransition, { by, to, pool, reason }: CommandOf<'r
   const wish = { by, to, pool: pool ?? search?.pool, ...latest };
   const passedOn = startSearch(
     declined,
-    { cause: search?.cause === 'hand-over' ? 'hand-over' : 'asked', ...wish },
+    { cause: search?.cause === 'hand-over' || search?.cause === 'unattended' ? search.cause : 'asked', ...wish },
     declined.next.asked,
   );
   const isFallback = pool === undefined ? search?.isFallback : undefined;
@@ -185,7 +213,7 @@ function assign(t: AssignmentTransition, command: CommandOf<'assign'>): Decision
   if (to === by) return ok(assignHolder(t, { id: to, how: 'chosen', by, ...origin }, authoredReason(reason, by)));
   return ok(
     assignHolder(
-      ask(t, 'assigned', to, command.bundle),
+      ask(t, 'assigned', to, { bundle: command.bundle }),
       { id: to, how: 'chosen', by, round: t.sequence, ...origin },
       authoredReason(reason, by),
     ),
@@ -195,7 +223,7 @@ function assign(t: AssignmentTransition, command: CommandOf<'assign'>): Decision
 function takeOver(t: AssignmentTransition, command: CommandOf<'take-over'>): Decision {
   const { by, reason, mayAssign } = command;
   if (t.next.holder?.id === by) return err('same-person');
-  if (offerOf(t.next)?.to === by && !command.hasLeftPool) return accept(t, { type: 'accept', by });
+  if (isOfferedTo(t.next, by) && !command.hasLeftPool) return accept(t, { type: 'accept', by });
   if (!isInCharge(t.next, command)) {
     if (isStarted(t.next)) return err('in-progress');
     if (!mayAssign) return err('not-allowed');

@@ -2,7 +2,7 @@ import type { AccountId, Instant } from '../../base/shared/brand';
 import { err, type Result } from '../../base/shared/result';
 import type { VerifiedActor } from '../../site/subjects/core/rights';
 import type { Assignment } from '../schema/assignment-schema';
-import { offerOf } from './assignment';
+import { isOfferedTo, offerOf, outlastsDeadline, pageFor } from './assignment';
 import type { Departure } from './codes';
 import type { AssignmentCommand, AssignmentRefusal } from './command';
 import { decide } from './decide';
@@ -37,7 +37,7 @@ export function execute(
   if (decided.ok) return decided.value;
   const [who, because] = [checked.command.by, DEPARTURES[decided.error]];
   const t = begin(assignment, now);
-  const endsOffer = because !== undefined && offerOf(assignment)?.to === who;
+  const endsOffer = because !== undefined && isOfferedTo(assignment, who);
   return { ...(endsOffer ? reject(t, { who, because }) : t), refusal: decided.error };
 }
 
@@ -50,14 +50,17 @@ function applyOrRefuse(
   if (!actor.ok) return assignment.closed?.isDeleted ? err('closed') : actor;
   const { verified, ...standing } = actor.value;
   const decided = decide(assignment, { ...command, ...standing, by: verified.id }, now);
-  const isLate = command.type === 'accept' && receivedAt >= (offerOf(assignment)?.until ?? Number.POSITIVE_INFINITY);
+  const isLate =
+    command.type === 'accept' &&
+    !outlastsDeadline(assignment) &&
+    receivedAt >= (offerOf(assignment)?.until ?? Number.POSITIVE_INFINITY);
   return decided.ok && isLate ? err('offer-expired') : decided;
 }
 
 /** Declining an offer doesn't require access to the work item, unless the person also chooses where it goes. */
 export function isDeclining(assignment: Assignment, command: AssignmentCommand): boolean {
   if (command.type !== 'reassign') return command.type === 'decline';
-  return offerOf(assignment)?.to === command.by && command.to === undefined && command.pool === undefined;
+  return isOfferedTo(assignment, command.by) && command.to === undefined && command.pool === undefined;
 }
 
 /** The pool from which the person was chosen for the offer or the work item. Undefined if they were chosen by name. */
@@ -65,5 +68,5 @@ export function poolThatChose(assignment: Assignment, person: AccountId): string
   const { holder, routing } = assignment;
   const offer = offerOf(assignment);
   if (offer?.to === person) return offer.why === 'named' ? undefined : routing?.pool;
-  return holder?.id === person ? holder.pool : undefined;
+  return holder?.id === person ? holder.pool : pageFor(assignment, person)?.pool;
 }

@@ -2,7 +2,7 @@ import type { AccountId } from '../../base/shared/brand';
 import type { Pause } from '../../base/shared/pause';
 import { dueAfterPause } from '../../base/shared/pause';
 import type { Assignment } from '../schema/assignment-schema';
-import { deferralOf, isPaused, isResting, nomineeOf } from './assignment';
+import { deferralOf, isPaused, isResting, nomineeOf, pagesIn } from './assignment';
 import { followLeads } from './choose/lead';
 import { hasPool, type ItemFacts, type Match, type NotYet, type RulesInForce } from './choose/match';
 import { rematch } from './choose/rematch';
@@ -14,6 +14,7 @@ import { followRules, followSwitch, type Roster, review } from './review';
 import { poolPosition } from './switches';
 import { type AssignmentTransition, emit, restoreRule, set, setSearch, withdraw } from './transition';
 import { watchAbsentHolder } from './waiting/absent-holder';
+import { attend, endRelief, followUrgency } from './waiting/attend';
 import { followDeferral, overridesNotYet, poolToNotify } from './waiting/defer';
 import { reviewPlacement } from './waiting/misplaced';
 import { watchStart } from './waiting/start-clock';
@@ -45,6 +46,8 @@ export const NO_ROSTER: Roster = { teams: new Map(), inactive: new Set(), away: 
 
 /** These steps run in order on open work that Baton routes. Each returns the transition unchanged if it doesn't apply. */
 const STEPS: readonly ((t: AssignmentTransition, today: RoutingContext) => AssignmentTransition)[] = [
+  followUrgency,
+  endRelief,
   followFacts,
   reviewPlacement,
   followLeads,
@@ -52,6 +55,7 @@ const STEPS: readonly ((t: AssignmentTransition, today: RoutingContext) => Assig
   followDeferral,
   watchAbsentHolder,
   watchStart,
+  attend,
   beginNewRound,
   leaveSwitchedPool,
   stopWithoutRule,
@@ -73,7 +77,8 @@ export function reconsider(before: AssignmentTransition, facts: RoutingFacts, ro
   const transition = STEPS.reduce((t, step) => step(t, today), switched);
   if (wasNamedPersonAsked(transition.next)) return reconsider(dropName(transition), facts, roster);
   // Without a match, the search stays due, so that the router's next pass reads the work item.
-  if (match === undefined || !needsPerson(transition.next)) return { transition, roster: NO_ROSTER };
+  if (match === undefined || !needsPerson(transition.next))
+    return { transition, roster: transition.next.search?.paging ? roster : NO_ROSTER };
   return { transition, roster, match: { ...match, table: rules.version } };
 }
 
@@ -103,6 +108,10 @@ export function rosterFor(t: AssignmentTransition, facts: RoutingFacts): RosterR
     pools: uniqueDefined([
       routing?.pool,
       holder?.pool,
+      holder?.belongsTo?.pool,
+      holder?.heldUnder?.routing.pool,
+      search?.paging?.routing.pool,
+      ...pagesIn(state).map(({ pool }) => pool),
       search?.pool,
       rule?.pool,
       rule?.fallbackPool,

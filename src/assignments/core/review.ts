@@ -1,7 +1,7 @@
 import type { AccountId } from '../../base/shared/brand';
 import type { Absence } from '../../site/people/core/absence';
 import type { Assignment, WriteRefusal } from '../schema/assignment-schema';
-import { deferralOf, isPaused, isStarted, isUnwritten } from './assignment';
+import { deferralOf, isPaused, isStarted, isUnwritten, type Offer, outlastsDeadline } from './assignment';
 import type { RulesInForce } from './choose/match';
 import { interrupt, watchShift } from './choose/shift';
 import type { Team } from './choose/team';
@@ -19,6 +19,7 @@ import {
   startSearch,
   withdraw,
 } from './transition';
+import { keepAsking } from './waiting/paging';
 
 /** The router's facts about the people involved in one work item. */
 export type Roster = {
@@ -98,9 +99,14 @@ function reviewNominee(t: AssignmentTransition, roster: Roster): AssignmentTrans
     return phase.why === 'named' ? reject(t, absence) : interrupt(t, roster, absence);
   }
   if (t.at < phase.until) return watchShift(t, routing && roster.teams.get(routing.pool), roster.teams);
-  if (phase.type === 'offered') return reject(t, { who, because: 'timed-out' });
+  if (phase.type === 'offered') return timeOut(t, phase);
   const lapsed = setSearch(t, { phase: { type: 'due' }, unconfirmed: who });
   return emit(lapsed, { type: 'assignment.withdrawn', because: 'unconfirmed' });
+}
+
+function timeOut(t: AssignmentTransition, offer: Offer): AssignmentTransition {
+  const missed = reject(t, { who: offer.to, because: 'timed-out' });
+  return outlastsDeadline(t.next) ? keepAsking(missed, offer) : missed;
 }
 
 /** `watchAbsentHolder` ends its own escalation, and a departure replaces it. */

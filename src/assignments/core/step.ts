@@ -4,8 +4,9 @@ import type { Assignment } from '../schema/assignment-schema';
 import { peopleCountedFor, placeInLine } from './assignment';
 import type { Resolution } from './choose/resolve';
 import { IDLE, type Workers, withDecline, withTurn, withWork } from './choose/team';
-import { conclude, type RoutingJob } from './reconsider';
+import { conclude, NO_ROSTER, type RoutingJob } from './reconsider';
 import { type AssignmentTransition, set } from './transition';
+import { page } from './waiting/paging';
 
 /** A change to one work item, plus the workers whose load or turn it affects. Both are stored together. */
 export type RouterStep = { readonly transition: AssignmentTransition; readonly workers: Workers };
@@ -33,7 +34,10 @@ export function takeSteps<J extends RoutingJob>(jobs: readonly J[], before: Work
   return jobs.map((job) => {
     const step = countDeclines(count(conclude(job, workers), workers), job);
     for (const [id, worker] of step.workers) workers.set(id, worker);
-    return { ...job, ...step };
+    if (job.roster === NO_ROSTER) return { ...job, ...step };
+    const paged = page(step.transition, job.roster.teams, workers);
+    for (const [id, worker] of paged.workers) workers.set(id, worker);
+    return { ...job, transition: paged.transition, workers: new Map([...step.workers, ...paged.workers]) };
   });
 }
 

@@ -1,7 +1,7 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
 import type { Ask, Assignment, Holder, HolderSearch, Withdrawal } from '../schema/assignment-schema';
 import type { AssignmentEvent } from '../schema/event-schema';
-import { isAsking, isAwaited, isUnwritten, leadsOf } from './assignment';
+import { isAsking, isAwaited, isUnwritten, leadsOf, pageFor } from './assignment';
 
 /** `sequence` is the number of the next event. */
 export type AssignmentCommandTime = { readonly at: Instant; readonly sequence: number };
@@ -38,11 +38,26 @@ export const emit = (t: AssignmentTransition, event: AssignmentEvent): Assignmen
 export const setSearch = (t: AssignmentTransition, patch: Partial<HolderSearch>): AssignmentTransition =>
   set(t, { search: t.next.search && { ...t.next.search, ...patch } });
 
+export const setAttention = (t: AssignmentTransition, patch: Assignment['attention']): AssignmentTransition =>
+  set(t, { attention: { ...t.next.attention, ...patch } });
+
 /** Adds a message, using the next event's sequence number as its round. */
-export function ask(t: AssignmentTransition, kind: Ask['kind'], to: AccountId, bundle?: string): AssignmentTransition {
-  const all = [...t.next.asks, { kind, round: t.sequence, to, bundle }];
+export function ask(
+  t: AssignmentTransition,
+  kind: Ask['kind'],
+  to: AccountId,
+  more: Pick<Ask, 'bundle' | 'isPage' | 'isBackup'> = {},
+): AssignmentTransition {
+  const all = [...t.next.asks, { kind, round: t.sequence, to, ...more }];
   const kept = [...new Set(all.map(({ round }) => round))].slice(-KEPT_ROUNDS);
-  return set(t, { asks: all.filter(({ round }) => kept.includes(round)) });
+  // Repeats use up rounds quickly, but a person's latest two messages may still have buttons to remove.
+  const isPaged = t.next.search?.paging !== undefined || all.some(({ isPage, isRepeated }) => isPage ?? isRepeated);
+  const isRecent = (one: Ask): boolean =>
+    all
+      .filter((each) => each.to === one.to && each.kind === one.kind)
+      .slice(-2)
+      .includes(one);
+  return set(t, { asks: all.filter((each) => kept.includes(each.round) || (isPaged && isRecent(each))) });
 }
 
 /** Marks the person's asks that were open in `before` and have ended since. */
@@ -71,9 +86,12 @@ export function startSearch(
   // A person who is chosen by name is asked, even if they declined or missed an earlier offer.
   const others = asked.filter((id) => id !== wish.to);
   const missed = t.next.search?.missed?.filter((id) => others.includes(id));
-  const isHandOver = wish.cause === 'hand-over' || wish.cause === 'changed';
+  const isHandOver = wish.cause === 'hand-over' || wish.cause === 'changed' || wish.cause === 'unattended';
+  // If the search that replaces it fails, the work is unattended again.
+  const dropsRelief = t.next.search?.cause === 'unattended' && wish.cause !== 'unattended';
   const started = set(endSearch(isHandOver ? keepRule(t) : t), {
     asked: others,
+    attention: dropsRelief ? { ...t.next.attention, handled: undefined } : t.next.attention,
     search: { ...wish, missed, since: t.at, phase: { type: 'due' } },
   });
   return emit(started, { type: 'assignment.requested', key: t.next.item.key, ...wish });
@@ -97,10 +115,16 @@ const UNANSWERED: readonly Rejection['because'][] = ['timed-out', 'away'];
 
 /** Excludes the person for the rest of this round, and continues the search. */
 export function reject(t: AssignmentTransition, rejection: Rejection): AssignmentTransition {
+  const paging = t.next.search?.paging;
   const asked = [...new Set([...t.next.asked, rejection.who])];
   const others = t.next.search?.missed?.filter((id) => id !== rejection.who);
   const missed = UNANSWERED.includes(rejection.because) ? [...(others ?? []), rejection.who] : others;
-  return emit(setSearch(set(t, { asked }), { phase: { type: 'due' }, missed }), {
+  // A person who is only paged doesn't end a colleague's offer.
+  const change: Partial<HolderSearch> =
+    paging && pageFor(t.next, rejection.who)
+      ? { paging: { ...paging, pages: paging.pages.filter(({ to }) => to !== rejection.who) } }
+      : { phase: { type: 'due' } };
+  return emit(setSearch(set(t, { asked }), { ...change, missed }), {
     type: 'assignment.rejected',
     ...rejection,
   });
@@ -162,7 +186,16 @@ export function assignHolder(
   const { id: to, how, by } = holder;
   const from = former?.id === to ? undefined : former?.id;
   if (from === undefined && by === undefined) return given;
-  return emit(given, { type: 'assignment.reassigned', from, to, how, by, ...reason });
+  // Unlike a notice, an ask can join a list, and a whole shift's work can move at once.
+  const isRelieved = from !== undefined && how === 'automatic' && t.next.search?.cause === 'unattended';
+  return emit(isRelieved ? ask(given, 'relieved', from) : given, {
+    type: 'assignment.reassigned',
+    from,
+    to,
+    how,
+    by,
+    ...reason,
+  });
 }
 
 /** Asks the lead, or all of their stand-ins, in one round. The first answer settles it for everyone. */

@@ -2,6 +2,7 @@ import { type AccountId, type Instant, isExternal, type PersonId } from '../../b
 import { NEVER } from '../../base/time/instant';
 import type { WorkspaceMaintenance } from '../../messaging/bridge/workspace-maintenance';
 import { absencesIn, appliesToPool, runningDelegation } from '../../site/people/core/absence';
+import { MAX_FOLLOWED } from '../../site/people/core/delegation';
 import type { Delegations } from '../../site/people/delegations';
 import type { Profiles } from '../../site/people/profiles';
 import type { Team } from '../core/choose/team';
@@ -35,10 +36,19 @@ export async function findStandIns(
     return { rulesOf, present: people.filter((id) => active.get(id) === true && !isAway(id)) };
   }
 
+  /** Follows delegates until it reaches people who are present. `seen` ends a loop. */
+  async function presentFor(people: readonly AccountId[], seen: readonly AccountId[]): Promise<readonly AccountId[]> {
+    const { rulesOf, present } = await lookUp(people);
+    const delegates = people.flatMap((id) => runningDelegation(rulesOf(id), at)?.to.filter(isAccount) ?? []);
+    const next = [...new Set(delegates)].filter((id) => !seen.includes(id));
+    return present.length > 0 || next.length === 0 || seen.length > MAX_FOLLOWED
+      ? present
+      : presentFor(next, [...seen, ...next]);
+  }
+
   async function inLeadsPlace(): Promise<{ people: readonly AccountId[]; hasDelegates?: true }> {
-    const own = await lookUp([lead]);
-    if (own.present.length > 0) return { people: [] };
-    const { present } = await lookUp(runningDelegation(own.rulesOf(lead), at)?.to.filter(isAccount) ?? []);
+    const present = await presentFor([lead], [lead]);
+    if (present.includes(lead)) return { people: [] };
     if (present.length > 0 && !skipsDelegates) return { people: present, hasDelegates: true };
     return { people: (await lookUp((await workspaceMaintenance.contacts()).accounts)).present };
   }

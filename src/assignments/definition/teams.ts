@@ -1,4 +1,5 @@
 import type { AccountId, Instant } from '../../base/shared/brand';
+import { DAY_MS } from '../../base/shared/durations';
 import { nameKey } from '../../base/shared/names';
 import { type Calendar, loadWorkingTime, type WorkingTime } from '../../base/time/calendar';
 import { NEVER } from '../../base/time/instant';
@@ -99,6 +100,9 @@ export function teamAt(facts: Facts, at: Instant): Team {
   });
   const returnsAt = members.map(({ id }) => absenceAt(absences.get(id), at)?.until ?? after(id, 0));
   const changesAt = Math.min(onCall?.until ?? NEVER, ...returnsAt.filter((each) => each > at));
+  const rotationFrom = memoize((from: Instant) => [
+    ...new Set(rota?.duties({ from, until: from + ROTATION_MS }).flatMap((duty) => duty.people)),
+  ]);
   const stopsAt = memoize((hours: Calendar | undefined) => time.stopsAt(hours, at));
   return {
     id: pool.id,
@@ -112,7 +116,35 @@ export function teamAt(facts: Facts, at: Instant): Team {
     minutesUntil: (id, then) => time.between(hoursOf(id), at, then) / 60_000,
     dutyEndsAt: (id, isOnCall) => (isOnCall ? (onCall?.until ?? NEVER) : stopsAt(hoursOf(id))),
     nextDay: (id, from) => time.nextDay(hoursOf(id), from),
+    dutyAt: dutiesIn(facts, hoursOf),
+    rotation: () => rotationFrom(at),
     later: memoize((then: Instant) => teamAt(facts, then)),
+  };
+}
+
+/** Long enough for 26 people with weekly turns. */
+const ROTATION_MS = 182 * DAY_MS;
+
+function dutiesIn({ rota, absences, time }: Facts, hoursOf: (id: AccountId) => Calendar | undefined): Team['dutyAt'] {
+  const onCallAt = memoize((at: Instant) => rota?.at(at));
+  const workIn = memoize((hours: Calendar | undefined) =>
+    memoize((at: Instant) => {
+      const startsAt = workingTimeFrom(time, at)(hours, 0);
+      return startsAt <= at
+        ? { isWorking: true, until: time.stopsAt(hours, at) }
+        : { isWorking: false, until: startsAt };
+    }),
+  );
+  return (id, at) => {
+    const [work, onCall] = [workIn(hoursOf(id))(at), onCallAt(at)];
+    const absence = absences.get(id)?.find(({ until }) => until > at);
+    const changes = [work.until, onCall?.until, absence?.from, absence?.until].map((each) => each ?? NEVER);
+    return {
+      isWorking: work.isWorking,
+      isOnCall: onCall?.people.includes(id) === true,
+      isAway: absence !== undefined && absence.from <= at,
+      until: Math.min(NEVER, ...changes.filter((each) => each > at)),
+    };
   };
 }
 

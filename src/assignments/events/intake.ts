@@ -11,7 +11,7 @@ import { assignmentId } from '../core/assignment';
 import { fieldsTestedBy, mayChangeDemand, mayChangeRule, SHOWN_FIELDS } from '../core/choose/tested-fields';
 import { followsFacts, markUnmatched } from '../core/jira/change';
 import { close } from '../core/jira/observe';
-import { applyReport, type ItemReport, open } from '../core/jira/report';
+import { applyReport, type ItemReport, open, rereadSla } from '../core/jira/report';
 import { type AssignmentCommandTime, type AssignmentTransition, begin } from '../core/transition';
 import { dueAt } from '../core/waiting/due';
 import { parseSpace, spaceRef } from '../definition/space-row';
@@ -91,7 +91,8 @@ export function createIntake(deps: Deps): Intake {
     const isEdited =
       event.eventType === 'avi:jira:updated:issue' && isFollowed && (await needsMatch(edit, state, space));
     const isUnrelated = !isEdited && !mayChange(edit, RECORD_FIELDS);
-    return updateFromReport({ ...toReport(event, space), isUnrelated }, space, () => isEdited);
+    const how = updateFromReport({ ...toReport(event, space), isUnrelated }, space, () => isEdited);
+    return space?.slaFields?.length && event.eventType === 'avi:jira:updated:issue' ? withSlaRead(how, edit) : how;
   }
 
   return {
@@ -155,6 +156,14 @@ const updateFromReport = (
     return followsFacts(latest.next) && isEdited(latest.next)
       ? markUnmatched(latest, { at: report.item.updatedAt })
       : applied;
+  },
+});
+
+const withSlaRead = ({ create, change }: Update, edit: Edit): Update => ({
+  create,
+  change(t) {
+    const changed = change(t);
+    return rereadSla(changed ?? t, t.next, mayChange(edit, ['priority'])) ?? changed;
   },
 });
 

@@ -126,6 +126,12 @@ export function sentenceOf(event: AssignmentEvent): AuditText {
       return event.to === event.who
         ? ['Baton reminded ', named(event.who), ' to start the work']
         : ['Baton told ', named(event.to), ' that ', named(event.who), ' hadn’t started the work'];
+    case 'assignment.warned':
+      return warned(event);
+    case 'assignment.paged':
+      return paged(event);
+    case 'assignment.page-ended':
+      return ['Baton ended its earlier offer to ', named(event.to)];
     case 'assignment.closed':
       return [named(event.by), event.isDeleted ? ' deleted the work item' : ' closed the work item'];
     case 'assignment.refused':
@@ -144,6 +150,18 @@ export function sentenceOf(event: AssignmentEvent): AuditText {
       return ['Jira didn’t let Baton change the assignee. Baton needs the “Assign issues” permission'];
   }
 }
+
+const warned = ({ to, ruleName }: EventOf<'warned'>): AuditText => [
+  'Baton told ',
+  named(to),
+  ruleName === undefined ? ' that an SLA was at risk' : ` that the rule “${ruleName}” still kept the work item waiting`,
+];
+
+const paged = ({ to, isFirst }: EventOf<'paged'>): AuditText => [
+  'No one had accepted, so Baton asked ',
+  named(to),
+  isFirst ? ' too, who is in the rotation' : ' again',
+];
 
 function progressed({ type, isWaiting, wasWaiting }: Extract<AssignmentEvent, { isWaiting?: true }>): string {
   if (isWaiting) return ' marked the work as waiting for others';
@@ -173,6 +191,7 @@ function requested({ cause, by, to, change }: EventOf<'requested'>): AuditText {
     'hand-over': [named(by, 'Baton'), ' asked to reassign the work item', ...target],
     changed: [`Baton routed the work item again${change ? `, because ${changeClause(change)}` : ''}`],
     'holder-gone': ['Baton looked for a new assignee'],
+    unattended: ['The assignee wasn’t available in time, so Baton looked for someone to take over'],
     'new-round': ['No one had accepted or decided, so Baton began a new round'],
     'take-back': ['The rule takes back changes made in Jira, so Baton routed the work item again'],
   };

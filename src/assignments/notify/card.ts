@@ -1,5 +1,5 @@
 import type { AccountId } from '../../base/shared/brand';
-import { type Phrase, phrase } from '../../messaging/templates/phrase';
+import { joinPhrases, type Phrase, phrase } from '../../messaging/templates/phrase';
 import type { Person } from '../../site/people/core/model';
 import { offerOf } from '../core/assignment';
 import type { Assignment } from '../schema/assignment-schema';
@@ -15,7 +15,7 @@ type AssignmentCard = {
   readonly named: readonly Person[];
   /** The three below describe a reassignment that is waiting, and are empty otherwise. First, who asked and why. */
   readonly handOver: Phrase;
-  /** The change of the work item that led to it. */
+  /** The change of the work item that led to it, and whether its holder is off duty. */
   readonly change: Phrase;
   /** Who has the work item in the meantime. */
   readonly meanwhile: Phrase;
@@ -26,17 +26,28 @@ export function assignmentCardOf(assignment: Assignment, reader: AccountId | und
   const { search, holder } = assignment;
   const { facts: brief, named } = briefFacts(reader && briefOf(assignment));
   const change = search?.cause === 'hand-over' || holder !== undefined ? search?.change : undefined;
+  const changed = change === undefined ? [] : [`${changeText(change, { showsValues: reader !== undefined })}.`];
   return {
     brief,
     named,
     handOver: handOverText(assignment, reader),
-    change: change === undefined ? [] : [`${changeText(change, { showsValues: reader !== undefined })}.`],
+    change: joinPhrases(
+      [changed, unattendedText(assignment, reader)].filter((each) => each.length > 0),
+      ' ',
+    ),
     meanwhile: search && holder ? meanwhileText(holder.id, reader) : [],
   };
 }
 
 export const reassignmentLines = ({ change, handOver, meanwhile }: AssignmentCard): readonly Phrase[] =>
   [change, handOver, meanwhile].filter((line) => line.length > 0);
+
+export function unattendedText({ search, holder }: Assignment, reader?: AccountId): Phrase {
+  if (search?.cause !== 'unattended' || holder === undefined) return [];
+  return holder.id === reader
+    ? ['This work item can’t wait for your return.']
+    : phrase`${{ person: holder.id }} has this work item, but isn’t available in time.`;
+}
 
 const meanwhileText = (holder: AccountId, reader: AccountId | undefined): Phrase =>
   phrase`${holder === reader ? 'You stay' : phrase`${{ person: holder }} stays`} the assignee until someone accepts.`;

@@ -1,5 +1,6 @@
 import { type CatalogEntries, defineCatalog } from '../../messaging/templates/catalog';
 import { variable } from '../../messaging/templates/variables';
+import { ATTENTION_ENTRIES } from './attention-catalog';
 import { CHANGE_ENTRIES } from './change-catalog';
 import { START_ENTRIES } from './start-catalog';
 
@@ -257,6 +258,7 @@ const ENTRIES = {
     example: OPEN,
   },
   ...START_ENTRIES,
+  ...ATTENTION_ENTRIES,
   'not-reached': {
     name: 'Person not reached',
     reader: 'Lead',

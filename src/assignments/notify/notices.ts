@@ -16,6 +16,7 @@ import {
   reassigned,
   refused,
   unstartedApproval,
+  warned,
 } from './messages/notice';
 import { lapsedAsksOf } from './planning/closing';
 import { poolNameOf } from './words';
@@ -81,6 +82,25 @@ const NOTICES = {
       waitsForOthers(assignment),
     ends: true,
     content: notStarted,
+  },
+  'sla-warning': {
+    label: 'SLA at risk',
+    isKept: false,
+    isUrgent: ({ routing }) => routing?.isOnCall === true,
+    isSettled: (assignment, { recipient }) =>
+      isClosed(assignment) ||
+      waitsForOthers(assignment) ||
+      assignment.holder?.id !== recipient ||
+      assignment.attention?.warned !== recipient,
+    ends: true,
+    content: warned,
+  },
+  'still-waiting': {
+    label: 'Work still waiting',
+    isKept: false,
+    isSettled: (assignment) => deferralOf(assignment) === undefined,
+    ends: true,
+    content: warned,
   },
   refused: {
     label: 'Not assigned',

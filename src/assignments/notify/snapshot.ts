@@ -52,7 +52,9 @@ export function createSnapshots({
   /** The destination of the open offer. A message that was already posted stays where it is. */
   async function deliveryOf(assignment: Assignment): Promise<Delivery> {
     const { routing, asks } = assignment;
-    const isOwnOffer = offerOf(assignment) !== undefined && asks.at(-1)?.bundle === undefined;
+    const isOwnOffer =
+      offerOf(assignment) !== undefined &&
+      asks.find(({ round }) => round === offerOf(assignment)?.round)?.bundle === undefined;
     const channel = routing && isOwnOffer ? (await poolOf(routing.pool))?.channel : undefined;
     if (channel === undefined) return DIRECT;
     return { mode: 'channel', workspace: channel.workspace, channel: { id: channel.id, name: channel.name } };
@@ -157,12 +159,16 @@ function isSettled(assignment: Assignment, row: PlannedNotification): boolean {
   if (row.kind === 'notice') return noticeTypeOf(row)?.isSettled(assignment, row) ?? true;
   if (row.kind === 'outcome-comment' || row.topic === 'assigned') return !isHeld(assignment, row.round);
   if (row.topic === 'misplaced') return misplacementOf(assignment)?.round !== row.round;
-  return isRequest(row) && !isAwaited(assignment, row);
+  return isRequest(row) && row.topic !== 'relieved' && !isAwaited(assignment, row);
 }
 
 /** If the assignment no longer lists the ask, it ended long ago and is shown as an ended offer. */
 const statementOf = (assignment: Assignment, row: PlannedNotification): WorkContent =>
-  askContent(assignment, askOf(assignment, row) ?? { kind: 'offer', round: row.round }, readerOf(row));
+  askContent(
+    assignment,
+    askOf(assignment, row) ?? { kind: row.topic === 'relieved' ? row.topic : 'offer', round: row.round },
+    readerOf(row),
+  );
 
 const isRestrictedIn = ({ kind }: PlannedNotification, { item }: Assignment): boolean =>
   kind === 'channel-request' && item.security !== undefined;

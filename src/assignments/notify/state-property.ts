@@ -54,6 +54,9 @@ function isChange({ asks, closed, holder, withdrawn }: Assignment, event: Assign
     case 'assignment.unstarted-approval':
     case 'assignment.misplaced':
     case 'assignment.reminded':
+    case 'assignment.warned':
+    case 'assignment.paged':
+    case 'assignment.page-ended':
     case 'assignment.written':
     case 'assignment.forbidden':
     case 'assignment.refused':

@@ -4,11 +4,14 @@ import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { phrase } from '../../messaging/templates/phrase';
 import {
   hasBegun,
+  isOfferedTo,
   leadsOf,
   misplacementOf,
   nomineeOf,
   type Offer,
   offerOf,
+  pageFor,
+  pagesIn,
   stateOf,
   subjectOf,
   waitsForOthers,
@@ -61,7 +64,7 @@ export function toView(state: Assignment, { actor, at, resolved }: ViewContext):
     holder: holder?.id,
     offeredTo: offerOf(state)?.to,
     suggested: phase?.type === 'suggested' ? phase.to : undefined,
-    round: phase !== undefined && 'round' in phase ? phase.round : undefined,
+    round: pageFor(state, actor.by)?.round ?? (phase !== undefined && 'round' in phase ? phase.round : undefined),
     ...(isShadow ? SHADOW : summaryOf(state, actor)),
     problem: problemOf(state),
     isBusy: postponed === undefined && (isNew || phase?.type === 'due' || write?.status === 'owed'),
@@ -85,7 +88,10 @@ function summaryOf(state: Assignment, actor: AssignmentActor): Summary {
   }
   if (search !== undefined) {
     const { headline, details } = searchSummary(search, state, actor);
-    return { headline, details: [...details, ...reassignmentLines(assignmentCardOf(state, actor.by))] };
+    return {
+      headline,
+      details: [...details, ...pagedLines(state, actor), ...reassignmentLines(assignmentCardOf(state, actor.by))],
+    };
   }
   const notes = [withdrawn && WITHDRAWN[withdrawn], write?.status === 'owed' ? 'Updating Jira…' : undefined].flatMap(
     (note) => (note ? [[note]] : []),
@@ -100,6 +106,9 @@ function summaryOf(state: Assignment, actor: AssignmentActor): Summary {
   const next = released ? phrase`${remover} ${releaseText(state)}. ${advice}` : [advice];
   return { headline: ['No assignee'], details: notes.length > 0 ? notes : [next] };
 }
+
+const pagedLines = (state: Assignment, { by }: AssignmentActor): readonly Phrase[] =>
+  pagesIn(state).map(({ to }) => phrase`${to === by ? 'You' : { person: to }} can still accept.`);
 
 function progressNotes(state: Assignment): readonly Phrase[] {
   if (waitsForOthers(state))
@@ -222,7 +231,7 @@ function actionsOf(state: Assignment, actor: AssignmentActor): AssignmentView['a
 
 function likelyActions(state: Assignment, { by }: AssignmentActor): readonly AssignmentAction['type'][] {
   const { holder, search, escalation } = state;
-  if (offerOf(state)?.to === by) return ['accept', 'reassign'];
+  if (isOfferedTo(state, by)) return escalation ? ['accept', 'reassign', 'assign'] : ['accept', 'reassign'];
   if (holder?.id === by) return ['hand-over', 'reassign', 'assign'];
   if (search?.phase.type === 'deferred') return ['take-over', 'assign'];
   if (escalation !== undefined || search?.phase.type === 'suggested')

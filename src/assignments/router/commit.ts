@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { correlationAfter } from '../../base/ledger/record';
 import type { AccountId } from '../../base/shared/brand';
 import { inChunks, inParallel } from '../../base/shared/parallel';
-import { latestAsks } from '../core/assignment';
+import { asksSince } from '../core/assignment';
 import { IDLE } from '../core/choose/team';
 import { set } from '../core/transition';
 import type { Ask } from '../schema/assignment-schema';
@@ -18,7 +18,7 @@ const BULK_CHANGES = 10;
 
 /** The messages that a step adds. */
 const newAsksOf = ({ stored, transition }: StoredStep): readonly Ask[] =>
-  latestAsks(transition.next.asks, stored.sequence + 1);
+  asksSince(transition.next.asks, stored.sequence + 1);
 
 /** Stores the bundles that these steps need, and returns the steps with their asks linked to those bundles. */
 export async function bundleAsks(
@@ -42,13 +42,18 @@ export async function bundleAsks(
       .filter((step) => newAsksOf(step).length > 0 && step.transition.next.search?.change)
       .map(({ stored }) => stored.id),
   );
+  // A person gets one repeat for all of their on-call work, however few work items that is.
+  const paged = new Set(
+    steps.filter(({ transition }) => transition.next.search?.paging).map(({ stored }) => stored.id),
+  );
   const isBulk = (id: string): boolean => changed.size >= BULK_CHANGES && changed.has(id);
 
   const bundleOf = new Map<Ask, string>();
   const lists = [...groups.values()].flatMap((group) => inChunks(MAX_BUNDLE_MEMBERS, group));
   await inParallel(MAX_CONCURRENT, lists, async (list) => {
     const [first] = list;
-    if (first === undefined || (list.length <= SINGLE_ASKS && !isBulk(first.id))) return;
+    const mostSingles = list.some(({ id }) => paged.has(id)) ? 1 : SINGLE_ASKS;
+    if (first === undefined || (list.length <= mostSingles && !isBulk(first.id))) return;
     const members = list.map((each) => ({ id: each.id, round: each.ask.round }));
     const draft = { id: ids.next('bdl'), kind: first.ask.kind, to: first.ask.to, members };
     // Slack doesn't notify people when a message is updated, so on-call work always gets a new bundle.

@@ -1,6 +1,6 @@
 import type { AccountId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
-import { latestAsks, leadsOf } from '../core/assignment';
+import { asksSince, leadsOf } from '../core/assignment';
 import { haveSameLeads } from '../core/choose/lead';
 import type { Team } from '../core/choose/team';
 import { NO_ROSTER, reconsider } from '../core/reconsider';
@@ -36,7 +36,7 @@ export async function checkDelegates(run: RouterRun, job: StoredJob, result: Ass
 }
 
 function reliesOnLeads({ stored, given }: StoredJob, { next, events }: AssignmentTransition, team: Team): boolean {
-  const asked = latestAsks(next.asks, stored.sequence + 1).filter(isForLead);
+  const asked = asksSince(next.asks, stored.sequence + 1).filter(isForLead);
   const notices = events.flatMap((event) => noticeOf(next, event) ?? []);
   const readers = [
     ...asked.map(({ to }) => to),

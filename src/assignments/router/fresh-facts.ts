@@ -10,7 +10,7 @@ import type { ApprovalFacts } from '../../features/approval-facts';
 import type { RightsCheck } from '../../site/subjects/access/rights';
 import type { ActorRights, VerifiedActor } from '../../site/subjects/core/rights';
 import { idOf } from '../../site/subjects/reading/field-value';
-import { nomineeOf, subjectOf } from '../core/assignment';
+import { nomineeOf, pagesIn, subjectOf } from '../core/assignment';
 import { rematchBeforeDecision } from '../core/choose/rematch';
 import type { AssignmentCommand } from '../core/command';
 import { type CheckedCommand, isDeclining, poolThatChose } from '../core/execute';
@@ -88,7 +88,7 @@ export function openFacts(deps: FreshFactsDeps, all: readonly StoredAssignment[]
     const t = await applyItem(known);
     const { item, routing } = t.next;
     const [space, workItem] = [await spaceOf(item.space), await workItemOf(t.next)];
-    if (!space?.isOn || !workItem || !routing || nomineeOf(t.next) === undefined) return t;
+    if (!space?.isOn || !workItem || !routing || (nomineeOf(t.next) ?? pagesIn(t.next)[0]) === undefined) return t;
     if (!mayMatchDifferently(t.next, workItem, space)) return t;
     const table = await tableIn(space.id);
     const rules = await table.inForce();

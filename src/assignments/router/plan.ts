@@ -54,6 +54,10 @@ async function checkedSteps(
 }
 
 function chosenIn(step: RouterStep | undefined): AccountId | undefined {
+  const paged = step?.transition.events
+    .filter((event) => event.type === 'assignment.paged')
+    .find(({ isFirst }) => isFirst);
+  if (paged !== undefined) return paged.to;
   const resolved = step?.transition.events.findLast((event) => event.type === 'assignment.resolved');
   return resolved?.outcome === 'shadow' ? undefined : resolved?.to;
 }

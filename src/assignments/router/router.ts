@@ -6,7 +6,7 @@ import type { AccountId, Instant } from '../../base/shared/brand';
 import { ConflictError, describeError, UnreadableError } from '../../base/shared/errors';
 import { NEVER } from '../../base/time/instant';
 import { recordOfToken } from '../../messaging/delivery/due';
-import { latestAsks, peopleCountedFor } from '../core/assignment';
+import { asksSince, peopleCountedFor } from '../core/assignment';
 import { peopleToUncount } from '../core/step';
 import { nextLookAt, type StoredAssignment } from '../store/store';
 import { routingTask } from '../store/tasks';
@@ -165,7 +165,9 @@ async function loadReadable(
 
 function peopleIn({ transition: { next }, roster }: StoredJob): readonly AccountId[] {
   const members = [...roster.teams.values()].flatMap((team) => team.members.map(({ id }) => id));
-  const others = [next.search?.to, next.item.assignee].filter((id) => id !== undefined);
+  const others = [next.search?.to, next.item.assignee, next.search?.paging && next.escalation?.to].filter(
+    (id) => id !== undefined,
+  );
   return [...members, ...others, ...next.counted, ...peopleCountedFor(next)];
 }
 
@@ -182,7 +184,7 @@ async function relay(deps: RouterDeps, steps: readonly StoredStep[], clicked: st
     owing.flatMap((step) => {
       const firstOwed = step.stored.owed[0]?.sequence ?? step.stored.sequence + 1;
       const { asks, routing } = step.transition.next;
-      return latestAsks(asks, firstOwed).flatMap(({ bundle }) => bundle ?? (routing?.isOnCall ? step.stored.id : []));
+      return asksSince(asks, firstOwed).flatMap(({ bundle }) => bundle ?? (routing?.isOnCall ? step.stored.id : []));
     }),
   );
   return queueRelays(

@@ -16,7 +16,7 @@ import { confirmWrite, forbidWrite } from '../core/jira/observe';
 import { refuseHolder } from '../core/review';
 import { poolPosition } from '../core/switches';
 import { type AssignmentTransition, begin, set, setSearch } from '../core/transition';
-import { postponedUntil, startClockAt } from '../core/waiting/due';
+import { dueTimesOf, followUpAt, isWatched, postponedUntil, startClockAt } from '../core/waiting/due';
 import { isHeldOutsideRules } from '../core/waiting/stranded';
 import { type TestedWorkItem, toItem } from '../events/item';
 import { PROPERTY_KEY } from '../notify/state-property';
@@ -48,7 +48,7 @@ type ClickReads = CheckedClicks['reads'];
 
 /** Jira accepts 50 writes a second. Writes over this limit are scheduled for later, so no run loads them needlessly. */
 const WRITES_PER_RUN = 40;
-const WRITE_PAUSE_MS = 15_000;
+const WRITE_PAUSE_MS = 8_000;
 const MAX_CONCURRENT = 8;
 /** How long Jira may keep returning stale data after it sends an event. */
 const READ_LAG_MS = 60_000;
@@ -87,7 +87,14 @@ export function createSync(run: RouterRun): Sync {
     return (await hasNewTable(state)) || needsNextStep(state);
   }
 
+  /** Held work from an earlier version is read once, if it can have a due time. */
+  async function lacksUrgency(state: Assignment): Promise<boolean> {
+    if (state.attention !== undefined || !isWatched(state)) return false;
+    return dueTimesOf(state).length > 0 || Boolean((await run.tableIn(state.item.space)).space?.slaFields?.length);
+  }
+
   async function needsNextStep(state: Assignment): Promise<boolean> {
+    if ((followUpAt(state) ?? NEVER) <= at || (await lacksUrgency(state))) return true;
     return state.search === undefined ? isReminderDue(state) : needsFields(state, state.search);
   }
 

@@ -49,10 +49,12 @@ const routing = z.object({
   takesBack: flag,
   comments: flag,
   startMinutes: z.optional(z.number()),
+  /** Set only for on-call work, whose questions repeat at this interval. */
+  acceptMinutes: z.optional(z.number()),
 });
 
 /** The running SLA that is due first. */
-const sla = z.object({ name: z.string(), dueAt: instant });
+const sla = z.object({ name: z.string(), dueAt: instant, goalMs: z.optional(z.number()) });
 
 /** The facts that an offer shows. The reporter's name is stored because looking it up would cost REST points. */
 const brief = z.object({
@@ -144,6 +146,7 @@ export const cause = z.enum([
   'holder-gone',
   'take-back',
   'changed',
+  'unattended',
 ]);
 /** A reason is passed on with the work item, so its author may differ from the actor. Older records have no author. */
 export const authoredReasonShape = { reason: maybeText, writtenBy: maybeAccount };
@@ -156,6 +159,20 @@ export const searchRequest = {
   change: z.optional(change),
 };
 
+/** An on-call offer that has no deadline. `round` is the person's latest message. */
+const page = z.object({ to: account, round: z.number(), why, pool: z.string(), repeatAt: z.optional(instant) });
+
+/** The repeats of an unanswered on-call question. `routing` has the pool that was asked first. */
+const paging = z.object({
+  since: instant,
+  routing,
+  pages: z.array(page),
+  /** When one more person is asked. Unset once it is the lead's turn. */
+  widenAt: z.optional(instant),
+  /** When the lead is asked again. */
+  leadAt: z.optional(instant),
+});
+
 /** The search for a new holder. */
 export const search = z.object({
   cause,
@@ -164,7 +181,8 @@ export const search = z.object({
   ...searchRequest,
   demand: z.optional(demand),
   waited: z.optional(waited),
-  /** The lead has been notified that no approval has started. */
+  paging: z.optional(paging),
+  /** The lead has heard that the work item waits under "not yet", for an approval or for anything else. */
   isApprovalReported: flag,
   /** The pool that was being asked before a rule deferred the work item. */
   askedIn: z.optional(z.object({ pool: z.string(), isOnCall: flag })),
@@ -227,7 +245,19 @@ const holder = z.object({
   /** A person passed the work on to the holder or their pool, so it wasn't Baton's own choice. */
   isPassedOn: flag,
   /** Another pool's rule matches the work item now. `round` is the message that told the holder. */
-  belongsTo: z.optional(z.object({ pool: z.string(), poolName: z.string(), round: z.number(), change })),
+  belongsTo: z.optional(
+    z.object({
+      pool: z.string(),
+      poolName: z.string(),
+      round: z.number(),
+      change,
+      isOnCall: flag,
+      /** When that rule's time to accept ends. Older records don't have it. */
+      dueAt: z.optional(instant),
+    }),
+  ),
+  /** When to check that the work is attended to. Unset if it has no due time, or hasn't been checked. */
+  lookAt: z.optional(instant),
   /** When the holder's absence starts or ends, or the lead is due to be notified of it. */
   absenceCheckAt: z.optional(instant),
   /** Set during a hand-over: the rule and the explanation that apply again if the holder keeps the work item. */
@@ -244,7 +274,7 @@ export const escalation = z.object({
 
 /** A message that is kept up to date. If `bundle` is set, the ask is one line in that bundle's message. */
 const ask = z.object({
-  kind: z.enum(['offer', 'assigned', 'suggestion', 'escalation', 'misplaced']),
+  kind: z.enum(['offer', 'assigned', 'suggestion', 'escalation', 'misplaced', 'relieved']),
   round: z.number(),
   to: account,
   bundle: maybeText,
@@ -255,6 +285,10 @@ const ask = z.object({
   declinedAt: z.optional(instant),
   /** The offer moved on because the recipient's shift had ended. */
   isShiftOver: flag,
+  /** The offer repeats or widens an on-call question. */
+  isPage: flag,
+  /** A newer message asks the same person the same. */
+  isRepeated: flag,
   /** The change that ended the ask. */
   endedBy: z.optional(change),
   /** For misplaced work, the pool that it belongs to. */
@@ -291,6 +325,17 @@ export const withdrawal = z.enum([
   'not-yet',
 ]);
 
+/** How urgent the work item was at the last read, and what Baton has done about that. */
+const attention = z.object({
+  priority: maybeText,
+  reprioritizedAt: z.optional(instant),
+  sla: z.optional(sla),
+  /** The person who was warned about this SLA. */
+  warned: maybeAccount,
+  /** The keys of the due times for which Baton has looked for someone else. */
+  handled: z.optional(z.array(z.string())),
+});
+
 export const assignment = z.object({
   item,
   siteUrl: z.string(),
@@ -308,6 +353,8 @@ export const assignment = z.object({
   /** Jira didn't say whether a chosen person may see the work item, so being chosen doesn't prove access. */
   isAccessUnknown: flag,
   escalation: z.optional(escalation),
+  /** An older record gets this with its next read. */
+  attention: z.optional(attention),
   write: z.optional(write),
   /** The latest assignees that Baton set out to write. They are stored first, because a write can take effect late. */
   targets: z.optional(z.array(z.nullable(account))),
@@ -351,6 +398,8 @@ export type AssignmentChange = z.output<typeof change>;
 export type Holder = NonNullable<Assignment['holder']>;
 export type Routing = NonNullable<Assignment['routing']>;
 export type HolderSearch = NonNullable<Assignment['search']>;
+export type Paging = NonNullable<HolderSearch['paging']>;
+export type Page = Paging['pages'][number];
 export type WriteRefusal = z.output<typeof refusal>;
 export type Withdrawal = z.output<typeof withdrawal>;
 export type Sla = z.output<typeof sla>;

@@ -26,7 +26,9 @@ export const deferredPhase = z.object({
   facts: z.optional(z.array(z.string())),
   /** When to reread an approval that can change state without an event. */
   recheckAt: z.optional(instant),
-  /** When to notify the lead that no approval has started. */
+  /** The pool that is likely to get the work item afterward. */
+  pool: z.optional(z.string()),
+  /** When to tell that pool's lead about the wait. */
   reportAt: z.optional(instant),
 });
 

@@ -143,6 +143,11 @@ export const assignmentEvent = z.discriminatedUnion('type', [
   }),
   /** The holder `who` hasn't started in time. `to` is told: first the holder, and later the lead. */
   z.object({ type: z.literal('assignment.reminded'), who: account, to: account }),
+  /** The holder is warned of an SLA. With `ruleName`, a lead is told of work that this rule keeps waiting. */
+  z.object({ type: z.literal('assignment.warned'), to: account, ruleName: maybeText }),
+  /** An unanswered on-call question is repeated, or widened to one more person. */
+  z.object({ type: z.literal('assignment.paged'), to: account, isFirst: flag }),
+  z.object({ type: z.literal('assignment.page-ended'), to: account }),
   /** A click failed its check. The audit entry leaves out `submission`. */
   z.object({
     type: z.literal('assignment.refused'),

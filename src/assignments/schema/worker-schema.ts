@@ -17,6 +17,8 @@ export const worker = z.object({
     }),
   ),
   topics: z.record(z.string(), z.number()),
+  /** When an on-call question was last repeated to them, and when the next repeat is due. */
+  beat: z.optional(z.object({ at: z.number(), nextAt: z.number() })),
 });
 
 /** A person's open work and turns, over all pools. */

@@ -100,7 +100,7 @@ function toTask(assignment: View<Assignment>, ask: Ask): OpenTask {
         )
       : undefined,
     since: sinceOf(assignment),
-    dueAt: offerOf(assignment)?.until,
+    dueAt: offerOf(assignment)?.round === ask.round ? offerOf(assignment)?.until : undefined,
     lines: linesOf(assignment, ask),
     buttons: (behavior) => buttonsOf(ASSIGNMENT_BUTTONS, content, { token, behavior }),
   };

@@ -7,6 +7,7 @@ import { NEVER } from '../../base/time/instant';
 import {
   ASSIGNMENT_PREFIX,
   assignmentId,
+  deferralOf,
   isResting,
   logFieldsOf,
   nomineeOf,
@@ -14,7 +15,7 @@ import {
   placeInLine,
 } from '../core/assignment';
 import { contextsOf } from '../core/context';
-import { dueAt, IMMEDIATELY } from '../core/waiting/due';
+import { dueAt, dueTimesOf, IMMEDIATELY, isWatched } from '../core/waiting/due';
 import type { Assignment } from '../schema/assignment-schema';
 import type { AssignmentEvent, ClickCommand } from '../schema/event-schema';
 import { assignmentRecord } from '../schema/record-schema';
@@ -34,6 +35,10 @@ const NONE = 'none';
 /** Offers held by an off-duty person sort first, so that they can be queried separately. */
 const RESTING = 0;
 const MAX_LISTED = 1_000;
+const MAX_COUNTED = 300;
+
+/** Work under "not yet" belongs to no pool, so it is listed beside the pool that is likely to get it. */
+const deferredKey = (pool: string | undefined): string => (pool === undefined ? NONE : `not-yet:${pool}`);
 
 export const assignmentCodec: Codec<Assignment, AssignmentEvent, ClickCommand> = {
   entity: 'assignment',
@@ -48,7 +53,7 @@ export const assignmentCodec: Codec<Assignment, AssignmentEvent, ClickCommand> =
 
   write: ({ state, sequence, owed, submitted, pausedUntil, commands }) => ({
     state: listOf(state),
-    pool: state.routing?.pool ?? NONE,
+    pool: state.routing?.pool ?? deferredKey(deferralOf(state)?.pool),
     person: nomineeOf(state) ?? state.holder?.id ?? NONE,
     space: state.item.space,
     since: isResting(state) ? RESTING : (state.closed?.at ?? placeInLine(state.item, state.search?.demand)),
@@ -139,6 +144,19 @@ export function createAssignmentQueries(store: Store) {
     pageOf,
     due,
     waitingIn: (pool: string, most?: number): Promise<readonly StoredAssignment[]> => allIn('waiting', { pool }, most),
+    /** Counts the work that waits under "not yet" for this pool. Undefined if there is none. */
+    async notYetIn(pool: string): Promise<{ count: number; oldestSince: Instant; isCut: boolean } | undefined> {
+      const found = await allIn('open', { pool: deferredKey(pool) }, MAX_COUNTED);
+      const times = found.flatMap(({ state }) => deferralOf(state)?.at ?? []);
+      return times.length === 0
+        ? undefined
+        : { count: times.length, oldestSince: Math.min(...times), isCut: found.length === MAX_COUNTED };
+    },
+    async overdueIn(pool: string, now: Instant): Promise<{ count: number; isCut: boolean }> {
+      const found = await allIn('open', { pool });
+      const overdue = found.filter(({ state }) => isWatched(state) && dueTimesOf(state).some(({ at }) => at <= now));
+      return { count: overdue.length, isCut: found.length === MAX_LISTED };
+    },
     heldBy: async (person: AccountId): Promise<readonly StoredAssignment[]> =>
       (await allIn('open', { person })).filter(({ state }) => state.holder?.id === person),
     offeredTo: async (person: AccountId): Promise<readonly StoredAssignment[]> =>

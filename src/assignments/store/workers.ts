@@ -28,11 +28,11 @@ export async function loadWorkers(
 /** Replaces the row that has this version. */
 export const toWorkerWrite = (
   id: AccountId,
-  { open, declined, turns, topics }: Worker,
+  { open, declined, turns, topics, beat }: Worker,
   version: number,
 ): EntityWrite => ({
   entity: 'worker',
   key: keyPart(id),
-  value: { version: version + 1, data: { v: 1, worker: { open, declined, turns, topics } } },
+  value: { version: version + 1, data: { v: 1, worker: { open, declined, turns, topics, beat } } },
   ifVersion: version,
 });

@@ -18,7 +18,7 @@ import type { Metrics } from './metrics';
 
 type Deps = SettingsDeps & {
   jira: Pick<Jira, 'workItemsAsUser'>;
-  queries: Pick<AssignmentQueries, 'byIds' | 'idsIn'>;
+  queries: Pick<AssignmentQueries, 'byIds' | 'idsIn' | 'notYetIn'>;
   metrics: Metrics;
 };
 
@@ -97,12 +97,13 @@ export function createTeamLoadCalls(deps: Deps) {
       input: nowInput,
       run: ({ pool: id }, caller): Promise<Answer<LoadView>> =>
         ifVisible(caller, id, async (stored) => {
-          const [pool, progress, waiting] = await Promise.all([
+          const [pool, progress, waiting, notYet] = await Promise.all([
             toPoolView(deps, caller, stored),
             progressIn(stored.pool),
             waitingIn(caller, stored.pool),
+            queries.notYetIn(id),
           ]);
-          return { pool, progress, ...waiting };
+          return { pool, progress, ...waiting, notYet };
         }),
     }),
 

@@ -57,4 +57,6 @@ export type LoadView = {
   /** Only work items that the viewer may see, the oldest first. */
   waiting: readonly WaitingItem[];
   isWaitingCut: boolean;
+  /** The work that waits under a "not yet" rule and is likely to come to this pool, if there is any. */
+  notYet?: { count: number; oldestSince: number; isCut: boolean };
 };

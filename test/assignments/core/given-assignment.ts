@@ -33,6 +33,8 @@ export const team = (more: Partial<Team> = {}, at = NOW): Team => ({
   after: (_, minutes) => at + minutes * 60_000,
   minutesUntil: (_, then) => (then - at) / 60_000,
   dutyEndsAt: () => NEVER,
+  dutyAt: () => ({ isWorking: true, isOnCall: false, isAway: false, until: NEVER }),
+  rotation: () => [],
   nextDay: (_, from) => from + 24 * HOUR_MS,
   later: (then) => team({ ...more, changesAt: NEVER }, then),
   ...more,

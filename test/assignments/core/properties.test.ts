@@ -185,8 +185,11 @@ it('asks a person again in the same round only if their earlier offer moved on w
   });
 });
 
-it('lets only the person who was asked accept', () => {
-  always(has('assignment.accepted'), ({ before, next }) => expect(next.holder?.id).toBe(offerOf(before)?.to));
+it('lets only the person who has the offer accept, or anyone who missed it under an on-call rule', () => {
+  always(has('assignment.accepted'), ({ before, next }) => {
+    const missed = before.routing?.isOnCall ? (before.search?.missed ?? []) : [];
+    expect([offerOf(before)?.to, ...missed]).toContain(next.holder?.id);
+  });
 });
 
 it('requires a reason to reassign work in progress, unless the work was reopened', () => {

@@ -59,7 +59,7 @@ it('asks a person who declined routine work again if it became an incident while
   expect([desk.asked(id), desk.told('lea')]).toEqual(['ana', []]);
 });
 
-it('asks the lead again if work that could wait for an absent holder becomes an incident', async () => {
+it('asks the other pool if work that could wait for an absent holder becomes an incident', async () => {
   const desk = await givenIncidents();
   const id = await desk.held();
   await desk.type('ana', 'away until friday');
@@ -67,10 +67,25 @@ it('asks the lead again if work that could wait for an absent holder becomes an 
   await desk.act(id, 'lea', { type: 'assign', to: ANA });
 
   await desk.raise(id);
-  await desk.story.settle(11);
 
-  expect(desk.buttons('lea')).toContain('assign');
+  expect(desk.asked(id)).toBe('chloe');
 });
+
+it.each(['its priority changes', 'the absence is extended'])(
+  'asks the lead again about work that could wait when %s',
+  async (what) => {
+    const desk = await givenIncidents();
+    const id = await desk.held();
+    await desk.type('ana', 'away until wednesday');
+    await desk.story.settle(11);
+    await desk.act(id, 'lea', { type: 'assign', to: ANA });
+
+    await (what === 'its priority changes' ? desk.setPriority(id, 'High') : desk.type('ana', 'away until friday'));
+    await desk.story.settle(75);
+
+    expect(desk.buttons('lea')).toContain('assign');
+  },
+);
 
 it('wakes no one on call for routine work when the only agent’s shift ends', async () => {
   const desk = await givenDesk({ startAt: berlin(18, '16:50'), pool: { people: [{ id: ANA }], hours: OFFICE_HOURS } });

@@ -45,6 +45,16 @@ describe('while the lead is away', () => {
     expect(desk.assignee(id)).toBe('ana');
   });
 
+  it('follows delegates until it reaches one who is present', async () => {
+    const desk = await givenLead();
+    await desk.away('lea', { to: [BERT] });
+    await desk.away('bert', { to: [EVA] });
+
+    await desk.declined();
+
+    expect(desk.deciders()).toEqual(['eva']);
+  });
+
   it('sends the team summary to the stand-ins', async () => {
     const desk = await givenLead();
     await desk.pool({ people: [{ id: ANA }], summaries: 'daily' }, desk.poolId);

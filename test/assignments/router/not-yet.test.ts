@@ -74,16 +74,20 @@ describe('a rule that says "not yet"', () => {
     expect(desk.asked(requested)).toBe('chloe');
   });
 
-  it('writes nothing and tells no one while nothing changes, and is not listed as waiting', async () => {
+  it('tells the lead once, then writes nothing while nothing changes, and is not listed as waiting', async () => {
     const desk = await givenTriage();
     const id = await desk.report(UNTRIAGED);
-    await desk.story.settle(10);
+    await desk.story.hours(9);
     const row = () => desk.story.stored('assignment').find(({ key }) => key === `asg-${id}`)?.value;
     const before = row();
 
     await desk.story.hours(50);
 
-    expect([row(), before?.state, desk.told('lea')]).toEqual([before, 'open', []]);
+    expect([row(), before?.state, desk.told('lea')]).toEqual([
+      before,
+      'open',
+      [expect.stringMatching(/^Work still waiting/)],
+    ]);
   });
 
   it('spends no REST points on an edit that no rule depends on', async () => {

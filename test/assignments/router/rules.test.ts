@@ -211,9 +211,8 @@ describe('waiting work', () => {
     await desk.onCall(desk.poolId, 'ana');
     await desk.rules([{ pool: desk.poolId, strategy: 'on-call', keepsCapacity: true }]);
     await desk.held();
-    await desk.report();
 
-    await desk.story.settle(31);
+    await desk.report();
 
     expect(desk.told('lea')).toEqual([expect.stringMatching(/^Assignee needed/)]);
   });

@@ -110,14 +110,14 @@ describe('the time to start', () => {
     expect(reminders(desk)).toEqual(['bert']);
   });
 
-  it('tells the lead right away if the holder is away', async () => {
+  it('asks a colleague to take over if the holder is away', async () => {
     const desk = await givenDesk({ rule });
-    await desk.held();
+    const id = await desk.held();
     await desk.type('ana', 'away until friday');
 
-    await desk.story.settle(65);
+    await desk.story.settle(1);
 
-    expect(reminders(desk)).toContain('lea');
+    expect([desk.asked(id), desk.assignee(id)]).toEqual(['bert', 'ana']);
   });
 
   it.each(['the work item is closed', 'routing is turned off'])('reminds no one after %s', async (cause) => {

@@ -69,7 +69,7 @@ describe('approve, then assign', () => {
     expect([await desk.waitsFor(id), desk.told('ana'), desk.told('lea')]).toEqual([
       'The approval “Spending” was rejected.',
       [],
-      [],
+      [expect.stringMatching(/^Work still waiting/)],
     ]);
   });
 
@@ -177,7 +177,7 @@ describe('approve, then assign', () => {
     const desk = await givenApproval({ startWhen }, { rule: { needsAcceptance: false } });
     const id = await desk.report({ summary: 'Two laptops for support' });
     await desk.story.hours(9);
-    expect([desk.assignee(id), desk.told('lea')]).toEqual([undefined, []]);
+    expect([desk.assignee(id), desk.told('lea')]).toEqual([undefined, [expect.stringMatching(/^Work still waiting/)]]);
     expect(await desk.waitsFor(id)).toContain('is still pending');
 
     await desk.decide(id, 'approve');

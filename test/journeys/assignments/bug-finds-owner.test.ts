@@ -54,7 +54,10 @@ it('offers urgent work at night only to the people on call, then the lead, and d
   const urgent = await desk.report(URGENT);
 
   await desk.story.settle(31);
-  expect(desk.told('sam')).toEqual([expect.stringContaining('Baton offered this work item to Priya')]);
+  expect(desk.told('sam')).toEqual([
+    expect.stringMatching(/^Asked again/),
+    expect.stringContaining('Nobody has accepted yet'),
+  ]);
   expect(desk.told('priya')).toEqual([
     expect.stringMatching(/Highest priority · Bug · Reported by .*you’re the backup/),
   ]);

@@ -115,7 +115,7 @@ function updateDemand(t: AssignmentTransition, demand: Demand, change: Assignmen
 function withdrawAsks(t: AssignmentTransition, change: AssignmentChange): AssignmentTransition {
   const { next } = t;
   const asks = next.asks.map((ask) => (isAwaited(next, ask) ? { ...ask, endedBy: change } : ask));
-  const ended = setSearch(set(t, { asks, escalation: undefined }), { phase: { type: 'due' } });
+  const ended = setSearch(set(t, { asks, escalation: undefined }), { phase: { type: 'due' }, paging: undefined });
   return nomineeOf(next) === undefined ? ended : emit(ended, { type: 'assignment.withdrawn', because: 'changed' });
 }
 

@@ -1,7 +1,7 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import type { Assignment, HolderSearch, Routing } from '../../schema/assignment-schema';
 import type { AssignmentEvent } from '../../schema/event-schema';
-import { isStarted } from '../assignment';
+import { isStarted, movesUnasked } from '../assignment';
 import { OCCASIONS, type SearchOccasion } from '../codes';
 import { departureOf, type Roster } from '../review';
 import {
@@ -62,7 +62,9 @@ function teamFor(search: HolderSearch, { teams, rule }: Situation): Team | undef
 
 /** When a person passes work on, they expect an offer, whatever the rule's mode. */
 export const isPassedOn = ({ cause, to, pool, by }: HolderSearch): boolean =>
-  cause === 'hand-over' || to !== undefined || (cause === 'asked' && pool !== undefined && by !== undefined);
+  cause === 'hand-over' ||
+  to !== undefined ||
+  ((cause === 'asked' || cause === 'unattended') && pool !== undefined && by !== undefined);
 
 /** Whether the person who was chosen by name has passed. Unless that ends a hand-over, the rules choose again. */
 export const wasNamedPersonAsked = ({ search, asked }: Assignment): boolean =>
@@ -100,6 +102,7 @@ export const termsOf = (table: number, { index, rule }: Match): Omit<Routing, 'p
   takesBack: rule.takesBack || undefined,
   comments: rule.comments || undefined,
   startMinutes: rule.startMinutes,
+  acceptMinutes: rule.strategy === 'on-call' ? rule.acceptMinutes : undefined,
 });
 
 export const routingOf = (table: number, match: Match, team: Team): Routing => ({
@@ -154,7 +157,9 @@ function askPool(t: AssignmentTransition, attempt: Attempt): Resolution {
   if (chosen === undefined) return wait(t, attempt, choice);
   if (chosen.why === 'before') return assign(t, attempt, choice, chosen);
   if (chosen.id === t.next.holder?.id) return { ...assign(t, attempt, choice, chosen), turn };
-  if (attempt.search.unconfirmed !== undefined) return { ...offer(t, attempt, choice, chosen), turn };
+  // Work that someone has accepted, started or been chosen for stays with them until a colleague agrees.
+  const needsConsent = attempt.search.cause === 'unattended' && !movesUnasked(t.next);
+  if (needsConsent || attempt.search.unconfirmed !== undefined) return { ...offer(t, attempt, choice, chosen), turn };
   if (modeOf(attempt) === 'suggest') return { ...suggest(t, attempt, choice, chosen), turn };
   const needsAcceptance = attempt.rule.needsAcceptance || isPassedOn(attempt.search);
   return { ...(needsAcceptance ? offer : assign)(t, attempt, choice, chosen), turn };
@@ -262,6 +267,7 @@ function wait(t: AssignmentTransition, attempt: Attempt, choice: RoutingChoice):
     fallback,
     asked: t.next.asked,
     missed: search.missed,
+    paging: search.paging,
     newRounds: search.newRounds,
     skills: skillsOf(attempt),
     candidates: choice.candidates,
@@ -270,7 +276,7 @@ function wait(t: AssignmentTransition, attempt: Attempt, choice: RoutingChoice):
   const { escalation } = t.next;
   const waiting = set(setSearch(t, { phase }), { escalation: escalation && { ...escalation, because: obstacle } });
   const explained = known === undefined ? explain(waiting, attempt, choice, { outcome: 'waiting' }) : waiting;
-  const isDue = escalation === undefined && phase.escalateAt <= t.at;
+  const isDue = escalation === undefined && phase.escalateAt <= t.at && search.paging?.widenAt === undefined;
   return isDue ? escalate(explained, { because: obstacle }) : explained;
 }
 
@@ -278,7 +284,7 @@ function wait(t: AssignmentTransition, attempt: Attempt, choice: RoutingChoice):
 function leadDueAt(t: AssignmentTransition): Instant | undefined {
   const { search, escalation } = t.next;
   if (escalation !== undefined) return undefined;
-  if (beginsNewRound(t)) return t.at;
+  if (beginsNewRound(t) || search?.cause === 'unattended') return t.at;
   return search?.phase.type === 'waiting' ? search.phase.escalateAt : undefined;
 }
 

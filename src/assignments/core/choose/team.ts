@@ -36,6 +36,10 @@ export type Team = {
   dutyEndsAt(person: AccountId, isOnCall: boolean): Instant;
   /** When the person's first working day after `from` begins. */
   nextDay(person: AccountId, from: Instant): Instant;
+  /** One person's situation at any instant, and when it can next change. This is far cheaper than `later`. */
+  dutyAt(person: AccountId, at: Instant): { isWorking: boolean; isOnCall: boolean; isAway: boolean; until: Instant };
+  /** Everyone with an on-call shift ahead, the next one first. */
+  rotation(): readonly AccountId[];
   /** The same pool at a later instant. */
   later(at: Instant): Team;
 };

@@ -170,6 +170,6 @@ export function hide(t: AssignmentTransition, until: Instant): AssignmentTransit
   const hidden = set(t, { postponed: { since: postponed?.since ?? t.at, until, isHidden: true } });
   const isInterrupted = search !== undefined && !postponed?.isHidden;
   if (!isInterrupted && nomineeOf(t.next) === undefined && escalation === undefined) return hidden;
-  const paused = setSearch(set(hidden, { escalation: undefined }), { phase: { type: 'due' } });
+  const paused = setSearch(set(hidden, { escalation: undefined }), { phase: { type: 'due' }, paging: undefined });
   return emit(paused, { type: 'assignment.withdrawn', because: 'hidden' });
 }

@@ -1,7 +1,7 @@
 import type { AccountId } from '../../../base/shared/brand';
 import type { AssignedItem, Assignment } from '../../schema/assignment-schema';
 import { hasBegun, progressOf } from '../assignment';
-import { type AssignmentTransition, emit, set, withdraw } from '../transition';
+import { type AssignmentTransition, emit, recheckHolder, set, withdraw } from '../transition';
 
 /** Records that the work hasn't started, whatever its status says. A to-do status needs no such record. */
 export function markUnstarted(t: AssignmentTransition): AssignmentTransition {
@@ -59,6 +59,8 @@ export function noteProgress(
         isWaiting: progress === 'waiting' || undefined,
         wasWaiting: former === 'waiting' || undefined,
       });
+  // Started work can still be due, unless the holder has shown that they are working on it.
+  if (hasJustBegun && search?.cause === 'unattended' && by !== holder?.id) return recheckHolder(noted);
   // After the work item moves or its holder leaves the pool, Jira's assignee remains and can still start the work.
   return hasJustBegun && search !== undefined && search.cause !== 'hand-over' ? withdraw(noted, 'started') : noted;
 }

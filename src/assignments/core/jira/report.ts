@@ -12,6 +12,7 @@ import {
   startSearch,
   writeHolder,
 } from '../transition';
+import { followsFacts } from './change';
 import { observe, override } from './observe';
 import { markUnstarted } from './progress';
 import { isTarget, noteMissed, noteRepair } from './repair';
@@ -45,7 +46,7 @@ export function tracked(
   { siteUrl }: Pick<RoutedSpace, 'siteUrl'>,
   now: AssignmentCommandTime,
 ): AssignmentTransition {
-  const t = followJira(begin({ item, siteUrl, asked: [], asks: [], counted: [] }, now));
+  const t = followJira(begin({ item, siteUrl, asked: [], asks: [], counted: [], attention: {} }, now));
   return item.assignee === undefined || item.updatedAt <= item.createdAt ? markUnstarted(t) : t;
 }
 
@@ -70,6 +71,22 @@ function firstRead(
 ): Assignment['unread'] {
   if (isFound && item.updatedAt < since) return undefined;
   return { notBefore: isCreation && slaFields.length > 0 ? at + SLA_DELAY_MS : undefined };
+}
+
+/**
+ * Jira sends no event for SLAs. A new priority can shorten one, and a new status can start or resume one. An SLA that is
+ * known to run is read again when it is due.
+ */
+export function rereadSla(
+  t: AssignmentTransition,
+  before: Assignment,
+  isReprioritized: boolean,
+): AssignmentTransition | undefined {
+  const { item, unread, attention } = t.next;
+  if (unread !== undefined || !followsFacts(t.next) || item.progress === 'waiting') return undefined;
+  const wasRunning = before.item.progress !== 'waiting' && (attention?.sla?.dueAt ?? 0) > t.at;
+  const mayDiffer = isReprioritized || (item.status !== before.item.status && !wasRunning);
+  return mayDiffer ? set(t, { unread: { notBefore: t.at + SLA_DELAY_MS } }) : undefined;
 }
 
 /** Creates an assignment from the first report of a work item. Returns undefined if no assignment is needed. */

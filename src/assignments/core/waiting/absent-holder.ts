@@ -1,9 +1,10 @@
 import type { Instant } from '../../../base/shared/brand';
 import type { Absence } from '../../../site/people/core/absence';
-import type { Holder } from '../../schema/assignment-schema';
+import type { Assignment, Holder } from '../../schema/assignment-schema';
 import { isPaused } from '../assignment';
 import type { Roster } from '../review';
 import { type AssignmentTransition, emit, escalate, set } from '../transition';
+import { dueTimesOf } from './due';
 
 /** How long a person has to hand over their work after going away, before the lead is notified. */
 const HAND_OVER_MS = 10 * 60_000;
@@ -14,7 +15,8 @@ export function watchAbsentHolder(t: AssignmentTransition, { leaves }: Roster): 
   if (holder === undefined || routing === undefined) return t;
   const leave = search === undefined && !isPaused(t.next) ? leaves?.get(holder.id) : undefined;
   if (leave === undefined || t.at < leave.from) return checkAgainAt(endEscalation(t), leave?.from);
-  if (escalation !== undefined || wasChosenDuring(holder, leave)) return checkAgainAt(t, leave.until);
+  if (escalation !== undefined || isDueAfter(t.next, leave) || wasChosenDuring(t.next, holder, leave))
+    return checkAgainAt(t, leave.until);
 
   const tellAt = Math.min(holder.absenceCheckAt ?? leave.until, t.at + HAND_OVER_MS);
   if (t.at < tellAt) return checkAgainAt(t, tellAt);
@@ -23,10 +25,18 @@ export function watchAbsentHolder(t: AssignmentTransition, { leaves }: Roster): 
 
 /**
  * The lead or the holder knew about the absence. This is also how a lead confirms that the holder can keep the work,
- * until the work item belongs to another pool.
+ * until the work item gets another pool or priority, or the absence is extended.
  */
-const wasChosenDuring = ({ how, since, belongsTo }: Holder, { from }: Absence): boolean =>
-  belongsTo === undefined && since > from && (how === 'chosen' || how === 'taken-over');
+function wasChosenDuring({ attention }: Assignment, holder: Holder, { from, until }: Absence): boolean {
+  const { how, since, belongsTo, absenceCheckAt = until } = holder;
+  const isUnchanged = belongsTo === undefined && (attention?.reprioritizedAt ?? 0) <= since && until <= absenceCheckAt;
+  return isUnchanged && since > from && (how === 'chosen' || how === 'taken-over');
+}
+
+function isDueAfter(assignment: Assignment, { until }: Absence): boolean {
+  const dues = dueTimesOf(assignment);
+  return dues.length > 0 && dues.every(({ at }) => at > until);
+}
 
 const endEscalation = (t: AssignmentTransition): AssignmentTransition =>
   t.next.escalation?.because === 'holder-away'

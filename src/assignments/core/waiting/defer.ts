@@ -1,9 +1,20 @@
+import { NEVER } from '../../../base/time/instant';
 import type { Assignment, HolderSearch } from '../../schema/assignment-schema';
 import { type DeferredPhase, deferralOf, isAsking, isStarted, leadsOf } from '../assignment';
 import type { Match, NotYet } from '../choose/match';
 import { isPassedOn } from '../choose/resolve';
 import type { Team } from '../choose/team';
-import { type AssignmentTransition, emit, endSearchWithoutHolder, set, setSearch, withdraw } from '../transition';
+import {
+  type AssignmentTransition,
+  emit,
+  endSearchWithoutHolder,
+  set,
+  setAttention,
+  setSearch,
+  withdraw,
+} from '../transition';
+import { warningTimeFor } from './due';
+import { afterDuty, workingHoursOf } from './duty';
 import { isUnstarted, recheckTimeOf } from './not-yet';
 
 const WORKING_DAY_MINUTES = 8 * 60;
@@ -34,11 +45,9 @@ export function followDeferral(
 export const overridesNotYet = ({ search, holder }: Assignment): boolean =>
   holder !== undefined && search?.by !== undefined && isPassedOn(search);
 
-/**
- * The pool that would get the work item once approved, if its lead hasn't been told yet that no approval has started.
- */
+/** The pool that is likely to get the work item after its wait. */
 export function poolToNotify({ search }: Assignment, notYet: NotYet | undefined): string | undefined {
-  if (search === undefined || search.isApprovalReported || !notYet?.needsStart) return undefined;
+  if (search === undefined || notYet === undefined) return undefined;
   return notYet.rule.mode === 'shadow' || notYet.next?.rule.mode === 'shadow' ? undefined : notYet.next?.rule.pool;
 }
 
@@ -57,13 +66,31 @@ export function deferUntilReady(
   }
 
   const phase = notYetPhase(t, table, notYet);
-  if (team === undefined) return enter(t, phase);
-  const reportAt = deferralOf(t.next)?.reportAt ?? team.after(team.lead, WORKING_DAY_MINUTES);
-  if (t.at < reportAt) return enter(t, { ...phase, reportAt });
-  const approvals = phase.approvals?.filter(isUnstarted) ?? [];
+  return team === undefined ? enter(t, phase) : reportWait(t, { ...phase, pool: team.id }, notYet, team);
+}
+
+/** The lead hears of the wait after a working day, and before its SLA is breached. */
+function reportWait(
+  t: AssignmentTransition,
+  phase: DeferredPhase,
+  { needsStart }: NotYet,
+  team: Team,
+): AssignmentTransition {
+  const dayEnd = t.next.search?.isApprovalReported
+    ? NEVER
+    : afterDuty(workingHoursOf(team, team.lead), phase.at, WORKING_DAY_MINUTES);
+  const warnAt = warningTimeFor(t.next, team.lead, t.at);
+  const waitUntil = (at: number): AssignmentTransition => enter(t, { ...phase, reportAt: at < NEVER ? at : undefined });
+  if (t.at < Math.min(dayEnd, warnAt)) return waitUntil(Math.min(dayEnd, warnAt));
+
+  const waiting = t.at < warnAt ? waitUntil(warnAt) : setAttention(waitUntil(NEVER), { warned: team.lead });
+  const news =
+    needsStart && t.at < warnAt
+      ? ({ type: 'assignment.unstarted-approval', approvals: phase.approvals?.filter(isUnstarted) ?? [] } as const)
+      : ({ type: 'assignment.warned', ruleName: phase.ruleName } as const);
   return leadsOf(team).reduce(
-    (told, to) => emit(told, { type: 'assignment.unstarted-approval', to, approvals }),
-    setSearch(enter(t, phase), { isApprovalReported: true }),
+    (told, to) => emit(told, { ...news, to }),
+    setSearch(waiting, { isApprovalReported: true }),
   );
 }
 
@@ -130,7 +157,7 @@ function enter(t: AssignmentTransition, phase: DeferredPhase): AssignmentTransit
       escalation: undefined,
       explainedAt: undefined,
     }),
-    { phase, demand: undefined, unconfirmed: undefined, askedIn },
+    { phase, demand: undefined, unconfirmed: undefined, paging: undefined, askedIn },
   );
   const { table, rule, ruleName, until, approvals } = phase;
   const isKnown = known?.ruleName === ruleName && known.until === until;

@@ -1,4 +1,5 @@
-import type { Instant } from '../../../base/shared/brand';
+import type { AccountId, Instant } from '../../../base/shared/brand';
+import { NEVER } from '../../../base/time/instant';
 import type { Assignment } from '../../schema/assignment-schema';
 import { hasBegun, isCounted, isPaused, waitsForOthers } from '../assignment';
 
@@ -22,6 +23,60 @@ export function startClockAt(assignment: Assignment): Instant | undefined {
   return clock.type === 'running' ? clock.dueAt : IMMEDIATELY;
 }
 
+/** `key` stays the same for as long as it is the same due time. */
+export type DueTime = { readonly key: string; readonly at: Instant };
+
+export const START_KEY = 'start';
+
+/** When held work is due: by its time to start, its SLA, and the time to accept of a pool that it now belongs to. */
+export function dueTimesOf(assignment: Assignment): readonly DueTime[] {
+  const { holder, attention } = assignment;
+  if (holder === undefined || waitsForOthers(assignment)) return [];
+  const [breachAt, acceptBy] = [attention?.sla?.dueAt, holder.belongsTo && (holder.belongsTo.dueAt ?? IMMEDIATELY)];
+  return [
+    { key: START_KEY, at: startDueAt(assignment) },
+    { key: `sla ${breachAt}`, at: breachAt },
+    { key: `pool ${acceptBy}`, at: acceptBy },
+  ].filter((due): due is DueTime => due.at !== undefined);
+}
+
+function startDueAt(assignment: Assignment): Instant | undefined {
+  const clock = assignment.holder?.startClock;
+  if (clock === undefined || clock.type === 'stopped' || hasBegun(assignment)) return undefined;
+  if (clock.isOverdue) return IMMEDIATELY;
+  return clock.type === 'running' ? clock.dueAt : undefined;
+}
+
+/** When a quarter of the SLA's time is left. `NEVER` if the person was warned, or if it is too late for a warning. */
+export function warningTimeFor({ attention, item }: Assignment, person: AccountId, at: Instant): Instant {
+  if (attention?.sla === undefined || attention.warned === person || attention.sla.dueAt <= at) return NEVER;
+  const { dueAt: breachAt, goalMs = breachAt - item.createdAt } = attention.sla;
+  return breachAt - Math.round(goalMs / 4);
+}
+
+/** Whether Baton checks that the holder attends to the work. Other searches have their own deadlines. */
+export function isWatched(assignment: Assignment): boolean {
+  const { holder, routing, search, closed, withdrawn } = assignment;
+  if (!holder || !routing || closed || withdrawn === 'turned-off' || isPaused(assignment)) return false;
+  return search === undefined || search.cause === 'unattended';
+}
+
+/** When the holder's attention is checked, or an on-call question is repeated. Both need a read from Jira. */
+export function followUpAt(assignment: Assignment): Instant | undefined {
+  const { holder, search } = assignment;
+  const { pages = [], widenAt, leadAt } = search?.paging ?? {};
+  const times = [
+    isWatched(assignment) ? holder?.lookAt : undefined,
+    search?.phase.type === 'waiting' ? widenAt : undefined,
+    leadAt,
+    ...pages.map(({ repeatAt }) => repeatAt),
+  ];
+  return times.filter((at) => at !== NEVER).reduce(earliest, undefined);
+}
+
+const needsFirstLook = (assignment: Assignment): boolean =>
+  isWatched(assignment) && assignment.holder?.lookAt === undefined && dueTimesOf(assignment).length > 0;
+
 const earliest = (one: Instant | undefined, other: Instant | undefined): Instant | undefined =>
   one === undefined ? other : Math.min(one, other ?? one);
 
@@ -31,7 +86,12 @@ const absenceCheckAt = ({ holder, routing, closed, withdrawn }: Assignment): Ins
 
 /** When the router must next process the assignment. */
 export function dueAt(assignment: Assignment): Instant | undefined {
-  const times = [nextStepAt(assignment), ...(assignment.postponed ? [] : leadTimesOf(assignment))];
+  const times = [
+    nextStepAt(assignment),
+    ...(assignment.postponed
+      ? []
+      : [...leadTimesOf(assignment), assignment.unread ? undefined : followUpAt(assignment)]),
+  ];
   const known = times.filter((each) => each !== undefined);
   return known.length === 0 ? undefined : Math.min(...known);
 }
@@ -60,6 +120,7 @@ function nextStepAt(assignment: Assignment): Instant | undefined {
   if (postponed !== undefined) return postponedUntil(assignment);
   if (unread !== undefined) return unread.notBefore ?? IMMEDIATELY;
   if (write?.status === 'owed' && write.retryAt === undefined) return IMMEDIATELY;
+  if (needsFirstLook(assignment)) return IMMEDIATELY;
   const phase = search?.phase;
   switch (phase?.type) {
     case 'due':
@@ -70,7 +131,9 @@ function nextStepAt(assignment: Assignment): Instant | undefined {
     case 'deferred':
       return [phase.until, phase.recheckAt, phase.reportAt].filter((at) => at !== undefined).sort((a, b) => a - b)[0];
     case 'waiting':
-      return escalation === undefined ? Math.min(phase.retryAt, phase.escalateAt) : phase.retryAt;
+      return (escalation ?? search?.paging?.widenAt) === undefined
+        ? Math.min(phase.retryAt, phase.escalateAt)
+        : phase.retryAt;
     case undefined:
       return earliest(write?.retryAt, earliest(startClockAt(assignment), absenceCheckAt(assignment)));
   }

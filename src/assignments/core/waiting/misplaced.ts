@@ -1,3 +1,5 @@
+import { MINUTE_MS } from '../../../base/shared/durations';
+import { NEVER } from '../../../base/time/instant';
 import type { Assignment, AssignmentChange, Holder, Routing } from '../../schema/assignment-schema';
 import { isStarted } from '../assignment';
 import type { Match } from '../choose/match';
@@ -14,6 +16,7 @@ import {
   setSearch,
   startSearch,
 } from '../transition';
+import { afterDuty, poolTimetable } from './duty';
 
 /** Work that someone holds is misplaced once a change makes the rule of another pool match it. */
 
@@ -39,9 +42,7 @@ function followChange(t: AssignmentTransition, held: HeldWork, today: PlacementC
   const { holder, routing, match, team, change } = held;
   if (isInPlace(held, today)) return holder.belongsTo === undefined ? t : putBack(t, holder, change);
   if (team.id === (t.next.matched?.pool ?? routing.pool) || match.rule.mode === 'shadow') return t;
-  return handsOverAutomatically(t.next, held, today)
-    ? handOver(t, holder, change)
-    : notifyHolder(t, holder, team, change);
+  return handsOverAutomatically(t.next, held, today) ? handOver(t, holder, change) : notifyHolder(t, held);
 }
 
 function isInPlace({ holder, routing, match }: HeldWork, { rules }: PlacementContext): boolean {
@@ -70,16 +71,19 @@ function handOver(t: AssignmentTransition, holder: Holder, change: AssignmentCha
 /** A holder gets one message about each pool. If the work item comes back to that pool, the message is updated. */
 function notifyHolder(
   t: AssignmentTransition,
-  holder: Holder,
-  { id: pool, name: poolName }: Team,
-  change: AssignmentChange,
+  { holder, team, change, match: { rule } }: HeldWork,
 ): AssignmentTransition {
+  const { id: pool, name: poolName } = team;
+  const isOnCall = rule.strategy === 'on-call' || undefined;
+  const inPoolHours = isOnCall ? NEVER : afterDuty(poolTimetable(team), t.at, rule.acceptMinutes);
+  // Clock time also applies if no one in the pool will ever be at work.
+  const dueAt = inPoolHours < NEVER ? inPoolHours : t.at + rule.acceptMinutes * MINUTE_MS;
   const earlier = t.next.asks.findLast((each) => each.to === holder.id && each.pool === pool);
   const asked = earlier === undefined ? ask(t, 'misplaced', holder.id) : t;
   const round = earlier?.round ?? t.sequence;
   const told = set(asked, {
     asks: asked.next.asks.map((each) => (each.round === round ? { ...each, pool } : each)),
-    holder: { ...holder, belongsTo: { pool, poolName, round, change } },
+    holder: { ...holder, belongsTo: { pool, poolName, round, change, isOnCall, dueAt } },
   });
   return emit(told, { type: 'assignment.misplaced', to: holder.id, pool, poolName, change });
 }

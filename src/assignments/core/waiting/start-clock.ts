@@ -7,13 +7,14 @@ import type { Team } from '../choose/team';
 import type { Roster } from '../review';
 import { type AssignmentTransition, emit, set } from '../transition';
 import { hasTimeToStart } from './due';
+import { afterDuty, anyOf, minutesOnDuty, poolTimetable, workingHoursOf } from './duty';
 import { recheckTimeOf } from './not-yet';
 
 type StartClock = NonNullable<Holder['startClock']>;
 
 type StartClockContext = Roster & { readonly item?: ItemFacts; readonly notYet?: NotYet };
 
-/** Counts the holder's working hours, or runs around the clock if they hold the work as the person on call. */
+/** Runs while the holder or anyone in the pool is at work, or around the clock if the holder is on call. */
 type Timer = {
   after(minutes: number): Instant;
   minutesUntil(at: Instant): number;
@@ -87,9 +88,11 @@ function timerOf({ next, at }: AssignmentTransition, { id, why }: Holder, team: 
       minutesUntil: (then) => Math.max(0, then - at) / MINUTE_MS,
     };
   }
+  // The holder's absence doesn't stop the time.
+  const hours = anyOf([workingHoursOf(team, id), poolTimetable(team)]);
   return {
     whenLeadIsIn: (then) => team.later(then).after(team.lead, 0),
-    after: (minutes) => team.after(id, minutes),
-    minutesUntil: (then) => team.minutesUntil(id, then),
+    after: (minutes) => afterDuty(hours, at, minutes),
+    minutesUntil: (then) => minutesOnDuty(hours, at, then),
   };
 }

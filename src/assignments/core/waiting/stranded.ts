@@ -4,7 +4,7 @@ import { hasBegun } from '../assignment';
 import type { ItemFacts, Match, RulesInForce } from '../choose/match';
 import { routingOf } from '../choose/resolve';
 import { type Roster, review } from '../review';
-import { type AssignmentTransition, emit, recheckHolder, set } from '../transition';
+import { type AssignmentTransition, emit, recheckHolder, set, setAttention } from '../transition';
 import { watchAbsentHolder } from './absent-holder';
 
 /**
@@ -35,7 +35,7 @@ const JUST_ASSIGNED_MS = 60 * MINUTE_MS;
 
 /**
  * Applies the matching rule to stranded work if the holder has left, has an absence of a day or more, or has a time to
- * start.
+ * start or an SLA ahead.
  */
 export function adoptUnderRule(
   t: AssignmentTransition,
@@ -50,9 +50,11 @@ export function adoptUnderRule(
   const routed = set(t, { routing: { ...routingOf(match.table, match, team), startMinutes } });
   const reviewed = review(routed, roster);
   if (reviewed.events.length > t.events.length) return reviewed;
-  if (startMinutes === undefined && roster.leaves?.get(holder.id) === undefined) return t;
+  const { sla } = match.demand.brief ?? {};
+  const hasSla = sla !== undefined && sla.dueAt > t.at;
+  if (startMinutes === undefined && !hasSla && roster.leaves?.get(holder.id) === undefined) return t;
   const event = { type: 'assignment.adopted', to: holder.id, ruleName: match.rule.name, poolName: team.name } as const;
-  const adopted = watchAbsentHolder(emit(routed, event), roster);
+  const adopted = watchAbsentHolder(emit(setAttention(routed, { sla }), event), roster);
   // The first read of a new work item doesn't check its assignee's access.
   return t.next.item.security === undefined ? adopted : recheckHolder(adopted);
 }

@@ -25,7 +25,7 @@ export function obstacleOf(
 
 const LASTING = ['lacks-skill', 'cannot-see', 'not-assignable'] as const;
 
-type Wait = Pick<HolderSearch, 'missed' | 'newRounds'> & {
+type Wait = Pick<HolderSearch, 'missed' | 'newRounds' | 'paging'> & {
   readonly obstacle: RoutingObstacle;
   /** The current waiting phase, if the work item is already waiting for the same reason. */
   readonly known: WaitingPhase | undefined;
@@ -56,9 +56,13 @@ export function waitingPhase(wait: Wait): WaitingPhase {
 const MAX_NEW_ROUNDS = 3;
 
 /** The lead has the rest of the working day to decide, before the people who missed their offer are asked again. */
-function newRoundTime({ team, asked, missed = [], newRounds = 0 }: Wait, escalatedAt: Instant): Instant | undefined {
+function newRoundTime(
+  { team, asked, missed = [], newRounds = 0, paging }: Wait,
+  escalatedAt: Instant,
+): Instant | undefined {
   const leftOut = missed.filter((id) => asked.includes(id));
-  if (leftOut.length === 0 || newRounds >= MAX_NEW_ROUNDS) return undefined;
+  // People who are paged can still accept, so they need no new round.
+  if (leftOut.length === 0 || paging !== undefined || newRounds >= MAX_NEW_ROUNDS) return undefined;
   return Math.min(...leftOut.map((id) => team.nextDay(id, escalatedAt)));
 }
 
@@ -84,7 +88,6 @@ function escalationTime({ obstacle, rule, team, fallback, asked, at }: Wait): In
   if (rule.strategy === 'on-call' && fallback?.members.some(({ id }) => asked.includes(id))) return at;
   // Outside a rotation's hours, waiting is expected. It isn't expected when the people on call are busy or away.
   const isShift = rule.strategy === 'on-call' && team.members.some(({ layer }) => layer !== undefined);
-  if (obstacle === 'unavailable')
-    return isShift ? at + rule.acceptMinutes * 60_000 : team.after(team.lead, rule.acceptMinutes);
+  if (obstacle === 'unavailable') return isShift ? at : team.after(team.lead, rule.acceptMinutes);
   return obstacle === 'not-accepted' && rule.strategy !== 'on-call' ? team.after(team.lead, 0) : at;
 }

@@ -1,9 +1,9 @@
 import type { AccountId, Instant } from '../../../base/shared/brand';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
-import { isAwaited, isStarted, misplacementOf, type Offer, offerOf } from '../../core/assignment';
+import { isAwaited, isStarted, misplacementOf, type Offer, offerOf, pagesIn } from '../../core/assignment';
 import type { ChoiceReason } from '../../core/codes';
-import type { Ask, Assignment, Holder } from '../../schema/assignment-schema';
-import { assignmentCardOf } from '../card';
+import type { Ask, Assignment, Holder, Page } from '../../schema/assignment-schema';
+import { assignmentCardOf, unattendedText } from '../card';
 import { workCatalog } from '../catalog';
 import { changeText } from '../change-words';
 import { deferralText } from '../deferral-words';
@@ -25,6 +25,7 @@ export const ASK_LABEL: Record<Ask['kind'], string> = {
   suggestion: 'Assignee suggested',
   escalation: 'Assignee needed',
   misplaced: 'Work item changed',
+  relieved: 'Reassigned',
 };
 
 const { say } = workCatalog;
@@ -36,9 +37,12 @@ type Reader = AccountId | undefined;
 export const isHeld = ({ holder, closed }: Assignment, round: number): boolean =>
   holder?.round === round && closed === undefined;
 
-/** Offers are urgent because the time to accept keeps running during quiet hours. On-call work can't wait either. */
-export const isUrgent = ({ routing }: Assignment, kind: Ask['kind']): boolean =>
-  kind === 'offer' || routing?.isOnCall === true;
+/**
+ * Offers are urgent because the time to accept keeps running during quiet hours. On-call work can't wait either, but
+ * doesn't wake a holder whom Baton is relieving of it.
+ */
+export const isUrgent = ({ routing, search }: Assignment, kind: Ask['kind']): boolean =>
+  kind === 'offer' || (routing?.isOnCall === true && kind !== 'relieved' && !(kind === 'misplaced' && search));
 
 /** The time when Jira confirmed to the router that the recipient of this round can see the work item. */
 export function accessSeenAt(assignment: Assignment, { kind, round }: Ask): Instant | undefined {
@@ -57,9 +61,8 @@ export function askContent(assignment: Assignment, ask: Pick<Ask, 'kind' | 'roun
   if (ask.kind === 'misplaced')
     return misplacedContent(assignment, ask.round, holder?.id === reader, statusText(assignment, reader));
   if (holder !== undefined && isHeld(assignment, ask.round)) return heldContent(assignment, holder, ask.kind, reader);
-  if (!isAwaited(assignment, ask))
-    return say(endedType(assignment, ask), { status: endedText(assignment, ask, reader) });
-  const offer = offerOf(assignment);
+  if (!isAwaited(assignment, ask)) return endedContent(assignment, ask, reader);
+  const offer = pagesIn(assignment).find(({ round }) => round === ask.round) ?? offerOf(assignment);
   if (offer?.round === ask.round) return offerMessage(assignment, offer, reader);
 
   const pool = poolNameOf(assignment);
@@ -80,27 +83,43 @@ export function askContent(assignment: Assignment, ask: Pick<Ask, 'kind' | 'roun
     allBusy: assignment.escalation?.because === 'unavailable',
     noneAccepted: assignment.escalation?.because === 'not-accepted',
   });
-  const notes = [...standInNotes(assignment), newRoundText(assignment)].filter((each) => each.length > 0);
+  const notes = [unattendedText(assignment, reader), ...standInNotes(assignment), newRoundText(assignment)].filter(
+    (each) => each.length > 0,
+  );
   return { ...statement, facts: [pool], notes, buttons: ['assign', 'take-over'] };
 }
+
+function endedContent(assignment: Assignment, ask: Pick<Ask, 'kind' | 'round'>, reader: Reader): WorkContent {
+  if (ask.kind === 'relieved') return say('relieved');
+  const isRepeated = assignment.asks.some((each) => each.round === ask.round && each.to === reader && each.isRepeated);
+  return isRepeated
+    ? say('asked-again')
+    : say(endedType(assignment, ask), { status: endedText(assignment, ask, reader) });
+}
+
+type EndedTemplate = `${Exclude<Ask['kind'], 'relieved'>}-ended`;
+
+export const endedTemplateOf = (kind: Ask['kind']): EndedTemplate => `${kind === 'relieved' ? 'assigned' : kind}-ended`;
 
 const standInNotes = ({ routing }: Assignment): readonly Phrase[] =>
   routing?.standIns === undefined
     ? []
     : [phrase`You’re deciding for ${{ person: routing.lead }}, who isn’t available.`];
 
-function offerMessage(assignment: Assignment, offer: Offer, reader: Reader): WorkContent {
-  const { to, why, until, round } = offer;
+function offerMessage(assignment: Assignment, offer: Offer | Page, reader: Reader): WorkContent {
+  const { to, why, round } = offer;
   const { by: person, reason } = assignment.search ?? {};
   const { brief, named, handOver, change } = assignmentCardOf(assignment, reader);
   const direct = handOver.length === 0 ? 'offer' : 'hand-over';
-  const values = { due: until, pool: poolNameOf(assignment), to, person, reason };
+  const values = { pool: poolNameOf(assignment), to, person, reason };
 
   return {
-    ...say(reader === undefined ? 'channel-offer' : direct, values),
+    ...('until' in offer
+      ? say(reader === undefined ? 'channel-offer' : direct, { ...values, due: offer.until })
+      : say('page', values)),
     facts: [...brief, ...factsOf(assignment, why, round)],
     named,
-    notes: [...(change.length === 0 ? [] : [change]), ...shiftEndNotes(offer, reader)],
+    notes: [...(change.length === 0 ? [] : [change]), ...('until' in offer ? shiftEndNotes(offer, reader) : [])],
     buttons: ['accept', 'reassign'],
   };
 }
@@ -136,8 +155,8 @@ export const briefEscalationText = (assignment: Assignment): Phrase =>
     ? [`Everyone in ${poolNameOf(assignment)} is busy or not available.`]
     : escalationText(assignment);
 
-function remedyText({ escalation }: Assignment): string {
-  const because = escalation?.because;
+function remedyText({ escalation, search }: Assignment): string {
+  const because = search?.cause === 'unattended' ? 'holder-away' : escalation?.because;
   if (because === 'unavailable') return 'Baton keeps trying, or you can choose an assignee.';
   if (because === 'holder-away') return 'Please choose who continues, unless it can wait.';
   if (because === 'holder-gone') return 'Please choose who continues.';
@@ -197,10 +216,10 @@ function holderText(assignment: Assignment, { id }: Holder, reader: Reader): Phr
 function endedType(
   { closed, holder, search }: Assignment,
   { kind, round }: Pick<Ask, 'kind' | 'round'>,
-): 'closed' | 'settled' | `${Ask['kind']}-ended` {
+): 'closed' | 'settled' | EndedTemplate {
   if (closed !== undefined && (kind !== 'offer' || holder?.round === round)) return 'closed';
   const isSettled = holder !== undefined && search === undefined;
-  return isSettled && kind !== 'offer' ? 'settled' : `${kind}-ended`;
+  return isSettled && kind !== 'offer' ? 'settled' : endedTemplateOf(kind);
 }
 
 /** Channels get no field values. If a shift was the cause, only the affected person is told that. */
@@ -228,10 +247,16 @@ export function statusText(assignment: Assignment, reader: Reader): Phrase {
     return phrase`Baton offered this work item to ${offer.to === reader ? 'you in a newer message' : { person: offer.to }}.`;
   }
   if (search?.phase.type === 'deferred') return [`This work item ${deferralText(search.phase)}.`];
-  if (search !== undefined) return ['Baton is looking for someone else.'];
+  if (search !== undefined) return searchText(assignment, reader);
   if (holder !== undefined) return holderText(assignment, holder, reader);
   if (released !== undefined) return phrase`${actor(released.by, reader)} ${releaseText(assignment)}.`;
   return [isTurnedOff(assignment) ? 'Routing was turned off in this space.' : 'Baton no longer routes this work item.'];
+}
+
+function searchText({ search, escalation }: Assignment, reader: Reader): Phrase {
+  if (search?.phase.type !== 'waiting') return ['Baton is looking for someone else.'];
+  if (escalation === undefined) return ['This work item is waiting for someone to take it.'];
+  return phrase`Baton asked ${escalation.to === reader ? 'you' : { person: escalation.to }} to choose an assignee.`;
 }
 
 function actor(by: AccountId | undefined, reader: Reader): Phrase[number] {

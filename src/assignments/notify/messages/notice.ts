@@ -6,11 +6,12 @@ import { type Phrase, type PhrasePart, phrase } from '../../../messaging/templat
 import { offerOf, spaceKeyOf } from '../../core/assignment';
 import type { Assignment, WriteRefusal } from '../../schema/assignment-schema';
 import type { AssignmentEvent } from '../../schema/event-schema';
+import { briefFacts } from '../brief';
 import { workCatalog } from '../catalog';
 import { theApprovals } from '../deferral-words';
 import { lapsedAsksOf } from '../planning/closing';
 import { departureText, poolNameOf } from '../words';
-import { statusText } from './asks';
+import { endedTemplateOf, statusText } from './asks';
 import type { WorkContent } from './content';
 
 /** Notices don't follow later changes, so they say what happened, not who has the work item. `../notices.ts` lists them all. */
@@ -31,7 +32,7 @@ function latestText(assignment: Assignment, reader: AccountId): Phrase {
 /** The last email to a person who was asked by email and didn't answer. */
 export function closingEmail(assignment: Assignment, reader: AccountId): WorkContent {
   const kind = lapsedAsksOf(assignment, reader).at(-1)?.kind ?? 'offer';
-  return say(`${kind}-ended`, { status: latestText(assignment, reader) });
+  return say(endedTemplateOf(kind), { status: latestText(assignment, reader) });
 }
 
 export const moved = (assignment: Assignment, _event: AssignmentEvent, reader: AccountId): WorkContent =>
@@ -51,6 +52,13 @@ export function notStarted(assignment: Assignment, event: AssignmentEvent, reade
   if (event.type !== 'assignment.reminded') return currentStateMessage(assignment, reader);
   const values = { pool: poolNameOf(assignment), rule: assignment.routing?.ruleName, to: event.who };
   return say(reader === event.who ? 'start-reminder' : 'not-started', values);
+}
+
+export function warned(assignment: Assignment, event: AssignmentEvent): WorkContent {
+  const rule = event.type === 'assignment.warned' ? event.ruleName : undefined;
+  const statement =
+    rule === undefined ? say('sla-warning', { pool: poolNameOf(assignment) }) : say('still-waiting', { rule });
+  return { ...statement, facts: briefFacts(assignment.attention).facts };
 }
 
 export function reassigned(assignment: Assignment, event: AssignmentEvent, reader: AccountId): WorkContent {

@@ -1,3 +1,4 @@
+import type { Instant } from '../../../base/shared/brand';
 import { plural } from '../../../base/shared/format';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import type { AssignmentQueries, StoredAssignment } from '../../store/store';
@@ -13,11 +14,28 @@ export async function waitingText(
   queries: Pick<AssignmentQueries, 'waitingIn'>,
   pool: string,
   { count, isCut }: UnroutedTally = { count: 0, isCut: true },
+  leftOver: Phrase = [],
 ): Promise<Phrase> {
   const waiting = await queries.waitingIn(pool, MAX_COUNTED);
-  if (waiting.length === 0 && count === 0 && !isCut) return ['Nothing is waiting.'];
+  if (waiting.length === 0 && count === 0 && !isCut && leftOver.length === 0) return ['Nothing is waiting.'];
   const amount = `${isCut ? 'at least ' : ''}${plural(count, '# unassigned work item', '# unassigned work items')}`;
-  return [...routedText(waiting), ...(count === 0 ? [] : [` Baton isn’t routing ${amount}.`])];
+  return [...routedText(waiting), ...leftOver, ...(count === 0 ? [] : [` Baton isn’t routing ${amount}.`])];
+}
+
+/** The sentences about work that is overdue with its assignee, or waits under "not yet". Empty if there is none. */
+export async function leftOverText(
+  queries: Pick<AssignmentQueries, 'notYetIn' | 'overdueIn'>,
+  pool: string,
+  now: Instant,
+): Promise<Phrase> {
+  const [notYet, overdue] = await Promise.all([queries.notYetIn(pool), queries.overdueIn(pool, now)]);
+  const amount = ({ count, isCut }: typeof overdue): string => `${isCut ? 'At least ' : ''}${workItems(count)}`;
+  return [
+    ...(notYet
+      ? phrase` ${amount(notYet)} not ready for routing${notYet.count > 1 ? ', the oldest' : ''} since ${{ at: notYet.oldestSince }}.`
+      : []),
+    ...(overdue.count > 0 ? [` ${amount(overdue)} assigned and overdue.`] : []),
+  ];
 }
 
 function routedText(waiting: readonly StoredAssignment[]): Phrase {

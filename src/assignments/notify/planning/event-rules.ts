@@ -18,14 +18,21 @@ export function noticeOf({ routing, holder }: Assignment, event: AssignmentEvent
   if (event.type === 'assignment.reassigned' || event.type === 'assignment.released') {
     return notice('reassigned', event.from, event.by);
   }
-  if (event.type === 'assignment.reminded') return notice('not-started', event.to);
+  const reminder = reminderIn(event);
+  if (reminder !== undefined) return reminder;
   if (event.type === 'assignment.resolved' && event.gone) return forLead('holder-gone');
   const refused = refusalIn(event);
   // If Jira refused a rule's choice, the lead is told why.
   if (refused !== undefined) return notice(refused.topic, refused.by) ?? forLead(refused.topic);
-  if (event.type === 'assignment.unstarted-approval') return notice('unstarted-approval', event.to);
   if (event.type !== 'assignment.withdrawn') return undefined;
   return event.because === 'not-accepted' ? notice('not-accepted', holder?.id) : notice('moved', event.formerHolder);
+}
+
+function reminderIn(event: AssignmentEvent): AssignmentNotice | undefined {
+  if (event.type === 'assignment.reminded') return { topic: 'not-started', to: event.to };
+  if (event.type === 'assignment.unstarted-approval') return { topic: 'unstarted-approval', to: event.to };
+  if (event.type !== 'assignment.warned') return undefined;
+  return { topic: event.ruleName === undefined ? 'sla-warning' : 'still-waiting', to: event.to };
 }
 
 /** The notice about a choice that couldn't be carried out, and the person who made that choice. */

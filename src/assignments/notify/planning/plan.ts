@@ -35,6 +35,7 @@ function rowsOf({ kind: topic, round, to }: Ask): readonly PlannedNotification[]
 /** A person whose choice was refused gets only that notice, because the events that follow would repeat it. */
 function noticesOf(assignment: Assignment, events: Events): readonly PlannedNotification[] {
   const all = events.flatMap(({ sequence, event, context }) => {
+    if (assignment.asks.some(({ kind, round }) => kind === 'relieved' && round === sequence)) return [];
     const notices = [noticeOf(assignment, event), lossNoticeOf(event, eventContext.safeParse(context).data)];
     return notices.flatMap((notice) =>
       notice === undefined

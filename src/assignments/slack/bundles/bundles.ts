@@ -29,7 +29,7 @@ const STAGES = ['new', 'open', 'held', 'ended'] as const;
 export type BundleStage = (typeof STAGES)[number];
 
 const bundle = z.object({
-  kind: z.enum(['offer', 'assigned', 'suggestion', 'escalation', 'misplaced']),
+  kind: z.enum(['offer', 'assigned', 'suggestion', 'escalation', 'misplaced', 'relieved']),
   to: z.pipe(z.string(), z.transform(toAccountId)),
   at: z.number(),
   /** Whether any member is too urgent to wait until quiet hours end. */
@@ -38,6 +38,8 @@ const bundle = z.object({
   respondBy: z.optional(z.number()),
   /** Whether any member's ask ended without the reader's answer. */
   hasLapsed: z.optional(z.boolean()),
+  /** Whether a newer message asks about any member again. */
+  isRepeated: z.optional(z.boolean()),
   /** What changed, if a change ended a member's ask. */
   endedBy: z.optional(z.enum(CHANGES)),
   /**
@@ -212,7 +214,8 @@ export function currentMembers(state: Bundle): readonly Member[] {
 }
 
 /** A message about held work needs no answer. */
-export const isAboutHeldWork = ({ kind }: Pick<Ask, 'kind'>): boolean => kind === 'assigned' || kind === 'misplaced';
+export const isAboutHeldWork = ({ kind }: Pick<Ask, 'kind'>): boolean =>
+  kind === 'assigned' || kind === 'misplaced' || kind === 'relieved';
 
 export const isForLead = ({ kind }: Pick<Ask, 'kind'>): boolean => kind === 'suggestion' || kind === 'escalation';
 
@@ -242,12 +245,15 @@ function advanceMembers(id: string, state: Bundle, assignments: readonly StoredA
       state.hasLapsed || own.some((each) => each.asks.some((ask) => ask.bundle === id && hasLapsed(each, ask))),
     endedBy:
       state.endedBy ?? own.flatMap(({ asks }) => asks).find((ask) => ask.bundle === id && ask.endedBy)?.endedBy?.what,
+    isRepeated: state.isRepeated || own.some(({ asks }) => asks.some((ask) => ask.bundle === id && ask.isRepeated)),
     respondBy: state.respondBy ?? (ends.length === 0 ? undefined : Math.min(...ends)),
   };
 }
 
 export function stageOf(assignment: Assignment, round: number): BundleStage {
   if (isAwaited(assignment, { round })) return 'open';
+  // This list says what happened, so its members never leave it.
+  if (assignment.asks.some((ask) => ask.round === round && ask.kind === 'relieved')) return 'held';
   if (misplacementOf(assignment)?.round === round) return 'held';
   return isHeld(assignment, round) && !isTurnedOff(assignment) ? 'held' : 'ended';
 }

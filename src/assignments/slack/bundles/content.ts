@@ -4,7 +4,7 @@ import { offerOf, subjectOf } from '../../core/assignment';
 import { assignmentCardOf } from '../../notify/card';
 import { workCatalog } from '../../notify/catalog';
 import { changeClause } from '../../notify/change-words';
-import { briefEscalationText } from '../../notify/messages/asks';
+import { briefEscalationText, endedTemplateOf } from '../../notify/messages/asks';
 import type { WorkContent } from '../../notify/messages/content';
 import type { BundleButtonId } from '../../notify/slack/actions';
 import { workItems } from '../../notify/words';
@@ -19,14 +19,7 @@ const { say } = workCatalog;
 export function bundleContent(bundle: Bundle, views: readonly View<Assignment>[]): BundleContent {
   const listed = views.filter(({ access }) => access === 'yes');
   const count = currentMembers(bundle).length;
-  if (count === 0) {
-    const title = say(`${bundle.kind}-ended`).template.label;
-    return {
-      ...say('list-ended', { title }),
-      about: workItems(membersAt(bundle, 'ended').length),
-      facts: changeFacts(bundle),
-    };
-  }
+  if (count === 0) return endedListContent(bundle);
   const isOpen = membersAt(bundle, 'open').length > 0;
   const notes = listed.map((each) => (isOpen ? noteOn(each, bundle) : poolNoteOn(each, bundle)));
   const isSameNote = isOpen && listed.length === count && new Set(notes.map((note) => JSON.stringify(note))).size === 1;
@@ -67,7 +60,7 @@ export function bundleClosing(bundle: Bundle, views: readonly View<Assignment>[]
   const count = membersAt(bundle, 'ended').length;
   const about = workItems(count);
   return {
-    ...say('list-closing', { title: say(`${bundle.kind}-ended`).template.label }),
+    ...say('list-closing', { title: say(endedTemplateOf(bundle.kind)).template.label }),
     about,
     list: listed.map((each) => ({ subject: subjectOf(each), note: [] })),
     facts: listed.length > 0 && count > listed.length ? [`And ${count - listed.length} more`] : [],
@@ -82,7 +75,7 @@ function linkTo(all: readonly Assignment[], name: string): BundleContent['link']
 }
 
 function requestListContent(bundle: Bundle, listed: readonly Assignment[], note: Phrase | undefined): BundleContent {
-  const deadlines = listed.flatMap((each) => offerOf(each)?.until ?? []);
+  const deadlines = listed.map(offerOf).flatMap((offer) => (offer?.to === bundle.to ? offer.until : []));
   const due = deadlines.length === 0 ? undefined : Math.min(...deadlines);
   return {
     ...say(`list-${bundle.kind}`, { note, due }),
@@ -90,7 +83,17 @@ function requestListContent(bundle: Bundle, listed: readonly Assignment[], note:
   };
 }
 
+function endedListContent(bundle: Bundle): BundleContent {
+  const title = say(endedTemplateOf(bundle.kind)).template.label;
+  return {
+    ...(bundle.isRepeated ? say('asked-again') : say('list-ended', { title })),
+    about: workItems(membersAt(bundle, 'ended').length),
+    facts: changeFacts(bundle),
+  };
+}
+
 function heldListContent({ kind }: Bundle): BundleContent {
+  if (kind === 'relieved') return say('list-relieved');
   if (kind === 'misplaced') return { ...say('list-misplaced'), buttons: ['hand-over'] };
   return { ...say(kind === 'offer' ? 'list-accepted' : 'list-assigned'), buttons: ['reassign'] };
 }
@@ -111,7 +114,7 @@ function factsOf(bundle: Bundle, more: number, isOpen: boolean): readonly string
   return [
     ...(more > 0 ? [`And ${more} more`] : []),
     ...(held > 0 ? [`You accepted ${held}`] : []),
-    ...(ended > 0 ? [`${ended} no longer waiting for you`] : []),
+    ...(ended > 0 ? [`${ended} no longer ${bundle.isRepeated ? 'in this list' : 'waiting for you'}`] : []),
     ...changeFacts(bundle),
   ];
 }

@@ -37,11 +37,13 @@ export async function listedIn(
   ]);
   const members = stored.map((each) => each.state);
   const known = seen.safeParse(values.get(key)).data?.visible;
-  // The router checks access for the people it assigns work to, but not for the lead or a longtime holder.
+  // The router checks access for the people it assigns work to, but not for the lead, a longtime holder, or a repeat.
   const wasChecked =
     known === undefined &&
     !isForLead(state) &&
     state.kind !== 'misplaced' &&
+    state.kind !== 'relieved' &&
+    !members.some(({ asks }) => asks.some((ask) => ask.bundle === id && ask.isPage)) &&
     clock.now() - state.at < KEPT_SECONDS * 1_000;
   // An ask may have ended because its reader lost access, so members that move up into the list after that are checked.
   const trusted = membersAt(state, 'ended').length === 0 ? state.members : state.members.slice(0, LISTED);

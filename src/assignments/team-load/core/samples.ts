@@ -47,11 +47,12 @@ export function samplesOf(entries: readonly TimedEvent[], createdAt: Instant): r
     const { at, event } = entry;
     const reached = state.ahead.filter((each) => each === milestoneOf(event));
     state = advance({ ...state, ahead: state.ahead.filter((each) => !reached.includes(each)) }, entry);
-    const { pool, isOnCall, offer } = state;
+    const { pool, isOnCall } = state;
+    const offer = answersPage(event, state) ? undefined : state.offer;
     const ofHolder = holderMeasureOf(event, holding);
     const heldIn = holding.pool;
     holding = holdingAfter(event, holding, pool);
-    if (endsOffer(event)) state = { ...state, offer: undefined };
+    if (endsOffer(event) && (offer || event.type === 'assignment.accepted')) state = { ...state, offer: undefined };
     if (pool === undefined) return [];
     const found = [...reached.map((measure) => ({ measure, since: createdAt })), ...countsOf(event, offer)];
     return [
@@ -78,6 +79,11 @@ function holdingAfter(event: AssignmentEvent, holding: Holding, pool: string | u
     event.type === 'assignment.accepted' || (event.type === 'assignment.resolved' && event.outcome === 'assigned');
   return isTaken ? { pool: holding.pool ?? pool } : holding;
 }
+
+/** A person who is paged can answer while a colleague has the offer. */
+const answersPage = (event: AssignmentEvent, { offer }: ItemState): boolean =>
+  (event.type === 'assignment.accepted' && event.by !== offer?.to) ||
+  (event.type === 'assignment.rejected' && event.who !== offer?.to);
 
 const endsOffer = ({ type }: AssignmentEvent): boolean =>
   type === 'assignment.accepted' || type === 'assignment.rejected' || type === 'assignment.withdrawn';

@@ -17,8 +17,7 @@ import type { Pools } from '../../definition/pools';
 import { findStandIns, type StandInDeps } from '../../definition/stand-ins';
 import { workCatalog } from '../../notify/catalog';
 import type { WorkContent } from '../../notify/messages/content';
-import type { UnroutedTally } from '../../notify/messages/waiting';
-import { waitingText } from '../../notify/messages/waiting';
+import { leftOverText, type UnroutedTally, waitingText } from '../../notify/messages/waiting';
 import { textsOf } from '../../notify/texts';
 import { capacityOf, type Pool } from '../../schema/pool-schema';
 import type { AssignmentQueries } from '../../store/store';
@@ -35,7 +34,7 @@ type Deps = Pick<Ports, 'store' | 'clock' | 'queue'> &
     notify: Notify;
     directory: Pick<Directory, 'find'>;
     pools: Pick<Pools, 'all' | 'load'>;
-    queries: Pick<AssignmentQueries, 'waitingIn'>;
+    queries: Pick<AssignmentQueries, 'waitingIn' | 'notYetIn' | 'overdueIn'>;
     metrics: Pick<Metrics, 'figures' | 'timeZoneOf'>;
     pageUrl: () => Promise<string>;
   };
@@ -69,13 +68,14 @@ const MAX_SPACES = 5;
 const MAX_CONCURRENT = 2;
 
 /**
- * Sends the lead a summary for each working day with offered or waiting work. On the week's first working day, the
+ * Sends the lead a summary for each working day with offered, waiting or overdue work. On the week's first working day, the
  * summary covers the previous week instead. It never names a work item.
  */
 export function createSummaries(deps: Deps): Summaries {
   const { store, clock, queue, notify, directory, pools, queries, metrics, pageUrl } = deps;
   const figuresOf = lazilyFor((period: Period) => metrics.figures(period.pool, period));
   const unroutedIn = lazilyFor((pool: string) => countUnrouted(deps, pool));
+  const leftOverIn = lazilyFor((pool: string) => leftOverText(queries, pool, clock.now()));
   const mornings = lazilyFor((hours: Calendar) => recentWorkdayStarts(hours, clock.now()));
 
   async function periodOf(pool: Pool | undefined): Promise<Period | undefined> {
@@ -102,7 +102,7 @@ export function createSummaries(deps: Deps): Summaries {
     const { total: figures, countedUntil } = await figuresOf(period);
     const both = {
       pool: pool.name,
-      waiting: await waitingText(queries, pool.id, await unroutedIn(pool.id)),
+      waiting: await waitingText(queries, pool.id, await unroutedIn(pool.id), await leftOverIn(pool.id)),
       accepted: acceptedText(figures),
       load: await loadText(store, pool),
     };
@@ -152,7 +152,7 @@ export function createSummaries(deps: Deps): Summaries {
     if (period === undefined) return;
     const { pool, morning, isWeek } = period;
     const { offers, toRoute } = (await figuresOf(period)).total;
-    const hasNews = offers > 0 || (isWeek && toRoute !== undefined);
+    const hasNews = offers > 0 || (isWeek && toRoute !== undefined) || (await leftOverIn(pool.id)).length > 0;
     if (!hasNews && (await queries.waitingIn(pool.id, 1)).length === 0) return;
     const planned = readersOf(period).map(
       (recipient): PlannedNotification => ({ kind: 'notice', step: 0, round: morning, recipient }),
