@@ -32,6 +32,7 @@ import { startPolling } from './polling';
 import { createDayRandom } from './random';
 import * as answers from './routing/actions/answers';
 import * as approvals from './routing/actions/approvals';
+import * as attention from './routing/actions/attention';
 import * as drift from './routing/actions/drift';
 import * as tickets from './routing/actions/jira';
 import * as schedules from './routing/actions/schedules';
@@ -62,7 +63,7 @@ const ACTIONS = [
 const IN_CHANNELS = [...ACTIONS, ...Object.values(channels)];
 /** Routing needs several tasks for each step, and a form for most answers. */
 const ROUTING_ACTIONS = [
-  ...[answers, api, approvals, drift, schedules, tickets, teams].flatMap((each) => Object.values(each)),
+  ...[answers, api, approvals, attention, drift, schedules, tickets, teams].flatMap((each) => Object.values(each)),
   { ...world.deliver, weight: 900 },
   { ...slack.sendForm, weight: 25 },
   world.shortWhile,

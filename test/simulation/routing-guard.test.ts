@@ -13,6 +13,7 @@ import {
   chooseEmail,
   create,
   hideFromPool,
+  raisePriority,
   revokeToken,
   routeAgainByApi,
   waitAnHour,
@@ -67,6 +68,16 @@ testDefects([
     },
     sign: /forgotten: .* is with no one, and no one has heard of it/,
     change: { calls: forgetting(/"escalateAt":\d+/g, `"escalateAt":${Date.UTC(2030, 0)}`) },
+  },
+  {
+    name: 'leaves an incident with an assignee who has gone home',
+    scenario: {
+      pool: { people: ['ben'], shifts: { ben: { from: 2 * 60, to: 9 * 60 } } },
+      hasIncidentPool: true,
+      steps: [create, acceptAtOnce, raisePriority],
+    },
+    sign: /forgotten: .* is past its time with ben/,
+    change: { calls: forgetting(/"from":"02:00","to":"[^"]+"/g, '"from":"00:00","to":"23:59"') },
   },
   {
     name: 'does not write the assignee',

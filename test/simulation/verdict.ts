@@ -36,7 +36,7 @@ import { verdictPromises } from './promises/verdicts';
 import { webhookPromises } from './promises/webhooks';
 import { isDue, type Records, recordsIn } from './records';
 import { repeatably } from './repeatable';
-import { addWorkToStory, gatherWork, type WorkEvidence } from './routing/evidence';
+import { addWorkToStory, gatherWork, isRepeatedQuestion, type WorkEvidence } from './routing/evidence';
 import { jiraPromises, recordPromises } from './routing/promises/agreement';
 import { choicePromises } from './routing/promises/choices';
 import { handPromises } from './routing/promises/hands';
@@ -248,7 +248,9 @@ const SECOND_LOOK_MINUTES = 16;
 function longestRestMinutes({ records, work }: Evidence, calmAt: number): number {
   const minutesAfterCalm = (at: number): number => Math.max(0, at - calmAt) / 60_000;
   const asking = records.rows.filter(({ progress }) => progress.reason === 'webhook-access-refused');
-  const timeouts = work.cases.flatMap(({ events }) => events.filter(({ because }) => because === 'timed-out'));
+  const timeouts = work.cases.flatMap(({ events }) =>
+    events.filter((event, index) => event.because === 'timed-out' || isRepeatedQuestion(events, index)),
+  );
   return Math.max(
     LONGEST_REST_MINUTES,
     ...asking.map(({ createdAt }) => minutesAfterCalm(createdAt) + ASKING_MINUTES + LONGEST_REST_MINUTES),

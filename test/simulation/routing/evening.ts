@@ -3,6 +3,7 @@ import { catchUp } from '../catch-up';
 import type { Day } from '../day-log';
 import { acceptAtOnce } from './actions/answers';
 import { decideApproval, requestApproval } from './actions/approvals';
+import { customerReplies, endShift, raiseHeld } from './actions/attention';
 import { createLate, prioritizeAccepted, prioritizeOffered, startAccepted } from './actions/jira';
 import { goAway, leadGoesAway, poolOn, spaceOn } from './actions/teams';
 
@@ -21,6 +22,9 @@ const LAST_ACTIONS: readonly (readonly [Action, chance: number])[] = [
   [prioritizeOffered, 0.8],
   [leadGoesAway, 0.5],
   [goAway, 0.4],
+  [endShift, 0.5],
+  [raiseHeld, 0.5],
+  [customerReplies, 0.7],
 ];
 
 /**

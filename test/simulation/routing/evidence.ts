@@ -65,6 +65,12 @@ export function isInterruption(events: readonly WorkEvent[], index: number): boo
   return choice !== undefined && isChoice(choice) && choice.why !== 'named';
 }
 
+/** Whether the event at `index` asks again, or asks one more person, after a question went unanswered. */
+export function isRepeatedQuestion(events: readonly WorkEvent[], index: number): boolean {
+  const [before, event] = [events[index - 1]?.type, events[index]?.type];
+  return event === 'paged' || (event === 'escalated' && (before === 'escalated' || before === 'paged'));
+}
+
 /** The request that began the latest search. A new round continues that search. */
 export const requestIn = (events: readonly WorkEvent[]): WorkEvent | undefined =>
   events.findLast(({ type, cause }) => type === 'requested' && cause !== 'new-round');
@@ -80,6 +86,9 @@ const KEEPS_OFFER = [
   'extended',
   'rechecked',
   'reminded',
+  'warned',
+  'paged',
+  'page-ended',
 ];
 
 /** The offer or suggestion that is open after these events. */

@@ -97,6 +97,9 @@ export type RoutingLog = {
   readonly absences: Absence[];
   /** When an admin added a person to a pool by hand, or removed them. */
   readonly moves: { readonly poolId: string; readonly handle: string; readonly at: number }[];
+  /** When the day skipped to the end of an assignee's shift. */
+  readonly endedShifts: number[];
+  readonly deactivatedOnCall: string[];
   readonly asked: Asked[];
   readonly clicks: SentClick[];
   /** Clicks saved to be sent later or resent. */
@@ -112,6 +115,8 @@ export const createRoutingLog = (): RoutingLog => ({
   tickets: [],
   absences: [],
   moves: [],
+  endedShifts: [],
+  deactivatedOnCall: [],
   asked: [],
   clicks: [],
   kept: [],

@@ -5,6 +5,7 @@ import { catchUp } from '../catch-up';
 import { replaceMember } from '../oversight/replacing';
 import { acceptAtOnce, declineAtOnce, press, pressStale } from './actions/answers';
 import { decideApproval, requestApproval } from './actions/approvals';
+import { customerReplies, deactivateOnCall, endShift, raiseHeld } from './actions/attention';
 import { writeLate } from './actions/drift';
 import { close, move, remove, sendBack, startAccepted, tamper } from './actions/jira';
 import { addOverride, removeOverride } from './actions/schedules';
@@ -44,7 +45,34 @@ const requestAndDecide: Step = {
   },
 };
 
+const TWO_SHIFTS = { shifts: { ben: { from: 120, to: 510 }, cleo: { from: 510, to: 1_200 } } };
+
 const RARE_DAYS: readonly RareDay[] = [
+  {
+    lines: ['unattended work that moved', 'end of an assignee’s shift'],
+    pool: TWO_SHIFTS,
+    rule: { needsAcceptance: false, startMinutes: 60 },
+    steps: [create, ifPossible(endShift)],
+  },
+  {
+    lines: ['pool asked to take over unattended work', 'priority of held work raised'],
+    pool: TWO_SHIFTS,
+    hasIncidentPool: true,
+    steps: [create, accept, ifPossible(endShift), ifPossible(raiseHeld), accept],
+  },
+  {
+    lines: ['person on call asked again', 'rest of a rotation asked', 'deactivated person on call'],
+    rule: { strategy: 'on-call', acceptMinutes: 30 },
+    steps: [create, waitAnHour, ifPossible(deactivateOnCall)],
+  },
+  {
+    lines: ['reply of a customer to held work'],
+    pool: TWO_SHIFTS,
+    rule: { startMinutes: 60 },
+    waitingStatus: STATUS.inReview,
+    steps: [create, accept, ...[startAccepted, endShift, customerReplies].map(ifPossible)],
+  },
+  { lines: ['lead told of work that isn’t ready'], needsTriage: true, steps: [create] },
   {
     lines: ['holder told of another pool', 'accepted offer', 'declined offer', 'hand-over'],
     hasIncidentPool: true,
@@ -94,7 +122,7 @@ const RARE_DAYS: readonly RareDay[] = [
   },
   {
     lines: ['offer that moved on after a shift'],
-    pool: { shifts: { ben: { from: 120, to: 510 }, cleo: { from: 510, to: 1_200 } } },
+    pool: TWO_SHIFTS,
     steps: [create, create, waitAnHour],
   },
   {

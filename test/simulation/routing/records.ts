@@ -18,6 +18,7 @@ const assignment = z.object({
       by: person.optional(),
       to: person.optional(),
       pool: text,
+      paging: z.object({ pages: z.array(z.object({ round })) }).optional(),
       phase: z.object({ type: z.string(), to: person.optional(), round, obstacle: text, why: text }),
     })
     .optional(),
@@ -68,6 +69,9 @@ export const workEvent = z.object({
   others: z.array(person).optional(),
   occasions: z.array(z.string()).optional(),
   isWaiting: z.boolean().optional(),
+  wasWaiting: z.boolean().optional(),
+  /** The person is paged for the first time. */
+  isFirst: z.boolean().optional(),
   /** For each candidate, the chosen one first: the account, the open work items, and the capacity. */
   candidates: z.array(z.tuple([person, z.number(), z.number()], z.unknown())).optional(),
 });

@@ -1,6 +1,6 @@
 import type { Action } from '../actions/action';
 import type { Day } from '../day-log';
-import type { PlannedPool, PlannedRule } from './plan';
+import { type PlannedPool, type PlannedRule, STATUS } from './plan';
 import { prepareRouting } from './settings';
 
 export type Step = Pick<Action, 'run'>;
@@ -13,6 +13,8 @@ export type Scenario = {
   readonly hasIncidentPool?: boolean;
   /** Adds a first rule that waits for an approval, and a work item that needs it. */
   readonly needsApproval?: boolean;
+  /** Adds a first rule under which work waits until it has left its first status. */
+  readonly needsTriage?: boolean;
   readonly waitingStatus?: string;
   /** Also routes the space that work items move to. */
   readonly hasSecondSpace?: boolean;
@@ -47,6 +49,7 @@ const RULE: PlannedRule = {
 const INCIDENT_POOL: PlannedPool = { ...POOL, name: 'Platform', people: ['eve', 'hugo'], layers: [['eve', 'hugo']] };
 const INCIDENT_RULE: PlannedRule = { ...RULE, name: 'Incidents', when: { priority: 'High' }, pool: INCIDENT_POOL.name };
 
+const TRIAGE_RULE: PlannedRule = { ...RULE, name: 'Triage', when: { status: STATUS.toDo }, pool: undefined };
 const APPROVAL_RULE: PlannedRule = { ...RULE, name: 'Approval first', when: { lacksApproval: true }, pool: undefined };
 
 /** Longer than the lag that the promises allow for, and shorter than the shortest override or swap. */
@@ -54,7 +57,7 @@ const BETWEEN_STEPS_MS = 5 * 60_000;
 
 /** No call fails or is held, so the random choices don't depend on which calls the app makes. */
 export async function playScenario(day: Day, scenario: Scenario): Promise<void> {
-  const { pool, rule, hasIncidentPool, needsApproval, waitingStatus, hasSecondSpace, steps } = scenario;
+  const { pool, rule, hasIncidentPool, needsApproval, needsTriage, waitingStatus, hasSecondSpace, steps } = scenario;
   await day.stage.calm();
   await prepareRouting(day, {
     pools: [{ ...POOL, layers: [pool?.people ?? POOL.people], ...pool }, ...(hasIncidentPool ? [INCIDENT_POOL] : [])],
@@ -63,6 +66,7 @@ export async function playScenario(day: Day, scenario: Scenario): Promise<void> 
         key: SCENARIO_SPACE,
         rules: [
           ...(needsApproval ? [APPROVAL_RULE] : []),
+          ...(needsTriage ? [TRIAGE_RULE] : []),
           ...(hasIncidentPool ? [INCIDENT_RULE] : []),
           { ...RULE, ...rule },
         ],

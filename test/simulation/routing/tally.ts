@@ -1,7 +1,7 @@
 import type { Day } from '../day-log';
 import type { Kind } from '../promises/evidence';
 import { lacksApprovalDuring } from './approval';
-import { isChoice, openOfferAfter, type WorkCase, type WorkEvent } from './evidence';
+import { isChoice, openOfferAfter, requestIn, type WorkCase, type WorkEvent } from './evidence';
 import type { Absence, Edit } from './log';
 import { isAway } from './people';
 import { STATUS } from './plan';
@@ -34,6 +34,19 @@ export const CHANGE_KINDS: readonly Kind[] = [
   ['wait before assigning', 1, events(({ type, until }) => type === 'deferred' && until !== undefined)],
   ['reminder to start', 2, events(({ type, who, to }) => type === 'reminded' && who === to)],
   ['lead told of unstarted work', 2, events(({ type, who, to }) => type === 'reminded' && who !== to)],
+  [
+    'priority of held work raised',
+    1,
+    prioritized(({ at, wasAssigned }, { facts }) => wasAssigned === true && facts.at(at).priority === 'High'),
+  ],
+  ['end of an assignee’s shift', 1, ({ day }) => day.routing.endedShifts.length],
+  ['reply of a customer to held work', 1, events(({ wasWaiting }) => wasWaiting === true)],
+  ['deactivated person on call', 1, ({ day }) => day.routing.deactivatedOnCall.length],
+  ['unattended work that moved', 1, unattended('assigned')],
+  ['pool asked to take over unattended work', 1, unattended('offered')],
+  ['person on call asked again', 1, events(({ type, isFirst }) => type === 'paged' && !isFirst)],
+  ['rest of a rotation asked', 1, events(({ isFirst }) => isFirst === true)],
+  ['lead told of work that isn’t ready', 1, events(({ type }) => type === 'warned')],
   ['work that waits for triage', 1, deferredBy('Triage')],
   ['work that waits for an approval', 6, deferredBy('Approval')],
   ['choice after an approval', 5, events(isChoiceAfterApproval)],
@@ -53,6 +66,13 @@ function events(fits: (event: WorkEvent, each: WorkCase, day: Day) => boolean): 
 function prioritized(fits: (edit: Edit, each: WorkCase) => boolean): Kind[2] {
   return ({ work }) =>
     work.cases.flatMap((each) => each.edits.filter((edit) => edit.type === 'prioritize' && fits(edit, each))).length;
+}
+
+function unattended(outcome: string): Kind[2] {
+  return events(
+    (event, each) =>
+      event.outcome === outcome && requestIn(each.events.slice(0, event.sequence))?.cause === 'unattended',
+  );
 }
 
 function deferredBy(rule: string): Kind[2] {

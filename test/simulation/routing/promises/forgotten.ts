@@ -5,6 +5,7 @@ import { isAway, isOnLeave, isPresent, workingMinutes } from '../people';
 import { type PlannedRule, STATUS } from '../plan';
 import { poolNamed, ruleAt, ruleNamed, spaceAt } from '../rules';
 import { knownFrom } from './offers';
+import { leftUnanswered, leftWaiting, leftWithAssignee } from './overdue';
 
 /** Jira sends no event when a person is deactivated or loses access. A profile is cached for a day, and checked daily. */
 const UNREPORTED_MS = 49 * 3_600_000;
@@ -13,7 +14,8 @@ const UNREPORTED_MS = 49 * 3_600_000;
 const GRACE_MINUTES = 10;
 
 /**
- * Invariant 10. Open work is with a person who can act, or waits by a rule that says so. Otherwise, a person who is
+ * Invariant 10. Urgent work is never left past its time while someone who could act is at work and hasn't heard of it.
+ * Other open work is with a person who can act, or waits by a rule that says so. Otherwise, a person who is
  * present hears of it within the time to accept, counted in the lead's working hours. The returned function is called
  * for each look at the work.
  */
@@ -24,9 +26,11 @@ export function createForgottenPromise(calmAt: number): (work: WorkEvidence) => 
       const { day } = work;
       const now = day.stage.now();
       const rule = ruleAt(day, each, now);
+      const late = lateIn(work, each, calmAt);
+      if (late) return [late];
       const gap = rule && isCovered(day, each, rule) && now >= knownFrom(day, each, calmAt) && gapIn(day, each, calmAt);
       // Each offer in between was a time at which someone heard of the work.
-      const key = `${each.id} ${each.events.findLast(({ outcome }) => outcome === 'offered')?.sequence}`;
+      const key = `${each.id} ${each.events.findLast(({ outcome, isFirst }) => outcome === 'offered' || isFirst)?.sequence}`;
       if (!gap) {
         unattendedSince.delete(key);
         return [];
@@ -35,6 +39,15 @@ export function createForgottenPromise(calmAt: number): (work: WorkEvidence) => 
       unattendedSince.set(key, since);
       return isOverdue(day, each, rule, since) ? [gap] : [];
     });
+}
+
+function lateIn(work: WorkEvidence, each: WorkCase, calmAt: number): string | undefined {
+  const now = work.day.stage.now();
+  const rule = ruleAt(work.day, each, now);
+  if (rule === undefined || now < knownFrom(work.day, each, calmAt)) return undefined;
+  if (rule.pool === undefined) return leftWaiting(work, each);
+  if (!isCovered(work.day, each, rule)) return undefined;
+  return leftWithAssignee(work, each, rule) ?? leftUnanswered(work, each, rule);
 }
 
 /** The invariant leaves out released work, and routing that is off or in shadow mode. */

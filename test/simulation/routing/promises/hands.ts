@@ -16,6 +16,7 @@ import {
 } from '../evidence';
 import type { Edit } from '../log';
 import { delegatesOf, mayHaveStandIn } from '../people';
+import { ruleNamed } from '../rules';
 
 /**
  * Checks that work is reassigned only at an authorized person's request, and that the person gets an accurate reply.
@@ -25,7 +26,7 @@ export const handPromises = (work: WorkEvidence): string[] => [
     ...each.events.flatMap((event, index) => {
       const before = each.events.slice(0, index);
       return [
-        ...answerPromises(event, before),
+        ...answerPromises(event, before, work.day),
         ...commandPromises(event, before, work.day),
         ...brokenOf({
           'has no click or call behind it': isCommand(event) && !hasAsked(work.day, each, event),
@@ -38,14 +39,24 @@ export const handPromises = (work: WorkEvidence): string[] => [
   ...replyPromises(work),
 ];
 
-function answerPromises({ type, because, by, who, at }: WorkEvent, before: readonly WorkEvent[]): string[] {
+function answerPromises({ type, because, by, who, at }: WorkEvent, before: readonly WorkEvent[], day: Day): string[] {
   if (type !== 'accepted' && because !== 'declined' && because !== 'timed-out') return [];
+  if (because !== 'timed-out' && isStillAsked(by, before, day)) return [];
   const offer = openOfferAfter(before);
   const extended = before.findLast((each) => each.type === 'extended' && each.sequence > (offer?.sequence ?? 0));
   return brokenOf({
     'is of a person who is not asked': offer?.outcome !== 'offered' || offer.to !== (by ?? who),
     'ends an offer early': because === 'timed-out' && at < ((extended ?? offer)?.until ?? 0),
   });
+}
+
+/** Everyone who was asked under an on-call rule can answer until the search ends, unless they have declined. */
+function isStillAsked(person: string | undefined, before: readonly WorkEvent[], day: Day): boolean {
+  const ends = ['requested', 'accepted', 'reassigned', 'overridden', 'released', 'closed', 'deferred'];
+  const search = before.slice(before.findLastIndex(({ type }) => ends.includes(type)) + 1);
+  const last = search.findLast(({ type, to, who }) => (to ?? who) === person && type !== 'escalated');
+  const isOnCall = search.some(({ ruleName }) => ruleNamed(day, ruleName)?.strategy === 'on-call');
+  return isOnCall && (last?.type === 'paged' || last?.because === 'timed-out');
 }
 
 const isCommand = ({ type, because, cause, by }: WorkEvent): boolean =>
@@ -95,7 +106,9 @@ function commandPromises(event: WorkEvent, before: readonly WorkEvent[], day: Da
 function hasReason(event: WorkEvent, before: readonly WorkEvent[]): boolean {
   const request = requestIn([...before, event]);
   const followsEdit = request?.cause === 'hand-over' && request.change !== undefined;
-  return event.reason !== undefined || (followsEdit && (event === request || event.how === 'accepted'));
+  // Baton gives the reason itself when it asks a colleague to take over from someone who is off duty.
+  const isRelief = request?.cause === 'unattended' && event.how === 'accepted';
+  return event.reason !== undefined || isRelief || (followsEdit && (event === request || event.how === 'accepted'));
 }
 
 /** The latest manual assignment in Jira is kept, unless a later event calls for routing. */
@@ -111,6 +124,7 @@ function manualPromise(each: WorkCase, day: Day): string[] {
 
 function mayReplace(event: WorkEvent, { at, choice }: Edit, each: WorkCase, day: Day): boolean {
   const { type, cause, ruleName } = event;
+  if (type === 'accepted' && requestIn(each.events.slice(0, event.sequence))?.cause === 'unattended') return true;
   if (cause === 'holder-gone') return sightsOf(day, each, choice?.to ?? '', at - LAG_MS, event.at).includes(false);
   const rule = day.routing.spaces.flatMap(({ rules }) => rules).find(({ name }) => name === ruleName);
   return rule?.takesBack === true || (isCommand(event) && ['requested', 'reassigned', 'released'].includes(type));

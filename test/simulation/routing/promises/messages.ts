@@ -22,7 +22,7 @@ import type { StoredAssignment } from '../records';
 export const workMessagePromises = (work: WorkEvidence, { isFinal }: { isFinal: boolean }): string[] => [
   ...inEachCase(work, 'asks', (each) => [
     ...each.events
-      .filter((event) => isChoice(event) || event.type === 'escalated')
+      .filter((event) => isChoice(event) || event.type === 'escalated' || event.type === 'paged')
       .flatMap((event) => askPromises(each, event, work)),
     ...work.messages.flatMap((seen) => titlePromises(each, seen, work)),
   ]),
@@ -43,7 +43,9 @@ const isInReachAgain = ({ team, channel }: SeenMessage, { day }: WorkEvidence): 
   !day.world.inChannel.has(channel) && linkOf(day.connectionChanges, team, { connected: true }) === 'alive';
 
 const isAwaited = (kept: StoredAssignment | undefined, round: number): boolean =>
-  kept?.search?.phase.round === round || kept?.escalation?.round === round;
+  kept?.search?.phase.round === round ||
+  kept?.escalation?.round === round ||
+  kept?.search?.paging?.pages.some((page) => page.round === round) === true;
 
 const isHeld = (kept: StoredAssignment | undefined, round: number): boolean =>
   kept?.holder?.round === round && kept.closed === undefined;

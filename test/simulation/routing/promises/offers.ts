@@ -74,7 +74,7 @@ type Offer = {
 };
 
 /** Undefined if the pool's members have changed, because the plan then no longer says whose turn it is. */
-function isOnCall(handle: string, pool: Pool, { day, schedules }: WorkEvidence): boolean | undefined {
+export function isOnCall(handle: string, pool: Pool, { day, schedules }: WorkEvidence): boolean | undefined {
   const now = day.stage.now();
   if (pool.members.between(0, now).length > 1) return undefined;
   return onCallAt(pool, schedules.get(pool) ?? [], now).includes(handle);
