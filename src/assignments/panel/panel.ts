@@ -7,9 +7,8 @@ import { formatIn } from '../../base/time/instant';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
 import { call } from '../../features/call';
-import { readerZoneOf } from '../../messaging/delivery/preferences';
+import { type ReaderZoneDeps, readerZoneOf } from '../../messaging/delivery/reader-zone';
 import { accountsNamed, formatPhrase } from '../../messaging/templates/phrase';
-import type { Directory } from '../../site/people/directory';
 import type { Profiles } from '../../site/people/profiles';
 import type { RightsCheck } from '../../site/subjects/access/rights';
 import { idOf } from '../../site/subjects/reading/field-value';
@@ -28,17 +27,18 @@ import type { AcceptedWork, AssignmentView, OfferView } from './contract';
 import { loadLatestChoice } from './explanation';
 import { toOffer, toView, untrackedAssignment } from './view';
 
-type Deps = Pick<Ports, 'store' | 'clock' | 'correlation'> & {
-  jira: Pick<Jira, 'workItemAsUser' | 'workItemsAsUser' | 'rightsOn' | 'isAssignable' | 'mayView'>;
-  profiles: Pick<Profiles, 'load'>;
-  directory: Pick<Directory, 'find'>;
-  assignments: Assignments;
-  commands: Pick<AssignmentCommands, 'handle'>;
-  actors: RightsCheck;
-  queries: Pick<AssignmentQueries, 'offeredTo' | 'heldBy'>;
-  pools: Pick<Pools, 'listed'>;
-  tables: Pick<Tables, 'space'>;
-};
+type Deps = ReaderZoneDeps &
+  Pick<Ports, 'store' | 'clock' | 'correlation'> & {
+    jira: Pick<Jira, 'workItemAsUser' | 'workItemsAsUser' | 'rightsOn' | 'isAssignable' | 'mayView'>;
+    profiles: Pick<Profiles, 'load'>;
+
+    assignments: Assignments;
+    commands: Pick<AssignmentCommands, 'handle'>;
+    actors: RightsCheck;
+    queries: Pick<AssignmentQueries, 'offeredTo' | 'heldBy'>;
+    pools: Pick<Pools, 'listed'>;
+    tables: Pick<Tables, 'space'>;
+  };
 
 /** `stored` is missing for a work item that was created before its space had routing. */
 type VisibleAssignment = {
@@ -101,7 +101,7 @@ export function createPanelCalls(deps: Deps) {
     const names = await profiles.load(accountsNamed(phrase));
     const person = (id: AccountId) => names.get(id)?.name ?? 'someone else';
     const hasTime = phrase.some((part) => typeof part === 'object' && 'at' in part);
-    const zone = hasTime ? await readerZoneOf(deps, reader) : 'UTC';
+    const zone = hasTime ? ((await readerZoneOf(deps, reader, 'find')) ?? 'UTC') : 'UTC';
     const time = (at: number) => formatIn(zone, at);
     return refused(formatPhrase(phrase, { text: (text) => text, person, time }), FIELDS[refusal]);
   }

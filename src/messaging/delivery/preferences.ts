@@ -4,7 +4,6 @@ import type { EntityWrite, Store, StoreRef } from '../../base/ports';
 import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
 import { readOrThrow } from '../../base/shared/parse';
 import { NEVER, timeOfDay } from '../../base/time/instant';
-import type { Directory } from '../../site/people/directory';
 import { digestDueOf } from '../core/digest';
 import { MECHANISMS } from '../core/mechanism';
 import { type Preferences, quietUntil } from '../core/quiet';
@@ -101,15 +100,6 @@ export function createPreferences({ store }: { store: Store }) {
 }
 
 export type PreferenceStore = ReturnType<typeof createPreferences>;
-
-/** The time zone from the person's setting in Baton, or else from their profile in Slack or Jira. */
-export const readerZoneOf = async (
-  deps: { store: Store; directory: Pick<Directory, 'find'> },
-  reader: AccountId,
-): Promise<string> =>
-  (await createPreferences(deps).load(reader))?.timeZone ??
-  (await deps.directory.find([reader])).get(reader)?.timeZone ??
-  'UTC';
 
 /** When the current quiet hours end; undefined outside of them. */
 export const quietHoursEnd = (preferences: Preferences, at: Instant): Instant | undefined =>

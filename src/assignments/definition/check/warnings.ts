@@ -7,7 +7,7 @@ import { nameKey } from '../../../base/shared/names';
 import { formatIn } from '../../../base/time/instant';
 import type { Jira } from '../../../clients/atlassian/jira/jira';
 import type { Project, RoutingPermission } from '../../../clients/atlassian/jira/routing';
-import { readerZoneOf } from '../../../messaging/delivery/preferences';
+import { type ReaderZoneDeps, readerZoneOf } from '../../../messaging/delivery/reader-zone';
 import type { Directory } from '../../../site/people/directory';
 import type { Profile, Profiles } from '../../../site/people/profiles';
 import type { Vocabulary } from '../../../site/subjects/conditions/vocabulary';
@@ -22,16 +22,17 @@ import type { Pools } from '../pools';
 import type { Tables } from '../tables';
 import { endlessWaits, unknownNames, unreachableRules } from './conditions';
 
-type Deps = Pick<Ports, 'clock' | 'log' | 'store'> & {
-  jira: Pick<Jira, 'missingPermissions' | 'statusesOf' | 'fields'>;
-  vocabulary: Pick<Vocabulary, 'draftDictionary'>;
-  profiles: Pick<Profiles, 'load'>;
-  directory: Pick<Directory, 'find'>;
-  schedules: Pick<Schedules, 'rotaOf'>;
-  assignable: AssignabilityCheck;
-  pools: Pools;
-  tables: Tables;
-};
+type Deps = ReaderZoneDeps &
+  Pick<Ports, 'clock' | 'log' | 'store'> & {
+    jira: Pick<Jira, 'missingPermissions' | 'statusesOf' | 'fields'>;
+    vocabulary: Pick<Vocabulary, 'draftDictionary'>;
+    profiles: Pick<Profiles, 'load'>;
+    directory: Pick<Directory, 'find'>;
+    schedules: Pick<Schedules, 'rotaOf'>;
+    assignable: AssignabilityCheck;
+    pools: Pools;
+    tables: Tables;
+  };
 
 type Space = Omit<Project, 'name'>;
 type WarningList = readonly RoutingWarning[];
@@ -169,7 +170,7 @@ export function createWarnings(deps: Deps): RoutingWarnings {
     if (rota === undefined) return [`${name} has no on-call schedule. Add a rotation, or choose people another way.`];
     const [gap] = rota.gaps(clock.now(), clock.now() + GAPS_WITHIN_MS);
     if (gap === undefined) return [];
-    const zone = await readerZoneOf(deps, reader);
+    const zone = (await readerZoneOf(deps, reader, 'find')) ?? 'UTC';
     return [
       `Nobody in ${name} is on call from ${formatIn(zone, gap.from)} to ${formatIn(zone, gap.until)}, so work would wait. Add someone to the schedule.`,
     ];
