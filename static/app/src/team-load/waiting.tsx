@@ -20,7 +20,7 @@ const ROUTER_DELAY_MS = 6_000;
 /** The children offer to route the work that Baton doesn't know of yet. */
 type Props = LoadView & { children: ReactNode };
 
-export function WaitingWork({ waiting, isWaitingCut, children }: Props): ReactElement {
+export function WaitingWork({ waiting, isWaitingCut, notYet, children }: Props): ReactElement {
   const people = usePeople(waiting.flatMap(({ view }) => peopleNamedIn(view)));
   const [isAll, setAll] = useState(false);
   const assign = ({ id, key, view }: WaitingItem): void =>
@@ -34,7 +34,14 @@ export function WaitingWork({ waiting, isWaitingCut, children }: Props): ReactEl
   return (
     <section className={`card ${styles.card} ${styles.waiting}`} aria-label={texts.title}>
       <header>
-        <h2>{texts.answer(waiting.length, isWaitingCut)}</h2>
+        <h2>
+          {notYet && waiting.length === 0 && !isWaitingCut
+            ? texts.noneReady
+            : texts.answer(waiting.length, isWaitingCut)}
+        </h2>
+        {notYet && (
+          <p className="secondary">{texts.notYet(notYet.count, notYet.isCut, formatInstant(notYet.oldestSince))}</p>
+        )}
       </header>
       <ul>
         {waiting.slice(0, isAll ? undefined : INITIAL_ROWS).map((item) => (

@@ -43,6 +43,9 @@ export const teamLoadTexts = {
       if (count === 0) return isCut ? 'Work that you can’t open is waiting' : 'Nothing is waiting';
       return `${isCut ? 'More than ' : ''}${plural(count, '# work item is waiting', '# work items are waiting')}`;
     },
+    noneReady: 'No work is ready to assign',
+    notYet: (count: number, isCut: boolean, since: string) =>
+      `${isCut ? 'At least ' : ''}${plural(count, '# work item waits under “not yet”,', '# work items wait under “not yet”, the oldest')} since ${since}.`,
     cut: 'These are the most urgent ones that you can open.',
     showAll: (count: number) => `Show all ${formatNumber(count)}`,
     showFewer: 'Show fewer',
