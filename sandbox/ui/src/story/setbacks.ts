@@ -25,7 +25,7 @@ function reportBugStep({ items, visit }: SandboxView, summary: string, hint: str
   return { title: 'Ben finds an urgent bug.', hint, action: { label: 'Report it', act }, done };
 }
 
-/** Each offer expires, until Baton notifies the lead. */
+/** The question repeats and widens, until it reaches the lead. */
 export function timeoutChapter(sandbox: SandboxView): Chapter {
   const bug = sandbox.items.find(({ summary }) => summary === SETBACK_BUGS.ignored);
   const { assignee, textsTo } = routingOf(sandbox, bug);
@@ -40,14 +40,14 @@ export function timeoutChapter(sandbox: SandboxView): Chapter {
       reportBugStep(sandbox, SETBACK_BUGS.ignored, 'The person on call has 30 minutes to accept it.'),
       {
         title: 'Ignore the offer.',
-        hint: 'Its buttons will disappear, and Baton will ask the backup.',
+        hint: 'Baton will ask again, and ask the backup too.',
         action: WAIT_OUT,
         done: notified.length > 1 || notified.includes('Ada') || isAssigned,
       },
       {
-        title: 'Ignore the next one too.',
-        hint: 'Then everyone on call has been asked.',
-        action: WAIT_OUT,
+        title: 'Ignore the repeats too.',
+hint: 'Every 30 minutes, Baton adds one more person from the rotation.',
+action: { label: 'Wait 2 hours', act: () => travel(120 * MINUTE_MS) },
         done: notified.includes('Ada') || isAssigned,
       },
       {
