@@ -110,6 +110,7 @@ const jiraCalls = (jira: Jira): CallsOf<Jira> => ({
   actorsOf: () => jira.actorsOf('SHOP', '10101'),
   isOtherAdmin: () => jira.isOtherAdmin(someone),
   isAdmin: () => jira.isAdmin(),
+  administeredAmong: () => jira.administeredAmong(['10000']),
   permissionsIn: () => jira.permissionsIn('10000'),
   isProjectAdmin: () => jira.isProjectAdmin('SHOP'),
   findGroups: () => jira.findGroups('a'),

@@ -58,19 +58,19 @@ export function permissionHandlers(site: JiraSite) {
 
   function isAllowedOn(actor: Actor, permission: string, itemId: number): boolean {
     const item = store.find(String(itemId));
-    return item !== undefined && access.canSee(actor, item) && !access.isDenied(actor, permission, item.projectId);
+    return item !== undefined && access.canSee(actor, item) && isAllowedIn(actor, permission, item.projectId);
   }
 
   function check(actor: Actor, body: z.infer<typeof checkBody>) {
     const globalPermissions = (body.globalPermissions ?? []).filter((key) => isGranted(actor, named(key, 'GLOBAL')));
     const projectPermissions = (body.projectPermissions ?? []).flatMap(({ permissions, issues, projects }) =>
       permissions
-        .filter((key) => key !== '' && isGranted(actor, named(key, 'PROJECT')))
+        .filter((key) => key !== '' && (isGranted(actor, named(key, 'PROJECT')) || isAllowedAnywhere(actor, key)))
         .map((permission) => ({
           permission,
           issues: (issues ?? []).filter((id) => isAllowedOn(actor, permission, id)),
           projects: (projects ?? []).filter(
-            (id) => access.canBrowse(actor, String(id)) && !access.isDenied(actor, permission, String(id)),
+            (id) => access.canBrowse(actor, String(id)) && isAllowedIn(actor, permission, String(id)),
           ),
         })),
     );

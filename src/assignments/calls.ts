@@ -13,6 +13,7 @@ import { shiftSections } from './settings/on-call/shift-sections';
 import { scheduleSection } from './settings/on-call/site-file';
 import { createPoolChannelCalls } from './settings/pool-channels';
 import { createPoolCalls } from './settings/pools';
+import { createSetupCalls } from './settings/setup/calls';
 import { poolSection, tableSection } from './settings/site-file';
 import { createSwitchCalls } from './settings/switches';
 import { createTableCalls } from './settings/tables';
@@ -46,6 +47,7 @@ export function createAssignmentCalls(services: AssignmentServices, slack: Slack
     pools: createPoolCalls(settings),
     poolChannels: createPoolChannelCalls(settings),
     tables: createTableCalls(settings),
+    setup: createSetupCalls(settings),
     switches: createSwitchCalls(services),
     schedules: createScheduleCalls(deps),
     teamLoad: createTeamLoadCalls(settings),
@@ -57,7 +59,7 @@ export function createAssignmentCalls(services: AssignmentServices, slack: Slack
 type AssignmentCalls = ReturnType<typeof createAssignmentCalls>;
 
 export const sectionsOf = (services: AssignmentServices, calls: AssignmentCalls): readonly Section[] => [
-  poolSection(services.pools, calls.pools, calls.switches),
+  poolSection(services, calls.pools, calls.switches),
   scheduleSection(services, calls.schedules),
   ...shiftSections(services),
   tableSection(services, services.vocabulary, calls.tables),

@@ -70,6 +70,8 @@ const ROUTING_CALLS = {
   'routing/switch': true,
   'routing/preview-switch': true,
   'routing/test': true,
+  'routing/test-setup': true,
+  'routing/set-up': true,
   'unrouted/count': true,
   'unrouted/preview': true,
   'unrouted/start': true,

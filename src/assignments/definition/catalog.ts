@@ -12,6 +12,8 @@ const lists = z.object({
       id: z.string(),
       name: z.string().check(z.overwrite<string>(normalizeUnicode)),
       spaces: z.array(z.string()),
+      /** The space that owns the pool. */
+      space: z.optional(z.string()),
       position: z.optional(z.enum(POSITIONS)),
     }),
   ),

@@ -39,8 +39,17 @@ type SaveRequest = {
   readonly draft: PoolDraft;
   readonly members: readonly AccountId[];
   readonly by: AccountId;
+  /** The ID of the space that owns a new pool. */
+  readonly space?: string;
   /** Omitted for a new pool. */
   readonly opened?: { readonly id: string; readonly revision: number };
+};
+
+/** A pool that isn't stored yet. Its writes must be committed together with its catalog. */
+export type StagedPool = {
+  readonly stored: StoredPool;
+  readonly catalog: RoutingCatalog;
+  readonly writes: readonly EntityWrite[];
 };
 
 /** No method returns archived pools. */
@@ -54,6 +63,8 @@ export type Pools = {
   /** Returns the named people and the current members of the groups, or undefined if they are too many. */
   lookUpMembers(draft: PoolDraft): Promise<readonly AccountId[] | undefined>;
   save(save: SaveRequest): Promise<Result<StoredPool, PoolRefusal>>;
+  /** Prepares a save for a caller that commits more with it. */
+  stage(id: string, save: SaveRequest, catalog: RoutingCatalog): Promise<Result<StagedPool, PoolRefusal>>;
   /** If spaces still use the pool, fails with their ids. */
   archive(id: string, by: AccountId): Promise<Result<null, readonly string[]>>;
   /** False if the pool was archived. */
@@ -82,19 +93,31 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
   }
 
   async function saveOnce(id: string, save: SaveRequest): Promise<Result<StoredPool, PoolRefusal> | undefined> {
+    const staged = await stage(id, save, await loadCatalog(store));
+    if (!staged.ok) return staged;
+    const { stored, catalog, writes } = staged.value;
+    return (await commitCatalog(store, catalog, writes)) ? ok(stored) : undefined;
+  }
+
+  async function stage(id: string, save: SaveRequest, catalog: RoutingCatalog): ReturnType<Pools['stage']> {
     const { draft, by, opened } = save;
-    const catalog = await loadCatalog(store);
     const present = opened && (await find(id));
     const others = catalog.pools.filter((each) => each.id !== id);
     const refusal = refusalOf(save, present, others);
     if (refusal !== undefined) return err(refusal);
 
-    const pool = { ...draft, id, members: withJoinTimes(save.members, present?.pool, clock.now(), save.isByLead) };
+    const pool = toPool(id, save, present?.pool, clock.now());
     const { version, revision } = present ?? { version: 0, revision: 0 };
     const next = { pool, version: version + 1, revision: revision + 1, savedBy: by };
-    const entry = { spaces: [], ...catalog.pools.find((each) => each.id === id), id, name: draft.name };
+    const entry = {
+      spaces: [],
+      ...catalog.pools.find((each) => each.id === id),
+      id,
+      name: draft.name,
+      space: pool.space,
+    };
     const writes = toWrites(present ? 'pool.changed' : 'pool.created', present, next, by);
-    return (await commitCatalog(store, { ...catalog, pools: [...others, entry] }, writes)) ? ok(next) : undefined;
+    return ok({ stored: next, catalog: { ...catalog, pools: [...others, entry] }, writes });
   }
 
   const archive: Pools['archive'] = (id, by) =>
@@ -127,7 +150,10 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
       const found = await lookUpMembers(present.pool);
       if (found === undefined) return false;
       // The new members may come from a group that the lead added.
-      const isByLead = present.pool.members.some(({ isAddedByLead }) => isAddedByLead) || undefined;
+      const isByLead =
+        present.pool.space !== undefined ||
+        present.pool.members.some(({ isAddedByLead }) => isAddedByLead) ||
+        undefined;
       const pool = { ...present.pool, members: withJoinTimes(found, present.pool, clock.now(), isByLead) };
       if (changesBetween(present.pool, pool).changes.length === 0) return false;
       const writes = toWrites('pool.changed', present, { ...present, pool }, 'system');
@@ -165,6 +191,7 @@ export function createPools({ store, clock, ids, correlation, jira }: Deps): Poo
       const id = save.opened?.id ?? ids.next('pool');
       return retryOnConflict(`pool ${id}`, () => saveOnce(id, save));
     },
+    stage,
     archive,
     turn,
     refresh,
@@ -186,6 +213,14 @@ function refusalOf(
     return present ? { type: 'changed', by: present.savedBy, version: present.revision } : { type: 'gone' };
   if (others.some(({ name }) => isSameName(name, draft.name))) return { type: 'name-taken' };
   return others.length >= MAX_POOLS ? { type: 'too-many' } : undefined;
+}
+
+function toPool(id: string, save: SaveRequest, before: Pool | undefined, now: Instant): Pool {
+  const { draft, members, by } = save;
+  const { space } = before ?? save;
+  if (space === undefined) return { ...draft, id, members: withJoinTimes(members, before, now, save.isByLead) };
+  const isLeadSelfNamed = before?.lead === draft.lead ? before.isLeadSelfNamed : draft.lead === by || undefined;
+  return { ...draft, id, space, isLeadSelfNamed, members: withJoinTimes(members, before, now, true) };
 }
 
 function withJoinTimes(

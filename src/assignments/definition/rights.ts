@@ -1,3 +1,4 @@
+import { refused } from '../../base/shared/answer';
 import type { AccountId } from '../../base/shared/brand';
 import { lazily, lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
@@ -7,25 +8,27 @@ import type { Pools } from './pools';
 
 export type RoutingRights = {
   isAdmin(): Promise<boolean>;
-  /** Also covers the pool's schedule and the absences of its members. */
-  mayEditPool(caller: AccountId, pool: Pick<Pool, 'lead'>): Promise<boolean>;
-  maySeePool(caller: AccountId, pool: Pick<Pool, 'lead' | 'members'>): Promise<boolean>;
+  /** Also covers the pool's schedule and, in a pool of the site, the absences of its members. */
+  mayEditPool(caller: AccountId, pool: Pool): Promise<boolean>;
+  maySeePool(caller: AccountId, pool: Pool): Promise<boolean>;
   /** Whether the caller administers a space whose published rules use the pool, which lets them read it. */
   routesTo(poolId: string): Promise<boolean>;
   /**
    * The members whose personal absences the caller may see. Admins see all members; the lead sees those added by an
-   * admin.
+   * admin to a pool of the site.
    */
-  absencesKnownTo(caller: AccountId, pool: Pick<Pool, 'lead' | 'members'>): Promise<ReadonlySet<AccountId>>;
+  absencesKnownTo(caller: AccountId, pool: Pool): Promise<ReadonlySet<AccountId>>;
   /** Takes the ID or key of a project. */
   mayEditTable(space: string): Promise<boolean>;
 };
+
+export const NOT_SPACE_ADMIN = refused('Only an admin of the pool’s space, or a lead whom they named, can do this.');
 
 const MAX_CONCURRENT = 4;
 
 /** Calls Jira as the current user, so it works only in a resolver. */
 export function createRights(
-  jira: Pick<Jira, 'isAdmin' | 'isProjectAdmin'>,
+  jira: Pick<Jira, 'isAdmin' | 'isProjectAdmin' | 'administeredAmong'>,
   pools: Pick<Pools, 'listed'>,
 ): RoutingRights {
   const isAdmin = lazily(jira.isAdmin);
@@ -39,11 +42,20 @@ export function createRights(
     const own = routed.filter((_, index) => isOwn[index]);
     return new Set(listed.filter(({ spaces }) => spaces.some((id) => own.includes(id))).map(({ id }) => id));
   });
-  const mayEditPool: RoutingRights['mayEditPool'] = async (caller, { lead }) => lead === caller || isAdmin();
+  const ownSpacesWithPools = lazily(async () =>
+    jira.administeredAmong([...new Set((await pools.listed()).flatMap(({ space }) => space ?? []))]),
+  );
+
+  async function mayEditPool(caller: AccountId, { lead, isLeadSelfNamed, space }: Pool): Promise<boolean> {
+    if ((lead === caller && !isLeadSelfNamed) || (await isAdmin())) return true;
+    return space !== undefined && (await ownSpacesWithPools()).includes(space);
+  }
+
   return {
     isAdmin,
     mayEditPool,
-    maySeePool: async (caller, pool) => pool.members.some(({ id }) => id === caller) || mayEditPool(caller, pool),
+    maySeePool: async (caller, pool) =>
+      pool.lead === caller || pool.members.some(({ id }) => id === caller) || mayEditPool(caller, pool),
     async absencesKnownTo(caller, pool) {
       const all = (await mayEditPool(caller, pool)) ? pool.members : [];
       const chosen = all.filter(({ isAddedByLead }) => !isAddedByLead);

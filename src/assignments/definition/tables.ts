@@ -23,6 +23,7 @@ import {
   tableDraft,
 } from '../schema/table-schema';
 import { commitCatalog, loadCatalog, type RoutingCatalog } from './catalog';
+import type { StagedPool } from './pools';
 import { parseStoredSpace, type StoredSpace, spaceRef } from './space-row';
 import { isServiceSpace } from './status-proposal';
 
@@ -52,6 +53,9 @@ type SaveRequest = {
   readonly by: AccountId;
   /** Applies only to the first version. */
   readonly isShadow?: boolean;
+  readonly setupId?: string;
+  /** Adds a new pool to the same commit. Returns undefined if the catalog can't take it. */
+  readonly addPool?: (catalog: RoutingCatalog) => Promise<Omit<StagedPool, 'stored'> | undefined>;
 };
 /** If `isShadow` is undefined, the space keeps its shadow mode setting. */
 type Switch = Pick<RoutedSpace, 'isOn' | 'isShadow'>;
@@ -124,10 +128,11 @@ export function createTables({ store, clock, correlation, jira, vocabulary }: De
   ): Promise<Result<StoredSpace, TableRefusal> | undefined> {
     const { project, table, opened, by } = save;
     // The catalog is read first, because its version also guards the creation of the space's row.
-    const catalog = await loadCatalog(store);
+    const loaded = await loadCatalog(store);
     const present = await find(project.id);
     const latest = present?.space.tableVersion ?? 0;
     if (latest !== opened) return err({ type: 'changed', by: present?.space.savedBy, version: latest });
+    const { catalog, writes: along } = (await save.addPool?.(loaded)) ?? { catalog: loaded, writes: [] };
     const used = poolsOf(table.rules);
     if (!used.every((id) => catalog.pools.some((each) => each.id === id))) return err({ type: 'pool-gone' });
 
@@ -141,13 +146,14 @@ export function createTables({ store, clock, correlation, jira, vocabulary }: De
       since,
       tableVersion: saved.version,
       savedBy: by,
+      setupId: save.setupId,
       statusMap: table.statusMap,
       testsApprovals: approvals.length > 0 || undefined,
       testedFields: fieldsTestedBy(table.rules),
     };
     const next = { version: (present?.version ?? 0) + 1, name: project.name, space };
     const event = { type: 'routing-table.saved', space: space.key, version: saved.version, rules: table.rules.length };
-    const writes = [toWrite(next), toVersionWrite(space.id, saved), toAudit(next, by, event)];
+    const writes = [...along, toWrite(next), toVersionWrite(space.id, saved), toAudit(next, by, event)];
     return (await commitCatalog(store, withApprovals(withUses(catalog, space.id, used), space.id, approvals), writes))
       ? ok(next)
       : undefined;

@@ -107,6 +107,7 @@ export function teamAt(facts: Facts, at: Instant): Team {
   return {
     id: pool.id,
     name: pool.name,
+    space: pool.space,
     lead: pool.lead,
     isLeadOut: active.get(pool.lead) !== true || absenceAt(absences.get(pool.lead), at) !== undefined,
     standInsChangeAt: leavesAt(pool.lead),

@@ -45,6 +45,7 @@ function linesOf(event: ScheduleEvent): readonly Line[] {
     case 'gaps.found':
     case 'absence.reported':
     case 'leave.announced':
+    case 'lead.announced':
       return [];
   }
 }
@@ -74,6 +75,7 @@ export const describeScheduleEntry: EntryDescriber = (entry) => {
 
 function sentenceOf(event: ScheduleEvent): AuditText | undefined {
   if (event.type === 'shift.started') return [{ person: event.who }, ' began a shift'];
+  if (event.type === 'lead.announced') return ['Baton told ', { person: event.who }, ' that they lead the pool'];
   if (event.type === 'gaps.found') return [`Baton found a gap from ${formatUtc(event.from)}`];
   if (event.type === 'absence.reported')
     return [{ person: event.by }, ' reported an absence of ', { person: event.who }];

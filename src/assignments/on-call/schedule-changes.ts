@@ -1,7 +1,7 @@
 import { retryOnConflict } from '../../base/ledger/document';
 import { type CommandId, createRecords } from '../../base/ledger/record';
 import { hasSubmissions, isCheckDue } from '../../base/ledger/stored-clicks';
-import type { Ports } from '../../base/ports';
+import type { EntityWrite, Ports } from '../../base/ports';
 import type { AccountId, Instant } from '../../base/shared/brand';
 import { describeError } from '../../base/shared/errors';
 import { err, ok, type Result } from '../../base/shared/result';
@@ -44,6 +44,8 @@ export type ScheduleChanges = {
   handle(poolId: string, command: ScheduleCommand, id?: CommandId): ApplyResult;
   /** Like `handle`, but does not queue the relay. */
   apply(poolId: string, command: ScheduleCommand, id?: CommandId): ApplyResult;
+  /** Builds the schedule of a new pool from its first command. The caller commits it together with the pool. */
+  stage(pool: Pool, command: ScheduleCommand): Promise<Result<EntityWrite, ScheduleRefusal>>;
   /** Checks pending clicks and then brings the schedule up to date, each only if it is due. */
   reviewIfDue(stored: StoredSchedule): Promise<void>;
   /** Tells a member that `by` has marked them as away or, without `until`, as back. */
@@ -61,10 +63,10 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
   const records = createRecords({ store, clock, codec: scheduleCodec });
   const newCommand = (): CommandId => ({ id: ids.next('cmd'), correlation });
 
-  async function crewOf({ id: pool, lead, members }: Pool): Promise<Crew> {
+  async function crewOf({ id: pool, lead, space, members }: Pool): Promise<Crew> {
     const accounts = members.map(({ id }) => id);
     const [absences, active] = await Promise.all([delegations.absencesOf(accounts, pool), profiles.activeOf(accounts)]);
-    return { lead, absences, members: new Set(accounts.filter((id) => active.get(id) === true)) };
+    return { lead, space, absences, members: new Set(accounts.filter((id) => active.get(id) === true)) };
   }
 
   async function judgeIn(pool: Pool | undefined): Promise<ScheduleDecider> {
@@ -109,6 +111,14 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
     return saved && ok(saved);
   }
 
+  async function stage(pool: Pool, command: ScheduleCommand): ReturnType<ScheduleChanges['stage']> {
+    const state = emptySchedule(pool.id);
+    const decided = await (await judgeIn(pool))(state, command, { at: clock.now(), sequence: 1 });
+    if (!decided.ok) return decided;
+    const blank = { id: scheduleId(pool.id), version: 0, sequence: 0, owed: [], commands: [], state };
+    return ok({ ...records.stage(blank, decided.value, correlation), ifVersion: undefined });
+  }
+
   async function reviewIfDue(stored: StoredSchedule): Promise<void> {
     const { pool, reviewAt } = stored.state;
     const isDue = hasSubmissions(stored) ? isCheckDue(stored, clock.now()) : reviewAt <= clock.now();
@@ -146,6 +156,7 @@ export function createScheduleChanges(deps: Deps): ScheduleChanges {
     crewOf,
     apply,
     handle,
+    stage,
     reviewIfDue,
     async reportAbsence(poolId, absence) {
       await handle(poolId, { type: 'report-absence', ...absence });

@@ -14,6 +14,7 @@ import type { RightsCheck } from '../../site/subjects/access/rights';
 import { idOf } from '../../site/subjects/reading/field-value';
 import type { Viewer } from '../../site/subjects/viewer';
 import { assignmentId, spaceKeyOf, subjectOf } from '../core/assignment';
+import { isUsableIn } from '../core/choose/usable';
 import type { AssignmentActor, AssignmentCommand, AssignmentRefusal } from '../core/command';
 import { refusalOf } from '../core/decide';
 import type { Pools } from '../definition/pools';
@@ -50,6 +51,7 @@ type VisibleAssignment = {
 
 const to = z.optional(z.pipe(z.string().check(z.regex(ACCOUNT_ID, 'must name a person')), z.transform(toAccountId)));
 const reason = z.optional(z.string());
+const workItemId = z.optional(z.string().check(z.regex(/^\d{1,18}$/, 'must be the id of a work item')));
 const actInput = z.object({
   action: z.discriminatedUnion('type', [
     z.object({ type: z.enum(['accept', 'hand-over', 'route-again']) }),
@@ -59,7 +61,7 @@ const actInput = z.object({
   ]),
   requestId: z.string().check(z.minLength(8), z.maxLength(64)),
   round: z.optional(z.number()),
-  workItemId: z.optional(z.string().check(z.regex(/^\d{1,18}$/, 'must be the id of a work item'))),
+  workItemId,
 });
 
 const LISTED_OFFERS = 50;
@@ -109,7 +111,10 @@ export function createPanelCalls(deps: Deps) {
   /** Checks the chosen person or pool up front, because the router checks them only after the call has returned. */
   async function checkTarget({ item }: Assignment, command: AssignmentCommand): Promise<Answer<never> | undefined> {
     const pool = command.type === 'reassign' ? command.pool : undefined;
-    if (pool !== undefined && !(await pools.listed()).some(({ id }) => id === pool)) {
+    if (
+      pool !== undefined &&
+      !(await pools.listed()).some((each) => each.id === pool && isUsableIn(each, item.space))
+    ) {
       return refused('This pool no longer exists. Choose another.', 'pool');
     }
     if (command.type === 'take-over' && !(await jira.isAssignable(spaceKeyOf(item), command.by))) {
@@ -176,12 +181,17 @@ export function createPanelCalls(deps: Deps) {
     /** The pools that a work item can be sent to. */
     'assignments/pools': call({
       access: 'user',
-      run: async () =>
-        answered(
-          (await pools.listed())
+      input: z._default(z.object({ workItemId }), {}),
+      async run(input, viewer) {
+        const listed = await pools.listed();
+        const found = listed.some(({ space }) => space) ? await find(viewer, input.workItemId) : undefined;
+        return answered(
+          listed
+            .filter((pool) => isUsableIn(pool, found?.state.item.space))
             .map(({ id, name }) => ({ id, name }))
             .sort((a, b) => a.name.localeCompare(b.name, 'en')),
-        ),
+        );
+      },
     }),
 
     /** Work offered to the viewer, the earliest deadline first. `more` counts the offers that are not listed. */

@@ -1,6 +1,7 @@
 import { hasSubmissions } from '../../base/ledger/stored-clicks';
 import { inParallel } from '../../base/shared/parallel';
 import { assignmentId, spaceKeyOf } from '../core/assignment';
+import { isUsableIn } from '../core/choose/usable';
 import { activeHolderOf } from '../core/context';
 import { NO_ROSTER, type RoutingFacts, type RoutingJob, reconsider, rosterFor } from '../core/reconsider';
 import type { Roster } from '../core/review';
@@ -53,7 +54,7 @@ async function rosterOf(
   const needed = rosterFor(transition, facts);
   const spaceKey = spaceKeyOf(transition.next.item);
   const found = await inParallel(MAX_CONCURRENT, needed.pools, (id) => run.team(id, spaceKey));
-  const teams = found.filter((team) => team !== undefined);
+  const teams = found.flatMap((team) => (team && isUsableIn(team, transition.next.item.space) ? [team] : []));
   const members = teams.flatMap((team) => team.members);
   const people = await inParallel(
     MAX_CONCURRENT,

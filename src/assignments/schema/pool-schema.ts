@@ -38,12 +38,16 @@ export const poolDraft = z.strictObject({
 export const pool = z.object({
   ...poolDraft.shape,
   id: z.string(),
+  /** The ID of the space that owns the pool. It never changes, and a pool of the site has none. */
+  space: z.optional(z.string()),
+  /** The lead of a space's pool chose themselves as an admin, so they can edit it only while they are one. */
+  isLeadSelfNamed: z.optional(z.literal(true)),
   /** The named people and group members, as last looked up. `joinedAt` is 0 for the original members. */
   members: z.array(
     z.object({
       id: account,
       joinedAt: z.number(),
-      /** A lead can add anyone, so this member's personal absences are hidden from the lead. */
+      /** A lead can add anyone, so this member's personal absences are hidden from the lead. Always set in a space's pool. */
       isAddedByLead: z.optional(z.literal(true)),
     }),
   ),

@@ -73,6 +73,7 @@ const swap = z.object({
 /** The fields of every notice. A notice is obsolete after `until`. */
 const addressed = { id, to: account, until: instant };
 const notice = z.discriminatedUnion('topic', [
+  z.object({ ...addressed, topic: z.literal('new-lead') }),
   z.object({ ...addressed, topic: z.literal('shift-started') }),
   z.object({
     ...addressed,
@@ -114,6 +115,8 @@ const schedule = z.object({
   /** The gaps that were already reported to the lead. */
   gaps: z.array(span),
   userGroup: z.optional(userGroup),
+  /** In a space's pool, the person who was last told that they lead it. */
+  lead: maybeAccount,
   reviewAt: instant,
 });
 
@@ -164,6 +167,7 @@ export const scheduleEvent = z.discriminatedUnion('type', [
   z.object({ type: z.literal('gaps.found'), count: z.number(), from: instant }),
   z.object({ type: z.literal('absence.reported'), by: account, who: account }),
   z.object({ type: z.literal('leave.announced'), who: account }),
+  z.object({ type: z.literal('lead.announced'), who: account }),
   z.object({ type: z.literal('user-group.changed'), by: account, handle: z.optional(z.string()) }),
 ]);
 

@@ -67,6 +67,8 @@ export const routedSpace = z.object({
   since: z.number(),
   tableVersion: z.number(),
   savedBy: z.pipe(z.string(), z.transform(toAccountId)),
+  /** Identifies the setup that published these rules, so that its repetition is recognized. */
+  setupId: z.optional(z.string()),
   /** Overrides the status category, by status id. */
   statusMap: z.record(z.string(), z.enum(PROGRESSES)),
   /** Ids of the statuses in the Done category. */

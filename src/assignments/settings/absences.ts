@@ -11,11 +11,12 @@ type AbsenceChange = { readonly who: AccountId; readonly by: AccountId; readonly
 
 const OUT_OF_RANGE = refused('Choose a first day back within the next year.', 'until');
 const HAS_DELEGATE = refused('This person has a delegate, so only they can change their absence.', 'person');
+const ONLY_OWN = refused('In a space’s pool, only the person or a Jira admin can change an absence.', 'person');
 const NOT_ENTERED_HERE = refused('You can end only an absence that a lead of this pool entered.', 'person');
 
 /** Older absences have no pools, so they are identified by their author. */
-export const isLeadsEntry = ({ pools, createdBy, person }: DelegationRule, { id, lead }: Pool): boolean =>
-  pools?.includes(id) ?? (createdBy === lead && createdBy !== person);
+export const isLeadsEntry = ({ pools, createdBy, person }: DelegationRule, { id, lead, space }: Pool): boolean =>
+  space === undefined && (pools?.includes(id) ?? (createdBy === lead && createdBy !== person));
 
 /** Enters or ends a member's absence. The caller has checked that `by` may edit the pool. */
 export async function changeAbsence(
@@ -25,7 +26,8 @@ export async function changeAbsence(
 ): Promise<RefusedAnswer | undefined> {
   if (!(await deps.actors.accountRightsOf(change.by)).ok) return refused(REFUSALS['account-unknown']);
   const holdsEverywhere = change.by === change.who || (await deps.rights.isAdmin());
-  return holdsEverywhere ? changeEverywhere(deps, pool, change) : changeInOwnPools(deps, pool, change);
+  if (holdsEverywhere) return changeEverywhere(deps, pool, change);
+  return pool.space === undefined ? changeInOwnPools(deps, pool, change) : ONLY_OWN;
 }
 
 async function changeEverywhere(

@@ -11,8 +11,10 @@ import { type PastItem, poolsIn, replay } from '../core/back-test';
 import { approvalsTestedBy, type ItemFacts, matcherOf, tableOf } from '../core/choose/match';
 import type { Team } from '../core/choose/team';
 import type { RoutingObstacle } from '../core/codes';
+import type { Rota } from '../core/on-call/rotation';
 import { teamAt } from '../definition/teams';
 import { fieldsFor, toItemFacts, toReportedItem } from '../events/item';
+import type { Pool } from '../schema/pool-schema';
 import type { RoutedSpace, RoutingRule, TableDraft } from '../schema/table-schema';
 import type { BackTestItem, BackTestView } from './contract';
 import type { SettingsDeps } from './deps';
@@ -21,7 +23,7 @@ const MAX_TESTED = 200;
 const MAX_CONCURRENT = 2;
 const APPROVALS_AT_ONCE = 8;
 /** Stays below a resolver's time limit of 25 seconds. */
-const TIME_LIMIT_MS = 20_000;
+export const TIME_LIMIT_MS = 20_000;
 const WEEK_MS = 7 * 86_400_000;
 
 const OBSTACLES: Partial<Record<RoutingObstacle, string>> = {
@@ -61,11 +63,9 @@ export async function runBackTest(
     await inParallel(MAX_CONCURRENT, used, async (id) => [id, await loadTeam(deps, id, space.key)] as const),
   );
 
-  // Today's schedules say little about the past, so the replay starts within the last week, on the same weekday.
-  const ageMs = deps.clock.now() - Math.min(...items.map(({ createdAt }) => createdAt));
-  const shiftMs = Math.floor(ageMs / WEEK_MS) * WEEK_MS;
-  const shifted = items.toReversed().map((item) => ({ ...item, createdAt: item.createdAt + shiftMs }));
-  const outcomes = replay(shifted, (pool, at) => (isLate() ? undefined : teams.get(pool)?.(at)));
+  const outcomes = replay(inWeekBefore(items, deps.clock.now()), (pool, at) =>
+    isLate() ? undefined : teams.get(pool)?.(at),
+  );
   if (isLate()) return refused('The test took too long. Try again, or turn off some rules in the draft.');
   const results = items.map(({ id, match, isHeld, shown }): BackTestItem => {
     const { to, obstacle } = outcomes.get(id) ?? {};
@@ -76,6 +76,13 @@ export async function runBackTest(
     };
   });
   return answered(summarize(results, rules));
+}
+
+/** Today's schedules say little about the past, so a replay starts in the week before `end`, on the same weekday. */
+export function inWeekBefore(newestFirst: readonly PastItem[], end: Instant): readonly PastItem[] {
+  const ageMs = end - Math.min(...newestFirst.map(({ createdAt }) => createdAt));
+  const shiftMs = Math.floor(ageMs / WEEK_MS) * WEEK_MS;
+  return newestFirst.toReversed().map((item) => ({ ...item, createdAt: item.createdAt + shiftMs }));
 }
 
 /** Searches as the viewer, so that Jira leaves out what they may not see. Undefined if they can't browse the space. */
@@ -138,21 +145,28 @@ function matchAtRoutingTime(
   };
 }
 
-/** Leaves out absences. They say nothing about the rules, and the result would reveal them to the space's admins. */
 async function loadTeam(
   deps: SettingsDeps,
   poolId: string,
   spaceKey: string,
 ): Promise<((at: Instant) => Team) | undefined> {
   const stored = await deps.pools.load(poolId);
-  if (stored === undefined) return undefined;
+  return stored && testedTeam(deps, stored, await deps.schedules.rotaOf(poolId), spaceKey);
+}
+
+/** Leaves out absences. They say nothing about the rules, and the result would reveal them to the space's admins. */
+export async function testedTeam(
+  deps: SettingsDeps,
+  stored: Pool,
+  rota: Rota | undefined,
+  spaceKey: string,
+): Promise<(at: Instant) => Team> {
   const ids = stored.members.map(({ id }) => id);
   // Working time is computed once per calendar object, so let people with the same hours share one object.
   const calendars = new Map(stored.people.map(({ hours }) => [JSON.stringify(hours), hours]));
   const people = stored.people.map((each) => ({ ...each, hours: calendars.get(JSON.stringify(each.hours)) }));
   const pool = { ...stored, people, members: ids.map((id) => ({ id, joinedAt: 0 })) };
-  const [rota, active, assignable, time] = await Promise.all([
-    deps.schedules.rotaOf(poolId),
+  const [active, assignable, time] = await Promise.all([
     deps.profiles.activeOf(ids),
     deps.assignable.among(spaceKey, ids),
     loadWorkingTime(),

@@ -13,6 +13,10 @@ export type PoolSummary = {
   id: string;
   name: string;
   lead: string;
+  /** The ID of the space that owns the pool. */
+  space?: string;
+  /** Only in lists: no published rule uses the pool. */
+  isUnused?: true;
   size: number;
   /** All skills that at least one member has. */
   skills: readonly string[];

@@ -14,14 +14,25 @@ import type { RoutingWarnings } from '../definition/check/warnings';
 import type { Pools } from '../definition/pools';
 import type { RoutingRights } from '../definition/rights';
 import type { Tables } from '../definition/tables';
+import type { ScheduleChanges } from '../on-call/schedule-changes';
 import type { Assignments } from '../store/assignments';
 import type { Schedules } from '../store/schedules';
 import type { RuleCounts } from './contract';
 
 export type SettingsCaller = { readonly accountId: AccountId };
 
-export type SettingsDeps = Pick<Ports, 'store' | 'clock'> & {
-  jira: Pick<Jira, 'project' | 'statusesOf' | 'fields' | 'searchWorkItems' | 'mayBrowse' | 'isBrowsedAsWhole'>;
+export type SettingsDeps = Pick<Ports, 'store' | 'clock' | 'ids'> & {
+  jira: Pick<
+    Jira,
+    | 'project'
+    | 'statusesOf'
+    | 'fields'
+    | 'searchWorkItems'
+    | 'mayBrowse'
+    | 'isBrowsedAsWhole'
+    | 'permissionsIn'
+    | 'priorities'
+  >;
   approvalFacts: ApprovalFacts;
   profiles: Profiles;
   delegations: Pick<Delegations, 'absencesOf' | 'rulesOf' | 'setAway' | 'setBack'>;
@@ -35,6 +46,7 @@ export type SettingsDeps = Pick<Ports, 'store' | 'clock'> & {
   tables: Tables;
   assignable: AssignabilityCheck;
   schedules: Schedules;
+  changes: Pick<ScheduleChanges, 'stage' | 'handle' | 'refresh'>;
   metrics: { ruleCounts(space: string): Promise<RuleCounts> };
   warnings: RoutingWarnings;
   assignments: Pick<Assignments, 'review'>;

@@ -16,7 +16,8 @@ const NOT_ADMIN = refused(
  */
 export function createPoolChannelCalls({ rights, pools, connections, slack }: SettingsDeps) {
   const mayChoose = async ({ accountId }: SettingsCaller): Promise<boolean> =>
-    (await rights.isAdmin()) || (await pools.all()).some(({ lead }) => lead === accountId);
+    (await rights.isAdmin()) ||
+    (await Promise.all((await pools.all()).map((pool) => rights.mayEditPool(accountId, pool)))).includes(true);
 
   return {
     /** Lists the default workspace first. */

@@ -3,13 +3,20 @@ import { checkEach, type DefinitionFaults, faultIf } from '../../base/shared/fau
 import { isSameName, normalizeText } from '../../base/shared/names';
 import { err, ok, type Result } from '../../base/shared/result';
 import { loadWorkingTime } from '../../base/time/calendar';
+import type { Project } from '../../clients/atlassian/jira/routing';
 import { checkPoolSize, readPool } from '../definition/check/drafts';
 import type { WarningOccasion } from '../definition/check/warnings';
 import type { Pool, PoolDraft } from '../schema/pool-schema';
 import type { RoutingWarning } from '../schema/table-schema';
 import type { SettingsCaller, SettingsDeps } from './deps';
 
-type Check = { readonly caller: SettingsCaller; readonly present?: Pool; readonly occasion: WarningOccasion };
+type Check = {
+  readonly caller: SettingsCaller;
+  readonly present?: Pool;
+  /** The space that owns the pool. */
+  readonly space?: Project;
+  readonly occasion: WarningOccasion;
+};
 type CheckedPool = {
   readonly draft: PoolDraft;
   readonly members: readonly AccountId[];
@@ -25,10 +32,28 @@ export async function checkPool(
   input: unknown,
   check: Check,
 ): Promise<Result<CheckedPool, DefinitionFaults>> {
-  const { pools, profiles, warnings } = deps;
+  const checked = await checkPoolInJira(deps, input, check);
+  if (!checked.ok) return checked;
+  const { members } = checked.value;
+  const channel = await checkChannel(deps, checked.value.draft, check);
+  if (!channel.ok) return err([{ field: 'channel', problem: channel.error }]);
+  const draft = { ...checked.value.draft, channel: channel.value };
+  const found = await deps.warnings.ofPool({ ...draft, id: check.present?.id }, members, check.occasion);
+  return ok({ draft, members, warnings: [...found, ...(await unconfirmedChannelWarnings(deps, draft))] });
+}
+
+/** Checks everything but the channel. */
+export async function checkPoolInJira(
+  deps: SettingsDeps,
+  input: unknown,
+  check: Check,
+): Promise<Result<Omit<CheckedPool, 'warnings'>, DefinitionFaults>> {
+  const { pools, profiles } = deps;
   const { present, occasion } = check;
   const read = readPool(input, await loadWorkingTime());
   if (!read.ok) return read;
+  const inSpace = await checkAdditions(deps, read.value, check);
+  if (inSpace.length > 0) return err(inSpace);
   const { name, lead, people } = read.value;
   const [members, listed, active] = await Promise.all([
     pools.lookUpMembers(read.value),
@@ -47,12 +72,31 @@ export async function checkPool(
     ...checkPoolSize('groups', members?.length ?? Number.POSITIVE_INFINITY),
   ];
   if (members === undefined || faults.length > 0) return err(faults);
+  return ok({ draft: { ...read.value, name: normalizeText(name) }, members });
+}
 
-  const channel = await checkChannel(deps, read.value, check);
-  if (!channel.ok) return err([{ field: 'channel', problem: channel.error }]);
-  const draft = { ...read.value, name: normalizeText(name), channel: channel.value };
-  const found = await warnings.ofPool({ ...draft, id: present?.id }, members, occasion);
-  return ok({ draft, members, warnings: [...found, ...(await unconfirmedChannelWarnings(deps, draft))] });
+/** A space's pool takes only people who can be assigned there, and groups whose members the editor may list. */
+async function checkAdditions(
+  { jira, assignable }: SettingsDeps,
+  { people, groups }: PoolDraft,
+  { space, present, occasion }: Check,
+): Promise<DefinitionFaults> {
+  if (space === undefined) return [];
+  const added = people.flatMap(({ id, viaGroup }) =>
+    viaGroup || present?.members.some((each) => each.id === id) ? [] : [id],
+  );
+  const allowed = await assignable.among(space.key, added, occasion === 'save' ? 0 : undefined);
+  const addsGroup = groups.some(({ id }) => !present?.groups.some((each) => each.id === id));
+  return [
+    ...checkEach('people', people, (field, { id }) =>
+      faultIf(added.includes(id) && !allowed.has(id), field, `must be someone who can be assigned in ${space.key}`),
+    ),
+    ...faultIf(
+      addsGroup && !(await jira.permissionsIn(space.id)).includes('USER_PICKER'),
+      'groups',
+      'can be added only with the permission “Browse users and groups”. Add people by name',
+    ),
+  ];
 }
 
 async function unconfirmedChannelWarnings(

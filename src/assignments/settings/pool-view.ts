@@ -18,13 +18,14 @@ export async function toPoolSummary(
   { accountId }: SettingsCaller,
   pool: Pool,
 ): Promise<PoolSummary> {
-  const { id, name, lead, members, people } = pool;
+  const { id, name, lead, space, members, people } = pool;
   const ids = new Set(members.map((each) => each.id));
   const skills = people.flatMap((each) => (ids.has(each.id) ? each.skills : []));
   return {
     id,
     name,
     lead,
+    space,
     size: members.length,
     skills: [...new Map(skills.map((skill) => [nameKey(skill), skill])).values()].sort(),
     maySee: await rights.maySeePool(accountId, pool),
@@ -87,7 +88,7 @@ function statusOf(
 }
 
 /** Leaves out the settings of people who have left their group. */
-const toDraft = ({ id: _id, members, ...draft }: Pool): PoolDraft => ({
+const toDraft = ({ id: _id, space: _space, isLeadSelfNamed: _isSelfNamed, members, ...draft }: Pool): PoolDraft => ({
   ...draft,
   people: draft.people.filter(({ id }) => members.some((each) => each.id === id)),
 });

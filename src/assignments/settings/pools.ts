@@ -2,17 +2,20 @@ import * as z from 'zod/mini';
 import { type Answer, answered, type RefusedAnswer, refused, refusedFor } from '../../base/shared/answer';
 import { toAccountId } from '../../base/shared/brand';
 import { err, ok, type Result } from '../../base/shared/result';
+import type { Project } from '../../clients/atlassian/jira/routing';
 import { call, parsedLater } from '../../features/call';
 import { refuseOlderVersion } from '../../site/people/newer-version';
+import { isUsableIn } from '../core/choose/usable';
 import type { PoolRefusal, StoredPool } from '../definition/pools';
+import { NOT_SPACE_ADMIN } from '../definition/rights';
 import { MAX_MEMBERS, MAX_POOLS } from '../schema/limits';
-import { poolId } from '../schema/pool-schema';
+import { type Pool, poolId } from '../schema/pool-schema';
 import { changeAbsence } from './absences';
 import type { PoolInput, PoolSummary, PoolView, RoutingCheck } from './contract';
 import type { SettingsCaller, SettingsDeps } from './deps';
 import { checkPool, NAME_TAKEN } from './pool-check';
 import { toPoolSummary, toPoolView } from './pool-view';
-import { spaceName } from './tables';
+import { HIDDEN, spaceName } from './tables';
 
 const listInput = z._default(z.object({ space: z.optional(spaceName), includesUsed: z.optional(z.boolean()) }), {});
 const poolInput = z.object({ id: poolId });
@@ -20,6 +23,8 @@ const draftInput = z.object({
   id: z.optional(poolId),
   version: z._default(z.int(), 0),
   pool: parsedLater<PoolInput>(),
+  /** The space that owns a new pool. */
+  space: z.optional(spaceName),
 });
 const awayInput = z.object({
   id: poolId,
@@ -30,6 +35,7 @@ const awayInput = z.object({
 const GONE = refused('This pool doesn’t exist, or it was archived.');
 const NOT_ADMIN = refused('Only a Jira admin can create a pool. Ask one to create it with you as its lead.');
 const NOT_LEAD = refused('Only the pool’s lead or a Jira admin can do this.');
+export const TOO_MANY = refused(`A site can have at most ${MAX_POOLS} pools. Archive one that is no longer used.`);
 const NOT_MEMBER = refused('Only the pool’s members, its lead and admins can see this pool.');
 const TOO_LARGE = refused(
   `The pool’s groups have grown past ${MAX_MEMBERS} members, so Baton keeps the members it had. Choose smaller groups.`,
@@ -43,22 +49,29 @@ export function createPoolCalls(deps: SettingsDeps) {
   async function editable({ accountId }: SettingsCaller, id: string): Promise<Result<StoredPool, RefusedAnswer>> {
     const stored = await pools.find(id);
     if (stored === undefined) return err(GONE);
-    return (await rights.mayEditPool(accountId, stored.pool)) ? ok(stored) : err(NOT_LEAD);
+    if (await rights.mayEditPool(accountId, stored.pool)) return ok(stored);
+    return err(stored.pool.space === undefined ? NOT_LEAD : NOT_SPACE_ADMIN);
   }
 
+  /** Returns the stored pool unless the draft is new, and the space that owns it. */
   async function editableOrNew(
     caller: SettingsCaller,
-    id?: string,
-  ): Promise<Result<StoredPool | undefined, RefusedAnswer>> {
-    if (id !== undefined) return editable(caller, id);
-    return (await rights.isAdmin()) ? ok(undefined) : err(NOT_ADMIN);
+    input: z.output<typeof draftInput>,
+  ): Promise<Result<{ present?: Pool; space?: Project }, RefusedAnswer>> {
+    const stored = input.id === undefined ? undefined : await editable(caller, input.id);
+    if (stored?.ok === false) return stored;
+    if (stored === undefined && !(await rights.isAdmin())) return err(NOT_ADMIN);
+    const present = stored?.value.pool;
+    const owner = (present ?? input).space;
+    if (owner === undefined) return ok({ present });
+    const space = await jira.project(owner);
+    return space === undefined ? err(HIDDEN) : ok({ present, space });
   }
 
-  /** The IDs of the pools that a space uses. Undefined unless the caller administers the space. */
-  async function poolIdsUsedBy(space: string | undefined): Promise<readonly string[] | undefined> {
+  /** Undefined unless the caller administers the space. */
+  async function idOfOwnSpace(space: string | undefined): Promise<string | undefined> {
     if (space === undefined || !(await rights.mayEditTable(space))) return undefined;
-    const id = (await jira.project(space))?.id ?? space;
-    return (await pools.listed()).filter(({ spaces }) => spaces.includes(id)).map((each) => each.id);
+    return ((await jira.project(space)) ?? (await tables.spaces()).find(({ key }) => key === space))?.id ?? space;
   }
 
   async function view(caller: SettingsCaller, id: string): Promise<Answer<PoolView>> {
@@ -68,6 +81,12 @@ export function createPoolCalls(deps: SettingsDeps) {
     return maySee ? answered(await toPoolView(deps, caller, stored)) : NOT_MEMBER;
   }
 
+  async function followSave({ pool: { id, space }, revision }: StoredPool): Promise<void> {
+    if (revision > 1) await poolChanged(id);
+    // The first review creates the schedule, which tells each new lead.
+    else if (space !== undefined) await deps.changes.handle(id, { type: 'review' });
+  }
+
   async function toRefused(refusal: PoolRefusal, { accountId: viewer }: SettingsCaller): Promise<RefusedAnswer> {
     switch (refusal.type) {
       case 'gone':
@@ -75,7 +94,7 @@ export function createPoolCalls(deps: SettingsDeps) {
       case 'name-taken':
         return refusedFor(NAME_TAKEN);
       case 'too-many':
-        return refused(`A site can have at most ${MAX_POOLS} pools. Archive one that is no longer used.`);
+        return TOO_MANY;
       case 'changed':
         return await refuseOlderVersion(profiles, { ...refusal, field: 'version', viewer });
     }
@@ -83,8 +102,8 @@ export function createPoolCalls(deps: SettingsDeps) {
 
   return {
     /**
-     * Lists the viewer's own pools. `includesUsed` adds the pools used by their spaces' rules. Jira admins and the
-     * admins of `space` get all pools.
+     * Lists the viewer's own pools. `includesUsed` adds the pools used by their spaces' rules. Jira admins get all
+     * pools. With `space`, its admins get the pools that it may use.
      */
     'pools/list': call({
       access: 'shared',
@@ -92,19 +111,23 @@ export function createPoolCalls(deps: SettingsDeps) {
       async run(
         { space, includesUsed = false },
         caller,
-      ): Promise<Answer<{ pools: readonly PoolSummary[]; mayCreate: boolean }>> {
-        const used = await poolIdsUsedBy(space);
+      ): Promise<Answer<{ pools: readonly PoolSummary[]; mayCreate: boolean; isSiteEmpty?: true }>> {
+        const [own, listed, stored] = await Promise.all([idOfOwnSpace(space), pools.listed(), pools.all()]);
         const all = await Promise.all(
-          (await pools.all()).map(async (pool) => {
+          stored.map(async (pool): Promise<PoolSummary> => {
             const summary = await toPoolSummary(rights, caller, pool);
-            return { ...summary, maySee: summary.maySee || (includesUsed && (await rights.routesTo(pool.id))) };
+            const spaces = listed.find(({ id }) => id === pool.id)?.spaces ?? [];
+            const maySee =
+              summary.maySee || spaces.some((id) => id === own) || (includesUsed && (await rights.routesTo(pool.id)));
+            return { ...summary, maySee, isUnused: spaces.length === 0 || undefined };
           }),
         );
-        const shown =
-          used === undefined
-            ? all.filter(({ maySee }) => maySee)
-            : all.map((each) => ({ ...each, maySee: each.maySee || used.includes(each.id) }));
-        return answered({ pools: shown, mayCreate: await rights.isAdmin() });
+        const shown = all.filter((pool) => (own === undefined ? pool.maySee : isUsableIn(pool, own)));
+        return answered({
+          pools: shown,
+          mayCreate: await rights.isAdmin(),
+          isSiteEmpty: all.length === 0 || undefined,
+        });
       },
     }),
 
@@ -119,10 +142,10 @@ export function createPoolCalls(deps: SettingsDeps) {
       access: 'shared',
       input: draftInput,
       limits: { people: MAX_MEMBERS },
-      async run({ id, pool }, caller): Promise<Answer<RoutingCheck>> {
-        const present = await editableOrNew(caller, id);
-        if (!present.ok) return present.error;
-        const checked = await checkPool(deps, pool, { caller, present: present.value?.pool, occasion: 'draft' });
+      async run(input, caller): Promise<Answer<RoutingCheck>> {
+        const target = await editableOrNew(caller, input);
+        if (!target.ok) return target.error;
+        const checked = await checkPool(deps, input.pool, { caller, ...target.value, occasion: 'draft' });
         return answered(
           checked.ok ? { faults: [], warnings: checked.value.warnings } : { faults: checked.error, warnings: [] },
         );
@@ -133,17 +156,19 @@ export function createPoolCalls(deps: SettingsDeps) {
       access: 'shared',
       input: draftInput,
       limits: { people: MAX_MEMBERS },
-      async run({ id, version, pool }, caller): Promise<Answer<PoolView & Pick<RoutingCheck, 'warnings'>>> {
-        const present = await editableOrNew(caller, id);
-        if (!present.ok) return present.error;
-        const checked = await checkPool(deps, pool, { caller, present: present.value?.pool, occasion: 'save' });
+      async run(input, caller): Promise<Answer<PoolView & Pick<RoutingCheck, 'warnings'>>> {
+        const { id, version, pool } = input;
+        const target = await editableOrNew(caller, input);
+        if (!target.ok) return target.error;
+        const checked = await checkPool(deps, pool, { caller, ...target.value, occasion: 'save' });
         if (!checked.ok) return refusedFor(checked.error);
         const { draft, members, warnings } = checked.value;
         const opened = id === undefined ? undefined : { id, revision: version };
         const isByLead = !(await rights.isAdmin()) || undefined;
-        const saved = await pools.save({ draft, members, opened, by: caller.accountId, isByLead });
+        const space = target.value.space?.id;
+        const saved = await pools.save({ draft, members, opened, space, by: caller.accountId, isByLead });
         if (!saved.ok) return toRefused(saved.error, caller);
-        if (id !== undefined) await poolChanged(id);
+        await followSave(saved.value);
         return answered({ ...(await toPoolView(deps, caller, saved.value)), warnings });
       },
     }),

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { type Answer, answered, refusedFor } from '../../base/shared/answer';
+import { type Answer, answered, refused, refusedFor } from '../../base/shared/answer';
 import { isSameName } from '../../base/shared/names';
 import { inParallel } from '../../base/shared/parallel';
 import { parseOrThrow } from '../../base/shared/parse';
@@ -11,6 +11,7 @@ import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
 import { definitionsIn, mapDefinitions } from '../../site/subjects/core/approval-fact';
 import { idsNamed, withoutIds } from '../../site/subjects/core/naming';
 import { mapRuleIds } from '../core/choose/match';
+import { isUsableIn } from '../core/choose/usable';
 import { POSITIONS, type SwitchPosition } from '../core/codes';
 import { positionOf } from '../core/switches';
 import { readTable } from '../definition/check/drafts';
@@ -18,9 +19,10 @@ import type { Pools } from '../definition/pools';
 import { type PoolDraft, poolDraft } from '../schema/pool-schema';
 import { type TableDraft, tableDraft } from '../schema/table-schema';
 import type { Schedules } from '../store/schedules';
+import type { SettingsDeps } from './deps';
 import type { PoolCalls } from './pools';
 import type { SwitchCalls } from './switches';
-import type { TableCalls } from './tables';
+import { HIDDEN, spaceName, type TableCalls } from './tables';
 
 type Deps = { pools: Pools; schedules: Schedules; approvalFacts: ApprovalFacts };
 
@@ -29,6 +31,9 @@ export const SCHEDULE = 'schedule';
 export const SHIFTS = 'shifts';
 const DEFINITION = 'definition';
 const MAX_CONCURRENT = 4;
+const OWNED_ELSEWHERE = refused(
+  'A pool with this name belongs to another space, or to the site. Rename one of the two.',
+);
 const SWITCHED: Record<SwitchPosition, string> = { on: 'turned on', shadow: 'in shadow mode', off: 'turned off' };
 
 const contentOf = ({
@@ -54,25 +59,37 @@ const switchShape = { position: z.optional(z.enum(POSITIONS)) };
 const ifTurnedOn = (what: string, before: SwitchPosition | undefined, after: SwitchPosition): string | undefined =>
   after === 'on' && before !== 'on' ? what : undefined;
 
-const exportedPool = z.extend(poolDraft, switchShape);
+/** A space's ID means nothing on another site, so the file has the key of the space that owns the pool. */
+const exportedPool = z.extend(poolDraft, { ...switchShape, space: z.optional(spaceName) });
 
-export const poolSection = (pools: Pools, calls: PoolCalls, switches: SwitchCalls): Section => ({
+export const poolSection = (
+  { pools, tables, jira }: Pick<SettingsDeps, 'pools' | 'tables' | 'jira'>,
+  calls: PoolCalls,
+  switches: SwitchCalls,
+): Section => ({
   kind: POOL,
 
   async items() {
     const positions = new Map((await pools.listed()).map(({ id, position }) => [id, position]));
-    return (await pools.all()).map((pool) => ({
+    const keyOf = async (id: string) => ((await jira.project(id)) ?? (await tables.space(id)))?.key ?? id;
+    return inParallel(MAX_CONCURRENT, await pools.all(), async (pool) => ({
       name: pool.name,
-      value: { ...contentOf(pool), position: positions.get(pool.id) ?? 'on' },
+      value: {
+        ...contentOf(pool),
+        space: pool.space && (await keyOf(pool.space)),
+        position: positions.get(pool.id) ?? 'on',
+      },
     }));
   },
 
   async plan({ name, value }, { caller, references }) {
-    const { position: given, ...draft } = parseOrThrow(exportedPool, { ...value, name }, 'pool');
+    const { position: given, space, ...draft } = parseOrThrow(exportedPool, { ...value, name }, 'pool');
     const pool = await adaptPool(draft, references);
-    const { id, position: before = 'on' } = (await pools.listed()).find((each) => isSameName(each.name, name)) ?? {};
+    const listed = await findInSpace({ pools, jira }, { name, space }, references);
+    if (!listed.ok) return listed;
+    const { id, position: before = 'on' } = listed.value;
     const position = given ?? before;
-    const checked = await calls['pools/check'](caller, { id, pool });
+    const checked = await calls['pools/check'](caller, { id, pool, space });
     if (!checked.ok) return checked;
     if (checked.value.faults.length > 0) return refusedFor(checked.value.faults);
 
@@ -80,13 +97,10 @@ export const poolSection = (pools: Pools, calls: PoolCalls, switches: SwitchCall
     return answered({
       present: present && { ...contentOf(present.pool), position: before },
       wanted: { ...contentOf(pool), position },
-      notes: [
-        ...(position === before ? [] : [`The pool is ${SWITCHED[position]}.`]),
-        ...checked.value.warnings.map(({ text }) => text),
-      ],
+      notes: [...poolNotes(space, before, position), ...checked.value.warnings.map(({ text }) => text)],
       turnsOn: ifTurnedOn(`the pool ${name}`, before, position),
       async save() {
-        const saved = await calls['pools/save'](caller, { id, version: present?.revision, pool });
+        const saved = await calls['pools/save'](caller, { id, version: present?.revision, pool, space });
         return saved.ok && position !== before
           ? switches['pools/switch'](caller, { id: saved.value.id, position })
           : saved;
@@ -94,6 +108,26 @@ export const poolSection = (pools: Pools, calls: PoolCalls, switches: SwitchCall
     });
   },
 });
+
+/** Finds the pool that an item would change. An import never moves a pool into or out of a space. */
+async function findInSpace(
+  { pools, jira }: Pick<SettingsDeps, 'pools' | 'jira'>,
+  { name, space }: { name: string; space?: string },
+  references: References,
+): Promise<Answer<{ id?: string; position?: SwitchPosition }>> {
+  const owner = space === undefined ? undefined : await jira.project(space);
+  if (space !== undefined && owner === undefined) {
+    references.missing.push({ kind: 'space', name: space });
+    return HIDDEN;
+  }
+  const listed = (await pools.listed()).find((each) => isSameName(each.name, name));
+  return listed !== undefined && listed.space !== owner?.id ? OWNED_ELSEWHERE : answered(listed ?? {});
+}
+
+const poolNotes = (space: string | undefined, before: SwitchPosition, after: SwitchPosition): readonly string[] => [
+  ...(space === undefined ? [] : [`Only ${space} can use the pool, and its admins can change it.`]),
+  ...(after === before ? [] : [`The pool is ${SWITCHED[after]}.`]),
+];
 
 async function adaptPool(draft: PoolDraft, references: References): Promise<PoolDraft> {
   const wanted = draft.channel && {
@@ -146,7 +180,7 @@ export const tableSection = (
     const planned = (wanted: string) =>
       earlier.filter(({ kind }) => kind === wanted).map(({ name }) => ({ id: name, name }));
     const known = {
-      pool: [...(await pools.listed()), ...planned(POOL)],
+      pool: [...(await pools.listed()).filter((each) => isUsableIn(each, view.value.space.id)), ...planned(POOL)],
       status: view.value.statuses,
       definition: [...(await approvalFacts.list()), ...planned(DEFINITION)],
     };

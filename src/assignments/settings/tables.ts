@@ -9,6 +9,7 @@ import { call, parsedLater } from '../../features/call';
 import { refuseOlderVersion } from '../../site/people/newer-version';
 import { isFutileComparison } from '../../site/subjects/conditions/check-fields';
 import { mapRuleIds } from '../core/choose/match';
+import { isUsableIn } from '../core/choose/usable';
 import { readTable } from '../definition/check/drafts';
 import { checkReferences } from '../definition/check/references';
 import type { StoredSpace } from '../definition/space-row';
@@ -44,7 +45,7 @@ const PAGE_SIZE = 20;
 const MAX_CONCURRENT = 4;
 
 const NOT_ADMIN = refused('Only an admin of this space or a Jira admin can do this.');
-const HIDDEN = refused(
+export const HIDDEN = refused(
   'Baton can’t open this space. Check that it exists, and give Baton the “Browse projects” permission there.',
   'space',
 );
@@ -53,8 +54,9 @@ const POOL_GONE = refused('A pool in these rules was just archived. Choose anoth
 /** `isHidden` means that Baton has lost access to the space. Its rules can still be read and turned off. */
 type Space = Project & { readonly isHidden?: true };
 
-export function createTableCalls(deps: SettingsDeps) {
-  const { jira, rights, pools, tables, warnings, profiles, assignments, vocabulary, metrics } = deps;
+/** What the editor of the rules shares with the setup. */
+export function createTableAccess(deps: SettingsDeps) {
+  const { jira, rights, pools, tables, vocabulary } = deps;
 
   /** Refuses callers who don't administer the space. `space` is the ID or key of a Jira project. */
   const inSpace =
@@ -72,8 +74,9 @@ export function createTableCalls(deps: SettingsDeps) {
     return found && { id: found.space.id, key: found.space.key, name: found.name, isHidden: true };
   }
 
-  async function read({ id, key }: Space, input: unknown, isImport = false): Promise<ReturnType<typeof readTable>> {
-    const poolIds = (await pools.listed()).map((pool) => pool.id);
+  async function read({ id, key }: Space, input: unknown, { newPool, isImport }: { newPool?: string; isImport?: boolean } = {}): Promise<ReturnType<typeof readTable>> {
+    const usable = (await pools.listed()).filter((pool) => isUsableIn(pool, id));
+    const poolIds = usable.map((pool) => pool.id).concat(newPool ?? []);
     const table = readTable(input, poolIds);
     if (!table.ok) return table;
     const found = await checkReferences(deps, { id, key }, table.value.rules);
@@ -103,6 +106,13 @@ export function createTableCalls(deps: SettingsDeps) {
     const saved = await tables.version(id, shown);
     return answered({ space, statuses, proposedStatusMap, table: saved.table, saved: toVersionView(saved) });
   }
+
+  return { inSpace, read, view };
+}
+
+export function createTableCalls(deps: SettingsDeps) {
+  const { jira, rights, tables, warnings, profiles, assignments, metrics } = deps;
+  const { inSpace, read, view } = createTableAccess(deps);
 
   return {
     /** Spaces that have rules. Only for Jira admins. */
@@ -167,7 +177,7 @@ export function createTableCalls(deps: SettingsDeps) {
       run: inSpace(
         async (project, input, { accountId: by }): Promise<Answer<TableView & Pick<RoutingCheck, 'warnings'>>> => {
           if (project.isHidden) return HIDDEN;
-          const table = await read(project, input.table, input.isImport);
+          const table = await read(project, input.table, { isImport: input.isImport });
           if (!table.ok) return refusedFor(table.error);
           // Call Jira before saving, so that a Jira failure cannot make a successful save look like a failed one.
           const [found, statuses] = await Promise.all([

@@ -5,6 +5,7 @@ import { plain } from '../../messaging/blocks/elements';
 import type { Profiles } from '../../site/people/profiles';
 import { spaceKeyOf } from '../core/assignment';
 import type { Team } from '../core/choose/team';
+import { isUsableIn } from '../core/choose/usable';
 import type { Pools } from '../definition/pools';
 import type { Teams } from '../definition/teams';
 import type { Assignment } from '../schema/assignment-schema';
@@ -31,7 +32,8 @@ export async function destinationsOf(
   except: readonly (AccountId | undefined)[],
 ): Promise<PlainTextOption[]> {
   const [people, pools] = await Promise.all([colleaguesOf(deps, all), deps.pools.listed()]);
-  const others = pools.filter(({ id }) => all.some(({ routing }) => routing?.pool !== id)).slice(0, MAX_OPTIONS - 1);
+  const usable = pools.filter((pool) => all.every(({ item }) => isUsableIn(pool, item.space)));
+  const others = usable.filter(({ id }) => all.some(({ routing }) => routing?.pool !== id)).slice(0, MAX_OPTIONS - 1);
   return [
     ...people
       .filter(({ id, isAway }) => !isAway && !except.includes(id))

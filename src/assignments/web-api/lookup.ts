@@ -1,9 +1,10 @@
 import { isSameName } from '../../base/shared/names';
 import { ok } from '../../base/shared/result';
 import type { Jira } from '../../clients/atlassian/jira/jira';
-import type { ApiOutcome } from '../../features/web-api/outcome';
+import { type ApiOutcome, fail } from '../../features/web-api/outcome';
 import type { FindPerson } from '../../features/web-api/people';
 import { ASSIGNMENT_PREFIX, assignmentId } from '../core/assignment';
+import { isUsableIn } from '../core/choose/usable';
 import type { Pools } from '../definition/pools';
 import type { Assignments } from '../store/assignments';
 import type { StoredAssignment } from '../store/store';
@@ -26,12 +27,16 @@ export async function findAssignment(
   return workItem && assignments.load(assignmentId(workItem.id));
 }
 
-/** Returns the id of the pool with this id or name, if the request names a pool. */
+/** Returns the id of the pool with this id or name, if the request names a pool. With `space`, it must be usable there. */
 export async function findPool(
   { pools }: LookupDeps,
   wanted: string | undefined,
+  space?: string,
 ): Promise<ApiOutcome<string | undefined>> {
   if (wanted === undefined) return ok(undefined);
   const pool = (await pools.listed()).find(({ id, name }) => id === wanted || isSameName(name, wanted));
-  return pool === undefined ? FAILURES['no-pool'] : ok(pool.id);
+  if (pool === undefined) return FAILURES['no-pool'];
+  return space === undefined || isUsableIn(pool, space)
+    ? ok(pool.id)
+    : fail(404, 'no-pool', 'This pool belongs to another space. Choose another one.', 'pool');
 }

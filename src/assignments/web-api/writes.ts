@@ -135,7 +135,7 @@ export function createWriteRoutes(deps: Deps): readonly ApiRoute[] {
       change(assignment, call, async (state) => {
         const taker = await findTaker(state, to);
         if (!taker.ok) return taker;
-        const pool = await findPool(deps, named);
+        const pool = await findPool(deps, named, state.item.space);
         return pool.ok ? ok({ type: 'reassign', to: taker.value, pool: pool.value, reason, ...asAdmin(call) }) : pool;
       }),
     ),

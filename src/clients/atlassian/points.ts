@@ -25,6 +25,8 @@ const restrictedTo: Price = (body) =>
     .flatMap((result) => Object.values(asRecord(asRecord(result).restrictions)))
     .reduce<number>((points, listed) => points + each(IDENTITY, 'results')(listed), 0);
 
+const granted: Price = (body) => each(IDENTITY, 'globalPermissions')(body) + each(IDENTITY, 'projectPermissions')(body);
+
 /** The reads that return priced objects, by method and path. Any other request, and every write, costs only the base. */
 const READS: readonly (readonly [RegExp, Price])[] = [
   [/^GET (myself|user|project\/[^/]+\/permissionscheme)$|^POST content\/[^/]+\/permission\/check$/, () => IDENTITY],
@@ -32,7 +34,7 @@ const READS: readonly (readonly [RegExp, Price])[] = [
   [/^GET (user\/bulk|group\/member)$/, each(IDENTITY, 'values')],
   [/^GET groups\/picker$/, each(IDENTITY, 'groups')],
   [/^GET mypermissions$/, (body) => IDENTITY * Object.keys(asRecord(asRecord(body).permissions)).length],
-  [/^POST permissions\/check$/, each(IDENTITY, 'globalPermissions')],
+  [/^POST permissions\/check$/, granted],
   [/^GET project\/[^/]+\/role\/[^/]+$/, (body) => OBJECT + each(IDENTITY, 'actors')(body)],
   [/^GET (search\/user|space-roles|spaces\/[^/]+\/(permissions|role-assignments))$/, each(IDENTITY, 'results')],
   [/^GET spaces\/[^/]+\/operations$/, each(IDENTITY, 'operations')],

@@ -8,6 +8,8 @@ import type { Candidate, HeadStart } from './route';
 export type Team = {
   readonly id: string;
   readonly name: string;
+  /** The ID of the space that owns the pool. */
+  readonly space?: string;
   readonly lead: AccountId;
   /** The lead is away or deactivated. */
   readonly isLeadOut?: boolean;

@@ -9,6 +9,8 @@ import { joinBy, overlap, spanOf, splitBy } from './spans';
 /** The lead and members of a pool, and their absences. */
 export type Crew = {
   readonly lead: AccountId;
+  /** The ID of the space that owns the pool. */
+  readonly space?: string;
   /** The people who are notified of gaps while the lead is away. Only a review looks them up. */
   readonly standIns?: readonly AccountId[];
   readonly members: ReadonlySet<AccountId>;

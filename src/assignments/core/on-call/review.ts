@@ -10,9 +10,10 @@ import { expireSwaps, expiryOf, isOpen } from './swaps';
 
 /** The interval between reviews, which are needed because absences and members can change without notice. */
 const REVIEW_MS = 3_600_000;
+const LEAD_NOTICE_DAYS = 7;
 const GAP_WARNING_DAYS = 7;
 
-/** Brings a schedule up to date: expires swap requests, announces a new shift, and reports gaps. */
+/** Brings a schedule up to date: expires swap requests, announces a new lead or shift, and reports gaps. */
 export function review(schedule: Schedule, context: ScheduleContext): ScheduleChange {
   const { at, zones, crew } = context;
   const coverage = coverageOf(schedule, zones(schedule.timeZone), crew, daysFrom(at, LOOKAHEAD_DAYS));
@@ -24,7 +25,7 @@ export function review(schedule: Schedule, context: ScheduleContext): ScheduleCh
       (swap) => isOpen(swap) || Math.max(swap.until, swap.inReturn?.until ?? 0) + DAY_MS > at,
     ),
   };
-  const { next, events } = [announceShift, reportGaps].reduce(
+  const { next, events } = [announceLead, announceShift, reportGaps].reduce(
     (change, step) => andThen(change, context, (...given) => step(...given, coverage)),
     expireSwaps(current, context),
   );
@@ -34,6 +35,16 @@ export function review(schedule: Schedule, context: ScheduleContext): ScheduleCh
     ...next.swaps.filter(isOpen).map(expiryOf),
   ];
   return { next: { ...next, reviewAt: hasShifts(next) ? Math.min(...times) : NEVER }, events };
+}
+
+function announceLead(schedule: Schedule, { at, sequence, crew: { lead, space } }: ScheduleContext): ScheduleChange {
+  if (space === undefined || schedule.lead === lead) return { next: schedule, events: [] };
+  const notices = schedule.notices.filter(({ topic }) => topic !== 'new-lead');
+  const { until } = daysFrom(at, LEAD_NOTICE_DAYS);
+  return {
+    next: withNotices({ ...schedule, notices, lead }, [{ id: sequence, topic: 'new-lead', to: lead, until }]),
+    events: [{ type: 'lead.announced', who: lead }],
+  };
 }
 
 function announceShift(

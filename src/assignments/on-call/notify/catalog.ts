@@ -46,6 +46,14 @@ const ENTRIES = {
     body: '{{gaps}}\n{{#more}}See the schedule for {{more}} more.{{/more}}\nAdd someone to the schedule.',
     example: OPEN,
   },
+  'new-lead': {
+    name: 'New lead of a space’s pool',
+    reader: 'Lead',
+    variables: [],
+    label: 'You lead this pool',
+    body: 'If nobody in the pool accepts a work item, Baton asks you to choose someone.',
+    example: OPEN,
+  },
   'set-away': {
     name: 'Marked as away',
     reader: 'Pool member',

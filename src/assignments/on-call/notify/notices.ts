@@ -3,6 +3,7 @@ import { entryOf } from '../../../base/shared/parse';
 import { CLOSING_EMAIL, type PlannedNotification } from '../../../messaging/core/model';
 import { statusAt } from '../../core/on-call/swaps';
 import type { Schedule, ScheduleNotice, ShiftSwap } from '../../schema/schedule-schema';
+import { onCallCatalog } from './catalog';
 import {
   absenceChanged,
   gapsFound,
@@ -78,6 +79,13 @@ const NOTICES: Record<Topic, NoticeType> = {
     isKept: false,
     isSettled: isOver,
     content: stored('gap', ({ standsInFor }, schedule) => gapsFound(schedule, standsInFor)),
+  },
+  'new-lead': {
+    label: 'New lead',
+    isKept: false,
+    isSettled: isOver,
+    tab: 'people',
+    content: stored('new-lead', () => onCallCatalog.say('new-lead')),
   },
   'set-away': {
     label: 'Marked as away',

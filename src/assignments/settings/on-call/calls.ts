@@ -12,6 +12,7 @@ import { type ScheduleCommand, SWAP_ANSWERS } from '../../core/on-call/command';
 import type { Crew } from '../../core/on-call/coverage';
 import type { Pools } from '../../definition/pools';
 import type { RoutingRights } from '../../definition/rights';
+import { NOT_SPACE_ADMIN } from '../../definition/rights';
 import { REFUSALS } from '../../on-call/notify/refusals';
 import type { ScheduleChanges } from '../../on-call/schedule-changes';
 import type { UserGroups } from '../../on-call/slack/user-groups';
@@ -92,7 +93,8 @@ export function createScheduleCalls(deps: Deps) {
     return async ({ poolId, parse }: PoolRequest<Input>, { accountId: viewer }: Caller): Promise<Answer<T>> => {
       const pool = await pools.load(poolId);
       if (pool === undefined) return refused(REFUSALS['no-pool']);
-      if (!(await hasRole(role, viewer, pool))) return refused(FORBIDDEN[role]);
+      if (!(await hasRole(role, viewer, pool)))
+        return role === 'lead' && pool.space !== undefined ? NOT_SPACE_ADMIN : refused(FORBIDDEN[role]);
       const mayEdit = await rights.mayEditPool(viewer, pool);
 
       const [schedule, crew, zones] = await Promise.all([changes.load(pool.id), changes.crewOf(pool), loadZones()]);

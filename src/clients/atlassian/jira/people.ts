@@ -23,6 +23,7 @@ const user = z.object({
 });
 const licensed = z.object({ applicationRoles: z.object({ size: z.number() }) });
 const grants = z.object({ globalPermissions: z.array(z.string()) });
+const projectGrants = z.object({ projectPermissions: z.array(z.object({ projects: z.array(z.number()) })) });
 const permissions = z.object({ permissions: z.record(z.string(), z.object({ havePermission: z.boolean() })) });
 
 /** Returns the permissions granted in a `mypermissions` response, or none if Jira refused the request. */
@@ -183,6 +184,14 @@ export function jiraPeople(calls: ProductCalls) {
       const request = getJira(['mypermissions'], { permissions: SPACE_PERMISSIONS.join(','), projectId });
       const granted = grantedIn(await calls.asUserIfVisible(request));
       return SPACE_PERMISSIONS.filter((each) => granted.includes(each));
+    },
+
+    /** The projects that the current person administers, among at most 1,000 IDs. */
+    async administeredAmong(ids: readonly string[]): Promise<readonly string[]> {
+      const projectPermissions = [{ permissions: ['ADMINISTER_PROJECTS'], projects: ids.map(Number) }];
+      const body = await calls.asUser(postJira(['permissions', 'check'], { projectPermissions }));
+      const granted = readOrThrow(projectGrants, body, 'jira permissions').projectPermissions;
+      return granted.flatMap(({ projects }) => projects.map(String));
     },
 
     isAdmin: () => has('ADMINISTER'),

@@ -44,7 +44,9 @@ export function AssignmentDialog(props: DialogProps<'assignment'>): ReactElement
       send={send}
       close={close}
     >
-      {type === 'reassign' ? <TargetField isHeld={isHeld} value={target} onChange={setTarget} /> : null}
+      {type === 'reassign' ? (
+        <TargetField workItemId={workItem?.id} isHeld={isHeld} value={target} onChange={setTarget} />
+      ) : null}
       {target === PERSON ? (
         <PersonField label={texts.assignment.person} error={errors.to} chosen={person} onChange={setPerson} />
       ) : null}
@@ -65,10 +67,10 @@ function receiverOf(target: string, person: ShownPerson | undefined): { to?: str
   return target === PERSON ? { to: person?.accountId } : { pool: target };
 }
 
-type TargetProps = { isHeld: boolean; value: string; onChange: (target: string) => void };
+type TargetProps = { workItemId?: string; isHeld: boolean; value: string; onChange: (target: string) => void };
 
-function TargetField({ isHeld, ...field }: TargetProps): ReactElement {
-  const { data, isPending } = useAnswer('assignments/pools');
+function TargetField({ workItemId, isHeld, ...field }: TargetProps): ReactElement {
+  const { data, isPending } = useAnswer('assignments/pools', { workItemId });
   const pools = data?.ok ? data.value : [];
   return (
     <SelectField

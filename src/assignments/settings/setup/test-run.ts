@@ -1,0 +1,84 @@
+import { type Answer, answered, refused } from '../../../base/shared/answer';
+import type { Instant } from '../../../base/shared/brand';
+import { loadZones } from '../../../base/time/zone';
+import type { FoundWorkItem, Project } from '../../../clients/atlassian/jira/routing';
+import { workItemHistory } from '../../../site/subjects/reading/work-item';
+import { replay } from '../../core/back-test';
+import { tableOf } from '../../core/choose/match';
+import { emptySchedule } from '../../core/on-call/decide';
+import { type Rota, SHOWN_DAYS, toRota } from '../../core/on-call/rotation';
+import { daysFrom, joinBy } from '../../core/on-call/spans';
+import { fieldsFor, toItemFacts, toReportedItem } from '../../events/item';
+import type { RoutingRule } from '../../schema/table-schema';
+import { inWeekBefore, latestItems, TIME_LIMIT_MS, testedTeam } from '../back-test';
+import type { SettingsDeps } from '../deps';
+import type { CheckedSetup } from './check';
+import { MAX_SAMPLED, type SetupTestView, type WorkSample } from './contract';
+
+const SHOWN_SHIFTS = 4;
+
+/** Routes the latest work items as if they had arrived unassigned. Reads them only if `known` lacks a tested field. */
+export async function testSetup(
+  deps: SettingsDeps,
+  space: Project,
+  { pool, rotation, table: { rules } }: CheckedSetup,
+  known: WorkSample | undefined,
+): Promise<Answer<SetupTestView>> {
+  const now = deps.clock.now();
+  const isLate = (): boolean => deps.clock.now() > now + TIME_LIMIT_MS;
+  const isEnough = known && fieldsFor(undefined, rules).every((field) => known.fields.includes(field));
+  const sample = isEnough ? known : await readSample(deps, space, rules);
+  const rota = rotation && toRota({ ...emptySchedule(pool.id), ...rotation }, (await loadZones())(rotation.timeZone));
+  const teamAt = await testedTeam(deps, pool, rota ?? (await deps.schedules.rotaOf(pool.id)), space.key);
+  const matchOf = tableOf(rules, sample.priorities);
+  const items = sample.items.map(({ key, createdAt, closedAt = Number.POSITIVE_INFINITY, facts }) => ({
+    id: key,
+    createdAt,
+    openMs: closedAt - createdAt,
+    match: matchOf({ facts }),
+  }));
+  // A new rotation has no past, so the replay starts in the coming week.
+  const outcomes = replay(inWeekBefore(items, daysFrom(now, 7).until), (_pool, at) =>
+    isLate() ? undefined : teamAt(at),
+  );
+  if (isLate()) return refused('The test took too long. You can publish without it.');
+  return answered({
+    sample,
+    people: teamAt(now)
+      .members.filter(({ isAssignable }) => isAssignable)
+      .map(({ id }) => ({ id, count: [...outcomes.values()].filter(({ to }) => to === id).length })),
+    waiting: sample.items.flatMap(({ key, title }) => (outcomes.get(key)?.to === undefined ? [{ key, title }] : [])),
+    shifts: rota === undefined ? [] : firstShifts(rota, now),
+  });
+}
+
+const firstShifts = (rota: Rota, now: Instant): SetupTestView['shifts'] =>
+  joinBy(rota.duties(daysFrom(now, SHOWN_SHIFTS * SHOWN_DAYS)), ({ people }) => people[0])
+    .slice(0, SHOWN_SHIFTS)
+    .flatMap(({ people, from }) => people.map((person) => ({ person, from })));
+
+async function readSample(deps: SettingsDeps, space: Project, rules: readonly RoutingRule[]): Promise<WorkSample> {
+  const [found = [], priorities] = await Promise.all([
+    latestItems(deps, space, rules, MAX_SAMPLED),
+    deps.jira.priorities(),
+  ]);
+  return { fields: fieldsFor(undefined, rules), priorities, items: found.map((item) => asCreated(item, space)) };
+}
+
+function asCreated(item: FoundWorkItem, space: Project): WorkSample['items'][number] {
+  const { fields, history = { isComplete: true, changes: [] } } = item;
+  const { key, title, progress, createdAt, updatedAt } = toReportedItem(item, undefined);
+  const today = toItemFacts(item).facts;
+  const first = workItemHistory({ fields, history }, today).findLast(({ facts }) => facts)?.facts ?? today;
+  // The history also has fields that no rule tests, such as long descriptions.
+  const read = Object.entries(first).filter(
+    ([fact]) => !fact.startsWith('field:') || fact.replace('field:', '') in fields,
+  );
+  return {
+    key,
+    title,
+    createdAt,
+    closedAt: progress === 'closed' ? Date.parse(String(fields.resolutiondate)) || updatedAt : undefined,
+    facts: { ...Object.fromEntries(read), project: [space.key], 'id:project': [space.id] },
+  };
+}
