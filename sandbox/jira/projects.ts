@@ -6,7 +6,7 @@ import { findProject, type JiraHandlers, type JiraSite } from './site';
 import { workflowOf } from './workflow';
 
 const MAX_PROJECTS = 100;
-const SEARCH_PARAMETERS = ['startAt', 'maxResults', 'id', 'keys', 'query'];
+const SEARCH_PARAMETERS = ['startAt', 'maxResults', 'id', 'keys', 'query', 'action'];
 
 export function projectHandlers(site: JiraSite) {
   const { store, access, beans, siteUrl, clock } = site;
@@ -17,6 +17,7 @@ export function projectHandlers(site: JiraSite) {
     return store
       .projects()
       .filter(({ id }) => access.canBrowse(actor, id))
+      .filter(({ id }) => query.get('action') !== 'edit' || actor.admin || access.isProjectAdmin(actor, id))
       .filter(({ id, key }) => (ids.length === 0 || ids.includes(id)) && (keys.length === 0 || keys.includes(key)))
       .filter(({ key, name }) => [key, name].some((each) => each.toLowerCase().includes(text)))
       .sort((a, b) => a.key.localeCompare(b.key));

@@ -78,25 +78,30 @@ describe('the rule editor', () => {
   });
 
   it('suggests a wait for a new rule that doesn’t require acceptance', async () => {
+    const rules = [{ name: 'All', pool: checkout.pool, strategy: 'round-robin', acceptMinutes: 45 }];
+    accepted(await checkout.admin('routing/save', { space: 'WARE', version: 0, table: { rules } }));
     const page = await open('space-routing', 'ada', { project: 'WARE' });
-    await activate(page, 'Set up routing');
+    await activate(page, 'Add rule');
+    await pick(page, 'Values', 'Bug');
     await activate(page, '30 minutes');
     await pressOn(page.getByLabel('The person accepts before'), 'Space');
     await button(page, 'Waits 30 seconds').waitFor();
-    await addOption(page, 'Time to start');
-    await addOption(page, 'Hand over unstarted work');
+    const added = page.getByRole('listitem', { name: 'Rule 1' });
+    await addOption(added, 'Time to start');
+    await addOption(added, 'Hand over unstarted work');
     expect(await seriousFaults(page)).toEqual([]);
     await activate(page, 'Publish');
 
-    await page.getByText('Version 1').first().waitFor();
+    await page.getByText('Version 2').first().waitFor();
     expect(accepted(await checkout.admin('routing/get', { space: 'WARE' })).table.rules).toMatchObject([
       { needsAcceptance: false, waitSeconds: 30, startMinutes: 60, handsOver: true },
+      { name: 'All' },
     ]);
   });
 
-  it('publishes the first rules of a space in shadow mode', async () => {
+  it('sets up a space with an existing pool, in shadow mode', async () => {
     const page = await open('space-routing', 'ada', { project: 'WARE' });
-    await activate(page, 'Set up routing');
+    await pick(page, 'Who takes the work?', 'Checkout');
     await activate(page, 'Publish in shadow mode');
 
     await page.getByRole('main').getByText('Routing in WARE is in shadow mode').waitFor();

@@ -19,10 +19,11 @@ it('opens a page for every entry that the manifest puts in the sidebar', async (
   const { sidebar, frame } = await openSettings();
   const titles = await sidebar.getByRole('button').allTextContents();
   expect(titles).toContain('Health');
+  const headings: Record<string, string> = { 'Get started': 'Set up Baton', 'Routing rules': 'Set up routing' };
 
   for (const title of titles) {
     await sidebar.getByRole('button', { name: title }).click();
-    await frame.getByRole('heading', { name: title === 'Get started' ? 'Set up Baton' : title, level: 1 }).waitFor();
+    await frame.getByRole('heading', { name: headings[title] ?? title, level: 1 }).waitFor();
   }
 });
 
@@ -104,7 +105,7 @@ it('says on each page that Slack is down, and links to Health', async () => {
 
   for (const [route, title] of [
     ['approvals', 'Approval definitions'],
-    ['routing', 'Routing rules'],
+    ['routing', 'Set up routing'],
     ['templates', 'Message templates'],
     ['people', 'People'],
   ]) {

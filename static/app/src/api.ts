@@ -224,6 +224,10 @@ export const openTab = (url: string): Promise<void> => router.open(url);
 /** Navigates to another page on the site, in the same tab. */
 export const navigateTo = (url: string): Promise<void> => router.navigate(url);
 
+/** Navigates to Baton's page in the settings of a Jira space, which opens with the routing rules. */
+export const openSpaceRouting = (projectKey: string): Promise<void> =>
+  router.navigate({ target: 'module', moduleKey: 'space-routing', projectKey });
+
 /** Navigates to another of the app's modules in a Confluence space. */
 export const openModule = (moduleKey: string, spaceKey: string): Promise<void> =>
   router.navigate({ target: 'module', moduleKey, spaceKey });

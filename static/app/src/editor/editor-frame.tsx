@@ -21,8 +21,6 @@ type Saving = {
   change: { isPending: boolean; error: Error | null; data: Answer<unknown> | undefined };
   /** Saves the draft over the version it started from, or over `newerVersion` if given. */
   send: (newerVersion?: number) => void;
-  /** Used instead of `send` to repeat or force the last save, if there are several ways to save. */
-  resend?: (newerVersion?: number) => void;
   /** True if the form shows the faults of the last refusal itself. */
   showsFaults: boolean;
 };
@@ -95,7 +93,7 @@ export function EditorFrame(props: Props): ReactElement {
           {menu}
         </div>
       </PageHeading>
-      {save && <SaveFailure {...save} send={save.resend ?? save.send} discard={askToDiscard} />}
+      {save && <SaveFailure {...save} discard={askToDiscard} />}
       <TypedTextContext.Provider value={countTyping}>{children}</TypedTextContext.Provider>
       {isDiscarding ? (
         <LeaveDialog

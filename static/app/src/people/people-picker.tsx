@@ -82,7 +82,7 @@ export function PeopleField({ chosen, allowsAddresses = false, search, onChange,
   );
 }
 
-const toOption = ({ accountId, name, picture }: ShownPerson): Option => ({
+export const toOption = ({ accountId, name, picture }: ShownPerson): Option => ({
   value: accountId,
   label: name,
   picture,

@@ -13,6 +13,7 @@ import type { PoolList } from './pools/create-pool';
 import { Rules } from './rules/rules';
 import { RulesFrame } from './rules/rules-frame';
 import { useTableEditor } from './rules/table-editor';
+import { SetUpRouting } from './setup/set-up-routing';
 
 const TABS = [
   { id: 'rules', label: texts.rules },
@@ -26,13 +27,21 @@ export function SpaceRouting({ space, chooser }: Props): ReactElement {
   // Don't cache the table, so that a draft never starts from an outdated version.
   const table = useQuery({ ...query('routing/get', { space }), gcTime: 0, staleTime: Number.POSITIVE_INFINITY });
   const pools = useAnswer('pools/list', { space });
+  // The viewer has agreed to discard a setup before its address changes.
+  const address = useNavigation().below.join('/');
   return (
     <>
       {table.data?.ok && pools.data?.ok ? null : <PageHeading title={texts.title} beside={chooser} />}
       <Answered query={table} what={texts.whatRules}>
         {(view) => (
           <Answered query={pools} what={texts.whatPools}>
-            {(list) => <SpaceTabs view={view} list={list} chooser={chooser} />}
+            {(list) =>
+              view.space.version === 0 ? (
+                <SetUpRouting key={address} view={view} pools={list.pools} chooser={chooser} />
+              ) : (
+                <SpaceTabs view={view} list={list} chooser={chooser} />
+              )
+            }
           </Answered>
         )}
       </Answered>

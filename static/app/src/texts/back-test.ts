@@ -5,7 +5,6 @@ const workItems = (count: number): string => plural(count, '# work item', '# wor
 export const backTestTexts = {
   what: 'the test',
   faulty: 'Fix the problems in your rules first',
-  noRules: 'No rules to test yet',
   editRules: 'Edit rules',
   noItems: 'No work items to test with',
   noItemsHint: 'Create a few in this space, then come back.',

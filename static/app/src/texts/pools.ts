@@ -30,14 +30,19 @@ export const poolsPageTexts = {
   goneHint: 'It was archived, or you aren’t one of its members. Its lead or a Jira admin can add you.',
   seeAll: 'See your pools',
   none: 'No pools yet',
-  noneHint: 'Routing starts with a pool: the people who share incoming work.',
-  askAdmin: 'Ask a Jira admin to create one.',
+  noneHint: 'A pool is the people who share incoming work. A space’s admin chooses them when setting up routing.',
+  setUp: 'Set up routing',
+  setUpIn: (space: string) => `Set up routing in ${space}`,
+  unused: 'No rule uses it',
+  unusedHint: 'No rule uses this pool. An admin of a space can choose it under Routing rules.',
+  openRules: 'Open Routing rules',
 };
 
 export const poolFormTexts = {
   create: 'Create',
   newTitle: 'New pool',
-  onlyAdmins: 'Only a Jira admin can create a pool. Ask one to create it with you as its lead.',
+  onlyAdmins:
+    'Only a Jira admin can create a pool here. A space without rules gets its own in its settings, under Routing rules.',
   onlyLead: 'Only the pool’s lead or a Jira admin can change it.',
   notMember: 'This person isn’t in the pool.',
   failed: 'Couldn’t save the pool',
@@ -80,6 +85,7 @@ export const poolTexts = {
   refreshFailed: 'Couldn’t refresh the members',
   refreshed: (pool: string, size: number) => `${pool} has ${plural(size, '# member', '# members')}`,
   readOnly: (lead: string) => `${lead} leads this pool and can change it.`,
+  ofSpace: (lead: string) => `${lead} leads this pool. The admins of its space can change it.`,
   ledBy: (lead: string) => `Led by ${lead}`,
   editTitle: (pool: string) => `Edit ${pool}`,
   memberTitle: (name: string, pool: string) => `${name} in ${pool}`,

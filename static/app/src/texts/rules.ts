@@ -8,9 +8,6 @@ export const rulesTexts = {
   catchAll: 'Everything else',
   checkFailed: 'Couldn’t check the rules.',
   retry: 'Try again',
-  setUp: 'Set up routing',
-  noneHint: 'Rules offer each new work item to the right person. Nothing changes until you publish them.',
-  none: (space: string) => `No routing in ${space} yet`,
   rule: (number: number) => `Rule ${number}`,
   moved: (from: number, to: number) => `Rule ${from} is now rule ${to}`,
   move: (number: number) => `Move rule ${number}`,
@@ -186,7 +183,6 @@ export const routingSwitchTexts = {
   resume: 'Turn on routing',
   stop: 'Turn off routing',
   onHint: 'New work items follow the first rule that matches.',
-  unpublishedHint: 'Once you publish, new work items follow the first rule that matches.',
 };
 
 export const statusMapTexts = {

@@ -52,7 +52,6 @@ export const switchesTexts = {
   },
   failed: 'Couldn’t change the switch',
   inRouting: {
-    publish: 'Publish in shadow mode',
     shadow: (space: string) => `Routing in ${space} is in shadow mode`,
   },
   shadowFirst: 'Try shadow mode first',

@@ -14,19 +14,14 @@ type Props = { space: string; table: TableInput; isDraft: boolean; showRules: ()
 
 /** Shows who would have received a space's most recent work items under these rules. */
 export function BackTest({ space, table, isDraft, showRules }: Props): ReactElement {
-  const hasRules = table.rules.length > 0;
   const test = useQuery({
     ...query('routing/test', { space, table }),
-    enabled: hasRules,
     staleTime: 60_000,
     refetchOnWindowFocus: false,
   });
-  if (!hasRules || (test.data?.ok === false && test.data.faults !== undefined)) {
+  if (test.data?.ok === false && test.data.faults !== undefined) {
     return (
-      <Empty
-        title={hasRules ? texts.faulty : texts.noRules}
-        action={<Button onClick={showRules}>{texts.editRules}</Button>}
-      >
+      <Empty title={texts.faulty} action={<Button onClick={showRules}>{texts.editRules}</Button>}>
         {texts.about(space)}
       </Empty>
     );

@@ -17,7 +17,7 @@ import styles from './on-call.module.css';
 
 export type LayerForm = ScheduleView['rotation']['layers'][number];
 
-const UNITS = [
+export const UNITS = [
   { value: 'week', label: texts.inWeeks },
   { value: 'day', label: texts.inDays },
 ] as const;
@@ -69,7 +69,7 @@ function summaryOf({ days, handOver, end, skipsHolidays }: LayerForm): string {
   ].join(', ');
 }
 
-function RotationOrder({
+export function RotationOrder({
   part,
   others,
 }: {

@@ -11,7 +11,7 @@ export const newPool = (hours: PoolInput['hours']): PoolInput => ({
   hours,
 });
 
-const newEntry = (id: string): PoolEntry => ({ id, skills: [], sharePercent: 100 });
+export const newEntry = (id: string): PoolEntry => ({ id, skills: [], sharePercent: 100 });
 
 /** Returns the people who were added to the pool individually, rather than only through a group. */
 export const directMemberIds = ({ people }: PoolInput): readonly string[] =>

@@ -20,26 +20,26 @@ import styles from '../routing.module.css';
 import { LoadBars } from './load-bars';
 import { POOL_READS } from './pool-reads';
 
-type Props = { id: string; mayArchive: boolean };
+type Props = { id: string; isJiraAdmin: boolean };
 
 /** Shows a pool's members and their open work. The pool's lead and Jira admins can edit the pool here. */
-export const Pool = ({ id, mayArchive }: Props): ReactElement => (
+export const Pool = ({ id, isJiraAdmin }: Props): ReactElement => (
   <Answered query={useAnswer('pools/get', { id })} what={texts.what}>
     {(pool) =>
       pool.draft === undefined ? (
         <ReadOnlyPool pool={pool} />
       ) : (
-        <EditablePool pool={pool} draft={pool.draft} mayArchive={mayArchive} />
+        <EditablePool pool={pool} draft={pool.draft} isJiraAdmin={isJiraAdmin} />
       )
     }
   </Answered>
 );
 
-function ReadOnlyPool({ pool: { lead, members } }: { pool: PoolView }): ReactElement {
+function ReadOnlyPool({ pool: { lead, space, members } }: { pool: PoolView }): ReactElement {
   const { nameOf } = usePeople([lead]);
   return (
     <>
-      <p className="secondary">{texts.readOnly(nameOf(lead))}</p>
+      <p className="secondary">{(space === undefined ? texts.readOnly : texts.ofSpace)(nameOf(lead))}</p>
       <LoadBars members={members} />
     </>
   );
@@ -48,7 +48,7 @@ function ReadOnlyPool({ pool: { lead, members } }: { pool: PoolView }): ReactEle
 type Dialog = { type: 'archive' } | { type: 'away'; person: string; name: string };
 type EditableProps = { pool: PoolView; draft: PoolInput };
 
-function EditablePool({ pool, draft, mayArchive }: EditableProps & Pick<Props, 'mayArchive'>): ReactElement {
+function EditablePool({ pool, draft, isJiraAdmin }: EditableProps & Pick<Props, 'isJiraAdmin'>): ReactElement {
   const { id, lead, members } = pool;
   const { previous, goTo } = useNavigation();
   const editRoute = to.pool(id, 'edit').route;
@@ -78,7 +78,7 @@ function EditablePool({ pool, draft, mayArchive }: EditableProps & Pick<Props, '
         </Button>
         <Menu
           name={pool.name}
-          items={[mayArchive && { label: texts.archive, choose: () => open({ type: 'archive' }) }]}
+          items={[isJiraAdmin && { label: texts.archive, choose: () => open({ type: 'archive' }) }]}
         />
       </HeadingActions>
       <p className={`secondary ${styles.bar}`}>{facts.filter(Boolean).join(' · ')}</p>
@@ -91,10 +91,11 @@ function EditablePool({ pool, draft, mayArchive }: EditableProps & Pick<Props, '
         members={members}
         actionsFor={({ id: person, status, mayEndAbsence }, name) => [
           { label: texts.editMember, choose: () => goTo(`${editRoute}/${encodeURIComponent(person)}`) },
-          status !== 'inactive' && {
-            label: mayEndAbsence ? texts.changeAway : texts.setAway,
-            choose: () => open({ type: 'away', person, name }),
-          },
+          status !== 'inactive' &&
+            (isJiraAdmin || pool.space === undefined) && {
+              label: mayEndAbsence ? texts.changeAway : texts.setAway,
+              choose: () => open({ type: 'away', person, name }),
+            },
           mayEndAbsence === true && { label: texts.endAway, choose: () => setBack.mutate({ id, person, until: null }) },
         ]}
       />

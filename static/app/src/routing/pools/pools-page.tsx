@@ -10,8 +10,10 @@ import { usePeople } from '../../people/people';
 import { poolsPageTexts as texts } from '../../texts/pools';
 import { Answered, Empty } from '../../ui/feedback';
 import { formatNumber } from '../../ui/locale';
+import { Status } from '../../ui/status';
 import { Tabs } from '../../ui/tab-list';
 import { Table } from '../../ui/table';
+import { Notice } from '../notice';
 import { OnCall } from '../on-call/on-call';
 import { RotationEditor } from '../on-call/rotation-editor';
 import { CreatePool, NoPools, type PoolList } from './create-pool';
@@ -47,11 +49,11 @@ function Pools({ id, tab }: { id: string; tab: string | undefined }): ReactEleme
   const only = list?.pools.length === 1 && !list.mayCreate ? list.pools[0] : undefined;
   const pool = id === '' ? only : list?.pools.find((each) => each.id === id);
   if (list !== undefined && pool !== undefined)
-    return <OnePool key={pool.id} pool={pool} tab={tab} mayArchive={list.mayCreate} />;
+    return <OnePool key={pool.id} pool={pool} tab={tab} isJiraAdmin={list.mayCreate} />;
   return (
     <>
       <PageHeading title={texts.title}>
-        {id === '' && list?.mayCreate && list.pools.length > 0 ? <CreatePool /> : null}
+        {id === '' && list?.mayCreate ? <CreatePool isPrimary={list.pools.length > 0} /> : null}
       </PageHeading>
       <Answered query={query} what={texts.what}>
         {(all) => (id === '' ? <AllPools {...all} /> : !query.isFetching && <NoSuchPool />)}
@@ -60,16 +62,27 @@ function Pools({ id, tab }: { id: string; tab: string | undefined }): ReactEleme
   );
 }
 
-function AllPools({ pools, mayCreate }: PoolList): ReactElement {
+function AllPools({ pools, ...site }: PoolList): ReactElement {
   const { nameOf } = usePeople(pools.map(({ lead }) => lead));
-  if (pools.length === 0)
-    return mayCreate ? <NoPools mayCreate /> : <Empty title={texts.notMember}>{texts.notMemberHint}</Empty>;
+  if (pools.length === 0) return <NoPools {...site} />;
   return (
     <Table
       rows={pools}
       keyOf={({ id }) => id}
       columns={[
-        { title: texts.pool, cell: ({ id, name }) => <AppLink to={to.pool(id)}>{name}</AppLink> },
+        {
+          title: texts.pool,
+          cell: ({ id, name, isUnused }) => (
+            <>
+              <AppLink to={to.pool(id)}>{name}</AppLink>
+              {isUnused && (
+                <p>
+                  <Status tone="quiet" label={texts.unused} />
+                </p>
+              )}
+            </>
+          ),
+        },
         { title: texts.lead, cell: ({ lead }) => nameOf(lead) },
         { title: texts.members, cell: ({ size }) => formatNumber(size) },
         { title: texts.skills, cell: ({ skills }) => skills.join(', ') || '–' },
@@ -84,16 +97,19 @@ const NoSuchPool = (): ReactElement => (
   </Empty>
 );
 
-type PoolProps = { pool: PoolSummary; tab: string | undefined; mayArchive: boolean };
+type PoolProps = { pool: PoolSummary; tab: string | undefined; isJiraAdmin: boolean };
 
-function OnePool({ pool: { id, name }, tab, mayArchive }: PoolProps): ReactElement {
+function OnePool({ pool: { id, name, isUnused }, tab, isJiraAdmin }: PoolProps): ReactElement {
   const { goTo } = useNavigation();
   const open = tab === 'on-call' ? tab : 'members';
   return (
     <>
       <PageHeading title={name} above={<AppLink to={to.pools()}>{texts.title}</AppLink>} />
+      {isUnused && (
+        <Notice text={texts.unusedHint}>{isJiraAdmin && <AppLink to={to.routing()}>{texts.openRules}</AppLink>}</Notice>
+      )}
       <Tabs label={name} tabs={TABS} open={open} onOpen={(next) => goTo(to.pool(id, next).route)}>
-        {open === 'members' ? <Pool id={id} mayArchive={mayArchive} /> : <OnCall poolId={id} />}
+        {open === 'members' ? <Pool id={id} isJiraAdmin={isJiraAdmin} /> : <OnCall poolId={id} />}
       </Tabs>
     </>
   );

@@ -92,7 +92,7 @@ export function countChanges(published: TableInput, draft: TableForm): number {
 
 const MAX_NAME_CHARS = 80;
 
-const nameAfter = (condition: Condition, fields: readonly NamedChoice[]): string =>
+export const nameAfter = (condition: Condition, fields: readonly NamedChoice[]): string =>
   describeCondition(condition, fields).slice(0, MAX_NAME_CHARS).trim();
 
 /** False if the name only repeats the condition. */

@@ -24,7 +24,7 @@ export function RoutingSwitch({ space }: Props): ReactElement {
 }
 
 function State({
-  space: { key, isOn, isShadow, version },
+  space: { key, isOn, isShadow },
   want,
 }: Props & { want: (position: SwitchPosition) => void }): ReactElement {
   const turnOn = <Button onClick={() => want('on')}>{texts.resume}</Button>;
@@ -33,7 +33,7 @@ function State({
       {texts.stop}
     </Button>
   );
-  if (version > 0 && !isOn) {
+  if (!isOn) {
     return (
       <SectionMessage appearance="warning" title={texts.stopped(key)}>
         <p>{texts.stoppedHint}</p>
@@ -54,8 +54,8 @@ function State({
   }
   return (
     <div className={styles.bar}>
-      <p className="secondary">{isOn ? texts.onHint : texts.unpublishedHint}</p>
-      {isOn ? turnOff : null}
+      <p className="secondary">{texts.onHint}</p>
+      {turnOff}
     </div>
   );
 }

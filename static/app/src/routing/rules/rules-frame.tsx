@@ -4,9 +4,7 @@ import { EditorFrame } from '../../editor/editor-frame';
 import { paramsOf } from '../../frame/address';
 import { routingTexts } from '../../texts/routing';
 import { publishTexts as texts } from '../../texts/rules';
-import { switchesTexts } from '../../texts/switches';
 import { Refusal } from '../../ui/feedback';
-import { PlainButton } from '../../ui/plain-button';
 import type { TableEditor } from './table-editor';
 
 type Props = { space: string; editor: TableEditor; chooser: ReactNode; showRules: () => void; children: ReactNode };
@@ -19,23 +17,11 @@ export function RulesFrame({ space, editor, chooser, showRules, children }: Prop
   const { changes, save, faults } = editor;
   const isUnsaved = changes > 0;
 
-  function publish(version?: number, isShadow?: boolean): void {
+  function publish(version?: number): void {
     showRules();
-    editor.publish({ version, isShadow });
+    editor.publish(version);
   }
-  /** Overwriting or retrying after a failure must not turn a shadow mode publish into a live one. */
-  const resend = (version?: number): void => publish(version, save.variables?.isShadow);
-
-  const tools = (askToDiscard: () => void): ReactElement => (
-    <>
-      <Button onClick={askToDiscard}>{texts.discard}</Button>
-      {editor.isFirst ? (
-        <PlainButton isBusy={save.isPending} onClick={() => publish(undefined, true)}>
-          {switchesTexts.inRouting.publish}
-        </PlainButton>
-      ) : null}
-    </>
-  );
+  const tools = (askToDiscard: () => void): ReactElement => <Button onClick={askToDiscard}>{texts.discard}</Button>;
   const saving = { label: texts.publish, failed: texts.failed, change: save, showsFaults: true };
   return (
     <EditorFrame
@@ -45,7 +31,7 @@ export function RulesFrame({ space, editor, chooser, showRules, children }: Prop
       isUnsaved={isUnsaved}
       status={texts.changes(changes)}
       keeps={(address) => showsRulesOf(space, address)}
-      save={isUnsaved ? { ...saving, send: () => publish(), resend } : undefined}
+      save={isUnsaved ? { ...saving, send: publish } : undefined}
       discard={editor.discard}
     >
       {save.data?.ok === false && save.data.faults !== undefined && faults.length > 0 ? (

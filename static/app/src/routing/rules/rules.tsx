@@ -4,9 +4,8 @@ import type { ReactElement, ReactNode } from 'react';
 import type { RuleInput, TableView } from '../../../../../src/assignments/settings/contract';
 import { newCondition } from '../../form/condition';
 import { rulesTexts as texts } from '../../texts/rules';
-import { Empty } from '../../ui/feedback';
 import { Notice } from '../notice';
-import { NoPools, type PoolList } from '../pools/create-pool';
+import type { PoolList } from '../pools/create-pool';
 import { UnroutedInSpace } from '../unrouted/unrouted-in-space';
 import { ApproveThenAssign } from './approve-then-assign';
 import { describeFault } from './describe-fault';
@@ -23,8 +22,6 @@ type Props = { view: TableView; editor: TableEditor; list: PoolList };
 export function Rules({ view, editor, list }: Props): ReactElement {
   const { draft, faults, warnings } = editor;
   const space = view.space.key;
-  if (draft.rows.length === 0) return <NoRules view={view} editor={editor} list={list} />;
-
   const isGeneral = ({ field }: { field: string }): boolean => !field.startsWith('rules[');
   const pool = draft.rows.findLast(({ rule }) => rule.pool !== undefined)?.rule.pool ?? list.pools[0]?.id;
   const addFirst = (rule: RuleInput): void =>
@@ -67,29 +64,6 @@ export function Rules({ view, editor, list }: Props): ReactElement {
         )}
       </div>
     </>
-  );
-}
-
-function NoRules({
-  view,
-  editor,
-  list: {
-    pools: [pool],
-    mayCreate,
-  },
-}: Props): ReactElement {
-  if (pool === undefined) return <NoPools mayCreate={mayCreate} />;
-  return (
-    <Empty
-      title={texts.none(view.space.name)}
-      action={
-        <Button appearance="primary" onClick={() => editor.addRule(catchAllFor(pool.id), 0)}>
-          {texts.setUp}
-        </Button>
-      }
-    >
-      {texts.noneHint}
-    </Empty>
   );
 }
 

@@ -14,8 +14,6 @@ export type TableEditor = RoutingCheck &
     draft: TableForm;
     table: TableInput;
     changes: number;
-    /** True if the space has no published rules yet. */
-    isFirst: boolean;
     check: UseQueryResult<Answer<RoutingCheck>>;
     save: ReturnType<typeof useChange<'routing/save'>>;
     /**
@@ -29,7 +27,7 @@ export type TableEditor = RoutingCheck &
     addRule: (rule: RuleInput, index: number) => void;
     discard: () => void;
     /** `version` is a newer version to overwrite. */
-    publish: (options: { version?: number; isShadow?: boolean }) => void;
+    publish: (version?: number) => void;
   };
 
 type State = {
@@ -97,7 +95,6 @@ export function useTableEditor(latest: TableView): TableEditor {
     draft,
     table,
     changes,
-    isFirst: latest.space.version === 0,
     target,
     check,
     save,
@@ -123,7 +120,6 @@ export function useTableEditor(latest: TableView): TableEditor {
       save.reset();
       setState(startFrom(latest));
     },
-    publish: ({ version = base.space.version, isShadow }) =>
-      save.mutate({ space, version, table, isShadow }, { onSuccess: showAnswer }),
+    publish: (version = base.space.version) => save.mutate({ space, version, table }, { onSuccess: showAnswer }),
   };
 }
