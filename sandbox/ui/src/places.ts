@@ -16,6 +16,9 @@ export const pageVersionsOf = (place: string): readonly number[] =>
 export const hrefOfSettings = (route: string): string => `#settings/${route}`;
 export const settingsRouteOf = (place: string): string | undefined => /^settings\/(.*)$/.exec(place)?.[1];
 
+/** The key of the Jira space whose settings are open. */
+export const settingsSpaceOf = (place: string): string | undefined => /^space\/(.*)$/.exec(place)?.[1];
+
 export const MY_APPROVALS = 'my-approvals';
 
 /** The route below Baton's global page in Jira; undefined for other places. */
@@ -51,7 +54,13 @@ let followed = 0;
 /** Counts the links that the app's frames have followed, because one can lead to the place that the URL still names. */
 export const useFollowedLinks = (): number => useSyncExternalStore(subscribe, () => followed);
 
-function hrefOfNavigation({ url = '', moduleKey = '', spaceKey }: Record<string, string | undefined>): string {
+function hrefOfNavigation({
+  url = '',
+  moduleKey = '',
+  spaceKey,
+  projectKey,
+}: Record<string, string | undefined>): string {
+  if (moduleKey === 'space-routing') return `#space/${projectKey}`;
   const type = SPACE_MODULES[moduleKey];
   if (type !== undefined) return hrefOfWikiApp({ type, spaceKey });
   return /\/wiki\/|\/jira\/(settings\/)?apps\//.test(url) ? toLocal(url) : '';

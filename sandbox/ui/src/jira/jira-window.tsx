@@ -3,7 +3,15 @@ import type { ShownWorkItem, ShownWorld } from '../api';
 import { ConfluenceView } from '../confluence/confluence-view';
 import { useTestControl } from '../controls';
 import { Tabs, WindowBar } from '../parts';
-import { globalRouteOf, pageIdOf, settingsRouteOf, useFollowedLinks, usePlace, wikiAppOf } from '../places';
+import {
+  globalRouteOf,
+  pageIdOf,
+  settingsRouteOf,
+  settingsSpaceOf,
+  useFollowedLinks,
+  usePlace,
+  wikiAppOf,
+} from '../places';
 import { FrameWithSidebar } from './frame';
 import { WorkItemView } from './work-item';
 
@@ -36,7 +44,7 @@ export function JiraWindow({ firstViewer, world, items, cast, onRoute }: Props) 
   );
   const selectId = useId();
   const item = items.find(({ key }) => key === place) ?? items[0];
-  const project = item?.key.split('-')[0] ?? world.projects[0]?.key ?? '';
+  const project = settingsSpaceOf(place) ?? item?.key.split('-')[0] ?? world.projects[0]?.key ?? '';
   const nameOf = (accountId: string | undefined) =>
     world.people.find((person) => person.accountId === accountId)?.name ?? (accountId ? 'Baton' : 'Nobody');
 
@@ -137,5 +145,6 @@ const NoJira = () => <p className="quiet">You don’t have access to Jira on thi
 function tabOf(place: string): string {
   if (globalRouteOf(place) !== undefined) return 'mine';
   if (settingsRouteOf(place) !== undefined) return 'settings';
+  if (settingsSpaceOf(place) !== undefined) return 'space';
   return pageIdOf(place) === undefined && wikiAppOf(place) === undefined ? 'item' : 'confluence';
 }

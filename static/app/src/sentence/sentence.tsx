@@ -6,16 +6,16 @@ import { sentenceTexts as texts } from '../texts/sentence';
 import { Menu } from '../ui/menu';
 import { Status } from '../ui/status';
 import styles from './sentence.module.css';
-import { OpeningContext, type OptionalSetting, ownerOf, type Setting } from './setting';
+import { OpeningContext, type OptionalSetting, ownerOf, type SentenceSetting } from './setting';
 import { SettingForm } from './setting-form';
 
 type Props = {
   /** Plain text, and the settings between it. */
-  parts: readonly (string | Setting)[];
+  parts: readonly (string | SentenceSetting)[];
   /** In the groups of their menu. */
   options?: readonly (readonly OptionalSetting[])[];
   /** Settings that are opened from elsewhere, such as a name from ⋯. */
-  others?: readonly Setting[];
+  others?: readonly SentenceSetting[];
   /** The faults of the whole page. The sentence shows those of its settings, and all others below `path`. */
   faults: PartFaults;
   path?: string;
@@ -35,7 +35,7 @@ export function Sentence({ parts, options = [], others = [], faults, path }: Pro
   const shown = options.flat().filter((option) => option.isSet || option === open);
   const isBelow = (field: string): boolean => path !== undefined && isWithin(field, path);
 
-  const problems = new Map<Setting | undefined, readonly string[]>();
+  const problems = new Map<SentenceSetting | undefined, readonly string[]>();
   for (const { field, problem } of faults) {
     const owner = ownerOf(settings, field);
     if (owner || isBelow(field)) problems.set(owner, [...(problems.get(owner) ?? []), problemText(problem)]);
@@ -57,7 +57,7 @@ export function Sentence({ parts, options = [], others = [], faults, path }: Pro
     close(frame.current?.querySelector<HTMLElement>('[aria-haspopup="menu"]'));
   }
 
-  const words = (setting: Setting): ReactElement => (
+  const words = (setting: SentenceSetting): ReactElement => (
     <Words key={setting.path} setting={setting} isOpen={setting === open} isWrong={problems.has(setting)} />
   );
   const form = open && (
@@ -94,7 +94,15 @@ export function Sentence({ parts, options = [], others = [], faults, path }: Pro
   );
 }
 
-function Words({ setting, isOpen, isWrong }: { setting: Setting; isOpen: boolean; isWrong: boolean }): ReactElement {
+function Words({
+  setting,
+  isOpen,
+  isWrong,
+}: {
+  setting: SentenceSetting;
+  isOpen: boolean;
+  isWrong: boolean;
+}): ReactElement {
   const opening = useContext(OpeningContext);
   if (opening === undefined) return <span>{setting.words}</span>;
   const toggle = (): void => opening.open(isOpen ? undefined : setting.path);

@@ -4,9 +4,9 @@ import { enclosingPaths } from '../form/part';
 import { sentenceTexts as texts } from '../texts/sentence';
 import { PlainButton } from '../ui/plain-button';
 import styles from './sentence.module.css';
-import { OpeningContext, type Setting } from './setting';
+import { OpeningContext, type SentenceSetting } from './setting';
 
-type Props = { setting: Setting; target: { path: string }; close: () => void; remove?: () => void };
+type Props = { setting: SentenceSetting; target: { path: string }; close: () => void; remove?: () => void };
 
 /** The small form below a sentence. Edits go straight to the draft, so closing it loses nothing. */
 export function SettingForm({ setting: { label, form, moveUp }, target, close, remove }: Props): ReactElement {

@@ -3,7 +3,7 @@ import { moveItem } from '../form/lists';
 import { enclosingPaths, type FormPart, items } from '../form/part';
 
 /** A value as words in a sentence, with the form that those words open. */
-export type Setting = {
+export type SentenceSetting = {
   /** The setting owns this path and everything below it, unless another setting has a longer one. */
   path: string;
   /** The paths of other values that its form edits. */
@@ -19,7 +19,7 @@ export type Setting = {
 };
 
 /** A setting that takes room only while it is set or open. Otherwise it is under “Add an option”. */
-export type OptionalSetting = Setting & {
+export type OptionalSetting = SentenceSetting & {
   isSet: boolean;
   /** False keeps it out of the menu. An option that is set always shows, so that it can be removed. */
   applies?: boolean;
@@ -38,7 +38,7 @@ export type Opening = {
 /** Without it, sentences can only be read. */
 export const OpeningContext = createContext<Opening | undefined>(undefined);
 
-export const ownerOf = (settings: readonly Setting[], path: string): Setting | undefined =>
+export const ownerOf = (settings: readonly SentenceSetting[], path: string): SentenceSetting | undefined =>
   enclosingPaths(path).flatMap((each) =>
     settings.filter((one) => one.path === each || one.alsoOwns?.includes(each)),
   )[0];

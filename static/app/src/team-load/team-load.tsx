@@ -1,4 +1,3 @@
-import Button from '@atlaskit/button/new';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import type { PoolSummary } from '../../../../src/assignments/settings/contract';
@@ -7,10 +6,11 @@ import { paramsOf, routeWith } from '../frame/address';
 import { useNavigation } from '../frame/navigation';
 import { PageHeading } from '../frame/page-heading';
 import { polledEvery, RARELY_RELOADED } from '../polling/polled';
+import { NoPools } from '../routing/pools/create-pool';
 import { UnroutedOffer } from '../routing/unrouted/unrouted-offer';
 import { teamLoadTexts as texts } from '../texts/team-load';
 import { unroutedTexts } from '../texts/unrouted';
-import { Answered, Empty } from '../ui/feedback';
+import { Answered } from '../ui/feedback';
 import { Filter } from '../ui/filter';
 import { Fold } from '../ui/fold';
 import { Details } from './details';
@@ -59,18 +59,7 @@ export function TeamLoad(): ReactElement {
         )}
       </PageHeading>
       <Answered query={list} what={texts.what.pools}>
-        {({ mayCreate }) => {
-          if (pool !== undefined) return <PoolLoad key={pool.id} pool={pool} days={days} />;
-          const { title, text } = mayCreate ? texts.noPools : texts.notInPool;
-          return (
-            <Empty
-              title={title}
-              action={mayCreate && <Button onClick={() => goTo('pools')}>{texts.noPools.action}</Button>}
-            >
-              {text}
-            </Empty>
-          );
-        }}
+        {(site) => (pool === undefined ? <NoPools {...site} /> : <PoolLoad key={pool.id} pool={pool} days={days} />)}
       </Answered>
     </>
   );

@@ -3,7 +3,7 @@ import { plural } from './plural';
 
 const ALL = ['Both', 'All three', 'All four', 'All five', 'All six', 'All seven', 'All eight', 'All nine'];
 
-export const setupTexts = {
+export const routingSetupTexts = {
   title: 'Set up routing',
   lead: (space: string) => `Baton offers each new work item in ${space} to the right person.`,
   people: {

@@ -13,15 +13,6 @@ export const teamLoadTexts = {
   title: 'Team load',
   pool: 'Pool',
   what: { pools: 'your pools', now: 'the open work', figures: 'the figures' },
-  noPools: {
-    title: 'No pools yet',
-    text: 'Create a pool to see its open work and how fast it responds.',
-    action: 'Go to Pools',
-  },
-  notInPool: {
-    title: 'You’re not in a pool yet',
-    text: 'A pool is a team that shares incoming work. Its lead or a Jira admin can add you.',
-  },
   open: {
     title: 'Open work',
     answer(count: number, busy: readonly string[]) {

@@ -10,7 +10,7 @@ import { bind, CheckField, OptionField, useFields } from '../../form/fields';
 import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
 import { Sentence } from '../../sentence/sentence';
-import type { Setting } from '../../sentence/setting';
+import type { SentenceSetting } from '../../sentence/setting';
 import { ruleLabels, ruleModes, ruleSentence, ruleFormTexts as texts } from '../../texts/rules';
 import { Answered } from '../../ui/feedback';
 import { SelectField } from '../../ui/field';
@@ -47,7 +47,7 @@ export function RuleSentence({ view, part, pools, isNew }: Props): ReactElement 
 }
 
 /** The last rule has no condition. */
-function conditionSetting(part: RulePart, view: TableView, names: readonly NamedChoice[]): Setting | undefined {
+function conditionSetting(part: RulePart, view: TableView, names: readonly NamedChoice[]): SentenceSetting | undefined {
   const { value, ...when } = member(part, 'when');
   if (value === undefined) return undefined;
   const onChange = (next: Condition): void => part.onChange(withCondition(part.value, next, names));
@@ -66,7 +66,7 @@ const RuleCondition = ({ view, part }: { view: TableView; part: FormPart<Conditi
 );
 
 /** A “not yet” rule gets `firstPool` when it starts to choose someone. */
-function strategySetting(part: RulePart, firstPool: string | undefined): Setting {
+function strategySetting(part: RulePart, firstPool: string | undefined): SentenceSetting {
   const rule = part.value;
   const strategy: FormPart<RuleInput['strategy'] | 'not-yet'> = {
     ...member(part, 'strategy'),
@@ -83,7 +83,7 @@ function strategySetting(part: RulePart, firstPool: string | undefined): Setting
   };
 }
 
-function poolSetting(part: RulePart, pools: readonly PoolSummary[]): Setting {
+function poolSetting(part: RulePart, pools: readonly PoolSummary[]): SentenceSetting {
   const chosen = member(part, 'pool');
   const pool = pools.find(({ id }) => id === chosen.value);
   const label = ruleLabels.pool;
@@ -114,7 +114,7 @@ const PoolLoad = ({ id }: { id: string }): ReactElement => (
   </Answered>
 );
 
-function acceptanceSetting(part: RulePart, isNew: boolean): Setting {
+function acceptanceSetting(part: RulePart, isNew: boolean): SentenceSetting {
   const minutes = member(part, 'acceptMinutes');
   const isNeeded: FormPart<boolean> = {
     ...member(part, 'needsAcceptance'),
@@ -137,7 +137,7 @@ function acceptanceSetting(part: RulePart, isNew: boolean): Setting {
   };
 }
 
-function nameSetting(part: RulePart): Setting {
+function nameSetting(part: RulePart): SentenceSetting {
   const name = member(part, 'name');
   const label = ruleLabels.name;
   return {
@@ -150,7 +150,7 @@ function nameSetting(part: RulePart): Setting {
 
 const MODES = ['automatic', 'suggest', 'shadow', 'off'] as const;
 
-function modeSetting(part: RulePart): Setting {
+function modeSetting(part: RulePart): SentenceSetting {
   const mode = member(part, 'mode');
   const { notYet } = part.value;
   const options = MODES.filter((value) => !notYet || ['automatic', 'off', mode.value].includes(value)).map((value) => ({

@@ -113,7 +113,7 @@ export function useTableEditor(latest: TableView): TableEditor {
       })),
     addRule(rule, index) {
       const key = unusedKey(draft.rows);
-      const path = `rules[${index}].${rule.when === undefined ? 'strategy' : 'when'}`;
+      const path = `rules[${index}].when`;
       setState({ base, draft: { ...draft, rows: draft.rows.toSpliced(index, 0, { key, rule }) }, target: { path } });
     },
     discard() {

@@ -11,10 +11,10 @@ import { DurationField } from '../../form/duration-field';
 import { bind, NumberField, OptionalPart, OptionField, PersonField, useFields } from '../../form/fields';
 import { type FormPart, items, member } from '../../form/part';
 import { Sentence } from '../../sentence/sentence';
-import { OpeningContext, type Setting } from '../../sentence/setting';
+import { OpeningContext, type SentenceSetting } from '../../sentence/setting';
 import { layerTexts } from '../../texts/on-call';
 import { poolFormTexts } from '../../texts/pools';
-import { setupTexts } from '../../texts/routing-setup';
+import { routingSetupTexts } from '../../texts/routing-setup';
 import { ruleFormTexts, ruleLabels, ruleSentence, rulesTexts } from '../../texts/rules';
 import { SelectField, TimeZoneField } from '../../ui/field';
 import { TextField } from '../../ui/text-field';
@@ -26,10 +26,10 @@ type Props = { part: FormPart<SetupForm> };
 type Turns = NonNullable<SetupForm['onCall']>;
 
 export function HoursSentence({ part }: Props): ReactElement {
-  const texts = setupTexts.people;
+  const texts = routingSetupTexts.people;
   const [capacity, hours] = [member(part, 'capacity'), member(part, 'hours')];
   const { capacity: label, capacityHint, capacityUnit } = poolFormTexts;
-  const parts = texts.sentence<Setting>(
+  const parts = texts.sentence<SentenceSetting>(
     {
       path: capacity.path,
       label,
@@ -51,13 +51,13 @@ export function HoursSentence({ part }: Props): ReactElement {
 }
 
 export function TurnsSentence({ part, members }: { part: FormPart<Turns>; members: readonly string[] }): ReactElement {
-  const texts = setupTexts.onCall;
+  const texts = routingSetupTexts.onCall;
   const { nameOf } = part.people;
   const [every, unit] = [member(part, 'every'), member(part, 'unit')];
   const people = { ...member(part, 'people'), value: part.value.people ?? members };
   const others = members.filter((id) => !people.value.includes(id)).map((id) => ({ value: id, label: nameOf(id) }));
   const isOne = people.value.length === 1;
-  const parts = texts.sentence<Setting>(
+  const parts = texts.sentence<SentenceSetting>(
     {
       path: people.path,
       label: texts.who,
@@ -83,8 +83,8 @@ export function TurnsSentence({ part, members }: { part: FormPart<Turns>; member
 
 const WEEKDAYS = DAYS.map(({ day, name }) => ({ value: day, label: name }));
 
-function handOverSetting(part: FormPart<Turns>): Setting {
-  const texts = setupTexts.onCall;
+function handOverSetting(part: FormPart<Turns>): SentenceSetting {
+  const texts = routingSetupTexts.onCall;
   const [day, time, zone] = [member(part, 'day'), member(part, 'handOver'), member(part, 'timeZone')];
   const isWeekly = part.value.unit === 'week';
   const clock = time.value || '…';
@@ -109,7 +109,7 @@ export function RuleSentences({ part, pool }: Props & { pool?: PoolSummary }): R
   const opening = useContext(OpeningContext);
   const rules = member(part, 'rules');
   const minutes = member(part, 'acceptMinutes');
-  const time: Setting = {
+  const time: SentenceSetting = {
     path: minutes.path,
     label: ruleLabels.acceptMinutes,
     words: timeWords(minutes.value),
@@ -134,7 +134,7 @@ export function RuleSentences({ part, pool }: Props & { pool?: PoolSummary }): R
         />
       ))}
       <Sentence
-        parts={setupTexts.rules.sentence(time, lead, (pool ?? part.value).lead === undefined)}
+        parts={routingSetupTexts.rules.sentence(time, lead, (pool ?? part.value).lead === undefined)}
         faults={part.faults}
       />
       <div>
@@ -146,15 +146,15 @@ export function RuleSentences({ part, pool }: Props & { pool?: PoolSummary }): R
   );
 }
 
-const leadSetting = ({ value = '', onChange, ...part }: FormPart<string | undefined>): Setting => ({
+const leadSetting = ({ value = '', onChange, ...part }: FormPart<string | undefined>): SentenceSetting => ({
   path: part.path,
   label: poolFormTexts.lead,
-  words: value === '' ? setupTexts.rules.you : part.people.nameOf(value),
+  words: value === '' ? routingSetupTexts.rules.you : part.people.nameOf(value),
   form: (
     <PersonField
       part={{ ...part, value, onChange: (id) => onChange(id || undefined) }}
       label={poolFormTexts.lead}
-      hint={setupTexts.rules.leadHint}
+      hint={routingSetupTexts.rules.leadHint}
     />
   ),
 });
@@ -170,7 +170,7 @@ function OneRule({ part, hasOnCall, remove }: RuleProps): ReactElement {
     value,
     label: ruleFormTexts.strategies[value],
   }));
-  const parts = ruleSentence<Setting>(
+  const parts = ruleSentence<SentenceSetting>(
     { needsAcceptance: true },
     {
       condition: when.value && {

@@ -13,7 +13,7 @@ import { PageHeading } from '../../frame/page-heading';
 import { usePeople } from '../../people/people';
 import { withRequestId } from '../../request-id';
 import { type Opening, OpeningContext } from '../../sentence/setting';
-import { setupTexts as texts } from '../../texts/routing-setup';
+import { routingSetupTexts as texts } from '../../texts/routing-setup';
 import { formatDate } from '../../ui/dates';
 import { Outcome } from '../../ui/feedback';
 import { useVocabulary } from '../rules/vocabulary';

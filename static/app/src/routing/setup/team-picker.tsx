@@ -10,12 +10,12 @@ import { parsePeople, type ShownPerson } from '../../people/person';
 import { reasonOf } from '../../retries';
 import { problemText } from '../../texts/faults';
 import { peopleTexts } from '../../texts/people';
-import { setupTexts } from '../../texts/routing-setup';
+import { routingSetupTexts } from '../../texts/routing-setup';
 import type { Option } from '../../ui/field';
 import { newEntry } from '../pools/pool-draft';
 import type { SetupForm } from './draft';
 
-const texts = setupTexts.people;
+const texts = routingSetupTexts.people;
 const MAX_SUGGESTED = 8;
 
 type Choice = Option & { kind: 'person' | 'group' | 'pool'; name: string };

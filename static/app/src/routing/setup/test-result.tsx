@@ -6,14 +6,14 @@ import { ask } from '../../api';
 import { isBlank, isSame, remainingFaults } from '../../form/part';
 import type { PeopleNames } from '../../people/people';
 import { PersonLine } from '../../people/person-line';
-import { setupTexts } from '../../texts/routing-setup';
+import { routingSetupTexts } from '../../texts/routing-setup';
 import { Loaded, Refusal } from '../../ui/feedback';
 import { OutsideLink } from '../../ui/outside-link';
 import { Status } from '../../ui/status';
 import { hasPeople } from './draft';
 import styles from './setup.module.css';
 
-const texts = setupTexts.test;
+const texts = routingSetupTexts.test;
 const EDITING_MS = 500;
 const MAX_LISTED = 8;
 

@@ -14,7 +14,7 @@ import {
 import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
 import { useSource } from '../../form/source';
-import type { Setting } from '../../sentence/setting';
+import type { SentenceSetting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import { type Approvers, newApprovers, type ScopeForm } from './form';
 import { offeredAmong } from './offered';
@@ -28,7 +28,7 @@ const PERMISSIONS = optionsOf(texts.permissions);
 
 type Props = { part: FormPart<Approvers>; project: string };
 
-export const approverSetting = (part: FormPart<Approvers>, scope: ScopeForm): Setting => ({
+export const approverSetting = (part: FormPart<Approvers>, scope: ScopeForm): SentenceSetting => ({
   path: part.path,
   label: texts.label,
   words: approverWords(part.value, part.people.nameOf),

@@ -7,7 +7,7 @@ import { type FormPart, member } from '../../form/part';
 import { SourceContext, useSource } from '../../form/source';
 import { usePeople } from '../../people/people';
 import { Sentence } from '../../sentence/sentence';
-import { OpeningContext, type Setting } from '../../sentence/setting';
+import { OpeningContext, type SentenceSetting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import { TextAreaField } from '../../ui/text-area-field';
 import { TextField } from '../../ui/text-field';
@@ -43,7 +43,7 @@ export function DefinitionForm({ editor }: { editor: EditorState }): ReactElemen
   );
 }
 
-const nameSetting = (part: FormPart<Form>): Setting => ({
+const nameSetting = (part: FormPart<Form>): SentenceSetting => ({
   path: 'name',
   alsoOwns: ['description'],
   label: texts.name,

@@ -3,7 +3,7 @@ import type { NamedChoice } from '../../../../../src/app/contract';
 import { isShowable, MAX_DETAILS } from '../../../../../src/base/shared/fields';
 import { TextsField, useFields } from '../../form/fields';
 import { type FormPart, member } from '../../form/part';
-import type { Setting } from '../../sentence/setting';
+import type { SentenceSetting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import type { Form } from './form';
 import { conditionFields, hasOnlyPages } from './watching';
@@ -22,7 +22,7 @@ export const isDetail = (id: string): boolean => isShowable(id) && !CONTENT.incl
 export const namesOf = (ids: readonly string[], fields: readonly NamedChoice[]): readonly string[] =>
   [...new Set(ids)].map((id) => [...fields, LABELS].find((field) => field.id === id)?.name ?? id);
 
-export const detailsSetting = (part: FormPart<Form>, fields: readonly NamedChoice[]): Setting => ({
+export const detailsSetting = (part: FormPart<Form>, fields: readonly NamedChoice[]): SentenceSetting => ({
   path: 'terms.details',
   label: texts.label,
   words:

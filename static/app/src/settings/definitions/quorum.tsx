@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { ListField, NumberField, PeopleField, TypeField } from '../../form/fields';
 import { optionsOf } from '../../form/lists';
 import { capitalize, type FormPart, member } from '../../form/part';
-import { type OptionalSetting, optional, type Setting } from '../../sentence/setting';
+import { type OptionalSetting, optional, type SentenceSetting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import { newRule, type QuorumRuleForm, type StepForm, withQuorumType } from './form';
 import { quorumWords } from './words';
@@ -21,7 +21,7 @@ export function isQuorumShown({ asks, quorum }: StepForm): boolean {
   return asks.type === 'external' ? asks.emails.length > 1 : asks.type !== 'page-owner';
 }
 
-export function quorumSetting(step: FormPart<StepForm>): Setting {
+export function quorumSetting(step: FormPart<StepForm>): SentenceSetting {
   const part = member(step, 'quorum');
   const isVote = step.value.vote !== undefined;
   const label = isVote ? texts.mustVote : texts.mustApprove;

@@ -6,7 +6,7 @@ import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
 import { type EditorSource, useSource } from '../../form/source';
 import { Sentence } from '../../sentence/sentence';
-import type { Setting } from '../../sentence/setting';
+import type { SentenceSetting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import { spaceDefinitionTexts } from '../../texts/space-definitions';
 import { SegmentedField } from '../../ui/segmented-field';
@@ -18,7 +18,7 @@ const texts = definitionTexts.start;
 export function StartSentence({ part }: { part: FormPart<Form> }): ReactElement {
   const fields = useFields().list;
   const when = member(part, 'startWhen');
-  const start: Setting = {
+  const start: SentenceSetting = {
     path: when.path,
     label: texts.starts,
     words: when.value === undefined ? texts.byHand : describeCondition(when.value, fields),
@@ -28,7 +28,7 @@ export function StartSentence({ part }: { part: FormPart<Form> }): ReactElement 
   return <Sentence faults={part.faults} parts={texts.sentence(scope, start)} />;
 }
 
-function scopeSetting(part: FormPart<ScopeForm>, { api, space }: EditorSource): Setting {
+function scopeSetting(part: FormPart<ScopeForm>, { api, space }: EditorSource): SentenceSetting {
   const { path, value } = part;
   const label = texts.scope;
   if (space !== undefined) {

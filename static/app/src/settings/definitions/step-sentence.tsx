@@ -6,7 +6,7 @@ import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
 import { type EditorSource, useSource } from '../../form/source';
 import { Sentence } from '../../sentence/sentence';
-import { flag, type OptionalSetting, optional, type Setting } from '../../sentence/setting';
+import { flag, type OptionalSetting, optional, type SentenceSetting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import { RadioField } from '../../ui/radio-field';
 import { SegmentedField } from '../../ui/segmented-field';
@@ -56,7 +56,7 @@ export function StepSentence({ part, index, form }: { part: StepPart; index: num
   return <Sentence path={part.path} faults={part.faults} parts={parts} options={options} others={others} />;
 }
 
-const nameSetting = (name: FormPart<string>): Setting => ({
+const nameSetting = (name: FormPart<string>): SentenceSetting => ({
   path: name.path,
   label: texts.name,
   words: name.value,
@@ -68,7 +68,7 @@ const ORDERS = [
   { value: true, label: texts.meanwhile },
 ];
 
-const orderSetting = (together: FormPart<boolean>): Setting => ({
+const orderSetting = (together: FormPart<boolean>): SentenceSetting => ({
   path: together.path,
   label: texts.order,
   words: together.value ? texts.meanwhile : texts.next,

@@ -7,7 +7,7 @@ import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
 import { type EditorSource, useSource } from '../../form/source';
 import { Sentence } from '../../sentence/sentence';
-import { type OptionalSetting, optional, type Setting } from '../../sentence/setting';
+import { type OptionalSetting, optional, type SentenceSetting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import styles from './definitions.module.css';
 import { deliveryOption } from './delivery';
@@ -51,7 +51,7 @@ export function TermsSentence({ part }: { part: FormPart<Form> }): ReactElement 
   );
 }
 
-function watchedSetting(part: ChangesPart, fields: readonly NamedChoice[], source: EditorSource): Setting {
+function watchedSetting(part: ChangesPart, fields: readonly NamedChoice[], source: EditorSource): SentenceSetting {
   const shown = watchedIn(part.value).filter((each) => isOffered(each, source));
   const names = namesOf(shown, [...DEFAULT_PARTS.map(({ value, label }) => ({ id: value, name: label })), ...fields]);
   return {
@@ -91,7 +91,7 @@ function WatchedFields({ part, shown }: { part: ChangesPart; shown: readonly str
   );
 }
 
-function policySetting(part: ChangesPart): Setting {
+function policySetting(part: ChangesPart): SentenceSetting {
   const policy = member(part, 'onChange');
   return {
     path: policy.path,
