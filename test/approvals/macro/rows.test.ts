@@ -22,7 +22,7 @@ it('counts the undecided people of a large group instead of listing them', () =>
 it('exports an external approver by address, and never an account ID in place of a name', () => {
   const rows = rowsAsking([toExternalId('eve@supplier.example'), toAccountId('former:1'), ADA]);
 
-  const exported = JSON.stringify(toAdf([{ ...statement('Waiting'), rows }], new Map(), 0));
+  const exported = JSON.stringify(toAdf([{ ...statement('Waiting'), rows }], { names: new Map() }, 0));
 
   expect(exported).toMatch(/"eve@supplier.example".*"Former user".*"Unknown person"/);
 });
