@@ -42,7 +42,7 @@ export function assignmentCardOf(assignment: Assignment, reader: AccountId | und
 export const reassignmentLines = ({ change, handOver, meanwhile }: AssignmentCard): readonly Phrase[] =>
   [change, handOver, meanwhile].filter((line) => line.length > 0);
 
-export function unattendedText({ search, holder }: Assignment, reader?: AccountId): Phrase {
+function unattendedText({ search, holder }: Assignment, reader?: AccountId): Phrase {
   if (search?.cause !== 'unattended' || holder === undefined) return [];
   return holder.id === reader
     ? ['This work item can’t wait for your return.']

@@ -1,7 +1,7 @@
 import type { AccountId } from '../../base/shared/brand';
 import { type Instant, toAccountId } from '../../base/shared/brand';
 import type { WorkItem } from '../../clients/atlassian/jira/work-items';
-import { phrase } from '../../messaging/templates/phrase';
+import { joinPhrases, phrase } from '../../messaging/templates/phrase';
 import {
   hasBegun,
   isOfferedTo,
@@ -107,8 +107,12 @@ function summaryOf(state: Assignment, actor: AssignmentActor): Summary {
   return { headline: ['No assignee'], details: notes.length > 0 ? notes : [next] };
 }
 
-const pagedLines = (state: Assignment, { by }: AssignmentActor): readonly Phrase[] =>
-  pagesIn(state).map(({ to }) => phrase`${to === by ? 'You' : { person: to }} can still accept.`);
+function pagedLines(state: Assignment, { by }: AssignmentActor): readonly Phrase[] {
+  const people = pagesIn(state).map(({ to }): Phrase => [to === by ? 'you' : { person: to }]);
+  return people.length === 0
+    ? []
+    : [phrase`Still offered to ${joinPhrases(people, people.length === 2 ? ' and ' : ', ')}.`];
+}
 
 function progressNotes(state: Assignment): readonly Phrase[] {
   if (waitsForOthers(state))

@@ -29,6 +29,14 @@ describe('held work that becomes an incident', () => {
     expect([desk.assignee(id), desk.told('ana').at(-1)]).toEqual(['chloe', expect.stringContaining('took over')]);
   });
 
+  it('tells the lead why it is urgent if no one accepts', async () => {
+    const { desk } = await givenRaised('15:00');
+
+    await desk.to(FRIDAY, '15:21');
+
+    expect(desk.told('lea')).toEqual([expect.stringMatching(/^Assignee needed.*changed to Highest/s)]);
+  });
+
   it('stays with its holder until their shift ends', async () => {
     const { desk, id } = await givenRaised('13:10');
     await desk.to(FRIDAY, '13:59');
@@ -115,7 +123,7 @@ describe('unstarted work at the end of a shift', () => {
     const id = await desk.held();
     await desk.to(FRIDAY, '14:01');
     await desk.act(id, 'bert', DECLINE);
-    expect(desk.told('lea')).toEqual([expect.stringContaining('unless it can wait')]);
+    expect(desk.told('lea')).toEqual([expect.stringContaining('If it can wait, choose the same assignee.')]);
     await desk.act(id, 'lea', { type: 'assign', to: ANA });
     await desk.to(FRIDAY, '15:00');
     expect(desk.state(id).search).toBeUndefined();

@@ -3,7 +3,7 @@ import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { isAwaited, isStarted, misplacementOf, type Offer, offerOf, pagesIn } from '../../core/assignment';
 import type { ChoiceReason } from '../../core/codes';
 import type { Ask, Assignment, Holder, Page } from '../../schema/assignment-schema';
-import { assignmentCardOf, unattendedText } from '../card';
+import { assignmentCardOf } from '../card';
 import { workCatalog } from '../catalog';
 import { changeText } from '../change-words';
 import { deferralText } from '../deferral-words';
@@ -83,9 +83,8 @@ export function askContent(assignment: Assignment, ask: Pick<Ask, 'kind' | 'roun
     allBusy: assignment.escalation?.because === 'unavailable',
     noneAccepted: assignment.escalation?.because === 'not-accepted',
   });
-  const notes = [unattendedText(assignment, reader), ...standInNotes(assignment), newRoundText(assignment)].filter(
-    (each) => each.length > 0,
-  );
+  const cause = assignment.search?.cause === 'unattended' ? assignmentCardOf(assignment, reader).change : [];
+  const notes = [cause, ...standInNotes(assignment), newRoundText(assignment)].filter((each) => each.length > 0);
   return { ...statement, facts: [pool], notes, buttons: ['assign', 'take-over'] };
 }
 
@@ -156,7 +155,8 @@ export const briefEscalationText = (assignment: Assignment): Phrase =>
     : escalationText(assignment);
 
 function remedyText({ escalation, search }: Assignment): string {
-  const because = search?.cause === 'unattended' ? 'holder-away' : escalation?.because;
+  if (search?.cause === 'unattended') return 'Please choose who continues. If it can wait, choose the same assignee.';
+  const because = escalation?.because;
   if (because === 'unavailable') return 'Baton keeps trying, or you can choose an assignee.';
   if (because === 'holder-away') return 'Please choose who continues, unless it can wait.';
   if (because === 'holder-gone') return 'Please choose who continues.';
