@@ -15,7 +15,7 @@ export async function withNamedPeople(
   // Default texts don't use field variables, so people in fields are looked up only for custom texts.
   const fields = customTextFor(content, context.wording) ? fieldEntries(content.fieldValues ?? {}) : [];
   const parts = [...partsIn(content), ...fields.flatMap(([, value]) => value ?? [])];
-  const missing = [...new Set(accountsNamed(parts))].filter((id) => !people.has(id));
+  const missing = accountsNamed(parts).filter((id) => !people.has(id));
   if (missing.length === 0) return context;
   const found = await directory.find(missing, row.slack?.team);
   context.onNamed?.(found);

@@ -36,10 +36,13 @@ export function formatPart<T>(part: PhrasePart, format: Format<T>): T {
 export const formatPhrase = (parts: Phrase, format: Format): string =>
   parts.map((part) => formatPart(part, format)).join('');
 
-export const accountsNamed = (parts: Phrase): readonly AccountId[] =>
-  parts.flatMap((part) =>
-    formatPart<AccountId[]>(part, { text: () => [], time: () => [], person: (id) => (isExternal(id) ? [] : [id]) }),
-  );
+export const accountsNamed = (parts: Phrase): readonly AccountId[] => [
+  ...new Set(
+    parts.flatMap((part) =>
+      formatPart<AccountId[]>(part, { text: () => [], time: () => [], person: (id) => (isExternal(id) ? [] : [id]) }),
+    ),
+  ),
+];
 
 export const toSentence =
   (parts: Phrase, time: Format['time']): Sentence =>

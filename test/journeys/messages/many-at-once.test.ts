@@ -101,6 +101,16 @@ describe('one action on many approvals', () => {
     expect(wordsOf(story.message('ben'))).toContain(`You decide in place of <@${cleo.slack}>.`);
   });
 
+  it('sends a list that names one person as both requester and approver', async () => {
+    await request(5, 'ada');
+    const from = story.sandbox.clock.now();
+    const rule = { to: [ben.accountId], from, until: from + 86_400_000, definitions: 'all' };
+    accepted(await story.own('delegations/save', 'ada', rule));
+    await story.settle(2);
+
+    expect(titles('ben')).toEqual([listOf(5)]);
+  });
+
   it('sends a successor one list', async () => {
     const places = (await request(12, 'cleo')).map(({ id }) => ({ kind: 'approval', id }));
     const input = { person: cleo.accountId, to: ben.accountId, reason: 'Left.', places, requestId: 'replace-cleo' };
