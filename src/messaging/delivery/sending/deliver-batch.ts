@@ -48,7 +48,7 @@ import { type PreferenceStore, quietHoursEnd } from '../preferences';
 import { notificationKey } from '../store';
 import { missingClosingEmails } from './closing-emails';
 import { createRowDelivery, type RowDeliveryDeps } from './deliver-row';
-import { missingEmailCopies } from './email-copies';
+import { missingEmailCopies, needsCopy } from './email-copies';
 import { replaceEarlier } from './replace-earlier';
 import { followStateNotices, stateNoticeRefs } from './state-notices';
 
@@ -140,6 +140,8 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
 
     const batch = { snapshot, site: present, peopleFor, values, retries, startDeadline, audiences };
     const delivered = new Map<string, Notification>();
+    // If the batch fails, these notices get a task of their own, because the next plan may no longer include them.
+    const unfinished = new Map<string, Instant>();
     try {
       await inParallel(MAX_CONCURRENT, requests, async (each) => {
         const key = notificationKey(record, each);
@@ -149,7 +151,11 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
       const existing = (each: PlannedNotification) => delivered.get(notificationKey(record, each)) ?? stored(each);
       const outcomes = openChannelOutcomes(all, existing).filter(isDeliverable);
       const others = all.filter((each) => !isInChannel(each));
-      const results = await inParallel(MAX_CONCURRENT, others, (each) => deliverOne(each, { ...batch, existing }));
+      const results = await inParallel(MAX_CONCURRENT, others, async (each) => {
+        const row = await deliverOne(each, { ...batch, existing });
+        if (row && !stored(each)?.slack?.posted && needsFollowUp(row, snapshot)) unfinished.set(row.key, clock.now());
+        return row;
+      });
       // One at a time, so that the thread shows the replies in order.
       await inParallel(1, outcomes, (each) => deliverOne(each, { ...batch, existing }));
       for (const request of delivered.values()) await deps.askUnmentioned(snapshot, request);
@@ -169,8 +175,9 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
       ];
       if (following.length > 0) await deliverBatch(snapshot, following, { mayCreate: true });
       await reports.markReported();
+      unfinished.clear();
     } finally {
-      await pushRetries(record, retries);
+      await pushRetries(record, new Map([...unfinished, ...retries]));
     }
   };
 
@@ -305,6 +312,10 @@ export function createBatchDelivery(deps: BatchDeliveryDeps) {
     return reach?.type === 'unresolved' ? at + reach.retryAfterMs : at;
   }
 }
+
+/** Whether the row is a posted notice that gets an email copy, or has to be listed so that it can be resolved. */
+const needsFollowUp = (row: Notification, { endCheckOf }: Snapshot): boolean =>
+  row.kind === 'notice' && row.slack?.posted !== undefined && (needsCopy(row) || endCheckOf?.(row) !== undefined);
 
 async function forwardedNotices(
   snapshot: Snapshot,
