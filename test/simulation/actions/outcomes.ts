@@ -109,6 +109,8 @@ export const outliveApproval: Action = {
   weight: 30,
   isPossible: (day) => lapsing(day).length > 0,
   async run(day) {
+    // The last one may have lapsed during the pause before this action.
+    if (lapsing(day).length === 0) return;
     const { plan, poll } = day.stage.random.pick(lapsing(day));
     await finishOperations(day);
     await day.stage.jump(Math.max(1, (poll.validUntil ?? 0) - day.stage.now()));
