@@ -3,6 +3,7 @@ import { effectText, labelOf } from '../definition-form';
 import { historyOf } from '../history';
 import { isOverruledIn, type Judged, linesOf, sureHolderOf } from '../invariants/lines';
 import { outdates } from '../records';
+import { isOpenToApp } from '../world-log';
 import { type Case, type Evidence, isGone } from './evidence';
 
 /**
@@ -23,6 +24,7 @@ export function subjectPromises(evidence: Evidence): string[] {
             plan,
             seen,
             linesOf(day, plan, { at: day.stage.now(), trustsRecord: true }),
+            !isOpenToApp(day.world, place, day.stage.now(), day.stage.now()),
           ),
         ),
       ...(own.length === 0 && seen.properties['baton-approval'] ? ['a property without an approval'] : []),
@@ -58,6 +60,7 @@ function planPromises(
   plan: Case['plan'],
   { texts, labels }: Seen,
   lines: readonly Judged[],
+  isHidden: boolean,
 ): string[] {
   const count = (part: string) => texts.filter((text) => text.includes(part)).length;
   const outcomes = ['approved', 'rejected', 'expired', 'cancelled'].flatMap((outcome) => {
@@ -81,7 +84,10 @@ function planPromises(
   );
   const has = labels.includes(labelOf(plan));
   if (has && approved.length === 0) outcomes.push(`is labelled ${labelOf(plan)} for nothing`);
-  if (!has && labelled.least > 0) outcomes.push(`is not labelled ${labelOf(plan)}`);
+  // Baton can't put a label back while the subject is hidden from it, but it has to record that failure.
+  const isLockedOut =
+    isHidden && own.some(({ rows }) => rows.some(({ topic, status }) => topic === 'labels' && status === 'dead'));
+  if (!has && labelled.least > 0 && !isLockedOut) outcomes.push(`is not labelled ${labelOf(plan)}`);
   return [...outcomes, ...own.flatMap(prematurely)];
 }
 
