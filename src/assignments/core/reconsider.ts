@@ -18,7 +18,7 @@ import { attend, endRelief, followUrgency } from './waiting/attend';
 import { followDeferral, overridesNotYet, poolToNotify } from './waiting/defer';
 import { reviewPlacement } from './waiting/misplaced';
 import { watchStart } from './waiting/start-clock';
-import { adoptStranded, adoptUnderRule, standbyRuleOf } from './waiting/stranded';
+import { adoptStranded, adoptUnderRule, homeRuleOf, standbyRuleOf } from './waiting/stranded';
 
 /** The current facts about one work item. */
 export type RoutingFacts = {
@@ -98,7 +98,11 @@ type RosterRequest = { pools: readonly string[]; people: readonly AccountId[]; p
 export function rosterFor(t: AssignmentTransition, facts: RoutingFacts): RosterRequest {
   const state = followSettings(t, facts).next;
   const standby = standbyRuleOf(state, facts);
-  if (standby !== undefined) return { pools: [standby.rule.pool], people: uniqueDefined([state.holder?.id]) };
+  if (standby !== undefined) {
+    const home = homeRuleOf(t, facts, standby);
+    const pools = uniqueDefined([standby.rule.pool, home?.rule.pool, home && standby.rule.fallbackPool]);
+    return { pools, people: uniqueDefined([state.holder?.id]) };
+  }
   if (!isRouted(state, facts)) return { pools: [], people: [] };
   const { routing, holder, search } = state;
   const match = matchOf(state, facts);

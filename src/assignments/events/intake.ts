@@ -14,6 +14,7 @@ import { close } from '../core/jira/observe';
 import { applyReport, type ItemReport, open, rereadSla } from '../core/jira/report';
 import { type AssignmentCommandTime, type AssignmentTransition, begin } from '../core/transition';
 import { dueAt } from '../core/waiting/due';
+import { isHeldOutsideRules } from '../core/waiting/stranded';
 import { parseSpace, spaceRef } from '../definition/space-row';
 import type { Tables } from '../definition/tables';
 import type { Assignment } from '../schema/assignment-schema';
@@ -87,7 +88,7 @@ export function createIntake(deps: Deps): Intake {
   async function updateFor(event: WorkItemEvent, edit: Edit, state?: Assignment, space?: RoutedSpace): Promise<Update> {
     if (event.eventType === 'avi:jira:deleted:issue')
       return { change: (t) => close(t, { by: event.atlassianId ?? undefined, isDeleted: true }) };
-    const isFollowed = state !== undefined && space?.isOn === true && followsFacts(state);
+    const isFollowed = state !== undefined && space?.isOn === true && followsEdits(state, space);
     const isEdited =
       event.eventType === 'avi:jira:updated:issue' && isFollowed && (await needsMatch(edit, state, space));
     const isUnrelated = !isEdited && !mayChange(edit, RECORD_FIELDS);
@@ -143,6 +144,9 @@ function markApprovalChanged(t: AssignmentTransition, spaces: readonly string[])
     : undefined;
 }
 
+const followsEdits = (state: Assignment, space: RoutedSpace | undefined): boolean =>
+  followsFacts(state) || (space?.isOn === true && isHeldOutsideRules(state, space.since));
+
 /** An edit counts however old its event is, because a newer event about another field says nothing about this one. */
 const updateFromReport = (
   report: ItemReport,
@@ -153,7 +157,7 @@ const updateFromReport = (
   change(t) {
     const applied = applyReport(t, report);
     const latest = applied ?? t;
-    return followsFacts(latest.next) && isEdited(latest.next)
+    return followsEdits(latest.next, space) && isEdited(latest.next)
       ? markUnmatched(latest, { at: report.item.updatedAt })
       : applied;
   },

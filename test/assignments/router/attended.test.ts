@@ -10,10 +10,13 @@ import { FRIDAY, givenShifts, MONDAY, SATURDAY } from './given-shifts';
 const UNASKED = { needsAcceptance: false, startMinutes: 15 };
 const FOUR_HOURS = ofType('problem');
 
-describe('held work that becomes an incident', () => {
+const LOW = { priority: { name: 'Low' } };
+const WITH_ANA = { ...LOW, assignee: { accountId: ANA } };
+
+describe.each(['accepted', 'created with an assignee'])('work that was %s and becomes an incident', (how) => {
   async function givenRaised(time: string) {
     const desk = await givenShifts({ at: berlin(FRIDAY, '13:00') });
-    const id = await desk.held({ priority: { name: 'Low' } });
+    const id = await (how === 'accepted' ? desk.held(LOW) : desk.report(WITH_ANA));
     await desk.to(FRIDAY, time);
     await desk.setPriority(id, 'Highest');
     return { desk, id };
@@ -58,6 +61,44 @@ describe('held work that becomes an incident', () => {
       [0, 0, 0],
       desk.support,
     ]);
+  });
+});
+
+describe('held work without a pool', () => {
+  const at = berlin(FRIDAY, '15:00');
+
+  it('reaches the person on call even if the edit’s event is lost', async () => {
+    const desk = await givenShifts({ at, incidents: { acceptMinutes: 120 } });
+    const id = await desk.report(WITH_ANA);
+    desk.sandbox.faults.add([{ at: 'event:avi:jira:updated:issue', kind: 'lost' }]);
+    await desk.setPriority(id, 'Highest');
+
+    await desk.to(FRIDAY, '16:30');
+
+    expect(desk.asked(id)).toBe('chloe');
+  });
+
+  it('reaches the person on call if it was assigned under "not yet"', async () => {
+    const first = [{ name: 'Triage', notYet: true, when: { op: 'is', fact: 'priority', values: ['Low'] } }];
+    const desk = await givenShifts({ at, first });
+    const id = await desk.report(WITH_ANA);
+
+    await desk.setPriority(id, 'Highest');
+
+    expect(desk.asked(id)).toBe('chloe');
+  });
+
+  it('costs no call and no write for an edit that no rule concerns', async () => {
+    const desk = await givenShifts({ at });
+    const id = await desk.report(WITH_ANA);
+    const before = desk.story.stored('assignment');
+
+    const { usage } = await measured(desk.sandbox, async () => {
+      await desk.after(desk.story.labelItem(id, EVA, { add: 'printer' }));
+      await desk.setPriority(id, 'Medium');
+    });
+
+    expect([usage.points, desk.story.stored('assignment')]).toEqual([0, before]);
   });
 });
 

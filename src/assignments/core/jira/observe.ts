@@ -124,8 +124,13 @@ function takesBack(assignment: Assignment, by: AccountId | undefined): boolean {
 
 /** The pool and the lead of the old space don't apply in the new one. */
 function leaveSpace(t: AssignmentTransition): AssignmentTransition {
-  const { routing, wasRouted } = t.next;
-  return set(t, { routing: undefined, explainedAt: undefined, wasRouted: routing === undefined ? wasRouted : true });
+  const { routing, wasRouted, matched } = t.next;
+  return set(t, {
+    routing: undefined,
+    matched: matched && { ...matched, pool: undefined },
+    explainedAt: undefined,
+    wasRouted: routing === undefined ? wasRouted : true,
+  });
 }
 
 function move(t: AssignmentTransition, by: AccountId | undefined): AssignmentTransition {

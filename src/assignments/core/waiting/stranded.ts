@@ -1,8 +1,9 @@
 import { MINUTE_MS } from '../../../base/shared/durations';
 import type { Assignment } from '../../schema/assignment-schema';
 import { hasBegun } from '../assignment';
-import type { ItemFacts, Match, RulesInForce } from '../choose/match';
+import { hasPool, type ItemFacts, type Match, type RulesInForce } from '../choose/match';
 import { routingOf } from '../choose/resolve';
+import { changeOf, markMatched } from '../jira/change';
 import { type Roster, review } from '../review';
 import { type AssignmentTransition, emit, recheckHolder, set, setAttention } from '../transition';
 import { watchAbsentHolder } from './absent-holder';
@@ -25,34 +26,57 @@ export function standbyRuleOf(state: Assignment, { rules, isLicensed, item }: Fa
   return match?.rule.mode === 'shadow' ? undefined : match;
 }
 
+/**
+ * If an edit has taken stranded work to another pool, returns the most general rule of the pool that it came from.
+ * On-call work that had no pool before comes from the last rule's.
+ */
+export function homeRuleOf(t: AssignmentTransition, { rules, item }: Facts, match: Match): Match | undefined {
+  const { matched, unmatched, attention } = t.next;
+  // An earlier version didn't follow these edits, and an upgrade wakes no one.
+  if (!rules || !item || (unmatched ?? attention) === undefined) return undefined;
+  const change = changeOf(t, { rules, item, match });
+  if (!change || change.what === 'rules' || rules.published.match(item)?.index !== match.index) return undefined;
+  const all = rules.switched.rules;
+  const home = matched?.pool ?? (match.rule.strategy === 'on-call' ? all.at(-1)?.pool : undefined);
+  const index = all.findLastIndex(({ pool, mode }) => pool === home && mode !== 'off' && mode !== 'shadow');
+  const rule = all[index];
+  return hasPool(rule) && home !== match.rule.pool ? { ...match, index, rule } : undefined;
+}
+
 export function adoptStranded(t: AssignmentTransition, facts: Facts, roster: Roster): AssignmentTransition {
+  const { rules, item } = facts;
+  if (!rules || t.next.postponed || !isHeldOutsideRules(t.next, rules.since)) return t;
   const match = standbyRuleOf(t.next, facts);
-  return match && facts.rules ? adoptUnderRule(t, { ...match, table: facts.rules.version }, roster) : t;
+  const home = match && homeRuleOf(t, facts, match);
+  const adopted = match
+    ? adoptUnderRule(t, { ...(home ?? match), table: rules.version, isMisplaced: home !== undefined }, roster)
+    : t;
+  return adopted.next.routing === undefined ? markMatched(t, { rules, item, match }) : adopted;
 }
 
 /** A time to start applies only to newly assigned work, so adding one to a rule doesn't remind existing holders. */
 const JUST_ASSIGNED_MS = 60 * MINUTE_MS;
 
 /**
- * Applies the matching rule to stranded work if the holder has left, has an absence of a day or more, or has a time to
- * start or an SLA ahead.
+ * Applies the rule to stranded work if the holder has left, has an absence of a day or more, or has a time to start or
+ * an SLA ahead, or if the work now belongs to another pool.
  */
 export function adoptUnderRule(
   t: AssignmentTransition,
-  match: Match & { table: number },
+  match: Match & { table: number; isMisplaced?: boolean },
   roster: Roster,
 ): AssignmentTransition {
   const { holder } = t.next;
   const team = roster.teams.get(match.rule.pool);
   if (!holder || !team || !isHeldOutsideRules(t.next, 0) || match.rule.mode === 'shadow') return t;
-  const isTimed = !hasBegun(t.next) && t.at - holder.since < JUST_ASSIGNED_MS;
+  const isTimed = !match.isMisplaced && !hasBegun(t.next) && t.at - holder.since < JUST_ASSIGNED_MS;
   const startMinutes = isTimed ? match.rule.startMinutes : undefined;
   const routed = set(t, { routing: { ...routingOf(match.table, match, team), startMinutes } });
   const reviewed = review(routed, roster);
   if (reviewed.events.length > t.events.length) return reviewed;
   const { sla } = match.demand.brief ?? {};
-  const hasSla = sla !== undefined && sla.dueAt > t.at;
-  if (startMinutes === undefined && !hasSla && roster.leaves?.get(holder.id) === undefined) return t;
+  const hasDueTime = match.isMisplaced || startMinutes !== undefined || (sla !== undefined && sla.dueAt > t.at);
+  if (!hasDueTime && roster.leaves?.get(holder.id) === undefined) return t;
   const event = { type: 'assignment.adopted', to: holder.id, ruleName: match.rule.name, poolName: team.name } as const;
   const adopted = watchAbsentHolder(emit(setAttention(routed, { sla }), event), roster);
   // The first read of a new work item doesn't check its assignee's access.
