@@ -198,7 +198,9 @@ export function createPanelCalls(deps: Deps) {
     'assignments/offers': call({
       access: 'user',
       async run(_input, { accountId }): Promise<Answer<{ offers: readonly OfferView[]; more: number }>> {
-        const all = (await queries.offeredTo(accountId)).flatMap(toOffer).sort((a, b) => a.until - b.until);
+        const all = (await queries.offeredTo(accountId))
+          .flatMap((each) => toOffer(each, accountId))
+          .sort((a, b) => a.until - b.until);
         const first = all.slice(0, LISTED_OFFERS);
         return answered({ offers: await visibleAmong(first), more: all.length - first.length });
       },

@@ -265,8 +265,10 @@ export function untrackedAssignment(workItem: WorkItem, space: RoutedSpace, at: 
   return { ...next, closed: next.item.progress === 'closed' ? { at } : undefined };
 }
 
-export function toOffer({ state }: StoredAssignment): readonly OfferView[] {
-  const offer = offerOf(state);
+/** A page has no deadline of its own: the work has been due since paging began. */
+export function toOffer({ state }: StoredAssignment, reader: AccountId): readonly OfferView[] {
+  const [page, paging] = [pageFor(state, reader), state.search?.paging];
+  const offer = page && paging ? { ...page, until: paging.since } : offerOf(state);
   const { id: workItemId, key, title, url } = subjectOf(state);
   if (offer === undefined) return [];
   const card = assignmentCardOf(state, offer.to);

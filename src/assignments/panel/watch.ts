@@ -56,7 +56,7 @@ export function createWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'panelSn
 
     async inboxSnapshot({ accountId }) {
       const { toOffer } = await import('./view');
-      const content = (await queries.offeredTo(accountId)).flatMap(toOffer);
+      const content = (await queries.offeredTo(accountId)).flatMap((each) => toOffer(each, accountId));
       return { content, size: content.length };
     },
   };

@@ -6,7 +6,7 @@ import type { Mention, PersonReferences } from '../../features/person/engine';
 import { readSubjects } from '../../features/person/subjects';
 import { createViewerNames } from '../../site/subjects/access/viewer-names';
 import { mentions } from '../../site/subjects/core/condition';
-import { offerOf, subjectOf } from '../core/assignment';
+import { isOfferedTo, subjectOf } from '../core/assignment';
 import { namedIn } from '../core/person-references';
 import type { AssignmentServices } from '../services';
 
@@ -41,7 +41,7 @@ export function createPersonPage(services: AssignmentServices): PersonReferences
       id: each.item.id,
       subject: shown(subjectOf(each)),
       pool: each.routing?.poolName,
-      isOffer: offerOf(each)?.to === person,
+      isOffer: isOfferedTo(each, person),
     }));
     return { items, more: all.length - listed.length, moved };
   }

@@ -8,10 +8,11 @@ import {
   ASSIGNMENT_PREFIX,
   assignmentId,
   deferralOf,
+  isOfferedTo,
   isResting,
   logFieldsOf,
   nomineeOf,
-  offerOf,
+  pagesIn,
   placeInLine,
 } from '../core/assignment';
 import { contextsOf } from '../core/context';
@@ -32,8 +33,12 @@ export type ReviewScope = { readonly pool?: string; readonly space?: string; rea
 export type AssignmentPage = { readonly found: readonly StoredAssignment[]; readonly cursor?: string };
 
 const NONE = 'none';
-/** Offers held by an off-duty person sort first, so that they can be queried separately. */
-const RESTING = 0;
+/**
+ * Work for which people are paged sorts first, and then offers held by an off-duty person, so that each can be queried
+ * separately. Work that is both lies where the ranges overlap.
+ */
+const PAGED = { from: -1e15, to: -1 };
+const RESTING = { from: -1, to: 0 };
 const MAX_LISTED = 1_000;
 const MAX_COUNTED = 300;
 
@@ -56,7 +61,7 @@ export const assignmentCodec: Codec<Assignment, AssignmentEvent, ClickCommand> =
     pool: state.routing?.pool ?? deferredKey(deferralOf(state)?.pool),
     person: nomineeOf(state) ?? state.holder?.id ?? NONE,
     space: state.item.space,
-    since: isResting(state) ? RESTING : (state.closed?.at ?? placeInLine(state.item, state.search?.demand)),
+    since: sortKeyOf(state),
     dueAt: nextLookAt({ state, submitted, pausedUntil }),
     owedSince: owed[0]?.at ?? 0,
     data: { v: 2, sequence, assignment: state, owed, submitted, pausedUntil, commands },
@@ -70,6 +75,12 @@ export const nextLookAt = ({
   pausedUntil,
 }: Pick<StoredAssignment, 'state' | 'submitted' | 'pausedUntil'>): Instant =>
   submitted.length > 0 ? (pausedUntil ?? IMMEDIATELY) : (dueAt(state) ?? NEVER);
+
+function sortKeyOf(state: Assignment): number {
+  const isPaged = pagesIn(state).length > 0;
+  if (isResting(state)) return isPaged ? RESTING.from : RESTING.to;
+  return state.closed?.at ?? placeInLine(state.item, state.search?.demand) + (isPaged ? PAGED.from : 0);
+}
 
 function listOf(assignment: Assignment): AssignmentListName {
   if (assignment.closed !== undefined) return 'closed';
@@ -91,12 +102,15 @@ export function createAssignmentQueries(store: Store) {
     return ids.flatMap((id) => (exact.has(id) ? [assignmentCodec.parse(exact.get(id))] : []));
   }
 
-  /** Sorted by `placeInLine`. The index may be slightly out of date. */
+  /** Sorted by `sortKeyOf`. The index may be slightly out of date. */
   const idsIn = (list: AssignmentListName, scope: ReviewScope, most?: number): Promise<readonly string[]> =>
     idsOf(queryOf(list, scope), most);
 
   const restingIn = (scope: ReviewScope, most?: number): Promise<readonly string[]> =>
-    idsOf({ ...queryOf('offered', scope), range: { from: RESTING, to: RESTING + 1 } }, most);
+    idsOf({ ...queryOf('offered', scope), range: RESTING }, most);
+
+  const pagedIn = (list: AssignmentListName): Promise<readonly string[]> =>
+    idsOf({ ...queryOf(list, {}), range: PAGED }, MAX_COUNTED);
 
   async function idsOf(query: Omit<EntityQuery, 'limit'>, most = Number.POSITIVE_INFINITY): Promise<readonly string[]> {
     const ids = new Set<string>();
@@ -159,8 +173,11 @@ export function createAssignmentQueries(store: Store) {
     },
     heldBy: async (person: AccountId): Promise<readonly StoredAssignment[]> =>
       (await allIn('open', { person })).filter(({ state }) => state.holder?.id === person),
-    offeredTo: async (person: AccountId): Promise<readonly StoredAssignment[]> =>
-      (await allIn('offered', { person })).filter(({ state }) => offerOf(state)?.to === person),
+    /** The index names one person for each work item, so a person's pages are found among those of the site. */
+    async offeredTo(person: AccountId): Promise<readonly StoredAssignment[]> {
+      const ids = await Promise.all([idsIn('offered', { person }, MAX_LISTED), pagedIn('offered'), pagedIn('waiting')]);
+      return (await byIds([...new Set(ids.flat())])).filter(({ state }) => isOfferedTo(state, person));
+    },
   };
 }
 

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import type { OfferView } from '../../../src/assignments/panel/contract';
 import { berlin } from '../../support/help-desk';
+import { accepted } from '../../support/story';
 import { ACCEPT, DECLINE } from './given-desk';
 import { givenShifts, SATURDAY } from './given-shifts';
 
@@ -49,6 +51,25 @@ describe('an unanswered on-call question', () => {
     await desk.to(SATURDAY, '03:00');
 
     expect([desk.assignee(id), desk.count('chloe', 'dev', 'lea')]).toEqual([name, [2, 1, 0]]);
+  });
+
+  it.each([
+    ['the backup has the offer', '02:12'],
+    ['the lead is asked', '02:25'],
+  ])('is in My work of everyone who can accept while %s', async (_when, time) => {
+    const desk = await givenNight();
+    await desk.onCall(desk.onCallPool, 'chloe', 'dev');
+    const id = await desk.report(INCIDENT);
+    await desk.to(SATURDAY, time);
+    const offersOf = async (name: string) =>
+      accepted(await desk.call<{ offers: OfferView[] }>(name, 'assignments/offers')).offers;
+    const all = () => Promise.all(['chloe', 'dev', 'ana'].map(offersOf));
+    const before = await all();
+    expect(before).toMatchObject([[{ workItemId: id }], [{ workItemId: id }], []]);
+
+    await desk.act(id, 'chloe', ACCEPT, { round: before[0]?.[0]?.round });
+
+    expect([desk.assignee(id), await all()]).toEqual(['chloe', [[], [], []]]);
   });
 
   it('counts an answer that crosses a repeat, but none from a person who wasn’t asked', async () => {
