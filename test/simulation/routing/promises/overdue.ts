@@ -1,10 +1,10 @@
 import { handleOf } from '../../cast';
 import type { Day } from '../../day-log';
-import { LAG_MS, sightsOf, type WorkCase, type WorkEvent, type WorkEvidence } from '../evidence';
+import { LAG_MS, openOfferAfter, sightsOf, type WorkCase, type WorkEvent, type WorkEvidence } from '../evidence';
 import type { Pool } from '../log';
 import { isAway, isPresent, workingMinutes, worksAt } from '../people';
 import { type PlannedRule, STATUS } from '../plan';
-import { poolNamed, ruleAt, waitsAt } from '../rules';
+import { poolNamed, ruleAt, ruleNamed, waitsAt } from '../rules';
 import { isOnCall } from './offers';
 
 /** The customer's side of the promise Forgotten: neither an assignee nor one message proves that anyone is acting. */
@@ -95,10 +95,11 @@ export function leftUnanswered(
   if (rule.strategy !== 'on-call' || shown?.assignee || !isMissed || now - first.at > DAY_MS - 120 * MINUTE_MS)
     return undefined;
   const silence = (now - (round.findLast(isMessage)?.at ?? now)) / MINUTE_MS;
+  // An offer in a pool that a person chose keeps its rule, even after an edit.
+  const isChosen = round[0]?.by !== undefined && round[0].pool !== undefined;
+  const { acceptMinutes } = (isChosen && ruleNamed(day, openOfferAfter(round)?.ruleName)) || rule;
   // A repeat can wait for the reader's next one about other work.
-  return silence > 2 * Math.max(60, rule.acceptMinutes)
-    ? 'got no answer on call, and no one is asked again'
-    : undefined;
+  return silence > 2 * Math.max(60, acceptMinutes) ? 'got no answer on call, and no one is asked again' : undefined;
 }
 
 /** A lead hears of work that has waited under "not yet" for a working day. */
