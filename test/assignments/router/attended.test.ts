@@ -205,6 +205,20 @@ describe('an SLA', () => {
     expect([warnings().length, desk.count('bert', 'lea')]).toEqual([1, [0, 0]]);
   });
 
+  it('is watched after a reply whose event overtakes that of the question', async () => {
+    const desk = await givenShifts({ at: berlin(FRIDAY, '13:20') });
+    const id = await desk.held(FOUR_HOURS);
+    desk.sandbox.faults.add([{ at: 'event:avi:jira:updated:issue', kind: 'delay', delayMs: 120_000 }]);
+    await desk.setStatus(id, 'Waiting for customer', 'ana');
+    await desk.setStatus(id, 'Waiting for support', 'eva');
+    await desk.to(FRIDAY, '13:24');
+    expect(desk.state(id).item.progress).toBe('in-progress');
+
+    await desk.to(FRIDAY, '14:01');
+
+    expect(desk.asked(id)).toBe('bert');
+  });
+
   it('asks the next shift to take over started work, and the lead if no one is at work', async () => {
     const desk = await givenShifts({ at: berlin(FRIDAY, '13:00') });
     const id = await desk.held(ofType('help'));

@@ -171,12 +171,14 @@ function wakeIfHidden(t: AssignmentTransition): AssignmentTransition {
 
 const COMPARED = ['key', 'title', 'space', 'assignee', 'status', 'progress'] as const;
 
-function isNews({ item: known, search, postponed, unread }: Assignment, report: ItemReport): boolean {
-  const { item, replaced, arrival, isIncomplete, isUnrelated } = report;
+function isNews({ item: known, search, postponed, unread, closed }: Assignment, report: ItemReport): boolean {
+  const { item, replaced, arrival, isIncomplete, isUnrelated, wasOpen } = report;
   if (isIncomplete || arrival !== undefined || postponed?.isHidden) return true;
   if (COMPARED.some((name) => item[name] !== known[name])) return true;
+  // A change back to the known assignee or status has overtaken the event for the first change.
+  const isChangeBack = replaced !== undefined || (wasOpen === true && closed === undefined);
   // An edit can change which rule matches waiting work, and can make the router's current read outdated.
-  const isSensitive = replaced !== undefined || isWaiting({ search }) || unread !== undefined;
+  const isSensitive = isChangeBack || isWaiting({ search }) || unread !== undefined;
   return isSensitive && !isUnrelated && item.updatedAt > known.updatedAt;
 }
 
