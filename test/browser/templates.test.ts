@@ -55,7 +55,7 @@ it('changes a template by keyboard with a live preview, resets it, and imports i
     .setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer: Buffer.from(json) });
   await page.getByText('Assignments: Work offered').waitFor();
   await press(page, 'Import templates');
-  await page.getByRole('heading', { name: 'New definition' }).waitFor();
+  await page.getByRole('heading', { name: definition?.name, level: 1 }).waitFor();
   expect(await savedBody()).toBe('Please *take* {{name}} today.');
 });
 
