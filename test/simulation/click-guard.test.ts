@@ -14,7 +14,7 @@ testDefects([
   {
     name: 'doesn’t confirm a decision',
     often: [start, click],
-    from: 16,
+    from: 18,
     sign: /answers: .* gets no answer/,
     change: { calls: pretended(/hooks\.slack\.com/, /"ephemeral".*You approved/) },
   },

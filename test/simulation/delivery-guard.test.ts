@@ -22,7 +22,7 @@ testDefects([
   },
   {
     name: 'replays messages that were already delivered',
-    from: 32,
+    from: 35,
     often: [replay],
     sign: /mails on \w+ to/,
     change: ({ adminResolver }) =>

@@ -56,7 +56,7 @@ testDefects([
   {
     name: 'loses a reminder',
     often: [start, days],
-    from: 75,
+    from: 79,
     sign: /messages on \w+ to/,
     change: { calls: pretended(/chat\.postMessage$/, /still needed: /) },
   },
@@ -71,7 +71,7 @@ testDefects([
   {
     name: 'applies the effects of an outcome twice',
     often: [start, decide, click],
-    from: 48,
+    from: 50,
     sign: /effects of/,
     change: {
       async calls(call) {
@@ -174,7 +174,7 @@ testDefects([
   {
     name: 'gives up when Slack rate-limits it',
     often: [start, click, throttle],
-    from: 22,
+    from: 25,
     sign: /still has buttons/,
     change: {
       async calls(call) {

@@ -79,7 +79,7 @@ testDefects([
     name: 'leaves its label on an outdated approval',
     often: [start, approveInARow, editApproved],
     replan: asPurchase,
-    from: 3,
+    from: 6,
     sign: /Current: .* keeps its label/,
     change: { calls: dropped(WORK_ITEM, /"remove"/) },
   },

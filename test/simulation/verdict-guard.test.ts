@@ -29,7 +29,7 @@ testDefects([
   },
   {
     name: 'takes the silence of a person who is away as consent',
-    from: 21,
+    from: 33,
     stressesLines: true,
     often: [spoilSilence],
     sign: /Asked: .* who had too little time/,
@@ -37,7 +37,7 @@ testDefects([
   },
   {
     name: 'counts the role of one space in another',
-    from: 4,
+    from: 7,
     stressesSpaces: true,
     often: [approveInARow, moveDecided],
     sign: /opens the gate \(Current|places that came from another space/,
