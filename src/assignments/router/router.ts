@@ -163,9 +163,11 @@ async function loadReadable(
   });
 }
 
-function peopleIn({ transition: { next }, roster }: StoredJob): readonly AccountId[] {
+function peopleIn({ stored, transition: { next }, roster }: StoredJob): readonly AccountId[] {
   const members = [...roster.teams.values()].flatMap((team) => team.members.map(({ id }) => id));
-  const others = [next.search?.to, next.item.assignee, next.search?.paging && next.escalation?.to].filter(
+  // The access check can return a question to the stand-in who had it before.
+const pagedLeads = [stored.state, next].map(({ search, escalation }) => search?.paging && escalation?.to);
+const others = [next.search?.to, next.item.assignee, ...pagedLeads].filter(
     (id) => id !== undefined,
   );
   return [...members, ...others, ...next.counted, ...peopleCountedFor(next)];
