@@ -402,3 +402,16 @@ it('closes the question to the lead when reopened work stays with its assignee a
   expect([desk.assignee(id), desk.deciders()]).toEqual(['bert', []]);
   expect(desk.audit(id).at(-1)).toMatchObject({ type: 'assignment.withdrawn', because: 'kept' });
 });
+
+it('keeps repeating an on-call question to a contact if the lead’s delegate can’t open the work item', async () => {
+  const desk = await givenLead();
+  await desk.onCall(desk.poolId, 'ana');
+  await desk.rules([{ pool: desk.poolId, strategy: 'on-call', acceptMinutes: 10 }]);
+  await desk.away('lea', { to: [CHLOE] });
+  desk.jira.hideProject('SHOP', [CHLOE]);
+  await desk.declined();
+
+  await desk.story.settle(22);
+
+  expect(desk.told('bert')).toHaveLength(3);
+});
