@@ -14,6 +14,7 @@ import { leaveOrJoin, spaceInShadow, spaceOff } from './actions/teams';
 import { STATUS } from './plan';
 import type { Scenario, Step } from './scenario';
 import {
+  assignOutsidePool,
   awayForAWeek,
   create,
   handOver,
@@ -21,6 +22,7 @@ import {
   raisePriority,
   releaseByApi,
   revokeToken,
+  routeAgainByApi,
   waitAnHour,
 } from './steps';
 
@@ -131,6 +133,8 @@ const RARE_DAYS: readonly RareDay[] = [
     steps: [create, accept, replaceMember, create, accept],
   },
   { lines: ['offer sent to Slack after an outage'], steps: [revokeToken, create, enterToken, sendToSlack] },
+  { lines: ['override that a rule takes back'], rule: { takesBack: true }, steps: [create, accept, assignOutsidePool] },
+  { lines: ['repeated idempotency key'], steps: [create, routeAgainByApi, routeAgainByApi] },
 ];
 
 /** Returns a scenario for one of the missing lines of the tally, if there is one. */
