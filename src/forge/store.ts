@@ -61,8 +61,8 @@ function expiryOf(entity: EntityName): { ttl: { value: number; unit: typeof SECO
 
 async function getMany(guarded: Guard, refs: readonly StoreRef[]): Promise<ReadonlyMap<string, unknown>> {
   // Forge refuses a batch that names a key twice.
-const distinct = [...new Map(refs.map((ref) => [`${ref.entity} ${ref.key}`, ref])).values()];
-const pages = await inParallel(MAX_CONCURRENT, inChunks(BATCH_SIZE, distinct), (chunk) =>
+  const distinct = [...new Map(refs.map((ref) => [`${ref.entity} ${ref.key}`, ref])).values()];
+  const pages = await inParallel(MAX_CONCURRENT, inChunks(BATCH_SIZE, distinct), (chunk) =>
     guarded(() =>
       kvs.batchGet(chunk.map(({ key, entity }) => (entity === undefined ? { key } : { key, entityName: entity }))),
     ),

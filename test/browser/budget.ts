@@ -4,6 +4,7 @@ const sum = (counts: readonly number[]): number => counts.reduce((all, each) => 
 
 /** Counts the words in the page and its frames, including those below the window. */
 export async function wordsOn(page: Page): Promise<number> {
+  // biome-ignore lint/performance/useDomNodeTextContent: only visible words count.
   const texts = await Promise.all(page.frames().map((frame) => frame.locator('body').innerText()));
   return sum(texts.map((text) => text.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length));
 }

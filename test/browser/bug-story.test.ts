@@ -57,7 +57,8 @@ it('plays “Nobody accepts”, from the person on call to the lead', async () =
   const { page, sandbox } = opened;
   await play('Nobody accepts', ['Ben finds an urgent bug', 'Ignore the offer', 'Ignore the repeats']);
 
-  for (const name of ['Sam Reyes', 'Priya Nair']) await slackOf(name).getByText('Nobody has accepted yet').last().waitFor();
+  for (const name of ['Sam Reyes', 'Priya Nair'])
+    await slackOf(name).getByText('Nobody has accepted yet').last().waitFor();
   await followRing(page);
 
   expect(sandbox.jira.workItem('SHOP-3')?.assignee).toBe(accountId('sam'));

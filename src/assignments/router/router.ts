@@ -166,10 +166,8 @@ async function loadReadable(
 function peopleIn({ stored, transition: { next }, roster }: StoredJob): readonly AccountId[] {
   const members = [...roster.teams.values()].flatMap((team) => team.members.map(({ id }) => id));
   // The access check can return a question to the stand-in who had it before.
-const pagedLeads = [stored.state, next].map(({ search, escalation }) => search?.paging && escalation?.to);
-const others = [next.search?.to, next.item.assignee, ...pagedLeads].filter(
-    (id) => id !== undefined,
-  );
+  const pagedLeads = [stored.state, next].map(({ search, escalation }) => search?.paging && escalation?.to);
+  const others = [next.search?.to, next.item.assignee, ...pagedLeads].filter((id) => id !== undefined);
   return [...members, ...others, ...next.counted, ...peopleCountedFor(next)];
 }
 

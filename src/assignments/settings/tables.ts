@@ -74,7 +74,11 @@ export function createTableAccess(deps: SettingsDeps) {
     return found && { id: found.space.id, key: found.space.key, name: found.name, isHidden: true };
   }
 
-  async function read({ id, key }: Space, input: unknown, { newPool, isImport }: { newPool?: string; isImport?: boolean } = {}): Promise<ReturnType<typeof readTable>> {
+  async function read(
+    { id, key }: Space,
+    input: unknown,
+    { newPool, isImport }: { newPool?: string; isImport?: boolean } = {},
+  ): Promise<ReturnType<typeof readTable>> {
     const usable = (await pools.listed()).filter((pool) => isUsableIn(pool, id));
     const poolIds = usable.map((pool) => pool.id).concat(newPool ?? []);
     const table = readTable(input, poolIds);

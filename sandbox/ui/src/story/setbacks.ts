@@ -46,8 +46,8 @@ export function timeoutChapter(sandbox: SandboxView): Chapter {
       },
       {
         title: 'Ignore the repeats too.',
-hint: 'Every 30 minutes, Baton adds one more person from the rotation.',
-action: { label: 'Wait 2 hours', act: () => travel(120 * MINUTE_MS) },
+        hint: 'Every 30 minutes, Baton adds one more person from the rotation.',
+        action: { label: 'Wait 2 hours', act: () => travel(120 * MINUTE_MS) },
         done: notified.includes('Ada') || isAssigned,
       },
       {
