@@ -21,6 +21,7 @@ export function createConfluence(api: ProductApi) {
     ...confluenceProbes(calls),
     ...confluenceRestrictions(calls),
     ...confluenceSearch(calls),
+    // biome-ignore lint/nursery/noMisusedPromises: this returns a plain object, which Biome mistakes for a promise.
     ...confluenceSpaces(calls),
     ...confluencePeople(calls),
   };
