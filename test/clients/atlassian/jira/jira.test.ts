@@ -66,6 +66,7 @@ const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: A
   ],
   ['permissionsIn', 'GET /rest/api/3/mypermissions', 'person', (jira) => jira.permissionsIn('10000')],
   ['isProjectAdmin', 'GET /rest/api/3/mypermissions', 'person', (jira) => jira.isProjectAdmin('SHOP')],
+  ['administeredAmong', 'POST /rest/api/3/permissions/check', 'person', (jira) => jira.administeredAmong(['10000'])],
   ['searchAccounts', 'GET /rest/api/3/user/search', 'person', (jira) => jira.searchAccounts('ada')],
   ['mayBrowseUsers', 'GET /rest/api/3/mypermissions', 'app', (jira) => jira.mayBrowseUsers()],
   ['mayView', 'GET /rest/api/3/user/viewissue/search', 'app', (jira) => jira.mayView('SHOP-1', ben)],
