@@ -98,6 +98,8 @@ function projectsOf(set: TestSet): TestProjectInlineConfiguration[] {
       ...JOURNEY,
       ...filesOf(['test/browser/**/*.test.ts'], MAIN_BROWSER),
       globalSetup: 'test/browser/browser.ts',
+      // The default of one second is too short for a busy machine.
+      expect: { poll: { timeout: 10_000 } },
     }),
     project('simulation', {
       ...filesOf(['test/simulation/**/*.test.ts'], DAY_FILES),

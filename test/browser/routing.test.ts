@@ -184,7 +184,7 @@ describe('an assignment', () => {
     await checkout.sandbox.travel(10_000);
     const page = await open('approval-context', 'sam', { issueKey });
     await page.getByText('Why Sam Reyes?').click();
-    expect(await page.getByRole('list', { name: 'Candidates' }).getByRole('listitem').count()).toBe(5);
+    await expect.poll(() => page.getByRole('list', { name: 'Candidates' }).getByRole('listitem').count()).toBe(5);
     await press(page, 'Accept');
     await page.getByText('You’re the assignee').waitFor();
 

@@ -39,7 +39,7 @@ it('plays “See the whole picture”, from a company with no history to Tom’s
 
   await page.getByRole('switch', { name: 'Test controls' }).click();
   await page.getByRole('tab', { name: 'Work item' }).click();
-  expect(await page.getByRole('navigation', { name: 'Work items' }).getByRole('link').count()).toBe(3);
+  await expect.poll(() => page.getByRole('navigation', { name: 'Work items' }).getByRole('link').count()).toBe(3);
   await page.getByLabel('Earlier work items').selectOption('FIN-1');
   await page.getByRole('heading', { name: 'Packing tape for the spring' }).waitFor();
 });
