@@ -10,7 +10,7 @@ import { asksSince, peopleCountedFor } from '../core/assignment';
 import { peopleToUncount } from '../core/step';
 import { nextLookAt, type StoredAssignment } from '../store/store';
 import { routingTask } from '../store/tasks';
-import { loadWorkers } from '../store/workers';
+import { loadWorkers, type StoredWorker } from '../store/workers';
 import type { AssignmentCommands, CheckedClicks } from './commands';
 import { bundleAsks, commitSteps } from './commit';
 import { prepareJobs, type StoredJob } from './jobs';
@@ -134,8 +134,8 @@ async function pass(
   );
   const jobs = await withinShare(run, [...own, ...(await prepareJobs(run, await sync(woken, reread)))]);
 
-  const workers = await loadWorkers(run.store, jobs.flatMap(peopleIn));
-  const steps = await bundleAsks(run, await planSteps(run, jobs, workers));
+  const { planned, workers } = await planWithWorkers(run, jobs, new Set(jobs.flatMap(peopleIn)));
+  const steps = await bundleAsks(run, planned);
   const left = new Set([...loaded, ...woken].map(({ id }) => id));
   for await (const step of commitSteps(run, steps, workers)) {
     const { id } = step.stored;
@@ -144,6 +144,18 @@ async function pass(
     if (dueAfter(step) > run.at) left.delete(id);
   }
   return left;
+}
+
+/** Plans again if a step changes a worker who wasn't loaded, because writing that row would conflict in every run. */
+async function planWithWorkers(
+  run: RouterRun,
+  jobs: readonly StoredJob[],
+  people: ReadonlySet<AccountId>,
+): Promise<{ planned: readonly StoredStep[]; workers: ReadonlyMap<AccountId, StoredWorker> }> {
+  const workers = await loadWorkers(run.store, [...people]);
+  const planned = await planSteps(run, jobs, workers);
+  const needed = new Set([...people, ...planned.flatMap((step) => [...step.workers.keys()])]);
+  return needed.size === people.size ? { planned, workers } : planWithWorkers(run, jobs, needed);
 }
 
 /** Skips unreadable records, so that a single one cannot stop routing for the whole site. */
@@ -163,11 +175,10 @@ async function loadReadable(
   });
 }
 
-function peopleIn({ stored, transition: { next }, roster }: StoredJob): readonly AccountId[] {
+function peopleIn({ transition: { next }, roster }: StoredJob): readonly AccountId[] {
   const members = [...roster.teams.values()].flatMap((team) => team.members.map(({ id }) => id));
-  // The access check can return a question to the stand-in who had it before.
-  const pagedLeads = [stored.state, next].map(({ search, escalation }) => search?.paging && escalation?.to);
-  const others = [next.search?.to, next.item.assignee, ...pagedLeads].filter((id) => id !== undefined);
+  const pagedLead = next.search?.paging && next.escalation?.to;
+  const others = [next.search?.to, next.item.assignee, pagedLead].filter((id) => id !== undefined);
   return [...members, ...others, ...next.counted, ...peopleCountedFor(next)];
 }
 
