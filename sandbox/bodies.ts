@@ -111,6 +111,7 @@ export const bodies = {
   'jira/delete-project': z.strictObject({ project: name, by: name.optional() }),
   'jira/transition': z.strictObject({ ...onItem, ...editBody.shape, transition: name }),
   'jira/create': z.strictObject({ fields: z.record(z.string(), z.unknown()), by: name.optional() }),
+  'jira/raise': z.strictObject({ by: name, project: name, fields: z.record(z.string(), z.unknown()) }),
   'jira/edit': z.strictObject({ ...onItem, ...editBody.shape }),
   'jira/assign': z.strictObject({ ...onItem, assignee: name.optional() }),
   'jira/flag': z.strictObject({ ...onItem, flagged: z.boolean().default(true) }),

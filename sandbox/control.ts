@@ -75,6 +75,7 @@ export function createControl({ sandbox, manifest, changes }: Deps): Hono {
     'jira/delete-project': ({ project, by = admin() }) => sandbox.jira.deleteProject(project, by),
     'jira/transition': ({ key, by = admin(), ...move }) => sandbox.jira.transition(key, move, by),
     'jira/create': ({ fields, by = admin() }) => sandbox.jira.create(fields, by),
+    'jira/raise': ({ project, fields, by }) => sandbox.jira.raise(project, fields, by),
     'jira/edit': ({ key, by = admin(), ...edit }) => sandbox.jira.edit(key, edit, by),
     'jira/assign': ({ key, assignee, by = admin() }) => sandbox.jira.assign(key, assignee, by),
     'jira/flag': ({ key, flagged, by = admin() }) => sandbox.jira.flag(key, flagged, by),

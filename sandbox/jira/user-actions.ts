@@ -4,10 +4,13 @@ import { applyEdit } from './fields/edit';
 import type { WorkItemRecord } from './records';
 import { addItem, commit, deleteItem, type JiraSite } from './site';
 import { type Deniable, keysOf, type ProjectRecord } from './store';
+import { createItem } from './work-items';
 import { statusAfterMove, workflowOf } from './workflow';
 
 /** Actions that people perform in Jira. `by` is the person's account ID. */
 export type JiraUserActions = {
+  /** Raises a request in the portal, which needs no license. The type is Task unless `fields` names one. */
+  raise(project: string, fields: Readonly<Record<string, unknown>>, by: string): { id: string; key: string };
   delete(idOrKey: string, by: string): void;
   /** Sets a security level with these members. Removes the level if no readers are given. */
   restrict(idOrKey: string, readers: Partial<Audience> | undefined, by: string): void;
@@ -59,6 +62,12 @@ export function createUserActions(site: JiraSite): JiraUserActions {
   }
 
   return {
+    raise(project, fields, by) {
+      if (typeof fields.summary !== 'string') throw new Error('a request needs a summary');
+      const all = { issuetype: { name: 'Task' }, ...fields, reporter: { accountId: by } };
+      const { id, key } = createItem(site, actorOf(by), { project: projectOf(project) }, all);
+      return { id, key };
+    },
     delete(idOrKey, by) {
       const [item, actor] = [itemOf(idOrKey), actorOf(by)];
       deleteItem(site, actor, item);

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Actor } from '../atlassian/people';
 import type { Reply, RestCall } from '../atlassian/rest';
 import { NotEmulatedError } from '../twin';
 import { readJson, refuse } from './errors';
@@ -8,7 +9,7 @@ import { notSettable } from './fields/field';
 import { selectFields } from './fields/fields';
 import type { WorkItemRecord } from './records';
 import { addItem, commit, deleteItem, itemOf, itemToWrite, type JiraHandlers, type JiraSite } from './site';
-import type { Deniable } from './store';
+import type { Deniable, ProjectRecord } from './store';
 import { workflowOf } from './workflow';
 
 const MAX_FETCHED = 100;
@@ -31,7 +32,7 @@ const createFields = z.looseObject({
 });
 
 export function workItemHandlers(site: JiraSite) {
-  const { store, access, beans, clock } = site;
+  const { store, access, beans } = site;
 
   function show(call: RestCall, item: WorkItemRecord): Reply {
     const expand = (call.query.get('expand') ?? '').split(',');
@@ -97,31 +98,8 @@ export function workItemHandlers(site: JiraSite) {
     const project = store.findProject(idOrKeyOf(named));
     if (project === undefined || !access.canBrowse(call.actor, project.id))
       throw refuse(400, { project: 'Specify a valid project ID or key' });
-    const { accountId } = call.actor;
     const parent = namedParent && parentOf(call, namedParent, project.id);
-    const blank: WorkItemRecord = {
-      id: '',
-      key: '',
-      projectId: project.id,
-      parent: parent?.id,
-      security: parent?.security,
-      type: '',
-      status: workflowOf(project).initial,
-      summary: '',
-      description: null,
-      creator: accountId,
-      reporter: accountId,
-      assignee: project.defaultAssignee,
-      priority: DEFAULT_PRIORITY,
-      labels: [],
-      custom: {},
-      created: clock.now(),
-      updated: clock.now(),
-      properties: [],
-      comments: [],
-    };
-    const item = { ...applyEdit(site, blank, { fields: rest }), ...store.nextIdentity(project) };
-    addItem(site, call.actor, item);
+    const item = createItem(site, call.actor, { project, parent }, rest);
     return { status: 201, body: { id: item.id, key: item.key, self: `${beans.api}/issue/${item.id}` } };
   }
 
@@ -144,6 +122,41 @@ export function workItemHandlers(site: JiraSite) {
       return { status: 204 };
     },
   } satisfies Partial<JiraHandlers>;
+}
+
+/** Adds a work item with the actor as its creator and reporter. The caller checks their permissions. */
+export function createItem(
+  site: JiraSite,
+  actor: Actor,
+  { project, parent }: { project: ProjectRecord; parent?: WorkItemRecord },
+  fields: Edit['fields'],
+): WorkItemRecord {
+  const { store, clock } = site;
+  const { accountId } = actor;
+  const blank: WorkItemRecord = {
+    id: '',
+    key: '',
+    projectId: project.id,
+    parent: parent?.id,
+    security: parent?.security,
+    type: '',
+    status: workflowOf(project).initial,
+    summary: '',
+    description: null,
+    creator: accountId,
+    reporter: accountId,
+    assignee: project.defaultAssignee,
+    priority: DEFAULT_PRIORITY,
+    labels: [],
+    custom: {},
+    created: clock.now(),
+    updated: clock.now(),
+    properties: [],
+    comments: [],
+  };
+  const item = { ...applyEdit(site, blank, { fields }), ...store.nextIdentity(project) };
+  addItem(site, actor, item);
+  return item;
 }
 
 function selectProperties(item: WorkItemRecord, requested: readonly string[]): object {

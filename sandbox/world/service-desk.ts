@@ -4,7 +4,7 @@ import { SERVICE_STATUSES } from '../jira/workflow';
 import { withAuthor } from './author';
 import { routingWorld } from './checkout';
 import { type SetupTime, weeklyLayer } from './rotation';
-import { accountId, type Project, type World, withColleagues } from './world';
+import { accountId, type Person, type Project, type World, withColleagues } from './world';
 
 export const SERVICE_SPACE: Project = { id: '10020', key: 'HELP', name: 'IT help', type: 'service_desk' };
 
@@ -113,3 +113,15 @@ export async function setUpServiceDesk(
   const statusMap = { [SERVICE_STATUSES.waitingForCustomer.id]: 'waiting' };
   await call('routing/save', { space: SERVICE_SPACE.key, version: 0, table: { rules, statusMap } });
 }
+
+/** Has an account only for the portal. */
+export const CUSTOMER: Person = {
+  accountId: 'qm:uma',
+  name: 'Uma Vale',
+  email: 'uma.vale@lighthouse.example',
+  admin: false,
+  active: true,
+  type: 'customer',
+};
+
+export const withCustomer = (world: World): World => ({ ...world, people: [...world.people, CUSTOMER] });

@@ -87,7 +87,7 @@ export function createPeople(ports: Ports, deps: Deps) {
   /** Searches as the app, because the acting user may not be allowed to see other people. */
   const searchedByApp: AccountSearch = {
     emails: jira.emails,
-    searchAccounts: (text) => jira.searchAccounts(text, 'asApp'),
+    searchAccounts: (text, kinds) => jira.searchAccounts(text, 'asApp', kinds),
   };
   const { resolvePerson } = onDemand(async () => {
     const { createPersonResolver } = await import('../../site/people/account-search');

@@ -1,11 +1,12 @@
 import { type AccountId, emailOf, isExternal, type PersonId } from '../../base/shared/brand';
 import type { Jira } from '../../clients/atlassian/jira/jira';
+import type { AccountKinds } from '../../clients/atlassian/jira/people';
 import { normalizeEmail } from './core/identity';
 import type { Profiles } from './profiles';
 
 export type AccountSearch = Pick<Jira, 'emails'> & {
   /** Accounts whose name or email resembles the text. */
-  searchAccounts(text: string): Promise<readonly AccountId[]>;
+  searchAccounts(text: string, kinds?: AccountKinds): Promise<readonly AccountId[]>;
 };
 
 /**
@@ -16,6 +17,7 @@ export async function findAccountsByEmail(
   jira: AccountSearch,
   address: string,
   realName: () => Promise<string | undefined>,
+  kinds?: AccountKinds,
 ): Promise<readonly AccountId[]> {
   const [local = ''] = address.split('@');
   const name = local
@@ -24,7 +26,7 @@ export async function findAccountsByEmail(
     .join(' ');
   for (const textOf of [async () => address, async () => name, realName]) {
     const text = await textOf();
-    const candidates = text === undefined || text === '' ? [] : await jira.searchAccounts(text);
+    const candidates = text === undefined || text === '' ? [] : await jira.searchAccounts(text, kinds);
     if (candidates.length === 0) continue;
     const addresses = await jira.emails(candidates);
     const found = candidates.filter((id) => normalizeEmail(addresses?.get(id) ?? '') === address);
@@ -43,11 +45,12 @@ export function createPersonResolver(deps: {
   profiles: Pick<Profiles, 'activeOf'>;
   nameInSlack: (email: string) => Promise<string | undefined>;
 }) {
-  const accountOf = (email: string) => findAccountByEmail(deps.jira, email, () => deps.nameInSlack(email));
-  return async (who: PersonId): Promise<{ readonly id: PersonId; readonly active: boolean }> => {
-    const id: PersonId = isExternal(who) ? ((await accountOf(emailOf(who))) ?? who) : who;
+  const accountOf = (email: string, kinds?: AccountKinds) =>
+    findAccountByEmail(deps.jira, email, () => deps.nameInSlack(email), kinds);
+  return async (who: PersonId, kinds?: AccountKinds): Promise<{ readonly id: PersonId; readonly active: boolean }> => {
+    const id: PersonId = isExternal(who) ? ((await accountOf(emailOf(who), kinds)) ?? who) : who;
     if (isExternal(id)) return { id, active: true };
-    return { id, active: (await deps.profiles.activeOf([id])).get(id) ?? false };
+    return { id, active: (await deps.profiles.activeOf([id], undefined, kinds)).get(id) ?? false };
   };
 }
 

@@ -5,6 +5,7 @@ import { type AccountId, toAccountId } from '../../base/shared/brand';
 import { DAY_MS } from '../../base/shared/durations';
 import { inChunks, inParallel } from '../../base/shared/parallel';
 import type { Jira } from '../../clients/atlassian/jira/jira';
+import type { AccountKinds } from '../../clients/atlassian/jira/people';
 
 export type Profile = {
   readonly accountId: AccountId;
@@ -53,8 +54,13 @@ export function createProfiles({ store, clock, jira }: { store: Store; clock: Cl
     return profiles;
   }
 
-  async function activeOf(ids: readonly AccountId[], maxAgeMs?: number): Promise<ReadonlyMap<AccountId, boolean>> {
-    return new Map([...(await load(ids, maxAgeMs))].map(([id, { active }]) => [id, active]));
+  async function activeOf(
+    ids: readonly AccountId[],
+    maxAgeMs?: number,
+    { withCustomers = false }: AccountKinds = {},
+  ): Promise<ReadonlyMap<AccountId, boolean>> {
+    const counts = ({ active, isCustomer = false }: Profile): boolean => active || (withCustomers && isCustomer);
+    return new Map([...(await load(ids, maxAgeMs))].map(([id, each]) => [id, counts(each)]));
   }
 
   async function customersAmong(ids: readonly AccountId[]): Promise<readonly AccountId[]> {

@@ -52,6 +52,9 @@ export type ProjectPermission = (typeof SPACE_PERMISSIONS)[number];
 /** Jira Service Management customers see only the portal, so they can't open work items or pages. */
 const NOT_MEMBERS = ['app', 'customer'];
 
+/** Customers count only for a caller that needs no access from them, as for a requester or an outsider. */
+export type AccountKinds = { readonly withCustomers?: boolean };
+
 /** Jira returns 400 if the app is not approved to read emails, and 503 if the feature is not enabled. */
 const refusesEmails = ({ status, body }: ProductResponse): boolean =>
   [400, 401, 403].includes(status) || (status === 503 && /not (currently )?enabled/i.test(JSON.stringify(body) ?? ''));
@@ -72,10 +75,11 @@ export function jiraPeople(calls: ProductCalls) {
   }
 
   /** Finds active people whose name or email resembles the text, among those that the caller may see. */
-  async function search(text: string, as: 'asUser' | 'asApp') {
+  async function search(text: string, as: 'asUser' | 'asApp', { withCustomers }: AccountKinds = {}) {
+    const types = withCustomers ? ['atlassian', 'customer'] : ['atlassian'];
     const body = await calls[as](getJira(['user', 'search'], { query: text, maxResults: MAX_RESULTS }));
     return readOrThrow(z.array(user), body, 'jira users')
-      .filter(({ accountType, active }) => active !== false && accountType === 'atlassian')
+      .filter(({ accountType, active }) => active !== false && types.includes(accountType))
       .map(({ accountId, displayName }) => ({ accountId, name: displayName }));
   }
 
@@ -152,8 +156,11 @@ export function jiraPeople(calls: ProductCalls) {
     },
 
     findPeople: (text: string) => search(text, 'asUser'),
-    searchAccounts: async (text: string, as: 'asUser' | 'asApp' = 'asUser'): Promise<readonly AccountId[]> =>
-      (await search(text, as)).map(({ accountId }) => accountId),
+    searchAccounts: async (
+      text: string,
+      as: 'asUser' | 'asApp' = 'asUser',
+      kinds?: AccountKinds,
+    ): Promise<readonly AccountId[]> => (await search(text, as, kinds)).map(({ accountId }) => accountId),
 
     /**
      * Returns the current person's permissions on a work item. `isAdmin` is true for Jira admins and for admins of its
