@@ -66,7 +66,7 @@ export function createPeople(ports: Ports, deps: Deps) {
   const mapping = onDemand(async () => {
     const { createMapping } = await import('../../site/people/mapping');
     return createMapping({
-      jira,
+      jira: { emails: jira.emails, searchAccounts: (text) => jira.searchAccounts(text) },
       profiles,
       links,
       scheduleRelink,
