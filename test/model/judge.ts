@@ -45,6 +45,8 @@ export function judge(setup: Setup, before: Memory, action: Action, shown: Shown
   const memory = copyOf(before);
   noteAction(setup, memory, action, shown.minutes);
   noteShown(setup, memory, action, shown);
+  if (setup.neverRenews && memory.line.length > before.line.length && action.do !== 'start' && action.do !== 'restart')
+    return { memory, fault: 'Entitled: an approval started by itself' };
 
   const scene = { setup, before, memory, action, shown, line: lineIn(setup, memory) };
   for (const n of memory.line.keys()) {

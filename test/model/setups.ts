@@ -36,6 +36,7 @@ export type Setup = {
   readonly onChange: 'ignore' | 'tell' | 'mark' | 'ask-again';
   readonly undo?: number;
   readonly validDays?: number;
+  readonly neverRenews?: true;
   /** Without it, the definition applies everywhere. */
   readonly scope?: Space;
   /** The definition belongs to the space of its scope, and a Jira admin has allowed spaces to ask email addresses. */
@@ -64,6 +65,7 @@ export const SETUPS = {
     onChange: 'ask-again',
   },
   validity: { steps: [ben], onChange: 'mark', validDays: 2 },
+  'no-renewal': { steps: [ben], onChange: 'ignore', validDays: 2, neverRenews: true },
   role: { steps: [{ asks: 'role', quorum: 'any' }], onChange: 'tell' },
   'whole-role': { steps: [{ asks: 'role', quorum: 'all' }], onChange: 'ignore', scope: 'HOME' },
   direct: { steps: [both], onChange: 'ask-again', undo: 5, isDirect: true, extras: ['abstain'] },

@@ -73,3 +73,6 @@ export function hasConsentToOtherContent({ steps, terms, basis }: Approval, dige
     (onChange === 'mark' || onChange === 'ask-again') && steps.some((step, n) => n !== except && isAboutOther(step))
   );
 }
+
+/** Whether Baton starts a new approval when this one's validity ends. */
+export const renews = ({ terms }: Approval): boolean => terms.validity?.renewDaysBefore !== undefined;

@@ -2,9 +2,11 @@ import type { Clock, Log } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Subjects } from '../../site/subjects/subjects';
+import { renews } from '../core/approval';
 import type { Approval, RenewalFault } from '../core/model';
 import { withRequester } from '../core/steps/stand-in';
 import { needsRenewal, renewalOf } from '../core/verdict/follow-up';
+import { successorsOf } from '../core/verdict/verdict';
 import type { Definitions } from '../definition/definitions';
 import { type Approvals, approvalId } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
@@ -23,18 +25,20 @@ export type RenewalDeps = {
 
 /**
  * Whether a renewal is due. A renewal that was skipped because of a newer approval becomes due again when the old
- * approval lapses, because the newer one may have been canceled since.
+ * approval lapses, because the newer one may have been canceled since. One that never renews is checked then too,
+ * because its requester is told only if there is no newer one.
  */
 export function isRenewing({ state, owed }: StoredApproval): boolean {
   const notRenewed = state.status === 'pending' ? undefined : state.notRenewed;
-  const due = notRenewed === 'succeeded' ? 'approval.lapsed' : 'approval.renewing';
+  const due = notRenewed === 'succeeded' || !renews(state) ? 'approval.lapsed' : 'approval.renewing';
   return (notRenewed === undefined || notRenewed === 'succeeded') && owed.some(({ event }) => event.type === due);
 }
 
 /** Starts an approval's renewal, or records on the old approval why the renewal can't start. */
 export async function renew(deps: RenewalDeps, stored: StoredApproval): Promise<StoredApproval> {
   const because = await startRenewal(deps, stored.state);
-  if (because !== undefined) deps.log.warn('renewal-failed', { record: stored.id, reason: because });
+  if (because !== undefined && renews(stored.state))
+    deps.log.warn('renewal-failed', { record: stored.id, reason: because });
   return deps.approvals.note(stored, { type: 'give-up-renewal', because });
 }
 
@@ -43,7 +47,7 @@ async function startRenewal(deps: RenewalDeps, approval: Approval): Promise<Rene
   const requestId = `renewal:${approval.id}`;
   const onSubject = (await storedOn(approval.subject)).map(({ state }) => state);
   if (!needsRenewal(approval, onSubject, approvalId(approval.subject, approval.definition, requestId)))
-    return 'succeeded';
+    return successorsOf(approval, onSubject).length > 0 ? 'succeeded' : undefined;
 
   const [definition, state] = await Promise.all([
     definitions.load(approval.definition.id),

@@ -143,7 +143,7 @@ export const definedTerms = z.strictObject({
   details: z.optional(z.array(text)),
   /** For how many minutes (0 to 60) a decision that closed its step can be withdrawn. */
   undoMinutes: z._default(z.number(), 0),
-  validity: z.optional(z.strictObject({ days: z.number(), renewDaysBefore: z.number() })),
+  validity: z.optional(z.strictObject({ days: z.number(), renewDaysBefore: z.optional(z.number()) })),
   onApproved: z._default(z.array(effect), []),
   onRejected: z._default(z.array(effect), []),
   /** Overrides the site's setting. */

@@ -60,7 +60,8 @@ function definitionOf(setup: Setup): Definition {
     terms: build.terms({
       changes: build.changePolicy({ onChange }),
       undoMinutes: undo,
-      validity: validDays === undefined ? undefined : { days: validDays, renewDaysBefore: 1 },
+      validity:
+        validDays === undefined ? undefined : { days: validDays, renewDaysBefore: setup.neverRenews ? undefined : 1 },
       onApproved: [{ type: 'add-label', label: LABEL }],
     }),
     scope: scope ? { type: 'chosen', projects: [scope], spaces: [] } : { type: 'global' },

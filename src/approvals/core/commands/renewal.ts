@@ -1,5 +1,6 @@
 import type { Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
+import { renews } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { ApprovalEvent } from '../event';
 import type { Approval, ClosedApproval } from '../model';
@@ -14,7 +15,7 @@ export function renewOrLapse(approval: ClosedApproval, at: Instant): ApprovalTra
     return { next: { ...approval, validity: 'renewing' }, events: [{ type: 'approval.renewing' }] };
   }
   if (validity !== 'lapsed' && at >= validUntil) {
-    const events: ApprovalEvent[] = validity === 'valid' ? [{ type: 'approval.renewing' }] : [];
+    const events: ApprovalEvent[] = validity === 'valid' && renews(approval) ? [{ type: 'approval.renewing' }] : [];
     return { next: { ...approval, validity: 'lapsed' }, events: [...events, { type: 'approval.lapsed' }] };
   }
   return { next: approval, events: [] };

@@ -1,6 +1,7 @@
 import type { ApprovalId, Instant } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { Subject } from '../../../site/subjects/core/model';
+import { renews } from '../approval';
 import { lacksPeople } from '../check-request';
 import type { Definition } from '../definition';
 import { isDirect } from '../direct';
@@ -13,7 +14,7 @@ import { successorsOf } from './verdict';
 
 /** `renewal` is the ID that the renewal gets, because an earlier attempt may have started it. */
 export const needsRenewal = (approval: Approval, onSubject: readonly Approval[], renewal: ApprovalId): boolean =>
-  (successorsOf(approval, onSubject)[0]?.id ?? renewal) === renewal;
+  renews(approval) && (successorsOf(approval, onSubject)[0]?.id ?? renewal) === renewal;
 
 /** The starting values for a renewal, given the current definition and subject. */
 export function renewalOf(

@@ -50,7 +50,7 @@ const checkDetails = (field: string, details: readonly string[]): DefinitionFaul
   ...checkUnique(field, details),
 ];
 
-function checkValidity(field: string, { days, renewDaysBefore }: NonNullable<Terms['validity']>): DefinitionFaults {
+function checkValidity(field: string, { days, renewDaysBefore = 0 }: NonNullable<Terms['validity']>): DefinitionFaults {
   const faults = [
     ...checkInteger(`${field}.days`, days, 1, MAX_VALID_DAYS),
     ...checkInteger(`${field}.renewDaysBefore`, renewDaysBefore, 0, MAX_VALID_DAYS),

@@ -301,7 +301,9 @@ export const definitionTexts = {
     undoHint: 'Up to 60 minutes. Actions run after it ends.',
     minutes: 'minutes',
     validity: 'Limit how long it’s valid',
-    validityWords: (days: number) => plural(days, 'Valid for # day', 'Valid for # days'),
+    validityWords: (days: number, renews: boolean) =>
+      `${plural(days, 'Valid for # day', 'Valid for # days')}${renews ? '' : ', without renewal'}`,
+    renews: 'Renew automatically',
     validFor: 'Valid for',
     renewal: 'Start the renewal',
     daysBefore: 'days before',

@@ -22,6 +22,7 @@ type ChangesPart = FormPart<TermsForm['changes']>;
 
 const texts = definitionTexts.terms;
 const DEFAULT_PARTS = optionsOf(texts.defaultParts);
+const RENEW_DAYS_BEFORE = 30;
 
 /** The settings of the whole approval. */
 export function TermsSentence({ part }: { part: FormPart<Form> }): ReactElement {
@@ -114,12 +115,32 @@ const undoOption = (minutes: FormPart<number>): OptionalSetting => ({
 const validityOption = (part: FormPart<TermsForm['validity']>): OptionalSetting =>
   optional(part, {
     label: texts.validity,
-    create: () => ({ days: 365, renewDaysBefore: 30 }),
-    words: ({ days }) => texts.validityWords(days),
+    create: () => ({ days: 365, renewDaysBefore: RENEW_DAYS_BEFORE }),
+    words: ({ days, renewDaysBefore }) => texts.validityWords(days, renewDaysBefore !== undefined),
     form: (validity) => (
       <>
         <NumberField part={member(validity, 'days')} label={texts.validFor} unit={texts.days} min={1} />
-        <NumberField part={member(validity, 'renewDaysBefore')} label={texts.renewal} unit={texts.daysBefore} />
+        <RenewalFields part={member(validity, 'renewDaysBefore')} />
       </>
     ),
   });
+
+function RenewalFields({ part }: { part: FormPart<number | undefined> }): ReactElement {
+  const { path, value, onChange } = part;
+  const renews: FormPart<boolean> = {
+    ...part,
+    path: `${path}.isOn`,
+    value: value !== undefined,
+    onChange: (isOn) => onChange(isOn ? RENEW_DAYS_BEFORE : undefined),
+  };
+  return (
+    <>
+      <fieldset className="field">
+        <CheckField part={renews} label={texts.renews} />
+      </fieldset>
+      {value === undefined ? null : (
+        <NumberField part={{ ...part, value }} label={texts.renewal} unit={texts.daysBefore} />
+      )}
+    </>
+  );
+}

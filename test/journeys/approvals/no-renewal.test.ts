@@ -1,0 +1,40 @@
+import { expect, it } from 'vitest';
+import { openStory, type Story, step } from '../../support/story';
+
+async function approved(renewDaysBefore?: number): Promise<Story> {
+  const story = await openStory();
+  await story.define('Audit', [step(['ben'])], { terms: { validity: { days: 1, renewDaysBefore } } });
+  await story.start('Audit');
+  await story.decide('ben', 'approve');
+  return story;
+}
+
+const labelsIn = (story: Story) =>
+  story.headlines('ada').map((each) => /Approved|Renewal|No longer valid/.exec(each ?? '')?.[0]);
+
+it('lapses, tells the requester once, and starts nothing', async () => {
+  const story = await approved();
+
+  await story.hours(26);
+
+  expect((await story.panel()).approvals).toMatchObject([{ lapsed: true }]);
+  expect(labelsIn(story)).toEqual(['Approved', 'No longer valid']);
+});
+
+it('says nothing about the lapse of an approval that a newer one has replaced', async () => {
+  const story = await approved();
+  await story.hours(1);
+  await story.start('Audit');
+
+  await story.hours(25);
+
+  expect(labelsIn(story)).toEqual(['Approved']);
+});
+
+it('renews at the end with 0 days', async () => {
+  const story = await approved(0);
+
+  await story.hours(26);
+
+  expect(await story.approval()).toMatchObject({ state: 'pending' });
+});
