@@ -315,6 +315,14 @@ modules:
       pages:
         - { title: Approval definitions, route: definitions }
         - { title: Routing rules, route: routing }
+  # No display condition, because the portal's context may lack the work item.
+  jiraServiceManagement:portalRequestDetail:
+    - key: portal-request
+      title: Approvals
+      resource: app
+      resolver:
+        function: portal-resolver
+      unlicensedAccess: [customer, unlicensed]
   confluence:contentBylineItem:
     - key: approval-byline
       title: Approvals
@@ -759,6 +767,8 @@ modules:
       handler: from-slack.slackEvents
       runtime:
         memoryMB: 1024
+    - key: portal-resolver
+      handler: index.portalResolver
     - key: slack-consented
       handler: index.slackOauth
     - key: external-page

@@ -15,6 +15,7 @@ import { countLongLists } from './long-lists';
 import { countMorning } from './morning';
 import { countNotifications } from './notifications';
 import { countPages } from './pages';
+import { countPortal } from './portal';
 import { record } from './recording';
 import { countAssignment, countBurst } from './routing';
 import { raceRules } from './rules';
@@ -61,7 +62,7 @@ const named: Record<string, readonly (() => readonly Section[] | Promise<readonl
   api: [countWebApi],
   routing: [raceRules, countAssignment, countBurst],
   changes: [countUntestedEdits, countBulkChange, countWaiting],
-  screens: [countScreens],
+  screens: [countScreens, countPortal],
   notifications: [countNotifications, countPages],
   trace: [countTraces],
   'large-page': [measureLargePages],

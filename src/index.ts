@@ -5,5 +5,5 @@ export { approvalGate } from './forge/gate';
 export { preUninstall, productEvents, runCommand, runDaily, runDelivery, runHourly, runRelay } from './forge/handlers';
 export { approvalStatus, bylineTitle } from './forge/issue-status';
 export { exportMacro } from './forge/macro';
-export { adminResolver, userResolver } from './forge/resolvers';
+export { adminResolver, portalResolver, userResolver } from './forge/resolvers';
 export { approvalsApi, externalPage, slackOauth } from './forge/web';

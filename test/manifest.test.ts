@@ -280,8 +280,15 @@ describe('manifest.yml', () => {
     expect(() => parseManifest(text.replace(SEARCH_PROPERTY, 'baton-approval'))).toThrow('underscores');
   });
 
-  it('opens only the macro to guests and anonymous readers', () => {
-    expect(manifest.ui.filter(({ unlicensedAccess }) => unlicensedAccess).map(({ key }) => key)).toEqual(['sign-offs']);
+  it('opens only the portal and the macro to people without a license', () => {
+    expect(
+      manifest.ui
+        .filter(({ unlicensedAccess }) => unlicensedAccess)
+        .map(({ key, unlicensedAccess }) => [key, unlicensedAccess]),
+    ).toEqual([
+      ['portal-request', ['customer', 'unlicensed']],
+      ['sign-offs', ['unlicensed', 'anonymous']],
+    ]);
   });
 
   it('leaves licensing off, because Forge installs a licensed app only from the Marketplace', () => {

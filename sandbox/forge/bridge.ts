@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { ConfluenceTwin } from '../confluence/confluence';
 import type { Faults } from '../faults';
 import type { JiraTwin } from '../jira/jira';
+import { REQUEST_TYPE } from '../jira/service-desk/catalog';
 import { NotEmulatedError } from '../twin';
 import type { World } from '../world/world';
 import type { EgressGrants } from './egress-grants';
@@ -62,10 +63,18 @@ function transitionOf({ project, transition }: Viewer) {
   throw new Error('Add project and transition to the URL.');
 }
 
+function requireOpenTo({ place, unlicensedAccess }: UiModule, accountType: AccountType): void {
+  if (accountType === 'licensed' || unlicensedAccess?.includes(accountType)) return;
+  if (place === 'content') throw new Error('Confluence doesn’t show you this app.');
+  if (place === 'portal' || accountType === 'customer') throw new Error('This page isn’t open to you.');
+}
+
 /** The @forge/bridge commands that need the host. `bridge-client.js` handles the others in the frame. */
 export function createBridge({ manifest, resolvers, products, world, submitted, egress, faults }: Deps) {
   const isAdmin = (viewer: Viewer): boolean =>
     world.people.some(({ accountId, admin }) => accountId === viewer.accountId && admin);
+
+  const personOf = (id: string) => products.jira.directory().people.find(({ accountId }) => accountId === id);
 
   function egressFor(viewer: Viewer): EgressGrants {
     if (!isAdmin(viewer)) throw new Error('Only administrators can manage egress.');
@@ -82,6 +91,8 @@ export function createBridge({ manifest, resolvers, products, world, submitted, 
     switch (module.place) {
       case 'issue':
         return issueOf(module, viewer);
+      case 'portal':
+        return requestOf(viewer);
       case 'content':
         return module.type === 'macro' ? macroOf(viewer) : contentOf(viewer);
       case 'project':
@@ -139,6 +150,14 @@ export function createBridge({ manifest, resolvers, products, world, submitted, 
     };
   }
 
+  /** The portal names no work item ID. Anyone who is signed in counts as a participant, so that Baton's own check is tested. */
+  function requestOf({ accountId, issueKey = '' }: Viewer) {
+    if (!personOf(accountId)?.active) throw new Error('Log in to use the portal.');
+    const item = products.jira.workItem(issueKey);
+    if (item === undefined) throw new Error(`There is no request ${issueKey}. Add issueKey to the URL.`);
+    return { portal: { id: 1 }, request: { key: item.key, typeId: Number(item.fields[REQUEST_TYPE] ?? 1) } };
+  }
+
   function projectOf({ project: key = '' }: Viewer): Record<string, unknown> {
     const project = products.jira.directory().projects.find((each) => each.key === key);
     if (project === undefined) throw new Error(`There is no space ${key}. Add project to the URL.`);
@@ -164,8 +183,10 @@ export function createBridge({ manifest, resolvers, products, world, submitted, 
     return { ...shown, isEditing, references: [], config: {} };
   }
 
-  function accountTypeOf({ type }: UiModule, { accountId }: Viewer): AccountType {
+  function accountTypeOf({ type, place }: UiModule, { accountId }: Viewer): AccountType {
     if (accountId === ANONYMOUS) return 'anonymous';
+    if (personOf(accountId)?.type === 'customer') return 'customer';
+    if (place === 'portal' && !products.jira.isLicensed(accountId)) return 'unlicensed';
     return type === 'macro' && !products.confluence.showsApp(accountId) ? 'unlicensed' : 'licensed';
   }
 
@@ -212,8 +233,7 @@ export function createBridge({ manifest, resolvers, products, world, submitted, 
     const { accountId } = viewer;
     requireLicense(module, viewer);
     const accountType = accountTypeOf(module, viewer);
-    if (module.place === 'content' && accountType !== 'licensed' && !module.unlicensedAccess?.includes(accountType))
-      throw new Error('Confluence doesn’t show you this app.');
+    requireOpenTo(module, accountType);
     const context = { extension: extensionOf(module, viewer), accountType };
     switch (cmd) {
       case 'invoke': {
@@ -237,6 +257,7 @@ export function createBridge({ manifest, resolvers, products, world, submitted, 
       case '__permission__egressDeleteGroup':
         return egressFor(viewer).revoke(z.strictObject({ key: z.string() }).parse(data).key);
       case 'fetchProduct':
+        if (module.place === 'portal') throw new Error('The portal can’t call Jira as its visitor.');
         return await fetchProduct(viewer, data);
       default:
         throw new NotEmulatedError(`bridge ${cmd}`);

@@ -18,6 +18,7 @@ export type FunctionCall = {
   body: unknown;
   limitMs: number;
   accountId?: string;
+  refusesAsUser?: boolean;
   lineage?: string;
   /** The product in whose context the function runs. Default: Jira. */
   product?: 'jira' | 'confluence';
@@ -153,7 +154,7 @@ function start({ clock, faults, meter, nextId }: Deps, call: FunctionCall, memor
   const running: RunningInvocation = {
     id,
     record: meter.begin({ id, function: call.function, module: call.module.key, lineage, memoryMB, startedAt }),
-    accountId: call.accountId,
+    accountId: call.refusesAsUser ? undefined : call.accountId,
     lineage,
     death: death?.kind === 'death' ? death : undefined,
     calls: 0,

@@ -5,7 +5,16 @@ import { ROOT } from '../static-files';
 import { NotEmulatedError } from '../twin';
 
 /** Where a UI module is shown, which determines its context. `wiki` and `space` are full pages in Confluence. */
-export type ModuleLocation = 'issue' | 'content' | 'project' | 'site' | 'wiki' | 'space' | 'workflow' | 'automation';
+export type ModuleLocation =
+  | 'issue'
+  | 'portal'
+  | 'content'
+  | 'project'
+  | 'site'
+  | 'wiki'
+  | 'space'
+  | 'workflow'
+  | 'automation';
 
 /** UI modules that the sandbox shows, each in its own frame. */
 export const UI_MODULES: Readonly<Record<string, ModuleLocation>> = {
@@ -16,6 +25,7 @@ export const UI_MODULES: Readonly<Record<string, ModuleLocation>> = {
   'jira:globalPage': 'site',
   'jira:projectSettingsPage': 'project',
   'jira:personalSettingsPage': 'site',
+  'jiraServiceManagement:portalRequestDetail': 'portal',
   'confluence:contentBylineItem': 'content',
   'confluence:contentAction': 'content',
   macro: 'content',
@@ -129,7 +139,7 @@ const uiModule = z
     dynamicProperties: z.strictObject({ function: key }).optional(),
     contentPropertyKey: z.string().optional(),
     adfExport: z.strictObject({ function: key }).optional(),
-    unlicensedAccess: z.array(z.enum(['unlicensed', 'anonymous'])).optional(),
+    unlicensedAccess: z.array(z.enum(['customer', 'unlicensed', 'anonymous'])).optional(),
     layout: z.enum(['native', 'blank'], 'must be native or blank; basic is deprecated for Custom UI').optional(),
     title: z.string().optional(),
     route: z
@@ -196,7 +206,7 @@ export type UiModule = {
   /** The page property that supplies the byline's title and tooltip. */
   contentPropertyKey?: string;
   adfExport?: { function: string };
-  /** Whether guests (`unlicensed`) and anonymous readers see the module. */
+  /** Whether portal customers, guests (`unlicensed`), and anonymous readers see the module. */
   unlicensedAccess?: readonly string[];
   /** With `blank`, Jira adds no title or margin, and the frame fills the space beside the sidebar. */
   layout?: 'native' | 'blank';

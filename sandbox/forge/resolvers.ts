@@ -2,8 +2,8 @@ import { type Functions, messageOf } from './functions';
 import type { Manifest, UiModule } from './manifest';
 import { ENVIRONMENT_TYPE, type Site } from './site';
 
-/** `unlicensed` is a guest. */
-export type AccountType = 'licensed' | 'unlicensed' | 'anonymous';
+/** `unlicensed` is a guest, or an account without Jira in the portal. */
+export type AccountType = 'licensed' | 'customer' | 'unlicensed' | 'anonymous';
 
 export type ResolverCall = {
   module: string;
@@ -57,6 +57,8 @@ export function createResolvers({ manifest, site, functions }: Deps) {
       body: { call: { functionKey, payload }, context: contextOf(module, call) },
       limitMs: LIMIT_MS,
       accountId: call.accountId,
+      // Forge allows it for some visitors of the portal, but doesn't say which kind an employee is.
+      refusesAsUser: module.place === 'portal',
     });
     switch (result.outcome) {
       case 'returned':

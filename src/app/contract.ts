@@ -4,7 +4,7 @@
  * address. The front end looks up account names in Jira or Confluence, with the viewer's permissions.
  */
 
-import type { InboxEntry, SubjectView } from '../approvals/views/contract';
+import type { InboxEntry, PortalStatus, SubjectView } from '../approvals/views/contract';
 import type { AssignmentView, OfferView } from '../assignments/panel/contract';
 import type { Answer } from '../base/shared/answer';
 import type { Signatures } from '../features/call';
@@ -87,3 +87,6 @@ export type AdminApi = Signatures<AllCalls, 'admin' | 'shared'>;
 
 /** The settings page calls that anyone may make. */
 export type HelpApi = Signatures<AllCalls, 'help'>;
+
+/** The only call of the portal's resolver. */
+export type PortalApi = { 'portal/status': () => Answer<PortalStatus> };

@@ -1,4 +1,4 @@
-import { openIntegrations, openMacro } from '../approvals/module';
+import { openIntegrations, openMacro, portalStatusOf } from '../approvals/module';
 import { openRouteAction } from '../assignments/module';
 import { chargeTo, type UsageCause } from '../clients/atlassian/usage';
 import type { Engine } from '../features/engine';
@@ -41,3 +41,6 @@ export async function openChargedIntegrations(services: Services) {
     },
   };
 }
+
+export const chargedPortalStatus: typeof portalStatusOf = (...view) =>
+  chargeTo('panels', () => portalStatusOf(...view));

@@ -33,6 +33,9 @@ export const lozengeOf = async (services: Services, subject: SubjectKey, reader?
 export const bylineOf = async (services: Services, pageId: string) =>
   (await import('./panel/lozenge')).bylineFor(await own(services), pageId);
 
+export const portalStatusOf = async (services: Services, key: string, viewer: AccountId) =>
+  (await import('./panel/portal')).portalStatusFor(await own(services), key, viewer);
+
 /** The `/baton request` form. */
 export const openRequestForm = async (services: Services) =>
   (await import('./slack/request/form')).createRequestForm(await own(services));

@@ -5,7 +5,7 @@ import { asRecord } from '../base/shared/parse';
 /** The account ID of a reader who isn't signed in. */
 export const ANONYMOUS = 'unidentified';
 
-/** Forge lets these accounts reach only modules that list them under `unlicensedAccess`. Only the macro does. */
+/** Forge lets these accounts reach only modules that list them under `unlicensedAccess`. The macro and the portal do. */
 export const isUnlicensed = (accountType: unknown): boolean =>
   accountType === 'unlicensed' || accountType === 'anonymous' || accountType === 'customer';
 

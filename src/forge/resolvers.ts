@@ -2,7 +2,7 @@ import { makeResolver, type Request } from '@forge/resolver';
 import * as z from 'zod/mini';
 import type { App } from '../app';
 import type { Product } from '../base/ports';
-import { toSentences } from '../base/shared/answer';
+import { answered, toSentences } from '../base/shared/answer';
 import { type AccountId, toAccountId } from '../base/shared/brand';
 import {
   describeError,
@@ -103,6 +103,20 @@ export const userResolver: Resolver = (request, runtime) => {
 export const adminResolver = createResolver(
   async (app, name) => (await app.resolvers()).admin(name),
   (context) => parseOrThrow(person, context, 'context'),
+);
+
+const portalVisitor = z.object({
+  accountId: person.shape.accountId,
+  extension: z.object({ request: z.object({ key: z.string().check(z.minLength(1)) }) }),
+});
+
+/** Customers reach this resolver, so it knows none of the other calls. */
+export const portalResolver = createResolver<z.output<typeof portalVisitor>>(
+  async (app, name) =>
+    name === 'portal/status'
+      ? async ({ accountId, extension }) => answered(await app.portalStatusOf(extension.request.key, accountId))
+      : undefined,
+  (context) => parseOrThrow(portalVisitor, context, 'context'),
 );
 
 type RefusalResponse = { ok: false; error: string; field?: string; failed?: true; pausedUntil?: number };

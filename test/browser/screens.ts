@@ -23,6 +23,7 @@ export const SCREENS: readonly Screen[] = readManifest().ui.flatMap((module) => 
 
 const PLACES: Record<UiModule['place'], Record<string, string>> = {
   issue: { issueKey: 'SHOP-3' },
+  portal: { issueKey: 'SHOP-3' },
   content: { contentId: RETURN_POLICY.id },
   project: { project: 'SHOP' },
   workflow: { project: 'SHOP', transition: '21' },

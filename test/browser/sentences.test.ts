@@ -219,6 +219,7 @@ it('reaches every setting of a step and of the whole approval', async () => {
     'Time to undo',
     'Limit how long it’s valid',
     'Slack workspace and channel',
+    'Show in the portal',
     'Working hours and holidays',
   );
   await input('Add a holiday').fill('2030-12-24');

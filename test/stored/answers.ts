@@ -1,5 +1,5 @@
 import type * as z from 'zod/mini';
-import type { AdminApi, HelpApi, UserApi } from '../../src/app/contract';
+import type { AdminApi, HelpApi, PortalApi, UserApi } from '../../src/app/contract';
 import type { createActions } from '../../src/approvals/web-api/actions';
 import type { approvalEndpoints } from '../../src/approvals/web-api/endpoints';
 import type { createRouteAction } from '../../src/assignments/web-api/action';
@@ -7,7 +7,7 @@ import type { assignmentEndpoints } from '../../src/assignments/web-api/endpoint
 import type { Answer } from '../../src/base/shared/answer';
 import type { errorAnswer } from '../../src/features/web-api/outcome';
 
-type Calls = UserApi & AdminApi & HelpApi;
+type Calls = UserApi & AdminApi & HelpApi & PortalApi;
 type Actions = ReturnType<typeof createActions> & { route: ReturnType<typeof createRouteAction> };
 type Endpoints = typeof approvalEndpoints & typeof assignmentEndpoints;
 type ValueOf<Given> = Given extends { ok: true; value: infer Value } ? Value : never;

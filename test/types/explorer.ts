@@ -82,6 +82,7 @@ expectTypeOf({
   changes: 'either',
   undoMinutes: 'undo',
   validity: 'validity',
+  portal: 'Not explored: the owner gets only a requester’s rights, and the portal shows the verdict',
   onApproved: 'plain',
   onRejected: 'Not explored: its actions say nothing about "approved"',
   calendar: CALENDARS,

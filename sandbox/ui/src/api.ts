@@ -18,6 +18,7 @@ const world = z.object({
       email: text,
       admin: z.boolean().default(false),
       active: z.boolean().default(true),
+      type: z.string().optional(),
       hasJira: z.boolean().default(true),
     }),
   ),
@@ -180,6 +181,8 @@ export const addFaults = (faults: readonly object[]) => call('/sandbox/faults', 
 export const clearFaults = () => call('/sandbox/faults', anything, undefined, 'DELETE');
 export const createWorkItem = (fields: object, by: string): Promise<{ key: string }> =>
   call('/sandbox/jira/create', z.object({ key: z.string() }), { fields, by });
+export const raiseRequest = (project: string, fields: object, by: string): Promise<{ key: string }> =>
+  call('/sandbox/jira/raise', z.object({ key: z.string() }), { project, fields, by });
 export const resetWorld = (options: { past?: boolean } = {}) => call('/sandbox/reset', anything, options);
 export const travel = (advanceMs: number) => call('/sandbox/travel', anything, { advanceMs });
 

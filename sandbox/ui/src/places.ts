@@ -19,6 +19,10 @@ export const settingsRouteOf = (place: string): string | undefined => /^settings
 /** The key of the Jira space whose settings are open. */
 export const settingsSpaceOf = (place: string): string | undefined => /^space\/(.*)$/.exec(place)?.[1];
 
+export const hrefOfPortal = (key = ''): string => `#portal/${key}`;
+/** The key of the request that is open in the portal, or an empty text for the portal's form. */
+export const portalKeyOf = (place: string): string | undefined => /^portal\/(.*)$/.exec(place)?.[1];
+
 export const MY_APPROVALS = 'my-approvals';
 
 /** The route below Baton's global page in Jira; undefined for other places. */

@@ -4,7 +4,7 @@ import type { ApprovalRefusal } from './command';
 import { isDirect } from './direct';
 import type { AdminRole, Approval, CommandCaller } from './model';
 import { inScope } from './scope';
-import { requestersOf } from './steps/stand-in';
+import { actingRequester, requestersOf } from './steps/stand-in';
 
 /** Who may manage an approval. What approvers and moderators may do follows from their place in a step instead. */
 
@@ -22,14 +22,14 @@ const POWERS = {
 export type Role = keyof typeof POWERS;
 export type Power = (typeof POWERS)[Role][number];
 
-type ApprovalOwnership = Pick<Approval, 'requester' | 'formerRequesters' | 'definition'>;
+type ApprovalOwnership = Pick<Approval, 'requester' | 'formerRequesters' | 'definition' | 'ownerStandsIn'>;
 
 export const JIRA_ADMIN: AdminRole = { type: 'jira-admin' };
 
 /** The caller's roles in this approval, most privileged first. */
 function rolesOf(approval: ApprovalOwnership, { id, role }: CommandCaller): readonly Role[] {
   const { requester, definition } = approval;
-  const isRequester = id === requester;
+  const isRequester = id === requester || id === actingRequester(approval);
   const isVoid =
     role?.type === 'space-admin' && (requestersOf(approval).includes(id) || !inScope(role.scope, role.subject));
   const own: readonly Role[] = isDirect(definition) ? ['direct-requester', 'requester'] : ['requester'];

@@ -127,6 +127,8 @@ export type ApprovalCommand =
   | {
       readonly type: 'note-requester';
       readonly requester: AccountId;
+      /** If set, the other members are about the owner. */
+      readonly ownerStandsIn?: true;
       readonly isGone: boolean;
       readonly away: NonNullable<Staffing['away']>;
     }

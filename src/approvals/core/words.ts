@@ -161,5 +161,5 @@ export const NOT_RENEWED: Record<RenewalFault, string> = {
 
 export const CHANGED_SINCE = 'The content changed after a decision was made.';
 
-export const REQUESTER_GONE =
-  'The approval is waiting for its requester, who is deactivated. A Jira admin can replace them in Baton’s settings, under People.';
+export const requesterGoneText = (ownerStandsIn = false): string =>
+  `The approval is waiting for its ${ownerStandsIn ? 'definition’s owner' : 'requester'}, who is deactivated. A Jira admin can replace them in Baton’s settings, under People.`;

@@ -25,6 +25,7 @@ const entry = z.object({
   fields,
   /** Omitted if the condition is long, or if an earlier version of Baton wrote the list. */
   startWhen: z.optional(condition),
+  portal: z.optional(z.literal(true)),
 });
 const row = z.object({ version: z.number(), data: z.object({ v: z.literal(1), entries: z.array(entry) }) });
 
@@ -103,6 +104,12 @@ export function createScopeLists({
         (value) => value !== undefined && parse(value).entries.length > 0,
       ),
 
+    /** The definitions that show their verdicts in the portal. */
+    async inPortal(): Promise<readonly DefinitionId[]> {
+      const lists = await Promise.all(START_MODES.map(load));
+      return lists.flatMap(({ entries }) => entries.filter(({ portal }) => portal).map(({ id }) => id));
+    },
+
     /** Whether any automatic definition may care about this edit. `values` must have been read with `summaryRef`. */
     async mayConcern(place: ScopeLocation, edit: Edit, values: ReadonlyMap<string, unknown>): Promise<boolean> {
       const { scope, fields: read } = values.has(summary.ref.key) ? summary.from(values).data : await createSummary();
@@ -160,11 +167,18 @@ const toValue = ({ version, entries }: ScopeList) => ({ version, data: { v: 1, e
 
 const toSummaryValue = ({ version, entries }: ScopeList) => ({ version, data: { v: 1, ...summaryOf(entries) } });
 
-function toEntry({ id, scope, startWhen }: Definition): ScopeListEntry {
+function toEntry({ id, scope, startWhen, terms }: Definition): ScopeListEntry {
+  const portal = terms.portal || undefined;
   // Parsing puts the properties in the same order as in a stored entry, so that the two can be compared.
-  if (startWhen === undefined) return entry.parse({ id, scope });
+  if (startWhen === undefined) return entry.parse({ id, scope, portal });
   const isShort = JSON.stringify(startWhen).length <= MAX_CONDITION_CHARS;
-  return entry.parse({ id, scope, fields: fieldsReadBy(startWhen), startWhen: isShort ? startWhen : undefined });
+  return entry.parse({
+    id,
+    scope,
+    portal,
+    fields: fieldsReadBy(startWhen),
+    startWhen: isShort ? startWhen : undefined,
+  });
 }
 
 const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);

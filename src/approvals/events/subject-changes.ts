@@ -5,6 +5,7 @@ import { TransientError } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
 import type { Quota } from '../../clients/atlassian/quota';
+import type { Profiles } from '../../site/people/profiles';
 import { mayChange, mayHold } from '../../site/subjects/core/edit';
 import {
   type Edit,
@@ -50,7 +51,7 @@ type Deps = CopyDeps & {
   upkeep: Pick<ApprovalUpkeep, 'refresh'>;
   marks: Pick<Marks, 'update'>;
   /** Apps count as inactive, as do accounts missing from the result. */
-  activeOf: (ids: readonly AccountId[]) => Promise<ReadonlyMap<AccountId, boolean>>;
+  activeOf: Profiles['activeOf'];
   /** Baton's own account. */
   ownAccount: () => Promise<AccountId>;
   /** Reads as the app. Undefined if the subject is gone. */
@@ -290,10 +291,13 @@ export function createSubjectChanges(deps: Deps) {
 
   /** Picks a person as the requester, because an app can't be notified or excluded. */
   async function requesterOf(
-    { owner }: Definition,
+    { owner, terms }: Definition,
     { by }: Trigger,
-    { owners }: SubjectWithHistory,
+    { owners, state }: SubjectWithHistory,
   ): Promise<AccountId> {
+    const { reporter } = state.involved;
+    if (terms.portal && reporter && (await activeOf([reporter], undefined, { withCustomers: true })).get(reporter))
+      return reporter;
     const people = [by, ...owners].flatMap((each) => each ?? []);
     const active = await activeOf(people);
     return people.find((each) => active.get(each) === true) ?? owner;

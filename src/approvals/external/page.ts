@@ -10,6 +10,7 @@ import { needsComment } from '../core/commands/checks';
 import { MAX_QUESTION_CHARS, type Question, questionsLeft } from '../core/commands/questions';
 import { stepOverdueSince } from '../core/deadlines/overdue';
 import type { Approval, DecisionKind, Step } from '../core/model';
+import { actingRequester } from '../core/steps/stand-in';
 import { canReject, deciderOf } from '../core/steps/steps';
 import { DECISION_LABEL } from '../core/verdict/labels';
 import { CHANGED_SINCE, decidedText } from '../core/words';
@@ -51,7 +52,7 @@ function renderForm(
     rejected === undefined ? title : `Not saved yet: ${title}`,
     html`${letterhead(company)}<h1 dir="auto">${title}</h1>
 ${fault?.at === 'form' ? html`<p class="fault" role="alert">${fault.text}</p>` : NOTHING}
-${isAsked ? html`<p class="done" role="status">Your question is on its way to ${requester}. You get the answer by email.</p>` : NOTHING}
+${isAsked ? html`<p class="done" role="status">Your question is on its way to <bdi>${nameOf(actingRequester(approval))}</bdi>. You get the answer by email.</p>` : NOTHING}
 ${changeSection(change, context)}
 <p>${requester} from <bdi>${company.name}</bdi> needs your ${kind.toLowerCase()}${dueText(approval, open.step)}.${place}</p>
 ${facts(context, open.step, versionText(currentContent(approval).version, shownDigest(approval, context.content)))}
@@ -284,7 +285,8 @@ export function createRenderer({ contentOf, names, siteTitle, commentsOf }: Rend
 const MAX_MENTIONED = 50;
 
 /** The requester, the people who have decided, and approvers with delegates. */
-function accountsIn({ requester, steps }: Approval): readonly AccountId[] {
+function accountsIn(approval: Approval): readonly AccountId[] {
+  const { requester, steps } = approval;
   const people = steps.flatMap(({ approvers }) =>
     approvers.flatMap((each) => {
       const decider = deciderOf(each);
@@ -292,7 +294,7 @@ function accountsIn({ requester, steps }: Approval): readonly AccountId[] {
       return named ? [each.id, ...(decider === undefined ? [] : [decider])] : [];
     }),
   );
-  return [requester, ...people].flatMap((id) => (isExternal(id) ? [] : [id]));
+  return [...new Set([requester, actingRequester(approval)]), ...people].flatMap((id) => (isExternal(id) ? [] : [id]));
 }
 
 const renderSummary = (approval: Approval): Html =>
@@ -312,12 +314,12 @@ function renderQuestionAndAnswer({ approval, nameOf, comments }: ExternalPageCon
   const answer =
     question.answer === undefined
       ? html`<p class="hint">No answer yet.</p>`
-      : said(nameOf(approval.requester), question.answer);
+      : said(nameOf(actingRequester(approval)), question.answer);
   return html`<div class="content">${said('You', question)}${answer}</div>`;
 }
 
 function questionForm(context: ExternalPageContext, person: PersonId, rejected: RejectedForm | undefined): Html {
-  const requester = context.nameOf(context.approval.requester);
+  const requester = context.nameOf(actingRequester(context.approval));
   const left = questionsLeft(context.approval, person);
   if (left <= 0) return html`<p class="hint">For more questions, contact <bdi>${requester}</bdi> directly.</p>`;
   const { attributes, message } = faultAt('question', rejected);

@@ -7,6 +7,7 @@ import { questionAt } from '../core/commands/questions';
 import { stepOverdueSince } from '../core/deadlines/overdue';
 import type { Approval, Approver, Step } from '../core/model';
 import { isUnnamedAddress } from '../core/steps/eligibility';
+import { actingRequester, isPortalRequest } from '../core/steps/stand-in';
 import { changeRequestIn, isUndecided } from '../core/steps/steps';
 import { awaitsModerator, lastAnswerIn } from '../core/steps/vote';
 import { actionFailed, notDelivered, wrongMark } from './messages/failure';
@@ -25,9 +26,12 @@ import {
   overdue,
   question,
   renewing,
+  resolved,
+  standInNote,
   unavailable,
   unavailableIn,
   voteTurn,
+  withStandInNote,
 } from './messages/notice';
 import { outcomeMessage } from './messages/outcome';
 import { withoutOwnDecision } from './messages/request';
@@ -69,9 +73,9 @@ const never: Check = () => false;
 const always: Check = () => true;
 const isClosed: Check = ({ status }) => status !== 'pending';
 
-const theRequester: AskedPeopleSelector = ({ requester }) => [requester];
+const theRequester: AskedPeopleSelector = (approval) => [actingRequester(approval)];
 const theOwner: AskedPeopleSelector = ({ definition }) => [definition.owner];
-const requesterAndOwner: AskedPeopleSelector = ({ requester, definition }) => [requester, definition.owner];
+const requesterAndOwner: AskedPeopleSelector = (approval) => [actingRequester(approval), approval.definition.owner];
 
 const isSubjectDeleted: Check = (approval) => approval.status !== 'pending' && approval.cancelled === 'subject-deleted';
 
@@ -280,7 +284,7 @@ const NOTICES = {
     label: 'an approval that ends soon',
     isKept: false,
     isSettled: never,
-    asks: (approval) => (approval.status !== 'pending' && approval.notRenewed ? [approval.requester] : []),
+    asks: (approval) => (approval.status !== 'pending' && approval.notRenewed ? [actingRequester(approval)] : []),
     content: renewing,
   },
   lapsed: {
@@ -325,7 +329,7 @@ const NOTICES = {
 export type Topic = keyof typeof NOTICES;
 
 /** The topic prefix for notices forwarded to a deactivated person's stand-in. Like the topics, it is stored. */
-const FORWARDED = 'forwarded-';
+export const FORWARDED = 'forwarded-';
 
 export const isForwarded = ({ topic }: Pick<PlannedNotification, 'topic'>): boolean =>
   topic?.startsWith(FORWARDED) === true;
@@ -368,20 +372,13 @@ function forwarded({
       const person = asks?.(approval, row).at(-1) ?? approval.requester;
       const remedy =
         approval.status === 'pending' ? ' A Jira admin can replace them in Baton’s settings, under People.' : '';
-      const why = phrase`This was meant for ${{ person }}, who is deactivated.${remedy}`;
+      const why =
+        isPortalRequest(approval) && (person === approval.requester || person === row.recipient)
+          ? standInNote(approval)
+          : phrase`This was meant for ${{ person }}, who is deactivated.${remedy}`;
       return { ...message, notes: [...(message.notes ?? []), why], offers: { retry: message.offers?.retry } };
     },
   };
-}
-
-export function forwardedRow(
-  approval: Approval,
-  dropped: PlannedNotification,
-  recipient: PersonId,
-): PlannedNotification {
-  const { topic, step, round, failure } = dropped;
-  const cause = noticeTypeOf(dropped)?.causeOf?.(approval, dropped) ?? round;
-  return { kind: 'notice', topic: `${FORWARDED}${topic}`, step, recipient, round: cause, failure };
 }
 
 export const noticeRow = (
@@ -399,14 +396,19 @@ export const noticeRow = (
 /** The requester can remind undecided approvers from any notice. */
 export function noticeMessage(source: MessageSource, step: Step): ApprovalMessage {
   const { approval, row } = source;
-  const { content, isOutOfReach }: NoticeType = noticeTypeOf(row) ?? NOTICES.outcome;
+  const { content, isOutOfReach, asks }: NoticeType = noticeTypeOf(row) ?? NOTICES.outcome;
   const isWaiting = step.status === 'open' && approval.outdatedAt === undefined && step.approvers.some(isUndecided);
   // An address that is no longer an approver doesn't learn the current title.
   const isOutsider = row.recipient !== undefined && isUnnamedAddress(approval, row.recipient);
   const isUnnamed = (row.hidden && isOutOfReach?.(approval, row)) || (isOutsider && approval.changedFrom !== undefined);
   const about = isUnnamed ? (source.knownName ?? approval.definition.name) : approval.subject;
-  if (row.isResolved) return { ...say(source, row.topic === 'outcome' ? 'restored' : 'resolved'), about };
-  return { offers: { remind: isWaiting && row.recipient === approval.requester }, ...content(source, step), about };
+  if (row.isResolved) return { ...resolved(source), about };
+  const message = {
+    offers: { remind: isWaiting && row.recipient === actingRequester(approval) },
+    ...content(source, step),
+    about,
+  };
+  return asks === theRequester ? withStandInNote(approval, message) : message;
 }
 
 /** The last email to a person who was asked by email: the outcome, or why they are no longer needed. */

@@ -13,6 +13,7 @@ import { noticeTypeOf } from './notices';
 import { accessNoticeFor } from './planning/access-notices';
 import { isOverFor } from './planning/closing';
 import { failureNoticesFor } from './planning/failure-notices';
+import { withStandIn } from './planning/forwarding';
 import { listEntryIn } from './planning/list-entry';
 import { isAwaited, settledReason } from './planning/settled';
 import { isStale } from './planning/unsent';
@@ -49,7 +50,7 @@ export const snapshotOf = (approval: Approval, sequence: number, texts: Texts): 
       : principalsOf(approval, step, recipient),
   accessNoticeFor: (request) => accessNoticeFor(approval, request),
   isOverFor: (person) => isOverFor(approval, person),
-  failureNoticesFor: (failed, mark) => failureNoticesFor(approval, failed, mark),
+  failureNoticesFor: (failed, mark) => withStandIn(approval, failureNoticesFor(approval, failed, mark)),
   listEntryOf: (planned) => listEntryIn(approval, planned),
   deadlineOf: (planned) => deadlineOf(approval, planned),
   timeZoneOf: ({ step }) => deadlineZoneOf(approval, approval.steps[step]),

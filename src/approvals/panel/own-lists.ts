@@ -12,6 +12,7 @@ import type { Viewer } from '../../site/subjects/viewer';
 import { isDeleted } from '../core/approval';
 import { overdueSince } from '../core/deadlines/overdue';
 import type { Approval } from '../core/model';
+import { isPortalRequest } from '../core/steps/stand-in';
 import { deciderOf } from '../core/steps/steps';
 import { undecidedIn } from '../core/steps/waiting';
 import { approvalView } from '../notify/hidden';
@@ -39,10 +40,12 @@ export function createOwnListCalls({ queries, rows, names, accessToUnread }: Dep
   /** Checks access again, because the viewer may no longer be able to open the subject. */
   async function present(approvals: readonly Approval[], viewer: Viewer): Promise<readonly ListedApproval[]> {
     const visible = await names.of(approvals.map(({ subject }) => subject));
-    return inParallel(MAX_CONCURRENT, approvals, async (each) => {
+    const listed = await inParallel(MAX_CONCURRENT, approvals, async (each) => {
       const access = visible.has(subjectRef(each.subject)) ? 'yes' : await accessToUnread(viewer, each.subject);
-      return toListed(approvalView(each, access), viewer);
+      const isWithheld = access !== 'yes' && isPortalRequest(each) && each.requester === viewer.accountId;
+      return isWithheld ? [] : [toListed(approvalView(each, access), viewer)];
     });
+    return listed.flat();
   }
 
   return {

@@ -7,6 +7,7 @@ import { type ShownSubject, type Subject, subjectRef } from '../../site/subjects
 import type { Viewer } from '../../site/subjects/viewer';
 import { isDeleted } from '../core/approval';
 import type { Approval } from '../core/model';
+import { actingRequester } from '../core/steps/stand-in';
 import { deciderOf, isDelegate } from '../core/steps/steps';
 import type { StoredApproval } from '../store/store';
 import type { InboxEntry } from '../views/contract';
@@ -36,6 +37,7 @@ export function toRowSubject(
 /** Whether the person is the requester, a current or former approver, a delegate or a moderator. */
 const isParticipant = (approval: Approval, id: AccountId, at: Instant): boolean =>
   approval.requester === id ||
+  actingRequester(approval) === id ||
   approval.steps.some(
     ({ approvers, vote }) =>
       vote?.moderator === id ||

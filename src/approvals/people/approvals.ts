@@ -14,7 +14,7 @@ import {
   obstacleIn,
   passesOnApprover,
 } from '../core/steps/replaceable';
-import { lacksRequester, requesterAwaitedSince, requestersOf } from '../core/steps/stand-in';
+import { actingRequester, lacksRequester, requesterAwaitedSince, requestersOf } from '../core/steps/stand-in';
 import type { RefusedCall } from '../process/upkeep';
 import type { ApprovalServices } from '../services';
 import { createLaterSteps } from './later-steps';
@@ -63,7 +63,7 @@ export function createApprovalReplacer(services: ApprovalServices): Replacer {
 
   /** Whether a later step would find the new approver again, which would turn two signatures into one. */
   async function isAskedLater(approval: Approval, { from, to }: Handover): Promise<boolean> {
-    if (!passesOnApprover(approval, from) && approval.requester !== from) return false;
+    if (!passesOnApprover(approval, from) && actingRequester(approval) !== from) return false;
     return (await later.naming(approval, lookupsAheadOf(approval, from), to)).surely.length > 0;
   }
 
@@ -128,7 +128,7 @@ function resultOf({ code, approval }: RefusedCall, to: AccountId): PlaceResult {
 }
 
 function waitsFor(approval: Approval, person: AccountId): ReplaceablePlace['waits'] {
-  if (approval.requester === person && requesterAwaitedSince(approval) !== undefined)
+  if (actingRequester(approval) === person && requesterAwaitedSince(approval) !== undefined)
     return lacksRequester(approval) ? 'stuck' : 'now';
   const needed = neededIn(approval, person);
   const open = needed.filter(({ when }) => when === 'now');

@@ -6,6 +6,7 @@ import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { Jira } from '../../clients/atlassian/jira/jira';
+import type { AccountKinds } from '../../clients/atlassian/jira/people';
 import { activeDelegates, type DelegationRule } from '../../site/people/core/delegation';
 import { withGroupMembers } from '../../site/subjects/access/group-members';
 import { CACHED_ONLY, type PeopleLists } from '../../site/subjects/access/people-lists';
@@ -16,7 +17,7 @@ import type { StaffCommand } from '../core/fresh';
 import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from '../core/model';
 import { chosenFor } from '../core/steps/chosen';
 import { awayAmong, barredBy, type FoundPeople, staffingOf } from '../core/steps/staffing';
-import { requesterAwaitedSince } from '../core/steps/stand-in';
+import { actingRequester, requesterAwaitedSince } from '../core/steps/stand-in';
 import { readersOf } from '../core/steps/steps';
 import { isReplacedIn } from '../core/steps/succession';
 import { clockOf, workdayAfter } from './deadline-times';
@@ -25,7 +26,11 @@ type Deps = {
   clock: Clock;
   accounts: {
     /** Accounts missing from the result are inactive. */
-    activeOf(ids: readonly AccountId[], maxAgeMs?: number): Promise<ReadonlyMap<AccountId, boolean>>;
+    activeOf(
+      ids: readonly AccountId[],
+      maxAgeMs?: number,
+      kinds?: AccountKinds,
+    ): Promise<ReadonlyMap<AccountId, boolean>>;
     customersAmong(ids: readonly AccountId[]): Promise<readonly PersonId[]>;
   };
   jira: Pick<Jira, 'emails'>;
@@ -159,17 +164,23 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
   }
 
   /** False if Jira refuses the lookup. */
-  async function isGone(account: AccountId, maxAgeMs?: number): Promise<boolean> {
-    const active = await accounts.activeOf([account], maxAgeMs).catch(ignoreRefusal);
+  async function isGone(account: AccountId, maxAgeMs?: number, kinds?: AccountKinds): Promise<boolean> {
+    const active = await accounts.activeOf([account], maxAgeMs, kinds).catch(ignoreRefusal);
     return active !== undefined && active.get(account) !== true;
   }
 
   /** Asks Jira when the wait begins. Later checks share the cached account with the requester's other approvals. */
-  async function lookUpRequester(approval: Approval): Promise<Extract<ApprovalCommand, { type: 'note-requester' }>> {
+  async function lookUpRequester(
+    approval: Approval,
+    ownerStandsIn?: true,
+  ): Promise<Extract<ApprovalCommand, { type: 'note-requester' }>> {
     const { requester, requesterCheck } = approval;
-    const isFirst = (requesterCheck?.at ?? 0) < (requesterAwaitedSince(approval) ?? 0);
-    const away = awayAmong([requester], { delegations: await delegations.rulesOf([requester]), at: clock.now() });
-    return { type: 'note-requester', requester, away, isGone: await isGone(requester, isFirst ? 0 : undefined) };
+    const since = requesterAwaitedSince(approval);
+    const acting = actingRequester({ ...approval, ownerStandsIn });
+    const isFirst = (requesterCheck?.at ?? 0) < (since ?? 0);
+    const away = awayAmong([acting], { delegations: await delegations.rulesOf([acting]), at: clock.now() });
+    const isMissed = since !== undefined && (await isGone(acting, isFirst ? 0 : undefined));
+    return { type: 'note-requester', requester, ownerStandsIn, away, isGone: isMissed };
   }
 
   /** Calls Jira only if an email address could belong to one of the barred people. */

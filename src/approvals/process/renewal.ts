@@ -4,7 +4,7 @@ import type { SubjectKey } from '../../site/subjects/core/model';
 import type { Subjects } from '../../site/subjects/subjects';
 import { renews } from '../core/approval';
 import type { Approval, RenewalFault } from '../core/model';
-import { withRequester } from '../core/steps/stand-in';
+import { isPortalRequest, withRequester } from '../core/steps/stand-in';
 import { needsRenewal, renewalOf } from '../core/verdict/follow-up';
 import { successorsOf } from '../core/verdict/verdict';
 import type { Definitions } from '../definition/definitions';
@@ -72,6 +72,7 @@ async function requesterOf(
   owner: AccountId,
 ): Promise<Pick<Approval, 'requester' | 'formerRequesters'>> {
   const { requester, formerRequesters } = approval;
-  const passesOn = (await isGone(requester, 0)) && !(await isGone(owner, 0));
+  const passesOn =
+    (await isGone(requester, 0, { withCustomers: isPortalRequest(approval) })) && !(await isGone(owner, 0));
   return passesOn ? withRequester(approval, owner) : { requester, formerRequesters };
 }

@@ -11,12 +11,14 @@ import { err, ok, type Result } from '../../base/shared/result';
 import { loadWorkingTime } from '../../base/time/calendar';
 import type { Quota } from '../../clients/atlassian/quota';
 import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
+import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { SubjectState } from '../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../core/command';
 import { isOnlyRoutineDue, MAX_REQUESTER_REMINDERS, nextRequesterCheckAt } from '../core/deadlines/clock';
 import { followsEdits, needsReadAtVisit } from '../core/deadlines/due';
 import type { Approval } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
+import { isPortalRequest } from '../core/steps/stand-in';
 import { needsLookup } from '../core/steps/steps';
 import type { ClickAnswers } from '../notify/slack/click-answers';
 import type { Approvals } from '../store/approvals';
@@ -31,6 +33,7 @@ type Deps = ProcessDeps &
   RenewalDeps & {
     approvals: Pick<Approvals, 'load' | 'queueRelay'>;
     approverLookup: Pick<ApproverLookup, 'isNewcomer' | 'lookUpRequester'>;
+    access: Pick<SubjectAccess, 'accessOf'>;
     answers: Pick<ClickAnswers, 'delayed'>;
     quota: Pick<Quota, 'lowUntil'>;
     queue: TaskQueue;
@@ -135,7 +138,10 @@ export function createApprovalUpkeep(deps: Deps) {
   async function checkRequester(stored: StoredApproval): Promise<StoredApproval> {
     const isDue = clock.now() >= (nextRequesterCheckAt(stored.state) ?? Number.POSITIVE_INFINITY);
     if (!isDue || stored.submitted?.length) return stored;
-    return approvals.note(stored, await approverLookup.lookUpRequester(stored.state));
+    const { state } = stored;
+    const lacksAccess =
+      isPortalRequest(state) && (await deps.access.accessOf(state.subject, state.requester)) !== 'yes';
+    return approvals.note(stored, await approverLookup.lookUpRequester(state, lacksAccess || undefined));
   }
 
   /**

@@ -322,6 +322,8 @@ const terms = {
   formerRequesters: z.optional(z.array(account)),
   /** The people who objected before this direct request was restarted. The requester can't remove or replace them. */
   objectors: z.optional(z.array(person)),
+  /** Set if the requester of a portal request couldn't open the work item at the last check. */
+  ownerStandsIn: z.optional(z.literal(true)),
   /** The last check of the requester's account while the approval was waiting for them. */
   requesterCheck: optionalLazy(() => z.object({ at: instant, goneSince: z.optional(instant) })),
   /** The people who were away at their last lookup. `toldAt` is when the requester was told. */

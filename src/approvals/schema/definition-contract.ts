@@ -144,6 +144,8 @@ export const definedTerms = z.strictObject({
   /** For how many minutes (0 to 60) a decision that closed its step can be withdrawn. */
   undoMinutes: z._default(z.number(), 0),
   validity: z.optional(z.strictObject({ days: z.number(), renewDaysBefore: z.optional(z.number()) })),
+  /** The reporter is the requester of an automatic start, and sees the verdict in the portal. */
+  portal: z.optional(z.boolean()),
   onApproved: z._default(z.array(effect), []),
   onRejected: z._default(z.array(effect), []),
   /** Overrides the site's setting. */

@@ -157,6 +157,7 @@ export const approvalEvent = z.lazy(() =>
     z.object({ type: z.literal('requester.reminded'), ...onStep }),
     /** Detected while the approval is waiting for its requester. */
     z.object({ type: z.literal('requester.deactivated') }),
+    z.object({ type: z.literal('requester.access-changed'), ownerStandsIn: z.boolean() }),
     /** The step is waiting for people who are on a long absence and have no stand-in. */
     z.object({ type: z.literal('step.unavailable'), ...onStep, people: z.array(person) }),
     /** Without `to`, the last escalation level has failed. */

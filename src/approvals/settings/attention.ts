@@ -8,7 +8,7 @@ import { hiddenSubject } from '../../site/subjects/core/view';
 import type { Approval } from '../core/model';
 import { lacksRequester } from '../core/steps/stand-in';
 import { isRunning } from '../core/steps/waiting';
-import { REQUESTER_GONE, stuckText, UNREADABLE } from '../core/words';
+import { requesterGoneText, stuckText, UNREADABLE } from '../core/words';
 import type { MessageHistoryLoader } from '../history/messages';
 import type { Approvals } from '../store/approvals';
 import { readHistory } from '../store/entries';
@@ -93,7 +93,14 @@ function toEntries(approval: Approval, isVisible: boolean): readonly AttentionEn
   }
   const since = lacksRequester(approval) ? approval.requesterCheck?.goneSince : undefined;
   if (since !== undefined)
-    return [{ ...entry, step: approval.steps.find(isRunning)?.name ?? '', problem: REQUESTER_GONE, since }];
+    return [
+      {
+        ...entry,
+        step: approval.steps.find(isRunning)?.name ?? '',
+        problem: requesterGoneText(approval.ownerStandsIn),
+        since,
+      },
+    ];
   return approval.steps.flatMap((step) => {
     if (step.status !== 'open' || step.deadlock === undefined) return [];
     const { reason, since } = step.deadlock;

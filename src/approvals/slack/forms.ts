@@ -29,6 +29,7 @@ import type { Vote } from '../core/definition';
 import { isDirect } from '../core/direct';
 import { type Approval, type DecisionKind, MAX_COMMENT_CHARS, MAX_REASON_CHARS, type OpenStep } from '../core/model';
 import { isOwnRequest, principalsOf, type Seat, seatOf } from '../core/steps/seat';
+import { actingRequester } from '../core/steps/stand-in';
 import { canReject, isEscalatedTo, readersOf } from '../core/steps/steps';
 import { mayPassLater } from '../core/submit';
 import { DECISION_LABEL } from '../core/verdict/labels';
@@ -236,8 +237,10 @@ export const reassignForm = ({ subject, steps }: View<Approval>): ModalView => (
 });
 
 /** Everyone in a channel sees its messages, but only participants may read comments. */
-const isParticipant = ({ requester, steps }: Approval, who: PersonId): boolean =>
-  requester === who || steps.some((step) => readersOf(step).has(who));
+const isParticipant = (approval: Approval, who: PersonId): boolean =>
+  approval.requester === who ||
+  actingRequester(approval) === who ||
+  approval.steps.some((step) => readersOf(step).has(who));
 
 const COMMENT_LABEL: Record<DecisionKind, string> = {
   approve: 'Comment',

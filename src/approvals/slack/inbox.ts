@@ -13,6 +13,7 @@ import { overdueSince, stepOverdueSince } from '../core/deadlines/overdue';
 import { isDirect } from '../core/direct';
 import type { Approval, OpenStep } from '../core/model';
 import { principalsOf } from '../core/steps/seat';
+import { isPortalRequest } from '../core/steps/stand-in';
 import { isUndecided } from '../core/steps/steps';
 import { SUBJECT_CLOSED } from '../core/words';
 import { type ApprovalCard, fieldTexts, pageFactsOf } from '../notify/card';
@@ -42,12 +43,17 @@ export function inboxItems({ waiting, started }: ApprovalInbox, account: Account
   return {
     tasks: waiting.map((each) => ({
       subject: each.approval.subject,
+      needsAccess: each.type === 'resubmit' && isPortalRequest(each.approval),
       principals: each.type === 'decide' ? principalsOf(each.approval, each.index, account) : undefined,
       shownWith: (access) => ({ ...toTask(waitingView(each, access), account), click: each.click }),
     })),
     requests: started
       .filter(({ id }) => !returned.has(id))
-      .map((each) => ({ subject: each.subject, shownWith: (access) => toRequest(approvalView(each, access)) })),
+      .map((each) => ({
+        subject: each.subject,
+        needsAccess: isPortalRequest(each),
+        shownWith: (access) => toRequest(approvalView(each, access)),
+      })),
   };
 }
 

@@ -8,6 +8,7 @@ import { approvedContentOf } from '../core/content/approved';
 import { nextTickAt } from '../core/deadlines/clock';
 import type { ApprovalEvent } from '../core/event';
 import type { Approval } from '../core/model';
+import { actingRequester } from '../core/steps/stand-in';
 import { isStuck, listAttributesOf } from '../core/verdict/listing';
 import { newestFirst } from '../core/verdict/order';
 import { approvalRecord, type StoredApproval } from '../schema/record-schema';
@@ -31,7 +32,7 @@ export const approvalCodec: Codec<Approval, ApprovalEvent, SlackCommand> = {
     const submitted = stored.submitted?.length ? stored.submitted : undefined;
     return {
       state: listOf(state),
-      requester: state.requester,
+      requester: actingRequester(state),
       startedAt: state.startedAt,
       dueAt: Math.max(nextTickAt(state) ?? NEVER, pausedUntil ?? 0),
       owedSince: owedSinceOf(stored),

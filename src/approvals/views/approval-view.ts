@@ -15,7 +15,7 @@ import { seatOf } from '../core/steps/seat';
 import { awayUntil, lacksRequester } from '../core/steps/stand-in';
 import { currentApprovers, isUndecided } from '../core/steps/steps';
 import { countVotes } from '../core/steps/vote';
-import { excludedText, REQUESTER_GONE, SUBJECT_CLOSED, stuckText, UNREADABLE } from '../core/words';
+import { excludedText, requesterGoneText, SUBJECT_CLOSED, stuckText, UNREADABLE } from '../core/words';
 import { cardOf } from '../notify/card';
 import { missingNote } from '../notify/words/conditions';
 import { dueDateOf } from '../notify/words/due';
@@ -30,6 +30,8 @@ export type ApprovalContext = Omit<StepContext, 'aboutOf' | 'awayUntil' | 'stuck
   readonly failedActions?: ApprovalView['failedActions'];
 };
 
+const standInOf = ({ ownerStandsIn, definition }: Approval): string | undefined => ownerStandsIn && definition.owner;
+
 export function toApprovalView(approval: Approval, context: ApprovalContext): ApprovalView {
   const { basis, changed, askedAgain } = approval;
   const { viewer, may } = context;
@@ -40,7 +42,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
   const stepContext = {
     ...context,
     due: approval.due,
-    stuck: unreadable ?? (lacksRequester(approval) ? REQUESTER_GONE : undefined),
+    stuck: unreadable ?? (lacksRequester(approval) ? requesterGoneText(approval.ownerStandsIn) : undefined),
     awayUntil: (id: PersonId, step: Step) => awayUntil(approval, id, step),
     aboutOf: (decision: Decision) => basisText(approval, decision),
   };
@@ -62,6 +64,7 @@ export function toApprovalView(approval: Approval, context: ApprovalContext): Ap
     version: basis.version,
     ...linksView(approval),
     requester: approval.requester,
+    standIn: standInOf(approval),
     paused:
       approval.status === 'pending' && approval.subjectClosedAt !== undefined
         ? SUBJECT_CLOSED[approval.subject.kind]

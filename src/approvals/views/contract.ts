@@ -5,6 +5,7 @@ import type { UnknownAccessReason } from '../../site/subjects/core/access';
 import type { DefinitionDraft, StepDefinition } from '../core/definition';
 import type { ApprovalOutcome, DecisionKind, DecisionSurface, Step } from '../core/model';
 import type { OwningSpace } from '../core/owning-space';
+import type { DecidingApproval } from '../core/verdict/verdict';
 
 export type DefinitionSummary = {
   id: string;
@@ -300,6 +301,8 @@ export type ApprovalView = {
   /** Compares the page with the version that was approved, or that the approvers were asked about before. */
   changesUrl?: string;
   requester: string;
+  /** The definition's owner, while they act for a requester who has only the portal. */
+  standIn?: string;
   /** Why reminders and escalation are paused. */
   paused?: string;
   /** Whether an event or a rule started the approval. If so, `requester` is the person responsible for it. */
@@ -459,3 +462,6 @@ export type AttentionEntry = {
   /** The approvers whose access Baton can't confirm, for each cause. */
   unconfirmed?: readonly { people: readonly string[]; cause: UnknownAccessReason; remedy: string }[];
 };
+
+/** All that a request's reporter sees in the portal. */
+export type PortalStatus = { approvals: readonly { name: string; state: DecidingApproval['state'] }[] };

@@ -4,6 +4,7 @@ import { changeText, partName } from '../../site/subjects/core/change-text';
 import { splitAtPeople } from '../../site/subjects/core/person-token';
 import type { ApprovalEvent, HistoryPage } from '../core/event';
 import type { Approval } from '../core/model';
+import { actingRequester } from '../core/steps/stand-in';
 import { deadlockCauseText, decidedText, noConsentText, VIA } from '../core/words';
 import { missingText, stepNames, valuesText } from '../notify/words/conditions';
 import { refusalReason } from '../notify/words/refusals';
@@ -114,15 +115,17 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'question.answered':
       return [person(event.by), ' answered ', person(event.to)];
     case 'step.returned':
-      return [`${step} went back to `, person(approval.requester), ' for changes'];
+      return [`${step} went back to `, person(actingRequester(approval)), ' for changes'];
     case 'step.resubmitted':
       return [person(event.by), ` submitted ${step} again`];
+    case 'requester.access-changed':
+      return [standInText(event)];
     case 'requester.deactivated':
       return ['The approval was stuck, because its requester was deactivated'];
     case 'step.unavailable':
       return [`Not available for ${step}: `, ...people(event.people)];
     case 'requester.reminded':
-      return [person(approval.requester), ` was reminded of the changes for ${step}`];
+      return [person(actingRequester(approval)), ` was reminded of the changes for ${step}`];
     case 'step.closed':
       return [stepClosedText(approval, event, step)];
     case 'step.reopened':
@@ -153,7 +156,7 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
     case 'step.overdue':
       return [`${step} was overdue and kept waiting`];
     case 'step.reminders-ended':
-      return [`Baton stopped reminding in ${step} and told `, person(approval.requester)];
+      return [`Baton stopped reminding in ${step} and told `, person(actingRequester(approval))];
     case 'step.extended':
       return [`${step} got more time, because Atlassian’s hourly API limit had paused Baton`];
     case 'undo.extended':
@@ -295,3 +298,6 @@ export function remarkIn(event: ApprovalEvent): string | undefined {
   if ('comment' in event) return event.comment;
   return 'by' in event && 'reason' in event ? event.reason : undefined;
 }
+
+const standInText = ({ ownerStandsIn }: EventOf<'requester.access-changed'>): string =>
+  `The definition’s owner ${ownerStandsIn ? 'began' : 'stopped'} standing in for the requester`;

@@ -1,5 +1,5 @@
 import type { PendingApproval } from '../core/model';
-import { lacksRequester } from '../core/steps/stand-in';
+import { actingRequester, lacksRequester } from '../core/steps/stand-in';
 import { deactivatedIn } from '../core/steps/waiting';
 import { deadlockCauseText } from '../core/words';
 
@@ -7,9 +7,13 @@ const UNREADABLE = { 'work-item': 'Baton can’t open this work item', page: 'Ba
 
 /** Why an approval is stuck, for display in a list row. Undefined if it isn't stuck. */
 export function stuckReasonOf(approval: PendingApproval): { deactivated: readonly string[]; text: string } | undefined {
-  const { unreadable, subject, steps, requester } = approval;
+  const { unreadable, subject, steps, ownerStandsIn } = approval;
   if (unreadable !== undefined) return { deactivated: [], text: UNREADABLE[subject.kind] };
-  if (lacksRequester(approval)) return { deactivated: [requester], text: 'The requester is deactivated' };
+  if (lacksRequester(approval))
+    return {
+      deactivated: [actingRequester(approval)],
+      text: `The ${ownerStandsIn ? 'definition’s owner' : 'requester'} is deactivated`,
+    };
   const step = steps.find((each) => each.status === 'open' && each.deadlock !== undefined);
   if (step?.status !== 'open' || step.deadlock === undefined) return undefined;
   return {

@@ -7,6 +7,7 @@ import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../core/command';
 import type { Approval, Step } from '../core/model';
+import { isPortalRequest } from '../core/steps/stand-in';
 import { currentApprovers } from '../core/steps/steps';
 import { vacatedIn } from '../core/steps/vacancies';
 import { successorsOf } from '../core/verdict/verdict';
@@ -122,6 +123,10 @@ export function createManagement(deps: Deps) {
     return refuse(endpoints.reassignApproval, code);
   }
 
+  /** The requester of a portal request needs no access. */
+  const lacksAccess = async (approval: Approval, subject: Approval['subject'], { caller }: Write): Promise<boolean> =>
+    !isPortalRequest(approval) && operations.isShutOut(approval.requester, subject, caller);
+
   async function restartOne(id: ApprovalId, write: Write): Promise<ApiOutcome<ApprovalAnswer>> {
     const stored = await operations.findVisible(id, write.caller);
     const state = stored && (await write.caller.read(stored.state.subject));
@@ -134,7 +139,7 @@ export function createManagement(deps: Deps) {
     const newer = onSubject.filter(({ follows, status }) => follows === id && status === 'pending');
     if ([...newer, ...successorsOf(stored.state, onSubject)].some(({ status }) => status === 'pending'))
       return fail(409, ALREADY_RESTARTED.code, 'A newer approval of this kind is open. Restart that one instead.');
-    if (await operations.isShutOut(stored.state.requester, state.subject, write.caller)) return REQUESTER_SHUT_OUT;
+    if (await lacksAccess(stored.state, state.subject, write)) return REQUESTER_SHUT_OUT;
 
     const result = await restart(
       deps,

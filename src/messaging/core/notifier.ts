@@ -78,8 +78,8 @@ export type Snapshot = {
     failed: Notification,
     mark?: string,
   ): readonly PlannedNotification[] | Promise<readonly PlannedNotification[]>;
-  /** Whether to drop the row because its reader is deactivated. Called only if they may not see the subject. */
-  isReaderGone?(planned: PlannedNotification): Promise<boolean>;
+  /** Why the row's reader gets nothing, if so. Called only if they may not see the subject. */
+  reasonToDrop?(planned: PlannedNotification): Promise<Reason | undefined>;
   /** The notices that forward a dropped row to other people. Each is sent once. */
   forwardedFor?(dropped: PlannedNotification): Promise<readonly PlannedNotification[]>;
   /** When work on the subject started. No transition runs if the subject has been closed since then. */

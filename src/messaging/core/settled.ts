@@ -1,7 +1,7 @@
 import type { Instant } from '../../base/shared/brand';
 import { TOLD_IN_CHANNEL } from './channel';
 import { DEACTIVATED } from './digest';
-import type { Notification, PlannedNotification } from './model';
+import type { Notification, PlannedNotification, Reason } from './model';
 import type { Snapshot } from './notifier';
 import { replacesLost, revive, suppress } from './progress';
 
@@ -45,7 +45,7 @@ function suppressOrRevive(row: Notification, snapshot: Snapshot): Notification {
   const { progress } = row;
   if (progress.status === 'suppressed') {
     const isNeeded = snapshot.isAwaited(row) || (row.failure !== undefined && isDueAgain(row, snapshot));
-    return progress.reason !== TOLD_IN_CHANNEL && progress.reason !== DEACTIVATED && isNeeded ? revive(row) : row;
+    return progress.reason !== TOLD_IN_CHANNEL && !isReaderDropped(progress.reason) && isNeeded ? revive(row) : row;
   }
   const reason = progress.status === 'pending' ? snapshot.settledReason(row) : undefined;
   // The email service may have accepted an earlier attempt without confirming it.
@@ -58,3 +58,8 @@ export function isDueAgain(row: Notification, snapshot: Snapshot): boolean {
   const wasDropped = progress.status === 'suppressed' && progress.reason === 'settled-before-sent';
   return wasDropped && snapshot.settledReason(row) === undefined;
 }
+
+export const ONLY_PORTAL: Reason = 'only-portal';
+
+/** Whether a row was suppressed because of its reader, so that a stand-in may need it. */
+export const isReaderDropped = (reason: Reason): boolean => reason === DEACTIVATED || reason === ONLY_PORTAL;

@@ -1,6 +1,6 @@
 import { makeInvoke, requestConfluence, requestJira, router, showFlag, view } from '@forge/bridge';
 import { MutationCache, QueryClient, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { AdminApi, Answer, HelpApi, UserApi } from '../../../src/app/contract';
+import type { AdminApi, Answer, HelpApi, PortalApi, UserApi } from '../../../src/app/contract';
 import { createPause } from './pause';
 import { idleMs } from './polling/idle';
 import { pollAfterMs, RECOVERY_MS } from './polling/schedule';
@@ -17,6 +17,9 @@ export type CallValue<C extends CallName> = Api[C] extends (...input: never[]) =
 
 const invoke = <C extends CallName>(call: C, ...input: unknown[]): Promise<Answer<CallValue<C>>> =>
   (makeInvoke<Api>() as (call: C, ...input: unknown[]) => Promise<Answer<CallValue<C>>>)(call, ...input);
+
+/** Bypasses `pause`, whose own call the portal's resolver doesn't serve. */
+export const askPortal = () => makeInvoke<PortalApi>()('portal/status');
 
 export const pause = createPause({
   async read() {

@@ -38,6 +38,7 @@ const PAGES: Record<string, ((context: ModuleContext) => Promise<ComponentType>)
   'confluence:spaceSettings': async () =>
     (await import('./settings/definitions/space-definitions')).loadConfluenceSpaceSettings(),
   'confluence:spacePage': async () => (await import('./space/space-approvals')).loadSpaceApprovals(),
+  'portal-request': async () => (await import('./portal/portal-page')).PortalPage,
   'start-approval': actionPage,
   'cancel-approval': actionPage,
   'read-approval': actionPage,
@@ -49,8 +50,9 @@ async function loadPage(): Promise<{ Page: ComponentType }> {
   try {
     const context = await loadContext();
     const { type, module, colorMode, dialog } = context;
-    // The first call of the panel or macro needs the product, so it reveals a pause. Other pages may need only the store.
-    if (dialog !== undefined || (PAGES[type] !== panelPage && type !== 'macro')) void pause.check();
+    // The first call of the panel, macro, or portal reveals a pause. Other pages may need only the store.
+    if (dialog !== undefined || (PAGES[type] !== panelPage && type !== 'macro' && module !== 'portal-request'))
+      void pause.check();
     // If the host can't switch themes, the page keeps the theme from the context.
     await Promise.allSettled([followTheme()]);
     setTheme(colorMode);

@@ -2,6 +2,7 @@ import { request as httpRequest } from 'node:http';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { createSandbox, type Sandbox } from '../../../sandbox/sandbox';
+import { accountId } from '../../../sandbox/world/world';
 import { PEOPLE, TEAM } from '../../support/story';
 
 const { ada, ben } = PEOPLE;
@@ -146,6 +147,15 @@ describe('administrator actions over HTTP', () => {
 
     await post('/sandbox/jira/delete-project', { project: 'WARE' });
     expect(await itemOf('10002')).toBeUndefined();
+  });
+
+  it('raises a request: /sandbox/jira/raise', async () => {
+    const request = { by: accountId('dev'), project: 'SHOP', fields: { summary: 'A laptop' } };
+
+    expect((await post('/sandbox/jira/raise', request)).body).toMatchObject({
+      id: expect.any(String),
+      key: expect.stringMatching(/^SHOP-/),
+    });
   });
 
   it('copies a work item: /sandbox/jira/clone', async () => {

@@ -1,4 +1,5 @@
 import { useId, useState } from 'react';
+import { SERVICE_SPACE } from '../../../world/service-desk';
 import type { ShownWorkItem, ShownWorld } from '../api';
 import { ConfluenceView } from '../confluence/confluence-view';
 import { useTestControl } from '../controls';
@@ -6,6 +7,7 @@ import { Tabs, WindowBar } from '../parts';
 import {
   globalRouteOf,
   pageIdOf,
+  portalKeyOf,
   settingsRouteOf,
   settingsSpaceOf,
   useFollowedLinks,
@@ -13,6 +15,7 @@ import {
   wikiAppOf,
 } from '../places';
 import { FrameWithSidebar } from './frame';
+import { PortalView } from './portal';
 import { WorkItemView } from './work-item';
 
 /** `firstViewer` is a first name. Without it, the window opens as the admin. */
@@ -113,8 +116,11 @@ export function JiraWindow({ firstViewer, world, items, cast, onRoute }: Props) 
       ),
     },
   ];
-  const hasJira = world.people.find(({ accountId }) => accountId === viewerId)?.hasJira !== false;
+  const viewer = world.people.find(({ accountId }) => accountId === viewerId);
+  const hasJira = viewer?.hasJira !== false && viewer?.type !== 'customer';
   const shown = tabs.map((tab) => (hasJira || tab.id === 'confluence' ? tab : { ...tab, content: NoJira }));
+  if (world.projects.some(({ key }) => key === SERVICE_SPACE.key) && (!hasJira || isTesting || open === 'portal'))
+    shown.push({ id: 'portal', label: 'Portal', content: () => <PortalView items={items} viewerId={viewerId} /> });
 
   return (
     <section className="window jira" aria-label="Jira and Confluence">
@@ -143,6 +149,7 @@ export function JiraWindow({ firstViewer, world, items, cast, onRoute }: Props) 
 const NoJira = () => <p className="quiet">You don’t have access to Jira on this site.</p>;
 
 function tabOf(place: string): string {
+  if (portalKeyOf(place) !== undefined) return 'portal';
   if (globalRouteOf(place) !== undefined) return 'mine';
   if (settingsRouteOf(place) !== undefined) return 'settings';
   if (settingsSpaceOf(place) !== undefined) return 'space';

@@ -3,7 +3,13 @@ import { err, ok, type Result } from '../../../base/shared/result';
 import type { ApprovalCommand, ApprovalRefusal, Staffing } from '../command';
 import type { ApprovalEvent } from '../event';
 import type { Approval, PendingApproval, Step } from '../model';
-import { type ApproverAbsence, awayUntil, standInsFor } from '../steps/stand-in';
+import {
+  type ApproverAbsence,
+  actingRequester,
+  awayUntil,
+  requesterAwaitedSince,
+  standInsFor,
+} from '../steps/stand-in';
 import { awaitedIn } from '../steps/vote';
 import { type ApprovalTransition, withStep } from '../transition';
 
@@ -88,15 +94,20 @@ function notifyRequester(
   return { next: { ...approval, away }, events: [{ type: 'step.unavailable', step: index, people }] };
 }
 
-/** Records whether the requester is deactivated or away, while the approval waits for them. */
+/** Records whether the requester is deactivated or away, and whether the owner stands in for them. */
 export function noteRequester(
   approval: Approval,
-  { requester, isGone, away }: Extract<ApprovalCommand, { type: 'note-requester' }>,
+  { requester, ownerStandsIn, isGone, away }: Extract<ApprovalCommand, { type: 'note-requester' }>,
   at: Instant,
 ): Result<ApprovalTransition, ApprovalRefusal> {
   if (approval.status !== 'pending' || approval.requester !== requester) return err('unchanged');
   const before = approval.requesterCheck?.goneSince;
   const requesterCheck = { at, goneSince: isGone ? (before ?? at) : undefined };
   const events: ApprovalEvent[] = isGone && before === undefined ? [{ type: 'requester.deactivated' }] : [];
-  return ok({ next: { ...withAbsences(approval, [requester], away, at), requesterCheck }, events });
+  // At the first check of a wait, its notices have yet to go out.
+  const wasTold = (approval.requesterCheck?.at ?? 0) >= (requesterAwaitedSince(approval) ?? Number.POSITIVE_INFINITY);
+  if (wasTold && ownerStandsIn !== approval.ownerStandsIn)
+    events.push({ type: 'requester.access-changed', ownerStandsIn: ownerStandsIn === true });
+  const checked = { ...approval, ownerStandsIn, requesterCheck };
+  return ok({ next: withAbsences(checked, [actingRequester(checked)], away, at), events });
 }

@@ -3,6 +3,7 @@ import { err, ok, type Result } from '../../../base/shared/result';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { type Approval, MAX_COMMENT_CHARS } from '../model';
 import { seatOf } from '../steps/seat';
+import { actingRequester } from '../steps/stand-in';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
 
 export type Question = NonNullable<Approval['questions']>[number];
@@ -45,7 +46,7 @@ export function answerQuestion(
   { by, question: asked, comment }: Extract<ApprovalCommand, { type: 'answer' }>,
   { at, sequence }: ApprovalCommandTime,
 ): Result<ApprovalTransition, ApprovalRefusal> {
-  if (by !== approval.requester) return err('not-allowed');
+  if (by !== actingRequester(approval)) return err('not-allowed');
   const question = questionAt(approval, asked);
   if (question === undefined || !awaitsAnswer(approval, question)) return err('no-answer-needed');
   const refusal = textRefusal(comment, MAX_COMMENT_CHARS);

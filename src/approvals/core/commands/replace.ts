@@ -15,7 +15,7 @@ import {
   roleOf,
 } from '../steps/replaceable';
 import { stepRefusal } from '../steps/seat';
-import { withRequester } from '../steps/stand-in';
+import { actingRequester, withRequester } from '../steps/stand-in';
 import { substituteId, withAsked, withLevels, withModerator } from '../steps/substitute';
 import { firstRoundOf, handOver, heirOf } from '../steps/succession';
 import { type ApprovalTransition, reevaluateSteps, SYSTEM, withStep } from '../transition';
@@ -44,12 +44,13 @@ export function replace(
   const { by, from, to, reason, involved } = command;
   // At this point, only places that may never be needed again can still have an obstacle.
   const places = replaceableIn(approval, from).filter((place) => !obstacleAt(approval, place, command, involved));
-  const asRequester = approval.requester === from || undefined;
+  const asRequester = actingRequester(approval) === from || undefined;
   const owned = {
     ...approval,
     definition: { ...approval.definition, owner: substituteId(approval.definition.owner, command) },
   };
-  const requested = asRequester ? { ...owned, ...withRequester(approval, to), requesterCheck: undefined } : owned;
+  const requesters = approval.requester === from ? withRequester(approval, to) : {};
+  const requested = asRequester ? { ...owned, ...requesters, requesterCheck: undefined } : owned;
   const next = places.reduce((current, place) => replaceAt(current, place, command, at), requested);
 
   const isAskedNow = ({ role, when }: ReplaceableRole) => role === 'approver' && when === 'now';

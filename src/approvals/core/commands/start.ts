@@ -59,6 +59,7 @@ export function start(
     requester,
     requestedTitle: subject.kind === 'page' && !automatic && follows === undefined ? subject.title : undefined,
     formerRequesters: about.formerRequesters,
+    ownerStandsIn: about.ownerStandsIn,
     objectors: about.objectors,
     startedAt: at,
     startedClosed: about.isClosed || undefined,

@@ -11,7 +11,7 @@ import {
   type Step,
   type StepClock,
 } from '../model';
-import { isRequesterPresent, requesterAwaitedSince } from '../steps/stand-in';
+import { actingRequester, isPortalRequest, isRequesterPresent, requesterAwaitedSince } from '../steps/stand-in';
 import { areHidden } from '../steps/steps';
 import { expiryOf, nextOverdueReminderAt } from './overdue';
 
@@ -157,11 +157,19 @@ const nextReminderOf = (step: ReturnedStep): Instant | undefined => requesterRem
  * on their return, and at regular intervals.
  */
 export function nextRequesterCheckAt(approval: Approval): Instant | undefined {
-  const { requester, requesterCheck, away, steps, routineAfter = 0 } = approval;
+  const { requesterCheck, away, steps, routineAfter = 0 } = approval;
   const since = requesterAwaitedSince(approval);
-  if (since === undefined || requesterCheck === undefined || requesterCheck.at < since) return since;
+  if (since === undefined) return nextAccessCheckAt(approval);
+  if (requesterCheck === undefined || requesterCheck.at < since) return since;
   const reminders = steps.flatMap((step) => (step.status === 'returned' ? requesterRemindersOf(step) : []));
-  const back = away?.find(({ id }) => id === requester)?.until ?? 0;
+  const back = away?.find(({ id }) => id === actingRequester(approval))?.until ?? 0;
   const regular = Math.max(requesterCheck.at + REQUESTER_CHECK_MS, routineAfter);
   return Math.min(regular, ...[...reminders, back].filter((at) => at > requesterCheck.at));
+}
+
+/** Whether the owner stands in for the requester of a portal request is also checked at the start, and for each question. */
+function nextAccessCheckAt(approval: Approval): Instant | undefined {
+  const { status, startedAt, questions, requesterCheck } = approval;
+  const since = questions?.at(-1)?.at ?? startedAt;
+  return status === 'pending' && isPortalRequest(approval) && (requesterCheck?.at ?? 0) < since ? since : undefined;
 }

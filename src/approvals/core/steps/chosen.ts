@@ -11,7 +11,8 @@ import { latestOf } from './succession';
 /** What the requester adds to a definition at the start. */
 export type RequesterChoices = Pick<Approval, 'chosen' | 'note' | 'due'>;
 
-export type CarriedOver = RequesterChoices & Pick<Approval, 'follows' | 'line' | 'formerRequesters' | 'objectors'>;
+export type CarriedOver = RequesterChoices &
+  Pick<Approval, 'follows' | 'line' | 'formerRequesters' | 'ownerStandsIn' | 'objectors'>;
 
 export const chosenFor = ({ chosen = [] }: Pick<Approval, 'chosen'>, index: number): readonly AccountId[] =>
   chosen.find(({ step }) => step === index)?.people ?? [];
@@ -30,6 +31,7 @@ export function carriedOver(former: Approval, { steps }: Pick<Definition, 'steps
   return {
     follows: former.id,
     formerRequesters: former.formerRequesters,
+    ownerStandsIn: former.ownerStandsIn,
     line: isDirect(former.definition) ? lineOf(former) : undefined,
     objectors: objectors.length === 0 ? undefined : objectors,
     chosen: chosen.length === 0 ? undefined : chosen,

@@ -3,6 +3,7 @@ import type { Definition, StepDefinition } from '../definition';
 import type { Approval, Approver, Step } from '../model';
 import { type QuorumInput, quorumResultOf } from './quorum';
 import { neededIn, roleOf } from './replaceable';
+import { actingRequester } from './stand-in';
 import { currentApprovers, isEscalatedTo, isUndecided } from './steps';
 import { requiredBy, vacatedIn } from './vacancies';
 
@@ -53,7 +54,7 @@ export const peopleIn = (approval: Approval): readonly AccountId[] =>
     ...allPlacesIn(approval),
     ...approval.steps.flatMap(everyoneIn),
     { id: approval.definition.owner },
-    { id: approval.requester },
+    { id: actingRequester(approval) },
   ]);
 
 const everyoneIn = (step: Step): readonly { readonly id: PersonId }[] => [

@@ -5,7 +5,7 @@ import { MAX_PEOPLE } from '../definition';
 import type { Approval, Approver, Step } from '../model';
 import { hasEmptyPlace } from './quorum';
 import { exclusionRefusal } from './seat';
-import { requestersOf } from './stand-in';
+import { actingRequester, requestersOf } from './stand-in';
 import { countPeople, currentApprovers, deciderOf, isDelegate, isUndecided, listsPeople } from './steps';
 import { hasPlaceIn, heirOf } from './succession';
 import { requiredBy, vacatedIn } from './vacancies';
@@ -84,12 +84,10 @@ function moderatorTimeOf(step: Step, person: AccountId): ReplaceableRole['when']
 }
 
 /** The person's role outside the steps. The requester of a direct request is its owner too. */
-export function roleOf(
-  { status, requester, definition }: Approval,
-  person: AccountId,
-): 'requester' | 'owner' | undefined {
+export function roleOf(approval: Approval, person: AccountId): 'requester' | 'owner' | undefined {
+  const { status, definition } = approval;
   if (status !== 'pending') return undefined;
-  if (requester === person) return 'requester';
+  if (actingRequester(approval) === person) return 'requester';
   return definition.owner === person ? 'owner' : undefined;
 }
 

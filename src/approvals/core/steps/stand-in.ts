@@ -40,6 +40,18 @@ export const awayUntil = (approval: ApprovalWithAbsences, person: PersonId, step
     ? undefined
     : approval.away?.find(({ id }) => id === person)?.until;
 
+/** Whether the requester may be someone who has only the portal. That outlasts the option, if it is removed before a restart. */
+export const isPortalRequest = ({ terms, subject, ownerStandsIn }: Approval): boolean =>
+  ownerStandsIn ?? (terms.portal === true && subject.kind === 'work-item');
+
+/** Who does what the approval needs from its requester. Restrictions on the requester don't pass to the owner. */
+export const actingRequester = ({
+  requester,
+  definition,
+  ownerStandsIn,
+}: Pick<Approval, 'requester' | 'definition' | 'ownerStandsIn'>): AccountId =>
+  ownerStandsIn ? definition.owner : requester;
+
 /** When the approval began waiting for its requester to resubmit or restart it. */
 export function requesterAwaitedSince({ status, outdatedAt, steps }: Approval): Instant | undefined {
   const times = [outdatedAt ?? [], ...steps.map((step) => (step.status === 'returned' ? step.returnedAt : []))].flat();
@@ -52,7 +64,7 @@ export const lacksRequester = (approval: Approval): boolean =>
 
 /** Whether a reminder would reach the requester while the approval is waiting for them. */
 export function isRequesterPresent(approval: Approval): boolean {
-  const { requester } = approval;
+  const requester = actingRequester(approval);
   return standInsFor(approval, requester, { gone: lacksRequester(approval) ? [requester] : [] }).includes(requester);
 }
 
@@ -66,7 +78,8 @@ export const requestersOf = ({
 export const withRequester = (
   approval: Pick<Approval, 'requester' | 'formerRequesters'>,
   to: AccountId,
-): Pick<Approval, 'requester' | 'formerRequesters'> => ({
+): Pick<Approval, 'requester' | 'formerRequesters' | 'ownerStandsIn'> => ({
   requester: to,
+  ownerStandsIn: undefined,
   formerRequesters: requestersOf(approval).filter((each) => each !== to),
 });

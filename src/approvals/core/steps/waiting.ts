@@ -1,6 +1,6 @@
 import type { PersonId } from '../../../base/shared/brand';
 import type { Approval, PendingApproval, Step } from '../model';
-import { standInsFor } from './stand-in';
+import { actingRequester, standInsFor } from './stand-in';
 import { isUndecided } from './steps';
 import { vacatedIn } from './vacancies';
 import { awaitsModerator } from './vote';
@@ -38,7 +38,8 @@ export function undecidedIn(approval: Approval): readonly PersonId[] {
 
 /** Who has to act next. No one can decide on an outdated approval, so it waits for its requester. */
 export function awaitedPeopleOf(approval: PendingApproval): AwaitedPeople {
-  const { steps, requester, outdatedAt } = approval;
+  const { steps, outdatedAt } = approval;
+  const requester = actingRequester(approval);
   if (outdatedAt !== undefined) return { people: [requester], task: 'restart' };
   if (steps.some(({ status }) => status === 'returned')) return { people: [requester], task: 'resubmit' };
 

@@ -47,6 +47,7 @@ export function checkWithinScope({ scope, steps, startWhen, terms }: DefinitionD
     ]),
     ...(startWhen === undefined ? [] : checkFeasible('startWhen', startWhen, scope)),
     ...checkEach('terms.details', terms.details ?? [], (path, id) => (id === 'labels' ? [] : needs(path, 'work-item'))),
+    ...(terms.portal ? needs('terms.portal', 'work-item') : []),
     ...checkEach('terms.onApproved', terms.onApproved, checkEffect),
     ...checkEach('terms.onRejected', terms.onRejected, checkEffect),
   ];

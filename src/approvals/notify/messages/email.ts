@@ -8,6 +8,7 @@ import { paragraph } from '../../../messaging/templates/mail-frame';
 import { joinPhrases, type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { isDirect } from '../../core/direct';
 import type { Approval, Step } from '../../core/model';
+import { isPortalRequest } from '../../core/steps/stand-in';
 import { decidedText } from '../../core/words';
 import { cardOf } from '../card';
 import { isForwarded } from '../notices';
@@ -119,11 +120,13 @@ function senderNameOf(
   return name && `${name} ${suffix}`;
 }
 
-function roleOf({ requester, definition }: Approval, { row }: RenderContext): string {
+function roleOf(approval: Approval, { row }: RenderContext): string {
+  const { requester, definition, ownerStandsIn } = approval;
   if (row.kind !== 'notice') return 'you’re asked to decide';
-  if (isForwarded(row)) return 'the person it was meant for is deactivated';
+  if (isForwarded(row))
+    return `the person it was meant for ${isPortalRequest(approval) ? 'can’t open the work item' : 'is deactivated'}`;
   if (row.recipient === requester) return 'you requested the approval';
-  const isAsOwner = row.recipient === definition.owner && OWNER_TOPICS.includes(row.topic ?? '');
+  const isAsOwner = row.recipient === definition.owner && (ownerStandsIn || OWNER_TOPICS.includes(row.topic ?? ''));
   return isAsOwner ? 'you own the definition of this approval' : 'you were asked to decide';
 }
 

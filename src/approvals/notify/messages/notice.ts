@@ -7,9 +7,10 @@ import { awaitsAnswer, questionAt } from '../../core/commands/questions';
 import { isEscalationExhausted } from '../../core/deadlines/escalate';
 import { MAX_PEOPLE } from '../../core/definition';
 import { isDirect } from '../../core/direct';
-import type { ClosedApproval, DeadlockReason, ExcludedPerson, RenewalFault, Step } from '../../core/model';
+import type { Approval, ClosedApproval, DeadlockReason, ExcludedPerson, RenewalFault, Step } from '../../core/model';
 import { seatOf } from '../../core/steps/seat';
 import type { ApproverAbsence } from '../../core/steps/stand-in';
+import { actingRequester } from '../../core/steps/stand-in';
 import { changeRequestIn, exclusionReason } from '../../core/steps/steps';
 import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
 import { CUSTOMERS, REMEDY } from '../../core/words';
@@ -77,7 +78,8 @@ export function question(source: MessageSource): ApprovalMessage {
   return { ...say(source, isOpen ? 'question' : settled, questionValues(source)), offers: { answer: isOpen } };
 }
 
-export const answer = (source: MessageSource): ApprovalMessage => say(source, 'answer', questionValues(source));
+export const answer = (source: MessageSource): ApprovalMessage =>
+  say(source, 'answer', { ...questionValues(source), requester: actingRequester(source.approval) });
 
 function questionValues({ approval, row, comments }: MessageSource): Values {
   const { by, answer: given } = questionAt(approval, row.round) ?? {};
@@ -242,3 +244,12 @@ const NOT_RENEWED: Record<RenewalFault, string> = {
   'external-not-allowed': 'the definition named external approvers, which weren’t allowed',
   succeeded: 'a newer one already counted',
 };
+
+export const resolved = (source: MessageSource): ApprovalMessage =>
+  say(source, source.row.topic === 'outcome' ? 'restored' : 'resolved');
+
+export const standInNote = ({ requester }: Approval): Phrase =>
+  phrase`You stand in for ${{ person: requester }}, who can’t open the work item.`;
+
+export const withStandInNote = (approval: Approval, message: ApprovalMessage): ApprovalMessage =>
+  approval.ownerStandsIn ? { ...message, notes: [...(message.notes ?? []), standInNote(approval)] } : message;

@@ -1,5 +1,6 @@
 import type { PlannedNotification } from '../../../messaging/core/model';
 import type { Approval } from '../../core/model';
+import { actingRequester } from '../../core/steps/stand-in';
 import { isUndecided } from '../../core/steps/steps';
 import { noticeRow } from '../notices';
 
@@ -13,10 +14,11 @@ const WHOLE_STEP = 0;
  * depends on one.
  */
 export function accessNoticeFor(
-  { steps, requester }: Approval,
+  approval: Approval,
   { kind, step, recipient }: PlannedNotification,
 ): PlannedNotification | undefined {
-  const approvers = steps[step]?.approvers ?? [];
+  const requester = actingRequester(approval);
+  const approvers = approval.steps[step]?.approvers ?? [];
   const index = approvers.findIndex((each) => each.id === recipient && isUndecided(each));
   if (kind !== 'request' || index < 0 || recipient === requester) return undefined;
   const round = approvers.length > MAX_NOTICES ? WHOLE_STEP : index + 1;

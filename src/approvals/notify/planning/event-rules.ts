@@ -118,6 +118,7 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
       approval.steps[step]?.status === 'returned' ? changesRequested(approval, step) : undefined,
   },
   // Delivery passes these on to those who stand in for the requester.
+  'requester.access-changed': { notice: (_event, approval) => requesterTasks(approval) },
   'requester.deactivated': { notice: (_event, approval) => requesterTasks(approval) },
   'step.unavailable': {
     notice({ step, people }, { requester, away }) {

@@ -1,19 +1,21 @@
 import { type AccountId, isExternal, type PersonId } from '../../../base/shared/brand';
 import { PermanentError } from '../../../base/shared/errors';
+import { DEACTIVATED } from '../../../messaging/core/digest';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import type { Snapshot } from '../../../messaging/core/notifier';
+import { ONLY_PORTAL } from '../../../messaging/core/settled';
 import type { Profiles } from '../../../site/people/profiles';
 import type { Approval } from '../../core/model';
-import { standInsFor } from '../../core/steps/stand-in';
-import { forwardedRow, noticeTypeOf } from '../notices';
+import { isPortalRequest, standInsFor } from '../../core/steps/stand-in';
+import { FORWARDED, noticeTypeOf } from '../notices';
 
 type Deps = { profiles: Pick<Profiles, 'activeOf'>; contacts: () => Promise<readonly AccountId[]> };
 
-/** Drops notices to deactivated people, and forwards the notices that require action. */
+/** Drops notices to deactivated people and to requesters who have only the portal, and forwards the notices that require action. */
 export function forwardingOf(
   { profiles, contacts }: Deps,
   approval: Approval,
-): Pick<Snapshot, 'isReaderGone' | 'forwardedFor'> {
+): Pick<Snapshot, 'reasonToDrop' | 'forwardedFor'> {
   /** If Jira refuses the lookup, no one counts as gone. */
   async function goneAmong(people: readonly PersonId[]): Promise<readonly PersonId[]> {
     const accounts = people.flatMap((id) => (isExternal(id) ? [] : [id]));
@@ -27,12 +29,17 @@ export function forwardingOf(
   }
 
   return {
-    isReaderGone: async ({ kind, recipient }) =>
-      kind === 'notice' && recipient !== undefined && (await goneAmong([recipient])).length > 0,
+    async reasonToDrop({ kind, recipient }) {
+      if (kind !== 'notice' || recipient === undefined) return undefined;
+      if (isPortalRequest(approval) && recipient === approval.requester) return ONLY_PORTAL;
+      return (await goneAmong([recipient])).length > 0 ? DEACTIVATED : undefined;
+    },
 
     async forwardedFor(dropped): Promise<readonly PlannedNotification[]> {
       const { recipient } = dropped;
-      const asked = noticeTypeOf(dropped)?.asks?.(approval, dropped) ?? [];
+      // The owner may have begun to stand in since the notice was planned.
+      const asPlanned = recipient === approval.requester ? { ...approval, ownerStandsIn: undefined } : approval;
+      const asked = noticeTypeOf(dropped)?.asks?.(asPlanned, dropped) ?? [];
       if (recipient === undefined || !asked.includes(recipient)) return [];
       const { owner } = approval.definition;
       const gone = [recipient, ...(recipient === owner ? [] : await goneAmong([owner]))];
@@ -44,4 +51,30 @@ export function forwardingOf(
       return standIns.filter((each) => !asked.includes(each)).map((each) => forwardedRow(approval, dropped, each));
     },
   };
+}
+
+const asksStandIn = (approval: Approval, notice: PlannedNotification): boolean =>
+  approval.ownerStandsIn === true &&
+  noticeTypeOf(notice)?.asks?.(approval, notice).includes(approval.definition.owner) === true;
+
+/** While the owner stands in, they get the notices that ask the requester to act. */
+export function withStandIn(
+  approval: Approval,
+  notices: readonly PlannedNotification[],
+): readonly PlannedNotification[] {
+  const {
+    requester,
+    definition: { owner },
+  } = approval;
+  return notices.flatMap((each) => {
+    if (each.recipient !== requester || requester === owner || !asksStandIn(approval, each)) return [each];
+    const hasOwn = notices.some(({ topic, recipient }) => topic === each.topic && recipient === owner);
+    return hasOwn ? [] : [{ ...each, recipient: owner }];
+  });
+}
+
+function forwardedRow(approval: Approval, dropped: PlannedNotification, recipient: PersonId): PlannedNotification {
+  const { topic, step, round, failure } = dropped;
+  const cause = noticeTypeOf(dropped)?.causeOf?.(approval, dropped) ?? round;
+  return { kind: 'notice', topic: `${FORWARDED}${topic}`, step, recipient, round: cause, failure };
 }

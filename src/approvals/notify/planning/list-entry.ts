@@ -3,6 +3,7 @@ import type { PlannedNotification } from '../../../messaging/core/model';
 import type { ListEntry } from '../../../messaging/core/notifier';
 import type { Approver } from '../../core/model';
 import { readerSeat } from '../../core/steps/seat';
+import { isPortalRequest } from '../../core/steps/stand-in';
 import type { Approval } from '../../schema/approval-schema';
 import { isPersonalFor } from '../messages/request';
 import { dueDayOf } from '../words/due';
@@ -14,7 +15,9 @@ export function listEntryIn(approval: Approval, planned: PlannedNotification): L
   if (reader === undefined || isExternal(reader) || step?.status !== 'open') return undefined;
   const dueAt = step.clock?.dueAt;
   const entry = { reader, subject: approval.subject, dueAt, dueDay: dueDayOf(approval, dueAt) };
-  if (kind === 'notice') return topic === 'overdue' ? { ...entry, kind } : undefined;
+  // A list would still reach a requester who has lost their access.
+  const needsAccess = isPortalRequest(approval) && reader === approval.requester;
+  if (kind === 'notice') return topic === 'overdue' && !needsAccess ? { ...entry, kind } : undefined;
 
   const seat = readerSeat(approval, reader, planned.step);
   // Silence is consent only from a person who has had the whole request.

@@ -8,7 +8,7 @@ import { isSecondCause } from '../../core/content/outdated';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval, Step } from '../../core/model';
 import { readerSeat } from '../../core/steps/seat';
-import { standInsFor } from '../../core/steps/stand-in';
+import { actingRequester, standInsFor } from '../../core/steps/stand-in';
 import { readersOf, roundOf } from '../../core/steps/steps';
 import { lastAnswerIn } from '../../core/steps/vote';
 import { LABELS, labelsOf } from '../../core/verdict/label-state';
@@ -24,6 +24,7 @@ import {
   startsNewRound,
   stepsChangedBy,
 } from './event-rules';
+import { withStandIn } from './forwarding';
 
 /** An event with its sequence number. */
 export type NumberedEvent = {
@@ -202,7 +203,10 @@ function remindersOf(approval: Approval, event: ApprovalEvent): readonly Planned
 
 const noticesOf = (approval: Approval, { sequence, event }: NumberedEvent): readonly PlannedNotification[] =>
   noticesFor(approval, event).flatMap(({ topic, step, to, round = sequence }) =>
-    [...new Set(to)].map((recipient) => noticeRow(topic, { step, recipient, round })),
+    withStandIn(
+      approval,
+      [...new Set(to)].map((recipient) => noticeRow(topic, { step, recipient, round })),
+    ),
   );
 
 /** A deleted subject gets no updates. */
@@ -241,7 +245,7 @@ const questionUpdates = (approval: Approval, events: readonly NumberedEvent[]): 
           : stepsChangedBy(approval, event).includes(step),
       ),
     )
-    .map(({ step, sequence: round }) => noticeRow('question', { step, recipient: approval.requester, round }));
+    .map(({ step, sequence: round }) => noticeRow('question', { step, recipient: actingRequester(approval), round }));
 
 type IndexedStep = { readonly step: Step; readonly index: number };
 

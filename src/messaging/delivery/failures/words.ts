@@ -30,6 +30,7 @@ const REASON_TEXTS: Record<string, string> = {
   'no-longer-asked': 'The person was no longer asked when this was to be sent.',
   'nothing-to-tell': 'Nothing was waiting for this person.',
   deactivated: 'This person had no active account.',
+  'only-portal': 'The requester can’t open the work item, and sees the result in the portal.',
   'quiet-hours': 'The message waits until this person’s quiet hours end.',
   list: 'The message waits a few minutes at most, so that many at once can become one list.',
   'excluded-requester': 'This person is the requester, and the step excludes the requester.',

@@ -30,13 +30,13 @@ import {
   withThread,
 } from '../../core/channel';
 import { preferredWorkspace, type Site } from '../../core/delivery';
-import { DEACTIVATED } from '../../core/digest';
 import { withDisconnectedReason } from '../../core/disconnected';
 import { type Mechanism, routeFor } from '../../core/mechanism';
 import type { Audience, ChannelMessage, Notification, Operation, PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
 import { withRoute, withSlackUser } from '../../core/progress';
 import { unlessNearDeadline } from '../../core/quiet';
+import { isReaderDropped } from '../../core/settled';
 import { waitLimitOf } from '../../core/stall';
 import { latestCorrelation } from '../../core/trace';
 import { WORDING, wordingIn } from '../../templates/store';
@@ -322,7 +322,7 @@ async function forwardedNotices(
   delivered: readonly (Notification | undefined)[],
 ): Promise<readonly PlannedNotification[]> {
   const dropped = delivered.flatMap((row) =>
-    row?.progress.status === 'suppressed' && row.progress.reason === DEACTIVATED ? [row] : [],
+    row?.progress.status === 'suppressed' && isReaderDropped(row.progress.reason) ? [row] : [],
   );
   const all = (await inParallel(1, dropped, async (row) => (await snapshot.forwardedFor?.(row)) ?? [])).flat();
   // Several rows may share a notice.

@@ -8,9 +8,8 @@ import type { People } from '../../../site/people/core/model';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
 import { revealedAt } from '../../core/arrival';
 import { IN_SHADOW } from '../../core/delivery';
-import { DEACTIVATED } from '../../core/digest';
 import { explanationOf } from '../../core/explanation';
-import type { Notification, Operation, PlannedNotification, SlackMessage } from '../../core/model';
+import type { Notification, Operation, PlannedNotification, Reason, SlackMessage } from '../../core/model';
 import { clicksOn, type Snapshot } from '../../core/notifier';
 import {
   markClaimed,
@@ -75,7 +74,7 @@ type ClaimResult =
   | { readonly type: 'done'; readonly row: Notification };
 
 type Attempt =
-  | { readonly type: 'dropped' }
+  | { readonly type: 'dropped'; readonly reason: Reason }
   | { readonly type: 'arrived'; readonly slack: SlackMessage | undefined; readonly storedAccess: StoredAccess }
   | {
       readonly type: 'failed';
@@ -260,7 +259,7 @@ export function createRowDelivery({
     tried: Exclude<Attempt, { type: 'failed' }>,
     { repeats, stamp }: { repeats: number; stamp: ReturnType<typeof recordTranscript>['stamp'] },
   ): Promise<Notification | undefined> {
-    if (tried.type === 'dropped') return storeOutcome({ row, snapshot }, (present) => suppress(present, DEACTIVATED));
+    if (tried.type === 'dropped') return storeOutcome({ row, snapshot }, (present) => suppress(present, tried.reason));
     const shown = {
       shown: snapshot.sequence,
       asks: belongsInInbox(row, snapshot),
@@ -289,11 +288,12 @@ export function createRowDelivery({
     // Store the result of the access check even after a failure, because the message may have arrived.
     const before = toStoredAccess(accessIn(row));
     let storedAccess = before;
+    const isNew = row.claim?.doing === 'post' || row.claim?.doing === 'email';
     const tried = await attempt(clock, row, async (): Promise<Attempt> => {
       if (isTooLateToRepeat(row, clock.now())) throw new UnknownOutcomeError('mail-unanswered');
       storedAccess = addsOnlyProgress(row, snapshot) ? before : await checkAccess(context);
-      const isNew = row.claim?.doing === 'post' || row.claim?.doing === 'email';
-      if (storedAccess.hidden && isNew && (await snapshot.isReaderGone?.(row))) return { type: 'dropped' };
+      const reason = storedAccess.hidden && isNew && (await snapshot.reasonToDrop?.(row));
+      if (reason) return { type: 'dropped', reason };
       return { type: 'arrived', slack: await act({ ...context, row: { ...row, ...storedAccess } }), storedAccess };
     });
     if (tried.ok) return tried.value;

@@ -37,10 +37,11 @@ export function headingOf({ definitionName, isDirect, steps }: ApprovalView, nam
 
 /** Returns the IDs of everyone shown in the panel. An entry is undefined if its role is unfilled. */
 export const peopleIn = (approvals: readonly ApprovalView[]): (string | undefined)[] =>
-  approvals.flatMap(({ requester, steps, may, fields = [], replies = [] }) => [
+  approvals.flatMap(({ requester, standIn, steps, may, fields = [], replies = [] }) => [
     ...replies.map(({ by }) => by),
     ...fields.flatMap((text) => namedIn({ text })),
     requester,
+    standIn,
     may.decide?.inPlaceOf,
     ...steps.flatMap(({ approvers, excluded, vote }) => [
       ...approvers.flatMap(({ id, decision, delegates, called }) => [

@@ -23,7 +23,9 @@ export const Questions = ({
       <blockquote dir="auto">{text}</blockquote>
       {answer && (
         <>
-          <p className="subtle">{texts.answered(nameOf(approval.requester), formatInstant(answer.at))}</p>
+          <p className="subtle">
+            {texts.answered(nameOf(approval.standIn ?? approval.requester), formatInstant(answer.at))}
+          </p>
           <blockquote dir="auto">{answer.text}</blockquote>
         </>
       )}

@@ -304,6 +304,11 @@ export const definitionTexts = {
     validityWords: (days: number, renews: boolean) =>
       `${plural(days, 'Valid for # day', 'Valid for # days')}${renews ? '' : ', without renewal'}`,
     renews: 'Renew automatically',
+    portal: {
+      label: 'Show in the portal',
+      words: 'Shown in the portal',
+      hint: 'The reporter sees this definition’s name and its result, and is the requester of automatic starts. If they can’t open the work item, the definition’s owner acts for them.',
+    },
     validFor: 'Valid for',
     renewal: 'Start the renewal',
     daysBefore: 'days before',

@@ -304,6 +304,16 @@ describe('a bulk lookup', () => {
     ]);
   });
 
+  it.each([
+    [false, ['atlassian']],
+    [true, ['atlassian', 'customer']],
+  ])('searches with withCustomers: %s among %j', async (withCustomers, found) => {
+    const body = ['atlassian', 'customer', 'app'].map((accountType) => ({ accountId: accountType, accountType }));
+    const { jira } = jiraAnswering({ status: 200, body });
+
+    expect(await jira.searchAccounts('uma', 'asApp', { withCustomers })).toEqual(found);
+  });
+
   it.each(['app', 'customer'])('reports accounts of type %s as inactive', async (accountType) => {
     const values = [{ accountId: 'id-1', displayName: 'Someone', active: true, accountType }];
     const { jira } = jiraAnswering({ status: 200, body: { values } });

@@ -5,7 +5,7 @@ import type { ScopeForm } from './form';
 /** The approvers, exclusions, actions, watched parts and facts that exist in only one product. */
 const ONLY_IN: Readonly<Record<'jira' | 'confluence', readonly string[]>> = {
   jira: [
-    ...['field', 'role', 'assignee', 'reporter', 'transition', 'set-field'],
+    ...['field', 'role', 'assignee', 'reporter', 'transition', 'set-field', 'portal'],
     ...['summary', 'description', 'type', 'status', 'priority', 'project'],
   ],
   confluence: ['space-permission', 'page-owner', 'last-editor', 'title', 'body', 'ignoreMinorEdits', 'space'],

@@ -7,7 +7,7 @@ import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
 import { type EditorSource, useSource } from '../../form/source';
 import { Sentence } from '../../sentence/sentence';
-import { type OptionalSetting, optional, type SentenceSetting } from '../../sentence/setting';
+import { flag, type OptionalSetting, optional, type SentenceSetting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
 import styles from './definitions.module.css';
 import { deliveryOption } from './delivery';
@@ -40,10 +40,15 @@ export function TermsSentence({ part }: { part: FormPart<Form> }): ReactElement 
     words: (hours) => texts.counts(describeHours(hours)),
     form: (hours) => <CalendarFields part={hours} />,
   });
+  const portal = member(terms, 'portal');
+  const inPortal = flag(
+    { ...portal, value: portal.value === true, onChange: (isOn) => portal.onChange(isOn || undefined) },
+    { ...texts.portal, applies: isOffered('portal', useSource()) },
+  );
   const options = [
     [...effectOptions(terms, 'onApproved', fields), ...effectOptions(terms, 'onRejected', fields)],
     [undoOption(member(terms, 'undoMinutes')), validityOption(member(terms, 'validity'))],
-    [calendar, deliveryOption(member(terms, 'delivery'), texts.delivery)],
+    [calendar, deliveryOption(member(terms, 'delivery'), texts.delivery), inPortal],
   ];
   return (
     <section className={styles.whole} aria-label={texts.title}>

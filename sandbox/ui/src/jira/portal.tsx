@@ -1,0 +1,80 @@
+import type { FormEvent, ReactElement } from 'react';
+import { REQUEST_TYPE, REQUEST_TYPES } from '../../../jira/service-desk/catalog';
+import { SERVICE_SPACE } from '../../../world/service-desk';
+import { raiseRequest, type ShownWorkItem, useAction } from '../api';
+import { Failure } from '../parts';
+import { hrefOfPortal, portalKeyOf, usePlace } from '../places';
+import { Frame } from './frame';
+
+type Props = { items: readonly ShownWorkItem[]; viewerId: string };
+
+/** The service desk's portal: the viewer's requests, and a form for a new one. */
+export function PortalView({ items, viewerId }: Props): ReactElement {
+  const openKey = portalKeyOf(usePlace());
+  const own = items.filter(({ key, reporter }) => reporter === viewerId && key.startsWith(`${SERVICE_SPACE.key}-`));
+  const request = own.find(({ key }) => key === openKey);
+  if (request === undefined)
+    return (
+      <article className="portal">
+        <h3>{SERVICE_SPACE.name}</h3>
+        <RequestForm viewerId={viewerId} />
+        {own.map(({ key, summary }) => (
+          <a key={key} href={hrefOfPortal(key)}>
+            {key} {summary}
+          </a>
+        ))}
+      </article>
+    );
+  return (
+    <article className="portal">
+      <p className="quiet">
+        <a href={hrefOfPortal()}>{SERVICE_SPACE.name}</a> / {request.key} · {request.status}
+      </p>
+      <h3>{request.summary}</h3>
+      <h4>Approvals</h4>
+      {/* Baton's box doesn't poll, so the sandbox reloads it for the visitor. */}
+      <Frame
+        key={JSON.stringify(request.properties['baton-approval'])}
+        title="Approvals in the portal"
+        surface="portal-request"
+        query={{ accountId: viewerId, issueKey: request.key }}
+        minHeightPx={0}
+      />
+    </article>
+  );
+}
+
+function RequestForm({ viewerId }: Pick<Props, 'viewerId'>): ReactElement {
+  const raise = useAction((fields: object) => raiseRequest(SERVICE_SPACE.key, fields, viewerId));
+
+  function submit(event: FormEvent<HTMLFormElement>): void {
+    event.preventDefault();
+    const fields = Object.fromEntries(new FormData(event.currentTarget));
+    raise.mutate(fields, { onSuccess: ({ key }) => location.assign(hrefOfPortal(key)) });
+  }
+
+  return (
+    <form className="report" aria-label="Raise a request" onSubmit={submit}>
+      <label>
+        Summary
+        <input name="summary" required maxLength={255} />
+      </label>
+      <div className="controls">
+        <label>
+          Request type
+          <select name={REQUEST_TYPE}>
+            {Object.values(REQUEST_TYPES).map(({ id, name }) => (
+              <option key={id} value={id}>
+                {name}
+              </option>
+            ))}
+          </select>
+        </label>
+        <button type="submit" disabled={raise.isPending}>
+          Send
+        </button>
+      </div>
+      <Failure errors={[raise.error]} />
+    </form>
+  );
+}

@@ -1,0 +1,29 @@
+import type { AccountId } from '../../base/shared/brand';
+import { asRecord } from '../../base/shared/parse';
+import { decidingApprovalsPerLine } from '../core/verdict/verdict';
+import { createScopeLists } from '../definition/scope-lists';
+import type { ApprovalServices } from '../services';
+import type { PortalStatus } from '../views/contract';
+
+const NOTHING: PortalStatus = { approvals: [] };
+
+/** Reads as the app, because Forge can't make calls for an account without a license. */
+export async function portalStatusFor(
+  services: ApprovalServices,
+  key: string,
+  viewer: AccountId,
+): Promise<PortalStatus> {
+  const { store, clock, jira, definitions, storedOn } = services;
+  const shown = await createScopeLists({ store, startedBy: definitions.startedBy }).inPortal();
+  if (shown.length === 0) return NOTHING;
+
+  const item = await jira.workItemAsApp(key, ['reporter']);
+  if (item === undefined || asRecord(item.fields.reporter).accountId !== viewer) return NOTHING;
+
+  const all = (await storedOn({ kind: 'work-item', id: item.id })).map(({ state }) => state);
+  return {
+    approvals: decidingApprovalsPerLine(all, clock.now())
+      .filter(({ approval }) => approval.terms.portal && shown.includes(approval.definition.id))
+      .map(({ approval, state }) => ({ name: approval.definition.name, state })),
+  };
+}

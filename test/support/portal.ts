@@ -1,0 +1,34 @@
+import type { SandboxOptions } from '../../sandbox/sandbox';
+import { CUSTOMER, withCustomer } from '../../sandbox/world/service-desk';
+import { defaultWorld } from '../../sandbox/world/world';
+import { openStory, PEOPLE, step } from './story';
+
+type Options = Pick<SandboxOptions, 'port'> & { by?: string; terms?: object; steps?: readonly object[] };
+
+/** A request that has started the approval Hardware, which Ada owns. Cleo has Slack, but no Jira. */
+export async function raiseInPortal({
+  by = CUSTOMER.accountId,
+  terms,
+  steps = [step(['ben'], { allow: { requestChanges: true } })],
+  port,
+}: Options = {}) {
+  const story = await openStory({ world: withCustomer(defaultWorld), port });
+  const { sandbox } = story;
+  sandbox.jira.setLicense(PEOPLE.cleo.accountId, false);
+  const startWhen = { op: 'is', fact: 'label', values: ['hardware'] };
+  await story.define('Hardware', steps, { startWhen, terms: { portal: true, ...terms } });
+  const { id, key } = sandbox.jira.raise('SHOP', { summary: 'A laptop', labels: ['hardware'] }, by);
+  await story.settle(1);
+
+  const status = ({ accountId = by, request = key, functionKey = 'portal/status' } = {}): Promise<unknown> =>
+    sandbox.invoke({
+      module: 'portal-request',
+      functionKey,
+      accountId,
+      context: {
+        accountType: accountId === CUSTOMER.accountId ? 'customer' : 'unlicensed',
+        extension: { request: { key: request } },
+      },
+    });
+  return { story, sandbox, key, place: { kind: 'work-item', id } as const, status };
+}
