@@ -169,13 +169,16 @@ export async function openStage({
   async function release(): Promise<void> {
     const waiter = scheduler.take(random.int(0, Math.max(0, scheduler.waiting() - 1)));
     if (waiter === undefined) return;
+    const isReply = /^slack:(response_url|chat\.postEphemeral)$/.test(waiter.label);
+    // An action whose calls aren't held may have answered someone else's stored click.
+    if (isReply) recordReplies(undefined);
     await troubles.aroundCall(waiter, async () => {
       released = runs.findLast(({ operation }) => operation === waiter.operation);
       waiter.go();
       await scheduler.quiet();
       released = undefined;
     });
-    if (/^slack:(response_url|chat\.postEphemeral)$/.test(waiter.label)) recordReplies(waiter.operation);
+    if (isReply) recordReplies(waiter.operation);
   }
 
   async function jump(ms: number): Promise<void> {
