@@ -202,6 +202,12 @@ export const bodies = {
   'slack/invite': z.strictObject({ team: name, channel: name, user: name }),
   'slack/archive': z.strictObject({ team: name, channel: name, archived: z.boolean().default(true) }),
   'slack/disable': z.strictObject({ team: name, disabled: z.boolean().default(true) }),
+  'slack/manager': z.strictObject({
+    team: name,
+    user: name,
+    manager: z.string().nullable(),
+    editable: z.boolean().optional(),
+  }),
   'slack/deactivate': z.strictObject({ team: name, user: name, deactivated: z.boolean().default(true) }),
   'slack/authorize': z.strictObject({
     url: z.url(),

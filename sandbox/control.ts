@@ -130,6 +130,7 @@ export function createControl({ sandbox, manifest, changes }: Deps): Hono {
     'slack/invite': (invitation) => sandbox.slack.invite(invitation),
     'slack/archive': (archiving) => sandbox.slack.archive(archiving),
     'slack/disable': (disabling) => sandbox.slack.disable(disabling),
+    'slack/manager': (change) => sandbox.slack.setManager(change),
     'slack/deactivate': (person) => sandbox.slack.deactivate(person),
     'slack/authorize': ({ url, ...decision }) => ({ location: sandbox.slack.authorize(url, decision) }),
     'slack/app': (changes) => sandbox.slack.configure(changes),

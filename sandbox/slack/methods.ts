@@ -3,7 +3,7 @@ import type { Run } from './call';
 import { conversationInfo, conversationsOf, joinConversation, listConversations, membersOf } from './channels';
 import * as chat from './chat';
 import { openConversation } from './conversations';
-import { listUsers, lookupByEmail, userInfo } from './people';
+import { listUsers, lookupByEmail, teamProfile, userInfo, userProfile } from './people';
 import { PER_MINUTE } from './rates';
 import { createUserGroup, disableUserGroup, enableUserGroup, listUserGroups, setUserGroupMembers } from './user-groups';
 import { openView, publishView, pushView, updateView } from './views';
@@ -38,6 +38,7 @@ export const METHODS: ReadonlyMap<string, Method> = new Map([
   ['conversations.members', { scopes: READ, perMinute: tier4, takesJson: false, run: membersOf }],
   ['conversations.open', { scopes: OPEN, perMinute: tier3, takesJson: true, run: openConversation }],
   ['team.info', { scopes: ['team:read'], perMinute: tier3, takesJson: true, run: teamInfo }],
+  ['team.profile.get', { scopes: ['users.profile:read'], perMinute: tier3, takesJson: false, run: teamProfile }],
   ['usergroups.create', { scopes: ['usergroups:write'], perMinute: tier2, takesJson: true, run: createUserGroup }],
   ['usergroups.disable', { scopes: ['usergroups:write'], perMinute: tier2, takesJson: true, run: disableUserGroup }],
   ['usergroups.enable', { scopes: ['usergroups:write'], perMinute: tier2, takesJson: true, run: enableUserGroup }],
@@ -50,6 +51,7 @@ export const METHODS: ReadonlyMap<string, Method> = new Map([
   ['users.info', { scopes: ['users:read'], perMinute: tier4, takesJson: false, run: userInfo }],
   ['users.list', { scopes: ['users:read'], perMinute: tier2, takesJson: false, run: listUsers }],
   ['users.lookupByEmail', { scopes: ['users:read.email'], perMinute: tier3, takesJson: false, run: lookupByEmail }],
+  ['users.profile.get', { scopes: ['users.profile:read'], perMinute: tier4, takesJson: false, run: userProfile }],
   ['views.open', { scopes: [], perMinute: tier4, takesJson: true, run: openView }],
   ['views.publish', { scopes: [], perMinute: tier4, takesJson: true, run: publishView }],
   ['views.push', { scopes: [], perMinute: tier4, takesJson: true, run: pushView }],

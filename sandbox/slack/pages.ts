@@ -68,6 +68,7 @@ export const SCOPE_DESCRIPTIONS: Readonly<Record<string, string>> = {
   'team:read': 'View the name, e-mail domain and icon of the workspace',
   'usergroups:read': 'View user groups in the workspace',
   'usergroups:write': 'Create and manage user groups',
+  'users.profile:read': 'View profile details about people in a workspace',
   'users:read': 'View people in the workspace',
   'users:read.email': 'View e-mail addresses of people in the workspace',
 };

@@ -33,6 +33,22 @@ export const lookupByEmail: Run = ({ args, workspace }) => {
   return { user: toApiUser({ ...member, home: workspace }, true) };
 };
 
+const MANAGER_FIELD = 'Xf0MANAGER';
+
+export const teamProfile: Run = ({ workspace }) => {
+  const options = workspace.isManagerEditable ? null : { is_scim: false, is_protected: 1 };
+  return {
+    profile: { fields: [{ id: MANAGER_FIELD, ordering: 0, label: 'Manager', hint: '', type: 'user', options }] },
+  };
+};
+
+export const userProfile: Run = ({ args, workspace }) => {
+  const member = workspace.members.find(({ userId }) => userId === textOf(args, 'user'));
+  if (member === undefined) throw new SlackRefusal('user_not_found');
+  const fields = member.manager ? { [MANAGER_FIELD]: { value: member.manager, alt: '' } } : null;
+  return { profile: { real_name: member.name, fields } };
+};
+
 /** The short name in payloads. */
 export const handleOf = (member: Member | undefined): string | undefined => member?.email.split('@')[0];
 

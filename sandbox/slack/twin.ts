@@ -7,8 +7,9 @@ import type { HomeVisit } from './home';
 import type { UninstallOrder } from './installs';
 import type { InteractionOutcome, Json, SignedRequest, SlackMessage, SlackScreen, SlackView } from './model';
 import type { AppSettings } from './records';
+import type { Member } from './store';
 import type { Search, ViewClick } from './view-actions';
-import type { Deactivation } from './workspace-actions';
+import type { Deactivation, ManagerChange } from './workspace-actions';
 
 type ShownWorkspace = Pick<Workspace, 'teamId' | 'name' | 'members'> & {
   installed: boolean;
@@ -60,6 +61,8 @@ export type SlackTwin = {
   archive(input: { team: string; channel: string; archived: boolean }): void;
   disable(input: { team: string; disabled: boolean }): void;
   deactivate(input: Deactivation): void;
+  setManager(input: ManagerChange): void;
+  changeMember(team: string, user: string, change: Partial<Member>): void;
 
   /** All messages of a workspace with their edits, including deleted ones. */
   messages(team: string): SlackMessage[];

@@ -1,9 +1,10 @@
 import type { Events } from './events';
 import { toApiUser } from './people';
-import { actorOf, type SlackStore } from './store';
+import { actorOf, type Member, type SlackStore } from './store';
 
 type Deps = { store: SlackStore; events: Events };
 
+export type ManagerChange = { team: string; user: string; manager: string | null; editable?: boolean };
 export type Deactivation = { team: string; user: string; deactivated: boolean };
 
 /** Changes that people make to their workspace. */
@@ -12,6 +13,14 @@ export function createWorkspaceActions({ store, events }: Deps) {
     const workspace = store.workspaces.get(team);
     if (workspace === undefined) throw new Error(`no workspace ${team}`);
     return workspace;
+  }
+
+  function changeMember(team: string, user: string, change: Partial<Member>): void {
+    const workspace = workspaceOf(team);
+    if (!workspace.members.some(({ userId }) => userId === user))
+      throw new Error(`workspace ${team} has no user ${user}`);
+    const members = workspace.members.map((member) => (member.userId === user ? { ...member, ...change } : member));
+    store.workspaces.put(team, { ...workspace, members });
   }
 
   function channelOf(team: string, id: string) {
@@ -53,6 +62,14 @@ export function createWorkspaceActions({ store, events }: Deps) {
     disable({ team, disabled }: { team: string; disabled: boolean }): void {
       store.workspaces.put(team, { ...workspaceOf(team), disabled });
     },
+    /** Fills in a person's profile field “Manager”. `editable` applies to all members. */
+    setManager({ team, user, manager, editable }: ManagerChange): void {
+      changeMember(team, user, { manager: manager ?? undefined });
+      store.workspaces.put(team, { ...workspaceOf(team), isManagerEditable: editable });
+    },
+
+    changeMember,
+
     /** Deactivates or reactivates an account. */
     deactivate({ team, user, deactivated }: Deactivation): void {
       const workspace = workspaceOf(team);

@@ -10,6 +10,7 @@ const SCOPES = [
   'commands',
   'usergroups:read',
   'usergroups:write',
+  'users.profile:read',
 ];
 
 const BOT = 'U0BATON01';
@@ -78,6 +79,8 @@ export type Workspace = {
   enterprise?: { id: string; name: string };
   /** Closed by its owners. Every token is invalid. */
   disabled?: boolean;
+  /** Members can edit the profile field “Manager”. */
+  isManagerEditable?: boolean;
   /** The installed app, or the app as it would be installed: its ID, bot, token, and scopes. */
   app: {
     appId: string;
@@ -103,6 +106,8 @@ export type Workspace = {
     unconfirmed?: boolean;
     /** IANA name. Default: UTC. */
     tz?: string;
+    /** The value of the profile field “Manager”. */
+    manager?: string;
   }[];
   channels: readonly { id: string; name: string; members: readonly string[]; private?: boolean; archived?: boolean }[];
 };

@@ -22,6 +22,8 @@ export function missingContractsNote(): string | undefined {
 
 /** Slack methods that `slack/methods.json` does not describe. Only their rate limits can be checked. */
 export const UNDESCRIBED_METHODS: readonly string[] = [
+  'team.profile.get',
+  'users.profile.get',
   'usergroups.create',
   'usergroups.disable',
   'usergroups.enable',

@@ -55,4 +55,5 @@ export const CUSTOM_FIELDS = [
   { number: 10103, name: 'Amount', kind: 'number', type: `${TYPES}:float` },
   { number: 10104, name: 'Department', kind: 'select', type: `${TYPES}:select`, options: DEPARTMENTS },
   { number: 10105, name: 'Flagged', kind: 'checkboxes', type: `${TYPES}:multicheckboxes`, options: FLAGS },
+  { number: 10106, name: 'Manager email', kind: 'text', type: `${TYPES}:textfield` },
 ] as const;

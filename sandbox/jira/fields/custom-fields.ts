@@ -4,7 +4,7 @@ import type { Beans } from '../beans';
 import type { CustomValue, WorkItemRecord } from '../records';
 import { CUSTOM_FIELDS } from './catalog';
 import { createField, type Field, type Kind } from './field';
-import { type Choice, choiceKind, choicesKind, numberKind } from './kinds';
+import { type Choice, choiceKind, choicesKind, lineKind, numberKind } from './kinds';
 import { peopleKinds } from './people-kinds';
 
 export type FieldDeps = { people: People; groups: Groups; beans: Beans };
@@ -35,6 +35,8 @@ export function customFields(deps: FieldDeps): Field[] {
         return createField(checkboxesKind(each.options, deps.beans), list);
       case 'group':
         return createField(kinds.group, { ...common, read: text, write });
+      case 'text':
+        return createField(lineKind, { ...common, read: text, write });
       case 'number':
         return createField(numberKind, { ...common, read: (item) => numberOf(item.custom[id]), write });
       case 'select':

@@ -32,6 +32,18 @@ export const documentKind: Kind<Adf | null> = {
   isSame: isDeepStrictEqual,
 };
 
+export const lineKind: Kind<string | null> = {
+  type: 'string',
+  parse(value, invalid) {
+    if (value !== null && typeof value !== 'string') throw invalid('Operation value must be a string');
+    if (value !== null && value.length > 255)
+      throw invalid('The entered text is too long. It exceeds the allowed limit of 255 characters.');
+    return value || null;
+  },
+  show: (stored) => stored,
+  describe: (stored) => withoutId(stored),
+};
+
 export const numberKind: Kind<number | null> = {
   type: 'number',
   parse(value, invalid) {

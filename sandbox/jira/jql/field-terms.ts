@@ -138,6 +138,8 @@ export function createFieldTerms({ store, people, groups, access, clock }: JiraS
     if (field === undefined) return undefined;
     const raw = (item: WorkItemRecord) => [item.custom[`customfield_${field.number}`] ?? []].flat();
     switch (field.kind) {
+      case 'text':
+        return undefined;
       case 'number':
         return valueTerm({ type: 'number', name: field.name, read: raw, clock });
       case 'user':
