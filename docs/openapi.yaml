@@ -1060,7 +1060,7 @@ components:
               name: { type: string }
               asks:
                 type: string
-                enum: [ user, group, field, role, space-permission, chosen, page-owner, external ]
+                enum: [ user, group, field, role, space-permission, chosen, page-owner, external, manager ]
                 description: Where its approvers come from. For `chosen`, a start must name them.
               together: { type: boolean, description: It runs at the same time as the step before it. }
               conditional: { type: boolean, description: It is left out unless its condition is true. }

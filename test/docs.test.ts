@@ -16,7 +16,7 @@ const slack = read('docs/slack.md');
 const limits = read('docs/limits.md');
 
 it('explains exactly the Slack scopes that Baton requests', () => {
-  const rows = [...slack.matchAll(/^\| `([a-z]+:[\w:.]+|commands)` \|/gm)];
+  const rows = [...slack.matchAll(/^\| `([a-z.]+:[\w:.]+|commands)` \|/gm)];
 
   expect(rows.map(([, scope]) => scope)).toEqual(SCOPES.map(({ scope }) => scope));
 });

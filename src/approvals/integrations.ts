@@ -53,8 +53,11 @@ export function createIntegrations(services: ApprovalServices) {
       names: namesOf,
       siteTitle: jira.siteTitle,
       mayOpen: async ({ subject }, person) => (await rights.rightsOf(subject, person)).ok,
-      isWithheld: async ({ definition, subject }) =>
-        (await services.confinement.refusalOn(definition, subject)) !== undefined,
+      async isWithheld(approval, outsider) {
+        if (outsider !== undefined)
+          return !['yes', 'outside'].includes(await services.outsiders.accessOf(approval, outsider));
+        return (await services.confinement.refusalOn(approval.definition, approval.subject)) !== undefined;
+      },
       commentsOf,
       now: clock.now,
       correlation,

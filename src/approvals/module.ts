@@ -125,7 +125,8 @@ export const approvals = {
 
   async inbox(services, account) {
     const { inboxItems } = await import('./slack/inbox');
-    return inboxItems(await (await own(services)).inboxOf(account), account);
+    const { inboxOf, outsiders } = await own(services);
+    return inboxItems(await inboxOf(account), account, outsiders);
   },
   templates: async () => ({ Approvals: (await import('./notify/catalog')).approvalCatalog }),
   slackExamples: async ({ clock }) => (await import('./slack/examples')).approvalExamples(clock.now()),

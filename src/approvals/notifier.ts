@@ -1,15 +1,18 @@
 import { type Instant, toApprovalId } from '../base/shared/brand';
+import { TransientError } from '../base/shared/errors';
 import { lazily } from '../base/shared/lazily';
 import { NEVER } from '../base/time/instant';
 import type { Services } from '../features/module';
 import { WEBHOOKS } from '../features/webhooks/store';
 import { isEmailSite } from '../messaging/core/mechanism';
+import { CLOSING_EMAIL, type Notification } from '../messaging/core/model';
 import type { Snapshot } from '../messaging/core/notifier';
 import { withSlackCopies } from '../messaging/delivery/sending/slack-copies';
 import { createSubjectSurface } from '../messaging/delivery/sending/surfaces';
 import type { RecordNotifier } from '../messaging/delivery/services';
 import { readableFields } from '../site/subjects/reading/field-names';
 import type { Approval } from './core/model';
+import { hasOutsidePlace } from './core/steps/outsiders';
 import { createLinks } from './notify/link';
 import { forwardingOf } from './notify/planning/forwarding';
 import { snapshotOf } from './notify/snapshot';
@@ -19,6 +22,9 @@ import { unlessOverruled } from './process/overruling';
 import { createApprovalRelay } from './relay';
 import type { ApprovalServices } from './services';
 import type { StoredApproval } from './store/store';
+
+/** The notices that people get as approvers. In any other role, such as moderator, an outsider needs access. */
+const APPROVER_TOPICS = ['content-changed', 'answer', 'place-taken', 'decision-removed', CLOSING_EMAIL];
 
 const statesOf = (stored: readonly StoredApproval[]): readonly Approval[] => stored.map(({ state }) => state);
 
@@ -37,12 +43,23 @@ export async function createApprovalNotifier(given: ApprovalServices, shared: Se
     commentsOf: remarks.commentsIn,
     linkFor: createLinks({ key: linkKey.load, pageUrl: () => services.webTriggerUrl('external-approval') }),
     definitions: services.definitions,
+    async isTrusted({ recipient, slack }: Notification): Promise<boolean> {
+      if (recipient === undefined || slack?.user === undefined) return false;
+      const { trust, mayAct } = await people.trust.trustOf(recipient, slack.team, slack.user);
+      return trust !== undefined && mayAct.includes(trust);
+    },
   };
 
   const contacts = lazily(async () => (await services.workspaceMaintenance.contacts()).accounts);
 
   function snapshot({ state, sequence, submitted }: StoredApproval, read = storedOn): Snapshot {
-    const texts = createTexts({ ...textDeps, approvalsOf: async (subject) => statesOf(await read(subject)) })(
+    const quoteOf = async (approval: Approval): Promise<string | undefined> =>
+      (await import('./external/quote')).readQuote(services, approval).catch((error: unknown) => {
+        // A message has to say that its click is delayed while Jira is down.
+        if (error instanceof TransientError && submitted?.length) return undefined;
+        throw error;
+      });
+    const texts = createTexts({ ...textDeps, quoteOf, approvalsOf: async (subject) => statesOf(await read(subject)) })(
       state,
       sequence,
     );
@@ -52,14 +69,21 @@ export async function createApprovalNotifier(given: ApprovalServices, shared: Se
       ...forwardingOf({ profiles: services.profiles, contacts }, state),
       wrongMarkOf: async (failed) =>
         (await import('./notify/subject/wrong-marks')).wrongMarkOf(given, { approval: state, texts }, failed),
+      outsiderCheckOf({ kind, topic = '', step, recipient }) {
+        const isAsked =
+          kind === 'notice'
+            ? APPROVER_TOPICS.includes(topic) && hasOutsidePlace(state, recipient)
+            : hasOutsidePlace(state, recipient, step);
+        return recipient && isAsked ? () => services.outsiders.accessOf(state, recipient) : undefined;
+      },
       restrictionOn: state.definition.space && ((row) => services.confinement.refusalToDeliver(state, row)),
     };
   }
 
   const notify = withSlackCopies(delivery.notify, {
     ...services,
-    slackUserWith: async (email) =>
-      isEmailSite((await connections.all()).mechanism) ? undefined : people.slackUserWith(email),
+    slackUserWith: async (...wanted) =>
+      isEmailSite((await connections.all()).mechanism) ? undefined : people.slackUserWith(...wanted),
   });
 
   const relay = createApprovalRelay(given, { store: delivery.store, listeners, snapshot, notify });

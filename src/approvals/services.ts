@@ -25,6 +25,13 @@ export function createApprovalServices(services: Services) {
   const directSettings = onDemand(async () =>
     (await import('./definition/direct-settings')).createDirectSettings(services),
   );
+  const outsiders = onDemand(async () =>
+    (await import('./process/outsiders')).createOutsiders({ ...services, confinement }),
+  );
+  const managers = onDemand(async () => (await import('../messaging/workspaces/managers')).createManagers(services));
+  const namedPeople = onDemand(async () =>
+    (await import('./process/named-person')).createNamedPeople({ ...services, managers }),
+  );
   const approverLookup = onDemand(async () =>
     (await import('./process/approver-lookup')).createApproverLookup({
       clock,
@@ -32,6 +39,8 @@ export function createApprovalServices(services: Services) {
       accounts: profiles,
       jira,
       lists,
+      outsiders,
+      namedPeople,
     }),
   );
   const answers = onDemand(async () =>
@@ -47,6 +56,7 @@ export function createApprovalServices(services: Services) {
       definitions,
       roles,
       approverLookup,
+      outsiders,
       storedOn,
       accountOf,
       answers,
@@ -135,6 +145,8 @@ export function createApprovalServices(services: Services) {
     confinement,
     answers,
     approverLookup,
+    outsiders,
+    managers,
     roles,
     upkeep,
     changes,

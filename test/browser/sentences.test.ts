@@ -83,7 +83,13 @@ it('builds three steps from nothing by keyboard, within 200 words and 30 fields'
   await activate(page, 'Add step');
   expect(await select('Ask', 'People in a field')).toEqual([
     ...['People', 'A group', 'A role in the space'],
-    ...['People the requester chooses', 'People in a field', 'Email addresses'],
+    ...[
+      'The requester’s manager',
+      'People the requester chooses',
+      'People in a field',
+      'An email address in a field',
+      'Email addresses',
+    ],
   ]);
   await pick(page, 'Field', 'Approvers');
   await finishStep(2, 'Budget', '1000');
@@ -182,6 +188,9 @@ it('reaches every setting of a step and of the whole approval', async () => {
   await input('Step name').fill('Board');
   await press(page, 'Cleo Dale');
   await choose(page, 'People', 'Dev');
+  await page.getByRole('switch').press('Space');
+  await input('Allowed domains').fill('lighthouse.example');
+  await page.keyboard.press('Enter');
   await press(page, 'All of them');
   await select('Must approve', 'At least…');
   await add(second, 'Only if…');
@@ -286,4 +295,27 @@ it('shows an open rule within 12 fields, and reaches every setting of a rule', a
   const plain = poolRule.parse({ name: 'Work type is Task', pool: checkout.pool, strategy: 'least-loaded' });
   // A rule that says “not yet” has none of the other settings.
   expect(unchanged(poolRule, plain, rules[1])).toEqual(['notYet']);
+});
+
+it('asks a manager and an address without Jira, and says what they will see', async () => {
+  opened.sandbox.slack.setManager({ team: 'T0LIGHT01', user: 'U0BEN0001', manager: null, editable: true });
+  const page = await open(`approvals/${await checkout.define('Order', [step(['ben']), step(['cleo'])])}`);
+  await activate(page, 'Ben Castle');
+  await select('Ask', 'The requester’s manager');
+  await activate(page, 'Cleo Dale');
+  await card('Step 1').getByText('People can edit the Slack field Manager themselves.').waitFor();
+  await select('Ask', 'An email address in a field');
+  await pick(page, 'Field', 'Manager email');
+  await pressOn(page.getByRole('switch'), 'Space');
+  await typeInto(input('Allowed domains'), 'Lighthouse.example');
+  await page.keyboard.press('Enter');
+  await page.getByText('They’ll see Summary, Description, and Manager email.').waitFor();
+  expect(await seriousFaults(page)).toEqual([]);
+  await activate(page, 'the address in Manager email');
+  await button(page, 'Includes people without Jira, at Lighthouse.example').waitFor();
+
+  expect((await save('Order')).steps).toMatchObject([
+    { asks: { type: 'manager', field: 'Manager' } },
+    { asks: { field: { id: 'customfield_10106' } }, outsiders: { domains: ['lighthouse.example'] } },
+  ]);
 });

@@ -48,6 +48,8 @@ async function everyCall() {
     client.listChannels('next'),
     client.membersOf('C1', 'next'),
     client.listUserGroups(),
+    client.personFields(),
+    client.profileValues(toSlackUserId('U1')),
     client.enableUserGroup('S1'),
     client.createUserGroup({ name: 'On call', handle: 'on-call', description: 'Now' }),
     client.setUserGroupMembers('S1', [USER]),

@@ -81,6 +81,7 @@ const ROUTING_CALLS = {
 const USER_CALLS: Record<keyof UserApi, true> = {
   ...ROUTING_CALLS,
   'choices/fields': true,
+  'choices/profile-fields': true,
   'choices/groups': true,
   ...SCHEDULE_CALLS,
   'assignments/view': true,
@@ -198,6 +199,7 @@ const ADMIN_CALLS: Record<keyof AdminApi, true> = {
   'choices/groups': true,
   'choices/roles': true,
   'choices/fields': true,
+  'choices/profile-fields': true,
   'choices/projects': true,
   'choices/spaces': true,
   'approvals/attention': true,

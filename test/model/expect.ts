@@ -6,6 +6,8 @@ import {
   hasObjected,
   isFinal,
   isGone,
+  isOpenToOutsiders,
+  lacksAccess,
   type Memory,
   type Place,
   placeOf,
@@ -14,7 +16,7 @@ import {
   seatOf,
 } from './memory';
 import { type Act, countsIn, type Role, rolesFor } from './rights';
-import type { Extra, Person, Setup } from './setups';
+import { type Extra, IN_FIELD, type Person, type Setup } from './setups';
 import type { Action } from './story';
 
 const MANAGERS = ['rita', 'sam', 'ada'] as const;
@@ -35,7 +37,8 @@ export function actionsIn(setup: Setup, memory: Memory, longestLine: number): Ac
     ...onlyIf(has(setup, 'pause'), { do: 'pause' }),
     { do: 'edit' },
     { do: 'move' },
-    ...onlyIf(ben !== 'leave', { do: 'leave', by: 'ben' }),
+    ...onlyIf(has(setup, 'outsiders'), { do: 'access' }, { do: 'secure' }),
+    ...onlyIf(ben !== 'leave' && !has(setup, 'outsiders'), { do: 'leave', by: 'ben' }),
     ...onlyIf(ben !== 'leave' && hasClock, { do: ben ? 'back' : 'away', by: 'ben' }),
     ...onlyIf(ben === undefined && has(setup, 'delegate'), { do: 'delegate', by: 'ben' }),
     ...line.flatMap((approval, n) => actionsOn(setup, approval, n, hasRoom)),
@@ -85,8 +88,9 @@ const decisionsOf = (setup: Setup, n: number, step: number, by: Person): Action[
 
 /** Who gives a place to whom. An email address can only decide. */
 function giftsOf(setup: Setup, approver: Person): (readonly [by: Person, to: Person])[] {
-  const givers = approver === 'eve' ? MANAGERS : [approver, ...MANAGERS];
+  const givers = approver === 'eve' || approver === 'pat' ? MANAGERS : [approver, ...MANAGERS];
   const toTom = givers.map((by) => [by, 'tom'] as const);
+  if (has(setup, 'outsiders')) return [...toTom, ...givers.map((by) => [by, 'oli'] as const)];
   const toAddress = has(setup, 'give-anyone') ? givers.map((by) => [by, 'eve'] as const) : [];
   return [...toTom, ...toAddress, ['sam', 'sam'], ...(has(setup, 'give-anyone') ? [['sam', 'rita'] as const] : [])];
 }
@@ -163,13 +167,25 @@ function isPossible(setup: Setup, memory: Memory, action: OnApproval, isInScope:
 
 type InStep = { readonly action: OnApproval; readonly approval: Approval; readonly step: Step };
 
+function expectedUndo(
+  setup: Setup,
+  memory: Memory,
+  { action: { by }, approval, step }: InStep,
+  index: number,
+): Expected {
+  const isInTime = step.status === 'open' || (approval.undo?.by === by && approval.undo.step === index);
+  const { who = by, space } = step.places.find(({ answer }) => answer?.by === by) ?? {};
+  const { named = IN_FIELD[memory.content] } = (has(setup, 'outsiders') && placeOf(step, by)) || {};
+  return {
+    must: isInTime && named === IN_FIELD[memory.content] && !isGone(memory, who) && countsIn(memory.space, space),
+  };
+}
+
 function expectedAnswer(setup: Setup, memory: Memory, { action, approval, step }: InStep): Expected {
   const { by } = action;
-  if (action.do === 'undo') {
-    const isInTime = step.status === 'open' || (approval.undo?.by === by && approval.undo.step === action.step);
-    const { who = by, space } = step.places.find(({ answer }) => answer?.by === by) ?? {};
-    return { must: isInTime && !isGone(memory, who) && countsIn(memory.space, space) };
-  }
+  if (lacksAccess(memory, by) && !(placeOf(step, by)?.admitsOutsider && isOpenToOutsiders(setup, memory)))
+    return { ifAccepted: 'Entitled: a person without access acted, and is no outsider of the step' };
+  if (action.do === 'undo') return expectedUndo(setup, memory, { action, approval, step }, action.step);
   const seat = seatOf(memory, step, by);
   if (seat === undefined) return { ifAccepted: 'Entitled: a person without a place decided' };
   if (step.status !== 'open') return { ifAccepted: 'Final: a decision counted in a step that is not open' };

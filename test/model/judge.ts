@@ -202,8 +202,9 @@ export function nextHonestAction({ line }: Shown): Action | undefined {
 }
 
 /** How honest people begin again. A deleted direct request is over, and they make a new one. */
-export function newBeginning({ scope, isDirect }: Setup, { space, line }: Memory): Action[] {
+export function newBeginning({ scope, isDirect }: Setup, { space, line, isSecured }: Memory): Action[] {
   const back: Action[] = (scope ?? space) === space ? [] : [{ do: 'move' }];
+  if (isSecured) back.push({ do: 'secure' });
   const newest = isDirect ? line.at(-1) : undefined;
   if (newest?.shelved === 'delete') return [];
   return [...back, newest ? { do: 'restart', n: line.length - 1, by: 'rita' } : { do: 'start', by: 'rita' }];

@@ -15,6 +15,8 @@ export type Place = {
   space?: Space;
   /** The person for whom the definition has this place. Missing if it was added, or comes from a role. */
   named?: Person;
+  /** Set if the definition or an admin gave the place, in a step that asks outsiders. */
+  admitsOutsider?: boolean;
   /** A role needn't ask these people again while the place exists. */
   handedOnBy?: Person[];
   /** Who had the place before a space's admin gave it away. */
@@ -65,6 +67,8 @@ export type Memory = {
   content: Content;
   space: Space;
   ben?: 'away' | 'delegate' | 'leave';
+  hasOliAccess?: boolean;
+  isSecured?: boolean;
   rejections: number;
   line: Approval[];
 };
@@ -91,6 +95,10 @@ export const copyOf = (memory: Memory): Memory => ({
 });
 
 export const isGone = ({ ben }: Memory, who: Person): boolean => who === 'ben' && ben === 'leave';
+export const lacksAccess = ({ hasOliAccess }: Memory, who: Person): boolean =>
+  who === 'pat' || (who === 'oli' && !hasOliAccess);
+export const isOpenToOutsiders = ({ scope }: Setup, { space, isSecured }: Memory): boolean =>
+  !isSecured && (scope ?? space) === space;
 export const isWatched = ({ onChange }: Setup): boolean => onChange === 'mark' || onChange === 'ask-again';
 export const isFinal = ({ outcome, undo }: Approval): boolean => outcome !== undefined && undo === undefined;
 export const isObjection = (answer?: Answer): boolean =>
@@ -101,6 +109,7 @@ export const placeOf = ({ places }: Step, who: Person): Place | undefined => pla
 
 /** A named person's place exists even if they have left. A role has only its active members. */
 export function definedPlaces({ asks }: StepSetup, memory: Memory): Place[] {
+  if (asks === 'field') return [];
   if (asks !== 'role') return asks.map((who) => ({ who, named: who, kind: 'own', had: 0 }));
   const { space } = memory;
   return ROLE[space].filter((who) => !isGone(memory, who)).map((who) => ({ who, kind: 'own', space, had: 0 }));
@@ -176,7 +185,7 @@ export const lineIn = (setup: Setup, memory: Memory): Told<number>[] =>
 
 export const actorOf = (memory: Memory, id: Person, step?: Step): Actor => ({
   id,
-  hasAccess: !isGone(memory, id),
+  hasAccess: !isGone(memory, id) && !lacksAccess(memory, id),
   isJiraAdmin: id === 'ada',
   isSpaceAdmin: id === 'sam' && memory.space === 'OTHER',
   isApprover: id !== 'eve' && step?.places.some(({ who, space }) => who === id && countsIn(memory.space, space)),

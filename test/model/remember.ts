@@ -8,6 +8,7 @@ import {
   hasRejection,
   isGone,
   isObjection,
+  isOpenToOutsiders,
   type Memory,
   type Place,
   placeOf,
@@ -15,7 +16,17 @@ import {
   seatOf,
 } from './memory';
 import { isSilenceConsent, type Role } from './rights';
-import { DAY, otherContent, otherSpace, PEOPLE, type Person, type Setup, type Space, type StepSetup } from './setups';
+import {
+  DAY,
+  IN_FIELD,
+  otherContent,
+  otherSpace,
+  PEOPLE,
+  type Person,
+  type Setup,
+  type Space,
+  type StepSetup,
+} from './setups';
 import type { Action, Decision, Shown, ShownApproval, ShownStep } from './story';
 
 /** After an edit, the new request waits for this long. */
@@ -60,6 +71,12 @@ export function noteAction(setup: Setup, memory: Memory, action: Action, minutes
       return;
     case 'move':
       memory.space = otherSpace(memory.space);
+      return;
+    case 'access':
+      memory.hasOliAccess = !memory.hasOliAccess;
+      return;
+    case 'secure':
+      memory.isSecured = !memory.isSecured;
       return;
     case 'away':
     case 'delegate':
@@ -153,6 +170,7 @@ function give(setup: Setup, memory: Memory, action: Of<'reassign' | 'add'>): voi
   const former = action.do === 'reassign' ? placeOf(step, action.from) : filled;
   const { kind = asApprover ? 'on-top' : 'own', named } = former ?? {};
   const place: Place = { who: action.to, named, kind, had: 0 };
+  place.admitsOutsider = admitsOutsider(at(setup.steps, action.step), roles);
   if (action.do === 'reassign' && former) inherit(place, former);
   if (roles.includes('space-admin') && !(asApprover && former)) markAsGiven(place, memory.space, former);
   // A delegate who gets a place has the request already.
@@ -161,6 +179,9 @@ function give(setup: Setup, memory: Memory, action: Of<'reassign' | 'add'>): voi
   step.places = [...step.places.filter((each) => each !== former), place];
   if (action.to === 'tom') takeDelegatesTime(placeOf(step, 'ben'));
 }
+
+const admitsOutsider = ({ asks }: StepSetup, givers: readonly Role[]): boolean =>
+  asks === 'field' && givers.includes('jira-admin');
 
 /** One person's silence can't count for two places. */
 function takeDelegatesTime(place?: Place): void {
@@ -235,6 +256,7 @@ function noteApproval(setup: Setup, memory: Memory, seen: Seen): void {
     if (isEdited && startsAnew(setup, defined)) beginRound(memory, step, -STILL_MINUTES);
     if (isOpening(step, now, seen)) open(defined, memory, step);
     if (!shown.outcome && now.status !== 'returned') dropForeignPlaces(defined, memory, step, now);
+    followField(setup, memory, step, { asks: defined.asks, status: now.status });
     followEscalation(defined, step, now);
     noteClosing(setup, memory, seen, index);
     step.status = now.status;
@@ -308,6 +330,23 @@ function dropForeignPlaces(defined: StepSetup, memory: Memory, step: Step, { awa
   const asked = own.filter(({ who }) => awaited.includes(who) || (isRole && !hasHandedOn(who)));
   for (const place of [...returning, ...asked]) if (!placeOf(step, place.who)) step.places.push(place);
   beginRound(memory, step, 0);
+}
+
+/** The field's place goes to the person in it now. An address without an account can be asked only as an outsider. */
+function followField(
+  setup: Setup,
+  memory: Memory,
+  step: Step,
+  { asks, status }: Pick<StepSetup & ShownStep, 'asks' | 'status'>,
+): void {
+  if (asks !== 'field' || status !== 'open') return;
+  const who = IN_FIELD[memory.content];
+  const canBeAsked = who !== 'pat' || isOpenToOutsiders(setup, memory);
+  step.places = step.places.filter(
+    (each) => !each.named || each.handedOnBy || each.answer || (each.who === who && canBeAsked),
+  );
+  const isKnown = step.places.some((each) => each.who === who || each.handedOnBy?.includes(who));
+  if (canBeAsked && !isKnown) step.places.push({ who, named: who, kind: 'own', had: 0, admitsOutsider: true });
 }
 
 function followEscalation(defined: StepSetup, step: Step, { awaited }: ShownStep): void {

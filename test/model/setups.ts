@@ -2,9 +2,10 @@
 
 /**
  * Rita requests. Ben and Cleo approve. Tom is a colleague, Ben's delegate, and the target of escalations. Sam administers
- * the space OTHER, and Ada administers Jira. Eve is an email address.
+ * the space OTHER, and Ada administers Jira. Eve is an email address. Oli has an account without access, and Pat is an
+ * address without an account. Both are at a domain from which a step may ask outsiders.
  */
-export const PEOPLE = ['rita', 'ben', 'cleo', 'tom', 'sam', 'ada', 'eve'] as const;
+export const PEOPLE = ['rita', 'ben', 'cleo', 'tom', 'sam', 'ada', 'eve', 'oli', 'pat'] as const;
 export type Person = (typeof PEOPLE)[number];
 export type Space = 'HOME' | 'OTHER';
 
@@ -14,12 +15,15 @@ export const DAY = 1_440;
 /** The subject has one of two contents, and an edit switches between them. */
 export type Content = 'small' | 'large';
 
+/** The address in the text field. The field is watched, so an edit of the content is an edit of the address. */
+export const IN_FIELD: Record<Content, Person> = { small: 'oli', large: 'pat' };
 export const otherContent = (content: Content): Content => (content === 'small' ? 'large' : 'small');
 export const otherSpace = (space: Space): Space => (space === 'HOME' ? 'OTHER' : 'HOME');
 
 /** All times are in minutes. */
 export type StepSetup = {
-  readonly asks: readonly Person[] | 'role';
+  /** A step that asks the text field also asks outsiders. */
+  readonly asks: readonly Person[] | 'role' | 'field';
   readonly quorum: 'all' | 'any';
   readonly together?: true;
   /** The step's condition. */
@@ -29,7 +33,7 @@ export type StepSetup = {
 };
 
 /** Actions that are played only where a definition asks for them, because each multiplies the states. */
-export type Extra = 'abstain' | 'delegate' | 'late-click' | 'pause' | 'give-anyone';
+export type Extra = 'abstain' | 'delegate' | 'late-click' | 'pause' | 'give-anyone' | 'outsiders';
 
 export type Setup = {
   readonly steps: readonly StepSetup[];
@@ -80,6 +84,13 @@ export const SETUPS = {
   parallel: { steps: [ben, { ...cleo, together: true }], onChange: 'ask-again', undo: 10 },
   address: { steps: [{ ...ben, asks: ['eve'] }], onChange: 'tell', ...inSamsSpace },
   'own-space': { steps: [ben], onChange: 'ignore', scope: 'OTHER', belongsToSpace: true, ...inSamsSpace },
+  outsiders: {
+    steps: [{ asks: 'field', quorum: 'any' }],
+    onChange: 'ask-again',
+    undo: 10,
+    scope: 'HOME',
+    extras: ['outsiders'],
+  },
 } as const satisfies Record<string, Setup>;
 
 export type SetupName = keyof typeof SETUPS;

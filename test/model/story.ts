@@ -20,6 +20,8 @@ export type Action =
   | ({ readonly do: 'remove'; readonly from: Person } & InStep)
   /** A second edit or move goes back. */
   | { readonly do: 'edit' | 'move' }
+  /** Oli gains or loses access, or a security level is set or removed. The level admits everyone who has access. */
+  | { readonly do: 'access' | 'secure' }
   /** Only Ben is ever absent. With `delegate`, Tom stands in for him. */
   | { readonly do: 'away' | 'delegate' | 'back' | 'leave'; readonly by: 'ben' }
   /** Until the next clock, until a minute before it, or through a pause of Baton that ends after it. */

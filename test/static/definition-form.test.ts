@@ -166,7 +166,7 @@ it.each([
   ['A, B, C, D, and 2 others', [asking(...'abcdef')]],
   ['People the requester chooses', [step({ asks: { type: 'chosen' } })]],
   ['eve@partner.example', [step({ asks: { type: 'external', emails: ['eve@partner.example'] } })]],
-  ['ADA and BEN + the group Finance, then the people in Approvers, and 4 more steps', everything.steps],
+  ['ADA and BEN + the group Finance, then the people in Approvers, and 5 more steps', everything.steps],
 ])('says who approves: %s', (words, flow) => {
   expect(flowWords({ flow }, (id) => id.toUpperCase())).toBe(words);
 });

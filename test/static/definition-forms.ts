@@ -33,6 +33,11 @@ export const everything: Form = {
       asks: { type: 'role', role: { id: '10', name: 'Lead' } },
       quorum: { type: 'number', pass: 2 },
     }),
+    step({
+      name: 'Manager',
+      asks: { type: 'manager', field: 'Manager' },
+      outsiders: { domains: ['lighthouse.example'] },
+    }),
     step({ name: 'Space', asks: { type: 'space-permission', permission: 'create-page' } }),
     step({
       name: 'External',

@@ -45,6 +45,7 @@ expectTypeOf({
   observe: 'edit',
   'follow-subject': 'move',
   'follow-conditions': 'edit',
+  'follow-sharing': 'secure',
   tick: 'wait',
   'note-requester': 'request-changes',
   replace: 'Not explored: it spans many lines, and the simulated days play it',
@@ -104,6 +105,7 @@ expectTypeOf({
 expectTypeOf({
   together: 'parallel',
   asks: 'plain',
+  outsiders: 'outsiders',
   quorum: 'either',
   requestChanges: 'plain',
   abstain: 'direct',
@@ -136,7 +138,8 @@ expectTypeOf({
   chosen: 'direct',
   external: 'address',
   group: LOOKUPS,
-  field: LOOKUPS,
+  field: 'outsiders',
+  manager: LOOKUPS,
   'space-permission': LOOKUPS,
   'page-owner': LOOKUPS,
 } satisfies Defined<ApproverSource['type']>);

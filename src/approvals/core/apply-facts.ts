@@ -35,6 +35,7 @@ export function applyFactsBeforeLookups(run: ApprovalRun, reading: SubjectReadin
   const observed = applyAll(run, [
     ...(steps === undefined ? [] : [{ type: 'adopt-conditions', steps } as const]),
     { type: 'follow-subject', subject },
+    { type: 'follow-sharing', subject, facts },
     followConditions,
     { type: 'note-closed', isClosed, closedSince },
     ...(mayBeRestored(run.approval) ? [] : [observationOf(run.approval, reading)]),

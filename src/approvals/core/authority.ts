@@ -75,3 +75,9 @@ function addressRefusal(role: Role, by: CommandCaller): ApprovalRefusal | undefi
   if (role !== 'space-admin' || by.role?.type !== 'space-admin') return 'address-needs-admin';
   return by.role.allowsExternal ? undefined : 'address-needs-jira-admin';
 }
+
+/** An outsider sees what an email address sees, so making one takes the same right. */
+export function mayMakeOutsiders(approval: ApprovalOwnership, by: CommandCaller): boolean {
+  const role = roleWith(approval, by, 'add');
+  return role !== undefined && addressRefusal(role, by) === undefined;
+}

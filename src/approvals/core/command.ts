@@ -1,6 +1,6 @@
 import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
 import type { Delegate } from '../../site/people/core/delegation';
-import type { Fingerprint, InvolvedPeople, Subject } from '../../site/subjects/core/model';
+import type { Fingerprint, InvolvedPeople, Subject, SubjectState } from '../../site/subjects/core/model';
 import type { FieldSource } from './content/fields';
 import type { Workday } from './deadlines/overdue';
 import type { StepDefinition } from './definition';
@@ -12,8 +12,10 @@ import type {
   DecisionSurface,
   ExcludedPerson,
   RenewalFault,
+  Step,
   StepClock,
 } from './model';
+import type { NamingProblem } from './steps/naming-problems';
 
 /** The result of looking up a step's approvers. */
 export type Staffing = {
@@ -29,7 +31,11 @@ export type Staffing = {
   /** One working day from now. Set only if someone is away. */
   readonly workdayEnd?: Instant;
   readonly barred?: readonly ExcludedPerson[];
+  /** The people who are outsiders if they can't open the work item. */
+  readonly outside?: readonly PersonId[];
+  readonly named?: Step['named'];
   readonly problem?:
+    | NamingProblem
     | 'nobody-to-ask'
     | 'nobody-active'
     | 'too-many-people'
@@ -115,6 +121,8 @@ export type ApprovalCommand =
     }
   /** Baton read the subject's current key, title and space. */
   | { readonly type: 'follow-subject'; readonly subject: Subject }
+  /** Baton read the facts that decide whether outsiders may see the work item. */
+  | ({ readonly type: 'follow-sharing' } & Pick<SubjectState, 'subject' | 'facts'>)
   /** Baton read the facts that conditions test. */
   | ({ readonly type: 'follow-conditions' } & FieldSource)
   /** `steps` holds the current definition's steps, and is empty if the definition is gone. */

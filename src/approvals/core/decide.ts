@@ -7,6 +7,7 @@ import { closeVote } from './commands/close-vote';
 import { moveDueDate, removeApprover } from './commands/direct-request';
 import { followConditions } from './commands/follow-conditions';
 import { followAbsences, noteRequester } from './commands/follow-people';
+import { followSharing } from './commands/follow-sharing';
 import { followSubject, noteAccess, noteClosed } from './commands/follow-subject';
 import { addApprover, reassign, remind } from './commands/manage-approvers';
 import { observe } from './commands/observe';
@@ -69,6 +70,8 @@ function dispatch(
       return observe(approval, command, now);
     case 'follow-subject':
       return followSubject(approval, command, now);
+    case 'follow-sharing':
+      return followSharing(approval, command);
     case 'follow-conditions':
       return followConditions(approval, command, now);
     case 'adopt-conditions':

@@ -28,7 +28,7 @@ export function execute(
 
   const events = actsFromPlace(approval, complete.value) ? decided.value.events : [];
   const [place] = events.flatMap((event) => placeUsedIn(event, actor.id) ?? []);
-  const refusal = place && placeRefusal(approval, place, fresh);
+  const refusal = place && placeRefusal(approval, place, actor, fresh);
   if (refusal !== undefined) return err(refusal);
   if (asksFirst(command) && givesPlaceInSecondStep(approval, complete.value, fresh)) return err('second-step');
   return isStale(approval, command) ? err('content-changed') : decided;
@@ -52,7 +52,7 @@ function givesPlaceInSecondStep(
 
 const isStale = (approval: Approval, command: ApprovalPersonCommand): boolean =>
   (command.type === 'decide' || command.type === 'close-vote') &&
-  !hasSeen(approval, { by: actorIdOf(command), seen: command.seen });
+  !hasSeen(approval, { ...command, by: actorIdOf(command) });
 
 const UNFIT = {
   inactive: 'person-inactive',
@@ -124,9 +124,10 @@ function placeUsedIn(event: ApprovalEvent, actor: PersonId): Place | undefined {
 function placeRefusal(
   { steps }: Approval,
   place: Place,
+  actor: VerifiedActor,
   { rights, lookups }: FreshApprovalFacts,
 ): ApprovalRefusal | undefined {
-  const holder = rights.get(place.holder);
+  const holder = place.holder === actor.id ? ok(actor) : rights.get(place.holder);
   if (!holder?.ok) return holder?.error === 'access-unknown' ? 'principal-unconfirmed' : 'principal-without-access';
 
   const step = steps[place.step];

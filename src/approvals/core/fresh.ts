@@ -35,6 +35,8 @@ export type FreshApprovalFacts = {
   readonly ahead?: readonly StaffCommand[];
   /** The rights of everyone who issued a command, the approvers they can act for, and successors. */
   readonly rights: ReadonlyMap<PersonId, ActorRights>;
+  /** The rights as outsiders of those who issued a command and have no access of their own. */
+  readonly outsiders?: ReadonlyMap<PersonId, ActorRights>;
   /** The caller's admin role, if it is relevant. A click in Slack never has a role. */
   readonly role?: AdminRole;
   /** The accounts of the people who were chosen in a Slack form. */

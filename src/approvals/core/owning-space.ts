@@ -31,7 +31,7 @@ export const spaceText = ({ product, key }: Pick<OwningSpace, 'product' | 'key'>
   `${product === 'jira' ? 'Jira' : 'Confluence'} space ${key}`;
 
 export const hasExternalApprovers = ({ steps }: Pick<DefinitionDraft, 'steps'>): boolean =>
-  steps.some(({ asks }) => asks.type === 'external');
+  steps.some(({ asks, outsiders }) => asks.type === 'external' || outsiders !== undefined);
 
 const MAX_NAME_CHARS = 100;
 const MAX_SUFFIX_CHARS = 40;

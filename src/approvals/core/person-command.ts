@@ -55,7 +55,7 @@ export function needsRole(approval: Approval, command: ApprovalPersonCommand): b
     case 'close-vote':
       return approval.steps[command.step]?.vote?.moderator !== command.by.id;
     case 'reassign':
-      return command.from !== command.by.id || isExternal(command.to);
+      return command.from !== command.by.id || isExternal(command.to) || approval.sharing !== undefined;
     case 'add-approver':
     case 'replace':
       return true;

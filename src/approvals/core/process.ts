@@ -1,10 +1,11 @@
-import type { Instant } from '../../base/shared/brand';
+import { type Instant, isExternal } from '../../base/shared/brand';
 import { err, type Result } from '../../base/shared/result';
 import type { ActorRights } from '../../site/subjects/core/rights';
 import { isDenial } from '../../site/subjects/core/rights';
+import type { Approval } from '../schema/approval-schema';
 import { applyFacts, applyFactsBeforeLookups } from './apply-facts';
 import type { ApprovalCommand, ApprovalRefusal } from './command';
-import { checksSeen, seenOf } from './content/seen';
+import { checksSeen, isFromQuote, seenOf } from './content/seen';
 import { isExpired } from './deadlines/due';
 import { noteObjection } from './deadlines/silence';
 import { timeToObject } from './deadlines/time-to-object';
@@ -12,8 +13,15 @@ import { decide } from './decide';
 import { execute } from './execute';
 import type { FreshApprovalFacts } from './fresh';
 import type { AdminRole } from './model';
-import { type ApprovalClick, actorIdOf, type DirectCall, type HousekeepingCommand } from './person-command';
+import {
+  type ApprovalClick,
+  type ApprovalPersonCommand,
+  actorIdOf,
+  type DirectCall,
+  type HousekeepingCommand,
+} from './person-command';
 import { type ApprovalRun, append, applyAll, eventsOf } from './run';
+import { hasOutsidePlace } from './steps/outsiders';
 import { refusalEvent } from './submit';
 import type { ApprovalTransition } from './transition';
 
@@ -97,12 +105,27 @@ function applyOrRefuse(
   call: DirectCall,
   fresh: FreshApprovalFacts,
 ): Result<ApprovalTransition, ApprovalRefusal> {
-  const rights = fresh.rights.get(actorIdOf(call.command)) ?? err('access-unknown' as const);
+  const rights = rightsFor(run.approval, call.command, fresh);
   if (rights.ok) return execute(run, call, rights.value, fresh);
   // The subject may have been deleted, in which case the person can't decide in the product either.
   if (run.approval.subjectDeleted) return err('subject-deleted');
   return rights.error === 'access-unknown' && run.approval.status === 'cancelled' ? err('approval-closed') : rights;
 }
+
+function rightsFor(approval: Approval, command: ApprovalPersonCommand, fresh: FreshApprovalFacts): ActorRights {
+  const id = actorIdOf(command);
+  const own = fresh.rights.get(id) ?? err('access-unknown' as const);
+  if ((own.ok && !isExternal(id)) || !hasOutsidePlace(approval, id, 'step' in command ? command.step : undefined))
+    return own;
+  const outside = (fresh.reading && fresh.outsiders?.get(id)) ?? err('access-unknown' as const);
+  return outside.ok && (approval.sharing?.isStopped || !isForOutsiders(command)) ? err('no-access') : outside;
+}
+
+/** An outsider decides only where they are shown the content: through their link, or below the quote. */
+const isForOutsiders = (command: ApprovalPersonCommand): boolean =>
+  command.type === 'decide'
+    ? command.via === 'email' || (command.via === 'slack' && isFromQuote(command.seen))
+    : command.type === 'withdraw' || command.type === 'ask';
 
 export function doHousekeeping(
   run: ApprovalRun,

@@ -15,6 +15,7 @@ import type {
   StepCloseReason,
 } from './model';
 import { evaluateStep } from './steps/evaluate';
+import { NAMING_PROBLEMS } from './steps/naming-problems';
 import { groupsOf, isPassed, isUndecided, needsLookup, termsOf, toClosedStep, toOpenStep } from './steps/steps';
 
 /**
@@ -205,6 +206,7 @@ const NO_APPROVERS: readonly DeadlockReason[] = [
   'group-hidden',
   'role-hidden',
   'too-many-permissions',
+  ...NAMING_PROBLEMS,
 ];
 
 export function withoutDeadlock({ deadlock: _, ...step }: OpenStep): OpenStep {

@@ -4,6 +4,7 @@ import type { ChannelUse } from '../../messaging/workspaces/channels-in-use';
 import type { Connection } from '../../messaging/workspaces/connections';
 import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
 import { mapDefinitionIds } from '../core/definition-ids';
+import { hasExternalApprovers } from '../core/owning-space';
 import type { Definitions } from './definitions';
 import { problemsOf } from './space/problems';
 
@@ -30,7 +31,7 @@ export async function channelsIn(
 
 export async function definitionsNeedingMail({ definitions }: Deps): Promise<readonly string[]> {
   const active = await definitions.list('active');
-  return active.filter(({ steps }) => steps.some(({ asks }) => asks.type === 'external')).map(({ name }) => name);
+  return active.filter(hasExternalApprovers).map(({ name }) => name);
 }
 
 type HealthDeps = Deps & Parameters<typeof problemsOf>[0] & { vocabulary: Pick<Vocabulary, 'unmatchedIn'> };

@@ -10,6 +10,7 @@ import { currentContent } from '../core/approval';
 import type { ApprovalRefusal } from '../core/command';
 import type { Approval } from '../core/model';
 import type { ApprovalPersonCommand } from '../core/person-command';
+import { hasOutsidePlace } from '../core/steps/outsiders';
 import { principalsOf } from '../core/steps/seat';
 import { type DecisionLink, readToken, toPersonMark } from '../notify/link';
 import { deadlineZoneOf } from '../notify/words/due';
@@ -38,8 +39,8 @@ type Deps = RendererDeps & {
   correlation: string;
   log: Log;
   mayOpen: (approval: Approval, person: PersonId) => Promise<boolean>;
-  /** Whether the approval's definition may no longer share the subject's content. */
-  isWithheld: (approval: Approval) => Promise<boolean>;
+  /** Whether the approval's definition may no longer share the subject's content, at all or with this outsider. */
+  isWithheld: (approval: Approval, outsider: PersonId | undefined) => Promise<boolean>;
 };
 
 const MAX_BODY_CHARS = 64 * 1_024;
@@ -93,11 +94,16 @@ export function createExternalPage(deps: Deps) {
   async function respondTo(visit: ExternalVisit | undefined, request: PageRequest): Promise<PageAnswer> {
     const input = inputOf(request);
     if (visit === undefined) return toNoticePage(NOTICE['not-found'], renderTypedText(input));
-    const isWithheld = await deps.isWithheld(visit.stored.state);
+    const isWithheld = await deps.isWithheld(visit.stored.state, await outsiderIn(visit));
     if (!isWithheld && !(await hasNoPrincipalWithAccess(visit)))
       return request.method === 'POST' ? submit(visit, input) : show(visit, {});
     await noteRefused(visit, input);
     return toNoticePage(isWithheld ? WITHHELD : NO_PRINCIPAL, renderTypedText(input));
+  }
+
+  async function outsiderIn(visit: ExternalVisit): Promise<PersonId | undefined> {
+    const holder = visit.stored.state.sharing && (await holderIn(visit));
+    return hasOutsidePlace(visit.stored.state, holder, visit.link.step) ? holder : undefined;
   }
 
   async function holderIn({ link, stored }: ExternalVisit): Promise<PersonId | undefined> {

@@ -5,6 +5,7 @@ import { keepsWaiting } from '../core/deadlines/overdue';
 import { decide } from '../core/decide';
 import type { Approval, ApprovalOutcome, Decision, DecisionKind, OpenStep, Step } from '../core/model';
 import { isUnnamedAddress } from '../core/steps/eligibility';
+import { hasOutsidePlace } from '../core/steps/outsiders';
 import { seatOf } from '../core/steps/seat';
 import { deciderOf, isEscalatedTo, readersOf } from '../core/steps/steps';
 import type { DecisionLink } from '../notify/link';
@@ -47,7 +48,7 @@ type BlockedState =
 
 const KINDS: readonly DecisionKind[] = ['approve', 'reject', 'vote', 'request-changes', 'abstain'];
 
-/** `markOf` is used to identify the link's recipient. Only external approvers can match. */
+/** `markOf` is used to identify the link's recipient. Only external approvers and outsiders can match. */
 export function linkStateOf(
   approval: Approval,
   link: DecisionLink,
@@ -102,7 +103,7 @@ function undecidedState(
     step,
     kinds: KINDS.filter((kind) => isOffered(step, kind)),
     oneOption: step.vote?.choice === 'single' || isEscalatedTo(step, approver),
-    change: changeFor(approval, seat.value, person),
+    change: changeFor(approval, seat.value, person, true),
     inPlaceOf: approver.id === person ? undefined : approver.id,
   };
 }
@@ -122,12 +123,14 @@ const BLOCKED_BY: Partial<Record<string, BlockedState>> = {
   'person-excluded': 'excluded',
 };
 
-/** Finds the address that a link was sent to, among the step's current and former approvers and delegates. */
+/** Finds the person whom a link was sent to, among the step's current and former approvers and delegates. */
 export function holderOf(
   { steps }: Approval,
   link: DecisionLink,
   markOf: (person: PersonId) => string,
 ): PersonId | undefined {
   const readers = readersOf(steps[link.step] ?? { approvers: [] });
-  return [...readers.keys()].find((each) => isExternal(each) && markOf(each) === link.person);
+  return [...readers.keys()].find(
+    (each) => (isExternal(each) || hasOutsidePlace({ steps }, each, link.step)) && markOf(each) === link.person,
+  );
 }

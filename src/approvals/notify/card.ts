@@ -1,4 +1,5 @@
-import { isExternal, type PersonId } from '../../base/shared/brand';
+import type { PersonId } from '../../base/shared/brand';
+import { readsFromOutside } from '../../messaging/core/stored-access';
 import { phrase } from '../../messaging/templates/phrase';
 import type { Review } from '../../messaging/templates/review';
 import { closingContent } from '../core/content/page-versions';
@@ -11,6 +12,7 @@ import { fieldEntries } from './words/conditions';
 type CardReader = {
   /** Undefined for a channel. */
   readonly id?: PersonId;
+  readonly outside?: true;
   /** The place in which the reader can decide now. */
   readonly seat?: Seat;
   /** Comment texts, keyed by sequence number. Without them, the card has no remarks. */
@@ -35,9 +37,10 @@ export type ApprovalCard = Pick<Review, 'note' | 'noteLabel'> & {
 };
 
 /** `approval` is the reader's view of it. */
-export function cardOf(approval: Approval, { id, seat, comments }: CardReader): ApprovalCard {
+export function cardOf(approval: Approval, { id, outside, seat, comments }: CardReader): ApprovalCard {
   const { subject, note, listing } = approval;
-  const showsSpace = subject.kind === 'page' && (id === undefined || !isExternal(id));
+  const isOutside = readsFromOutside({ recipient: id, outside });
+  const showsSpace = subject.kind === 'page' && !isOutside;
   const card: ApprovalCard = {
     space: showsSpace ? (subject.containerName ?? subject.container) : undefined,
     version: closingContent(approval).version,
@@ -50,7 +53,7 @@ export function cardOf(approval: Approval, { id, seat, comments }: CardReader): 
   if (id === undefined || seat === undefined) return card;
 
   const { step, approver } = seat;
-  const change = changeFor(approval, seat, id);
+  const change = changeFor(approval, seat, id, isOutside);
   const remarks = remarksOf(approval, seat, { id, comments });
   const formerHolder = formerHolderOf(step, id);
   return {

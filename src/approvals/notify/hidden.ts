@@ -1,4 +1,5 @@
 import type { Notification } from '../../messaging/core/model';
+import { readsFromOutside } from '../../messaging/core/stored-access';
 import { defineView, hiddenSubject, type View } from '../../site/subjects/core/view';
 import type { Approval } from '../core/model';
 
@@ -35,11 +36,11 @@ export const hasUnshownContent = (approval: Approval, row: Pick<Notification, 's
 
 /**
  * The view for replies that can't wait for an access check. It reveals no more than the clicked message already shows,
- * and a channel's message shows no fields.
+ * and a message to a channel or an outsider shows no fields.
  */
 export const viewAsShownIn = (approval: Approval, message: Notification | undefined): View<Approval> =>
   approvalView(
-    message && (message.recipient === undefined || lacksFields(approval, message))
+    message && (message.recipient === undefined || readsFromOutside(message) || lacksFields(approval, message))
       ? { ...approval, fields: undefined }
       : approval,
     message === undefined || message.hidden || hasChangedSinceShown(approval, message) ? 'unknown' : 'yes',

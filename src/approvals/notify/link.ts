@@ -1,7 +1,7 @@
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import { createSigningKey } from '../../base/ledger/signing-key';
 import type { Ports } from '../../base/ports';
-import { type ApprovalId, type ExternalId, type Instant, type PersonId, toApprovalId } from '../../base/shared/brand';
+import { type ApprovalId, type Instant, type PersonId, toApprovalId } from '../../base/shared/brand';
 import type { Notification } from '../../messaging/core/model';
 import { keepsWaiting } from '../core/deadlines/overdue';
 import type { Approval } from '../core/model';
@@ -74,10 +74,7 @@ const LIFE_MS = 30 * 24 * 3_600_000;
 
 export function createLinks({ key, pageUrl }: Deps) {
   /** A retry gets the same link, so that the email stays identical. */
-  return async function linkFor(
-    context: LinkContext,
-    recipient: ExternalId,
-  ): Promise<{ url: string; until?: Instant }> {
+  return async function linkFor(context: LinkContext, recipient: PersonId): Promise<{ url: string; until?: Instant }> {
     const [secret, base] = await Promise.all([key(), pageUrl()]);
     const url = new URL(base);
     const terms = termsOf(context, recipient);
@@ -87,7 +84,7 @@ export function createLinks({ key, pageUrl }: Deps) {
   };
 }
 
-function termsOf({ approval, row }: LinkContext, recipient: ExternalId) {
+function termsOf({ approval, row }: LinkContext, recipient: PersonId) {
   const index = stepOf(approval, row, recipient);
   const step = approval.steps[index];
   const current = (step === undefined ? undefined : readersOf(step).get(recipient)) ?? 0;
@@ -100,7 +97,7 @@ function termsOf({ approval, row }: LinkContext, recipient: ExternalId) {
 }
 
 /** A notice is about the whole approval, so its link leads to the step in which the reader can decide. */
-function stepOf(approval: Approval, { kind, step, createdAt }: LinkContext['row'], recipient: ExternalId): number {
+function stepOf(approval: Approval, { kind, step, createdAt }: LinkContext['row'], recipient: PersonId): number {
   if (kind !== 'notice') return step;
   const seat = seatOf(approval, recipient, { at: createdAt });
   return seat.ok ? seat.value.index : step;

@@ -1,8 +1,8 @@
-import { type ApprovalId, type ExternalId, isExternal } from '../../base/shared/brand';
+import type { ApprovalId, PersonId } from '../../base/shared/brand';
 import { lazily } from '../../base/shared/lazily';
 import { CLOSING_EMAIL, type Notification } from '../../messaging/core/model';
 import type { RenderContext, Texts } from '../../messaging/core/notifier';
-import { accessIn } from '../../messaging/core/stored-access';
+import { accessIn, readsFromOutside } from '../../messaging/core/stored-access';
 import { renderComment, renderMention } from '../../messaging/templates/comment';
 import { companyFromUrl } from '../../messaging/templates/company';
 import { withNamedPeople } from '../../messaging/templates/named-people';
@@ -12,7 +12,7 @@ import type { SubjectKey } from '../../site/subjects/core/model';
 import type { View } from '../../site/subjects/core/view';
 import type { FieldNames } from '../../site/subjects/reading/field-names';
 import { effectsOf } from '../core/approval';
-import { seenOf } from '../core/content/seen';
+import { seenInQuote, seenOf } from '../core/content/seen';
 import { isDirect } from '../core/direct';
 import type { Approval } from '../core/model';
 import { chosenFor } from '../core/steps/chosen';
@@ -41,14 +41,18 @@ type Deps = {
   /** Loads the comment texts, keyed by the sequence number of their decision or question. */
   commentsOf: (id: ApprovalId) => Promise<ReadonlyMap<number, string>>;
   /** The link to an external approver's decision page. */
-  linkFor: (about: { approval: Approval; row: Notification }, recipient: ExternalId) => Promise<PersonalLink>;
+  linkFor: (about: { approval: Approval; row: Notification }, recipient: PersonId) => Promise<PersonalLink>;
   definitions: Pick<Definitions, 'find'>;
+  /** The watched content for an outsider's direct message. Undefined if they have to read it through their link. */
+  quoteOf: (approval: Approval) => Promise<string | undefined>;
+  /** Whether the Slack user of an outsider's message may decide. If not, it must not carry their link. */
+  isTrusted: (row: Notification) => Promise<boolean>;
   approvalsOf: (subject: SubjectKey) => Promise<readonly Approval[]>;
 };
 
 /** Renders all notifications of an approval. */
 export const createTexts =
-  ({ directory, loadFieldNames, commentsOf, linkFor, definitions, approvalsOf, siteTitle }: Deps) =>
+  ({ directory, loadFieldNames, commentsOf, linkFor, definitions, approvalsOf, siteTitle, quoteOf, isTrusted }: Deps) =>
   (approval: Approval, sequence: number): Texts => {
     const { subject } = approval;
     const loadComments = lazily(() => commentsOf(approval.id));
@@ -82,10 +86,10 @@ export const createTexts =
       return { message, link, company, reading: await withNamedPeople(directory, message, context) };
     }
 
-    /** Empty for a reader with an account. */
+    /** Empty unless the reader is an external approver or an outsider. */
     async function forExternal(row: Notification): Promise<ExternalMailOptions> {
       const { recipient, topic } = row;
-      if (recipient === undefined || !isExternal(recipient)) return {};
+      if (recipient === undefined || !readsFromOutside(row)) return {};
       const link = topic === CLOSING_EMAIL ? undefined : await linkFor({ approval, row }, recipient);
       return { link, company: companyFromUrl(subject.url, await siteTitle()).name };
     }
@@ -93,11 +97,14 @@ export const createTexts =
     return {
       async slack(context, behavior) {
         const { message, reading, link } = await prepare(context, false, behavior.commentsInChannels);
-        return renderMessage(message, reading, {
+        const { row } = context;
+        const quote = row.outside && message.offers?.decide ? await quoteOf(approval) : undefined;
+        const isDistrusted = row.outside && !(await isTrusted(row));
+        return renderMessage({ ...message, excerpt: quote ?? message.excerpt }, reading, {
           subject: shownTo(context.row).subject,
           sequence,
-          seen: seenOf(approval),
-          behavior,
+          seen: quote === undefined ? seenOf(approval) : seenInQuote(approval),
+          behavior: isDistrusted ? { ...behavior, actWithoutLogin: false } : behavior,
           ends: approval.listing?.ends,
           page: link?.url,
         });
@@ -136,11 +143,11 @@ const nameKnownTo = (
  */
 export function hasComments(
   { status, steps }: Approval,
-  { kind, step, recipient, topic }: Pick<Notification, 'kind' | 'step' | 'recipient' | 'topic'>,
+  { kind, step, recipient, topic, outside }: Pick<Notification, 'outside' | 'kind' | 'step' | 'recipient' | 'topic'>,
 ): boolean {
   const quotes = noticeTypeOf({ topic })?.quotes;
   if (quotes === 'questions') return true;
-  if (recipient === undefined ? kind !== 'channel-request' : isExternal(recipient)) return false;
+  if (recipient === undefined ? kind !== 'channel-request' : readsFromOutside({ recipient, outside })) return false;
   const showsAll = status !== 'pending' || quotes === 'decisions';
   const shown = steps.filter((each, index) => showsAll || (kind !== 'notice' && index === step && 'closedAt' in each));
   return decisionsIn(shown).some(({ decision }) => decision.commented);
@@ -164,7 +171,7 @@ export function messageOf(source: MessageSource & { readonly approval: View<Appr
  */
 function withOrigin(message: ApprovalMessage, { approval, row }: MessageSource): ApprovalMessage {
   const { facts = [], offers, review } = message;
-  const isOutsider = row.hidden || (row.recipient !== undefined && isExternal(row.recipient));
+  const isOutsider = row.hidden || readsFromOutside(row);
   if (!isDirect(approval.definition) || isOutsider || offers?.decide !== undefined || review?.note) return message;
   const requester = nameFor(row.recipient, approval.requester, 'You');
   const asked = namesFor(row.recipient, chosenFor(approval, 0));

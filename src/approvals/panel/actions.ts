@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { type Answer, answered, type RefusedAnswer, refused } from '../../base/shared/answer';
 import { type AccountId, type ApprovalId, isExternal } from '../../base/shared/brand';
 import { normalizeText } from '../../base/shared/names';
+import type { AccountKinds } from '../../clients/atlassian/jira/people';
 import { call } from '../../features/call';
 import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
 import type { ShownSubject } from '../../site/subjects/core/model';
@@ -119,6 +120,7 @@ export function createActionCalls(deps: PanelContext) {
 
   async function toCommand(what: PlainAction, approval: Approval, id: AccountId): Promise<ApprovalPersonCommand> {
     const by = { id };
+    const kindsIn = (step: number): AccountKinds => ({ withCustomers: approval.steps[step]?.outsiders !== undefined });
     switch (what.type) {
       case 'cancel':
         return { type: 'cancel', by };
@@ -131,11 +133,11 @@ export function createActionCalls(deps: PanelContext) {
       case 'remove-approver':
         return { ...what, by };
       case 'reassign': {
-        const { id: to, active } = await people.resolvePerson(what.to);
+        const { id: to, active } = await people.resolvePerson(what.to, kindsIn(what.step));
         return { ...what, by, to, active };
       }
       case 'add-approver': {
-        const { id: who, active } = await people.resolvePerson(what.who);
+        const { id: who, active } = await people.resolvePerson(what.who, kindsIn(what.step));
         return { ...what, by, who, active };
       }
       case 'answer':

@@ -3,6 +3,7 @@ import type { DefinitionPlaceView, DefinitionRoleView } from '../../features/per
 import type { Mention, PersonReferences } from '../../features/person/engine';
 import type { Definition } from '../core/definition';
 import type { Approval } from '../core/model';
+import { hasOutsidePlace } from '../core/steps/outsiders';
 import {
   isNeeded,
   isNeededByDefinition,
@@ -40,7 +41,9 @@ const approvalMentions = (approval: Approval): readonly Mention[] =>
       if (role === 'requester') return requesterAwaitedSince(approval) !== undefined;
       return step?.status === 'open' && isNeeded(step, role, person);
     });
-    return awaited.length === 0 ? [] : [{ person, kind: 'approval', id: approval.id, isEssential }];
+    return awaited.length === 0
+      ? []
+      : [{ person, kind: 'approval', id: approval.id, isEssential, admitsCustomer: hasOutsidePlace(approval, person) }];
   });
 
 /** A space's definition acts with its owner's access. */
@@ -52,6 +55,9 @@ const definitionMentions = (definition: Definition): readonly Mention[] =>
     kind: 'definition',
     id: definition.id,
     isEssential: person === definition.owner && needsOwner(definition),
+    admitsCustomer: definition.steps.some(
+      ({ asks, outsiders }) => outsiders && asks.type === 'user' && asks.people.includes(person),
+    ),
   }));
 
 function toView(definition: Definition, person: AccountId): DefinitionPlaceView {

@@ -16,11 +16,14 @@ import { MAX_PEOPLE } from '../core/definition';
 import type { StaffCommand } from '../core/fresh';
 import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from '../core/model';
 import { chosenFor } from '../core/steps/chosen';
+import { typedIn } from '../core/steps/outsiders';
 import { awayAmong, barredBy, type FoundPeople, staffingOf } from '../core/steps/staffing';
 import { actingRequester, requesterAwaitedSince } from '../core/steps/stand-in';
 import { readersOf } from '../core/steps/steps';
 import { isReplacedIn } from '../core/steps/succession';
 import { clockOf, workdayAfter } from './deadline-times';
+import type { NamedPeople } from './named-person';
+import type { Outsiders } from './outsiders';
 
 type Deps = {
   clock: Clock;
@@ -34,6 +37,8 @@ type Deps = {
     customersAmong(ids: readonly AccountId[]): Promise<readonly PersonId[]>;
   };
   jira: Pick<Jira, 'emails'>;
+  namedPeople: NamedPeople;
+  outsiders: Pick<Outsiders, 'among' | 'withoutDelegates'>;
   lists: Pick<PeopleLists, 'membersOf' | 'actorsOf' | 'allowedIn'>;
   delegations: {
     rulesOf(people: readonly PersonId[]): Promise<ReadonlyMap<PersonId, readonly DelegationRule[]>>;
@@ -58,7 +63,7 @@ type HiddenReason = 'group-hidden' | 'role-hidden' | 'too-many-permissions';
 export const MAX_FOUND = 10 * MAX_PEOPLE;
 
 /** Looks up the approvers and deadline of a step. */
-export function createApproverLookup({ clock, accounts, jira, lists, delegations }: Deps) {
+export function createApproverLookup({ clock, accounts, jira, lists, delegations, namedPeople, outsiders }: Deps) {
   /** Approvals in one task often have the same approvers, so reads are cached until a list has to be reloaded. */
   const shareReads = () => ({
     membersOf: lazilyFor((group: string, maxAgeMs: number) => lists.membersOf(group, MAX_FOUND, maxAgeMs)),
@@ -117,11 +122,24 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
     state: SubjectState,
     maxAgeMs: number,
   ): Promise<Staffing> {
+    if (!namesOnePerson(step, state))
+      return staffingWith(approval, step, state, await namedIn(approval, step, state, maxAgeMs));
+    const { named, problem } = await namedPeople.find(approval, step, state);
+    const staffing = { ...(await staffingWith(approval, step, state, ok(named && !problem ? [named.id] : []))), named };
+    if (problem === undefined || staffing.problem !== 'nobody-to-ask') return staffing;
+    return { ...staffing, problem, delegatingFrom: problem === 'manager-unknown' ? clock.now() + HOUR_MS : undefined };
+  }
+
+  async function staffingWith(
+    approval: Approval,
+    step: Step,
+    state: SubjectState,
+    named: Result<readonly PersonId[] | undefined, HiddenReason>,
+  ): Promise<Staffing> {
     const at = clock.now();
     const definition = approval.definition.id;
     // Added approvers stay in the step, but are checked too: they may have become inactive or set up a delegation.
     const added = step.approvers.filter((each) => each.added !== undefined && each.left === undefined);
-    const named = await namedIn(approval, step, state, maxAgeMs);
     if (!named.ok) return { people: [], excluded: [], problem: named.error };
     const found = unique([
       ...added.map(({ id }) => id),
@@ -146,20 +164,33 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
     // A delegate can be away too.
     const rules = new Map([...own, ...(await delegations.rulesOf(delegates.map(({ id }) => id)))]);
     const isActive = await activityOf(step, [...holders, ...delegates.map(({ id }) => id)]);
-    const staffing = staffingOf(await withAccounts(found, isActive), {
+    const outside = step.outsiders && (await outsiders.among(approval, step, found));
+    const asked = staffingOf(await withAccounts(found, isActive, outside), {
       ...context,
       moderator,
       delegations: withoutInactive(rules, isActive),
       addresses: await addressesOf([...barredBy(context).keys()], [...found, ...delegates.map(({ id }) => id)]),
       inactiveModerator: moderator === undefined || isActive(moderator) ? undefined : moderator,
     });
+    const staffing = await withOutsiders(approval, asked, outside);
     return staffing.away === undefined ? staffing : { ...staffing, workdayEnd: await workdayAfter(approval, step, at) };
   }
 
-  async function withAccounts(found: readonly PersonId[], isActive: (id: PersonId) => boolean): Promise<FoundPeople> {
+  const withOutsiders = async (approval: Approval, asked: Staffing, outside: Staffing['outside']): Promise<Staffing> =>
+    outside ? { ...asked, outside, people: await outsiders.withoutDelegates(approval, { ...asked, outside }) } : asked;
+
+  /** A portal customer can be asked only as an outsider. */
+  async function withAccounts(
+    found: readonly PersonId[],
+    isActive: (id: PersonId) => boolean,
+    outside: readonly PersonId[] = [],
+  ): Promise<FoundPeople> {
     const inactive = found.flatMap((id) => (isExternal(id) || isActive(id) ? [] : [id]));
     const customers = inactive.length === 0 ? [] : await accounts.customersAmong(inactive).catch(ignoreRefusal);
-    const people = found.map((id) => ({ id, active: isActive(id), isCustomer: customers?.includes(id) || undefined }));
+    const people = found.map((id) => {
+      const isCustomer = customers?.includes(id) || undefined;
+      return isCustomer && outside.includes(id) ? { id, active: true } : { id, active: isActive(id), isCustomer };
+    });
     return { people };
   }
 
@@ -204,14 +235,21 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
     }
   }
 
+  async function onePersonIn(approval: Approval, step: Step, state: SubjectState): Promise<Principals> {
+    if (!namesOnePerson(step, state)) return NO_PEOPLE;
+    const { named, problem } = await namedPeople.find(approval, step, state);
+    return named && !problem ? { users: [named.id], groups: [] } : NO_PEOPLE;
+  }
+
   /** The people and the groups that the step names. */
   async function principalsOf(
     approval: Approval,
     step: Step,
-    { subject, peopleFields, owner }: SubjectState,
+    state: SubjectState,
     maxAgeMs: number,
   ): Promise<Principals> {
     const { asks } = step;
+    const { subject, peopleFields, owner } = state;
     switch (asks.type) {
       case 'chosen':
         return { users: chosenFor(approval, approval.steps.indexOf(step)), groups: [] };
@@ -224,7 +262,9 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
       case 'group':
         return { users: [], groups: asks.groups.map(({ id }) => id) };
       case 'field':
-        return peopleFields[asks.field.id] ?? NO_PEOPLE;
+        return peopleFields[asks.field.id] ?? onePersonIn(approval, step, state);
+      case 'manager':
+        return onePersonIn(approval, step, state);
       case 'role':
         return subject.kind === 'work-item' ? shared.actorsOf(spaceOf(subject), asks.role.id, maxAgeMs) : NO_PEOPLE;
       case 'space-permission':
@@ -273,6 +313,9 @@ export const emptyStateOf = ({ subject }: Approval): SubjectState => ({
 function ignoreRefusal(error: unknown): undefined {
   if (!(error instanceof PermanentError)) throw error;
 }
+
+const namesOnePerson = (step: Step, state: SubjectState): boolean =>
+  step.asks.type === 'manager' || typedIn(step, state) !== undefined;
 
 const MEMBER_LIST_TYPES: readonly Step['asks']['type'][] = ['group', 'role', 'space-permission'];
 

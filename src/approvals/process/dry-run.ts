@@ -84,7 +84,8 @@ export function createDryRun({
       ...each,
       awayUntil: awayUntil({ ...approval, away }, each.id, places),
     }));
-    const cannotOpen = await withoutAccess(people, state.subject);
+    const needAccess = people.filter(({ id }) => approval.sharing?.isStopped || !staffing.outside?.includes(id));
+    const cannotOpen = await withoutAccess(needAccess, state.subject);
     const problem = problemOf(step, staffing) ?? (await warningFor(approval, step, state));
     return { ...known, people, cannotOpen, excluded, problem, clock: staffed.clock };
   }

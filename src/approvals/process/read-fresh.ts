@@ -1,4 +1,4 @@
-import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
+import { type AccountId, type Instant, isExternal, type PersonId } from '../../base/shared/brand';
 import { PermanentError, TransientError } from '../../base/shared/errors';
 import { lazilyFor } from '../../base/shared/lazily';
 import { inParallel } from '../../base/shared/parallel';
@@ -35,6 +35,7 @@ import type { StoredApproval } from '../store/store';
 import { type ApproverLookup, emptyStateOf } from './approver-lookup';
 import { arrivalsIn } from './arrivals';
 import { workdaysOf } from './deadline-times';
+import type { Outsiders } from './outsiders';
 import type { Origin, Roles } from './roles';
 
 export type FreshDeps = {
@@ -42,6 +43,7 @@ export type FreshDeps = {
   definitions: Pick<Definitions, 'load'>;
   rights: Pick<RightsCheck, 'rightsOf'>;
   roles: Pick<Roles, 'roleOf'>;
+  outsiders: Pick<Outsiders, 'rightsOf'>;
   approverLookup: Pick<ApproverLookup, 'lookUp' | 'confirm'>;
   rows: Pick<NotificationStore, 'loadAll'>;
   delegations: Pick<Delegations, 'rulesOf'>;
@@ -84,7 +86,10 @@ export function createReadFresh(deps: FreshDeps) {
     const issuers = [...new Set(commands.map(actorIdOf))];
     // Rights are checked first, because a denial refreshes the cached account status that the lookups use.
     const issuerRights = await inParallel(MAX_CONCURRENT, issuers, rightsOf);
-    const actors = issuerRights.flatMap((each) => (each.ok ? [each.value.id] : []));
+    const outsiders = approval.sharing && (await outsidersAmong(approval, issuers, rightsOf));
+    const actors = [...issuerRights, ...(outsiders?.values() ?? [])].flatMap((each) =>
+      each.ok ? [each.value.id] : [],
+    );
     const lookups = await lookUpSteps(approval, { ...request, state }, actors);
     const successors = commands.flatMap((each) => (each.type === 'replace' ? [each.to] : []));
     const people = [...issuers, ...successors, ...representedBy(approval, lookups, { actors, at })];
@@ -94,6 +99,7 @@ export function createReadFresh(deps: FreshDeps) {
       lookups,
       ahead: state && commands.some(asksFirst) ? await lookAhead(approval, state) : undefined,
       rights: new Map(await inParallel(MAX_CONCURRENT, people, async (id) => [id, await rightsOf(id)] as const)),
+      outsiders,
       role: call && (await roleFor(roles, approval, call)),
       chosen: await chosenIn(commands, rightsOf),
       readers: await readersAtDeadline(approval, { at, rightsOf }),
@@ -101,6 +107,17 @@ export function createReadFresh(deps: FreshDeps) {
     };
     return facts as FreshApprovalFacts;
   };
+
+  async function outsidersAmong(
+    approval: Approval,
+    people: readonly PersonId[],
+    rightsOf: RightsLookup,
+  ): Promise<FreshApprovalFacts['outsiders']> {
+    const found = await inParallel(MAX_CONCURRENT, people, async (id) =>
+      isExternal(id) || !(await rightsOf(id)).ok ? [[id, await deps.outsiders.rightsOf(approval, id)] as const] : [],
+    );
+    return new Map(found.flat());
+  }
 
   async function readSubject({ subject: { kind, id, url }, steps }: Approval): Promise<SubjectState | undefined> {
     try {

@@ -3,8 +3,11 @@ import { optionalLazy } from '../../base/ledger/optional-lazy';
 import { toAccountId, toApprovalId, toDefinitionId, toPersonId } from '../../base/shared/brand';
 import { normalizeUnicode } from '../../base/shared/names';
 import type { DeepReadonly } from '../../base/shared/parse';
-import { SCHEMES, SUBJECT_KINDS } from '../../site/subjects/core/model';
+import { SUBJECT_KINDS } from '../../site/subjects/core/model';
+import { NAMING_PROBLEMS } from '../core/steps/naming-problems';
 import { exclusion as definedExclusion, definedStep, definedTerms, onExpiry, owningSpace } from './definition-contract';
+import { fingerprint } from './fingerprint-schema';
+import { namedPerson, outsidePlace, sharing } from './outsider-schema';
 import { DECISION_KINDS } from './submission-schema';
 
 /** An approval as it is stored. Its events share many of these parts. */
@@ -41,6 +44,7 @@ export const deadlockReason = z.enum([
   'group-hidden',
   'role-hidden',
   'too-many-permissions',
+  ...NAMING_PROBLEMS,
   'quorum-out-of-reach',
   'tie',
   /** The moderator's account is inactive, or the moderator is not allowed to break the tie. */
@@ -107,6 +111,7 @@ const approver = z.object({
    * it.
    */
   onTop: z.optional(z.literal(true)),
+  ...outsidePlace,
   /** Set if the approver delegates to an email address that no admin has named in this approval. */
   addressIgnored: z.optional(z.literal(true)),
   /** The person who added the approver, and why. */
@@ -154,6 +159,7 @@ const stepTerms = {
   /** The steps that joined late, after the approval had already reached this step. */
   aheadOf: z.optional(z.array(index)),
   approvers: z.array(approver),
+  named: namedPerson,
   /**
    * The minimum number of approvers that the quorum is based on: the number when the step opened, or more if people
    * have since been added to the approver field. Missing in older records.
@@ -178,7 +184,7 @@ const running = {
   deadlock: z.optional(z.object({ reason: deadlockReason, since: instant })),
   /** Time of the last approver lookup; 0 for never. */
   staffedAt: instant,
-  /** When the next known delegation or absence starts, or the next absence ends. */
+  /** When the next known delegation or absence starts, the next absence ends, or Slack is asked again for a manager. */
   delegatingFrom: z.optional(instant),
   reminders: z.number(),
   /** Time of the last reminder sent by hand. */
@@ -219,23 +225,6 @@ const step = z.discriminatedUnion('status', [
   }),
 ]);
 
-const fingerprint = z.object({
-  digest: z.string(),
-  version: z.optional(z.number()),
-  parts: z.record(
-    z.string(),
-    z.object({
-      hash: z.string(),
-      name: z.optional(z.string()),
-      textHash: z.optional(z.string()),
-      excerpt: z.string(),
-      passages: z.optional(z.array(z.string())),
-    }),
-  ),
-  files: z.optional(z.record(z.string(), z.string())),
-  scheme: z.optional(z.enum(SCHEMES)),
-  formatted: z.optional(z.boolean()),
-});
 export const change = z.object({
   part: z.string(),
   name: z.optional(z.string()),
@@ -372,6 +361,7 @@ const terms = {
   movedFrom: z.optional(z.string()),
   /** The space's ID, if the definition applies to only one space. */
   onlySpace: z.optional(z.string()),
+  sharing,
   /** Field values that are shown as details or used by step conditions. Omitted if there are none. */
   fields,
   /**

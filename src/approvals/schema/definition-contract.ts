@@ -2,7 +2,7 @@ import * as z from 'zod/mini';
 import { optionalLazy } from '../../base/ledger/optional-lazy';
 import { toAccountId, toDefinitionId, toPersonId, toSlackTeamId } from '../../base/shared/brand';
 import type { DefinitionFault } from '../../base/shared/faults';
-import { normalizeText, normalizeUnicode } from '../../base/shared/names';
+import { nameKey, normalizeText, normalizeUnicode } from '../../base/shared/names';
 import { type DeepReadonly, MAX_ISSUES, toIssues } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
 import { parseJson } from '../../base/shared/size';
@@ -27,7 +27,9 @@ const named = z.strictObject({ id: text, name: text });
 const asks = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('user'), people: z.array(account) }),
   z.strictObject({ type: z.literal('group'), groups: z.array(named) }),
-  /** A user or group field of the work item. */
+  /** The person in the requester's Slack profile field with this label. */
+  z.strictObject({ type: z.literal('manager'), field: text }),
+  /** A user or group field of the work item, or a text field with one email address. */
   z.strictObject({ type: z.literal('field'), field: named }),
   /** A role in the work item's project. */
   z.strictObject({ type: z.literal('role'), role: named }),
@@ -105,6 +107,8 @@ export const definedStep = z.strictObject({
   /** Runs at the same time as the step before it. */
   together: z._default(z.boolean(), false),
   asks,
+  /** Also asks people at these email domains who can't open the work item. */
+  outsiders: optionalLazy(() => z.strictObject({ domains: z.array(z.string().check(z.overwrite(nameKey))) })),
   quorum,
   /** Turns the step into a vote: approvers choose among options, and the quorum counts voters. */
   vote,

@@ -180,6 +180,9 @@ export const approvalEvent = z.lazy(() =>
     z.object({ type: z.literal('undo.extended'), ...onStep, until: instant }),
     z.object({ type: z.literal('subject.closed') }),
     z.object({ type: z.literal('subject.reopened') }),
+    /** A security level or a move has shut the outsiders out, or no longer does. */
+    z.object({ type: z.literal('sharing.stopped') }),
+    z.object({ type: z.literal('sharing.resumed') }),
     /** Fields that requests show have changed since the previous read. */
     z.object({ type: z.literal('fields.changed'), changes: z.array(change) }),
     z.object({ type: z.literal('steps.left-out'), ...byConditions }),

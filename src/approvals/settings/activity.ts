@@ -41,7 +41,8 @@ export async function warningsOn(deps: WarningDeps, definitions: readonly Defini
   const deactivated = definitions.flatMap((each) => {
     const names = peopleNamedIn(each).flatMap((id) => {
       const profile = profiles?.get(id);
-      return profile?.active === false ? [profile.name] : [];
+      const mayBeOutsider = profile?.isCustomer && each.steps.some(({ outsiders }) => outsiders);
+      return profile?.active === false && !mayBeOutsider ? [profile.name] : [];
     });
     return names.length === 0 ? [] : [[each.id, names] as const];
   });

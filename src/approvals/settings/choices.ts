@@ -6,19 +6,21 @@ import { MINUTE_MS } from '../../base/shared/durations';
 import { nameKey, normalizeText } from '../../base/shared/names';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../clients/atlassian/jira/jira';
+import type { SlackProfileField } from '../../clients/slack/shapes';
 import { call } from '../../features/call';
+import type { Managers } from '../../messaging/workspaces/managers';
 import type { NamedChoice } from '../views/contract';
+import { PEOPLE_FIELD_TYPES } from './approver-fields';
 
 export type EditorChoiceDeps = {
   store: Pick<Store, 'getMany' | 'setMany'>;
   clock: Clock;
   jira: Pick<Jira, 'findGroups' | 'projectRoles' | 'fields' | 'findProjects'>;
   confluence: Pick<Confluence, 'spaces'>;
+  managers: Pick<Managers, 'fields'>;
 };
 
 const MAX_SHOWN = 50;
-const PEOPLE_FIELD_TYPES = new Set(['user', 'user[]', 'group', 'group[]']);
-
 /** Leaves out personal spaces, because a site has one per person. */
 const SPACE_TYPES = ['global', 'collaboration', 'knowledge_base'];
 const SPACES_KEPT_MS = 10 * MINUTE_MS;
@@ -30,7 +32,7 @@ export const searchInput = z.object({ query: text });
 const rolesInput = z.object({ project: text.check(z.minLength(1, 'must be the key of a Jira space')) });
 
 /** Lists the options for the definition form, as the caller. Definitions refer to projects and spaces by key. */
-export function createChoiceCalls({ store, clock, jira, confluence }: EditorChoiceDeps) {
+export function createChoiceCalls({ store, clock, jira, confluence, managers }: EditorChoiceDeps) {
   const cache = createCache({ store, clock }, cachedSpaces, SPACES_KEPT_MS);
 
   async function readSpaces(): Promise<z.output<typeof cachedSpaces>> {
@@ -54,10 +56,20 @@ export function createChoiceCalls({ store, clock, jira, confluence }: EditorChoi
     /** The fields of work items. `people` is set if a step can take its approvers from the field. */
     'choices/fields': call({
       access: 'shared',
-      run: async (): Promise<Answer<readonly (NamedChoice & { people: boolean })[]>> =>
+      run: async (): Promise<Answer<readonly (NamedChoice & { people: boolean; isOneLine?: boolean })[]>> =>
         answered(
-          (await jira.fields()).map(({ id, name, type }) => ({ id, name, people: PEOPLE_FIELD_TYPES.has(type) })),
+          (await jira.fields()).map(({ id, name, type, isOneLine }) => ({
+            id,
+            name,
+            isOneLine,
+            people: PEOPLE_FIELD_TYPES.has(type),
+          })),
         ),
+    }),
+
+    'choices/profile-fields': call({
+      access: 'shared',
+      run: async (): Promise<Answer<readonly SlackProfileField[]>> => answered(await managers.fields()),
     }),
 
     'choices/projects': call({

@@ -26,6 +26,7 @@ import type { PreviewDelivery } from '../views/delivery-preview';
 import { viewDryRun } from '../views/dry-run-view';
 import { definitionId } from '../views/inputs';
 import { NO_DEFINITION, NO_SUCH_SUBJECT } from '../views/words';
+import { readApproverFields } from './approver-fields';
 import { createDeliveryCheck, type DeliveryCheckDeps } from './delivery-check';
 import { type CheckedDraft, readDraft, undefinedIfUnanswered } from './read-draft';
 
@@ -192,9 +193,10 @@ export function createEditing(deps: EditingDeps) {
     if (draft === undefined) return err(unanswered(where));
     if (!draft.ok) return err(refusedFor(draft.error));
     const found = [...(await checkName(draft.value, where)), ...(await checkFields(draft.value, where))];
-    const faults = found.filter((fault) => !(isImport && isFutileComparison(fault)));
+    const asked = await readApproverFields(deps.jira, draft.value);
+    const faults = isImport ? found.filter((fault) => !isFutileComparison(fault)) : [...found, ...asked.faults];
     if (faults.length > 0) return err(refusedFor(faults));
-    return where.stored === undefined && (await isFull(where.space)) ? err(FULL) : draft;
+    return where.stored === undefined && (await isFull(where.space)) ? err(FULL) : ok(asked.draft);
   }
 
   /** A space admin who restores a definition becomes its owner, so the same checks apply as when saving. */
@@ -253,7 +255,8 @@ export function createEditing(deps: EditingDeps) {
       if (draft === undefined) return unanswered(where);
       if (!draft.ok) return answered({ faults: draft.error });
       const taken = where.space === undefined ? [] : await checkName(draft.value, where);
-      return answered({ faults: [...taken, ...(await checkFields(draft.value, where))] });
+      const asked = await readApproverFields(deps.jira, draft.value);
+      return answered({ faults: [...taken, ...asked.faults, ...(await checkFields(draft.value, where))] });
     },
 
     async archive({ id, archived }: z.output<typeof archiveInput>, author: Author): Promise<Answer<DefinitionRow>> {

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { answered, refused, refusedFor } from '../../base/shared/answer';
+import type { DefinitionFaults } from '../../base/shared/faults';
 import { isSameName } from '../../base/shared/names';
 import { parseOrThrow } from '../../base/shared/parse';
 import { channelNote, type References } from '../../features/site-file/references';
@@ -13,8 +14,9 @@ import { type OwningSpace, spaceText } from '../core/owning-space';
 import { checkDirectSettings } from '../definition/check/terms';
 import { checkReservedName } from '../definition/check-definition';
 import type { Definitions } from '../definition/definitions';
-import { EXTERNAL_NOT_ALLOWED } from '../definition/space/check-rights';
+import { EXTERNAL_NOT_ALLOWED, OUTSIDERS_NOT_ALLOWED } from '../definition/space/check-rights';
 import { FILE_MARK, parseDraft } from '../schema/definition-contract';
+import { HOLDS_NO_APPROVERS } from './approver-fields';
 import type { DefinitionCalls } from './definitions';
 import { type DirectCalls, directInput } from './direct';
 import { policyInput, type SpaceDefinitionCalls } from './space-definitions';
@@ -63,15 +65,19 @@ export const definitionSection = (definitions: Pick<Definitions, 'list'>, calls:
     const isPolicyPlanned = earlier.some(({ kind }) => kind === SPACE_POLICY);
     const faults = [
       ...checked.value.faults
-        .filter((fault) => !isFutileComparison(fault))
-        .filter(({ problem }) => !isPolicyPlanned || problem !== EXTERNAL_NOT_ALLOWED),
+        .filter((fault) => !isFutileComparison(fault) && fault.problem !== HOLDS_NO_APPROVERS)
+        .filter(({ problem }) => !isPolicyPlanned || ![EXTERNAL_NOT_ALLOWED, OUTSIDERS_NOT_ALLOWED].includes(problem)),
       ...checkReservedName(name, present?.name),
     ];
     if (faults.length > 0) return refusedFor(faults);
     return answered({
       present: present && contentOf(present),
       wanted: contentOf({ ...definition, space }),
-      notes: [...(space ? [`The admins of ${placeText(space)} can change it.`] : []), ...notesOn(definition)],
+      notes: [
+        ...(space ? [`The admins of ${placeText(space)} can change it.`] : []),
+        ...notesOn(definition),
+        ...fieldWarnings(definition, checked.value.faults),
+      ],
       alsoTurnsOn: await references.turnedOnBy([definition.terms, ...definition.steps].map(({ delivery }) => delivery)),
       save: () =>
         calls['definitions/save'](caller, {
@@ -118,9 +124,17 @@ export const directSection = (calls: DirectCalls): Section => ({
   },
 });
 
+const fieldWarnings = ({ steps }: DefinitionDraft, faults: DefinitionFaults): readonly string[] =>
+  steps
+    .filter((_, n) => faults.some(({ field }) => field === `steps[${n}].asks.field`))
+    .map(({ name }) => `Step ${name} will be stuck: its field ${HOLDS_NO_APPROVERS}.`);
+
 const notesOn = ({ startWhen, terms, steps }: DefinitionDraft): readonly string[] => [
   ...(startWhen ? ['Starts automatically.'] : []),
   ...[terms, ...steps].flatMap(({ delivery }) => delivery?.channel ?? []).map(channelNote),
+  ...steps.flatMap(({ outsiders }) =>
+    outsiders ? `Shows the content to approvers at ${outsiders.domains.join(', ')} who can’t open it in Jira.` : [],
+  ),
   ...steps.flatMap(({ asks }) =>
     asks.type === 'external' ? `Sends the content to ${asks.emails.join(', ')}, which needs an email service.` : [],
   ),

@@ -16,6 +16,7 @@ import {
 import { clip } from '../../messaging/blocks/limits';
 import type { RefusedClick, UserAction } from '../../messaging/bridge/engine';
 import { title } from '../../messaging/bridge/views';
+import { readsFromOutside } from '../../messaging/core/stored-access';
 import type { People } from '../../site/people/core/model';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import { withoutWaiting } from '../../site/subjects/access/prompt-access';
@@ -99,9 +100,10 @@ async function approverForm(
   if (isStale) return err(await staleRefusal(about, { seen, isUrgent }, formContext));
   const shown = isAtHome ? await viewFor(approval, by, formContext.access) : viewAsShownIn(approval, message);
   if (kind === undefined) return ok(reassignForm(shown));
+  const isOutside = readsFromOutside({ recipient: by, outside: message?.outside });
   // A channel message doesn't quote changes, so it doesn't prove that the person may see them.
-  const mayQuote = (isAtHome || message?.recipient !== undefined) && !isExternal(by);
-  const change = changeFor(mayQuote ? shown : approvalView(approval, 'unknown'), seat.value, by);
+  const mayQuote = (isAtHome || message?.recipient !== undefined) && !isOutside;
+  const change = changeFor(mayQuote ? shown : approvalView(approval, 'unknown'), seat.value, by, isOutside);
   return ok({ ...(await decisionForm(shown, seat.value, { kind, by, change }, known)), private_metadata: seen });
 }
 

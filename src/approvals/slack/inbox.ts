@@ -1,4 +1,5 @@
 import type { AccountId } from '../../base/shared/brand';
+import { TransientError } from '../../base/shared/errors';
 import { oneLine } from '../../clients/mail/text';
 import { slackDate } from '../../messaging/blocks/elements';
 import { clip } from '../../messaging/blocks/limits';
@@ -12,6 +13,7 @@ import { seenOf } from '../core/content/seen';
 import { overdueSince, stepOverdueSince } from '../core/deadlines/overdue';
 import { isDirect } from '../core/direct';
 import type { Approval, OpenStep } from '../core/model';
+import { hasOutsidePlace } from '../core/steps/outsiders';
 import { principalsOf } from '../core/steps/seat';
 import { isPortalRequest } from '../core/steps/stand-in';
 import { isUndecided } from '../core/steps/steps';
@@ -28,16 +30,22 @@ import {
   waitingSince,
   waitingView,
 } from '../notify/inbox';
+import { WHERE_OUTSIDERS_DECIDE } from '../notify/slack/answers';
 import { messageButtons, openButton, remindButton } from '../notify/slack/buttons';
 import { blockIdOf } from '../notify/slack/seen';
 import { changeSentences, headingWithVersion } from '../notify/words/changed';
 import { dueDayOf } from '../notify/words/due';
 import { progressText } from '../notify/words/status';
+import type { Outsiders } from '../process/outsiders';
 
 const noun = { one: 'approval', many: 'approvals' };
 
 /** A person's approvals for App Home, `/baton list` and the digest. */
-export function inboxItems({ waiting, started }: ApprovalInbox, account: AccountId): InboxEntries {
+export function inboxItems(
+  { waiting, started }: ApprovalInbox,
+  account: AccountId,
+  outsiders: Pick<Outsiders, 'accessOf'>,
+): InboxEntries {
   // A request that was returned for changes is already listed as a task, so don't list it twice.
   const returned = new Set(waiting.flatMap(({ type, approval }) => (type === 'resubmit' ? [approval.id] : [])));
   return {
@@ -46,6 +54,13 @@ export function inboxItems({ waiting, started }: ApprovalInbox, account: Account
       needsAccess: each.type === 'resubmit' && isPortalRequest(each.approval),
       principals: each.type === 'decide' ? principalsOf(each.approval, each.index, account) : undefined,
       shownWith: (access) => ({ ...toTask(waitingView(each, access), account), click: each.click }),
+      async shownOutside() {
+        if (each.type !== 'decide' || !hasOutsidePlace(each.approval, account, each.index)) return undefined;
+        const access = await outsiders.accessOf(each.approval, account).catch((error: unknown) => {
+          if (!(error instanceof TransientError)) throw error;
+        });
+        return access === 'outside' ? toOutsiderTask(each, account) : undefined;
+      },
     })),
     requests: started
       .filter(({ id }) => !returned.has(id))
@@ -56,6 +71,13 @@ export function inboxItems({ waiting, started }: ApprovalInbox, account: Account
       })),
   };
 }
+
+const toOutsiderTask = (waiting: WaitingApproval, account: AccountId): OpenTask => ({
+  ...toTask(waitingView(waiting, 'no'), account),
+  subject: waiting.approval.subject,
+  lines: [() => WHERE_OUTSIDERS_DECIDE],
+  buttons: () => [],
+});
 
 export function toTask(waiting: View<WaitingApproval>, account: AccountId): OpenTask {
   const { approval, step } = waiting;

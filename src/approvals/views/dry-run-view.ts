@@ -6,6 +6,7 @@ import { splitAtPeople } from '../../site/subjects/core/person-token';
 import { MAX_PEOPLE } from '../core/definition';
 import type { DryRun, DryRunProblem, DryRunStep } from '../core/dry-run';
 import { needsPeople } from '../core/steps/chosen';
+import { isNamingProblem, type NamingProblem } from '../core/steps/naming-problems';
 import { excludedText, stuckText } from '../core/words';
 import type { DryRunView } from './contract';
 import type { DeliveryPreview, PreviewDelivery } from './delivery-preview';
@@ -14,7 +15,7 @@ import { asksText, quorumText, refusedText, toAwayView } from './words';
 const MAX_CONCURRENT = 4;
 
 /** These texts are short, because the page also lists who is excluded and why. */
-export const PROBLEMS: Record<DryRunProblem, string> = {
+const PROBLEMS: Record<Exclude<DryRunProblem, NamingProblem>, string> = {
   'nobody-to-ask': 'This step has no approvers.',
   'nobody-active': 'None of the approvers can decide.',
   'too-many-people': `This step has more than ${MAX_PEOPLE} approvers.`,
@@ -25,6 +26,9 @@ export const PROBLEMS: Record<DryRunProblem, string> = {
     'Some people have this permission through a team or a class such as “All Confluence admins”. Baton can’t see who they are, so they won’t be asked.',
   'quorum-out-of-reach': 'This step can’t get enough approvals.',
 };
+
+export const dryRunProblemText = (problem: DryRunProblem): string =>
+  isNamingProblem(problem) ? stuckText('This step', problem, []) : PROBLEMS[problem];
 
 /** Looks up contact methods only once for all steps that have the same delivery settings. */
 export async function viewDryRun(run: DryRun, subject: Subject, previewDelivery: PreviewDelivery): Promise<DryRunView> {
@@ -78,7 +82,7 @@ function toDryStepView(
       cannotOpen: cannotOpen.some((each) => each === id) || undefined,
     })),
     excluded: excluded.map((each) => ({ id: each.id, because: excludedText(each) })),
-    problem: problem && PROBLEMS[problem],
+    problem: problem && dryRunProblemText(problem),
     dueAt: clock?.dueAt,
     reminders: clock?.remindAt ?? [],
     escalations: clock?.escalations ?? [],

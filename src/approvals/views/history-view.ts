@@ -169,6 +169,10 @@ export function historyText(approval: Approval, event: ApprovalEvent): HistoryTe
       return [changedText(event)];
     case 'subject.closed':
       return ['The work item or page was closed, so reminders and escalation paused'];
+    case 'sharing.stopped':
+      return ['A security level or a move shut out approvers who can’t open the work item'];
+    case 'sharing.resumed':
+      return ['Approvers who can’t open the work item can take part again'];
     case 'subject.reopened':
       return ['The work item or page was reopened'];
     case 'fields.changed':

@@ -31,6 +31,8 @@ export function asksText(asks: ApproverSource, people?: number): string {
       return PERMISSION_TEXTS[asks.permission];
     case 'chosen':
       return people === undefined ? 'people chosen by the requester' : plural(people, '# person', '# people');
+    case 'manager':
+      return 'the requester’s manager';
     case 'page-owner':
       return 'the page’s owner';
     case 'external':
@@ -84,7 +86,7 @@ function ruleText(rule: QuorumRule, people: number | undefined): string {
 /** The number of approvers in a step, if the definition lists them individually. */
 export function countIn(asks: ApproverSource): { people?: number } {
   if (asks.type === 'user') return { people: asks.people.length };
-  if (asks.type === 'page-owner') return { people: 1 };
+  if (asks.type === 'page-owner' || asks.type === 'manager') return { people: 1 };
   return asks.type === 'external' ? { people: asks.emails.length } : {};
 }
 

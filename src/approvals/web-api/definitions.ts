@@ -20,7 +20,7 @@ export const definitionAnswer = z.object({
     z.object({
       name: z.string(),
       asks: withDescription(
-        z.enum(['user', 'group', 'field', 'role', 'space-permission', 'chosen', 'page-owner', 'external']),
+        z.enum(['user', 'group', 'field', 'role', 'space-permission', 'chosen', 'page-owner', 'external', 'manager']),
         'Where its approvers come from. For `chosen`, a start must name them.',
       ),
       together: withDescription(z.boolean(), 'It runs at the same time as the step before it.'),

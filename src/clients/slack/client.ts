@@ -68,6 +68,23 @@ export function createSlackClient(
       return answer === undefined ? undefined : readOrThrow(shapes.oneUser, answer, 'users.info');
     },
 
+    /** The workspace's profile fields that hold a person. */
+    async personFields(): Promise<readonly shapes.SlackProfileField[]> {
+      const { fields } = readOrThrow(shapes.teamProfile, await read('team.profile.get'), 'team.profile.get').profile;
+      return fields
+        .filter(({ type }) => type === 'user')
+        .map(({ id, label, options }) => ({
+          id,
+          name: label,
+          isLocked: Boolean(options?.is_scim || options?.is_protected),
+        }));
+    },
+
+    async profileValues(user: SlackUserId): Promise<Readonly<Record<string, { value: string }>>> {
+      return readOrThrow(shapes.userProfile, await read('users.profile.get', { user }), 'users.profile.get').profile
+        .fields;
+    },
+
     async permalink({ channel, ts }: SlackMessageRef): Promise<string> {
       const answer = await read('chat.getPermalink', { channel, message_ts: ts });
       return readOrThrow(shapes.messageLink, answer, 'chat.getPermalink').permalink;

@@ -27,6 +27,8 @@ export const METHOD_LIMITS: ReadonlyMap<string, RateLimit> = new Map([
   ['usergroups.create', TIER_2],
   ['usergroups.enable', TIER_2],
   ['usergroups.list', TIER_2],
+  ['team.profile.get', TIER_3],
+  ['users.profile.get', TIER_4],
   ['usergroups.users.update', TIER_2],
   ['users.info', TIER_4],
   ['users.list', TIER_2],

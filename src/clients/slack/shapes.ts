@@ -180,3 +180,21 @@ export const oneUserGroup = z.lazy(() => z.object({ usergroup: userGroup }));
 export const userGroups = z.lazy(() => z.object({ usergroups: z.array(userGroup) }));
 
 export const messageLink = z.lazy(() => z.object({ permalink: z.string() }));
+
+/** `isLocked` means that members can't edit the field. */
+export type SlackProfileField = { readonly id: string; readonly name: string; readonly isLocked: boolean };
+
+export const teamProfile = z.lazy(() => {
+  const isSet = z.nullish(z.union([z.boolean(), z.number()]));
+  const options = z.catch(z.nullish(z.object({ is_scim: isSet, is_protected: isSet })), undefined);
+  return z.object({
+    profile: z.object({ fields: z.array(z.object({ id: z.string(), label: z.string(), type: z.string(), options })) }),
+  });
+});
+
+/** A profile without values has `null` or an empty list. */
+export const userProfile = z.lazy(() =>
+  z.object({
+    profile: z.object({ fields: z.catch(z.record(z.string(), z.object({ value: z.catch(z.string(), '') })), {}) }),
+  }),
+);

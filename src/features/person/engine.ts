@@ -10,6 +10,8 @@ export type Mention = {
   readonly id: string;
   /** True if deactivating the person would leave the approval stuck, or keep the definition from starting. */
   readonly isEssential?: boolean;
+  /** True if the person needs no license for it, so a portal customer will do. */
+  readonly admitsCustomer?: boolean;
 };
 
 /** `isCut` means that there were too many records to read them all. */

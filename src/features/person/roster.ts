@@ -15,6 +15,7 @@ import {
   cursorAt,
   isAfter,
   isInactive,
+  isServedBy,
   matches,
   toAccount,
 } from './core/roster';
@@ -142,7 +143,7 @@ export function createRoster({ clock, profiles, rows, people, jira, everyone, sl
     const unchecked = only && named.filter((id) => !checked.includes(id));
     const { accounts, isCut } = await accountsOf([...checked, ...missed], checked);
     const inactive = accounts.filter(isInactive).flatMap((each) => {
-      const own = mentions.get(each.accountId) ?? [];
+      const own = mentions.get(each.accountId)?.filter((mention) => !isServedBy(each, mention)) ?? [];
       const stopped = own.flatMap(({ id, isEssential }) => (isEssential ? [id] : []));
       return own.length === 0 ? [] : [{ ...each, ...countPlaces(each, own), stopped }];
     });

@@ -22,10 +22,11 @@ export const SCOPES: readonly { readonly scope: string; readonly why: string }[]
   { scope: 'commands', why: `Adds the command ${APP_COMMAND}.` },
   { scope: 'usergroups:read', why: 'Optional. Finds the user group of a pool’s person on call.' },
   { scope: 'usergroups:write', why: 'Optional. Creates that group and keeps the person on call in it.' },
+  { scope: 'users.profile:read', why: 'Optional. Finds the requester’s manager in their profile.' },
 ];
 
 /** The person who installs the app may decline these scopes. */
-const OPTIONAL_SCOPES = ['usergroups:read', 'usergroups:write'];
+const OPTIONAL_SCOPES = ['usergroups:read', 'usergroups:write', 'users.profile:read'];
 
 export const scopeNames = (): readonly string[] => SCOPES.map(({ scope }) => scope);
 

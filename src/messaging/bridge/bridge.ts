@@ -62,7 +62,7 @@ export type BridgeDeps = Pick<AppHomeDeps, 'delegations' | 'preferences' | 'rule
   ) => Promise<Result<AccountId, 'not-linked' | 'still-looking'>>;
   /** Returns the trust level of the match between the account and the Slack user, and the levels that allow acting. */
   trustOf: (
-    account: AccountId,
+    account: PersonId,
     team: SlackOrigin['team'],
     user: SlackOrigin['user'],
   ) => Promise<{ readonly trust: RequiredTrust | undefined; readonly mayAct: readonly RequiredTrust[] }>;

@@ -9,6 +9,7 @@ export type SlackRefusal =
   | 'message-unknown'
   | 'message-replaced'
   | 'not-linked'
+  | 'address-not-trusted'
   | 'still-looking'
   | 'log-in-to-decide';
 
@@ -28,6 +29,8 @@ const REFUSED: Record<SlackRefusal, string> = {
   'is-bot': 'Apps cannot decide, so nothing was changed.',
   deactivated: 'This Slack account is deactivated, so nothing was changed.',
   'linked-elsewhere': `This message was meant for someone else, so nothing was changed. Type \`${APP_COMMAND} link\` in any channel to link your own account, or decide in Jira or Confluence.`,
+  'address-not-trusted':
+    'Baton can’t accept your decision from this Slack account, so nothing was changed. Use the link in your email.',
   'link-not-trusted': `Only people with a linked account can act from Slack, so nothing was changed. Type \`${APP_COMMAND} link\` in any channel to link yours, or decide in Jira or Confluence.`,
 };
 

@@ -72,6 +72,8 @@ export type InboxCandidate<T> = {
   /** The people on whose behalf the reader acts. */
   readonly principals?: readonly PersonId[];
   readonly shownWith: (access: Access) => T;
+  /** The item for a reader without access, if they are an outsider. */
+  readonly shownOutside?: () => Promise<T | undefined>;
   /** If set, a reader who can't open the subject doesn't see the item at all, not even as a placeholder. */
   readonly needsAccess?: boolean;
 };

@@ -146,6 +146,8 @@ export type Notification = PlannedNotification & {
   readonly hidden?: true;
   /** Set along with `hidden` if the product gave no answer. */
   readonly isAccessUnknown?: true;
+  /** Set if the reader was an outsider at the last check. */
+  readonly outside?: true;
   /** Whether the reader can still respond. If so, the notification is in their inbox. */
   readonly asks: boolean;
   readonly createdAt: Instant;

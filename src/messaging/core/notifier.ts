@@ -5,6 +5,7 @@ import type { AdfDocument } from '../../clients/atlassian/adf';
 import type { Mail } from '../../clients/mail/mail-api';
 import type { Message } from '../../clients/slack/client';
 import type { People } from '../../site/people/core/model';
+import type { ReaderAccess } from '../../site/subjects/core/access';
 import type { Start } from '../../site/subjects/core/closure';
 import type { Effect, Subject } from '../../site/subjects/core/model';
 import type { Delivery, SlackBehavior } from './delivery';
@@ -63,6 +64,10 @@ export type Snapshot = {
   hasUnshownContent?(row: Pick<Notification, 'recipient' | 'shown'>): boolean;
   /** The people on whose behalf the reader acts. The reader sees the subject only if one of them may see it too. */
   principalsOf?(planned: Pick<PlannedNotification, 'kind' | 'step' | 'recipient'>): readonly PersonId[];
+  /** Undefined unless the reader may be an outsider. The check replaces the usual one, before every message and update. */
+  outsiderCheckOf?(
+    planned: Pick<PlannedNotification, 'kind' | 'topic' | 'step' | 'recipient'>,
+  ): (() => Promise<ReaderAccess>) | undefined;
   /** The notice to send, once, if the reader of this request cannot open the subject. */
   accessNoticeFor?(request: PlannedNotification): PlannedNotification | undefined;
   /** Whether this person no longer needs to act. If so, and the request went by email, they get a closing email. */

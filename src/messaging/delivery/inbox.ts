@@ -25,9 +25,10 @@ export function createInboxOf(engines: readonly Engine[], access: Pick<SubjectAc
       const checked = await inParallel(
         MAX_CONCURRENT,
         entries.slice(0, slots),
-        async ({ subject, principals, shownWith, needsAccess }) => {
+        async ({ subject, principals, shownWith, shownOutside, needsAccess }) => {
           const answer = await accessOfReader({ accessOf }, subject, account, principals);
-          return needsAccess && answer === 'no' ? [] : [shownWith(answer)];
+          if (answer !== 'no') return [shownWith(answer)];
+          return needsAccess ? [] : [(await shownOutside?.()) ?? shownWith(answer)];
         },
       );
       const shown = checked.flat();

@@ -56,8 +56,8 @@ export function createPeople(ports: Ports, deps: Deps) {
   );
 
   /** Returns undefined if administrators don't trust email addresses to identify people. */
-  const slackUserWith = async (email: string) =>
-    (await actTrust.actTrust()) === 'email-match' ? confirmedUserWith(email) : undefined;
+  const slackUserWith = async (email: string, isMemberNeeded = false) =>
+    (await actTrust.actTrust()) === 'email-match' ? confirmedUserWith(email, isMemberNeeded) : undefined;
 
   const workspaceNames = async () => {
     const { connections: all } = await connections.all();

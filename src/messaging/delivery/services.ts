@@ -67,7 +67,7 @@ export function createDeliveryServices(
 
   /** Jira emails only people who can open the work item. Records without a subject belong to pools, which are in Jira. */
   async function pagePathFor({ row, snapshot }: DeliveryContext): Promise<string | undefined> {
-    if (row.recipient === undefined || isExternal(row.recipient)) return undefined;
+    if (row.recipient === undefined || isExternal(row.recipient) || row.outside) return undefined;
     const kind = snapshot.subject?.kind ?? 'work-item';
     return deps.homes.pathOf(row.recipient, kind === 'page' && row.hidden ? undefined : kind);
   }

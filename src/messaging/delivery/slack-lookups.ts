@@ -5,7 +5,7 @@ import { lazilyFor, onDemand } from '../../base/shared/lazily';
 import type { SlackClient } from '../../clients/slack/client';
 import type { Pacing } from '../../clients/slack/rate-pacing';
 import { TIMEOUT_MS } from '../../clients/slack/timeouts';
-import { linkMismatchOf, slackUserKey } from '../../site/people/core/identity';
+import { linkMismatchOf, mismatchOf, slackUserKey } from '../../site/people/core/identity';
 import type { SlackPair } from '../../site/people/core/model';
 import type { SearchedWorkspace } from '../../site/people/slack-members';
 import type { Connection, Connections } from '../workspaces/connections';
@@ -71,10 +71,11 @@ export function createSlackLookups(ports: Ports, { connections, clientOf, pacing
   }
 
   /** The member or guest who has confirmed this address. */
-  async function confirmedUserWith(email: string): Promise<SlackPair | undefined> {
+  async function confirmedUserWith(email: string, isMemberNeeded: boolean): Promise<SlackPair | undefined> {
     for (const { team, personByEmail } of await workspaces()) {
       const member = await personByEmail(email);
-      if (member?.emailConfirmed && linkMismatchOf(member, team) === undefined) return { team, user: member.id };
+      if (member?.emailConfirmed && (isMemberNeeded ? mismatchOf : linkMismatchOf)(member, team) === undefined)
+        return { team, user: member.id };
     }
     return undefined;
   }

@@ -84,6 +84,7 @@ const data = z.object({
   directly: z.optional(reason),
   hidden: z.optional(z.literal(true)),
   isAccessUnknown: z.optional(z.literal(true)),
+  outside: z.optional(z.literal(true)),
   cause: z.optional(z.object({ at: z.number(), correlation: z.string() })),
   updateCause: z.optional(z.string()),
   retries: z.optional(z.number()),

@@ -3,7 +3,7 @@ import type { People } from '../../site/people/core/model';
 import type { Subject } from '../../site/subjects/core/model';
 import { hiddenSubject } from '../../site/subjects/core/view';
 import type { Notification } from '../core/model';
-import { accessIn } from '../core/stored-access';
+import { accessIn, readsFromOutside } from '../core/stored-access';
 import { type CustomText, customTextIn, type Wording } from '../core/wording';
 import { hasLabel, type Statement } from './catalog';
 import { fillBody, fillLabel, type Line, partsOf } from './fill';
@@ -46,7 +46,7 @@ export type MessageContent = Statement & {
 
 /** The reader of a message, and the site's custom texts. */
 export type ReaderContext = {
-  readonly row: Pick<Notification, 'recipient' | 'hidden' | 'isAccessUnknown'> &
+  readonly row: Pick<Notification, 'recipient' | 'hidden' | 'isAccessUnknown' | 'outside'> &
     Partial<Pick<Notification, 'createdAt' | 'progress'>>;
   readonly people: People;
   readonly wording?: Wording;
@@ -144,19 +144,17 @@ export function compose(content: MessageContent, reading: ComposeContext, surfac
 const bodyOf = ({ omitsDefaultBody, template }: MessageContent, body: string, values: Values): readonly Line[] =>
   omitsDefaultBody && body === template.body ? [] : fillBody(body, values);
 
-function visibilityFor(
-  { recipient, hidden }: ReaderContext['row'],
-  surface: Surface,
-  commentsInChannels = false,
-): Visibility {
+function visibilityFor(row: ReaderContext['row'], surface: Surface, commentsInChannels = false): Visibility {
+  const { recipient, hidden } = row;
+  const isOutside = readsFromOutside(row);
   const isChannel = surface === 'slack' && recipient === undefined;
   // External approvers may be competitors, so they never see each other's addresses.
-  const hidesAddresses = recipient === undefined ? isChannel : isExternal(recipient);
+  const hidesAddresses = isChannel || isOutside;
   return {
     content: !hidden,
     comment: !hidden && (!isChannel || commentsInChannels) && surface !== 'comment',
-    quotes: !hidden && surface !== 'comment' && recipient !== undefined && !isExternal(recipient),
-    place: !hidden && (recipient === undefined || !isExternal(recipient)),
+    quotes: !hidden && surface !== 'comment' && recipient !== undefined && !isOutside,
+    place: !hidden && !isOutside,
     shown: (parts, standIn = 'an external approver') =>
       hidesAddresses ? parts.map((part) => (isOthersAddress(part, recipient) ? standIn : part)) : parts,
   };

@@ -26,6 +26,9 @@ const MAX_CHARS = {
   field: 1_000,
 };
 
+/** An outsider's excerpt is the whole content, and their message has no changes or review. */
+export const MAX_QUOTE_CHARS = 2_500;
+
 /** `controls` are the blocks with the engine's buttons. */
 export const renderSlackMessage = (
   content: MessageContent,
@@ -45,7 +48,7 @@ export function draftSlackMessage(
   const list = listElements(composed, people);
   // Rich text has no columns, so the fields split it in two.
   const isListApart = fields.length > 0 && list.length > 0;
-  const [text, items] = [bodyElements(composed, people), isListApart ? [] : list];
+  const [text, items] = [bodyElements(composed, reading), isListApart ? [] : list];
   const isListFirst = content.omitsDefaultBody && composed.body.length === 0;
   const body = isListFirst ? [...items, ...text] : [...text, ...items];
   const below: KnownBlock[] = isListApart ? [{ type: 'rich_text', elements: list }] : [];
@@ -80,12 +83,18 @@ function spokenLines(
 
 const unstyled = (parts: Phrase): Line => parts.map((part) => ({ part }));
 
-function bodyElements({ changed, body, excerpt, review }: ComposedMessage, people: People): RichTextBlock['elements'] {
+function bodyElements(
+  { changed, body, excerpt, review }: ComposedMessage,
+  { people, row }: ReaderContext,
+): RichTextBlock['elements'] {
   const all: RichTextBlock['elements'] = [
     ...richTextOf(changed, people, MAX_CHARS.changed),
     ...richTextOf(body, people, MAX_CHARS.body),
     ...richTextOf(review, people, MAX_CHARS.review),
-    { ...sectionOf(unstyled([excerpt]), people, MAX_CHARS.excerpt), type: 'rich_text_quote' },
+    {
+      ...sectionOf(unstyled([excerpt]), people, row.outside ? MAX_QUOTE_CHARS : MAX_CHARS.excerpt),
+      type: 'rich_text_quote',
+    },
   ];
   return all.filter(({ elements }) => elements.length > 0);
 }

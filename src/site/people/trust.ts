@@ -3,7 +3,7 @@ import { toAuditWrite } from '../../base/ledger/audit';
 import { defineDocument, sequenceOf } from '../../base/ledger/define-document';
 import { retryOnConflict } from '../../base/ledger/document';
 import type { Clock, Store } from '../../base/ports';
-import type { AccountId } from '../../base/shared/brand';
+import { type AccountId, emailOf, isExternal, type PersonId } from '../../base/shared/brand';
 import { PermanentError, TransientError } from '../../base/shared/errors';
 import { err, ok, type Result } from '../../base/shared/result';
 import type { AccountSearch } from './account-search';
@@ -111,8 +111,15 @@ export function createSlackIdentity({ store, cache, find, emailMatcher, setting 
    * Uses a single read, because a person is waiting. The caller must already have evidence that the account belongs to
    * the Slack user.
    */
-  async function trustOf(account: AccountId, team: SlackPair['team'], user: SlackPair['user']): Promise<ActingTrust> {
+  async function trustOf(account: PersonId, team: SlackPair['team'], user: SlackPair['user']): Promise<ActingTrust> {
     const pair = { team, user };
+    if (isExternal(account)) {
+      const [stored, identity] = await Promise.all([store.getMany([setting.ref]), emailMatcher.identityOf(pair)]);
+      return {
+        trust: identity?.email === emailOf(account) ? 'email-match' : undefined,
+        mayAct: setting.mayAct(stored),
+      };
+    }
     const [mine, theirs] = [accountKey(account), userKey(pair)];
     const values = await store.getMany([setting.ref, refOf(mine), refOf(theirs)]);
     const end = parseEnd(theirs, values.get(theirs));
@@ -215,7 +222,7 @@ export function createEmailMatcher({ jira, workspaces }: EmailMatcherDeps) {
       : (await import('./account-search')).findAccountByEmail(jira, found.email, async () => found.name);
   }
 
-  return { matches, accountOf };
+  return { matches, identityOf, accountOf };
 }
 
 export type EmailMatcher = ReturnType<typeof createEmailMatcher>;

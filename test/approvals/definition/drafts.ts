@@ -100,6 +100,7 @@ const email = fc.tuple(fc.nat(99), fc.nat(9)).map(([person, place]) => `anna.${p
 function askedIn(scope: Scope): fc.Arbitrary<ApproverSource> {
   const kinds = kindsOf(scope);
   const everywhere: readonly fc.Arbitrary<ApproverSource>[] = [
+    text(20).map((field): ApproverSource => ({ type: 'manager', field })),
     somePeople().map((people): ApproverSource => ({ type: 'user', people })),
     fc
       .uniqueArray(someNamed, { minLength: 1, maxLength: 3, selector: ({ id }) => id })
@@ -127,6 +128,7 @@ function askedIn(scope: Scope): fc.Arbitrary<ApproverSource> {
 /** The people whom a rule can name, and the highest number of approvals that it can require. */
 function boundsOf(asks: ApproverSource) {
   if (asks.type === 'user') return { people: asks.people, most: asks.people.length };
+  if (asks.type === 'manager') return { people: [], most: 1 };
   if (asks.type === 'external') return { people: [], most: asks.emails.length };
   return { people: ['ada', 'ben'].map(toAccountId), most: 100 };
 }
@@ -194,7 +196,11 @@ const stepIn = (scope: Scope): fc.Arbitrary<StepDefinition> =>
       exclude: fc.subarray(['requester' as const, 'assignee' as const, 'reporter' as const, 'last-editor' as const]),
       when: optional(conditionIn(scope)),
       deadline: optional(someDeadline),
-    }).map(compact),
+      outsiders: optional(record({ domains: fc.subarray(['a.example', 'b-2.co.uk'], { minLength: 1 }) })),
+    }).map((step) => {
+      const mayAskOutsiders = kindsOf(scope).includes('work-item') && step.deadline?.onExpiry !== 'approve';
+      return compact(mayAskOutsiders ? step : { ...step, outsiders: undefined });
+    }),
   );
 
 const someCalendar: fc.Arbitrary<NonNullable<Terms['calendar']>> = record({

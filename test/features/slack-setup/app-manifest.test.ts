@@ -49,7 +49,7 @@ it('sends each kind of request to its own address', () => {
 it('requests exactly the scopes that have an explanation', () => {
   expect(MANIFEST.oauth_config.scopes).toEqual({
     bot: scopeNames(),
-    bot_optional: ['usergroups:read', 'usergroups:write'],
+    bot_optional: ['usergroups:read', 'usergroups:write', 'users.profile:read'],
   });
   expect(new Set(scopeNames()).size).toBe(SCOPES.length);
   expect(SCOPES.every(({ why }) => /^[A-Z].*\.$/.test(why))).toBe(true);

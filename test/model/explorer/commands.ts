@@ -13,7 +13,8 @@ export function commandOf(
   { at, seen, unseen }: Context,
 ): ApprovalPersonCommand {
   const by = { id: toAccountId(action.by) };
-  const decision = { type: 'decide', by: idOf(action.by), via: 'api', comment: '-', seen } as const;
+  const via = action.by === 'oli' || action.by === 'pat' ? 'email' : 'api';
+  const decision = { type: 'decide', by: idOf(action.by), via, comment: '-', seen } as const;
   const gift = { by, active: true, reason: '-' };
   switch (action.do) {
     case 'approve':

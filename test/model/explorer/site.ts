@@ -6,21 +6,28 @@ import { directDefinition } from '../../../src/approvals/core/direct';
 import type { StaffCommand, SubjectReading } from '../../../src/approvals/core/fresh';
 import type { AdminRole, Approval, Step, StepClock } from '../../../src/approvals/core/model';
 import { chosenFor } from '../../../src/approvals/core/steps/chosen';
+import { addressProblem, mayBecomeOutsider } from '../../../src/approvals/core/steps/outsiders';
 import { staffingOf } from '../../../src/approvals/core/steps/staffing';
 import { isReplacedIn } from '../../../src/approvals/core/steps/succession';
-import { type PersonId, toAccountId } from '../../../src/base/shared/brand';
+import { type PersonId, toAccountId, toExternalId } from '../../../src/base/shared/brand';
 import { MINUTE_MS } from '../../../src/base/shared/durations';
 import type { DelegationRule } from '../../../src/site/people/core/delegation';
 import { fingerprintOf } from '../../../src/site/subjects/content/fingerprint';
 import * as build from '../../support/builders';
 import { at } from '../memory';
-import { type Content, type Person, ROLE, type Setup, type Space, type StepSetup } from '../setups';
+import { type Content, IN_FIELD, type Person, ROLE, type Setup, type Space, type StepSetup } from '../setups';
 
 export const LABEL = 'signed';
 const SPACE_IDS: Record<Space, string> = { HOME: '1', OTHER: '2' };
 
-export const idOf = (person: Person): PersonId => (person === 'eve' ? build.EVE : toAccountId(person));
-export const personOf = (id: PersonId): Person => (id === build.EVE ? 'eve' : (id as Person));
+const DOMAIN = 'lighthouse.example';
+const PAT = toExternalId(`pat@${DOMAIN}`);
+const ADDRESSES: Partial<Record<Person, PersonId>> = { eve: build.EVE, pat: PAT };
+export const idOf = (person: Person): PersonId => ADDRESSES[person] ?? toAccountId(person);
+export const personOf = (id: PersonId): Person => {
+  if (id === PAT) return 'pat';
+  return id === build.EVE ? 'eve' : (id as Person);
+};
 
 /** What is true outside Baton. `rules` are Ben's absences. */
 export type Facts = {
@@ -29,9 +36,12 @@ export type Facts = {
   readonly space: Space;
   readonly rules: readonly DelegationRule[];
   readonly isBenGone: boolean;
+  readonly hasOliAccess: boolean;
+  readonly isSecured: boolean;
 };
 
 function askedBy({ asks }: StepSetup): ApproverSource {
+  if (asks === 'field') return { type: 'field', field: { id: 'customfield_1', name: 'Manager email' } };
   if (asks === 'role') return { type: 'role', role: { id: '1', name: 'Role' } };
   return asks.includes('eve')
     ? { type: 'external', emails: [build.EVE] }
@@ -43,6 +53,7 @@ function stepOf(step: StepSetup, { mayAskRequester }: Setup): StepDefinition {
   const escalate = afterMinutes === undefined ? [] : [{ afterMinutes, to: toAccountId('tom') }];
   return build.step({
     asks: askedBy(step),
+    outsiders: step.asks === 'field' ? { domains: [DOMAIN] } : undefined,
     quorum: { type: quorum },
     together,
     when: when && { op: 'is', fact: 'field:summary', values: [when] },
@@ -81,11 +92,11 @@ function clockOf({ due }: Approval, step: Step, now: number): StepClock | undefi
 
 export function createSite(setup: Setup) {
   const definition = definitionOf(setup);
-  const readingsIn = (space: Space): Record<Content, SubjectReading> => {
+  const readingsIn = (space: Space, more = {}): Record<Content, SubjectReading> => {
     const readingOf = (summary: Content): SubjectReading => {
       const state = build.subjectState({
         subject: build.workItem({ container: space, containerId: SPACE_IDS[space] }),
-        facts: { project: [space], 'field:summary': [summary] },
+        facts: { project: [space], 'field:summary': [summary], ...more },
         content: { parts: { summary } },
       });
       return { state, content: fingerprintOf(state.content, definition.terms.changes), isMinor: false };
@@ -93,7 +104,10 @@ export function createSite(setup: Setup) {
     return { small: readingOf('small'), large: readingOf('large') };
   };
   const readings = { HOME: readingsIn('HOME'), OTHER: readingsIn('OTHER') };
-  const read = ({ space, content }: Pick<Facts, 'space' | 'content'>): SubjectReading => readings[space][content];
+  const level = { 'field:security': ['Staff'] };
+  const secured = { HOME: readingsIn('HOME', level), OTHER: readingsIn('OTHER', level) };
+  const read = ({ space, content, isSecured }: Pick<Facts, 'space' | 'content' | 'isSecured'>): SubjectReading =>
+    (isSecured ? secured : readings)[space][content];
 
   function roleOf(facts: Facts, by: Person): AdminRole | undefined {
     if (by !== 'sam' || facts.space !== 'OTHER') return by === 'ada' ? JIRA_ADMIN : undefined;
@@ -103,6 +117,8 @@ export function createSite(setup: Setup) {
 
   function namedIn(facts: Facts, approval: Approval, index: number): readonly PersonId[] {
     const { asks } = at(setup.steps, index);
+    if (asks === 'field')
+      return [idOf(IN_FIELD[facts.content])].filter((id) => !addressProblem(approval, at(approval.steps, index), id));
     return setup.isDirect ? chosenFor(approval, index) : (asks === 'role' ? ROLE[facts.space] : asks).map(idOf);
   }
 
@@ -123,7 +139,13 @@ export function createSite(setup: Setup) {
         room: 100,
       },
     );
-    return { type: 'staff', step: index, staffing, clock: clockOf(approval, step, facts.at) };
+    const outside = step.outsiders && [idOf('oli'), PAT].filter((id) => mayBecomeOutsider(approval, step, id));
+    return {
+      type: 'staff',
+      step: index,
+      staffing: outside ? { ...staffing, outside } : staffing,
+      clock: clockOf(approval, step, facts.at),
+    };
   }
 
   return { definition, read, roleOf, lookUp };

@@ -68,6 +68,12 @@ const statesOf = ({ line }: World): Approval[] => line.map(({ state }) => state)
 
 const ALL_ACTIVE = new Map(PEOPLE.map(idOf).map((id): [PersonId, ActorRights] => [id, ok({ id } as VerifiedActor)]));
 const WITHOUT_BEN = new Map([...ALL_ACTIVE, [BEN, err('inactive' as const)]]);
+const WITHOUT_OLI = new Map([...ALL_ACTIVE, [idOf('oli'), err('no-access' as const)]]);
+/** Ben never leaves in a story with Oli. */
+function rightsIn({ isBenGone, hasOliAccess }: Facts): FreshApprovalFacts['rights'] {
+  if (isBenGone) return WITHOUT_BEN;
+  return hasOliAccess ? ALL_ACTIVE : WITHOUT_OLI;
+}
 const NO_CHOICES: FreshApprovalFacts['chosen'] = new Map();
 
 export function createWorld(setup: Setup, core: Core) {
@@ -78,6 +84,8 @@ export function createWorld(setup: Setup, core: Core) {
     space: setup.beginsIn ?? 'HOME',
     rules: [],
     isBenGone: false,
+    hasOliAccess: false,
+    isSecured: false,
     hasLabel: false,
     line: [],
   };
@@ -91,8 +99,9 @@ export function createWorld(setup: Setup, core: Core) {
   function freshFor(world: Facts, stored: Stored, { action }: Work): FreshApprovalFacts {
     const reading = read(world);
     const { state } = stored;
-    // A command finds the approval up to date with its subject.
-    const approval = action ? state : applyFactsBeforeLookups(startRun(stored, world.at), reading).approval;
+    // A command finds the approval up to date with its subject, except that a rejected one may still admit outsiders.
+    const isCurrent = action && !(state.sharing && state.status === 'rejected');
+    const approval = isCurrent ? state : applyFactsBeforeLookups(startRun(stored, world.at), reading).approval;
     const indexes = (which: (step: Step) => boolean) => indexesOf(approval.steps, which);
     const isLookedUp = (step: Step) =>
       action?.do === 'undo' ? 'openedAt' in step : step.status === 'open' || step.status === 'resolving';
@@ -105,7 +114,8 @@ export function createWorld(setup: Setup, core: Core) {
       at: world.at,
       reading,
       lookups,
-      rights: world.isBenGone ? WITHOUT_BEN : ALL_ACTIVE,
+      rights: rightsIn(world),
+      outsiders: ALL_ACTIVE,
       role: action && roleOf(world, action.by),
       chosen: NO_CHOICES,
       readers,
@@ -134,7 +144,7 @@ export function createWorld(setup: Setup, core: Core) {
   }
 
   const unseenIn = ({ space, content }: Facts): string =>
-    read({ space, content: otherContent(content) }).content.digest;
+    read({ space, isSecured: false, content: otherContent(content) }).content.digest;
 
   /** Runs one approval until nothing is due. */
   function settle(facts: Facts, before: Stored, processed: ApprovalRun): Settled {
@@ -155,7 +165,7 @@ export function createWorld(setup: Setup, core: Core) {
   function once(facts: Facts, what: string, work: () => Settled | undefined): Settled | undefined {
     const { at: now, content, space, rules, isBenGone } = facts;
     const absences = rules.length === 0 ? '' : rules.map(({ from, until, to }) => `${from}-${until}${to}`);
-    const key = `${what} ${now - ORIGIN}${content[0]}${space[0]}${Number(isBenGone)}${absences}`;
+    const key = `${what} ${now - ORIGIN}${content[0]}${space[0]}${Number(isBenGone)}${Number(facts.hasOliAccess)}${Number(facts.isSecured)}${absences}`;
     const known = results.get(key);
     if (known !== undefined) return known || undefined;
     if (results.size >= MAX_RESULTS) results.clear();
@@ -261,6 +271,12 @@ export function createWorld(setup: Setup, core: Core) {
         if (action.do === 'edit') play.content = otherContent(play.content);
         else play.space = otherSpace(play.space);
         return processAll(play, followsSubject);
+      case 'access':
+        play.hasOliAccess = !play.hasOliAccess;
+        return true;
+      case 'secure':
+        play.isSecured = !play.isSecured;
+        return processAll(play, followsSubject);
       case 'away':
         return changeAbsence(play, []);
       case 'delegate':
@@ -334,8 +350,19 @@ export function createWorld(setup: Setup, core: Core) {
   }
 
   function playAction(before: World, action: Action): { world: World; shown: Shown } | 'refused' | undefined {
-    const { content, space, rules, isBenGone, hasLabel, line } = before;
-    const play: Play = { at: before.at + 1, content, space, rules, isBenGone, hasLabel, line, asked: [] };
+    const { content, space, rules, isBenGone, hasOliAccess, isSecured, hasLabel, line } = before;
+    const play: Play = {
+      at: before.at + 1,
+      content,
+      space,
+      rules,
+      isBenGone,
+      hasOliAccess,
+      isSecured,
+      hasLabel,
+      line,
+      asked: [],
+    };
     const isAccepted = act(play, action);
     if (!isAccepted) return isAccepted === false ? 'refused' : undefined;
     for (const { id } of core.overruledAmong(statesOf(play))) {

@@ -1,6 +1,6 @@
 import { type Instant, isExternal, type PersonId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
-import { may, type Role, roleForGivingPlace } from '../authority';
+import { may, mayMakeOutsiders, type Role, roleForGivingPlace } from '../authority';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { MAX_PEOPLE } from '../definition';
 import { type Approval, MAX_REASON_CHARS, type OpenStep, type PendingApproval } from '../model';
@@ -56,7 +56,14 @@ export function reassign(
   const refusal = refusalFor(approval, step, { who: to, active, reason });
   if (refusal !== undefined) return err(refusal);
 
-  const handover = { to, by: by.id, reason, round: firstRoundOf(step, to, at), space: spaceOf(approval, giver.value) };
+  const handover = {
+    to,
+    by: by.id,
+    reason,
+    round: firstRoundOf(step, to, at),
+    space: spaceOf(approval, giver.value),
+    byAdmin: (step.outsiders && mayMakeOutsiders(approval, by)) || undefined,
+  };
   const next = withPeople(approval, command, handOver(step, place, handover, at));
   const evaluated = reevaluateStep(next, index, { at, by: SYSTEM });
   return ok({
@@ -102,6 +109,7 @@ export function addApprover(
     onTop,
     inPlaceOf: takesPlace ? nextVacancyIn(step) : undefined,
     space: spaceOf(approval, giver.value),
+    byAdmin: (step.outsiders && mayMakeOutsiders(approval, by)) || undefined,
     called: { by: by.id, reason },
   } as const;
   const approvers = withApprover(step.approvers, who, how, firstRoundOf(step, who, at));

@@ -9,7 +9,11 @@ import { currentApprovers, deciderOf, exclusionReason, isEscalatedTo } from '../
  * Keeps approvers who have decided or were added manually, even if they cannot decide now. Approvers who were
  * reassigned are not added back.
  */
-export function mergeApprovers(step: OpenStep, { people, excluded }: Staffing, at: Instant): readonly Approver[] {
+export function mergeApprovers(
+  step: OpenStep,
+  { people, excluded, outside }: Staffing,
+  at: Instant,
+): readonly Approver[] {
   const found = new Map(people.map(({ id, delegates }) => [id, delegates]));
   const reasons = new Map(excluded.map(({ id, because }) => [id, because]));
   const known = new Set(step.approvers.map(({ id }) => id));
@@ -24,7 +28,10 @@ export function mergeApprovers(step: OpenStep, { people, excluded }: Staffing, a
   const fresh = [...found].filter(([id]) => !known.has(id) && !deciders.has(id));
   const ignoring = new Set(people.filter(({ addressIgnored }) => addressIgnored).map(({ id }) => id));
   const all = [...kept, ...fresh.map(([id, delegates]): Approver => ({ id, round: 0, delegates }))];
-  return all.map((each) => (ignoring.has(each.id) ? { ...each, addressIgnored: true } : each));
+  const marked = all.map((each) =>
+    outside && found.has(each.id) ? { ...each, outside: outside.includes(each.id) || undefined } : each,
+  );
+  return marked.map((each) => (ignoring.has(each.id) ? { ...each, addressIgnored: true } : each));
 }
 
 function mergeMissing(

@@ -2,6 +2,7 @@ import { isExternal, type PersonId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import { type Approval, MAX_COMMENT_CHARS } from '../model';
+import { hasOutsidePlace } from '../steps/outsiders';
 import { seatOf } from '../steps/seat';
 import { actingRequester } from '../steps/stand-in';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
@@ -26,7 +27,7 @@ export function awaitsAnswer(approval: Approval, { step: only, by, answer }: Que
   return answer === undefined && step?.status === 'open' && seatOf(approval, by, { only, at: step.staffedAt }).ok;
 }
 
-/** Only for external approvers, who can't comment on the subject. */
+/** Only for external approvers and outsiders, who can't comment on the subject. */
 export function askQuestion(
   approval: Approval,
   { by, step, comment }: Extract<ApprovalCommand, { type: 'ask' }>,
@@ -34,7 +35,8 @@ export function askQuestion(
 ): Result<ApprovalTransition, ApprovalRefusal> {
   const seat = seatOf(approval, by, { at, only: step });
   if (!seat.ok) return seat;
-  if (!isExternal(by) || questionsLeft(approval, by) <= 0) return err('not-allowed');
+  if (!(isExternal(by) || hasOutsidePlace(approval, by, step)) || questionsLeft(approval, by) <= 0)
+    return err('not-allowed');
   const refusal = textRefusal(comment, MAX_QUESTION_CHARS);
   if (refusal !== undefined) return err(refusal);
   const questions = [...(approval.questions ?? []), { step, by, at, sequence }];

@@ -78,7 +78,7 @@ function updateStep(
   const staffed = withStaffing(approval, step, command, at);
   const same = isSame(step, staffed) && !hasDelegationEnded(step, at);
   const isEarly = at < nextApproverLookupAt(step) && step.delegatingFrom === staffed.delegatingFrom;
-  if (same && isSameBarred(step, staffed) && isEarly) return err('unchanged');
+  if (same && hasSameNotes(step, staffed) && isEarly) return err('unchanged');
   const events = same ? [] : [staffedEvent(command.step, step, staffed)];
   // After the deadline, only a click made in time or the tick may close the step. Both need the current approvers, so
   // store them without evaluating the step.
@@ -97,6 +97,7 @@ function withStaffing(
     approvers: withSpace(step, mergeApprovers(step, staffing, at), subject.containerId),
     excluded: staffing.excluded,
     barred: staffing.barred,
+    named: staffing.named,
     staffedAt: at,
     delegatingFrom: staffing.delegatingFrom,
     clock: step.nextRequest === undefined ? (step.clock ?? clock) : step.clock,
@@ -154,5 +155,6 @@ const isSame = (one: OpenStep, other: OpenStep) =>
   JSON.stringify([one.approvers, one.excluded, one.clock]) ===
   JSON.stringify([other.approvers, other.excluded, other.clock]);
 
-/** Compared separately, because a change to the barred people doesn't affect the approvers and emits no event. */
-const isSameBarred = (one: OpenStep, other: OpenStep) => JSON.stringify(one.barred) === JSON.stringify(other.barred);
+/** Compared separately, because a change to these doesn't affect the approvers and emits no event. */
+const hasSameNotes = (one: OpenStep, other: OpenStep) =>
+  JSON.stringify([one.barred, one.named]) === JSON.stringify([other.barred, other.named]);

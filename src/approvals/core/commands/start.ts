@@ -12,6 +12,7 @@ import { hasOneSpace } from '../scope';
 import { type CarriedOver, chosenFor } from '../steps/chosen';
 import { indexesOf } from '../steps/steps';
 import { type ApprovalTransition, advance, andThen, reevaluateSteps, SYSTEM } from '../transition';
+import { sharingOf } from './follow-sharing';
 
 export type NewApproval = FieldSource &
   CarriedOver & {
@@ -40,7 +41,8 @@ export function start(
 ): Result<ApprovalTransition, StartRefusal> {
   const { id, subject, facts, basis, requester, automatic, changedBy, follows, line, chosen, note, due } = about;
   if (about.content.isTooLarge) return err('page-too-large');
-  const steps = definition.steps.map((step, index) => toStep(step, chosenFor(about, index), facts, at));
+  const defined = definition.steps.map((step) => (subject.kind === 'page' ? { ...step, outsiders: undefined } : step));
+  const steps = defined.map((step, index) => toStep(step, chosenFor(about, index), facts, at));
   if (steps.every(({ status }) => status === 'left-out')) return err('no-step-applies');
 
   const approval: PendingApproval = {
@@ -56,6 +58,7 @@ export function start(
     terms: definition.terms,
     subject,
     onlySpace: hasOneSpace(definition.scope) ? subject.containerId : undefined,
+    sharing: steps.some(({ outsiders }) => outsiders) ? sharingOf(definition.scope, about) : undefined,
     requester,
     requestedTitle: subject.kind === 'page' && !automatic && follows === undefined ? subject.title : undefined,
     formerRequesters: about.formerRequesters,
@@ -108,6 +111,7 @@ function listedApprovers(asks: StepDefinition['asks'], chosen: readonly AccountI
       return [...new Set(asks.emails.map(toExternalId))].map((id) => ({ id, round: 0, delegates: [] }));
     case 'group':
     case 'field':
+    case 'manager':
     case 'role':
     case 'space-permission':
     case 'page-owner':

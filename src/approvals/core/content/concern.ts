@@ -39,9 +39,9 @@ function watchedFields({ subject, terms: { changes } }: Approval): readonly stri
   return subject.kind === 'page' ? [PAGE_BODY] : watchedParts(changes.parts).filter((part) => part !== 'title');
 }
 
-const lookupFields = ({ asks, exclude }: Step): readonly string[] => [
+const lookupFields = ({ asks, exclude, named }: Step): readonly string[] => [
   ...(asks.type === 'field' ? [asks.field.id] : []),
-  ...(exclude.includes('reporter') ? ['reporter'] : []),
+  ...(exclude.includes('reporter') || named !== undefined ? ['reporter'] : []),
   ...(asks.type === 'page-owner' || exclude.includes('last-editor') ? [PAGE_BODY] : []),
 ];
 

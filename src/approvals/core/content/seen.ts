@@ -3,7 +3,7 @@ import { combineChanges } from '../../../site/subjects/core/changes';
 import type { ContentChange } from '../../../site/subjects/core/model';
 import { currentContent } from '../approval';
 import type { ApprovalEvent } from '../event';
-import type { Approval, Approver, Step } from '../model';
+import type { Approval, Approver, DecisionSurface, Step } from '../model';
 import { currentApprovers, isUndecided } from '../steps/steps';
 import { detailFields, fieldsRevision } from './fields';
 
@@ -26,9 +26,21 @@ export function seenOf(approval: Approval): string {
 export const checksSeen = (approval: Approval): boolean =>
   approval.terms.changes.onChange !== 'ignore' || detailFields(approval).length > 0;
 
-/** Whether the person was shown the current content. External approvers aren't shown the fields. */
-export function hasSeen(approval: Approval, { by, seen }: { readonly by: PersonId; readonly seen: string }): boolean {
-  if (isExternal(by)) return approval.terms.changes.onChange === 'ignore' || seen === currentContent(approval).digest;
+const QUOTED = '.quoted';
+/** Identifies the content in an outsider's direct message. No other button has this mark. */
+export const seenInQuote = (approval: Approval): string => currentContent(approval).digest + QUOTED;
+export const isFromQuote = (seen: string): boolean => seen.endsWith(QUOTED);
+
+type Sighting = { readonly by: PersonId; readonly seen: string; readonly via?: DecisionSurface };
+
+/** Whether the person was shown the current content. External approvers and outsiders aren't shown the fields. */
+export function hasSeen(approval: Approval, { by, seen, via }: Sighting): boolean {
+  if (isExternal(by) || via === 'email' || isFromQuote(seen))
+    return (
+      approval.terms.changes.onChange === 'ignore' ||
+      seen === currentContent(approval).digest ||
+      seen === seenInQuote(approval)
+    );
   return !checksSeen(approval) || seen === seenOf(approval);
 }
 

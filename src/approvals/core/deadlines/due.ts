@@ -17,6 +17,7 @@ export const isExpired = (step: Step, at: Instant): boolean => at >= (expiryOf(s
 /** Whether the lookup needs the subject, which may also have moved to another project or space. */
 export const needsSubject = ({ asks, exclude }: Step): boolean =>
   asks.type === 'field' ||
+  asks.type === 'manager' ||
   asks.type === 'role' ||
   asks.type === 'space-permission' ||
   asks.type === 'page-owner' ||

@@ -42,7 +42,9 @@ export const peopleInOtherSteps = ({ steps }: Steps, index: number): ReadonlySet
  */
 export const isUnnamedAddress = ({ steps }: Steps, person: PersonId): boolean =>
   isExternal(person) &&
-  !steps.some((step) => step.status !== 'left-out' && currentApprovers(step).some(({ id }) => id === person));
+  !steps.some(
+    (step) => step.status !== 'left-out' && currentApprovers(step).some(({ id, outside }) => id === person && !outside),
+  );
 
 /** Why a person can't be a delegate in this step, even with a valid delegation. */
 export function delegateRefusal(approval: Steps, index: number, person: PersonId): ApprovalRefusal | undefined {

@@ -152,7 +152,7 @@ export function placesOnOpening({ asks, vote, approvers, excluded }: OpeningStep
 }
 
 export const namesEachPerson = ({ type }: StepTerms['asks']): boolean =>
-  ['user', 'field', 'chosen', 'page-owner'].includes(type);
+  ['user', 'field', 'chosen', 'page-owner', 'manager'].includes(type);
 
 type OpeningStep = Pick<StepTerms, 'asks' | 'vote' | 'approvers' | 'excluded'>;
 

@@ -126,7 +126,7 @@ function withOwnAddresses(
 }
 
 /** Most mail services deliver `ada+x@` to `ada@`. */
-const withoutPlusTag = (address: string): string => address.replace(/\+[^@]*@/, '@');
+export const withoutPlusTag = (address: string): string => address.replace(/\+[^@]*@/, '@');
 
 function exclusionOf({ id, active, isCustomer }: FoundPerson, barred: ExclusionsByPerson): readonly ExcludedPerson[] {
   const because = barred.get(id) ?? (active ? undefined : 'inactive');

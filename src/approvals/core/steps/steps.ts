@@ -25,6 +25,8 @@ export function termsOf({
   when,
   aheadOf,
   asks,
+  outsiders,
+  named,
   quorum,
   vote,
   allow,
@@ -45,6 +47,8 @@ export function termsOf({
     when,
     aheadOf,
     asks,
+    outsiders,
+    named,
     quorum,
     allow,
     comment,
@@ -87,9 +91,9 @@ export const isPassed = (step: Step | undefined) => step?.status === 'approved' 
 export const listsPeople = ({ asks }: Pick<StepDefinition, 'asks'>): boolean =>
   asks.type === 'user' || asks.type === 'external' || asks.type === 'chosen';
 
-/** A lookup is needed if the definition doesn't list the approvers, or if some of them may have to be excluded. */
-export const needsLookup = (step: Pick<StepDefinition, 'asks' | 'exclude'>) =>
-  !listsPeople(step) || step.exclude.length > 0;
+/** A lookup is needed if the definition doesn't list the approvers, or if some of them may be excluded or outsiders. */
+export const needsLookup = (step: Pick<StepDefinition, 'asks' | 'exclude' | 'outsiders'>) =>
+  !listsPeople(step) || step.exclude.length > 0 || step.outsiders !== undefined;
 
 export const currentApprovers = (step: Pick<Step, 'approvers'>): readonly Approver[] =>
   step.approvers.filter(({ left }) => left === undefined);

@@ -12,20 +12,21 @@ type Handover = {
   readonly round?: number;
   /** Set if the admin of this space gives the place. */
   readonly space?: string;
+  readonly byAdmin?: true;
 };
 
 /** The place keeps its weight in the quorum, and its space. Its holder stays listed, so that no lookup brings them back. */
 export function handOver<S extends Places>(
   step: S,
   place: Approver,
-  { to, by, reason, round, space = place.space }: Handover,
+  { to, by, reason, round, byAdmin, space = place.space }: Handover,
   at: Instant,
 ): S {
   const left: Approver = { ...place, left: { reason: 'reassigned', at, to } };
   const isListed = step.approvers.some(({ id }) => id === place.id);
   const listed = isListed ? step.approvers : [...step.approvers, place];
   const { added, onTop, inPlaceOf = added ? undefined : place.id } = place;
-  const how = { added: added ?? 'by-hand', onTop, inPlaceOf, space, called: { by, reason } } as const;
+  const how = { added: added ?? 'by-hand', onTop, inPlaceOf, space, byAdmin, called: { by, reason } } as const;
   return {
     ...step,
     approvers: withApprover(listed, to, how, round).map((each) => (each.id === place.id ? left : each)),
@@ -37,7 +38,7 @@ export function handOver<S extends Places>(
 export function withApprover(
   approvers: readonly Approver[],
   who: PersonId,
-  how: Pick<Approver, 'added' | 'onTop' | 'inPlaceOf' | 'space' | 'called'>,
+  how: Pick<Approver, 'added' | 'onTop' | 'inPlaceOf' | 'space' | 'called' | 'byAdmin'>,
   round = roundAsDelegate(approvers, who) ?? 0,
 ): readonly Approver[] {
   const known = approvers.find(({ id }) => id === who);

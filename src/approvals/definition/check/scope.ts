@@ -41,7 +41,8 @@ export function checkWithinScope({ scope, steps, startWhen, terms }: DefinitionD
   const checkEffect = (path: string, { type }: Effect) => needs(path, KIND_OF_EFFECT[type]);
 
   return [
-    ...checkEach('steps', steps, (path, { asks, when }) => [
+    ...checkEach('steps', steps, (path, { asks, outsiders, when }) => [
+      ...needs(`${path}.outsiders`, outsiders && 'work-item'),
       ...needs(`${path}.asks`, KIND_OF_ASKED[asks.type]),
       ...(when === undefined ? [] : checkFeasible(`${path}.when`, when, scope)),
     ]),
@@ -68,6 +69,7 @@ const KIND_OF_ASKED: Readonly<Record<ApproverSource['type'], Kind | undefined>> 
   group: undefined,
   external: undefined,
   chosen: undefined,
+  manager: undefined,
   'page-owner': 'page',
   field: 'work-item',
   role: 'work-item',

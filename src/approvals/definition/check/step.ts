@@ -31,6 +31,7 @@ export const checkStep = (
 ): DefinitionFaults => [
   ...checkText(`${field}.name`, step.name, MAX_NAME_CHARS),
   ...checkAsked(`${field}.asks`, step.asks),
+  ...checkOutsiders(`${field}.outsiders`, step),
   ...checkQuorum(`${field}.quorum`, step),
   ...(step.vote === undefined ? [] : checkVote(`${field}.vote`, step.vote)),
   ...checkUnique(`${field}.exclude`, step.exclude),
@@ -64,6 +65,8 @@ function checkAsked(field: string, asks: ApproverSource): DefinitionFaults {
         ...checkFieldId(`${field}.field.id`, asks.field.id),
         ...checkText(`${field}.field.name`, asks.field.name, MAX_ID_CHARS),
       ];
+    case 'manager':
+      return checkText(`${field}.field`, asks.field, MAX_ID_CHARS);
     case 'role':
       return checkNamed(`${field}.role`, asks.role);
     case 'space-permission':
@@ -71,6 +74,21 @@ function checkAsked(field: string, asks: ApproverSource): DefinitionFaults {
     case 'page-owner':
       return [];
   }
+}
+
+const DOMAINS = { min: 1, max: 10, one: 'domain', many: 'domains' };
+const DOMAIN = /^(?=.{1,253}$)(?:[\p{L}\d][\p{L}\d-]*\.)+\p{L}[\p{L}\d-]+$/u;
+
+function checkOutsiders(field: string, { outsiders, deadline }: StepDefinition): DefinitionFaults {
+  if (outsiders === undefined) return [];
+  return [
+    ...checkCount(`${field}.domains`, outsiders.domains, DOMAINS),
+    ...checkEach(`${field}.domains`, outsiders.domains, (path, domain) =>
+      faultIf(!DOMAIN.test(domain), path, 'must be one exact domain, such as example.com'),
+    ),
+    ...checkUnique(`${field}.domains`, outsiders.domains),
+    ...faultIf(deadline?.onExpiry === 'approve', field, 'must be off in a step that approves at its deadline'),
+  ];
 }
 
 const checkPeople = (field: string, people: readonly string[]): DefinitionFaults => [
@@ -82,7 +100,7 @@ const checkPeople = (field: string, people: readonly string[]): DefinitionFaults
 /** The number of people that the step asks. Undefined if the definition doesn't specify it. */
 export function peopleIn(asks: ApproverSource): number | undefined {
   if (asks.type === 'user') return asks.people.length;
-  if (asks.type === 'page-owner') return 1;
+  if (asks.type === 'page-owner' || asks.type === 'manager') return 1;
   return asks.type === 'external' ? asks.emails.length : undefined;
 }
 
@@ -123,7 +141,7 @@ function checkRule(field: string, rule: QuorumRule, asks: ApproverSource): Defin
     case 'percent':
       return checkInteger(`${field}.percent`, rule.percent, 1, 100);
     case 'named':
-      if (asks.type === 'chosen' || asks.type === 'page-owner')
+      if (asks.type === 'chosen' || asks.type === 'page-owner' || asks.type === 'manager')
         return [{ field: `${field}.type`, problem: 'must not name people, since the step may not ask them' }];
       return [
         ...checkPeople(`${field}.people`, rule.people),

@@ -27,6 +27,8 @@ const SETTABLE_TYPES = [
   ...['priority', 'resolution', 'version', 'component'],
 ];
 
+export const OUTSIDERS_NOT_ALLOWED =
+  'must be off: a Jira admin hasn’t allowed external approvers in the definitions of spaces';
 export const EXTERNAL_NOT_ALLOWED =
   'must not be email addresses: a Jira admin hasn’t allowed external approvers in the definitions of spaces';
 
@@ -34,7 +36,8 @@ export const EXTERNAL_NOT_ALLOWED =
 export function checkSpaceRights({ steps, startWhen, terms }: Parts, allowance: Allowance): DefinitionFaults {
   const checkAction = (path: string, effect: Effect): DefinitionFaults => checkEffect(path, effect, allowance);
   return [
-    ...checkEach('steps', steps, (path, { asks, when, delivery }) => [
+    ...checkEach('steps', steps, (path, { asks, outsiders, when, delivery }) => [
+      ...faultIf(outsiders !== undefined && !allowance.allowsExternal, `${path}.outsiders`, OUTSIDERS_NOT_ALLOWED),
       ...checkAsked(`${path}.asks`, asks, allowance),
       ...checkFieldsRead(`${path}.when`, when),
       ...checkChannel(`${path}.delivery`, delivery, allowance),
@@ -54,7 +57,7 @@ function checkAsked(
   { allowsExternal, fieldTypes, permissions }: Allowance,
 ): DefinitionFaults {
   if (asks.type === 'external') return faultIf(!allowsExternal, path, EXTERNAL_NOT_ALLOWED);
-  const isGroupField = asks.type === 'field' && fieldTypes?.get(asks.field.id)?.startsWith('user') !== true;
+  const isGroupField = asks.type === 'field' && !/^(user|string$)/.test(fieldTypes?.get(asks.field.id) ?? '');
   const listsMembers = asks.type === 'group' || asks.type === 'role' || isGroupField;
   return faultIf(
     listsMembers && permissions?.includes('USER_PICKER') === false,

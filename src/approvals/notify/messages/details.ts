@@ -1,12 +1,12 @@
-import { isExternal } from '../../../base/shared/brand';
 import type { Notification } from '../../../messaging/core/model';
+import { readsFromOutside } from '../../../messaging/core/stored-access';
 import type { Phrase } from '../../../messaging/templates/phrase';
 import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import { nameOf, toSingleLine } from '../../core/content/field-text';
 import { currentFields } from '../../core/content/fields';
 import type { Approval } from '../../core/model';
 
-type Reader = Pick<Notification, 'recipient' | 'hidden'>;
+type Reader = Pick<Notification, 'recipient' | 'hidden' | 'outside'>;
 
 /** The field values that one reader may see. Empty fields are omitted. */
 export type Details = {
@@ -19,8 +19,8 @@ export type Details = {
 };
 
 /** Channels, comments, external approvers and readers without access get no field values, changes or notes. */
-const maySeeDetails = ({ recipient, hidden }: Reader): boolean =>
-  recipient !== undefined && !isExternal(recipient) && !hidden;
+const maySeeDetails = (reader: Reader): boolean =>
+  reader.recipient !== undefined && !readsFromOutside(reader) && !reader.hidden;
 
 const toPhrase = (text: string): Phrase => splitAtPeople(toSingleLine(text)).filter((part) => part !== '');
 

@@ -1,7 +1,8 @@
-import { type Instant, isExternal } from '../../../base/shared/brand';
+import type { Instant } from '../../../base/shared/brand';
 import type { Mail } from '../../../clients/mail/mail-api';
 import { productOf, spokenName } from '../../../messaging/blocks/elements';
 import type { RenderContext } from '../../../messaging/core/notifier';
+import { readsFromOutside } from '../../../messaging/core/stored-access';
 import type { LabeledFact } from '../../../messaging/templates/content';
 import { renderMail } from '../../../messaging/templates/mail';
 import { paragraph } from '../../../messaging/templates/mail-frame';
@@ -25,7 +26,7 @@ export function withLabeledFacts(message: ApprovalMessage, source: MessageSource
   const { facts = [], details = [], offers } = message;
   const names = [approval.definition.name, ...stepFacts(source)];
   const name = facts.find((fact) => typeof fact === 'string' && names.includes(fact));
-  const isOutsider = row.recipient !== undefined && isExternal(row.recipient);
+  const isOutsider = readsFromOutside(row);
   const isNamed = typeof message.about === 'object' && !row.hidden;
   const decisions = approval.status === 'pending' || details.length === 0 ? undefined : decisionFacts(source);
   return {

@@ -8,12 +8,13 @@ import { isEscalationExhausted } from '../../core/deadlines/escalate';
 import { MAX_PEOPLE } from '../../core/definition';
 import { isDirect } from '../../core/direct';
 import type { Approval, ClosedApproval, DeadlockReason, ExcludedPerson, RenewalFault, Step } from '../../core/model';
+import { isNamingProblem } from '../../core/steps/naming-problems';
 import { seatOf } from '../../core/steps/seat';
 import type { ApproverAbsence } from '../../core/steps/stand-in';
 import { actingRequester } from '../../core/steps/stand-in';
 import { changeRequestIn, exclusionReason } from '../../core/steps/steps';
 import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
-import { CUSTOMERS, REMEDY } from '../../core/words';
+import { CUSTOMERS, deadlockCauseText, REMEDY } from '../../core/words';
 import type { Values } from '../catalog';
 import { areFromOtherSpace, fieldLines, stepNames } from '../words/conditions';
 import {
@@ -194,6 +195,7 @@ function causeOf({ because, isCustomer }: ExcludedPerson): string {
 function problemOf({ approval }: MessageSource, step: Step, reason: DeadlockReason): string | Phrase {
   const { name, excluded } = step;
   const [subject, ofStep] = isDirect(approval.definition) ? ['The request', ''] : [`Step ${name}`, ` of step ${name}`];
+  if (isNamingProblem(reason)) return `${subject} had ${deadlockCauseText(reason)}. An admin can ${REMEDY[reason]}.`;
   switch (reason) {
     case 'nobody-to-ask':
       return `${subject} had no approvers. An admin can add one.`;

@@ -1,5 +1,6 @@
 import { isExternal, type PersonId } from '../../../base/shared/brand';
 import { replacementOf, requestRoundOf } from '../../../messaging/core/replaced';
+import { readsFromOutside } from '../../../messaging/core/stored-access';
 import { type Phrase, phrase } from '../../../messaging/templates/phrase';
 import { undoableUntil } from '../../core/approval';
 import { withdraw } from '../../core/commands/withdraw';
@@ -102,7 +103,8 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
   const { approval } = source;
   const { step } = seat;
   const { requester } = approval;
-  const card = cardOf(approval, { id: reader, seat, comments: source.remarks });
+  const isOutside = readsFromOutside(source.row);
+  const card = cardOf(approval, { id: reader, seat, outside: source.row.outside, comments: source.remarks });
   const { change, formerHolder } = card;
   const message = question(source, seat, reader, card);
   const excerpt = excerptOf(approval, source.row.createdAt, source.fieldNames, change?.changes);
@@ -117,15 +119,16 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
       ...(formerHolder === undefined ? [] : [phrase`You decide in place of ${{ person: formerHolder }}.`]),
       ...(card.isOwnRequest ? [['This is your own request.']] : []),
       // External approvers get no quotes, so a note names the parts that changed.
-      ...(isExternal(reader) && change?.changes.length ? [phrase`The ${changedParts(change.changes)} changed.`] : []),
+      ...(isOutside && change?.changes.length ? [phrase`The ${changedParts(change.changes)} changed.`] : []),
       ...closureNotes(approval),
     ],
     review: toReview(card),
     page: card,
     // External approvers see the content only through their link, because a link expires and a message doesn't.
-    excerpt: isExternal(reader) ? undefined : excerpt,
+    excerpt: isOutside ? undefined : excerpt,
     facts: [
       ...stepFacts(source),
+      ...managerFacts(approval, step, reader),
       ...(others.length === 0 ? [] : [phrase`Also asked: ${byName(others)}`]),
       ...(isRequesterKnown ? [] : [phrase`Requested by ${{ person: requester }}`]),
     ],
@@ -134,9 +137,14 @@ function openRequest(source: MessageSource, seat: Seat, reader: PersonId): Appro
   };
 }
 
+const managerFacts = ({ requester }: Approval, step: Step, reader: PersonId): readonly Phrase[] =>
+  step.asks.type === 'manager' && step.named?.id === reader
+    ? [byName(phrase`You’re asked as ${{ person: requester }}’s manager`)]
+    : [];
+
 /** The step's other approvers. External approvers don't learn who they are. */
-export function alsoAsked({ approval, row: { recipient, step: index } }: MessageSource, step: Step): Phrase {
-  if (recipient === undefined || isExternal(recipient)) return [];
+export function alsoAsked({ approval, row: { recipient, outside, step: index } }: MessageSource, step: Step): Phrase {
+  if (recipient === undefined || readsFromOutside({ recipient, outside })) return [];
   const own = [recipient, principalOf(approval, index, recipient)];
   return namesFor(
     undefined,
@@ -170,8 +178,10 @@ export const isPersonalFor = ({ automatic, requester }: Approval, reader: Person
   !automatic && requester !== reader;
 
 function firstQuestion(source: MessageSource, { vote }: Step, reader: PersonId): ApprovalMessage {
-  if (isExternal(reader)) return say(source, 'request-external', { company: source.company });
-  const isImpersonal = !isPersonalFor(source.approval, reader);
+  const { outside } = source.row;
+  if (outside ? source.isEmail : isExternal(reader))
+    return say(source, 'request-external', { company: source.company });
+  const isImpersonal = !outside && !isPersonalFor(source.approval, reader);
   if (vote === undefined) return say(source, isImpersonal ? 'request-automatic' : 'request');
   return say(source, isImpersonal ? 'request-vote-automatic' : 'request-vote', {
     options: vote.options.map(({ name }) => name),

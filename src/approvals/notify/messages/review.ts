@@ -1,5 +1,5 @@
-import { isExternal } from '../../../base/shared/brand';
 import type { Notification } from '../../../messaging/core/model';
+import { readsFromOutside } from '../../../messaging/core/stored-access';
 import type { Review, SubjectChangeNote } from '../../../messaging/templates/review';
 import { splitAtPeople } from '../../../site/subjects/core/person-token';
 import type { Approval } from '../../core/model';
@@ -9,10 +9,10 @@ import { changeSentences, type ShownChange } from '../words/changed';
 import type { MessageSource } from './message';
 
 /** Whether this reader's request may quote an earlier comment or a note, which have to be loaded first. */
-export const showsRemarks = (approval: Approval, { recipient }: Pick<Notification, 'recipient'>): boolean =>
+export const showsRemarks = (approval: Approval, row: Pick<Notification, 'recipient' | 'outside'>): boolean =>
   approval.status === 'pending' &&
-  recipient !== undefined &&
-  !isExternal(recipient) &&
+  row.recipient !== undefined &&
+  !readsFromOutside(row) &&
   remarkSequences(approval).length > 0;
 
 export const toReview = ({ note, noteLabel, remarks, fields }: ApprovalCard): Review => ({

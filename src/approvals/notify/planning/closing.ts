@@ -1,5 +1,7 @@
 import type { PersonId } from '../../../base/shared/brand';
+import { awaitsRestore } from '../../core/approval';
 import type { Approval, Approver, Step } from '../../core/model';
+import { hasOutsidePlace } from '../../core/steps/outsiders';
 import { deciderOf } from '../../core/steps/steps';
 
 /** The places in which the person is or was an approver or a delegate. */
@@ -13,6 +15,8 @@ export const placesOf = ({ approvers }: Step, person: PersonId): readonly Approv
  * without a new request. The requester gets the outcome in a notice instead.
  */
 export function isOverFor(approval: Approval, person: PersonId): boolean {
+  const isShutOut = approval.sharing?.isStopped || awaitsRestore(approval);
+  if (isShutOut && hasOutsidePlace(approval, person)) return false;
   if (approval.status !== 'pending' && approval.settled) return person !== approval.requester;
   // An undo or a change of content reopens a step without a new request to those who hadn't decided.
   const { undoMinutes, changes } = approval.terms;

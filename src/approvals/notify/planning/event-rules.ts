@@ -143,6 +143,8 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
     opensOrCloses: ({ meaning, changes }) => meaning !== 'tell' || changes.length === 0,
     notice: contentChanged,
   },
+  'sharing.stopped': { steps: allOpened },
+  'sharing.resumed': { steps: allOpened },
   'subject.closed': { steps: allOpened },
   'subject.reopened': { steps: allOpened },
   'fields.changed': { steps: (_event, approval) => (approval.status === 'pending' ? openedSteps(approval) : []) },
@@ -160,6 +162,8 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   },
   'conditions.unknown': {},
   'subject.unreadable': {
+    // A security level may be the cause, so outsiders lose their quotes.
+    steps: (_event, approval) => (approval.sharing ? openedSteps(approval) : []),
     notice: (_event, { requester, definition }) => ({ topic: 'no-access', step: 0, to: [requester, definition.owner] }),
   },
   'subject.readable': { steps: allOpened, opensOrCloses: always },

@@ -1,6 +1,6 @@
 import { isMissedRequest } from '../../../messaging/core/failure';
 import type { Notification, PlannedNotification } from '../../../messaging/core/model';
-import { accessIn } from '../../../messaging/core/stored-access';
+import { accessIn, readsFromOutside } from '../../../messaging/core/stored-access';
 import type { Approval } from '../../core/model';
 import { LABELS } from '../../core/verdict/label-state';
 import { noticeRow } from '../notices';
@@ -37,7 +37,8 @@ export function failureNoticesFor(
   }
   if (!isMissedRequest(failed)) return [];
   if (failed.kind === 'notice') return [noticeRow('moderator-not-reached', { ...failed, recipient: requester })];
-  // An approver without access causes the access notice instead.
-  const notice = accessIn(failed) === 'no' ? undefined : accessNoticeFor(approval, failed);
+  const notice = causesAccessNotice(failed) ? undefined : accessNoticeFor(approval, failed);
   return notice === undefined ? [] : [noticeRow('not-delivered', notice)];
 }
+
+const causesAccessNotice = (row: Notification): boolean => accessIn(row) === 'no' && !readsFromOutside(row);

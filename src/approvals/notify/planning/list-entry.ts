@@ -2,6 +2,7 @@ import { isExternal } from '../../../base/shared/brand';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import type { ListEntry } from '../../../messaging/core/notifier';
 import type { Approver } from '../../core/model';
+import { hasOutsidePlace } from '../../core/steps/outsiders';
 import { readerSeat } from '../../core/steps/seat';
 import { isPortalRequest } from '../../core/steps/stand-in';
 import type { Approval } from '../../schema/approval-schema';
@@ -13,6 +14,7 @@ export function listEntryIn(approval: Approval, planned: PlannedNotification): L
   const { kind, topic, recipient: reader } = planned;
   const step = approval.steps[planned.step];
   if (reader === undefined || isExternal(reader) || step?.status !== 'open') return undefined;
+  if (hasOutsidePlace(approval, reader, planned.step)) return undefined;
   const dueAt = step.clock?.dueAt;
   const entry = { reader, subject: approval.subject, dueAt, dueDay: dueDayOf(approval, dueAt) };
   // A list would still reach a requester who has lost their access.

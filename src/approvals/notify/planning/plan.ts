@@ -91,6 +91,8 @@ const areAfterOutcome = (approval: Approval, events: readonly NumberedEvent[]): 
       event.type === 'content.changed' ||
       event.type === 'steps.missing' ||
       event.type === 'subject.readable' ||
+      event.type === 'sharing.stopped' ||
+      event.type === 'sharing.resumed' ||
       event.type === 'approval.shelved' ||
       stepsChangedBy(approval, event).length === 0,
   );

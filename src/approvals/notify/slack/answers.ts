@@ -1,11 +1,12 @@
 import { APP_COMMAND } from '../../../base/app-names';
-import type { PersonId } from '../../../base/shared/brand';
+import { isExternal, type PersonId } from '../../../base/shared/brand';
 import { productOf, shortNameOf, slackDate } from '../../../messaging/blocks/elements';
 import { escapeMrkdwn } from '../../../messaging/blocks/limits';
 import type { RefusedClick } from '../../../messaging/bridge/engine';
 import type { Sentence } from '../../../messaging/core/inbox';
 import type { ApprovalRefusal } from '../../core/command';
 import type { Approval, ClosedApproval, ClosedStep, DecisionKind, Step } from '../../core/model';
+import { hasOutsidePlace } from '../../core/steps/outsiders';
 import { decisionOf } from '../../core/steps/seat';
 import { deciderOf, isUndecided } from '../../core/steps/steps';
 import { DECISION_LABEL } from '../../core/verdict/labels';
@@ -14,6 +15,7 @@ import { changesText, refusalText, staleText } from '../words/refusals';
 
 type ClickRefusal = ApprovalRefusal | 'not-found' | 'not-involved' | 'details-hidden';
 
+export const WHERE_OUTSIDERS_DECIDE = 'Decide in your direct message from Baton, or use the link in your email.';
 const NOT_INVOLVED = 'Only the requester and approvers can see these details.';
 
 const NO_ACCESS = 'Baton shows the details only to people with access. Open the work item or page to see them.';
@@ -151,6 +153,8 @@ export const refused = (code: ClickRefusal, about?: ClickContext, written?: stri
 
 function refusalSentence(refusal: ClickRefusal, about?: ClickContext): Sentence {
   const said = about === undefined ? undefined : DETAILED_TEXTS[refusal]?.(about);
+  if (said && about && hasOutsidePlace(about.approval, about.by))
+    return (nameOf, quote) => said((id) => (isExternal(id) ? 'an external approver' : nameOf(id)), quote);
   return said ?? (() => refusedText(refusal));
 }
 
@@ -161,6 +165,10 @@ const DETAILED_TEXTS: Partial<Record<ClickRefusal, (about: ClickContext) => Sent
   'step-expired': (about) => inStep(about, expiredText),
   'no-longer-asked': (about) => inStep(about, (step) => leftText(step, about.by)),
   'not-an-approver': (about) => inStep(about, notApproverText),
+  'no-access': ({ approval, by, step }) =>
+    hasOutsidePlace(approval, by, step) && !approval.sharing?.isStopped
+      ? () => `You can’t open this work item in Jira, so nothing was changed. ${WHERE_OUTSIDERS_DECIDE}`
+      : undefined,
   'access-unknown':
     ({ approval }) =>
     () =>

@@ -39,6 +39,8 @@ export type OfferedActions = {
   readonly checkAccess?: boolean;
   /** Leaves only the link to the subject. */
   readonly isLinkOnly?: boolean;
+  /** An outsider can only decide and undo. */
+  readonly outside?: true;
   /** The link to the message that replaces this one. */
   readonly newer?: string;
 };
@@ -47,7 +49,20 @@ export type OfferedActions = {
 export function messageButtons(
   subject: Subject,
   token: string,
-  { decide: step, isChanged, ends, timeZone, reassign, answer, undo, remind, retry, newer, isLinkOnly }: OfferedActions,
+  {
+    decide: step,
+    isChanged,
+    ends,
+    timeZone,
+    reassign,
+    answer,
+    undo,
+    remind,
+    retry,
+    newer,
+    isLinkOnly,
+    outside,
+  }: OfferedActions,
   behavior: SlackBehavior = DEFAULT_BEHAVIOR,
 ): ActionsBlock['elements'] {
   if (newer !== undefined) return [{ type: 'button', action_id: 'newer', text: label('Go to message'), url: newer }];
@@ -67,11 +82,14 @@ export function messageButtons(
       ends,
       timeZone,
     });
+  const undoButtons = undo ? [button('withdraw', token, `Undo your decision on ${shortNameOf(subject)}`)] : [];
+  if (outside)
+    return [...offered.map(toButton), ...undoButtons, ...commentButtons(step, token).map((each) => menuOf([each]))];
   const rest = [...commentButtons(step, token), ...(reassign ? [button('reassign-approval', token)] : [])];
   return [
     ...offered.map(toButton),
     ...(answer ? [button('answer-question', token)] : []),
-    ...(undo ? [button('withdraw', token, `Undo your decision on ${shortNameOf(subject)}`)] : []),
+    ...undoButtons,
     ...(retry ? [button('retry-action', token)] : []),
     ...(remind ? [remindButton(subject, token)] : []),
     openButton(subject),

@@ -1,6 +1,7 @@
 import type { OwedEvent } from '../../../base/ledger/record';
 import { inParallel } from '../../../base/shared/parallel';
 import type { LateAnswers } from '../../../messaging/bridge/clicks/late-answers';
+import { isFromQuote } from '../../core/content/seen';
 import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
 import { type ApprovalClick, textIn } from '../../core/person-command';
@@ -35,7 +36,7 @@ export function createClickAnswers(slack: LateAnswers) {
         const { submission, because, step, by } = event;
         const { command } = submission;
         const written = textIn(command);
-        const seen = command.type === 'decide' ? command.seen : undefined;
+        const seen = command.type === 'decide' && !isFromQuote(command.seen) ? command.seen : undefined;
         await slack.refuse(submission, refused(because, { approval, step, by, seen }, written));
       });
     },

@@ -8,6 +8,7 @@ import type { RenderContext } from '../../../messaging/core/notifier';
 import { renderSlackMessage } from '../../../messaging/templates/slack';
 import type { People } from '../../../site/people/core/model';
 import type { Subject } from '../../../site/subjects/core/model';
+import { isFromQuote } from '../../core/content/seen';
 import { pageFactsOf } from '../card';
 import type { ApprovalMessage } from '../messages/message';
 import {
@@ -54,19 +55,27 @@ const mentionable = ({ row, people }: RenderContext): People =>
   );
 
 function controlsOf(
-  { kind, key, hidden, isAccessUnknown }: Notification,
+  { kind, key, hidden, outside, isAccessUnknown }: Notification,
   offers: OfferedActions,
   { subject, sequence, seen, behavior, page }: MessageOptions,
 ): KnownBlock[] {
   if (kind === 'channel-outcome') return [];
-  if (page !== undefined) return hidden ? [] : decisionPageBlocks(page, offers, behavior);
+  if (page !== undefined && !hasOutsiderButtons({ ...offers, outside }, seen, behavior))
+    return hidden ? [] : decisionPageBlocks(page, offers, behavior);
   if (offers.checkAccess) return [accessControls(subject, { key, isAccessUnknown })];
   if (hidden && kind !== 'channel-request') return kind === 'notice' ? [actions([openButton(subject)])] : [];
   const name = kind === 'request' || kind === 'channel-request' ? 'actions' : kind;
   return [
-    { ...actions(messageButtons(subject, key, offers, behavior)), block_id: blockIdOf(`${name}-${sequence}`, seen) },
+    {
+      ...actions(messageButtons(subject, key, { ...offers, outside }, behavior)),
+      block_id: blockIdOf(`${name}-${sequence}`, seen),
+    },
   ];
 }
+
+/** An outsider can decide in Slack only below the quote of the content. */
+const hasOutsiderButtons = ({ outside, undo, newer }: OfferedActions, seen: string, behavior: SlackBehavior): boolean =>
+  Boolean(outside && canDecideInSlack(behavior) && (isFromQuote(seen) || undo || newer));
 
 const accessControls = (
   subject: Subject,

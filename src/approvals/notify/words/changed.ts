@@ -36,11 +36,11 @@ export function changeFor(
   approval: Approval,
   { index, approver }: Omit<Seat, 'step'>,
   reader: PersonId,
+  isOutsider: boolean = isExternal(reader),
 ): ShownChange | undefined {
   const { subject, basis } = approval;
   const { digest, version } = currentContent(approval);
   // External approvers aren't shown the fields, so only the watched content can change for them.
-  const isOutsider = isExternal(reader);
   const isShown = ({ part }: ContentChange) =>
     !isOutsider || Object.hasOwn(basis.parts, part) || isWatchedChange(approval, part);
   const since =

@@ -12,7 +12,7 @@ import { needsPeople } from '../../core/steps/chosen';
 import { newestFirst } from '../../core/verdict/order';
 import { openAmong } from '../../core/verdict/verdict';
 import type { ApprovalServices } from '../../services';
-import { PROBLEMS } from '../../views/dry-run-view';
+import { dryRunProblemText } from '../../views/dry-run-view';
 import { asksText, quorumText } from '../../views/words';
 import type { AccessibleSubject } from './checks';
 import type { FormContent, StepLine } from './view';
@@ -133,7 +133,7 @@ export function namesText(ids: readonly PersonId[], nameOf: NameOf, conjunction:
 }
 
 function askedText({ step, people, problem, cannotOpen = [] }: DryRunStep, nameOf: NameOf): string {
-  if (problem !== undefined) return PROBLEMS[problem];
+  if (problem !== undefined) return dryRunProblemText(problem);
   if (people.length === 0) return `Asks ${asksText(step.asks)}.`;
   const { quorum, vote } = step;
   const ids = people.map(({ id }) => id);

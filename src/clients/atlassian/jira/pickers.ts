@@ -9,19 +9,29 @@ const fields = z.array(
   z.object({
     id: z.string(),
     name: z.string(),
-    schema: z.optional(z.object({ type: z.string(), items: z.optional(z.string()) })),
+    schema: z.optional(z.object({ type: z.string(), items: z.optional(z.string()), custom: z.optional(z.string()) })),
   }),
 );
 
+const TEXT_FIELD = 'com.atlassian.jira.plugin.system.customfieldtypes:textfield';
 const MAX_RESULTS = 50;
 
 type Choice = { readonly id: string; readonly name: string };
 
-type Field = Choice & { readonly type: string };
+type Field = Choice & { readonly type: string; readonly isOneLine?: true };
 
 const toFields = (body: unknown): readonly Field[] =>
   readOrThrow(fields, body, 'jira fields').flatMap(({ id, name, schema }) =>
-    schema === undefined ? [] : [{ id, name, type: schema.type === 'array' ? `${schema.items}[]` : schema.type }],
+    schema === undefined
+      ? []
+      : [
+          {
+            id,
+            name,
+            type: schema.type === 'array' ? `${schema.items}[]` : schema.type,
+            isOneLine: schema.custom === TEXT_FIELD || undefined,
+          },
+        ],
   );
 
 /** Choices for forms. They are read as the current person, so Jira only returns what they may see. */

@@ -31,11 +31,16 @@ export function byPerson(mentions: readonly Mention[]): ReadonlyMap<AccountId, r
   return grouped;
 }
 
+export const isServedBy = ({ status }: AccountView, { admitsCustomer = false }: Mention): boolean =>
+  status === 'customer' && admitsCustomer;
+
 export function countPlaces(account: AccountView, mentions: readonly Mention[] = []): PlaceCounts {
   const count = (which: (mention: Mention) => boolean | undefined): number => mentions.filter(which).length;
   return {
     approvals: count(({ kind }) => kind === 'approval'),
-    stuck: isInactive(account) ? count(({ kind, isEssential }) => kind === 'approval' && isEssential) : 0,
+    stuck: isInactive(account)
+      ? count((each) => each.kind === 'approval' && each.isEssential && !isServedBy(account, each))
+      : 0,
     definitions: count(({ kind }) => kind === 'definition'),
     pools: count(({ kind }) => kind === 'pool' || kind === 'pool-group'),
   };

@@ -205,9 +205,9 @@ export function createActionRunner(deps: ActionRunnerDeps) {
 
   /** Rechecks the match: since sending the message, Baton may have learned that the Slack user is someone else. */
   async function distrustReason(sender: SlackOrigin, by: PersonId): Promise<SlackRefusal | undefined> {
-    if (isExternal(by)) return undefined;
     const trusted = await senders.trusted(sender, by);
-    return trusted.ok ? undefined : trusted.error;
+    if (trusted.ok) return undefined;
+    return isExternal(by) ? 'address-not-trusted' : trusted.error;
   }
 
   /** Renders the sentence, leaving out people's names if they can't be loaded. */

@@ -1,4 +1,4 @@
-import type { AccountId, SlackTeamId, SlackUserId } from '../../../base/shared/brand';
+import type { AccountId, PersonId, SlackTeamId, SlackUserId } from '../../../base/shared/brand';
 import { err, ok, type Result } from '../../../base/shared/result';
 import type { SlackClient } from '../../../clients/slack/client';
 import type { SlackPerson } from '../../../clients/slack/shapes';
@@ -73,7 +73,7 @@ type Deps = {
     user: SlackUserId,
     among: readonly AccountId[],
   ) => Promise<Result<AccountId, 'not-linked' | 'still-looking'>>;
-  trustOf: (account: AccountId, team: Connection['team'], user: SlackUserId) => Promise<ActingTrust>;
+  trustOf: (account: PersonId, team: Connection['team'], user: SlackUserId) => Promise<ActingTrust>;
 };
 
 /** Calls Slack only if the payload is not conclusive. */
@@ -97,7 +97,7 @@ export function createSenders({ clientOf, linkOf, accountOf, trustOf }: Deps) {
    * Whether the match between the sender and `account` is trusted enough to act. A link takes precedence over an email
    * match.
    */
-  function trusted(sender: SlackOrigin, account: AccountId): Promise<Result<true, SenderRefusal>> {
+  function trusted(sender: SlackOrigin, account: PersonId): Promise<Result<true, SenderRefusal>> {
     return tryInWorkspaces(sender, async (team) => {
       const { trust, mayAct } = await trustOf(account, team, sender.user);
       if (trust === undefined) return err('linked-elsewhere');

@@ -123,7 +123,7 @@ function taskBlocks(task: OpenTask, content: LinkedContent): KnownBlock[] {
     task.click === undefined
       ? { ...actions(buttons(behavior, timeZone)), block_id: task.blockId }
       : progressBlock(task.click, task.click.isDelayed && delayText(task.subject, pausedUntil)),
-  ];
+  ].filter((block) => block.type !== 'actions' || block.elements.length > 0);
 }
 
 const overviewBlocks = ({ overviews = [], people }: LinkedContent): KnownBlock[] =>

@@ -12,7 +12,7 @@ import type { Snapshot } from '../../core/notifier';
  */
 export async function accessOfReaders(
   access: SubjectAccess,
-  row: Pick<Notification, 'kind' | 'topic' | 'step' | 'claim' | 'recipient' | 'hidden' | 'shown'>,
+  row: Pick<Notification, 'kind' | 'topic' | 'step' | 'claim' | 'recipient' | 'hidden' | 'shown' | 'outside'>,
   {
     subject,
     isMoved,
@@ -24,7 +24,7 @@ export async function accessOfReaders(
   if (subject === undefined) return 'yes';
   const { kind, claim, recipient } = row;
   const isNew = claim?.doing === 'post' || claim?.doing === 'email';
-  if (!isNew && row.hidden === undefined && !isAccessInDoubt?.(row)) return 'yes';
+  if (!isNew && row.hidden === undefined && !row.outside && !isAccessInDoubt?.(row)) return 'yes';
   if (kind === 'channel-request' || kind === 'channel-outcome') {
     const isOpen = !isMoved && (await access.isOpen(subject)) && (await restrictionOn?.(row)) === undefined;
     return accessOfChannel(isOpen, isNew && kind === 'channel-request');

@@ -1,7 +1,8 @@
-import { type AccountId, type Instant, isExternal } from '../../../base/shared/brand';
+import type { AccountId, Instant } from '../../../base/shared/brand';
 import type { Person } from '../../../site/people/core/model';
 import type { Notification, Transcript } from '../../core/model';
 import type { Texts } from '../../core/notifier';
+import { readsFromOutside } from '../../core/stored-access';
 import type { DeliveryContext } from '../sending/surfaces';
 import { plainText } from './plain-text';
 
@@ -28,7 +29,7 @@ export function recordTranscript(context: DeliveryContext): Recording {
 
   function capture<T>(message: T, textOf: (message: T) => string, isMention?: true): T {
     // Redact links: an admin could use an external reader's link to decide on that reader's behalf.
-    const hasSecret = row.recipient !== undefined && isExternal(row.recipient);
+    const hasSecret = readsFromOutside(row) || snapshot.outsiderCheckOf?.(row) !== undefined;
     const text = hasSecret ? textOf(message).replace(/https?:\/\/\S+/g, '[link]') : textOf(message);
     transcript = {
       ...toTranscript(text.trim(), people),

@@ -26,7 +26,9 @@ export async function missingClosingEmails(
     if (row?.recipient === undefined || row.kind !== 'request' || !isEmailed(row)) continue;
     if (!snapshot.isOverFor?.(row.recipient, row)) continue;
     // Without an email service, the request was a mention in a comment on the page, which the outcome replaces.
-    if (snapshot.subject?.kind === 'page' && !isExternal(row.recipient) && !(await deps.mail.isConfigured())) continue;
+    // An outsider got no email then either.
+    const needsService = snapshot.subject?.kind === 'page' || row.outside;
+    if (needsService && !isExternal(row.recipient) && !(await deps.mail.isConfigured())) continue;
     askedAt.set(row.recipient, Math.max(row.createdAt, askedAt.get(row.recipient) ?? 0));
   }
   return [

@@ -373,7 +373,10 @@ function createAddresser(
   const group = snapshot.groupOf(each.step);
   const request = group && channelRequest(group, each.step);
   const stored = request && existing(request);
-  const asked = stored && { row: withAudience(stored, audienceIn(request)), isEnough: destination.mode === 'channel' };
+  const asked = stored && {
+    row: withAudience(stored, audienceIn(request)),
+    isEnough: destination.mode === 'channel' && !snapshot.outsiderCheckOf?.(each),
+  };
   const route = account === undefined ? undefined : routeFor(chosen, site.mechanism);
   return (row) => withSlackUser(withRoute(row, route), person, asked);
 }

@@ -286,7 +286,7 @@ export function createRowDelivery({
   async function tryDelivering(context: DeliveryContext): Promise<Attempt> {
     const { row, snapshot } = context;
     // Store the result of the access check even after a failure, because the message may have arrived.
-    const before = toStoredAccess(accessIn(row));
+    const before = toStoredAccess(row.outside ? 'outside' : accessIn(row));
     let storedAccess = before;
     const isNew = row.claim?.doing === 'post' || row.claim?.doing === 'email';
     const tried = await attempt(clock, row, async (): Promise<Attempt> => {
@@ -315,7 +315,7 @@ export function createRowDelivery({
       verdict,
       at,
       // After a failed update, a message that hid its subject still hides it.
-      storedAccess: claim?.doing === 'update' && before.hidden ? before : storedAccess,
+      storedAccess: claim?.doing === 'update' && (before.hidden || before.outside) ? before : storedAccess,
       waitsFor: waitReasonOf(error),
       explanation: explanationOf(error),
       unanswered,
@@ -324,6 +324,8 @@ export function createRowDelivery({
   }
 
   async function checkAccess({ row, snapshot }: DeliveryContext): Promise<StoredAccess> {
+    const checkOutsider = snapshot.outsiderCheckOf?.(row);
+    if (checkOutsider) return toStoredAccess(await checkOutsider());
     const isKnown = isAccessFresh(snapshot.accessSeenAt?.(row), clock.now());
     return toStoredAccess(isKnown ? 'yes' : await accessOfReaders(access, row, snapshot));
   }

@@ -1,5 +1,6 @@
 import type { Store } from '../../../base/ports';
-import type { Notification, PlannedNotification } from '../../core/model';
+import { type Notification, type PlannedNotification, SLACK_COPY } from '../../core/model';
+import { startsWithEmail } from '../../core/progress';
 import type { NotificationStore } from '../store';
 
 type Deps = { store: Pick<Store, 'getMany'>; rows: NotificationStore };
@@ -21,8 +22,24 @@ export async function missingEmailCopies(
 }
 
 /** Hidden messages get no copy, because Jira doesn't email people who can't open the work item. */
-export const needsCopy = ({ route, progress: { status }, hidden, unanswered, isResolved }: Notification): boolean =>
-  route === 'both' && (status === 'sent' || status === 'updated') && !hidden && !unanswered && !isResolved;
+export function needsCopy(row: Notification): boolean {
+  const {
+    route,
+    progress: { status },
+    hidden,
+    unanswered,
+    isResolved,
+  } = row;
+  // An outsider without an account has a row for each route already.
+  const needsLink = row.outside === true && row.topic !== SLACK_COPY && !startsWithEmail(row);
+  return (
+    (route === 'both' || needsLink) &&
+    (status === 'sent' || status === 'updated') &&
+    !hidden &&
+    !unanswered &&
+    !isResolved
+  );
+}
 
 export const copyOf = ({
   kind,

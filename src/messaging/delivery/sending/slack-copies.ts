@@ -10,7 +10,7 @@ import { type NotificationStore, notificationKey } from '../store';
 
 type Deps = Pick<Ports, 'clock' | 'log' | 'store'> & {
   rows: NotificationStore;
-  slackUserWith: (email: string) => Promise<SlackPair | undefined>;
+  slackUserWith: (email: string, isMemberNeeded: boolean) => Promise<SlackPair | undefined>;
 };
 
 const MAX_CONCURRENT = 4;
@@ -45,7 +45,10 @@ export function withSlackCopies(notify: Notify, { clock, log, store, rows, slack
     const until = clock.now() + LOOKUP_MS;
     const copies = await inParallel(MAX_CONCURRENT, wanted, async ({ mailed, copy, email }) => {
       if (existing(copy) !== undefined) return [copy];
-      const slack = existing(mailed) === undefined && clock.now() < until ? await find(email) : undefined;
+      const slack =
+        existing(mailed) === undefined && clock.now() < until
+          ? await find(email, snapshot.outsiderCheckOf?.(mailed) !== undefined)
+          : undefined;
       if (slack === undefined) return [];
       const row = newNotification(copy, { key: notificationKey(record, copy), snapshot, at: clock.now() });
       await rows.ensure({ ...row, slack });
@@ -55,9 +58,9 @@ export function withSlackCopies(notify: Notify, { clock, log, store, rows, slack
   }
 
   /** If Slack does not answer, the email is enough. */
-  async function find(email: string): Promise<SlackPair | undefined> {
+  async function find(email: string, isMemberNeeded: boolean): Promise<SlackPair | undefined> {
     try {
-      return await slackUserWith(email);
+      return await slackUserWith(email, isMemberNeeded);
     } catch (error) {
       log.warn('external-not-looked-up', describeError(error));
       return undefined;

@@ -168,7 +168,7 @@ export function createEmailSurface({
     const { snapshot, row } = context;
     const { recipient } = row;
     if (recipient === undefined) throw new TypeError(`notification ${row.key} has no reader to email`);
-    if (isExternal(recipient)) return toExternal(context, recipient);
+    if (isExternal(recipient) || row.outside) return toExternal(context, recipient);
     if (snapshot.subject === undefined) return withoutSubject(context, recipient);
     if (snapshot.subject.kind === 'page') return aboutPage(context, recipient);
     // Jira would accept this email and silently drop it.

@@ -1,6 +1,7 @@
 import { type AccountId, isExternal, type PersonId } from '../../../base/shared/brand';
 import { PermanentError } from '../../../base/shared/errors';
 import { err, ok } from '../../../base/shared/result';
+import type { AccountKinds } from '../../../clients/atlassian/jira/people';
 import type { Profiles } from '../../people/profiles';
 import type { Subject } from '../core/model';
 import type { ActorRights, VerifiedActor } from '../core/rights';
@@ -37,23 +38,27 @@ export function createRights({ access, accounts }: Deps) {
   }
 
   /** Checks only the account, for commands that need no access, such as declining an offer. */
-  async function accountRightsOf(id: AccountId): Promise<ActorRights<AccountId>> {
-    const active = await isActive(id);
+  async function accountRightsOf(id: AccountId, kinds?: AccountKinds): Promise<ActorRights<AccountId>> {
+    const active = await isActive(id, kinds);
     if (active === undefined) return err('access-unknown');
     return active ? verified(id) : err('inactive');
   }
 
   /** Returns undefined if Jira refuses to answer. */
-  async function isActive(id: AccountId): Promise<boolean | undefined> {
+  async function isActive(id: AccountId, kinds?: AccountKinds): Promise<boolean | undefined> {
     try {
-      return (await accounts.activeOf([id], 0)).get(id) === true;
+      return (await accounts.activeOf([id], 0, kinds)).get(id) === true;
     } catch (error) {
       if (error instanceof PermanentError) return undefined;
       throw error;
     }
   }
 
-  return { rightsOf, accountRightsOf };
+  /** An outsider needs no access, and can be a portal customer. */
+  const outsiderRightsOf = async (id: PersonId): Promise<ActorRights> =>
+    isExternal(id) ? verified(id) : accountRightsOf(id, { withCustomers: true });
+
+  return { rightsOf, accountRightsOf, outsiderRightsOf };
 }
 
 export type RightsCheck = ReturnType<typeof createRights>;

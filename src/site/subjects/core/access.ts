@@ -4,6 +4,9 @@
  */
 export type Access = 'yes' | 'no' | 'unknown';
 
+/** `outside` means that the reader can't open the subject, and is shown what an external approver is. */
+export type ReaderAccess = Access | 'outside';
+
 export type UnknownAccessReason =
   /** Baton lacks the permission "Browse users and groups". */
   | 'users-hidden'

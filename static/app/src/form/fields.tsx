@@ -405,7 +405,7 @@ const toChoices = <C extends NamedChoice>({ data, error, isFetching, refetch }: 
 const CACHE_MS = 5 * 60_000;
 
 /** Empty if the definition applies only to pages. */
-export function useFields(): Choices<NamedChoice & { people: boolean }> {
+export function useFields(): Choices<NamedChoice & { people: boolean; isOneLine?: boolean }> {
   const isForPages = useIsForPages();
   const fields = useQuery({ ...query('choices/fields'), enabled: !isForPages, staleTime: CACHE_MS });
   return toChoices(isForPages ? { ...fields, data: undefined } : fields);

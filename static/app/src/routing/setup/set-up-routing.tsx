@@ -16,6 +16,7 @@ import { type Opening, OpeningContext } from '../../sentence/setting';
 import { routingSetupTexts as texts } from '../../texts/routing-setup';
 import { formatDate } from '../../ui/dates';
 import { Outcome } from '../../ui/feedback';
+import { Switch } from '../../ui/switch';
 import { useVocabulary } from '../rules/vocabulary';
 import { hasPeople, newSetup, type SetupForm, toSetupInput, withOnCall, withoutOnCall } from './draft';
 import { HoursSentence, RuleSentences, TurnsSentence } from './sentences';
@@ -131,15 +132,6 @@ const Section = ({ number, title, children }: SectionProps): ReactElement => (
     <h2>{title}</h2>
     <div>{children}</div>
   </section>
-);
-
-type SwitchProps = { label: string; isOn: boolean; onChange: (isOn: boolean) => void };
-
-const Switch = ({ label, isOn, onChange }: SwitchProps): ReactElement => (
-  <label className={styles.switch}>
-    <button type="button" role="switch" aria-checked={isOn} onClick={() => onChange(!isOn)} />
-    {label}
-  </label>
 );
 
 type RotationProps = {

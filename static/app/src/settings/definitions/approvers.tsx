@@ -16,8 +16,10 @@ import { type FormPart, member } from '../../form/part';
 import { useSource } from '../../form/source';
 import type { SentenceSetting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
-import { type Approvers, newApprovers, type ScopeForm } from './form';
-import { offeredAmong } from './offered';
+import { type Approvers, asksAddress, type Form, newApprovers, type StepForm } from './form';
+import { ManagerField } from './manager';
+import { isOffered, offeredAmong } from './offered';
+import { OutsiderFields } from './outsiders';
 import { approverWords } from './words';
 
 const texts = definitionTexts.approvers;
@@ -26,28 +28,51 @@ const TYPES = optionsOf(texts.types);
 
 const PERMISSIONS = optionsOf(texts.permissions);
 
-type Props = { part: FormPart<Approvers>; project: string };
+type Props = { part: FormPart<Approvers>; project: string; isAddress: boolean };
 
-export const approverSetting = (part: FormPart<Approvers>, scope: ScopeForm): SentenceSetting => ({
-  path: part.path,
-  label: texts.label,
-  words: approverWords(part.value, part.people.nameOf),
-  form: <ApproverFields part={part} project={(scope.type === 'chosen' && scope.projects[0]) || ''} />,
-});
+export function useApproverSetting(step: FormPart<StepForm>, form: Form): SentenceSetting {
+  const { path, value, people } = member(step, 'asks');
+  return {
+    path,
+    label: texts.label,
+    words: approverWords(value, people.nameOf, useFields().list),
+    form: <ApproverFields step={step} form={form} />,
+  };
+}
 
-const ApproverFields = ({ part, project }: Props): ReactElement => (
-  <>
-    <TypeField
-      part={part}
-      label={texts.type}
-      options={offeredAmong(TYPES, useSource(), [part.value.type])}
-      create={newApprovers}
-    />
-    <Details part={part} project={project} />
-  </>
-);
+function ApproverFields({ step, form }: { step: FormPart<StepForm>; form: Form }): ReactElement {
+  const [part, outsiders, source] = [member(step, 'asks'), member(step, 'outsiders'), useSource()];
+  // “An email address in a field” is stored as `field`, so only this form knows of it until a field is chosen.
+  const [chosen, setChosen] = useState<string>();
+  const isAddress = asksAddress(part.value, useFields().list) || chosen === 'address';
+  const type = isAddress ? 'address' : part.value.type;
 
-function Details({ part, project }: Props): ReactElement {
+  function choose(next: { type: typeof type }): void {
+    setChosen(next.type);
+    part.onChange(newApprovers(next.type === 'address' ? 'field' : next.type));
+  }
+
+  return (
+    <>
+      <TypeField<{ type: typeof type }>
+        part={{ ...part, value: { type }, onChange: choose }}
+        label={texts.type}
+        options={offeredAmong(TYPES, source, [type])}
+        create={(next) => ({ type: next })}
+      />
+      <Details
+        part={part}
+        project={(form.scope.type === 'chosen' && form.scope.projects[0]) || ''}
+        isAddress={isAddress}
+      />
+      {outsiders.value || (type !== 'external' && isOffered('outsiders', source)) ? (
+        <OutsiderFields part={outsiders} form={form} />
+      ) : null}
+    </>
+  );
+}
+
+function Details({ part, project, isAddress }: Props): ReactElement {
   const { value } = part;
   const { api } = useSource();
   switch (value.type) {
@@ -63,7 +88,9 @@ function Details({ part, project }: Props): ReactElement {
         />
       );
     case 'field':
-      return <WorkItemField part={member({ ...part, value }, 'field')} />;
+      return <WorkItemField part={member({ ...part, value }, 'field')} isAddress={isAddress} />;
+    case 'manager':
+      return <ManagerField part={member({ ...part, value }, 'field')} />;
     case 'role':
       return <RoleField part={member({ ...part, value }, 'role')} initialProject={project} />;
     case 'space-permission':
@@ -90,15 +117,15 @@ function Details({ part, project }: Props): ReactElement {
   }
 }
 
-function WorkItemField({ part }: { part: FormPart<NamedChoice> }): ReactElement {
+function WorkItemField({ part, isAddress }: { part: FormPart<NamedChoice>; isAddress: boolean }): ReactElement {
   const fields = useFields();
   return (
     <ChoiceField
       part={part}
       label={texts.field}
-      hint={texts.fieldHint}
-      choices={{ ...fields, list: fields.list.filter(({ people }) => people) }}
-      emptyHint={texts.noFields}
+      hint={isAddress ? undefined : texts.fieldHint}
+      choices={{ ...fields, list: fields.list.filter(({ people, isOneLine }) => (isAddress ? isOneLine : people)) }}
+      emptyHint={isAddress ? texts.noTextFields : texts.noFields}
     />
   );
 }

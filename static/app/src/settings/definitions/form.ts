@@ -53,6 +53,8 @@ export function newApprovers(type: Approvers['type']): Approvers {
       return { type, groups: [] };
     case 'field':
       return { type, field: { id: '', name: '' } };
+    case 'manager':
+      return { type, field: 'Manager' };
     case 'role':
       return { type, role: { id: '', name: '' } };
     case 'space-permission':
@@ -64,6 +66,11 @@ export function newApprovers(type: Approvers['type']): Approvers {
       return { type };
   }
 }
+
+export type FieldKinds = readonly { id: string; isOneLine?: boolean }[];
+
+export const asksAddress = (asks: Approvers, fields: FieldKinds): boolean =>
+  asks.type === 'field' && fields.some(({ id, isOneLine }) => isOneLine && id === asks.field.id);
 
 export function newRule(type: QuorumRuleForm['type']): QuorumRuleForm {
   switch (type) {

@@ -6,6 +6,7 @@ import type { ScopeForm } from './form';
 const ONLY_IN: Readonly<Record<'jira' | 'confluence', readonly string[]>> = {
   jira: [
     ...['field', 'role', 'assignee', 'reporter', 'transition', 'set-field', 'portal'],
+    ...['address', 'manager', 'outsiders'],
     ...['summary', 'description', 'type', 'status', 'priority', 'project'],
   ],
   confluence: ['space-permission', 'page-owner', 'last-editor', 'title', 'body', 'ignoreMinorEdits', 'space'],
@@ -21,7 +22,7 @@ export function onlyProductIn(scope: ScopeForm): EditorSource['onlyIn'] {
 }
 
 export function isOffered(value: string, source: EditorSource): boolean {
-  if (value === 'external') return source.allowsExternal;
+  if ((value === 'external' || value === 'outsiders') && !source.allowsExternal) return false;
   if (source.space !== undefined && ABOUT_SPACES.includes(value)) return false;
   const product = productOf(source);
   return product === undefined || !ONLY_IN[product === 'jira' ? 'confluence' : 'jira'].includes(value);

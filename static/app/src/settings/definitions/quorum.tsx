@@ -4,7 +4,7 @@ import { optionsOf } from '../../form/lists';
 import { capitalize, type FormPart, member } from '../../form/part';
 import { type OptionalSetting, optional, type SentenceSetting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';
-import { newRule, type QuorumRuleForm, type StepForm, withQuorumType } from './form';
+import { asksAddress, type FieldKinds, newRule, type QuorumRuleForm, type StepForm, withQuorumType } from './form';
 import { quorumWords } from './words';
 
 const texts = definitionTexts.quorum;
@@ -15,8 +15,9 @@ const QUORUMS = optionsOf({ ...texts.rules, 'any-of': texts.anyOf });
 const VOTE_QUORUMS = QUORUMS.filter(({ value }) => value !== 'named' && value !== 'any-of');
 
 /** With a single approver, “all of them” and “one of them” say nothing. */
-export function isQuorumShown({ asks, quorum }: StepForm): boolean {
+export function isQuorumShown({ asks, quorum }: StepForm, fields: FieldKinds): boolean {
   if (quorum.type !== 'all' && quorum.type !== 'any') return true;
+  if (asks.type === 'manager' || asksAddress(asks, fields)) return false;
   if (asks.type === 'user') return asks.people.length > 1;
   return asks.type === 'external' ? asks.emails.length > 1 : asks.type !== 'page-owner';
 }

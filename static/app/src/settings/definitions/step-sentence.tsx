@@ -11,11 +11,13 @@ import { definitionTexts } from '../../texts/definitions';
 import { RadioField } from '../../ui/radio-field';
 import { SegmentedField } from '../../ui/segmented-field';
 import { TextField } from '../../ui/text-field';
-import { approverSetting } from './approvers';
+import { useApproverSetting } from './approvers';
 import { deadlineOptions } from './deadline';
 import { deliveryOption } from './delivery';
 import type { Form, StepForm } from './form';
+import { useManagerFaults } from './manager';
 import { offeredAmong } from './offered';
+import { useOutsidersOption } from './outsiders';
 import { isQuorumShown, quorumSetting, rejectionsOption } from './quorum';
 import { voteOption } from './vote';
 
@@ -31,8 +33,8 @@ export function StepSentence({ part, index, form }: { part: StepPart; index: num
   const parts = texts.sentence({
     // An imported first step can be wrongly set to run with another one.
     order: index > 0 || part.value.together ? orderSetting(member(part, 'together')) : undefined,
-    approvers: approverSetting(member(part, 'asks'), form.scope),
-    quorum: isQuorumShown(part.value) ? quorum : undefined,
+    approvers: useApproverSetting(part, form),
+    quorum: isQuorumShown(part.value, fields) ? quorum : undefined,
     isVote,
   });
   const condition = optional(member(part, 'when'), {
@@ -42,7 +44,7 @@ export function StepSentence({ part, index, form }: { part: StepPart; index: num
     form: (when) => <ConditionField part={when} label={texts.condition(index + 1)} />,
   });
   const options = [
-    [condition, ...deadlineOptions(member(part, 'deadline'), form.terms)],
+    [useOutsidersOption(part, form), condition, ...deadlineOptions(member(part, 'deadline'), form.terms)],
     [
       exclusionOption(member(part, 'exclude'), useSource()),
       commentOption(member(part, 'comment')),
@@ -53,7 +55,8 @@ export function StepSentence({ part, index, form }: { part: StepPart; index: num
   ];
   // The quorum's form stays open when a choice takes its words out of the sentence.
   const others = [nameSetting(member(part, 'name')), quorum];
-  return <Sentence path={part.path} faults={part.faults} parts={parts} options={options} others={others} />;
+  const faults = [...part.faults, ...useManagerFaults(member(part, 'asks'))];
+  return <Sentence path={part.path} faults={faults} parts={parts} options={options} others={others} />;
 }
 
 const nameSetting = (name: FormPart<string>): SentenceSetting => ({

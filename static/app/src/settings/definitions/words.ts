@@ -5,7 +5,15 @@ import { capitalize } from '../../form/part';
 import type { PeopleNames } from '../../people/people';
 import { definitionTexts } from '../../texts/definitions';
 import { dayOf } from './deadline-form';
-import type { Approvers, DeadlineForm, DeliveryForm, EffectForm, QuorumForm } from './form';
+import {
+  type Approvers,
+  asksAddress,
+  type DeadlineForm,
+  type DeliveryForm,
+  type EffectForm,
+  type FieldKinds,
+  type QuorumForm,
+} from './form';
 
 type NameOf = PeopleNames['nameOf'];
 
@@ -33,14 +41,14 @@ export function flowWords({ flow }: Pick<DefinitionRow, 'flow'>, nameOf: NameOf)
 export const peopleInFlow = ({ flow }: DefinitionRow): readonly string[] =>
   flow.slice(0, MAX_LISTED_STEPS).flatMap(({ asks }) => (asks.type === 'user' ? asks.people.slice(0, MAX_NAMES) : []));
 
-export function approverWords(asks: Approvers, nameOf: NameOf): string {
+export function approverWords(asks: Approvers, nameOf: NameOf, fields: FieldKinds = []): string {
   switch (asks.type) {
     case 'user':
       return shortList(asks.people.map(nameOf)) || texts.nobody;
     case 'group':
       return texts.groups(shortList(asks.groups.map(({ name }) => name)), asks.groups.length);
     case 'field':
-      return texts.field(asks.field.name);
+      return (asksAddress(asks, fields) ? texts.address : texts.field)(asks.field.name);
     case 'role':
       return texts.role(asks.role.name);
     case 'space-permission':
@@ -48,6 +56,7 @@ export function approverWords(asks: Approvers, nameOf: NameOf): string {
     case 'external':
       return shortList(asks.emails) || texts.nobody;
     case 'chosen':
+    case 'manager':
     case 'page-owner':
       return definitionTexts.approvers.types[asks.type].toLowerCase();
   }

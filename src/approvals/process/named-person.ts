@@ -1,0 +1,88 @@
+import { createHash } from 'node:crypto';
+import type { Clock } from '../../base/ports';
+import { type AccountId, isExternal, type PersonId, toExternalId } from '../../base/shared/brand';
+import { checkEmail } from '../../base/shared/shapes';
+import type { Jira } from '../../clients/atlassian/jira/jira';
+import type { Managers } from '../../messaging/workspaces/managers';
+import type { ResolvePerson } from '../../site/people/account-search';
+import type { Profiles } from '../../site/people/profiles';
+import type { SubjectState } from '../../site/subjects/core/model';
+import type { Approval } from '../core/model';
+import { APPROVER_LOOKUP_INTERVAL_MS, type Step } from '../core/model';
+import { excludedDeciders } from '../core/steps/eligibility';
+import type { NamingProblem } from '../core/steps/naming-problems';
+import { addressProblem, typedIn } from '../core/steps/outsiders';
+import { barredBy, withoutPlusTag } from '../core/steps/staffing';
+import { unlessRefused } from '../definition/space/spaces';
+import { addressesOfPeople } from './outsiders';
+
+type Deps = {
+  clock: Clock;
+  jira: Pick<Jira, 'emails'>;
+  profiles: Pick<Profiles, 'activeOf'>;
+  people: { resolvePerson: ResolvePerson };
+  managers: Pick<Managers, 'managerOf'>;
+};
+/** The step asks `named` only if there is no `problem`. */
+export type Naming = { readonly named?: Step['named']; readonly problem?: NamingProblem };
+export type NamedPeople = ReturnType<typeof createNamedPeople>;
+
+const WITH_CUSTOMERS = { withCustomers: true };
+
+/** Finds the one person whom a text field or the requester's Slack profile names. */
+export function createNamedPeople({ clock, jira, profiles, people, managers }: Deps) {
+  /** Searches once for each address. Jira finds only active accounts, so a second search would lose a deactivated one. */
+  async function personAt(address: string, { named }: Step, account?: AccountId): Promise<NonNullable<Step['named']>> {
+    const key = createHash('sha256').update(toExternalId(address)).digest('base64url').slice(0, 16);
+    if (named?.key === key) return named;
+    const id = account ?? (await people.resolvePerson(toExternalId(address), WITH_CUSTOMERS)).id;
+    return { id, key, at: clock.now() };
+  }
+
+  async function inField(text: string, step: Step): Promise<Naming> {
+    return checkEmail('', text).length > 0 ? { problem: 'not-one-address' } : { named: await personAt(text, step) };
+  }
+
+  async function inProfile({ requester }: Approval, step: Step, label: string): Promise<Naming> {
+    const kept = step.named?.requester === requester ? step.named : undefined;
+    if (kept && step.status !== 'resolving' && clock.now() < kept.at + APPROVER_LOOKUP_INTERVAL_MS)
+      return { named: kept };
+    const found = await managers.managerOf(requester, label);
+    if (!found.ok) return kept && found.error === 'manager-unknown' ? { named: kept } : { problem: found.error };
+    return {
+      named: { ...(await personAt(found.value.address, step, found.value.account)), requester, at: clock.now() },
+    };
+  }
+
+  /** Compares addresses too, because Jira's search can miss an account, and a `+tag` makes a new address. */
+  async function exclusionOf(person: PersonId, barred: readonly PersonId[]): Promise<NamingProblem | undefined> {
+    if (barred.includes(person)) return 'named-excluded';
+    const all = [...new Set([person, ...barred])];
+    const addresses = await addressesOfPeople(jira, all);
+    if (addresses === undefined) return 'named-unchecked';
+    const [own, ...others] = all.map((id) => withoutPlusTag(addresses.get(id) ?? id).toLowerCase());
+    if (others.some((each) => each === own)) return 'named-excluded';
+    // Apps and closed accounts have no address.
+    const unknown = all.flatMap((id) => (isExternal(id) || addresses.has(id) ? [] : [id]));
+    const active = unknown.length === 0 ? [] : (await profiles.activeOf(unknown, undefined, WITH_CUSTOMERS)).values();
+    return [...active].includes(true) ? 'named-unchecked' : undefined;
+  }
+
+  async function find(approval: Approval, step: Step, state: SubjectState): Promise<Naming> {
+    const { asks, exclude } = step;
+    const { named, problem } = await (asks.type === 'manager'
+      ? inProfile(approval, step, asks.field)
+      : inField(typedIn(step, state) ?? '', step));
+    if (named === undefined) return { problem };
+    const barred = [
+      ...barredBy({ ...approval, involved: state.involved, exclude: ['requester', 'reporter', ...exclude] }).keys(),
+      ...excludedDeciders(approval, approval.steps.indexOf(step)),
+    ];
+    return { named, problem: (await exclusionOf(named.id, barred)) ?? addressProblem(approval, step, named.id) };
+  }
+
+  return {
+    find: async (approval: Approval, step: Step, state: SubjectState): Promise<Naming> =>
+      (await unlessRefused(find(approval, step, state))) ?? { named: step.named, problem: 'named-unchecked' },
+  };
+}

@@ -1,0 +1,89 @@
+import { emailOf, isExternal, type PersonId } from '../../base/shared/brand';
+import { inChunks, inParallel } from '../../base/shared/parallel';
+import { err } from '../../base/shared/result';
+import type { Jira } from '../../clients/atlassian/jira/jira';
+import type { SubjectAccess } from '../../site/subjects/access/access';
+import type { RightsCheck } from '../../site/subjects/access/rights';
+import type { ReaderAccess } from '../../site/subjects/core/access';
+import type { SubjectState } from '../../site/subjects/core/model';
+import type { ActorRights } from '../../site/subjects/core/rights';
+import type { Subjects } from '../../site/subjects/subjects';
+import type { Staffing } from '../core/command';
+import { sharingOf } from '../core/commands/follow-sharing';
+import type { Approval, Step } from '../core/model';
+import { hasOutsidePlace, isAtAllowedDomain, mayBecomeOutsider } from '../core/steps/outsiders';
+import type { Confinement } from '../definition/space/confinement';
+import { unlessRefused } from '../definition/space/spaces';
+
+type Deps = {
+  jira: Pick<Jira, 'emails'>;
+  access: Pick<SubjectAccess, 'accessOf'>;
+  rights: Pick<RightsCheck, 'outsiderRightsOf'>;
+  subjects: Pick<Subjects, 'read'>;
+  confinement: Pick<Confinement, 'bansExternal' | 'refusalOn'>;
+};
+export type Outsiders = ReturnType<typeof createOutsiders>;
+
+const EMAILS_AT_ONCE = 50;
+
+/** Undefined if Jira gives Baton no addresses. Never store the result. */
+export async function addressesOfPeople(
+  jira: Deps['jira'],
+  people: readonly PersonId[],
+): Promise<ReadonlyMap<string, string> | undefined> {
+  const all = new Map<string, string>(people.filter(isExternal).map((id) => [id, emailOf(id)]));
+  for (const accounts of inChunks(
+    EMAILS_AT_ONCE,
+    people.flatMap((id) => (isExternal(id) ? [] : [id])),
+  )) {
+    const found = await jira.emails(accounts);
+    if (found === undefined) return undefined;
+    for (const [id, address] of found) all.set(id, address);
+  }
+  return all;
+}
+
+/** Asks Jira who is an outsider. Nothing is cached. */
+export function createOutsiders({ jira, access, rights, subjects, confinement }: Deps) {
+  /** The rights of a person without access, apart from their place and the state of the work item. */
+  async function rightsOf({ definition, subject }: Approval, person: PersonId): Promise<ActorRights> {
+    const isBanned = (await confinement.bansExternal(definition)) || (await confinement.refusalOn(definition, subject));
+    return isBanned ? err('no-access') : rights.outsiderRightsOf(person);
+  }
+
+  /** Undefined unless outsiders may see the work item now. */
+  async function readShared({ sharing, subject }: Approval): Promise<SubjectState | undefined> {
+    const state = await unlessRefused(subjects.read(subject));
+    return state && sharing && !sharingOf(sharing.scope, state).isStopped ? state : undefined;
+  }
+
+  return {
+    rightsOf,
+    readShared,
+
+    /** What a person with an outside place is shown, on every surface. */
+    async accessOf(approval: Approval, person: PersonId): Promise<ReaderAccess> {
+      const own = isExternal(person) ? 'no' : await access.accessOf(approval.subject, person);
+      if (own !== 'no') return own;
+      return (await rightsOf(approval, person)).ok && (await readShared(approval)) ? 'outside' : 'no';
+    },
+
+    /** The approvers who may be outsiders. While Jira withholds addresses, accounts stay as they were. */
+    async among(approval: Approval, step: Step, found: readonly PersonId[]): Promise<readonly PersonId[]> {
+      const people = found.filter((id) => mayBecomeOutsider(approval, step, id));
+      const addresses = await addressesOfPeople(jira, people);
+      return people.filter((id) => {
+        const address = isExternal(id) ? emailOf(id) : addresses?.get(id);
+        return address === undefined ? hasOutsidePlace({ steps: [step] }, id) : isAtAllowedDomain(step, address);
+      });
+    },
+
+    /** Outsiders have no delegates, unlike their colleagues with access. */
+    withoutDelegates: ({ subject }: Approval, { people, outside }: Staffing): Promise<Staffing['people']> =>
+      inParallel(1, people, async (each) => {
+        const { id, delegates } = each;
+        if (delegates.length === 0 || !outside?.includes(id)) return each;
+        return isExternal(id) || (await access.accessOf(subject, id)) === 'no' ? { ...each, delegates: [] } : each;
+      }),
+  };
+}

@@ -1,0 +1,20 @@
+import * as z from 'zod/mini';
+import { SCHEMES } from '../../site/subjects/core/model';
+
+export const fingerprint = z.object({
+  digest: z.string(),
+  version: z.optional(z.number()),
+  parts: z.record(
+    z.string(),
+    z.object({
+      hash: z.string(),
+      name: z.optional(z.string()),
+      textHash: z.optional(z.string()),
+      excerpt: z.string(),
+      passages: z.optional(z.array(z.string())),
+    }),
+  ),
+  files: z.optional(z.record(z.string(), z.string())),
+  scheme: z.optional(z.enum(SCHEMES)),
+  formatted: z.optional(z.boolean()),
+});

@@ -1,0 +1,24 @@
+import * as z from 'zod/mini';
+import { optionalLazy } from '../../base/ledger/optional-lazy';
+import { toPersonId } from '../../base/shared/brand';
+import { scope } from './scope-schema';
+
+export const outsidePlace = {
+  /** Set if the approver is an outsider whenever they can't open the work item. */
+  outside: z.optional(z.literal(true)),
+  /** Set if the place was given by an admin who may make outsiders. */
+  byAdmin: z.optional(z.literal(true)),
+};
+
+/** The last person found for an address in a field or for the manager of `requester`. `key` is a hash of the address. */
+export const namedPerson = optionalLazy(() =>
+  z.object({
+    id: z.pipe(z.string(), z.transform(toPersonId)),
+    key: z.string(),
+    at: z.number(),
+    requester: z.optional(z.string()),
+  }),
+);
+
+/** Only if a step asks outsiders. `isStopped` is set while the work item has a security level or is out of `scope`. */
+export const sharing = optionalLazy(() => z.object({ scope, isStopped: z.optional(z.literal(true)) }));

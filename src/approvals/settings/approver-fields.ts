@@ -1,0 +1,34 @@
+import { checkEach, type DefinitionFaults, faultIf } from '../../base/shared/faults';
+import type { Jira } from '../../clients/atlassian/jira/jira';
+import { watchedParts } from '../../site/subjects/core/watched';
+import type { DefinitionDraft } from '../schema/definition-contract';
+
+type Draft = Omit<DefinitionDraft, 'id'>;
+
+export const PEOPLE_FIELD_TYPES: ReadonlySet<string> = new Set(['user', 'user[]', 'group', 'group[]']);
+/** These hold a person on every site, so they need no call. */
+const SYSTEM_FIELDS = ['assignee', 'reporter', 'creator'];
+/** Exported files can name such a field, so an import only warns about it. */
+export const HOLDS_NO_APPROVERS = 'must hold people, groups, or one line of text with an email address';
+
+/** Checks the fields that steps take their approvers from, and watches those that hold an address. */
+export async function readApproverFields(
+  jira: Pick<Jira, 'fields'>,
+  draft: Draft,
+): Promise<{ readonly draft: Draft; readonly faults: DefinitionFaults }> {
+  const ids = draft.steps.map(({ asks }) => (asks.type === 'field' ? asks.field.id : undefined));
+  const all = ids.some((id) => id !== undefined && !SYSTEM_FIELDS.includes(id)) ? await jira.fields() : [];
+  const fields = ids.map((id) => all.find((each) => each.id === id));
+  const faults = checkEach('steps', fields, (path, field) =>
+    faultIf(
+      field !== undefined && !field.isOneLine && !PEOPLE_FIELD_TYPES.has(field.type),
+      `${path}.asks.field`,
+      HOLDS_NO_APPROVERS,
+    ),
+  );
+  const typed = fields.flatMap((field) => (field?.isOneLine ? [field.id] : []));
+  if (typed.length === 0) return { draft, faults };
+  const { terms } = draft;
+  const parts = [...new Set([...watchedParts(terms.changes.parts), ...typed])];
+  return { draft: { ...draft, terms: { ...terms, changes: { ...terms.changes, parts } } }, faults };
+}
