@@ -42,7 +42,7 @@ const FLOORS = {
     '^src/approvals/process/',
     '^(src/approvals/(?:events|external)/)',
     '^src/approvals/services\\.ts$',
-    '^(src/approvals/(?:overview|history)/)',
+    '^(src/approvals/(?:overview|history|existing)/)',
     '^(src/approvals/(?:panel|settings|people)/)',
     '^(src/approvals/(?:slack|web-api|workflow|macro)/)',
     '^src/approvals/(?:module|relay|notifier|calls|background|integrations)\\.ts$',

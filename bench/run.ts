@@ -6,6 +6,7 @@ import { raceColdScreens } from './cold-screens';
 import { raceCold } from './cold-start';
 import { countPermissionLists } from './confluence';
 import { raceDecide } from './decide';
+import { countExistingPages } from './existing';
 import { countHundred } from './hundred';
 import { countIdle } from './idle';
 import { cacheImports } from './import-cache';
@@ -68,6 +69,7 @@ const named: Record<string, readonly (() => readonly Section[] | Promise<readonl
   'large-page': [measureLargePages],
   permissions: [countPermissionLists],
   space: [countSpace],
+  existing: [countExistingPages],
   list: [countList],
 };
 if (only !== undefined && only !== 'cold' && !Object.hasOwn(named, only)) {

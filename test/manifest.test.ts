@@ -164,6 +164,7 @@ const confluenceCalls = (confluence: Confluence): CallsOf<Confluence> => ({
   findSpace: () => confluence.findSpace('id', '1'),
   isSpaceAdmin: () => confluence.isSpaceAdmin('POL'),
   searchPages: () => confluence.searchPages({ cql: 'label in ("policy")', limit: 1 }),
+  searchPagesAsUser: () => confluence.searchPagesAsUser({ cql: 'label in ("policy")', limit: 1 }),
   recentPages: () => confluence.recentPages(1),
   spaceAsUser: () => confluence.spaceAsUser('40001'),
   findSpacesAsUser: () => confluence.findSpacesAsUser('Pol', 5),

@@ -65,6 +65,10 @@ export function parseCql(cql: string, now: number, aliases: readonly string[] = 
 
   function clause(): Test {
     if (tokens[0] === '(') return inParentheses(anyOf);
+    if (accept('NOT')) {
+      const negated = clause();
+      return (page) => !negated(page);
+    }
     const field = value();
     if (field === 'created' || field === 'lastmodified') return timeClause(field);
     if (field === 'title') return titleClause();

@@ -48,7 +48,13 @@ export function searchHandlers({ store, clock, siteUrl }: ConfluenceSite, indexe
       title,
       ...(expanded.includes('content.space') && { space: { id: Number(page.spaceId), key: spaceKeyOf(page) } }),
       ...(expanded.includes('content.history') && {
-        history: { latest: true, createdDate: new Date(page.created).toISOString() },
+        history: {
+          latest: true,
+          createdDate: new Date(page.created).toISOString(),
+          ...(expanded.includes('content.history.ownedBy') && {
+            ownedBy: { type: 'known', accountId: page.owner ?? page.author },
+          }),
+        },
       }),
       ...(expanded.includes('content.metadata.labels') && {
         metadata: { labels: { results: labels, size: labels.length } },

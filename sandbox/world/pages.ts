@@ -1,5 +1,5 @@
 export const POLICIES = '40001';
-const ENGINEERING = '40002';
+export const ENGINEERING = '40002';
 
 /** `admins` are the account IDs of those who administer the space, besides the site's administrators. */
 export type Space = { id: string; key: string; name: string; admins?: readonly string[] };

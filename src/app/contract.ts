@@ -13,6 +13,7 @@ import type { Lazy } from '../features/module';
 import type { ENGINES } from './engines';
 import type { withFeatures } from './modules';
 
+export type * from '../approvals/existing/contract';
 export type * from '../approvals/macro/contract';
 export type * from '../approvals/overview/all/contract';
 export type * from '../approvals/overview/space/contract';

@@ -1,4 +1,4 @@
-import { signOffs } from '../approvals/module';
+import { existingPages, signOffs } from '../approvals/module';
 import { audit } from '../features/audit/module';
 import { digest } from '../features/digest/module';
 import type { Engine } from '../features/engine';
@@ -40,6 +40,7 @@ export function withFeatures<E extends Engine>(engines: readonly E[]) {
     // Before the engines, whose prefix matches its call too.
     signOffs,
     ...exported,
+    existingPages,
     siteFile(exported),
     audit(engines),
     digest,

@@ -14,6 +14,7 @@ import {
   approversTask,
   backfillTask,
   backlogTask,
+  existingTask,
   readTask,
   upkeepTask,
   urgentStartsTask,
@@ -40,6 +41,7 @@ export function handleTasks(services: ApprovalServices): readonly TaskHandler[] 
     upkeepTask.handledBy((task) => runEach(log, 'upkeep', [task.upkeep].flat(), upkeep.run)),
     readTask.handledBy(({ approvals }) => readSubjectOf(services, approvals)),
     backfillTask.handledBy(({ version }) => services.backfill.runStep(version)),
+    existingTask.handledBy(async ({ spaceId }) => (await import('./existing/portions')).continueRun(services, spaceId)),
     fillRequestTask.handledBy(async (task) => (await openRequestForm()).runFill(task)),
     submitRequestTask.handledBy(async (task) => (await openRequestForm()).runSubmit(task)),
     approversTask.handledBy(({ approvers }) => upkeep.refreshApprovers(approvers)),
@@ -113,6 +115,16 @@ export async function catchUp(services: ApprovalServices): Promise<void> {
   await services.backlog.resume();
   await services.waitingStarts.resume();
   await (await import('./events/missed-events')).createMissedEventSearch(services)();
+}
+
+/** Starts pages whose turn has come, or whose event was lost. On most sites, one read shows that there are none. */
+export async function startDuePages(services: ApprovalServices): Promise<void> {
+  const { lastTurn } = await import('./existing/stored-run');
+  const { AUTOMATIC_LIST } = await import('./definition/scope-lists');
+  const rows = await services.store.getMany([lastTurn.ref, AUTOMATIC_LIST]);
+  if (rows.has(lastTurn.ref.key))
+    await (await import('./existing/portions')).queueDueRuns(services, lastTurn.from(rows));
+  await (await import('./events/missed-page-events')).createMissedPageSearch(services)(rows);
 }
 
 /** Returns false if the event turned out to be irrelevant. */

@@ -26,6 +26,12 @@ export const signOffs = {
   calls: async (services) => [(await import('./macro/calls')).createSignOffCalls(await own(services))],
 } satisfies Module;
 
+/** A module of its own too, so that the panel doesn't load these calls. */
+export const existingPages = {
+  callPrefixes: ['existing/'],
+  calls: async (services) => [(await import('./settings/existing-pages')).createExistingPageCalls(await own(services))],
+} satisfies Module;
+
 /** The lozenge that Jira shows beside the approvals of a work item. Undefined if there are no approvals. */
 export const lozengeOf = async (services: Services, subject: SubjectKey, reader?: AccountId) =>
   (await import('./panel/lozenge')).lozengeFor(await own(services), subject, reader);
@@ -113,8 +119,7 @@ export const approvals = {
     {
       name: 'missed-page-events',
       when: 'hourly',
-      run: async (services) =>
-        (await import('./events/missed-page-events')).createMissedPageSearch(await own(services))(),
+      run: async (services) => (await import('./background')).startDuePages(await own(services)),
     },
   ],
   productEvents: async (services) => (await import('./background')).listenToProducts(await own(services)),

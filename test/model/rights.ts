@@ -23,6 +23,10 @@ export type Request = {
   readonly belongsToSpace?: boolean;
   /** Whether a Jira admin has allowed spaces to ask email addresses. */
   readonly spacesMayAskAddresses?: boolean;
+  /** The admin whose run over a space's existing pages started it. */
+  readonly runBy?: string;
+  /** Set while a step is stuck. It is `empty` if that step has no place, not even a deactivated person's. */
+  readonly stuck?: 'with-places' | 'empty';
 };
 
 /** `hasSpoken` means that the place's holder has decided, or has objected in an earlier round or before a restart. */
@@ -45,7 +49,8 @@ export function rolesFor(actor: Actor, request: Request, act: Act): Role[] {
   const isRequester = actor.id === request.requester;
   const may: Record<Role, boolean | undefined> = {
     'jira-admin': actor.isJiraAdmin && isForAdmins(act),
-    'space-admin': actor.isSpaceAdmin && !isRequester && request.isInScope && maySpaceAdmin(actor, request, act),
+    'space-admin':
+      actor.isSpaceAdmin && request.isInScope && (isRequester ? mayRunAdmin : maySpaceAdmin)(actor, request, act),
     requester: isRequester && mayRequester(request, act),
     approver: actor.isApprover && mayApprover(actor, act),
     moderator: actor.isModerator && act.do === 'close-vote',
@@ -59,6 +64,12 @@ function maySpaceAdmin({ id }: Actor, request: Request, act: Act): boolean {
   if (!('to' in act)) return isForAdmins(act);
   if (act.isAddress) return request.spacesMayAskAddresses === true;
   return request.belongsToSpace === true || (act.to !== id && act.to !== request.requester);
+}
+
+/** A run's admin hands a stuck approval to another colleague. */
+function mayRunAdmin({ id }: Actor, { runBy, stuck }: Request, act: Act): boolean {
+  if (id !== runBy || !('to' in act) || act.isAddress || act.to === id) return false;
+  return act.do === 'reassign' ? stuck !== undefined : stuck === 'empty';
 }
 
 function mayRequester({ requester, isDirect }: Request, act: Act): boolean {

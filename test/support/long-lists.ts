@@ -27,7 +27,14 @@ const entryOf = (id: string) => ({
   title: id,
   version: VERSION,
   fields: { created: CREATED },
-  content: { id, space: { key: 'KEY' }, history: { createdDate: CREATED }, metadata: { labels: { results: [] } } },
+  url: `/pages/${id}`,
+  content: {
+    id,
+    title: id,
+    space: { key: 'KEY' },
+    history: { createdDate: CREATED },
+    metadata: { labels: { results: [] } },
+  },
 });
 
 function bodyOf({ path, query = [], body }: ProductRequest, lengths: ListLengths): object {

@@ -5,6 +5,7 @@ import { isDirect } from './direct';
 import type { AdminRole, Approval, CommandCaller } from './model';
 import { inScope } from './scope';
 import { actingRequester, requestersOf } from './steps/stand-in';
+import { hasNoPlace } from './steps/vacancies';
 
 /** Who may manage an approval. What approvers and moderators may do follows from their place in a step instead. */
 
@@ -15,6 +16,7 @@ const POWERS = {
   'jira-admin': [...ADMIN, 'replace'],
   token: ADMIN,
   'space-admin': ADMIN,
+  'run-admin': ['add', 'reassign'],
   'direct-requester': ['add', 'reassign', 'remove', 'move-due-date'],
   requester: REQUESTER,
 } as const;
@@ -22,23 +24,38 @@ const POWERS = {
 export type Role = keyof typeof POWERS;
 export type Power = (typeof POWERS)[Role][number];
 
-type ApprovalOwnership = Pick<Approval, 'requester' | 'formerRequesters' | 'definition' | 'ownerStandsIn'>;
+type ApprovalOwnership = Pick<
+  Approval,
+  'requester' | 'formerRequesters' | 'definition' | 'ownerStandsIn' | 'runBy' | 'steps'
+>;
 
 export const JIRA_ADMIN: AdminRole = { type: 'jira-admin' };
 
 /** The caller's roles in this approval, most privileged first. */
-function rolesOf(approval: ApprovalOwnership, { id, role }: CommandCaller): readonly Role[] {
+function rolesOf(approval: ApprovalOwnership, { id, role }: CommandCaller, power: Power): readonly Role[] {
   const { requester, definition } = approval;
   const isRequester = id === requester || id === actingRequester(approval);
   const isVoid =
     role?.type === 'space-admin' && (requestersOf(approval).includes(id) || !inScope(role.scope, role.subject));
   const own: readonly Role[] = isDirect(definition) ? ['direct-requester', 'requester'] : ['requester'];
-  return [...(role === undefined || isVoid ? [] : [role.type]), ...(isRequester ? own : [])];
+  const ofRun: readonly Role[] = repairsOwnRun(approval, { id, role }, power) ? ['run-admin'] : [];
+  return [...(role === undefined || isVoid ? [] : [role.type]), ...ofRun, ...(isRequester ? own : [])];
+}
+
+/**
+ * A space's admin is the requester of every approval in their run over its existing pages, but may still hand a stuck
+ * one to a colleague. They add a person only if there is no place to reassign.
+ */
+function repairsOwnRun({ runBy, steps }: ApprovalOwnership, { id, role }: CommandCaller, power: Power): boolean {
+  if (id !== runBy || role?.type !== 'space-admin' || !inScope(role.scope, role.subject)) return false;
+  return steps.some(
+    (step) => step.status === 'open' && step.deadlock !== undefined && (power !== 'add' || hasNoPlace(step)),
+  );
 }
 
 /** The caller's most privileged role that has this power. */
 const roleWith = (approval: ApprovalOwnership, by: CommandCaller, power: Power): Role | undefined =>
-  rolesOf(approval, by).find((role) => POWERS[role].some((each) => each === power));
+  rolesOf(approval, by, power).find((role) => POWERS[role].some((each) => each === power));
 
 export const may = (approval: ApprovalOwnership, by: CommandCaller, power: Power): boolean =>
   roleWith(approval, by, power) !== undefined;
@@ -65,7 +82,7 @@ function roleLimitRefusal(
   if (isExternal(to)) return addressRefusal(role, by);
   if (role === 'token' && to === by.id) return 'token-creator';
   // A space's definition applies only in that space, and its admins could name anyone in the definition anyway.
-  const isLimited = role === 'space-admin' && approval.definition.space === undefined;
+  const isLimited = role === 'run-admin' || (role === 'space-admin' && approval.definition.space === undefined);
   return isLimited && (to === by.id || requestersOf(approval).includes(to)) ? 'needs-jira-admin' : undefined;
 }
 

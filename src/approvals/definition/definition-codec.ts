@@ -24,6 +24,9 @@ const record = z.object({
   }),
 });
 
+/** The `state` of the entity's other rows, which hold runs over existing pages. */
+export const RUN_STATE = 'existing';
+
 export type DefinitionState = 'active' | 'archived';
 export type StoredDefinition = { readonly definition: Definition; readonly state: DefinitionState };
 

@@ -4,6 +4,7 @@ import { retryOnConflict } from '../../base/ledger/document';
 import { pagesOf } from '../../base/ledger/paging';
 import { type AccountId, type DefinitionId, toDefinitionId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
+import { asRecord } from '../../base/shared/parse';
 import { err, ok, type Result } from '../../base/shared/result';
 import { loadWorkingTime } from '../../base/time/calendar';
 import type { Vocabulary } from '../../site/subjects/conditions/vocabulary';
@@ -14,7 +15,7 @@ import { mapDefinitionIds } from '../core/definition-ids';
 import { isSameSpace, type OwningSpace, scopeOf } from '../core/owning-space';
 import { changesBetween } from './changes';
 import type { DefinitionFault } from './check-definition';
-import { type DefinitionState, parseStored, type StoredDefinition, toStored } from './definition-codec';
+import { type DefinitionState, parseStored, RUN_STATE, type StoredDefinition, toStored } from './definition-codec';
 import { createDirectSettings, DIRECT_SETTINGS } from './direct-settings';
 import { createNameClaims } from './name-claims';
 import { createScopeLists, type ScopeLocation, START_MODES, type StartMode } from './scope-lists';
@@ -153,9 +154,9 @@ export function createDefinitions(ports: ChangeLogPorts, vocabulary: Pick<Vocabu
   /** Returns the given definitions that are active, ready to start and sorted by name. */
   const loadAll = async (wanted: readonly DefinitionId[]) => inParallel(1, await findAllActive(wanted), resolve);
 
-  /** The definitions that start automatically in this project or space, ready to start. */
-  const automaticFor = async (place: ScopeLocation) =>
-    loadAll((await scopes.listedFor(place, 'automatic')).map(({ id }) => id));
+  /** The definitions that start automatically in this project or space, ready to start. `values` can hold their list. */
+  const automaticFor = async (place: ScopeLocation, values?: ReadonlyMap<string, unknown>) =>
+    loadAll((await scopes.listedFor(place, 'automatic', values)).map(({ id }) => id));
 
   /** Reads only the definitions that apply. Sorted by name. */
   const forSubject = async (place: ScopeLocation) =>
@@ -194,7 +195,7 @@ export function createDefinitions(ports: ChangeLogPorts, vocabulary: Pick<Vocabu
   /** Includes archived definitions. */
   async function find(id: DefinitionId): Promise<StoredDefinition | undefined> {
     const value = await store.getEntity('definition', id);
-    return value === undefined ? undefined : parseStored(value);
+    return value === undefined || asRecord(value).state === RUN_STATE ? undefined : parseStored(value);
   }
 
   /** Fails if another administrator saved the same definition first. */

@@ -48,6 +48,7 @@ const MAX_SUMMARY_KEYS = 200;
 const MAX_SUMMARY_FIELDS = 150;
 
 const refOf = (starts: StartMode) => ({ entity: 'subject', key: `definitions:${starts}` }) as const;
+export const AUTOMATIC_LIST: StoreRef = refOf('automatic');
 const startModeOf = ({ startWhen }: Pick<Definition, 'startWhen'>): StartMode =>
   startWhen === undefined ? 'manual' : 'automatic';
 

@@ -37,8 +37,10 @@ const MAX_RESULTS = 500;
  * labeled or moved, so only a page that is newer than the definition is known to have met its condition since.
  */
 export function createMissedPageSearch({ store, clock, log, quota, confluence, definitions, backlog }: Deps) {
-  return async function searchForMissedStarts(): Promise<void> {
-    const automatic = (await definitions.automaticFor({ kind: 'page' })).filter((each) => startCql(each) !== false);
+  return async function searchForMissedStarts(rows?: ReadonlyMap<string, unknown>): Promise<void> {
+    const automatic = (await definitions.automaticFor({ kind: 'page' }, rows)).filter(
+      (each) => startCql(each) !== false,
+    );
     if (automatic.length === 0) return;
     await quota.yieldIfLow();
     await searchSinceLast({ store, clock }, SEARCHED_KEY, automatic, (since) =>

@@ -322,6 +322,8 @@ const terms = {
   startedAt: instant,
   /** Whether a change to the subject or a renewal started the approval, rather than a person. */
   automatic: z.optional(z.boolean()),
+  /** The admin whose run over a space's existing pages started the approval. */
+  runBy: z.optional(account),
   /** A due date that was chosen at the start. It replaces the steps' deadlines, and they keep waiting after it. */
   due: optionalLazy(() => z.object({ at: instant, timeZone: z.string() })),
   /** The approval that this one renews or restarts. */

@@ -31,6 +31,8 @@ export type StartRequest = CarriedOver & {
   readonly requester: AccountId;
   readonly requestId: string;
   readonly automatic?: boolean;
+  readonly runBy?: AccountId;
+  readonly isBulk?: CommandId['isBulk'];
   /** The person or app whose change started the approval. */
   readonly changedBy?: AccountId;
   readonly token?: CommandId['token'];
@@ -71,7 +73,7 @@ export function createApprovals(deps: Deps) {
 
   async function begin(
     definition: Definition,
-    { state, requestId, automatic = false, token, onRepeat, ...about }: StartRequest,
+    { state, requestId, automatic = false, token, isBulk, onRepeat, ...about }: StartRequest,
     correlation: string,
   ): Promise<Result<StoredApproval, StartRefusal>> {
     const { fingerprintOf } = await import('../../site/subjects/content/fingerprint');
@@ -86,7 +88,7 @@ export function createApprovals(deps: Deps) {
     if (refusal !== undefined && (await records.load(id)) === undefined) return err(refusal);
 
     await subjectIndex.enter(subject, id);
-    const { stored, repeated } = await records.create(id, { id: requestId, correlation, token }, started.value);
+    const { stored, repeated } = await records.create(id, { id: requestId, correlation, token, isBulk }, started.value);
     await queueRelay(id);
     if (repeated) noteOnReceipt({ outcome: 'duplicate' });
     if (repeated) await onRepeat?.();

@@ -30,3 +30,6 @@ export const waitingStartsTask = defineTask(
 
 /** Lists work items whose starts have just begun to wait, so that those of the highest priority can go ahead. */
 export const urgentStartsTask = defineTask(z.object({ type: z.literal('urgent-starts'), ids: z.array(z.string()) }));
+
+/** Continues a space's run over its existing pages. */
+export const existingTask = defineTask(z.object({ type: z.literal('existing-pages'), spaceId: z.string() }));

@@ -1,8 +1,17 @@
 import type { Instant } from '../../base/shared/brand';
-import { plural } from '../../base/shared/format';
+import { DAY_MS, MINUTE_MS } from '../../base/shared/durations';
+import { formatDuration, plural } from '../../base/shared/format';
 import { NEVER } from '../../base/time/instant';
 import type { Effect, Subject } from '../../site/subjects/core/model';
-import type { ApproverSource, Quorum, QuorumRule, Scope, SpacePermission, Vote } from '../core/definition';
+import type {
+  ApproverSource,
+  Quorum,
+  QuorumRule,
+  Scope,
+  SpacePermission,
+  StepDefinition,
+  Vote,
+} from '../core/definition';
 import type { Approver, ExcludedPerson } from '../core/model';
 import { EXCLUDED, excludedText } from '../core/words';
 import { type RefusalReason, refusalText } from '../notify/words/refusals';
@@ -164,3 +173,11 @@ export const NO_SUCH_SUBJECT: Record<Kind, string> = {
 
 export const toAwayView = (until: Instant | undefined): AwayView | undefined =>
   until === undefined ? undefined : { until: until === NEVER ? undefined : until };
+
+/** A sentence to append, or nothing if the step has no deadline. */
+export function dueText({ deadline }: StepDefinition): string {
+  if (deadline === undefined) return '';
+  const ms = deadline.dueInMinutes * MINUTE_MS;
+  const isInDays = deadline.inWorkingDays === true && ms % DAY_MS === 0;
+  return ` Due in ${isInDays ? plural(ms / DAY_MS, '# working day', '# working days') : formatDuration(ms)}.`;
+}

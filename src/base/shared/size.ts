@@ -5,6 +5,9 @@ import { err, ok, type Result } from './result';
 /** Maximum list lengths, by property name. They let a refusal state the limit that applies. */
 export type ListLimits = Readonly<Record<string, number>>;
 
+/** How many of a space's existing pages one run takes, in all and on one day. */
+export const RUN_LIMITS = { pages: 2_000, perDay: 50 } as const;
+
 type SizeOptions = { readonly limits?: ListLimits; readonly maxValues?: number };
 
 /** These bounds are far above any valid input. They keep a schema from running out of time or stack. */

@@ -74,7 +74,7 @@ export function reassign(
 
 /** A place given by a space admin counts only in that space. */
 const spaceOf = ({ subject }: Approval, giver: Role | 'approver'): string | undefined =>
-  giver === 'space-admin' ? subject.containerId : undefined;
+  giver === 'space-admin' || giver === 'run-admin' ? subject.containerId : undefined;
 
 /** Schedules a lookup for the new approver's delegates. */
 function withPeople(

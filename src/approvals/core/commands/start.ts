@@ -21,6 +21,7 @@ export type NewApproval = FieldSource &
     readonly basis: Fingerprint;
     readonly requester: AccountId;
     readonly automatic: boolean;
+    readonly runBy?: AccountId;
     /** The person or app whose change started the approval. */
     readonly changedBy?: AccountId;
     /** Whether the subject is done or archived. */
@@ -71,6 +72,7 @@ export function start(
     display: readDisplay(about),
     steps,
     automatic: automatic || undefined,
+    runBy: about.runBy,
     follows,
     line,
     chosen,

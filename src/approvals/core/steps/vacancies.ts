@@ -22,6 +22,8 @@ export function vacatedIn(step: Step): readonly PersonId[] {
   ].map(({ id }) => id);
 }
 
+export const hasNoPlace = (step: Step): boolean => currentApprovers(step).length + vacatedIn(step).length === 0;
+
 /** The deactivated person whose empty place is the next to be filled. */
 export const nextVacancyIn = (step: Step): PersonId | undefined =>
   hasEmptyPlace(step)

@@ -170,8 +170,11 @@ const EVENT_RULES: { readonly [T in ApprovalEvent['type']]: EventRule<Extract<Ap
   'approval.closed': {
     steps: allOpened,
     opensOrCloses: always,
-    notice: ({ by }, { requester }) =>
-      by.type === 'account' && by.accountId === requester ? undefined : { topic: 'outcome', step: 0, to: [requester] },
+    // The admin of a run gets one message at its end, instead of one for each approved page.
+    notice: ({ by, outcome }, { requester, runBy }) =>
+      (by.type === 'account' && by.accountId === requester) || (runBy !== undefined && outcome === 'approved')
+        ? undefined
+        : { topic: 'outcome', step: 0, to: [requester] },
   },
   // Notify the requester, because the outcome they were sent is no longer valid.
   'approval.reopened': {

@@ -7,13 +7,15 @@ import { err, ok, type Result } from '../../../base/shared/result';
 import type { ConfluenceSpace } from '../../../clients/atlassian/confluence/lists';
 import { call } from '../../../features/call';
 import type { Viewer } from '../../../site/subjects/viewer';
+import type { StepDefinition } from '../../core/definition';
 import { DIRECT, DIRECT_NAME } from '../../core/direct';
 import { LISTS_PASS } from '../../events/backfill/passes';
 import type { ApprovalServices } from '../../services';
+import { asksText, dueText } from '../../views/words';
 import { createCatchUp } from '../search/catch-up';
 import { createCursors } from '../search/cursors';
 import { createVisibility } from '../search/visibility';
-import type { BackfillView, OtherPages, SpaceOverview, SpaceRows } from './contract';
+import type { BackfillView, FirstStepView, OtherPages, SpaceOverview, SpaceRows } from './contract';
 import { countRows } from './counts';
 import { filterShape, searchText, toRowFilter } from './filter';
 import { createOtherPages } from './other-pages';
@@ -41,6 +43,18 @@ const STRICT = { ask: <T>(_product: Product, request: Promise<T>) => request, ma
 
 const locationOf = ({ id, key }: ConfluenceSpace) => ({ kind: 'page', container: key, containerId: id }) as const;
 
+function firstStepOf(steps: readonly StepDefinition[]): FirstStepView | undefined {
+  const [first] = steps;
+  if (first === undefined || steps.some((each) => each.asks.type === 'chosen')) return undefined;
+  const asks = asksText(first.asks);
+  return {
+    asks,
+    description: `Asks ${asks}${steps.length > 1 ? ' in the first step' : ''}.${dueText(first)}`,
+    people: first.asks.type === 'user' ? first.asks.people : [],
+    asksOwner: first.asks.type === 'page-owner',
+  };
+}
+
 /** Undefined once older approvals are in the lists. */
 export async function backfillViewOf(backfill: ApprovalServices['backfill']): Promise<BackfillView | undefined> {
   const percent = await backfill.percentOf(LISTS_PASS);
@@ -61,7 +75,7 @@ export function createSpaceCalls(services: ApprovalServices) {
 
   async function summaryOf(space: ConfluenceSpace, counting: ReturnType<typeof countRows>): Promise<SpaceOverview> {
     const [counts, offer] = await Promise.all([counting, definitions.offeredOn(locationOf(space))]);
-    const named = offer.definitions.map(({ id, name }) => ({ id, name }));
+    const named = offer.definitions.map(({ id, name, steps }) => ({ id, name, firstStep: firstStepOf(steps) }));
     return {
       space,
       counts,

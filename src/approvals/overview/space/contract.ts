@@ -31,11 +31,14 @@ export type SpaceRow = {
   validUntil?: number | 'never';
 };
 
+/** Who a definition asks first. `people` are the accounts that it names. */
+export type FirstStepView = { asks: string; description: string; people: readonly string[]; asksOwner: boolean };
+
 export type SpaceOverview = {
   space: { id: string; key: string; name: string };
   counts: Record<SpaceCount, Count>;
-  /** The definitions that can be requested in the space. */
-  definitions: readonly { id: string; name: string }[];
+  /** The definitions that can be requested in the space. Those that a requester has to choose approvers for have no `firstStep`. */
+  definitions: readonly { id: string; name: string; firstStep?: FirstStepView }[];
 };
 
 /** Set while older approvals are still being added to the lists. */

@@ -1,11 +1,10 @@
 import { emailOf, isExternal, type PersonId } from '../../../base/shared/brand';
-import { DAY_MS, MINUTE_MS } from '../../../base/shared/durations';
-import { formatDuration, list, plural } from '../../../base/shared/format';
+import { list } from '../../../base/shared/format';
 import { NEVER } from '../../../base/time/instant';
 import { fullNameOf } from '../../../messaging/templates/variables';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import { peopleIn, withNames } from '../../../site/subjects/core/person-token';
-import type { Definition, StepDefinition } from '../../core/definition';
+import type { Definition } from '../../core/definition';
 import { DIRECT } from '../../core/direct';
 import type { DryRunStep } from '../../core/dry-run';
 import { needsPeople } from '../../core/steps/chosen';
@@ -13,7 +12,7 @@ import { newestFirst } from '../../core/verdict/order';
 import { openAmong } from '../../core/verdict/verdict';
 import type { ApprovalServices } from '../../services';
 import { dryRunProblemText } from '../../views/dry-run-view';
-import { asksText, quorumText } from '../../views/words';
+import { asksText, dueText, quorumText } from '../../views/words';
 import type { AccessibleSubject } from './checks';
 import type { FormContent, StepLine } from './view';
 
@@ -109,13 +108,6 @@ export async function absenceLines(
   const lineOf = ({ id, awayUntil = NEVER }: DryRunStep['people'][number]) =>
     `${nameOf(id)}: Not available${awayUntil === NEVER ? '' : `, back on ${day.format(awayUntil)}`}.`;
   return new Map(away.map((people, index) => [index, people.map(lineOf).join('\n')]));
-}
-
-function dueText({ deadline }: StepDefinition): string {
-  if (deadline === undefined) return '';
-  const ms = deadline.dueInMinutes * MINUTE_MS;
-  const isInDays = deadline.inWorkingDays === true && ms % DAY_MS === 0;
-  return ` Due in ${isInDays ? plural(ms / DAY_MS, '# working day', '# working days') : formatDuration(ms)}.`;
 }
 
 type NameOf = (id: PersonId) => string;

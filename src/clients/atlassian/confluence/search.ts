@@ -1,16 +1,23 @@
 import * as z from 'zod/mini';
-import type { Instant } from '../../../base/shared/brand';
+import type { ProductRequest } from '../../../base/ports';
+import { type AccountId, type Instant, toAccountId } from '../../../base/shared/brand';
 import { readOrThrow } from '../../../base/shared/parse';
 import type { ProductCalls } from '../calls';
+import type { PageLink } from './lists';
 import { cursorOf } from './pages';
 
 const found = z.object({
   results: z.array(
     z.object({
+      url: z.string(),
       content: z.object({
         id: z.string(),
+        title: z.string(),
         space: z.object({ key: z.string(), id: z.optional(z.union([z.string(), z.number()])) }),
-        history: z.object({ createdDate: z.string() }),
+        history: z.object({
+          createdDate: z.string(),
+          ownedBy: z.nullish(z.object({ accountId: z.nullish(z.string()) })),
+        }),
         metadata: z.object({ labels: z.object({ results: z.array(z.object({ name: z.string() })) }) }),
       }),
     }),
@@ -18,8 +25,8 @@ const found = z.object({
   _links: z.object({ next: z.optional(z.string()) }),
 });
 
-export type FoundPage = {
-  readonly id: string;
+export type FoundPage = PageLink & {
+  readonly owner?: AccountId;
   readonly spaceKey: string;
   readonly spaceId?: string;
   readonly createdAt: Instant;
@@ -27,31 +34,46 @@ export type FoundPage = {
 };
 
 type Search = { readonly cql: string; readonly limit: number; readonly cursor?: string };
+type Found = { readonly pages: readonly FoundPage[]; readonly cursor?: string };
+
+const FACTS = 'content.space,content.history,content.metadata.labels';
 
 /** https://developer.atlassian.com/cloud/confluence/rest/v1/api-group-search/ */
 export const confluenceSearch = (calls: ProductCalls) => ({
   /** Each result costs a REST point. Finds nothing if Confluence isn't connected. */
-  async searchPages({ cql, limit, cursor }: Search): Promise<{ pages: readonly FoundPage[]; cursor?: string }> {
-    const body = await calls.asAppIfFound({
-      method: 'GET',
-      path: ['wiki', 'rest', 'api', 'search'],
-      query: [
-        ['cql', `type = page AND ${cql}`],
-        ['expand', 'content.space,content.history,content.metadata.labels'],
-        ['excerpt', 'none'],
-        ['limit', String(limit)],
-        ...(cursor === undefined ? [] : [['cursor', cursor] as const]),
-      ],
-    });
-    if (body === undefined) return { pages: [] };
-    const { results, _links } = readOrThrow(found, body, 'confluence search');
-    const pages = results.map(({ content: { id, space, history, metadata } }) => ({
-      id,
-      spaceKey: space.key,
-      spaceId: space.id?.toString(),
-      createdAt: Date.parse(history.createdDate),
-      labels: metadata.labels.results.map(({ name }) => name),
-    }));
-    return { pages, cursor: cursorOf(_links.next) };
+  async searchPages(search: Search): Promise<Found> {
+    const body = await calls.asAppIfFound(toRequest(search, FACTS));
+    return body === undefined ? { pages: [] } : toFound(body);
   },
+
+  /** Finds only what the current person can open, and adds each page's owner. */
+  searchPagesAsUser: async (search: Search): Promise<Found> =>
+    toFound(await calls.asUser(toRequest(search, `${FACTS},content.history.ownedBy`))),
 });
+
+const toRequest = ({ cql, limit, cursor }: Search, expand: string): ProductRequest => ({
+  method: 'GET',
+  path: ['wiki', 'rest', 'api', 'search'],
+  query: [
+    ['cql', `type = page AND ${cql}`],
+    ['expand', expand],
+    ['excerpt', 'none'],
+    ['limit', String(limit)],
+    ...(cursor === undefined ? [] : [['cursor', cursor] as const]),
+  ],
+});
+
+function toFound(body: unknown): Found {
+  const { results, _links } = readOrThrow(found, body, 'confluence search');
+  const pages = results.map(({ url, content: { id, title, space, history, metadata } }) => ({
+    id,
+    title,
+    url: `/wiki${url}`,
+    owner: history.ownedBy?.accountId ? toAccountId(history.ownedBy.accountId) : undefined,
+    spaceKey: space.key,
+    spaceId: space.id?.toString(),
+    createdAt: Date.parse(history.createdDate),
+    labels: metadata.labels.results.map(({ name }) => name),
+  }));
+  return { pages, cursor: cursorOf(_links.next) };
+}

@@ -82,6 +82,12 @@ const CALLS: readonly [name: string, as: 'app' | 'person', routes: readonly stri
   ],
   ['recentPages', 'app', ['GET /pages'], (confluence) => confluence.recentPages(10)],
   ['searchPages', 'app', ['GET v1'], (confluence) => confluence.searchPages({ cql: 'label in ("policy")', limit: 1 })],
+  [
+    'searchPagesAsUser',
+    'person',
+    ['GET v1'],
+    (confluence) => confluence.searchPagesAsUser({ cql: 'label in ("policy")', limit: 1 }),
+  ],
   ['spaceAsUser', 'person', ['GET /spaces/{id}'], (confluence) => confluence.spaceAsUser(SPACE.id)],
   ['spacesAsUser', 'person', ['GET /spaces'], (confluence) => confluence.spacesAsUser({ keys: SPACE.key })],
   ['findSpacesAsUser', 'person', ['GET v1'], (confluence) => confluence.findSpacesAsUser('', 5)],

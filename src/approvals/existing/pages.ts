@@ -1,0 +1,78 @@
+import type { Instant } from '../../base/shared/brand';
+import { holds } from '../../site/subjects/core/condition';
+import type { SubjectFacts } from '../../site/subjects/core/model';
+import { pageFacts } from '../../site/subjects/reading/confluence-page';
+import { join, startCql } from '../core/content/condition-jql';
+import type { Definition } from '../core/definition';
+import type { OwningSpace } from '../core/owning-space';
+import { lineOf, verdictOf } from '../core/verdict/verdict';
+import { unlessRefused } from '../definition/space/spaces';
+import type { ApprovalServices } from '../services';
+import { approvalId } from '../store/approvals';
+import type { StoredApproval } from '../store/store';
+import { entryRef, parseEntry } from '../store/subject-index';
+import type { ExistingPreview } from './contract';
+import type { ExistingRun } from './stored-run';
+
+const PREVIEW_SIZE = 250;
+
+const meetsCondition = ({ startWhen }: Definition, facts: SubjectFacts): boolean =>
+  startWhen === undefined || holds(startWhen, facts);
+
+function needsApproval({ id }: Definition, onPage: readonly StoredApproval[], at: Instant): boolean {
+  const line = onPage.map(({ state }) => state).filter((each) => lineOf(each) === id);
+  const { state, open } = verdictOf(line, at);
+  return open === undefined && state !== 'approved' && state !== 'provisional' && state !== 'rejected';
+}
+
+/** The pages that qualify, among those that the viewer can open. */
+export async function previewPages(
+  { store, clock, confluence, queries }: ApprovalServices,
+  definition: Definition,
+  space: OwningSpace,
+  cursor?: string,
+): Promise<ExistingPreview> {
+  const { startWhen } = definition;
+  const condition = startWhen === undefined || startCql({ scope: { type: 'global' }, startWhen });
+  const cql = join('AND', [`space = ${JSON.stringify(space.key)}`, condition]);
+  if (cql === false) return { pages: [] };
+  const found = await confluence.searchPagesAsUser({
+    cql: `${cql} ORDER BY created DESC`,
+    limit: PREVIEW_SIZE,
+    cursor,
+  });
+  const matching = found.pages.filter((page) => meetsCondition(definition, pageFacts(page)));
+  const entries = await store.getMany(matching.map(({ id }) => entryRef({ kind: 'page', id })));
+  const approvals = await queries.byIds([...entries.values()].flatMap((each) => parseEntry(each).approvals));
+  const pages = matching.flatMap(({ id, title, url, owner }) => {
+    const onPage = approvals.filter(({ state }) => state.subject.id === id);
+    return needsApproval(definition, onPage, clock.now()) ? [{ id, title, url, owner }] : [];
+  });
+  return { pages, cursor: found.cursor };
+}
+
+type Portion = { spaceId: string; run: ExistingRun; definition: Definition; isBulk: boolean };
+
+/** Starts a page's approval if the page still qualifies. Returns true if this run has started it, now or earlier. */
+export async function startPage(
+  { clock, correlation, storedOn, subjects, access, approvals }: ApprovalServices,
+  { spaceId, run: { by, startedAt }, definition, isBulk }: Portion,
+  id: string,
+): Promise<boolean> {
+  const page = { kind: 'page', id } as const;
+  const requestId = `existing:${startedAt}`;
+  const state = await unlessRefused(subjects.read(page));
+  // A space's definition starts only on a page that its owner can open.
+  const isCheckedAtStart = definition.space !== undefined && definition.owner === by;
+  const qualifies =
+    state?.subject.containerId === spaceId &&
+    !state.isClosed &&
+    meetsCondition(definition, state.facts) &&
+    (isCheckedAtStart || (await access.accessOf(state.subject, by)) === 'yes');
+  // Read last, so that a request that was made during the checks counts.
+  const onPage = await storedOn(page);
+  if (onPage.some((each) => each.id === approvalId(page, definition, requestId))) return true;
+  if (!qualifies || !needsApproval(definition, onPage, clock.now())) return false;
+  const request = { state, requester: by, runBy: by, requestId, automatic: true, isBulk };
+  return (await approvals.begin(definition, request, correlation)).ok;
+}

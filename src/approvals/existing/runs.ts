@@ -1,0 +1,99 @@
+import { changeWrites } from '../../base/ledger/change-log';
+import { retryOnConflict } from '../../base/ledger/document';
+import type { AccountId, DefinitionId } from '../../base/shared/brand';
+import { describeError } from '../../base/shared/errors';
+import { err, ok, type Result } from '../../base/shared/result';
+import type { Definition } from '../core/definition';
+import type { OwningSpace } from '../core/owning-space';
+import { inScope } from '../core/scope';
+import type { ApprovalServices } from '../services';
+import { existingTask } from '../store/tasks';
+import { auditLineOf, namesOf } from './report';
+import { type ExistingRun, isUnderWay, lastTurn, runDocumentOf, runIn } from './stored-run';
+
+type Actor = AccountId | 'system';
+type NewRun = Pick<ExistingRun, 'definitionId' | 'by' | 'perDay' | 'timeZone' | 'left'>;
+
+/** Fails with the reason why a run can't use the definition. */
+export async function usableDefinition(
+  { definitions }: ApprovalServices,
+  id: DefinitionId,
+  space: OwningSpace,
+): Promise<Result<Definition, string>> {
+  const definition = await definitions.load(id);
+  if (!definition || !inScope(definition.scope, { kind: 'page', container: space.key, containerId: space.id }))
+    return err('This definition isn’t available in this space. Choose another.');
+  if (definition.steps.some(({ asks }) => asks.type === 'chosen'))
+    return err('This definition needs a requester to choose its approvers. Choose another.');
+  return ok(definition);
+}
+
+/** Stores the run that starts approvals on a space's existing pages. A space has one at a time. */
+export function createSpaceRun(services: ApprovalServices, spaceId: string) {
+  const { store, clock, queue, log, profiles, isLicensed } = services;
+  const document = runDocumentOf(spaceId);
+
+  /** Stores a start or an end together with its audit entry. Returns undefined if `to` does, and then writes nothing. */
+  async function change(
+    by: Actor,
+    to: (present: ExistingRun | undefined) => ExistingRun | undefined,
+  ): Promise<ExistingRun | undefined> {
+    const { saved } = await retryOnConflict<{ saved?: ExistingRun }>(document.ref.key, async () => {
+      const { version, data } = await document.load(store);
+      const present = runIn(data);
+      const next = to(present);
+      if (next === undefined) return {};
+      const isAudited = present === undefined || isUnderWay(present) !== isUnderWay(next);
+      const lines = isAudited ? [auditLineOf(next, await namesOf(services, spaceId, next))] : [];
+      const isSaved = await document.save(store, { version, data: next }, changeWrites(services, by, lines));
+      return isSaved ? { saved: next } : undefined;
+    });
+    return saved;
+  }
+
+  /** Like `change`, and queues the work that is due. If that fails, the hourly job finds it. */
+  const changeAndContinue: typeof change = async (by, to) => {
+    const saved = await change(by, to);
+    if (saved?.nextAt !== undefined && saved.nextAt <= clock.now()) {
+      await queue
+        .push('commands', existingTask.of({ type: 'existing-pages', spaceId }))
+        .catch((error: unknown) =>
+          log.warn('event-postponed', { eventType: 'existing-pages', ...describeError(error) }),
+        );
+    }
+    return saved;
+  };
+
+  const stop = ({ startedAt }: ExistingRun, by: Actor): Promise<unknown> =>
+    changeAndContinue(by, (run) =>
+      run?.startedAt === startedAt && isUnderWay(run) ? { ...run, isStopped: true, nextAt: clock.now() } : undefined,
+    );
+
+  return {
+    change,
+    changeAndContinue,
+    stop,
+    load: async (): Promise<ExistingRun | undefined> => runIn((await document.load(store)).data),
+
+    /** Returns undefined if the previous run is still under way. */
+    async start(run: NewRun): Promise<ExistingRun | undefined> {
+      const turn = await lastTurn.load(store);
+      if (turn.version === 0) await lastTurn.update(services, 'system', (present) => present);
+      return changeAndContinue(run.by, (previous) => {
+        if (previous && isUnderWay(previous)) return undefined;
+        // The time identifies the run.
+        const startedAt = Math.max(clock.now(), (previous?.startedAt ?? 0) + 1);
+        return { ...run, v: 1, startedAt, started: 0, skipped: 0, nextAt: clock.now(), isStopped: false };
+      });
+    },
+
+    /** Returns the run's definition, or stops a run that can't go on. `space` is undefined if Baton can't open it. */
+    async checkOrStop(run: ExistingRun, space: OwningSpace | undefined): Promise<Definition | undefined> {
+      const definition = space && (await usableDefinition(services, run.definitionId, space));
+      if (definition?.ok && (await isLicensed()) && (await profiles.activeOf([run.by], 0)).get(run.by))
+        return definition.value;
+      await stop(run, 'system');
+      return undefined;
+    },
+  };
+}

@@ -1,0 +1,55 @@
+import * as z from 'zod/mini';
+import { defineDocument } from '../../base/ledger/define-document';
+import { toAccountId, toDefinitionId } from '../../base/shared/brand';
+import type { DeepReadonly } from '../../base/shared/parse';
+import { RUN_STATE } from '../definition/definition-codec';
+import type { ExistingProgress } from './contract';
+
+const schema = z.object({
+  v: z.literal(1),
+  definitionId: z.pipe(z.string(), z.transform(toDefinitionId)),
+  by: z.pipe(z.string(), z.transform(toAccountId)),
+  startedAt: z.number(),
+  perDay: z.number(),
+  timeZone: z.string(),
+  /** The IDs of the pages whose turn hasn't come yet. */
+  left: z.array(z.string()),
+  started: z.number(),
+  skipped: z.number(),
+  /** When the next portion is due. After the end, it stays set until the admin has been told. */
+  nextAt: z.optional(z.number()),
+  isStopped: z.boolean(),
+});
+
+export type ExistingRun = DeepReadonly<z.output<typeof schema>>;
+type StoredRun = ExistingRun | { readonly v: 1 };
+
+/** A space's latest run. */
+export const runDocumentOf = (spaceId: string) =>
+  defineDocument<StoredRun>({
+    entity: 'definition',
+    key: `existing-${spaceId}`,
+    schema: z.union([schema, z.strictObject({ v: z.literal(1) })]),
+    initial: { v: 1 },
+    attributes: { state: RUN_STATE, name: spaceId },
+  });
+
+/** The hour and space of the hourly job's latest portion. It doesn't exist before the site's first run. */
+export const lastTurn = defineDocument({
+  entity: 'subject',
+  key: 'existing:last-turn',
+  schema: z.object({ v: z.literal(1), hour: z.number(), spaceId: z.string() }),
+  initial: { v: 1, hour: 0, spaceId: '' },
+});
+
+export const runIn = (stored: StoredRun): ExistingRun | undefined => ('left' in stored ? stored : undefined);
+
+export const isUnderWay = ({ left, isStopped }: ExistingRun): boolean => left.length > 0 && !isStopped;
+
+export function progressOf(run: ExistingRun): ExistingProgress {
+  const { definitionId, left, started, skipped, nextAt, isStopped } = run;
+  const counts = { definitionId, total: started + skipped + left.length, started, skipped };
+  return isUnderWay(run)
+    ? { ...counts, state: 'running', nextAt }
+    : { ...counts, state: isStopped ? 'stopped' : 'done' };
+}

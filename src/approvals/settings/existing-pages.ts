@@ -1,0 +1,89 @@
+import * as z from 'zod/mini';
+import { type Answer, answered, refused } from '../../base/shared/answer';
+import { RUN_LIMITS } from '../../base/shared/size';
+import { loadWallClock } from '../../base/time/wall-clock';
+import { call } from '../../features/call';
+import type { Viewer } from '../../site/subjects/viewer';
+import type { OwningSpace } from '../core/owning-space';
+import type { ExistingPreview, ExistingProgress } from '../existing/contract';
+import { previewPages } from '../existing/pages';
+import { createSpaceRun, usableDefinition } from '../existing/runs';
+import { isUnderWay, progressOf } from '../existing/stored-run';
+import { refusalText } from '../notify/words/refusals';
+import type { ApprovalServices } from '../services';
+import { definitionId, pageId } from '../views/inputs';
+import { createSpaceAdminGuard } from './space-admin';
+
+const PER_DAY = `must be a whole number from 1 to ${RUN_LIMITS.perDay}`;
+
+const previewInput = z.object({ definitionId, cursor: z.optional(z.string().check(z.maxLength(8_000))) });
+const startInput = z.object({
+  definitionId,
+  ids: z
+    .array(z.nonoptional(pageId))
+    .check(z.minLength(1, 'must name a page'), z.maxLength(RUN_LIMITS.pages, 'must have at most 2,000 pages')),
+  perDay: z.int(PER_DAY).check(z.gte(1, PER_DAY), z.lte(RUN_LIMITS.perDay, PER_DAY)),
+  timeZone: z.optional(z.string().check(z.maxLength(100))),
+});
+
+const ONLY_PAGES = refused('Open Approvals from the sidebar of a Confluence space.');
+const UNDER_WAY = refused('Baton is already starting approvals in this space. Wait until it’s done, or select Stop.');
+
+/** The calls with which a Confluence space's admin starts approvals on its existing pages. */
+export function createExistingPageCalls(services: ApprovalServices) {
+  const guard = createSpaceAdminGuard(services);
+  const forAdmins: typeof guard = (run) => async (input, viewer: Viewer) =>
+    viewer.product === 'confluence' ? guard(run)(input, viewer) : ONLY_PAGES;
+
+  /** A run that can't go on ends here, so that no one has to wait for its next portion to find out. */
+  async function progressIn(space: OwningSpace): Promise<ExistingProgress | null> {
+    const { load, checkOrStop } = createSpaceRun(services, space.id);
+    const found = await load();
+    const run = found && isUnderWay(found) && !(await checkOrStop(found, space)) ? await load() : found;
+    return run === undefined ? null : progressOf(run);
+  }
+
+  return {
+    'existing/preview': call({
+      access: 'user',
+      input: previewInput,
+      run: forAdmins(async (input, { admin: { space } }): Promise<Answer<ExistingPreview>> => {
+        const definition = await usableDefinition(services, input.definitionId, space);
+        if (!definition.ok) return refused(definition.error, 'definitionId');
+        return answered(await previewPages(services, definition.value, space, input.cursor));
+      }),
+    }),
+
+    'existing/start': call({
+      access: 'user',
+      input: startInput,
+      limits: { ids: RUN_LIMITS.pages },
+      run: forAdmins(async (input, { accountId: by, admin: { space } }): Promise<Answer<ExistingProgress>> => {
+        const { ids, timeZone = 'UTC', ...terms } = input;
+        if (!(await loadWallClock()).isTimeZone(timeZone))
+          return refused('Baton doesn’t know this time zone.', 'timeZone');
+        if (!(await services.isLicensed())) return refused(refusalText('not-licensed', 'this page'));
+        const definition = await usableDefinition(services, input.definitionId, space);
+        if (!definition.ok) return refused(definition.error, 'definitionId');
+        if ((await progressIn(space))?.state === 'running') return UNDER_WAY;
+        const run = await createSpaceRun(services, space.id).start({ ...terms, by, timeZone, left: [...new Set(ids)] });
+        return run === undefined ? UNDER_WAY : answered(progressOf(run));
+      }),
+    }),
+
+    'existing/progress': call({
+      access: 'user',
+      run: forAdmins(async (_input, { admin: { space } }) => answered(await progressIn(space))),
+    }),
+
+    'existing/stop': call({
+      access: 'user',
+      run: forAdmins(async (_input, { accountId, admin: { space } }) => {
+        const { load, stop } = createSpaceRun(services, space.id);
+        const run = await load();
+        if (run !== undefined) await stop(run, accountId);
+        return answered(await progressIn(space));
+      }),
+    }),
+  };
+}
