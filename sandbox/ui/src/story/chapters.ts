@@ -3,6 +3,7 @@ import { hrefOf, hrefOfPage } from '../places';
 import { amountChapter } from './amount';
 import { askAnyoneChapter } from './ask-anyone';
 import { bugChapter } from './bug';
+import { handbookChapter } from './handbook';
 import { outageChapter } from './outage';
 import { choosing, editingPage, inJira, inSlack, requesting, tab, typing, viewingAs } from './paths';
 import {
@@ -60,7 +61,7 @@ export function chaptersOf(sandbox: SandboxView): readonly Chapter[] {
   // Only the whole company has a past.
   const owner = desk.length === 0 ? [] : wholePictureChapter(sandbox);
   const main = [approver, setupChapter(sandbox), bug ?? [], askAnyone, owner];
-  return [...main, desk, outageChapter(sandbox), more, setbacks].flat();
+  return [...main, desk, outageChapter(sandbox), more, handbookChapter(sandbox) ?? [], setbacks].flat();
 }
 
 function release(sandbox: SandboxView): Step[] {

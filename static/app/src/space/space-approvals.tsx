@@ -13,6 +13,7 @@ import { PlainButton } from '../ui/plain-button';
 import { Tabs } from '../ui/tab-list';
 import { ROUTE, useChoices } from './address';
 import { ApprovalRows } from './approval-rows';
+import { ExistingPagesNotice } from './existing/notice';
 import { exportRows } from './export';
 import { OtherPages } from './other-pages';
 import { reloadAfterRequest, useRows } from './use-rows';
@@ -59,6 +60,7 @@ function SpaceApprovals(): ReactElement {
         {tab === 'other' ? null : csv.buttons}
       </PageHeading>
       {csv.outcome}
+      {rows.summary && isAdmin ? <ExistingPagesNotice summary={rows.summary} /> : null}
       <Tabs
         label={texts.tabs.label}
         tabs={TABS}
@@ -79,7 +81,7 @@ function SpaceApprovals(): ReactElement {
   );
 }
 
-/** Only decides whether to show a link. Asking from the browser costs no REST points. */
+/** Only decides what to show. Asking from the browser costs no REST points. */
 function useIsAdmin(space: SpaceOverview['space'] | undefined): boolean {
   const { data } = useQuery({
     queryKey: ['space/operations', space?.id],

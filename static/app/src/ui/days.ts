@@ -15,3 +15,13 @@ export const WEEK = [1, 2, 3, 4, 5, 6, 7];
 /** Adds or removes a day, and keeps the days in weekday order. */
 export const toggleDay = (days: readonly number[], changed: number): readonly number[] =>
   WEEK.filter((day) => days.includes(day) !== (day === changed));
+
+/** The same time of day, this many weekdays later. */
+export function weekdaysAfter(at: number, weekdays: number): number {
+  const date = new Date(at);
+  for (let left = weekdays; left > 0; ) {
+    date.setDate(date.getDate() + 1);
+    if (date.getDay() !== 0 && date.getDay() !== 6) left -= 1;
+  }
+  return date.getTime();
+}

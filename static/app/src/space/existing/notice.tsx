@@ -1,0 +1,111 @@
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
+import { lazy, type ReactElement, type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
+import type { Answer, ExistingProgress, SpaceOverview } from '../../../../../src/app/contract';
+import { MINUTE_MS } from '../../../../../src/base/shared/durations';
+import { openModule, query, readConfluence, useChange } from '../../api';
+import { polled } from '../../polling/polled';
+import { existingTexts as texts } from '../../texts/existing';
+import { formatDay } from '../../ui/dates';
+import { Loaded, Outcome } from '../../ui/feedback';
+import { PlainButton } from '../../ui/plain-button';
+import { reloadAfterRequest } from '../use-rows';
+import styles from './existing.module.css';
+
+const StartDialog = lazy(async () => ({ default: (await import('./start-dialog')).StartDialog }));
+
+const POLL_MS = { starting: 3_000, waiting: 15 * MINUTE_MS, count: 10_000 };
+
+/** Offers a space's admin to start approvals on its existing pages, and then shows the progress. */
+export function ExistingPagesNotice({ summary: { space, definitions } }: { summary: SpaceOverview }): ReactNode {
+  const [isOpen, setOpen] = useState(false);
+  const progress = useQuery({
+    ...query('existing/progress'),
+    ...polled<Answer<ExistingProgress | null>>(({ data }) => pollInterval(data)),
+  });
+  const run = progress.data?.ok ? progress.data.value : undefined;
+  const count = useCountWithoutApproval(space.key, run?.state);
+  const stop = useChange('existing/stop', { updates: 'existing/progress' });
+  useReloadedRows(run?.started);
+  if (run === undefined)
+    return (
+      progress.isError && (
+        <Loaded query={progress} what={texts.progress}>
+          {() => null}
+        </Loaded>
+      )
+    );
+
+  const isRunning = run?.state === 'running';
+  const usable = definitions.flatMap(({ firstStep, ...named }) => (firstStep ? [{ ...named, ...firstStep }] : []));
+  const begin = () => (usable.length > 0 ? setOpen(true) : openModule('space-definitions', space.key));
+  return (
+    <>
+      {isRunning || count > 0 ? (
+        <section className={styles.notice} aria-label={texts.label}>
+          <div aria-live="polite">
+            {isRunning ? <Progress {...run} /> : <Offer count={count} last={run} hasDefinition={usable.length > 0} />}
+          </div>
+          {/* One button for both, so that it keeps the focus. */}
+          <PlainButton isBusy={stop.isPending} onClick={isRunning ? () => stop.mutate() : begin}>
+            {isRunning ? texts.stop : texts.open}
+          </PlainButton>
+        </section>
+      ) : null}
+      <Outcome change={stop} what={texts.notStopped} />
+      <Suspense>
+        {isOpen && <StartDialog space={space.name} definitions={usable} close={() => setOpen(false)} />}
+      </Suspense>
+    </>
+  );
+}
+
+type OfferProps = { count: number; last: ExistingProgress | null; hasDefinition: boolean };
+
+function Offer({ count, last, hasDefinition }: OfferProps): ReactElement {
+  const hint = last?.state === 'stopped' ? texts.stopped(last.started) : texts.previewFirst;
+  return (
+    <>
+      <h2>{texts.withoutApproval(count)}</h2>
+      <p>{hasDefinition ? hint : texts.definitionFirst}</p>
+    </>
+  );
+}
+
+const Progress = ({ total, started, skipped, nextAt = 0 }: ExistingProgress): ReactElement => (
+  <>
+    <h2>{texts.started(started, total)}</h2>
+    <div className={styles.track}>
+      <div className={styles.bar} style={{ width: `${(100 * (started + skipped)) / total}%` }} />
+    </div>
+    <p>
+      {nextAt > Date.now() + MINUTE_MS ? texts.next(formatDay(nextAt)) : texts.soon}{' '}
+      {skipped > 0 && texts.skipped(skipped)}
+    </p>
+  </>
+);
+
+/** Each poll costs REST points, so they are frequent only while pages are starting. */
+function pollInterval(answer: Answer<ExistingProgress | null> | undefined): number | false {
+  const nextAt = answer?.ok ? answer.value?.nextAt : undefined;
+  return nextAt !== undefined && (Math.abs(Date.now() - nextAt) < MINUTE_MS ? POLL_MS.starting : POLL_MS.waiting);
+}
+
+/** Asking from the browser costs no REST points. After a run it is repeated, because the search lags. */
+function useCountWithoutApproval(spaceKey: string, state: ExistingProgress['state'] | undefined): number {
+  const cql = `type = page AND space = ${JSON.stringify(spaceKey)} AND NOT batonPageState in (pending, approved, rejected)`;
+  const { data } = useQuery({
+    queryKey: ['existing/count', spaceKey, state],
+    queryFn: () => readConfluence(`/wiki/rest/api/search?limit=0&cql=${encodeURIComponent(cql)}`),
+    placeholderData: keepPreviousData,
+    ...polled<unknown>(() => state !== undefined && state !== 'running' && POLL_MS.count),
+  });
+  return Number(Object(data).totalSize ?? 0);
+}
+
+function useReloadedRows(started: number | undefined): void {
+  const shown = useRef(started);
+  useEffect(() => {
+    if ((started ?? 0) > (shown.current ?? Number.POSITIVE_INFINITY)) reloadAfterRequest();
+    shown.current = started;
+  }, [started]);
+}

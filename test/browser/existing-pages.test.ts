@@ -1,0 +1,60 @@
+import { describe, expect, it } from 'vitest';
+import { createSandbox } from '../../sandbox/sandbox';
+import { OWNER_STEP, worldWithHandbook } from '../support/handbook';
+import { storyOf } from '../support/story';
+import { seriousFaults } from './axe';
+import { countOn, wordsOn } from './budget';
+import { focusOn, openChapter, openInConfluence, pageForEach, press, pressKeys } from './page';
+import { followRing } from './ring';
+
+describe('a space’s Approvals page', () => {
+  const world = worldWithHandbook(260);
+  const opened = pageForEach({
+    open: () => createSandbox({ world, prepare: false, clock: 'running', port: 0, log: () => undefined }),
+  });
+
+  it('previews, starts, and stops approvals for existing pages by keyboard', async () => {
+    const { page, sandbox } = opened;
+    await openInConfluence(opened, 'space-approvals', 'cleo');
+    await page.getByText('You’ll create a definition first').waitFor();
+    await storyOf(sandbox).define('Handbook', [OWNER_STEP]);
+    await page.reload();
+    await page.getByText('260 pages have no approval').waitFor();
+    const wordsBefore = await wordsOn(page);
+
+    await press(page, 'Start approvals…');
+    await page.getByText('260 pages go to 1 person, spread over 11 weeks').waitFor();
+    await page.getByText('Ben Castle').waitFor();
+    expect((await wordsOn(page)) - wordsBefore).toBeLessThanOrEqual(80);
+    expect(await countOn(page, '[role="dialog"] input')).toBe(2);
+    await focusOn(page.getByRole('combobox', { name: 'Definition' }));
+    await pressKeys(page, 'Tab', '0');
+    await page.getByText('Enter a number from 1 to 50.').waitFor();
+    await expect.poll(() => seriousFaults(page), { timeout: 20_000 }).toEqual([]);
+    await pressKeys(page, 'Backspace', '2', 'Tab', 'Enter');
+    await page.getByRole('checkbox', { name: 'All pages' }).waitFor();
+    await pressKeys(page, 'Tab', 'Tab', 'Space');
+    await page.getByText('259 of 260 selected').waitFor();
+    await pressKeys(page, 'Control+Enter');
+
+    await page.getByText('2 of 259 approvals have started').waitFor();
+    await page.getByRole('row', { name: 'Policy 3' }).waitFor();
+    await focusOn(page.getByRole('button', { name: 'Stop' }));
+    await pressKeys(page, 'Enter');
+    await page.getByText('Stopped after 2. No approval was cancelled.').waitFor();
+    await page.getByText('258 pages have no approval').waitFor();
+  }, 90_000);
+});
+
+describe('the sandbox’s page', () => {
+  const opened = pageForEach({ path: '/' });
+
+  it('plays “A whole handbook” by following the ring', async () => {
+    const { page, sandbox } = opened;
+    await openChapter(page, 'A whole handbook');
+    await followRing(page);
+
+    await page.getByText('Baton started “Policy page” on 10 of 10 pages').first().waitFor();
+    expect(storyOf(sandbox).headlines('ben')[0]).toContain('5 approvals need your decision');
+  }, 90_000);
+});
