@@ -3,13 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, inject, it, onTestFinished } from 'vitest';
 import { judgeBulkDay } from './bulk-day';
+import { judgeExistingDay } from './existing-day';
 import { LINE_KINDS, SPACE_KINDS } from './line-tally';
 import { BURST_KINDS } from './message-tally';
 import { OVERSIGHT_KINDS, POOL_KINDS } from './oversight/tally';
 import { rareActionsFor } from './rare-actions';
 import { REQUEST_KINDS } from './request-tally';
 import { rareDayFor } from './routing/rare-days';
-import { lacksRouting, missingIn, SHARE_KINDS, type Tally } from './tally';
+import { EXISTING_KINDS, lacksRouting, missingIn, SHARE_KINDS, type Tally } from './tally';
 import { type DayOptions, judgeDay, type Verdict } from './verdict';
 
 declare module 'vitest' {
@@ -27,6 +28,8 @@ const ROUTES_EVERY = 7;
 const QUOTA_EVERY = 5;
 /** Every 53rd day also has a bulk change that exceeds the site's share. */
 const BULK_EVERY = 53;
+/** Every 29th day also has a run over a space's existing pages. */
+const EXISTING_EVERY = 29;
 /** Every third day stresses messages, with details to show, second rounds, and failures of Slack. */
 const MESSAGES_EVERY = 3;
 /** On three of every eleven days, requesters choose approvers. */
@@ -91,19 +94,30 @@ export function testSeeds(seeds: readonly number[], tallyDays?: number): void {
     if (verdict.broken.length > 0) throw new BrokenPromise(verdict);
   }
 
-  async function playBulk(seed: number): Promise<void> {
-    const { broken, tally } = await judgeBulkDay(seed);
+  async function playOnOwnSite(judge: typeof judgeBulkDay, seed: number): Promise<void> {
+    const { broken, tally } = await judge(seed);
     tallies.push(tally);
     expect(broken).toEqual([]);
   }
 
-  it.for(seeds.filter((seed) => seed % BULK_EVERY === 0))('stays within the site’s share on day %i', playBulk);
+  async function makeUpOnOwnSites(lacks: (kinds: Parameters<typeof missingIn>[2]) => boolean): Promise<void> {
+    if (lacks(SHARE_KINDS)) await playOnOwnSite(judgeBulkDay, EXTRA_SEED * BULK_EVERY);
+    for (let more = 0; lacks(EXISTING_KINDS) && more < EXTRA_DAYS_BY_CHANCE; more += 1)
+      await playOnOwnSite(judgeExistingDay, (EXTRA_SEED + more) * EXISTING_EVERY);
+  }
+
+  it.for(seeds.filter((seed) => seed % BULK_EVERY === 0))('stays within the site’s share on day %i', (seed) =>
+    playOnOwnSite(judgeBulkDay, seed),
+  );
+  it.for(seeds.filter((seed) => seed % EXISTING_EVERY === 0))('starts each existing page once on day %i', (seed) =>
+    playOnOwnSite(judgeExistingDay, seed),
+  );
   it.for(seeds)('keeps every promise on day %i', (seed) => play(seed));
   if (tallyDays === undefined) return;
   it('covers every kind of trouble across the simulated days', async () => {
     const missing = () => missingIn(tallies, tallyDays);
     const lacks = (kinds: Parameters<typeof missingIn>[2]) => missingIn(tallies, tallyDays, kinds).length > 0;
-    if (lacks(SHARE_KINDS)) await playBulk(EXTRA_SEED * BULK_EVERY);
+    await makeUpOnOwnSites(lacks);
     // Simulate extra days until the rare situations have occurred too.
     for (let more = 1; missing().length > 0 && more <= MAX_EXTRA_DAYS; more += 1) {
       const routes = lacksRouting(tallies, tallyDays);

@@ -298,7 +298,20 @@ export const SHARE_KINDS = [
   ['start that waited for the site’s share', 5],
   ['routing that waited for the site’s share', 2],
 ] as const;
-const ALL: readonly Minimum[] = [...KINDS, ...RETENTION_KINDS, EVIDENCED, ...OVERDUE_KINDS, ...SHARE_KINDS];
+export const EXISTING_KINDS = [
+  ['existing page that was skipped', 2],
+  ['existing page that waited for the quota', 1],
+  ['fault during a run over existing pages', 1],
+  ['death during a run over existing pages', 1],
+] as const;
+const ALL: readonly Minimum[] = [
+  ...KINDS,
+  ...RETENTION_KINDS,
+  EVIDENCED,
+  ...OVERDUE_KINDS,
+  ...SHARE_KINDS,
+  ...EXISTING_KINDS,
+];
 
 /** How often each kind happened, by name. */
 export type Tally = ReadonlyMap<string, number>;
