@@ -200,7 +200,7 @@ describe('a rejection', () => {
   });
 
   it('replaces a newer approval that it overrules, and stops that approval’s renewal', () => {
-    const [rejected, overruled] = [run(1, { 5: NO }), run(2, { 3: YES })];
+    const [rejected, overruled] = [run(1, { 5: NO }), run(2, { 3: YES }, FOR_A_DAY)];
     const line = [rejected, overruled];
 
     expect(line.map((each) => idsOf(successorsOf(each, line)))).toEqual(['', '1']);
