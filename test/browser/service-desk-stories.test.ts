@@ -29,6 +29,15 @@ async function acceptAs(name: string, because: RegExp): Promise<void> {
   await followRing(opened.page);
 }
 
+it('plays “A customer asks” by following the ring', async () => {
+  const { page, sandbox } = opened;
+  await openChapter(page, 'A customer asks');
+  await followRing(page);
+
+  await page.frameLocator('.portal iframe').getByText('Approved').waitFor();
+  expect(sandbox.jira.workItem('HELP-2')?.assignee).toBe(accountId('omar'));
+});
+
 it('plays “Approve, then assign”, in which the rejected request is offered to no one', async () => {
   const { page, sandbox } = opened;
   const ben = slackOf('Ben Castle');

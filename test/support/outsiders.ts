@@ -1,3 +1,4 @@
+import type { SandboxOptions } from '../../sandbox/model';
 import { CUSTOMER } from '../../sandbox/world/service-desk';
 import { account, slackUser, worldWith } from './help-desk';
 import { openServiceDesk, withServiceSpace } from './service-desk';
@@ -18,10 +19,7 @@ export const CONTENT = 'Mine is five years old.';
 /** Olga has an account without a license, Uma is a portal customer, and Pat has no account. All are in Slack. */
 export const OUTSIDERS = {
   olga: { id: account('olga'), email: 'olga@lighthouse.example' },
-  uma: {
-    id: 'qm:5d1c0a77-4f0b-4b51-9d2c-7c1e5a6b0000:0b7e41c2-4f0b-4b51-9d2c-7c1e5a6b0000',
-    email: 'uma.vale@lighthouse.example',
-  },
+  uma: { id: CUSTOMER.accountId, email: CUSTOMER.email },
   pat: { id: 'mailto:pat@lighthouse.example', email: 'pat@lighthouse.example' },
 };
 export type OutsiderName = keyof typeof OUTSIDERS;
@@ -32,12 +30,13 @@ export const adfOf = (text: string): object => ({
   content: [{ type: 'paragraph', content: [{ type: 'text', text }] }],
 });
 
-export async function openOutsiders() {
+export async function openOutsiders(options: SandboxOptions = {}) {
   const world = withServiceSpace(worldWith(['ana', 'eva', 'lea', 'olga', 'uma', 'pat']));
   const people = world.people.filter(({ accountId }) => ![account('uma'), account('pat')].includes(accountId));
   const desk = await openServiceDesk({
+    ...options,
     agents: ['ana'],
-    world: { ...world, people: [...people, { ...CUSTOMER, accountId: OUTSIDERS.uma.id }] },
+    world: { ...world, people: [...people, CUSTOMER] },
   });
   desk.sandbox.jira.setLicense(account('olga'), false);
   desk.sandbox.slack.changeMember(TEAM, slackUser('uma'), { email: OUTSIDERS.uma.email });

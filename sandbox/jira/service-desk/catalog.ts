@@ -11,6 +11,7 @@ export const REQUEST_TYPES = {
   problem: { id: '2', name: 'Report a system problem', goalHours: 4 },
   hardware: { id: '3', name: 'Request new hardware', goalHours: 72 },
   question: { id: '4', name: 'Ask a question' },
+  software: { id: '5', name: 'Request new software', goalHours: 72 },
 } as const satisfies Record<string, RequestType>;
 
 export const findRequestType = (id: unknown): RequestType | undefined =>

@@ -128,11 +128,12 @@ export function JiraWindow({ firstViewer, world, items, cast, onRoute }: Props) 
         <div className="viewer">
           <label htmlFor={selectId}>You are</label>
           <select id={selectId} value={viewerId} onChange={(event) => setViewer(event.target.value)}>
-            {viewers.map(({ accountId, name, admin: isAdmin, hasJira: isInJira, active }) => (
+            {viewers.map(({ accountId, name, admin: isAdmin, hasJira: isInJira, type, active }) => (
               <option key={accountId} value={accountId}>
                 {name}
                 {isAdmin ? ' (admin)' : ''}
                 {isInJira ? '' : ' (no Jira)'}
+                {type === 'customer' ? ' (customer)' : ''}
                 {active ? '' : ' (deactivated)'}
               </option>
             ))}

@@ -1,6 +1,6 @@
 import type { FormEvent, ReactElement } from 'react';
 import { REQUEST_TYPE, REQUEST_TYPES } from '../../../jira/service-desk/catalog';
-import { SERVICE_SPACE } from '../../../world/service-desk';
+import { MANAGER_EMAIL, SERVICE_SPACE } from '../../../world/service-desk';
 import { raiseRequest, type ShownWorkItem, useAction } from '../api';
 import { Failure } from '../parts';
 import { hrefOfPortal, portalKeyOf, usePlace } from '../places';
@@ -49,7 +49,7 @@ function RequestForm({ viewerId }: Pick<Props, 'viewerId'>): ReactElement {
 
   function submit(event: FormEvent<HTMLFormElement>): void {
     event.preventDefault();
-    const fields = Object.fromEntries(new FormData(event.currentTarget));
+    const fields = Object.fromEntries([...new FormData(event.currentTarget)].filter(([, value]) => value !== ''));
     raise.mutate(fields, { onSuccess: ({ key }) => location.assign(hrefOfPortal(key)) });
   }
 
@@ -58,6 +58,10 @@ function RequestForm({ viewerId }: Pick<Props, 'viewerId'>): ReactElement {
       <label>
         Summary
         <input name="summary" required maxLength={255} />
+      </label>
+      <label>
+        {MANAGER_EMAIL.name}
+        <input name={MANAGER_EMAIL.id} type="email" maxLength={255} />
       </label>
       <div className="controls">
         <label>

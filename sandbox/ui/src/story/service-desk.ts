@@ -1,17 +1,21 @@
 import { z } from 'zod';
 import { REQUEST_TYPE, REQUEST_TYPES, type RequestType } from '../../../jira/service-desk/catalog';
 import {
+  CUSTOMER,
   HARDWARE_APPROVAL,
   INCIDENT_TEAM,
+  MANAGER,
+  MANAGER_EMAIL,
   RAISE_OUTAGES,
   SERVICE_SPACE,
   SHIFT_AGENTS,
   SHIFT_CHANGES,
+  SOFTWARE_APPROVAL,
 } from '../../../world/service-desk';
 import { accountId } from '../../../world/world';
 import { call, createWorkItem, type ShownWorkItem, travel } from '../api';
-import { hrefOf } from '../places';
-import { approving, inSlack } from './paths';
+import { hrefOf, hrefOfPortal } from '../places';
+import { approving, choosing, inJira, inSlack, tab, typing, viewingAs } from './paths';
 import { type Chapter, isApproved, isRejected, only, outcome, type SandboxView, type Step } from './progress';
 import { firstOf, routingOf } from './routed-work';
 
@@ -37,8 +41,60 @@ const ON_CALL = INCIDENT_TEAM.map(({ name }) => name);
 /** Someone is on shift and someone is on call around the clock, so these stories work at any time. */
 export const serviceDeskChapters = (sandbox: SandboxView): readonly Chapter[] =>
   sandbox.projects.some(({ key }) => key === SERVICE_SPACE.key)
-    ? [approveChapter(sandbox), latePriorityChapter(sandbox), shiftChapter(sandbox)]
+    ? [portalChapter(sandbox) ?? [], approveChapter(sandbox), latePriorityChapter(sandbox), shiftChapter(sandbox)].flat()
     : [];
+
+/** Follows the customer's latest software request that names her manager. */
+function portalChapter(sandbox: SandboxView): Chapter | undefined {
+  if (!sandbox.people.some((each) => each.accountId === CUSTOMER.accountId)) return undefined;
+  const request = sandbox.items.findLast(
+    ({ reporter, fields }) =>
+      reporter === CUSTOMER.accountId &&
+      fields[REQUEST_TYPE] === REQUEST_TYPES.software.id &&
+      isManager(String(fields[MANAGER_EMAIL.id])),
+  );
+  const approval = { definition: SOFTWARE_APPROVAL, subject: request?.key ?? '' };
+  const wasRejected = isRejected(sandbox, approval);
+  const { asked, assignee } = routingOf(sandbox, request);
+  const agent = assignee ?? asked;
+
+  return {
+    id: 'portal',
+    title: 'A customer asks',
+    href: hrefOfPortal(request?.key),
+    viewer: 'Uma',
+    involves: only('Vera', ...(agent === undefined ? [] : [firstOf(agent)])),
+    steps: [
+      {
+        title: wasRejected ? 'Vera rejected that one, so Uma tries again.' : 'Uma needs a design tool.',
+        hint: `Request new software, and name ${MANAGER.email} as her manager.`,
+        path: [
+          viewingAs('Uma'),
+          tab('Portal'),
+          inJira(SERVICE_SPACE.name),
+          typing(inJira('Summary'), 'Type what Uma needs'),
+          typing(inJira(MANAGER_EMAIL.name), `Type ${MANAGER.email}`, isManager),
+          choosing(inJira(/^Request type/), REQUEST_TYPES.software.name),
+          inJira('Send'),
+        ],
+        done: request !== undefined && !wasRejected,
+      },
+      {
+        title: 'Her manager has no Jira license.',
+        hint: 'Select “Approve” in Vera’s Slack.',
+        path: [approving('Vera', request?.key)],
+        done: isApproved(sandbox, approval),
+      },
+      {
+        ...acceptStep('Now Baton asks the agent on shift.', { asked, assignee }),
+        hint: asked === undefined ? 'That takes a few seconds.' : `Select “Accept” in ${firstOf(asked)}’s Slack.`,
+      },
+      outcome('The portal says Approved.', 'An agent has the request, and neither Uma nor Vera needed a license.'),
+    ],
+  };
+}
+
+const isManager = (address: string): boolean => address.toLowerCase() === MANAGER.email;
 
 function approveChapter(sandbox: SandboxView): Chapter {
   const [chair, laptop] = [latest(sandbox, SUMMARIES.chair), latest(sandbox, SUMMARIES.laptop)];
