@@ -2,9 +2,9 @@ import { HOUR_MS, MINUTE_MS } from '../../src/base/shared/durations';
 import { defineLegal, importItems, watchHours } from '../support/bulk-change';
 import { accepted, PEOPLE, type Story } from '../support/story';
 import { openWorkStory } from '../support/work-story';
+import { SHARE_KINDS } from './own-site-tally';
 import { createDayRandom, type Random } from './random';
 import { repeatably } from './repeatable';
-import { SHARE_KINDS } from './tally';
 import type { Verdict } from './verdict';
 
 const SHARE = 600;

@@ -60,15 +60,19 @@ export function withChangedPayload(stage: Stage, click: Click, kind: Kind, chang
 /** Builds a new click on the same button, even if the message no longer shows that button. */
 export function repeatedClick(stage: Stage, click: Click): Click {
   const madeAt = stage.now();
-  const headers = { ...click.request.headers, 'X-Slack-Request-Timestamp': String(Math.floor(madeAt / 1_000)) };
-  return withChangedPayload(
-    stage,
-    { ...click, madeAt, request: { ...click.request, headers } },
-    'genuine',
-    ({ actions }) => {
-      actions[0].action_ts = (madeAt / 1_000).toFixed(6);
-    },
-  );
+  return toClick('genuine', {
+    ...click,
+    madeAt,
+    request: signedAt(click.request, madeAt, stage.sandbox.signingSecret),
+  });
+}
+
+/** The request that Slack would send for the same click at another time. */
+export function signedAt(request: SignedRequest, at: number, secret: string): SignedRequest {
+  const headers = { ...request.headers, 'X-Slack-Request-Timestamp': String(Math.floor(at / 1_000)) };
+  const payload = payloadOf(request);
+  payload.actions[0].action_ts = (at / 1_000).toFixed(6);
+  return sign({ ...request, headers }, new URLSearchParams({ payload: JSON.stringify(payload) }).toString(), secret);
 }
 
 export function unsigned(click: Click): Click {

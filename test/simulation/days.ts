@@ -3,14 +3,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, inject, it, onTestFinished } from 'vitest';
 import { judgeBulkDay } from './bulk-day';
+import { judgeDeskDay } from './desk/day';
 import { judgeExistingDay } from './existing-day';
 import { LINE_KINDS, SPACE_KINDS } from './line-tally';
 import { BURST_KINDS } from './message-tally';
 import { OVERSIGHT_KINDS, POOL_KINDS } from './oversight/tally';
+import { DESK_KINDS, EXISTING_KINDS, SHARE_KINDS } from './own-site-tally';
 import { rareActionsFor } from './rare-actions';
 import { REQUEST_KINDS } from './request-tally';
 import { rareDayFor } from './routing/rare-days';
-import { EXISTING_KINDS, lacksRouting, missingIn, SHARE_KINDS, type Tally } from './tally';
+import { lacksRouting, missingIn, type Tally } from './tally';
 import { type DayOptions, judgeDay, type Verdict } from './verdict';
 
 declare module 'vitest' {
@@ -30,6 +32,8 @@ const QUOTA_EVERY = 5;
 const BULK_EVERY = 53;
 /** Every 29th day also has a run over a space's existing pages. */
 const EXISTING_EVERY = 29;
+/** Every 19th day also has a service desk, with customers and outsiders. */
+const DESK_EVERY = 19;
 /** Every third day stresses messages, with details to show, second rounds, and failures of Slack. */
 const MESSAGES_EVERY = 3;
 /** On three of every eleven days, requesters choose approvers. */
@@ -104,6 +108,8 @@ export function testSeeds(seeds: readonly number[], tallyDays?: number): void {
     if (lacks(SHARE_KINDS)) await playOnOwnSite(judgeBulkDay, EXTRA_SEED * BULK_EVERY);
     for (let more = 0; lacks(EXISTING_KINDS) && more < EXTRA_DAYS_BY_CHANCE; more += 1)
       await playOnOwnSite(judgeExistingDay, (EXTRA_SEED + more) * EXISTING_EVERY);
+    for (let more = 0; lacks(DESK_KINDS) && more < EXTRA_DAYS_BY_CHANCE; more += 1)
+      await playOnOwnSite(judgeDeskDay, (EXTRA_SEED + more) * DESK_EVERY);
   }
 
   it.for(seeds.filter((seed) => seed % BULK_EVERY === 0))('stays within the site’s share on day %i', (seed) =>
@@ -111,6 +117,9 @@ export function testSeeds(seeds: readonly number[], tallyDays?: number): void {
   );
   it.for(seeds.filter((seed) => seed % EXISTING_EVERY === 0))('starts each existing page once on day %i', (seed) =>
     playOnOwnSite(judgeExistingDay, seed),
+  );
+  it.for(seeds.filter((seed) => seed % DESK_EVERY === 0))('keeps the service desk’s promises on day %i', (seed) =>
+    playOnOwnSite(judgeDeskDay, seed),
   );
   it.for(seeds)('keeps every promise on day %i', (seed) => play(seed));
   if (tallyDays === undefined) return;

@@ -4,9 +4,9 @@ import { ENGINEERING } from '../../sandbox/world/pages';
 import { DAY_MS } from '../../src/base/shared/durations';
 import { type Handbook, openHandbook } from '../support/handbook';
 import { accepted, PEOPLE } from '../support/story';
+import type { EXISTING_KINDS } from './own-site-tally';
 import { createDayRandom, type Random } from './random';
 import { repeatably } from './repeatable';
-import type { EXISTING_KINDS } from './tally';
 import type { Verdict } from './verdict';
 
 type Outcome = Pick<Verdict, 'broken' | 'tally'>;

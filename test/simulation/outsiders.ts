@@ -48,7 +48,7 @@ export async function sendQuestion(
 
 type PageRequest = { method: string; headers?: Record<string, string>; body?: string };
 
-function toPost(page: string, fields: Record<string, string>): PageRequest {
+export function toPost(page: string, fields: Record<string, string>): PageRequest {
   const body = new URLSearchParams(fields);
   for (const [, name = '', value = ''] of page.matchAll(/type="hidden" name="([a-z]+)" value="([^"]*)"/g))
     body.set(name, value);

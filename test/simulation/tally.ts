@@ -10,6 +10,7 @@ import { LINE_KINDS, SPACE_KINDS } from './line-tally';
 import { BURST_KINDS, MESSAGE_KINDS, sentToSlack } from './message-tally';
 import type { LinkUse } from './outsiders';
 import { OVERSIGHT_KINDS, POOL_KINDS } from './oversight/tally';
+import { DESK_KINDS, EXISTING_KINDS, SHARE_KINDS } from './own-site-tally';
 import type { Facts } from './plan';
 import { FORWARDED } from './promises/absent';
 import { PROGRESS } from './promises/channels';
@@ -294,16 +295,6 @@ const OVERDUE_KINDS: readonly Kind[] = [
   ['overdue step', 3, (evidence) => eventsOf(evidence, 'step.overdue').length],
   ['requester told of an overdue step', 2, (evidence) => eventsOf(evidence, 'step.reminders-ended').length],
 ];
-export const SHARE_KINDS = [
-  ['start that waited for the site’s share', 5],
-  ['routing that waited for the site’s share', 2],
-] as const;
-export const EXISTING_KINDS = [
-  ['existing page that was skipped', 2],
-  ['existing page that waited for the quota', 1],
-  ['fault during a run over existing pages', 1],
-  ['death during a run over existing pages', 1],
-] as const;
 const ALL: readonly Minimum[] = [
   ...KINDS,
   ...RETENTION_KINDS,
@@ -311,6 +302,7 @@ const ALL: readonly Minimum[] = [
   ...OVERDUE_KINDS,
   ...SHARE_KINDS,
   ...EXISTING_KINDS,
+  ...DESK_KINDS,
 ];
 
 /** How often each kind happened, by name. */

@@ -1,0 +1,122 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { ApprovalView } from '../../../src/app/contract';
+import {
+  canOpen,
+  DEFINITION,
+  type DeskDay,
+  type DeskRequest,
+  EVERYONE,
+  isEntitled,
+  VISITORS,
+  type Visitor,
+} from './site';
+
+/** `isSent` is false for what the reader asked for. A list may have titles, but no content. */
+type Reading = { id: string; text: string; isSent?: boolean; isList?: boolean };
+
+function readingsOf(day: DeskDay, name: Visitor): readonly Reading[] {
+  const { conversations, home, views } = day.screen(name);
+  const versions = conversations
+    .flatMap(({ messages }) => messages)
+    .flatMap((message) =>
+      [...message.history, message].map(({ text, blocks }, index) => ({
+        id: `message ${message.ts}, version ${index}`,
+        text: JSON.stringify([text, blocks]),
+        isSent: index === 0 && message.ephemeralTo === undefined,
+        isList: !message.channel.startsWith('D') || /digest/i.test(JSON.stringify(blocks)),
+      })),
+    );
+  return [
+    ...versions,
+    ...day.mails(name).map((mail) => ({ id: `email ${mail.id}`, text: JSON.stringify(mail), isSent: true })),
+    ...day.pages.filter(({ reader }) => reader === name).map(({ html }) => ({ id: 'a page', text: html })),
+    { id: 'App Home', text: JSON.stringify(home?.blocks ?? []), isList: true },
+    { id: 'a dialog', text: JSON.stringify(views) },
+  ];
+}
+
+function allowedNow(day: DeskDay, request: DeskRequest, name: Visitor): readonly string[] {
+  if (canOpen(day, request, name)) return [...request.versions, ...request.secrets];
+  return isEntitled(day, request, name) ? request.versions : [];
+}
+
+/** Returns the check of all that this person has been shown since its last call. Call it after each action. */
+export function watchReader(day: DeskDay, name: Visitor): () => void {
+  const [checked, allowed] = [new Set<string>(), new Set<string>()];
+
+  function check({ id, text, isSent, isList }: Reading): void {
+    const closed = day.requests.filter((request) => !canOpen(day, request, name));
+    const forbidden = closed.flatMap(({ title, versions, secrets }) =>
+      [...versions, ...secrets].filter((marker) => !allowed.has(marker) || (isList && marker !== title)),
+    );
+    const leaked = forbidden.filter((marker) => text.replaceAll(',', '').includes(marker));
+    if (leaked.length > 0) day.broken.add(`${name} reads ${leaked.join(', ')} in ${id}: ${text}`);
+    if (isSent && name === day.reporter && closed.length === day.requests.length)
+      day.broken.add(`the requester has no access, but got ${id}: ${text}`);
+  }
+
+  return () => {
+    for (const marker of day.requests.flatMap((request) => allowedNow(day, request, name))) allowed.add(marker);
+    for (const reading of readingsOf(day, name)) {
+      if (!checked.has(reading.id + reading.text)) check(reading);
+      checked.add(reading.id + reading.text);
+    }
+  };
+}
+
+export function checkDomains({ sandbox, broken }: DeskDay): void {
+  for (const { to } of sandbox.mail.all())
+    if (!to.address.endsWith('@lighthouse.example')) broken.add(`${to.address} got an email`);
+}
+
+/** A click that a fault has held up is judged when Baton applies it. */
+export function followConsents(day: DeskDay): void {
+  for (const request of day.requests)
+    for (const consent of request.consents)
+      consent.isEntitled ||= consent.isInFlight && isEntitled(day, request, consent.by);
+}
+
+const counts = ({ outdated, setAside, state }: ApprovalView): boolean =>
+  !outdated && setAside === undefined && (state === 'approved' || state === 'pending');
+
+export function checkGrounds(day: DeskDay, request: DeskRequest, approvals: readonly ApprovalView[]): void {
+  for (const { state, steps, startedAt } of approvals.filter(counts)) {
+    const hasGrounds = request.consents.some(
+      (each) => each.isEntitled && each.at >= startedAt && each.shown.includes(request.text),
+    );
+    if (!hasGrounds && (state === 'approved' || steps[0]?.state === 'approved'))
+      day.broken.add(`${request.title} passed without an entitled decision on ${request.text}`);
+  }
+}
+
+/** The verdict as a reader of the panel understands it. */
+function verdictIn(approvals: readonly ApprovalView[]): string | undefined {
+  if (approvals.some((each) => counts(each) && each.state === 'approved' && each.final === undefined))
+    return 'approved';
+  const [newest] = approvals;
+  if (newest?.setAside === 'overruled') return 'rejected';
+  if (newest?.state !== 'approved') return newest?.state;
+  return newest.outdated ? 'outdated' : 'provisional';
+}
+
+export async function checkPortal(
+  day: DeskDay,
+  { place, title }: DeskRequest,
+  approvals: readonly ApprovalView[],
+): Promise<void> {
+  const state = verdictIn(approvals);
+  const extension = { request: { key: day.sandbox.jira.workItem(place.id)?.key } };
+  for (const name of EVERYONE.filter((each) => each !== 'pat' && !day.deactivated.has(each))) {
+    const ofAccount = day.licensed.has(name) ? 'licensed' : 'unlicensed';
+    const context = { accountType: name === 'uma' ? 'customer' : ofAccount, extension };
+    const answer = await day.sandbox.invoke({
+      module: 'portal-request',
+      functionKey: 'portal/status',
+      accountId: VISITORS[name].id,
+      context,
+    });
+    const expected = name === day.reporter && state !== undefined ? [{ name: DEFINITION, state }] : [];
+    if (!isDeepStrictEqual(answer, { ok: true, value: { approvals: expected } }))
+      day.broken.add(`the panel of ${title} says ${state}, and the portal tells ${name} ${JSON.stringify(answer)}`);
+  }
+}

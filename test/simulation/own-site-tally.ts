@@ -1,0 +1,26 @@
+// The lines of the tally for the days that have a site of their own, and do their own counting.
+
+export const SHARE_KINDS = [
+  ['start that waited for the site’s share', 5],
+  ['routing that waited for the site’s share', 2],
+] as const;
+export const EXISTING_KINDS = [
+  ['existing page that was skipped', 2],
+  ['existing page that waited for the quota', 1],
+  ['fault during a run over existing pages', 1],
+  ['death during a run over existing pages', 1],
+] as const;
+export const DESK_KINDS = [
+  ['request in the portal', 3],
+  ['decision of an outsider in Slack', 2],
+  ['decision of an outsider by link', 1],
+  ['decision of a person who isn’t entitled', 1],
+  ['click of an outsider on a stale message', 1],
+  ['undo by an outsider', 1],
+  ['changed manager', 2],
+  ['edited address', 2],
+  ['request that was closed to outsiders', 2],
+  ['place of a manager that was reassigned', 1],
+  ['fault in a service desk', 5],
+  ['death in a service desk', 1],
+] as const;
