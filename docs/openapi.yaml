@@ -380,7 +380,7 @@ paths:
                   type: string
                   pattern: ^[A-Za-z0-9:._-]{1,128}$|^[^\s@<]{1,64}@[^\s@]{1,189}$
                 to:
-                  description: The account ID, email address, or Slack ID of a person with an account.
+                  description: The account ID, email address, or Slack ID of a colleague or an outsider.
                   type: string
                   pattern: ^[A-Za-z0-9:._-]{1,128}$|^[^\s@<]{1,64}@[^\s@]{1,189}$
                 reason:

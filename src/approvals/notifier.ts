@@ -13,6 +13,7 @@ import type { RecordNotifier } from '../messaging/delivery/services';
 import { readableFields } from '../site/subjects/reading/field-names';
 import type { Approval } from './core/model';
 import { hasOutsidePlace } from './core/steps/outsiders';
+import { undecidedIn } from './core/steps/waiting';
 import { createLinks } from './notify/link';
 import { forwardingOf } from './notify/planning/forwarding';
 import { snapshotOf } from './notify/snapshot';
@@ -70,9 +71,14 @@ export async function createApprovalNotifier(given: ApprovalServices, shared: Se
       wrongMarkOf: async (failed) =>
         (await import('./notify/subject/wrong-marks')).wrongMarkOf(given, { approval: state, texts }, failed),
       outsiderCheckOf({ kind, topic = '', step, recipient }) {
+        // A notice about a change asks for a decision, so the step that waits for the reader counts.
+        const isAwaited = recipient !== undefined && undecidedIn(state).includes(recipient);
+        const steps = state.steps.filter(
+          ({ status }) => topic !== 'content-changed' || status === 'open' || !isAwaited,
+        );
         const isAsked =
           kind === 'notice'
-            ? APPROVER_TOPICS.includes(topic) && hasOutsidePlace(state, recipient)
+            ? APPROVER_TOPICS.includes(topic) && hasOutsidePlace({ steps }, recipient)
             : hasOutsidePlace(state, recipient, step);
         return recipient && isAsked ? () => services.outsiders.accessOf(state, recipient) : undefined;
       },

@@ -30,7 +30,7 @@ export function createApprovalServices(services: Services) {
   );
   const managers = onDemand(async () => (await import('../messaging/workspaces/managers')).createManagers(services));
   const namedPeople = onDemand(async () =>
-    (await import('./process/named-person')).createNamedPeople({ ...services, managers }),
+    (await import('./process/named-person')).createNamedPeople({ ...services, managers, outsiders }),
   );
   const approverLookup = onDemand(async () =>
     (await import('./process/approver-lookup')).createApproverLookup({

@@ -15,6 +15,7 @@ describe('a space’s Approvals page', () => {
 
   it('previews, starts, and stops approvals for existing pages by keyboard', async () => {
     const { page, sandbox } = opened;
+    await page.clock.install();
     await openInConfluence(opened, 'space-approvals', 'cleo');
     await page.getByText('You’ll create a definition first').waitFor();
     await storyOf(sandbox).define('Handbook', [OWNER_STEP]);
@@ -43,6 +44,17 @@ describe('a space’s Approvals page', () => {
     await pressKeys(page, 'Enter');
     await page.getByText('Stopped after 2. No approval was cancelled.').waitFor();
     await page.getByText('258 pages have no approval').waitFor();
+
+    let counts = 0;
+    page.on('request', (request) => {
+      if (request.postData()?.includes('limit=0')) counts += 1;
+    });
+    for (let poll = 0; poll < 18; poll += 1) {
+      await page.clock.fastForward(10_000);
+      await page.waitForTimeout(100);
+    }
+    expect(counts).toBeLessThan(12);
+    expect(counts).toBeGreaterThan(0);
   }, 90_000);
 });
 

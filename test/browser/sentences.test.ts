@@ -5,7 +5,7 @@ import type { DefinitionForm } from '../../src/app/contract';
 import { definedStep, definedTerms } from '../../src/approvals/schema/definition-contract';
 import { poolRule } from '../../src/assignments/schema/table-schema';
 import { type Checkout, openCheckout } from '../support/checkout';
-import { accepted, step } from '../support/story';
+import { accepted, step, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { countOn, wordsOn } from './budget';
 import { activate, addOption, button, pick, pickInMenu, pressOn, typeInto } from './keys';
@@ -318,4 +318,16 @@ it('asks a manager and an address without Jira, and says what they will see', as
     { asks: { type: 'manager', field: 'Manager' } },
     { asks: { field: { id: 'customfield_10106' } }, outsiders: { domains: ['lighthouse.example'] } },
   ]);
+});
+
+it('saves an imported definition whose field holds no approvers, with a warning', async () => {
+  const page = await open('approvals/new');
+  const steps = [step([], { asks: { type: 'field', field: { id: 'description', name: 'Description' } } })];
+  const buffer = Buffer.from(JSON.stringify({ name: 'Imported', steps }));
+  await page.getByLabel('File (JSON)').setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer });
+  await page.getByText('Step Review will be stuck').waitFor();
+  await press(page, 'Save');
+  await expect
+    .poll(async () => JSON.stringify(await storyOf(opened.sandbox).admin('definitions/list')))
+    .toContain('Imported');
 });

@@ -69,6 +69,7 @@ const DEADLOCK_CAUSE: Record<DeadlockReason, string> = {
   'sharing-stopped': 'an approver without Jira, whom a security level or a move keeps out',
   'named-excluded': 'an approver who is the requester, the reporter, or otherwise excluded',
   'named-unchecked': 'an approver who could be the requester, because Jira withholds email addresses',
+  'named-without-access': 'an approver with no access and no address at an allowed domain',
   'no-manager': 'no manager to ask in the requester’s Slack profile',
   'manager-editable': 'a Slack profile field that people can edit themselves',
   'manager-unknown': 'a manager whom Baton can’t look up in Slack',
@@ -92,6 +93,7 @@ export const REMEDY: Record<DeadlockReason, string> = {
   'sharing-stopped': 'undo that change, or add an approver',
   'named-excluded': 'add another approver',
   'named-unchecked': 'add an approver',
+  'named-without-access': 'give them access, or add an approver',
   'no-manager': 'have the profile filled in, or add an approver',
   'manager-editable': 'ask a Slack admin to lock it, or add an approver',
   'manager-unknown': 'check that Slack is connected and lets Baton read profiles, or add an approver',
@@ -106,6 +108,9 @@ const OWN_REMEDY: Partial<Record<ApproverSource['type'], string>> = {
   'page-owner': 'add an approver, or give the page a new owner',
 };
 
+export const emptyFieldText = (field: string): string =>
+  `no approvers in the field ${field}. An admin can fill it in, or add an approver.`;
+
 /** Why a step cannot continue, and what can be done. `name` starts the sentence. */
 export function stuckText(
   name: string,
@@ -114,6 +119,7 @@ export function stuckText(
   asks?: ApproverSource,
 ): string {
   if (areHidden(reason)) return `Baton can’t see who the approvers are. A Jira admin can ${REMEDY[reason]}.`;
+  if (reason === 'nobody-to-ask' && asks?.type === 'field') return `${name} has ${emptyFieldText(asks.field.name)}`;
   const own = REMEDY[reason] === ADD_OR_CORRECT ? asks && OWN_REMEDY[asks.type] : undefined;
   return `${name} has ${deadlockCauseText(reason, excluded)}. An admin can ${own ?? REMEDY[reason]}.`;
 }

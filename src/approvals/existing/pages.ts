@@ -1,4 +1,6 @@
 import type { Instant } from '../../base/shared/brand';
+import { HOUR_MS } from '../../base/shared/durations';
+import { describeError, TransientError, UnreadableError } from '../../base/shared/errors';
 import { holds } from '../../site/subjects/core/condition';
 import type { SubjectFacts } from '../../site/subjects/core/model';
 import { pageFacts } from '../../site/subjects/reading/confluence-page';
@@ -54,7 +56,7 @@ export async function previewPages(
 type Portion = { spaceId: string; run: ExistingRun; definition: Definition; isBulk: boolean };
 
 /** Starts a page's approval if the page still qualifies. Returns true if this run has started it, now or earlier. */
-export async function startPage(
+async function startPage(
   { clock, correlation, storedOn, subjects, access, approvals }: ApprovalServices,
   { spaceId, run: { by, startedAt }, definition, isBulk }: Portion,
   id: string,
@@ -75,4 +77,22 @@ export async function startPage(
   if (!qualifies || !needsApproval(definition, onPage, clock.now())) return false;
   const request = { state, requester: by, runBy: by, requestId, automatic: true, isBulk };
   return (await approvals.begin(definition, request, correlation)).ok;
+}
+
+const isPageFault = (error: unknown): boolean =>
+  error instanceof UnreadableError ||
+  (error instanceof TransientError && error.message.startsWith('confluence ') && error.retryAfterMs === undefined);
+
+/** Skips a page that is an hour late and fails twice in a row. In an outage, reading the space fails first. */
+export async function startOrSkip(services: ApprovalServices, portion: Portion, id: string): Promise<boolean> {
+  const isLate = services.clock.now() >= (portion.run.nextAt ?? 0) + HOUR_MS;
+  const start = (): Promise<boolean> => startPage(services, portion, id);
+  if (!isLate) return start();
+  return start()
+    .catch((error: unknown) => (isPageFault(error) ? start() : Promise.reject(error)))
+    .catch((error: unknown) => {
+      if (!isPageFault(error)) throw error;
+      services.log.warn('run-page-skipped', describeError(error));
+      return false;
+    });
 }

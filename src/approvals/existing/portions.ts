@@ -10,7 +10,7 @@ import { MAX_SINGLE_MESSAGES } from '../../messaging/core/model';
 import { RUN_STATE } from '../definition/definition-codec';
 import type { ApprovalServices } from '../services';
 import { existingTask } from '../store/tasks';
-import { startPage } from './pages';
+import { startOrSkip } from './pages';
 import { endMessageOf, namesOf, tellAdmin } from './report';
 import { createSpaceRun } from './runs';
 import { type ExistingRun, isUnderWay, lastTurn, runDocumentOf, runIn } from './stored-run';
@@ -43,7 +43,7 @@ async function startSome(services: ApprovalServices, spaceId: string, run: Exist
 
   const ids = portion.slice(0, PER_TASK);
   const about = { spaceId, run, definition, isBulk: handled + portion.length > MAX_SINGLE_MESSAGES };
-  const started = (await inParallel(MAX_CONCURRENT, ids, (id) => startPage(services, about, id))).filter(
+  const started = (await inParallel(MAX_CONCURRENT, ids, (id) => startOrSkip(services, about, id))).filter(
     Boolean,
   ).length;
   await quota.spend({ points: started * POINTS.later });

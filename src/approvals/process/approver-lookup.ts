@@ -78,8 +78,10 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
     const step = approval.steps[index];
     if (step === undefined || 'closedAt' in step) return undefined;
 
+    const isDaily =
+      step.status === 'open' && step.staffedAt > 0 && clock.now() >= step.staffedAt + APPROVER_LOOKUP_INTERVAL_MS;
     const [staffing, stepClock] = await Promise.all([
-      lookUpStaffing(approval, step, state, listAgeFor(step)),
+      lookUpStaffing(approval, step, state, listAgeFor(step), isDaily),
       clockOf(approval, step, clock.now()),
     ]);
     return { type: 'staff', step: index, staffing, clock: stepClock };
@@ -121,13 +123,13 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
     step: Step,
     state: SubjectState,
     maxAgeMs: number,
+    isDaily = false,
   ): Promise<Staffing> {
     if (!namesOnePerson(step, state))
       return staffingWith(approval, step, state, await namedIn(approval, step, state, maxAgeMs));
-    const { named, problem } = await namedPeople.find(approval, step, state);
+    const { named, problem } = await namedPeople.find(approval, step, state, isDaily);
     const staffing = { ...(await staffingWith(approval, step, state, ok(named && !problem ? [named.id] : []))), named };
-    if (problem === undefined || staffing.problem !== 'nobody-to-ask') return staffing;
-    return { ...staffing, problem, delegatingFrom: problem === 'manager-unknown' ? clock.now() + HOUR_MS : undefined };
+    return problem && staffing.problem === 'nobody-to-ask' ? { ...staffing, problem } : staffing;
   }
 
   async function staffingWith(
@@ -285,9 +287,12 @@ export function createApproverLookup({ clock, accounts, jira, lists, delegations
 
   /**
    * Whether the person now has the group membership, role or space permission named by an open step that doesn't list
-   * them yet. The products send no event for such a change.
+   * them yet, or is the viewer whose access a step waits for. The products send no event for such a change.
    */
   async function isNewcomer(approval: Approval, person: PersonId): Promise<boolean> {
+    const awaitsAccess = (step: Step): boolean =>
+      step.status === 'open' && step.deadlock?.reason === 'named-without-access' && step.named?.id === person;
+    if (approval.steps.some(awaitsAccess)) return true;
     const steps = approval.steps.filter(
       (step) => step.status === 'open' && MEMBER_LIST_TYPES.includes(step.asks.type) && !isKnownToStep(step, person),
     );

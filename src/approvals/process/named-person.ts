@@ -6,21 +6,24 @@ import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { Managers } from '../../messaging/workspaces/managers';
 import type { ResolvePerson } from '../../site/people/account-search';
 import type { Profiles } from '../../site/people/profiles';
+import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { SubjectState } from '../../site/subjects/core/model';
-import type { Approval } from '../core/model';
-import { APPROVER_LOOKUP_INTERVAL_MS, type Step } from '../core/model';
+import { APPROVER_LOOKUP_INTERVAL_MS, type Approval, type Step } from '../core/model';
 import { excludedDeciders } from '../core/steps/eligibility';
 import type { NamingProblem } from '../core/steps/naming-problems';
 import { addressProblem, typedIn } from '../core/steps/outsiders';
 import { barredBy, withoutPlusTag } from '../core/steps/staffing';
+import { currentApprovers } from '../core/steps/steps';
 import { unlessRefused } from '../definition/space/spaces';
-import { addressesOfPeople } from './outsiders';
+import { addressesOfPeople, type Outsiders } from './outsiders';
 
 type Deps = {
   clock: Clock;
   jira: Pick<Jira, 'emails'>;
   profiles: Pick<Profiles, 'activeOf'>;
   people: { resolvePerson: ResolvePerson };
+  access: Pick<SubjectAccess, 'accessOf'>;
+  outsiders: Pick<Outsiders, 'among'>;
   managers: Pick<Managers, 'managerOf'>;
 };
 /** The step asks `named` only if there is no `problem`. */
@@ -30,7 +33,7 @@ export type NamedPeople = ReturnType<typeof createNamedPeople>;
 const WITH_CUSTOMERS = { withCustomers: true };
 
 /** Finds the one person whom a text field or the requester's Slack profile names. */
-export function createNamedPeople({ clock, jira, profiles, people, managers }: Deps) {
+export function createNamedPeople({ clock, jira, profiles, people, access, outsiders, managers }: Deps) {
   /** Searches once for each address. Jira finds only active accounts, so a second search would lose a deactivated one. */
   async function personAt(address: string, { named }: Step, account?: AccountId): Promise<NonNullable<Step['named']>> {
     const key = createHash('sha256').update(toExternalId(address)).digest('base64url').slice(0, 16);
@@ -40,12 +43,16 @@ export function createNamedPeople({ clock, jira, profiles, people, managers }: D
   }
 
   async function inField(text: string, step: Step): Promise<Naming> {
-    return checkEmail('', text).length > 0 ? { problem: 'not-one-address' } : { named: await personAt(text, step) };
+    // Mail programs copy an address as `Name <address>` or as a link.
+    const address = text.replace(/^[^<>@]*<(.*)>$/, '$1').replace(/^mailto:/i, '');
+    return checkEmail('', address).length > 0
+      ? { problem: 'not-one-address' }
+      : { named: await personAt(address, step) };
   }
 
-  async function inProfile({ requester }: Approval, step: Step, label: string): Promise<Naming> {
+  async function inProfile({ requester }: Approval, step: Step, label: string, isDaily: boolean): Promise<Naming> {
     const kept = step.named?.requester === requester ? step.named : undefined;
-    if (kept && step.status !== 'resolving' && clock.now() < kept.at + APPROVER_LOOKUP_INTERVAL_MS)
+    if (kept && !isDaily && step.status !== 'resolving' && clock.now() < kept.at + APPROVER_LOOKUP_INTERVAL_MS)
       return { named: kept };
     const found = await managers.managerOf(requester, label);
     if (!found.ok) return kept && found.error === 'manager-unknown' ? { named: kept } : { problem: found.error };
@@ -68,21 +75,36 @@ export function createNamedPeople({ clock, jira, profiles, people, managers }: D
     return [...active].includes(true) ? 'named-unchecked' : undefined;
   }
 
-  async function find(approval: Approval, step: Step, state: SubjectState): Promise<Naming> {
+  /** A deactivated account is left to the step, which lists it as inactive. */
+  async function accessProblem(approval: Approval, step: Step, person: PersonId): Promise<NamingProblem | undefined> {
+    if (isExternal(person) || (step.outsiders && (await outsiders.among(approval, step, [person])).length > 0))
+      return undefined;
+    if ((await access.accessOf(approval.subject, person)) !== 'no') return undefined;
+    return (await profiles.activeOf([person], undefined, WITH_CUSTOMERS)).get(person)
+      ? 'named-without-access'
+      : undefined;
+  }
+
+  async function find(approval: Approval, step: Step, state: SubjectState, isDaily = false): Promise<Naming> {
     const { asks, exclude } = step;
     const { named, problem } = await (asks.type === 'manager'
-      ? inProfile(approval, step, asks.field)
+      ? inProfile(approval, step, asks.field, isDaily)
       : inField(typedIn(step, state) ?? '', step));
     if (named === undefined) return { problem };
     const barred = [
       ...barredBy({ ...approval, involved: state.involved, exclude: ['requester', 'reporter', ...exclude] }).keys(),
       ...excludedDeciders(approval, approval.steps.indexOf(step)),
     ];
-    return { named, problem: (await exclusionOf(named.id, barred)) ?? addressProblem(approval, step, named.id) };
+    // An approver who loses access keeps their place. Addresses cost points, and each decision compares them anyway.
+    const isAsked = currentApprovers(step).some(({ id }) => id === named.id);
+    const exclusion =
+      isAsked && isDaily && !barred.includes(named.id) ? undefined : await exclusionOf(named.id, barred);
+    const found = exclusion ?? addressProblem(approval, step, named.id);
+    return { named, problem: found || isAsked ? found : await accessProblem(approval, step, named.id) };
   }
 
   return {
-    find: async (approval: Approval, step: Step, state: SubjectState): Promise<Naming> =>
-      (await unlessRefused(find(approval, step, state))) ?? { named: step.named, problem: 'named-unchecked' },
+    find: async (approval: Approval, step: Step, state: SubjectState, isDaily?: boolean): Promise<Naming> =>
+      (await unlessRefused(find(approval, step, state, isDaily))) ?? { named: step.named, problem: 'named-unchecked' },
   };
 }

@@ -57,9 +57,18 @@ async function startRenewal(deps: RenewalDeps, approval: Approval): Promise<Rene
   if (state === undefined) return 'subject-gone';
   const carried = renewalOf(approval, definition, state.subject, deps.clock.now());
   if (!carried.ok) return carried.error;
+  // Pages that started together tend to be renewed together.
+  const isBulk = approval.runBy !== undefined || undefined;
   const begun = await approvals.begin(
     definition,
-    { ...carried.value, state, ...(await requesterOf(deps, approval, definition.owner)), requestId, automatic: true },
+    {
+      ...carried.value,
+      state,
+      ...(await requesterOf(deps, approval, definition.owner)),
+      requestId,
+      automatic: true,
+      isBulk,
+    },
     correlation,
   );
   return begun.ok ? undefined : begun.error;

@@ -184,7 +184,7 @@ const running = {
   deadlock: z.optional(z.object({ reason: deadlockReason, since: instant })),
   /** Time of the last approver lookup; 0 for never. */
   staffedAt: instant,
-  /** When the next known delegation or absence starts, the next absence ends, or Slack is asked again for a manager. */
+  /** When the next known delegation or absence starts, or the next absence ends. */
   delegatingFrom: z.optional(instant),
   reminders: z.number(),
   /** Time of the last reminder sent by hand. */

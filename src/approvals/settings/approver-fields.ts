@@ -1,4 +1,5 @@
 import { checkEach, type DefinitionFaults, faultIf } from '../../base/shared/faults';
+import { HOLDS_NO_APPROVERS } from '../../base/shared/known-states';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import { watchedParts } from '../../site/subjects/core/watched';
 import type { DefinitionDraft } from '../schema/definition-contract';
@@ -8,8 +9,6 @@ type Draft = Omit<DefinitionDraft, 'id'>;
 export const PEOPLE_FIELD_TYPES: ReadonlySet<string> = new Set(['user', 'user[]', 'group', 'group[]']);
 /** These hold a person on every site, so they need no call. */
 const SYSTEM_FIELDS = ['assignee', 'reporter', 'creator'];
-/** Exported files can name such a field, so an import only warns about it. */
-export const HOLDS_NO_APPROVERS = 'must hold people, groups, or one line of text with an email address';
 
 /** Checks the fields that steps take their approvers from, and watches those that hold an address. */
 export async function readApproverFields(

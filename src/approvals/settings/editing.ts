@@ -194,7 +194,9 @@ export function createEditing(deps: EditingDeps) {
     if (!draft.ok) return err(refusedFor(draft.error));
     const found = [...(await checkName(draft.value, where)), ...(await checkFields(draft.value, where))];
     const asked = await readApproverFields(deps.jira, draft.value);
-    const faults = isImport ? found.filter((fault) => !isFutileComparison(fault)) : [...found, ...asked.faults];
+    // A text is an exported file.
+    const unfit = asked.faults.filter(() => typeof written !== 'string');
+    const faults = isImport ? found.filter((fault) => !isFutileComparison(fault)) : [...found, ...unfit];
     if (faults.length > 0) return err(refusedFor(faults));
     return where.stored === undefined && (await isFull(where.space)) ? err(FULL) : ok(asked.draft);
   }

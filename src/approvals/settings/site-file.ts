@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { answered, refused, refusedFor } from '../../base/shared/answer';
 import type { DefinitionFaults } from '../../base/shared/faults';
+import { fieldWarning, HOLDS_NO_APPROVERS } from '../../base/shared/known-states';
 import { isSameName } from '../../base/shared/names';
 import { parseOrThrow } from '../../base/shared/parse';
 import { channelNote, type References } from '../../features/site-file/references';
@@ -16,7 +17,6 @@ import { checkReservedName } from '../definition/check-definition';
 import type { Definitions } from '../definition/definitions';
 import { EXTERNAL_NOT_ALLOWED, OUTSIDERS_NOT_ALLOWED } from '../definition/space/check-rights';
 import { FILE_MARK, parseDraft } from '../schema/definition-contract';
-import { HOLDS_NO_APPROVERS } from './approver-fields';
 import type { DefinitionCalls } from './definitions';
 import { type DirectCalls, directInput } from './direct';
 import { policyInput, type SpaceDefinitionCalls } from './space-definitions';
@@ -127,7 +127,7 @@ export const directSection = (calls: DirectCalls): Section => ({
 const fieldWarnings = ({ steps }: DefinitionDraft, faults: DefinitionFaults): readonly string[] =>
   steps
     .filter((_, n) => faults.some(({ field }) => field === `steps[${n}].asks.field`))
-    .map(({ name }) => `Step ${name} will be stuck: its field ${HOLDS_NO_APPROVERS}.`);
+    .map(({ name }) => fieldWarning(name));
 
 const notesOn = ({ startWhen, terms, steps }: DefinitionDraft): readonly string[] => [
   ...(startWhen ? ['Starts automatically.'] : []),

@@ -27,8 +27,10 @@ const PROBLEMS: Record<Exclude<DryRunProblem, NamingProblem>, string> = {
   'quorum-out-of-reach': 'This step can’t get enough approvals.',
 };
 
-export const dryRunProblemText = (problem: DryRunProblem): string =>
-  isNamingProblem(problem) ? stuckText('This step', problem, []) : PROBLEMS[problem];
+export const dryRunProblemText = (problem: DryRunProblem, { asks }: DryRunStep['step']): string =>
+  isNamingProblem(problem) || (problem === 'nobody-to-ask' && asks.type === 'field')
+    ? stuckText('This step', problem, [], asks)
+    : PROBLEMS[problem];
 
 /** Looks up contact methods only once for all steps that have the same delivery settings. */
 export async function viewDryRun(run: DryRun, subject: Subject, previewDelivery: PreviewDelivery): Promise<DryRunView> {
@@ -82,7 +84,7 @@ function toDryStepView(
       cannotOpen: cannotOpen.some((each) => each === id) || undefined,
     })),
     excluded: excluded.map((each) => ({ id: each.id, because: excludedText(each) })),
-    problem: problem && dryRunProblemText(problem),
+    problem: problem && dryRunProblemText(problem, step),
     dueAt: clock?.dueAt,
     reminders: clock?.remindAt ?? [],
     escalations: clock?.escalations ?? [],

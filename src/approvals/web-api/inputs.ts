@@ -87,7 +87,7 @@ export const remindInput = z.strictObject({
 export const reassignInput = z.strictObject({
   approval,
   from: withDescription(person, 'An approver who hasn’t decided: their `id`, email address, or Slack ID.'),
-  to: withDescription(person, 'The account ID, email address, or Slack ID of a person with an account.'),
+  to: withDescription(person, 'The account ID, email address, or Slack ID of a colleague or an outsider.'),
   reason: withDescription(
     z.string().check(z.trim(), z.minLength(1, 'must not be empty'), z.maxLength(MAX_REASON_CHARS)),
     'The new approver reads it, and the history keeps it.',

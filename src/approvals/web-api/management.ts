@@ -1,18 +1,23 @@
 import type * as z from 'zod/mini';
 import { type AccountId, type ApprovalId, isExternal, type PersonId, toExternalId } from '../../base/shared/brand';
 import { ok } from '../../base/shared/result';
+import { checkEmail } from '../../base/shared/shapes';
+import type { Jira } from '../../clients/atlassian/jira/jira';
 import { type ApiOutcome, fail } from '../../features/web-api/outcome';
 import type { FindPerson } from '../../features/web-api/people';
+import type { ResolvePerson } from '../../site/people/account-search';
 import type { SubjectAccess } from '../../site/subjects/access/access';
 import type { SubjectKey } from '../../site/subjects/core/model';
 import type { ApprovalRefusal } from '../core/command';
 import type { Approval, Step } from '../core/model';
+import { withoutPlusTag } from '../core/steps/staffing';
 import { isPortalRequest } from '../core/steps/stand-in';
 import { currentApprovers } from '../core/steps/steps';
 import { vacatedIn } from '../core/steps/vacancies';
 import { successorsOf } from '../core/verdict/verdict';
 import { refusalText } from '../notify/words/refusals';
 import { ALREADY_RESTARTED, type RestartCause, type RestartDeps, restart, successorId } from '../panel/restart';
+import type { Outsiders } from '../process/outsiders';
 import type { StoredApproval } from '../store/store';
 import type { ApprovalAnswer } from './answers';
 import { approvalEndpoints as endpoints } from './endpoints';
@@ -25,6 +30,9 @@ type Deps = RestartDeps & {
   storedOn: (subject: SubjectKey) => Promise<readonly StoredApproval[]>;
   isActive: (accountId: AccountId) => Promise<boolean>;
   findPerson: FindPerson;
+  jira: Pick<Jira, 'emails'>;
+  people: { resolvePerson: ResolvePerson };
+  outsiders: Pick<Outsiders, 'among' | 'accessOf'>;
 };
 
 /** `commandId` stays the same when a write is retried. */
@@ -37,7 +45,7 @@ export type Management = ReturnType<typeof createManagement>;
 
 /** Reminds, reassigns and restarts for a token, with the rights of the admin who created it. */
 export function createManagement(deps: Deps) {
-  const { operations, upkeep, access, storedOn, isActive, findPerson, correlation } = deps;
+  const { operations, upkeep, access, storedOn, isActive, findPerson, jira, people, outsiders, correlation } = deps;
 
   const causeOf = ({ caller: { token, proof }, commandId }: Write, part = ''): RestartCause => ({
     id: `api:${commandId}${part}`,
@@ -88,8 +96,9 @@ export function createManagement(deps: Deps) {
 
     const place = await findPlace(stored.state, input);
     if (!place.ok) return place;
-    const to = await findSuccessor(stored.state, input.to);
+    const to = await findSuccessor(stored.state, place.value, input.to);
     if (!to.ok) return to;
+    if (await isCreatorsAddress(to.value, write)) return refuse(endpoints.reassignApproval, 'token-creator');
     const command = { ...place.value, by: creatorOf(write), to: to.value, active: true, reason: input.reason };
     const result = await upkeep.handle(stored, { type: 'reassign', ...command }, cause);
     return result.ok
@@ -115,12 +124,27 @@ export function createManagement(deps: Deps) {
   }
 
   /** Scripts run unattended, so they must not reassign a request to a person who can't decide on it. */
-  async function findSuccessor({ subject }: Approval, given: string): Promise<ApiOutcome<AccountId>> {
+  async function findSuccessor(approval: Approval, place: Place, given: string): Promise<ApiOutcome<PersonId>> {
     const found = await findPerson(given, { field: 'to', described: 'active account', includes: isActive });
+    const outsider = await asOutsider(approval, place, personOrAddress(found, given));
+    if (outsider !== undefined) return ok(outsider);
     if (!found.ok) return found;
-    if ((await access.accessOf(subject, found.value)) !== 'no') return found;
+    if ((await access.accessOf(approval.subject, found.value)) !== 'no') return found;
     const code = (await isActive(found.value)) ? 'person-without-access' : 'person-inactive';
     return refuse(endpoints.reassignApproval, code);
+  }
+
+  async function asOutsider(approval: Approval, place: Place, person?: PersonId): Promise<PersonId | undefined> {
+    const step = approval.steps[place.step];
+    if (person === undefined || !step?.outsiders) return undefined;
+    const { id } = await people.resolvePerson(person, { withCustomers: true });
+    const isAllowed = (await outsiders.among(approval, step, [id])).includes(id);
+    return isAllowed && (await outsiders.accessOf(approval, id)) === 'outside' ? id : undefined;
+  }
+
+  async function isCreatorsAddress(person: PersonId, { caller: { accountId } }: Write): Promise<boolean> {
+    const own = isExternal(person) ? (await jira.emails([accountId]))?.get(accountId) : undefined;
+    return own !== undefined && withoutPlusTag(toExternalId(own)) === withoutPlusTag(person);
   }
 
   /** The requester of a portal request needs no access. */
@@ -151,6 +175,11 @@ export function createManagement(deps: Deps) {
   }
 
   return { remind, reassign, restart: restartOne };
+}
+
+function personOrAddress(found: ApiOutcome<AccountId>, given: string): PersonId | undefined {
+  if (found.ok) return found.value;
+  return found.error.code === 'person-unknown' && checkEmail('', given).length === 0 ? toExternalId(given) : undefined;
 }
 
 const creatorOf = ({ caller }: Write) => ({ id: caller.accountId });

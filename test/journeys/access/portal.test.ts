@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { measured } from '../../../bench/usage';
 import { CUSTOMER } from '../../../sandbox/world/service-desk';
+import { openApi } from '../../support/api-client';
 import { raiseInPortal } from '../../support/portal';
 import { accepted, PEOPLE, type Story, step } from '../../support/story';
 
@@ -84,6 +85,39 @@ describe.each([
     expect(story.messages('cleo')).toEqual([]);
   });
 
+  it('stays the requester of a restart through the web API', async () => {
+    const { story, place } = await raiseInPortal({ by });
+    const { id } = await story.approval('ada', place);
+
+    const { outcome } = await (await openApi(story)).post(`/v1/approvals/${id}/restart`);
+
+    expect(outcome).toMatch(/^20/);
+    expect((await story.look(place)).approvals).toHaveLength(2);
+    expect(await story.approval('ada', place)).toMatchObject({ requester: by, standIn: ADA });
+  });
+
+  it('stays the requester when the owner is replaced everywhere', async () => {
+    const { story, place } = await raiseInPortal({ by });
+    const { id } = accepted(await story.decide('ben', 'request-changes', { place, comment: 'A cheaper one.' }));
+    expect(JSON.stringify(await story.admin('replacement/find', { person: ADA }))).toContain(id);
+
+    const places = [{ kind: 'approval', id }];
+    accepted(
+      await story.admin('replacement/start', {
+        person: ADA,
+        to: DEV,
+        reason: 'Leaves',
+        places,
+        requestId: 'replace-1',
+      }),
+    );
+    await story.settle(2);
+
+    expect(await story.approval('dev', place)).toMatchObject({ requester: by, standIn: DEV });
+    expect(JSON.stringify(story.mailsTo('dev'))).toContain('You stand in for');
+    accepted(await story.act('dev', { type: 'resubmit', step: 0 }, place));
+  });
+
   it('leaves a stuck step to the owner, who is told once', async () => {
     const asks = { type: 'field', field: { id: 'assignee', name: 'Assignee' } };
     const { story } = await raiseInPortal({ by, steps: [step([], { asks })] });
@@ -118,6 +152,13 @@ it('tells the owner about an outdated approval whose requester lost access after
 
   expect([story.mailsTo('dev').length, asStandIn(story).length]).toEqual([1, 1]);
   expect(await status()).toEqual(shown('outdated'));
+  expect(JSON.stringify(await story.history())).toContain('meant for someone else');
+});
+
+it('sends nothing to a requester without access who is an approver too, and tells the owner', async () => {
+  const { story } = await raiseInPortal({ by: CLEO, steps: [step(['cleo', 'ben'])] });
+
+  expect([story.headlines('cleo'), story.headlines('ada')]).toEqual([[], [expect.stringContaining('Access needed')]]);
 });
 
 it('asks a requester who has gained access', async () => {

@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { measured } from '../../../bench/usage';
+import { DAY_MS, HOUR_MS } from '../../../src/base/shared/durations';
 import { account, slackUser } from '../../support/help-desk';
 import {
   ADDRESS_FIELD,
@@ -10,7 +12,7 @@ import {
   openOutsiders,
 } from '../../support/outsiders';
 import { choicesOf, wordsOf } from '../../support/slack-reading';
-import { accepted, PEOPLE, step, TEAM } from '../../support/story';
+import { accepted, PEOPLE, type Story, step, TEAM } from '../../support/story';
 
 const typed = (text: string, step?: object): Asking => ({ step, fields: { [ADDRESS_FIELD]: text } });
 /** Ben requests, and Ada runs Test. */
@@ -32,6 +34,20 @@ it.each<[string, Asking, string]>([
     'an address in a step without outsiders',
     typed('pat@lighthouse.example', { outsiders: undefined }),
     'allowed domain',
+  ],
+  ['two named addresses', typed('Pat <pat@lighthouse.example>, Olga <olga@lighthouse.example>'), 'exactly one'],
+  ['an empty field', { fields: { [ADDRESS_FIELD]: null } }, 'no approvers in the field Manager email'],
+  ['only spaces', typed('  '), 'no approvers in the field Manager email'],
+  [
+    'an unlicensed account at another domain',
+    typed(OUTSIDERS.olga.email, { outsiders: { domains: ['a.example'] } }),
+    'no access',
+  ],
+  ['a customer in a step without outsiders', typed(OUTSIDERS.uma.email, { outsiders: undefined }), 'no access'],
+  [
+    'a manager without access',
+    { ...managed(slackUser('olga')), step: { asks: FROM_PROFILE, outsiders: undefined } },
+    'no access',
   ],
   ['the reporter', typed('eva@lighthouse.example'), 'the reporter'],
   ['the reporter with a tag', typed('EVA+boss@Lighthouse.example'), 'the reporter'],
@@ -79,6 +95,58 @@ it.each([typed('Ben+x@lighthouse.example'), managed(PEOPLE.ben.slack)])(
     expect(story.messages('ben').map(wordsOf)).toEqual([expect.stringContaining('an approver who is the requester')]);
   },
 );
+
+it.each([' PAT@Lighthouse.example ', 'Lee, Pat <pat@lighthouse.example>', 'mailto:pat@lighthouse.example'])(
+  'reads the address in “%s”',
+  async (text) => {
+    expect(await (await askOutsider('pat', typed(text))).click('approve')).toContain('You approved');
+  },
+);
+
+it.each(['an hour', 'a visit'])('asks an account that was given access, after %s', async (wait) => {
+  const { story, sandbox, id, direct, click, after } = await askOutsider('olga', { step: { outsiders: undefined } });
+  expect(direct()).toEqual([]);
+  sandbox.jira.setLicense(account('olga'), true);
+  const visit = {
+    module: 'approval-panel',
+    functionKey: 'approvals/list',
+    accountId: account('olga'),
+    context: { extension: { issue: { id } } },
+  };
+  await (wait === 'an hour' ? story.hours(1) : after(sandbox.invoke(visit)));
+  expect(await click('approve')).toContain('You approved');
+});
+
+async function skip({ sandbox }: Story, ms: number): Promise<void> {
+  sandbox.clock.advance(ms);
+  await sandbox.drain();
+}
+
+const NO_SCOPE = [{ at: 'slack:team.profile.get', kind: 'slack-error', error: 'missing_scope', times: 1_000 }] as const;
+
+it('asks Slack only daily for a manager that stays unknown', async () => {
+  const { story, sandbox } = await askOutsider('pat', {
+    step: { asks: FROM_PROFILE },
+    before: (desk) => desk.sandbox.faults.add(NO_SCOPE),
+  });
+  await skip(story, DAY_MS);
+  const lookupsIn = async (ms: number) => (await measured(sandbox, () => skip(story, ms))).usage.slack;
+  expect(await lookupsIn(2 * HOUR_MS)).toBe(0);
+  expect(await lookupsIn(DAY_MS)).toBeGreaterThan(0);
+});
+
+it.each<[string, number, Asking]>([
+  ['an address', 2, {}],
+  ['an account, whose domain is checked', 5, typed(OUTSIDERS.olga.email)],
+])('lets one more approval wait for %s at %i REST points a day', async (_, points, asking) => {
+  const { story, sandbox, place } = await askOutsider('pat', asking);
+  const day = async () => (await measured(sandbox, () => skip(story, DAY_MS + HOUR_MS))).usage.points;
+  await day();
+  const withOne = await day();
+  await story.start('Hardware order', { by: 'ben', place });
+  await day();
+  expect((await day()) - withOne).toBe(points);
+});
 
 it('keeps the manager while Slack is down, and follows a change at the next daily lookup', async () => {
   const { story, sandbox, message, press } = await askOutsider('pat', managed(slackUser('pat')));
@@ -130,10 +198,18 @@ it('refuses definitions that could never ask the right person', async () => {
   }
 });
 
-it('imports a field without approvers', async () => {
+it('imports a field without approvers, with a warning in a site file', async () => {
   const { story } = await openOutsiders();
   const definition = { name: 'Old', steps: [step([], fromField('customfield_10103'))] };
   expect(await story.admin('definitions/save', { definition, isImport: true })).toMatchObject({ ok: true });
+  accepted(await story.admin('definitions/save', { definition: JSON.stringify({ ...definition, name: 'Text' }) }));
+
+  const item = { kind: 'definition', name: 'New', value: { name: 'New', steps: [step([], fromField('description'))] } };
+  expect(JSON.stringify(await story.admin('site/preview', { item, earlier: [] }))).toContain(
+    'Step Review will be stuck',
+  );
+  accepted(await story.admin('site/import', { item }));
+  expect(JSON.stringify(await story.admin('definitions/list'))).toContain('"New"');
 });
 
 it('lets a space ask outsiders only while it may ask external approvers', async () => {

@@ -58,6 +58,16 @@ it('starts a portion at that hour on each weekday, sends one list for each, and 
   ]);
 });
 
+it('asks for the renewals of a portion in one list', async () => {
+  book = await openHandbook(4, {}, { terms: { validity: { days: 2, renewDaysBefore: 1 } } });
+  await book.begin(4);
+  await book.settle(2);
+  for (const index of book.ids.keys()) await book.decide('ben', 'approve', { place: page(index) });
+  await book.nextDay();
+  await book.settle(10);
+  expect(book.headlines('ben')).toEqual(Array(2).fill('4 approvals need your decision'));
+});
+
 it('tells the admin of a rejection', async () => {
   book = await openHandbook(2);
   await book.begin(1);
@@ -276,6 +286,20 @@ it('starts the first portion within an hour if its task can’t be queued', asyn
 
   await book.hours(1);
   expect(book.startedPages()).toEqual(book.ids);
+});
+
+it.each([
+  ['skips a page that keeps failing', 'confluence:GET /wiki/api/v2/pages/*', 1],
+  ['skips no page in an outage', 'confluence:*', 0],
+])('%s', async (_, at, skipped) => {
+  book = await openHandbook(2);
+  accepted(await book.ask('start', { definitionId: book.definitionId, ids: book.ids, perDay: 1 }));
+  book.sandbox.faults.add([{ at, kind: 'server-error', status: 500, times: 1_000 }]);
+  await book.hours(3);
+  book.sandbox.faults.clear();
+  await book.hours(1);
+  await book.nextDay();
+  expect(await book.progress()).toMatchObject({ state: 'done', started: 2 - skipped, skipped });
 });
 
 describe('the run’s admin', () => {

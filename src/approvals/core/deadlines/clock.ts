@@ -100,11 +100,13 @@ export const nextApproverLookupAt = (step: OpenStep, routineAfter: Instant = 0):
   );
 
 /**
- * Retries sooner while the approvers are hidden, so that an administrator who grants the missing permission doesn't
- * have to wait for hours.
+ * Retries sooner while the approvers are hidden or shut out, so that an administrator who grants the missing
+ * permission doesn't have to wait for hours.
  */
 function lookupIntervalOf({ deadlock, staffedAt }: OpenStep): number {
-  if (deadlock === undefined || !areHidden(deadlock.reason)) return APPROVER_LOOKUP_INTERVAL_MS;
+  const lacksPermission =
+    deadlock && (areHidden(deadlock.reason) || ['manager-unknown', 'named-without-access'].includes(deadlock.reason));
+  if (!lacksPermission) return APPROVER_LOOKUP_INTERVAL_MS;
   return Math.min(APPROVER_LOOKUP_INTERVAL_MS, Math.max(FIRST_READ_AGAIN_MS, staffedAt - deadlock.since));
 }
 

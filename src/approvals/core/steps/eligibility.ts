@@ -37,14 +37,19 @@ export const peopleInOtherSteps = ({ steps }: Steps, index: number): ReadonlySet
   new Set(steps.flatMap((step, other) => (other === index ? [] : [...decidersIn(step), ...awaitedIn(step)])));
 
 /**
- * Whether the person is an email address that is not an approver in any step. An address gets no access to the approval
- * unless an admin has made it an approver.
+ * Whether the person is an email address that no step has as an external approver. An address can't be a delegate unless
+ * an admin has made it one.
  */
 export const isUnnamedAddress = ({ steps }: Steps, person: PersonId): boolean =>
   isExternal(person) &&
   !steps.some(
     (step) => step.status !== 'left-out' && currentApprovers(step).some(({ id, outside }) => id === person && !outside),
   );
+
+/** Whether the person is an email address that has no place in any step, not even as an outsider. */
+export const isFormerAddress = ({ steps }: Steps, person: PersonId): boolean =>
+  isExternal(person) &&
+  !steps.some((step) => step.status !== 'left-out' && currentApprovers(step).some(({ id }) => id === person));
 
 /** Why a person can't be a delegate in this step, even with a valid delegation. */
 export function delegateRefusal(approval: Steps, index: number, person: PersonId): ApprovalRefusal | undefined {

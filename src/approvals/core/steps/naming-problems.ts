@@ -5,6 +5,7 @@ export const NAMING_PROBLEMS = [
   'sharing-stopped',
   'named-excluded',
   'named-unchecked',
+  'named-without-access',
   'no-manager',
   'manager-editable',
   'manager-unknown',

@@ -14,7 +14,7 @@ import type { ApproverAbsence } from '../../core/steps/stand-in';
 import { actingRequester } from '../../core/steps/stand-in';
 import { changeRequestIn, exclusionReason } from '../../core/steps/steps';
 import { awaitedIn, awaitsModerator } from '../../core/steps/vote';
-import { CUSTOMERS, deadlockCauseText, REMEDY } from '../../core/words';
+import { CUSTOMERS, deadlockCauseText, emptyFieldText, REMEDY } from '../../core/words';
 import type { Values } from '../catalog';
 import { areFromOtherSpace, fieldLines, stepNames } from '../words/conditions';
 import {
@@ -198,7 +198,7 @@ function problemOf({ approval }: MessageSource, step: Step, reason: DeadlockReas
   if (isNamingProblem(reason)) return `${subject} had ${deadlockCauseText(reason)}. An admin can ${REMEDY[reason]}.`;
   switch (reason) {
     case 'nobody-to-ask':
-      return `${subject} had no approvers. An admin can add one.`;
+      return `${subject} had ${step.asks.type === 'field' ? emptyFieldText(step.asks.field.name) : 'no approvers. An admin can add one.'}`;
     case 'nobody-active': {
       const causes = excluded.map(causeOf);
       return `The approvers${ofStep} ${[...new Set(causes)].join(' or ') || 'were deactivated'}. An admin can add another.`;

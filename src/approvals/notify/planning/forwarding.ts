@@ -8,6 +8,7 @@ import type { Profiles } from '../../../site/people/profiles';
 import type { Approval } from '../../core/model';
 import { isPortalRequest, standInsFor } from '../../core/steps/stand-in';
 import { FORWARDED, noticeTypeOf } from '../notices';
+import { accessNoticeFor } from './access-notices';
 
 type Deps = { profiles: Pick<Profiles, 'activeOf'>; contacts: () => Promise<readonly AccountId[]> };
 
@@ -30,13 +31,14 @@ export function forwardingOf(
 
   return {
     async reasonToDrop({ kind, recipient }) {
-      if (kind !== 'notice' || recipient === undefined) return undefined;
       if (isPortalRequest(approval) && recipient === approval.requester) return ONLY_PORTAL;
+      if (kind !== 'notice' || recipient === undefined) return undefined;
       return (await goneAmong([recipient])).length > 0 ? DEACTIVATED : undefined;
     },
 
     async forwardedFor(dropped): Promise<readonly PlannedNotification[]> {
       const { recipient } = dropped;
+      if (dropped.kind !== 'notice') return [accessNoticeFor(approval, dropped)].filter((each) => each !== undefined);
       // The owner may have begun to stand in since the notice was planned.
       const asPlanned = recipient === approval.requester ? { ...approval, ownerStandsIn: undefined } : approval;
       const asked = noticeTypeOf(dropped)?.asks?.(asPlanned, dropped) ?? [];

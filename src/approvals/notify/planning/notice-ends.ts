@@ -1,5 +1,6 @@
 import type { Notification, PlannedNotification } from '../../../messaging/core/model';
 import type { EndCheck } from '../../../messaging/core/notifier';
+import { ONLY_PORTAL } from '../../../messaging/core/settled';
 import { isEscalationExhausted } from '../../core/deadlines/escalate';
 import { stepOverdueSince } from '../../core/deadlines/overdue';
 import type { Approval, Step } from '../../core/model';
@@ -50,7 +51,12 @@ export const ENDS = {
   unreadable: endsOnce(({ status, unreadable }) => status !== 'pending' || unreadable === undefined),
   moderatorMissed: endsOnce((approval, step) => step === undefined || !awaitsModerator(approval, step)),
   undelivered: endsWithRequests(isDone),
-  withoutAccess: endsWithRequests(({ hidden, progress }) => !hidden && progress.status !== 'pending'),
+  withoutAccess: endsWithRequests(
+    ({ hidden, progress }) =>
+      !hidden &&
+      progress.status !== 'pending' &&
+      !(progress.status === 'suppressed' && progress.reason === ONLY_PORTAL),
+  ),
   failedAction:
     () =>
     async ({ failure }, load) =>

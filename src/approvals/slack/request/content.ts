@@ -125,7 +125,7 @@ export function namesText(ids: readonly PersonId[], nameOf: NameOf, conjunction:
 }
 
 function askedText({ step, people, problem, cannotOpen = [] }: DryRunStep, nameOf: NameOf): string {
-  if (problem !== undefined) return dryRunProblemText(problem);
+  if (problem !== undefined) return dryRunProblemText(problem, step);
   if (people.length === 0) return `Asks ${asksText(step.asks)}.`;
   const { quorum, vote } = step;
   const ids = people.map(({ id }) => id);

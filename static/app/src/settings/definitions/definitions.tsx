@@ -57,7 +57,8 @@ export function Definitions({ allowsDirect = false }: { allowsDirect?: boolean }
   }
   if (id !== 'new') return <SavedDefinition key={key} {...editing} id={id} isCopy={detail === 'copy'} />;
   if (detail === 'blank') return <Editor key={key} {...editing} initial={inSpace(newForm(), space)} />;
-  if (detail === 'file' && imported) return <Editor key={key} {...editing} initial={inSpace(imported, space)} />;
+  if (detail === 'file' && imported)
+    return <Editor key={key} {...editing} initial={inSpace(imported, space)} isImport />;
   if (detail === 'file' || detail === '') return <Gallery back={back} begin={begin} openFile={openFile} />;
   return <FromExample key={key} {...editing} example={detail} />;
 }

@@ -3,11 +3,12 @@ import EditIcon from '@atlaskit/icon/core/edit';
 import SectionMessage from '@atlaskit/section-message';
 import { type ReactElement, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { DefinitionView, GalleryItem } from '../../../../../src/app/contract';
+import { fieldWarning } from '../../../../../src/base/shared/known-states';
 import { announce, useChange, whenAccepted } from '../../api';
 import type { Back } from '../../editor/back-link';
 import { useBase } from '../../editor/base';
 import { EditorFrame } from '../../editor/editor-frame';
-import { focusPath } from '../../form/fields';
+import { focusPath, useFields } from '../../form/fields';
 import { isBlank, isWithin, type PartFaults } from '../../form/part';
 import { useSource } from '../../form/source';
 import { firstFaultPath } from '../../sentence/first-fault';
@@ -29,6 +30,7 @@ type Props = {
   saved?: { id: string; version: number; reopen: () => void };
   initial: Form;
   blanks?: GalleryItem['blanks'];
+  isImport?: boolean;
   back: Back;
   onSaved: (id: string) => void;
 };
@@ -44,7 +46,7 @@ const READING_ORDER = [
 
 const hasSentence = (path: string): boolean => /^(name|description|scope|startWhen|steps\[|terms)/.test(path);
 
-export function Editor({ saved, initial, blanks = [], back, onSaved }: Props): ReactElement {
+export function Editor({ saved, initial, blanks = [], isImport, back, onSaved }: Props): ReactElement {
   const [base, rebase] = useBase(initial, ({ id }: DefinitionView) => onSaved(id));
   const stored = base.stored ?? saved;
   const editor = useEditor(base.draft, stored === undefined);
@@ -78,7 +80,7 @@ export function Editor({ saved, initial, blanks = [], back, onSaved }: Props): R
     if (isBroken) goTo(JSON_FIELD);
     else
       save.mutate(
-        { id: stored?.id, version, definition: form, confirmsChannels: false },
+        { id: stored?.id, version, definition: form, confirmsChannels: false, isImport },
         { onSuccess: (answer) => (answer.ok ? rebase(form, answer.value) : showFaults(answer.faults)) },
       );
   }
@@ -132,6 +134,7 @@ export function Editor({ saved, initial, blanks = [], back, onSaved }: Props): R
     >
       <Outcome change={{ ...check, mutate: runCheck }} what={texts.notChecked} />
       <FaultList faults={faults} showsPaths={isJson} goTo={goTo} />
+      {isImport && <FieldWarnings form={form} />}
       {open.length === 0 ? null : (
         <p className={styles.blanks}>
           <strong>{texts.blanks}</strong>
@@ -149,6 +152,18 @@ export function Editor({ saved, initial, blanks = [], back, onSaved }: Props): R
         </div>
       </div>
     </EditorFrame>
+  );
+}
+
+function FieldWarnings({ form }: { form: Form }): ReactNode {
+  const unfit = useFields().list.filter(({ people, isOneLine }) => !people && !isOneLine);
+  const stuck = form.steps.filter(({ asks }) => asks.type === 'field' && unfit.some(({ id }) => id === asks.field.id));
+  return (
+    stuck.length > 0 && (
+      <div className={styles.faults}>
+        <SectionMessage appearance="warning">{stuck.map(({ name }) => fieldWarning(name)).join(' ')}</SectionMessage>
+      </div>
+    )
   );
 }
 

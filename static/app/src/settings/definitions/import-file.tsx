@@ -1,5 +1,6 @@
 import Button from '@atlaskit/button/new';
 import { type ReactElement, useState } from 'react';
+import { HOLDS_NO_APPROVERS } from '../../../../../src/base/shared/known-states';
 import { useChange } from '../../api';
 import type { PartFaults } from '../../form/part';
 import { useSource } from '../../form/source';
@@ -45,7 +46,8 @@ export function ImportFile({ begin }: Props): ReactElement {
       {
         onSuccess: (answer) => {
           const faults = (answer.ok ? answer.value.faults : answer.faults) ?? [];
-          if (form !== undefined && answer.ok && faults.length === 0) begin(form);
+          if (form !== undefined && answer.ok && faults.every((each) => each.problem === HOLDS_NO_APPROVERS))
+            begin(form);
           else setProblem({ form, faults });
         },
       },

@@ -14,6 +14,7 @@ import styles from './existing.module.css';
 const StartDialog = lazy(async () => ({ default: (await import('./start-dialog')).StartDialog }));
 
 const POLL_MS = { starting: 3_000, waiting: 15 * MINUTE_MS, count: 10_000 };
+const MAX_COUNTS = 12;
 
 /** Offers a space's admin to start approvals on its existing pages, and then shows the progress. */
 export function ExistingPagesNotice({ summary: { space, definitions } }: { summary: SpaceOverview }): ReactNode {
@@ -23,7 +24,7 @@ export function ExistingPagesNotice({ summary: { space, definitions } }: { summa
     ...polled<Answer<ExistingProgress | null>>(({ data }) => pollInterval(data)),
   });
   const run = progress.data?.ok ? progress.data.value : undefined;
-  const count = useCountWithoutApproval(space.key, run?.state);
+  const count = useCountWithoutApproval(space.key, run);
   const stop = useChange('existing/stop', { updates: 'existing/progress' });
   useReloadedRows(run?.started);
   if (run === undefined)
@@ -90,14 +91,18 @@ function pollInterval(answer: Answer<ExistingProgress | null> | undefined): numb
   return nextAt !== undefined && (Math.abs(Date.now() - nextAt) < MINUTE_MS ? POLL_MS.starting : POLL_MS.waiting);
 }
 
-/** Asking from the browser costs no REST points. After a run it is repeated, because the search lags. */
-function useCountWithoutApproval(spaceKey: string, state: ExistingProgress['state'] | undefined): number {
+/** Asking from the browser costs no REST points. After a run it is repeated for a while, because the search lags. */
+function useCountWithoutApproval(spaceKey: string, run: ExistingProgress | null | undefined): number {
+  const { state, total } = run ?? {};
   const cql = `type = page AND space = ${JSON.stringify(spaceKey)} AND NOT batonPageState in (pending, approved, rejected)`;
   const { data } = useQuery({
-    queryKey: ['existing/count', spaceKey, state],
+    queryKey: ['existing/count', spaceKey, state, total],
     queryFn: () => readConfluence(`/wiki/rest/api/search?limit=0&cql=${encodeURIComponent(cql)}`),
     placeholderData: keepPreviousData,
-    ...polled<unknown>(() => state !== undefined && state !== 'running' && POLL_MS.count),
+    ...polled<unknown>(
+      ({ dataUpdateCount }) =>
+        state !== undefined && state !== 'running' && dataUpdateCount < MAX_COUNTS && POLL_MS.count,
+    ),
   });
   return Number(Object(data).totalSize ?? 0);
 }
