@@ -54,7 +54,7 @@ describe('a space’s Approvals page', () => {
       await page.waitForTimeout(100);
     }
     expect(counts).toBeLessThan(12);
-    expect(counts).toBeGreaterThan(0);
+    await expect.poll(() => counts).toBeGreaterThan(0);
   }, 90_000);
 });
 
