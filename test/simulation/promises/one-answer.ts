@@ -92,6 +92,12 @@ const PROGRESS = /(Saving|Undoing|Sending) (your|<@\w+>’s) \w+…/;
 const isCutShort = ({ answer, operation: { faults } }: SentClick): boolean =>
   answer !== 200 || ['queue:', 'kvs:'].every((service) => faults.some((each) => each.startsWith(service)));
 
+const RESPONSE_URL_MS = 30 * 60_000;
+
+/** Slack allows no update once the app has lost the channel and the click's response URL has expired. */
+const isBeyondRepair = ({ world }: Day, { click, sentAt }: SentClick): boolean =>
+  world.shut.some(({ channel, at }) => channel === click.on.channel && at >= sentAt + RESPONSE_URL_MS);
+
 const leftSaving = (day: Day): string[] =>
   TEAMS.filter((team) => !day.connectionChanges.some((each) => each.type === 'lost' && each.team === team))
     .flatMap((team) => day.stage.sandbox.slack.messages(team))
@@ -102,7 +108,7 @@ const leftSaving = (day: Day): string[] =>
           (sent) =>
             sent.click.on.channel === channel &&
             sent.click.on.ts === ts &&
-            isCutShort(sent) &&
+            (isCutShort(sent) || isBeyondRepair(day, sent)) &&
             day.stage.responses.some(({ by }) => by === sent.operation),
         ),
     )
