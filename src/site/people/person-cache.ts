@@ -88,9 +88,10 @@ export function createPersonCache({ store, clock }: { store: Pick<Store, 'getMan
       const plain = fromCache(values.get(keyOf(id)), teams, at);
       if (prefer === undefined) return plain;
       const preferred = fromCache(values.get(keyOf(id, prefer)), teams, at);
+      // A miss comes from a search in every workspace, so it holds for any preference.
       return preferred.length > 0
         ? preferred
-        : plain.filter(({ slack }) => slack.type === 'user' && slack.team === prefer);
+        : plain.filter(({ slack }) => slack.type !== 'user' || slack.team === prefer);
     });
     return new Map(people.map((person) => [person.accountId, person]));
   }
