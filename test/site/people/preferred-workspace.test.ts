@@ -142,6 +142,19 @@ describe('a cached result', () => {
     expect(asked.slack).toHaveLength(2);
   });
 
+  it.each([
+    [T1, T1],
+    [T1, T2],
+    [T2, T2],
+    [undefined, T1],
+  ])('of a miss that preferred %s applies with a preference for %s', async (first, second) => {
+    const { reach, asked } = given({ onlyIn: only(ADA, 'T9') });
+    await reach(ADA, first);
+
+    expect(await reach(ADA, second)).toEqual({ type: 'none', reason: 'no-slack-user' });
+    expect(asked.slack).toHaveLength(TWO.length);
+  });
+
   it('needs one key per person, and a second one only with a preference', () => {
     const directory = given().directory();
 
