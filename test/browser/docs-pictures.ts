@@ -1,0 +1,151 @@
+/** The pictures in docs/images. They show the company that `npm start` opens, with its past. */
+
+import type { Browser, Page } from 'playwright-core';
+import { createSandbox, type Sandbox } from '../../sandbox/sandbox';
+import { accountId } from '../../sandbox/world/world';
+import { storyOf } from '../support/story';
+import { pick } from './keys';
+
+const VIEWPORT = { width: 1090, height: 900 };
+const MARGIN_PX = 24;
+
+/** The box around all text, controls, and borders. It is a string because the tests have no DOM types. */
+const CONTENT_BOX = `(() => {
+  const boxes = [...document.querySelectorAll('#root *')].filter((each) => each.checkVisibility()).flatMap((each) => {
+    if (each.matches('button, svg') || getComputedStyle(each).borderBottomWidth !== '0px') return each.getBoundingClientRect();
+    return [...each.childNodes].filter((node) => node.nodeType === Node.TEXT_NODE && each.offsetWidth > 1).map((node) => {
+      const range = new Range();
+      range.selectNode(node);
+      return range.getBoundingClientRect();
+    });
+  }).filter(({ width }) => width > 1);
+  const edges = (side) => boxes.map((box) => box[side]);
+  return { left: Math.min(...edges('left')), right: Math.max(...edges('right')), bottom: Math.max(...edges('bottom')) };
+})()`;
+
+/** Lifts a message out of the sandbox's frames. */
+const MESSAGE_ALONE = `.message {
+  position: fixed; inset: 0 auto auto 0; z-index: 9999; width: 600px; padding: 20px;
+  background: white; outline: 2px solid white;
+}`;
+
+type Stage = { readonly browser: Browser; readonly sandbox: Sandbox };
+type View = {
+  readonly module: string;
+  readonly route?: string;
+  readonly query?: Record<string, string>;
+  readonly width?: number;
+  readonly prepare?: (page: Page) => Promise<unknown>;
+  /** A text that appears once the view has loaded. */
+  readonly text: string;
+};
+
+const fileOf = (name: string): string => `docs/images/${name}.png`;
+
+async function open({ browser, sandbox }: Stage, path: string, viewport = VIEWPORT, density = 1): Promise<Page> {
+  const page = await browser.newPage({
+    locale: 'en-US',
+    timezoneId: 'Europe/Berlin',
+    reducedMotion: 'reduce',
+    viewport,
+    deviceScaleFactor: density,
+  });
+  // Indexes would never catch up on a stopped clock, and Jira's per-second limits would never reset.
+  sandbox.clock.advance(5_000);
+  await page.clock.setSystemTime(sandbox.clock.now());
+  await page.goto(`${sandbox.url}${path}`);
+  return page;
+}
+
+async function saveView(stage: Stage, name: string, view: View): Promise<void> {
+  const { module, route = '', width = VIEWPORT.width } = view;
+  const query = new URLSearchParams({ accountId: accountId('ada'), ...view.query });
+  const page = await open(stage, `/apps/${module}/?${query}#/${route}`, { ...VIEWPORT, width });
+  await view.prepare?.(page);
+  await page.getByText(view.text).filter({ visible: true }).first().waitFor();
+  await page.waitForLoadState('networkidle');
+  await page.locator('.loading').first().waitFor({ state: 'detached' });
+  await page.evaluate('document.activeElement.blur(); scrollTo(0, 0)');
+  const { left, right, bottom } = await page.evaluate<Record<'left' | 'right' | 'bottom', number>>(CONTENT_BOX);
+  const x = Math.max(0, left - MARGIN_PX);
+  const clip = { x, y: 0, width: right + MARGIN_PX - x, height: bottom + MARGIN_PX };
+  await page.screenshot({ path: fileOf(name), clip, fullPage: true, animations: 'disabled' });
+  await page.close();
+}
+
+async function savePast(stage: Stage): Promise<void> {
+  await saveView(stage, 'all-approvals', { module: 'my-approvals', route: 'all', text: 'Trade fair booth' });
+  await saveView(stage, 'where-time-goes', { module: 'my-approvals', route: 'all/time', text: 'waits longest at' });
+  await saveView(stage, 'my-work', {
+    module: 'my-approvals',
+    route: 'approvals',
+    query: { accountId: accountId('dev') },
+    text: 'FIN-',
+  });
+  await saveView(stage, 'history', { module: 'administration', route: 'history/messages/q=FIN-3', text: 'Dev Ellis' });
+  await saveView(stage, 'editor', {
+    module: 'administration',
+    route: 'approvals',
+    prepare: (page) => page.getByRole('button', { name: 'Policy page' }).first().press('Enter'),
+    text: 'Ben Castle',
+  });
+}
+
+async function saveRequest(stage: Stage): Promise<void> {
+  const story = storyOf(stage.sandbox);
+  await story.start('Release approval');
+  const page = await open(stage, '/#SHOP-1', { width: 1500, height: 930 }, 2);
+  const message = page.getByRole('region', { name: 'Slack of Cleo Dale' }).locator('.message');
+  await page.frameLocator('.work-item iframe').getByText('Cleo Dale').first().waitFor();
+  await message.waitFor();
+  await page.screenshot({ path: fileOf('sandbox'), scale: 'css', animations: 'disabled' });
+  await message.screenshot({ path: fileOf('slack-request'), style: MESSAGE_ALONE });
+  await page.close();
+
+  await story.decide('cleo', 'approve', 'The release notes look good.');
+  await saveView(stage, 'panel', {
+    module: 'approval-panel',
+    query: { accountId: accountId('ben'), issueKey: 'SHOP-1' },
+    width: 560,
+    // Jira puts the margin around a panel.
+    prepare: (panel) => panel.evaluate(`document.body.style.padding = '${MARGIN_PX}px'`),
+    text: 'Cleo Dale',
+  });
+}
+
+async function saveRouting(stage: Stage): Promise<void> {
+  await saveView(stage, 'set-up-routing', {
+    module: 'space-routing',
+    query: { project: 'FIN' },
+    async prepare(page) {
+      for (const name of ['Ben Castle', 'Cleo Dale', 'Dev Ellis']) await pick(page, 'Who takes the work?', name);
+      await page.getByText('Dev Ellis', { exact: true }).nth(1).waitFor();
+    },
+    text: 'of the last',
+  });
+
+  // Team load gets work that waits, and none that it would offer to route.
+  const story = storyOf(stage.sandbox);
+  await story.assignItem('SHOP-2', accountId('ada'), accountId('ada'));
+  for (const summary of ['Show the total before shipping', 'Remember the last address']) {
+    await story.createItem(accountId('ada'), { summary, issuetype: { name: 'Story' } });
+    await story.settle(4);
+  }
+  await saveView(stage, 'team-load', { module: 'my-approvals', route: 'load', text: 'accepted in time' });
+}
+
+export async function saveDocsPictures(browser: Browser): Promise<void> {
+  const sandbox = await createSandbox({ past: true, port: 0, log: () => undefined });
+  const stage = { browser, sandbox };
+  try {
+    await savePast(stage);
+    await saveRequest(stage);
+    // After the request, Health has messages of today to count.
+    await saveView(stage, 'health', { module: 'administration', route: 'health', text: 'Lena Vogt is deactivated' });
+    await saveRouting(stage);
+    await sandbox.reinstall();
+    await saveView(stage, 'get-started', { module: 'administration', route: 'get-started', text: '0 of 3 done' });
+  } finally {
+    await sandbox.close();
+  }
+}
