@@ -1,4 +1,4 @@
-/** The rules of "Layers" in docs/architecture.md. */
+/** The rules of "Layers" in docs/engineers/architecture.md. */
 const rule = (name, from, to) => ({ name, severity: 'error', from, to });
 
 /** Features that other features import, from the bottom up. */

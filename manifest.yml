@@ -5,7 +5,7 @@ app:
     name: nodejs24.x
     memoryMB: 256
     architecture: arm64
-  # Only for the Marketplace: Forge refuses to install or share a licensed app directly. See docs/deployment.md.
+  # Only for the Marketplace: Forge refuses to install or share a licensed app directly. See docs/guides/set-up.md.
   licensing:
     enabled: false
   compatibility:
@@ -41,7 +41,7 @@ app:
             range: [dueAt]
           - name: by-owed
             range: [owedSince]
-          # These are the last of the seven indexes that Forge allows. docs/architecture.md explains them.
+          # These are the last of the seven indexes that Forge allows. docs/engineers/decisions.md explains them.
           - name: by-stage
             partition: [stage]
             range: [position]
@@ -746,7 +746,7 @@ modules:
     - key: uninstall
       function: pre-uninstall
   function:
-    # More memory is more processor. People wait for the resolvers, and Slack for the next three. See docs/development.md.
+    # More memory is more processor. People wait for the resolvers, and Slack for the next three. See docs/engineers/benchmark.md.
     - key: user-resolver
       handler: index.userResolver
       runtime:

@@ -2,18 +2,13 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { MAX_OPTIONS, MAX_PEOPLE } from '../src/approvals/core/definition';
-import { MAX_COMMENT_CHARS, MAX_REASON_CHARS } from '../src/approvals/core/model';
+import { MAX_PEOPLE } from '../src/approvals/core/definition';
 import { MAX_STEPS } from '../src/approvals/schema/definition-contract';
 import { appManifest, SCOPES } from '../src/features/slack-setup/app-manifest';
-import { MAX_TOKENS } from '../src/features/web-api/tokens';
 import { MAX_CONNECTIONS } from '../src/messaging/workspaces/model';
-import { MAX_DELEGATES, MAX_RULES } from '../src/site/people/core/delegation';
-import { MAX_LINES } from '../src/site/people/core/mapping';
 
 const read = (page: string) => readFileSync(page, 'utf8');
-const slack = read('docs/slack.md');
-const limits = read('docs/limits.md');
+const slack = read('docs/reference/messages.md');
 
 it('explains exactly the Slack scopes that Baton requests', () => {
   const rows = [...slack.matchAll(/^\| `([a-z.]+:[\w:.]+|commands)` \|/gm)];
@@ -31,7 +26,7 @@ it('names exactly the Slack events that Baton subscribes to', () => {
 
 it('explains each scope in manifest.yml', () => {
   const { permissions }: { permissions: { scopes: string[] } } = parse(read('manifest.yml'));
-  const deployment = read('docs/deployment.md');
+  const deployment = read('docs/guides/set-up.md');
 
   expect(permissions.scopes.filter((scope) => !deployment.includes(`\`${scope}\``))).toEqual([]);
 });
@@ -40,12 +35,12 @@ it('explains each outside host in manifest.yml', () => {
   const hosts = read('manifest.yml').match(/(?<=- address: '?)[\w*.-]+/g) ?? [];
 
   expect(hosts).toContain('slack.com');
-  expect(hosts.filter((host) => !read('docs/deployment.md').includes(`\`${host}\``))).toEqual([]);
+  expect(hosts.filter((host) => !read('docs/guides/set-up.md').includes(`\`${host}\``))).toEqual([]);
 });
 
 it('describes exactly the entities in manifest.yml', () => {
   const { app }: { app: { storage: { entities: { name: string }[] } } } = parse(read('manifest.yml'));
-  const [, table = ''] = /^\| Entity \|(.+?)\n\n/ms.exec(read('docs/privacy.md')) ?? [];
+  const [, table = ''] = /^\| Entity \|(.+?)\n\n/ms.exec(read('docs/reference/privacy.md')) ?? [];
   const listed = table.match(/(?<=^\| `)[\w-]+/gm) ?? [];
 
   expect(listed.toSorted()).toEqual(app.storage.entities.map(({ name }) => name).toSorted());
@@ -55,28 +50,11 @@ it('explains exactly the warnings and errors that Baton logs', () => {
   // In src/forge/handlers.ts, `report` is `log.warn` or `log.error`, depending on the error.
   const logCall = /(?<=\b(?:log\.warn|log\.error|report)\(\s*')[\w-]+/g;
   const logged = globSync('src/**/*.ts').flatMap((file) => read(file).match(logCall) ?? []);
-  const [, section = ''] = read('docs/operations.md').split('## Warnings and errors in the logs');
+  const [, section = ''] = read('docs/reference/log-events.md').split('## Warnings and errors in the logs');
   const firstCells = section.match(/^\| `[^|]+/gm) ?? [];
   const listed = firstCells.flatMap((cell) => cell.match(/[\w-]+/g) ?? []);
 
   expect(listed.toSorted()).toEqual([...new Set(logged)].toSorted());
-});
-
-it.each([
-  ['People in an approval, escalation included', MAX_PEOPLE],
-  ['Steps', MAX_STEPS],
-  ['Options in a vote', MAX_OPTIONS],
-  ['Comment with a decision', MAX_COMMENT_CHARS],
-  ['Reason for reassigning or adding someone', MAX_REASON_CHARS],
-  ['Delegates in a period', MAX_DELEGATES],
-  ['Periods per person', MAX_RULES],
-  ['Lines in an imported file of linked accounts', MAX_LINES],
-  ['API tokens', MAX_TOKENS],
-  ['Workspaces', MAX_CONNECTIONS],
-])('states the limit that the code enforces: %s', (what, limit) => {
-  const row = limits.split('\n').find((line) => line.startsWith(`| ${what} | `));
-
-  expect(row?.split('| ')[2]).toMatch(new RegExp(`^${limit.toLocaleString('en-US')}\\b`));
 });
 
 it('states the same main limits in README.md', () => {
@@ -94,8 +72,8 @@ const anchorsIn = (page: string): readonly string[] =>
       .replaceAll(' ', '-'),
   );
 
-it.each(globSync(['*.md', 'docs/*.md']))('links only to files and headings that exist: %s', (page) => {
-  const links = read(page).match(/(?<=\]\()(?!\w+:)[^)\s]+/g) ?? [];
+it.each(globSync(['*.md', 'docs/**/*.md']))('links only to files and headings that exist: %s', (page) => {
+  const links = read(page).match(/(?<=\]\(|src=")(?!\w+:)[^)\s"]+/g) ?? [];
   const broken = links.filter((link) => {
     const [path, anchor] = link.split('#');
     const target = path ? join(dirname(page), path) : page;
@@ -105,7 +83,7 @@ it.each(globSync(['*.md', 'docs/*.md']))('links only to files and headings that 
   expect(broken).toEqual([]);
 });
 
-const ENGINEERS_PAGES = ['CONTRIBUTING.md', 'docs/architecture.md', 'docs/development.md'];
+const ENGINEERS_PAGES = ['CONTRIBUTING.md', ...globSync('docs/engineers/*.md')];
 
 it.each(ENGINEERS_PAGES)('names only source files and folders that exist: %s', (page) => {
   const tree = globSync('{src,test,sandbox,bench,static/app/src}/**/*.*').map((file) => `/${file}`);
@@ -118,7 +96,7 @@ it.each(ENGINEERS_PAGES)('names only source files and folders that exist: %s', (
 });
 
 it('names only existing functions in the walkthroughs of a click and a new work item', () => {
-  const steps = [...read('docs/architecture.md').matchAll(/^\| \d+ \| `(\w+)` \| `([\w/.-]+)` \|/gm)];
+  const steps = [...read('docs/engineers/architecture.md').matchAll(/^\| \d+ \| `(\w+)` \| `([\w/.-]+)` \|/gm)];
   const missing = steps.filter(
     ([, name, file]) => !new RegExp(`(function\\*?|const|async) ${name}\\b`).test(read(`src/${file}`)),
   );

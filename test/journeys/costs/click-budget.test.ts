@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { countClicks } from '../../../bench/clicks';
 
-/** These figures exceed their budgets, as the benchmark table in docs/development.md says. They must not grow. */
+/** These figures exceed their budgets, as the benchmark table in docs/engineers/benchmark.md says. They must not grow. */
 const MISSES = [
   ['a deadline: KVS reads', 3],
   ['a deadline that approves: KVS reads', 5],

@@ -66,10 +66,10 @@ it('serves a client generated from docs/openapi.yaml, and sends webhooks that ma
   for (const event of events) assertDocumentedEvent(event);
 });
 
-it('runs the script in docs/automation.md', async () => {
+it('runs the script in docs/reference/api.md', async () => {
   const { desk, url, secret, webhookSecret } = await given();
   const [, script = ''] =
-    /```js\n(\/\/ node accept\.mjs.+?)\n```/s.exec(readFileSync('docs/automation.md', 'utf8')) ?? [];
+    /```js\n(\/\/ node accept\.mjs.+?)\n```/s.exec(readFileSync('docs/reference/api.md', 'utf8')) ?? [];
   const env = { BATON_URL: url, BATON_TOKEN: secret, BATON_SECRET: webhookSecret, PORT: await freePort() };
   const running = promisify(execFile)(process.execPath, [scratchFile('accept.mjs', script), 'SHOP-3'], { env });
   onTestFinished(() => void running.child.kill());

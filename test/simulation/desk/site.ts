@@ -29,7 +29,7 @@ export type DeskRequest = {
   typed?: Visitor;
   /** The people to whom an admin has given the place. */
   appointed: Set<Visitor>;
-  /** Deactivated while they had the place. If they are named anew, Baton asks their address: see docs/limits.md. */
+  /** Deactivated while they had the place. If they are named anew, Baton asks their address: see docs/reference/limits.md. */
   leavers: Set<Visitor>;
   isRestricted: boolean;
   isMoved: boolean;

@@ -48,7 +48,7 @@ function unanswered(day: Day, all: readonly Observed[], sent: SentClick): string
   }).map((text) => `${operation.name}, which ${text}`);
 }
 
-/** If the store is slower than Slack waits, the click is queued, and may be stored after the deadline (docs/limits.md). */
+/** If the store is slower than Slack waits, the click is queued, and may be stored after the deadline (docs/reference/limits.md). */
 const wasSlow = ({ sentAt, answeredAt = sentAt }: SentClick): boolean => answeredAt - sentAt > 3_000;
 
 const EXPIRED = /Too late: the (deadline|approval expired)/;
