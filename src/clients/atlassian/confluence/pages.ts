@@ -110,7 +110,7 @@ type KnownSpace = { readonly id: string; readonly key: string };
 /** Forge can't make calls as a guest or an anonymous reader, so the app reads for them. */
 export type PageReader = 'viewer' | 'app';
 
-const EXISTING_STATUSES = ['current', 'archived'];
+export const EXISTING_STATUSES = ['current', 'archived'];
 const DELETED_STATUSES = ['trashed', 'deleted'];
 
 export function confluencePages(calls: ProductCalls) {

@@ -3,7 +3,7 @@ import { type AccountId, toAccountId } from '../../../base/shared/brand';
 import { PermanentError } from '../../../base/shared/errors';
 import { readOrThrow } from '../../../base/shared/parse';
 import { getConfluence, type ProductCalls } from '../calls';
-import { readAllPages } from './pages';
+import { EXISTING_STATUSES, readAllPages } from './pages';
 
 const PAGE_SIZE = 100;
 /** Each person or group in a restriction costs two REST points. */
@@ -76,7 +76,8 @@ export function confluenceRestrictions(calls: ProductCalls) {
     },
 
     async spaceIdOf(pageId: string): Promise<string> {
-      return readOrThrow(location, await calls.asApp(getConfluence(['pages', pageId])), 'confluence page').spaceId;
+      const body = await calls.asApp(getConfluence(['pages', pageId], { status: EXISTING_STATUSES }));
+      return readOrThrow(location, body, 'confluence page').spaceId;
     },
 
     /** Returns undefined if Confluence doesn't reveal the license. */
