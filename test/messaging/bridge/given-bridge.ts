@@ -16,6 +16,7 @@ import type { CommandId, StoredRecord } from '../../../src/base/ledger/record';
 import type { Store } from '../../../src/base/ports';
 import {
   type AccountId,
+  type PersonId,
   type SlackUserId,
   toApprovalId,
   toSlackTeamId,
@@ -252,7 +253,8 @@ export function givenBridge(setting: Setting = {}) {
   });
 
   const isKnownIn = (at: Connection['team']) => at === (setting.knownOnlyIn ?? at);
-  const inbox = async (account: AccountId) => inboxItems(await inboxOf(account), account);
+  const inbox = async (account: AccountId) =>
+    inboxItems(await inboxOf(account), account, { accessOf: async () => 'no' });
   const approvals = { ...approvalButtons, ...clicks, entity: approvalCodec.entity, inbox };
   const engines = [approvals, ...(setting.engines ?? [])];
   const rows: TargetDeps['rows'] = {
@@ -425,7 +427,7 @@ const idOf = (token: string) => token.split(':')[0] ?? '';
 /** Prefers an account link over a match by email address. */
 function trustIn(
   links: ReadonlyMap<string, LinkedAccount>,
-  account: AccountId,
+  account: PersonId,
   of: SlackUserId,
 ): RequiredTrust | undefined {
   const link = links.get(of);

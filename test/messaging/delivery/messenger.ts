@@ -173,6 +173,8 @@ const textsOf = createTexts({
   commentsOf: async () => new Map(),
   linkFor: async ({ row }, recipient) => ({ url: `https://hook.example/page?t=${row.key}-${recipient}`, until: START }),
   approvalsOf: async () => [],
+  quoteOf: async () => undefined,
+  isTrusted: async () => true,
 });
 
 function postedMessageOf({ row }: DeliveryContext): SlackMessage {
