@@ -129,6 +129,7 @@ function askerOf(command: ApprovalCommand): CommandCaller | undefined {
     case 'note-closed':
     case 'note-requester':
     case 'follow-subject':
+    case 'follow-sharing':
     case 'tick':
       return undefined;
     case 'resubmit':
@@ -185,6 +186,7 @@ function isOffered(may: AllowedActionsView, command: ApprovalCommand): boolean {
     case 'note-closed':
     case 'note-requester':
     case 'follow-subject':
+    case 'follow-sharing':
     case 'tick':
       return true;
   }

@@ -41,7 +41,12 @@ const ON_CALL = INCIDENT_TEAM.map(({ name }) => name);
 /** Someone is on shift and someone is on call around the clock, so these stories work at any time. */
 export const serviceDeskChapters = (sandbox: SandboxView): readonly Chapter[] =>
   sandbox.projects.some(({ key }) => key === SERVICE_SPACE.key)
-    ? [portalChapter(sandbox) ?? [], approveChapter(sandbox), latePriorityChapter(sandbox), shiftChapter(sandbox)].flat()
+    ? [
+        portalChapter(sandbox) ?? [],
+        approveChapter(sandbox),
+        latePriorityChapter(sandbox),
+        shiftChapter(sandbox),
+      ].flat()
     : [];
 
 /** Follows the customer's latest software request that names her manager. */
