@@ -3,6 +3,7 @@ import { causedBy } from '../../../base/ledger/tracing';
 import type { Clock, TaskQueue } from '../../../base/ports';
 import type { Instant } from '../../../base/shared/brand';
 import { DAY_MS } from '../../../base/shared/durations';
+import { TransientError } from '../../../base/shared/errors';
 import { inParallel } from '../../../base/shared/parallel';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
 import { type ListRef, MAX_SINGLE_MESSAGES, type Notification } from '../../core/model';
@@ -28,6 +29,7 @@ export type ListMember = { readonly row: Notification; readonly snapshot: Snapsh
 export const ROWS_AT_ONCE = 8;
 /** Checking stops at either limit, so that the rest of the task's 55 seconds is enough to send the list. */
 const CHECKED = { rows: 300, ms: 20_000 };
+const ROWS_WORTH_SENDING = 40;
 
 /** Finds the rows that wait for a reader's list, and hands those that can't be in it back to delivery. */
 export function createCollector({ clock, queue, rows, access, loadSnapshot }: CollectorDeps) {
@@ -44,15 +46,28 @@ export function createCollector({ clock, queue, rows, access, loadSnapshot }: Co
       return { members: [], hasMore: false };
     }
 
-    const found = await inParallel(ROWS_AT_ONCE, waiting.slice(0, CHECKED.rows), async (row) =>
-      clock.now() > at + CHECKED.ms ? 'unchecked' : check(row, quietUntil),
-    );
+    const found = await checkUntil(at + CHECKED.ms, waiting.slice(0, CHECKED.rows), quietUntil);
     await sendSingly(waiting.filter((_, index) => found[index] === 'alone'));
     await queueDelivery(waiting.filter((_, index) => found[index] === 'quiet'));
     return {
       members: found.filter((each) => typeof each === 'object'),
       hasMore: waiting.length > CHECKED.rows || found.includes('unchecked'),
     };
+  }
+
+  /** A late failure ends the list early. Starting over would pay for each check again, and meet the same rate limit. */
+  function checkUntil(end: Instant, all: readonly Notification[], quietUntil: Instant | undefined) {
+    let hasFailed = false;
+    return inParallel(ROWS_AT_ONCE, [...all.entries()], async ([index, row]) => {
+      if (hasFailed || clock.now() > end) return 'unchecked';
+      try {
+        return await check(row, quietUntil);
+      } catch (error) {
+        if (!(error instanceof TransientError) || index < ROWS_WORTH_SENDING) throw error;
+        hasFailed = true;
+        return 'unchecked';
+      }
+    });
   }
 
   async function check(row: Notification, quietUntil: Instant | undefined): Promise<ListMember | 'alone' | 'quiet'> {
