@@ -16,6 +16,8 @@ const MAX_CONCURRENT = 4;
 /** This many changed work items in one run suggest a bulk edit, so more are expected in the next runs. */
 const BULK_CHANGES = 10;
 
+type NewAsk = { readonly id: string; readonly ask: Ask; readonly isOnCall?: true };
+
 /** The messages that a step adds. */
 const newAsksOf = ({ stored, transition }: StoredStep): readonly Ask[] =>
   asksSince(transition.next.asks, stored.sequence + 1);
@@ -25,7 +27,7 @@ export async function bundleAsks(
   { bundles, ids }: RouterRun,
   steps: readonly StoredStep[],
 ): Promise<readonly StoredStep[]> {
-  const groups = new Map<string, { readonly id: string; readonly ask: Ask; readonly isOnCall?: true }[]>();
+  const groups = new Map<string, NewAsk[]>();
   for (const { step, ask } of steps.flatMap((step) => newAsksOf(step).map((ask) => ({ step, ask })))) {
     // A reason that a person wrote needs its own message, and urgent work must not get lost in a list.
     if (step.transition.next.search?.reason !== undefined) continue;
@@ -46,20 +48,29 @@ export async function bundleAsks(
   const paged = new Set(
     steps.filter(({ transition }) => transition.next.search?.paging).map(({ stored }) => stored.id),
   );
-  const isBulk = (id: string): boolean => changed.size >= BULK_CHANGES && changed.has(id);
+
+  async function bundleFor(list: readonly NewAsk[]): Promise<string | undefined> {
+    const [first] = list;
+    if (first === undefined) return undefined;
+    const isChange = changed.has(first.id);
+    const mostSingles = list.some(({ id }) => paged.has(id)) ? 1 : SINGLE_ASKS;
+    const isFew = list.length <= mostSingles && !(isChange && changed.size >= BULK_CHANGES);
+    if (isFew && (first.isOnCall || !isChange)) return undefined;
+    const members = list.map((each) => ({ id: each.id, round: each.ask.round }));
+    const draft = { id: ids.next('bdl'), kind: first.ask.kind, to: first.ask.to, members, isChange };
+    // Between the large runs of a bulk edit, there are runs with a single work item.
+    if (isFew) return bundles.joinLatest(draft);
+    if (!first.isOnCall) return bundles.joinOrCreate(draft);
+    // Slack doesn't notify people when a message is updated, so on-call work always gets a new bundle.
+    await bundles.create(draft);
+    return draft.id;
+  }
 
   const bundleOf = new Map<Ask, string>();
   const lists = [...groups.values()].flatMap((group) => inChunks(MAX_BUNDLE_MEMBERS, group));
   await inParallel(MAX_CONCURRENT, lists, async (list) => {
-    const [first] = list;
-    const mostSingles = list.some(({ id }) => paged.has(id)) ? 1 : SINGLE_ASKS;
-    if (first === undefined || (list.length <= mostSingles && !isBulk(first.id))) return;
-    const members = list.map((each) => ({ id: each.id, round: each.ask.round }));
-    const draft = { id: ids.next('bdl'), kind: first.ask.kind, to: first.ask.to, members };
-    // Slack doesn't notify people when a message is updated, so on-call work always gets a new bundle.
-    if (first.isOnCall) await bundles.create(draft);
-    const id = first.isOnCall ? draft.id : await bundles.joinOrCreate(draft);
-    for (const { ask } of list) bundleOf.set(ask, id);
+    const id = await bundleFor(list);
+    if (id !== undefined) for (const { ask } of list) bundleOf.set(ask, id);
   });
   return steps.map((step) => {
     const asks = step.transition.next.asks.map((ask) =>

@@ -37,7 +37,7 @@ export type RouterDeps = StandInDeps &
     pools: Pick<Pools, 'all' | 'listed'>;
     assignable: Pick<AssignabilityCheck, 'among'>;
     teams: Teams;
-    bundles: Pick<Bundles, 'create' | 'joinOrCreate'>;
+    bundles: Pick<Bundles, 'create' | 'joinLatest' | 'joinOrCreate'>;
   };
 
 /** No Jira call starts after this long, so that the run finishes before its lease expires. */

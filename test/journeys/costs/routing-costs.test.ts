@@ -10,7 +10,7 @@ it('reroutes a bulk change of the priority within two minutes, in a few messages
 
   expect(moved).toBe(150);
   expect(seconds).toBeLessThanOrEqual(120);
-  expect(messages).toBeLessThanOrEqual(5);
+  expect(messages).toBeLessThanOrEqual(2);
   expect(points / 150).toBeLessThanOrEqual(BULK_POINTS);
 });
 

@@ -90,13 +90,20 @@ const codec: Codec<Bundle, BundleEvent> = {
   }),
 };
 
-type Draft = Pick<Ask, 'kind' | 'to'> & { readonly id: string; readonly members: readonly Member[] };
+type Draft = Pick<Ask, 'kind' | 'to'> & {
+  readonly id: string;
+  readonly members: readonly Member[];
+  /** Whether a change in Jira caused the asks. They get their own lists, so that they aren't lost among new work. */
+  readonly isChange: boolean;
+};
 
 export type Bundles = {
   readonly records: Records<Bundle, BundleEvent>;
   /** Call this before storing the members, and queue the bundle's relay once they are stored. */
   create(draft: Draft): Promise<void>;
-  /** Like `create`, but adds to a list that the person has just received and not answered. Returns the id to use. */
+  /** Adds to a list that the person has just received and not answered, and returns its id if there is one. */
+  joinLatest(draft: Draft): Promise<string | undefined>;
+  /** Like `joinLatest`, but creates a list if there is none. */
   joinOrCreate(draft: Draft): Promise<string>;
   /** Records the stages of these assignments, and returns the updated bundle. */
   note(current: StoredBundle, assignments: readonly StoredAssignment[]): Promise<StoredBundle>;
@@ -135,15 +142,21 @@ export function createBundles({ store, clock, correlation }: Pick<Ports, 'store'
     return changed?.ok === true;
   }
 
+  async function joinLatest(draft: Draft): Promise<string | undefined> {
+    const key = latestKey(draft);
+    const latest = (await store.getMany([{ key }])).get(key);
+    return typeof latest === 'string' && (await join(latest, draft)) ? latest : undefined;
+  }
+
   return {
     records,
     create,
+    joinLatest,
     async joinOrCreate(draft) {
-      const key = `latest-bundle:${draft.kind}:${keyPart(draft.to)}`;
-      const latest = (await store.getMany([{ key }])).get(key);
-      if (typeof latest === 'string' && (await join(latest, draft))) return latest;
+      const latest = await joinLatest(draft);
+      if (latest !== undefined) return latest;
       await create(draft);
-      await store.setMany([{ key, value: draft.id }], JOINABLE_SECONDS);
+      await store.setMany([{ key: latestKey(draft), value: draft.id }], JOINABLE_SECONDS);
       return draft.id;
     },
     async note(current, assignments) {
@@ -169,6 +182,9 @@ export const messageOf = ({ kind, to }: Pick<Ask, 'kind' | 'to'>): PlannedNotifi
   recipient: to,
   topic: kind,
 });
+
+const latestKey = ({ kind, to, isChange }: Draft): string =>
+  `latest-bundle:${kind}:${keyPart(to)}${isChange ? ':change' : ''}`;
 
 const itemOf = ({ id }: Member): string => id.slice(ASSIGNMENT_PREFIX.length);
 
