@@ -4,6 +4,7 @@ import type { NamedChoice } from '../../../../src/app/contract';
 import type { Condition } from '../../../../src/site/subjects/core/condition';
 import { formTexts } from '../texts/form';
 import { type Option, SelectField, toOption } from '../ui/field';
+import { KeysField, useFields } from './choice-fields';
 import {
   comparisonOf,
   FACTS,
@@ -23,7 +24,7 @@ import {
   withFact,
   withValues,
 } from './condition';
-import { bind, ItemButtons, KeysField, NumberField, OptionField, PartProblem, TextsField, useFields } from './fields';
+import { bind, ItemButtons, NumberField, OptionField, PartProblem, TextsField } from './fields';
 import styles from './form.module.css';
 import { optionsOf } from './lists';
 import type { FormLocation, FormPart } from './part';

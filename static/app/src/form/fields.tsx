@@ -1,13 +1,9 @@
 import Button from '@atlaskit/button/new';
 import Checkbox from '@atlaskit/checkbox';
-import { AsyncSelect, CreatableSelect } from '@atlaskit/select';
-import { useQuery } from '@tanstack/react-query';
+import { CreatableSelect } from '@atlaskit/select';
 import { type ReactElement, type ReactNode, useState } from 'react';
-import type { Answer, NamedChoice } from '../../../../src/app/contract';
-import { ask, load, query } from '../api';
 import { PeopleField as PeoplePicker } from '../people/people-picker';
 import type { ShownPerson } from '../people/person';
-import { reasonOf } from '../retries';
 import { formTexts } from '../texts/form';
 import { Field, type FieldProps, type Option, SelectField } from '../ui/field';
 import { PlainButton } from '../ui/plain-button';
@@ -15,7 +11,6 @@ import { TextField } from '../ui/text-field';
 import styles from './form.module.css';
 import { addEnteredTexts, moveItem } from './lists';
 import { enclosingPaths, type FormLocation, type FormPart, items, member, problemAt } from './part';
-import { useIsForPages, useSource } from './source';
 import { useTypedText } from './typed-text';
 
 const texts = formTexts.fields;
@@ -55,7 +50,7 @@ export function focusPath(path: string): boolean {
   return true;
 }
 
-type Labels = Pick<FieldProps, 'label' | 'hint'>;
+export type Labels = Pick<FieldProps, 'label' | 'hint'>;
 type OptionProps<T> = Labels & { part: FormPart<T>; options: readonly Option<T>[] };
 
 export const OptionField = <T extends string>({ part, ...field }: OptionProps<T>): ReactElement => (
@@ -321,131 +316,5 @@ export function TextsField({
         />
       )}
     </Field>
-  );
-}
-
-type Search = 'choices/groups' | 'space-definitions/groups' | 'choices/projects' | 'choices/spaces';
-type SearchProps = Labels & { part: FormPart<readonly NamedChoice[]>; search: Search };
-
-export function SearchField({ part, search, ...field }: SearchProps): ReactElement {
-  const [failure, setFailure] = useState<string>();
-  const { error } = bind(part, { deep: true });
-  const noMatch = search === 'choices/spaces' ? texts.noSpace : texts.noMatch;
-
-  /** Rethrows errors, because the select would otherwise cache a failed search as a result. */
-  async function find(text: string): Promise<Option[]> {
-    const answer = await load([search, text], () => ask(search, { query: text })).catch((cause: unknown) => {
-      setFailure(reasonOf(cause, texts.searchFailed));
-      throw cause;
-    });
-    setFailure(answer.ok ? undefined : answer.error);
-    if (!answer.ok) throw new Error(answer.error);
-    return answer.value.map(({ id, name }) => ({
-      value: id,
-      label: search.endsWith('/groups') || name === id ? name : `${name} (${id})`,
-    }));
-  }
-
-  return (
-    <Field {...field} id={part.path} error={error ?? failure}>
-      {({ id, 'aria-describedby': noteId }) => (
-        <AsyncSelect<Option, true>
-          inputId={id}
-          aria-describedby={noteId}
-          isMulti
-          cacheOptions
-          defaultOptions
-          isInvalid={error !== undefined}
-          placeholder={texts.typeName}
-          noOptionsMessage={({ inputValue }) => (inputValue === '' ? texts.typeName : noMatch)}
-          loadOptions={find}
-          value={part.value.map((choice) => ({ value: choice.id, label: choice.name }))}
-          onChange={(chosen) => part.onChange(chosen.map(({ value, label }) => ({ id: value, name: label })))}
-          menuPosition="fixed"
-        />
-      )}
-    </Field>
-  );
-}
-
-/** Selects projects or spaces, and stores only their keys in the form. */
-export const KeysField = ({
-  part,
-  ...field
-}: Omit<SearchProps, 'part'> & { part: FormPart<readonly string[]> }): ReactElement => (
-  <SearchField
-    {...field}
-    part={{
-      ...part,
-      value: part.value.map((key) => ({ id: key, name: key })),
-      onChange: (chosen) => part.onChange(chosen.map(({ id }) => id)),
-    }}
-  />
-);
-
-/** A list loaded from Jira. `failure` is the error message if loading failed. */
-type Choices<C extends NamedChoice> = { list: readonly C[]; isLoading: boolean; failure?: string; retry: () => void };
-
-type ChoicesQuery<C> = {
-  data: Answer<readonly C[]> | undefined;
-  error: Error | null;
-  isFetching: boolean;
-  refetch: () => void;
-};
-
-const failureOf = (error: Error | null) => (error === null ? undefined : reasonOf(error, texts.searchFailed));
-
-const toChoices = <C extends NamedChoice>({ data, error, isFetching, refetch }: ChoicesQuery<C>): Choices<C> => ({
-  list: data?.ok ? data.value : [],
-  isLoading: !data?.ok && isFetching,
-  failure: data?.ok === false ? data.error : failureOf(data === undefined ? error : null),
-  retry: refetch,
-});
-
-const CACHE_MS = 5 * 60_000;
-
-/** Empty if the definition applies only to pages. */
-export function useFields(): Choices<NamedChoice & { people: boolean; isOneLine?: boolean }> {
-  const isForPages = useIsForPages();
-  const fields = useQuery({ ...query('choices/fields'), enabled: !isForPages, staleTime: CACHE_MS });
-  return toChoices(isForPages ? { ...fields, data: undefined } : fields);
-}
-
-export function useRoles(project: string): Choices<NamedChoice> {
-  const roles: { queryKey: readonly unknown[]; queryFn: () => Promise<Answer<readonly NamedChoice[]>> } =
-    useSource().api === 'definitions' ? query('choices/roles', { project }) : query('space-definitions/roles');
-  return toChoices(useQuery({ ...roles, enabled: project !== '', staleTime: CACHE_MS }));
-}
-
-type ChoiceProps = Labels & {
-  part: FormPart<NamedChoice>;
-  choices: Choices<NamedChoice>;
-  /** The hint shown when the list is empty. */
-  emptyHint: string;
-};
-
-/** Selects one item from a Jira list, and stores it together with its name. */
-export function ChoiceField({
-  part,
-  choices: { list, isLoading, failure, retry },
-  emptyHint,
-  ...field
-}: ChoiceProps): ReactElement {
-  const { error } = bind(part, { deep: true });
-  return (
-    <SelectField
-      {...field}
-      id={part.path}
-      error={error ?? failure}
-      isLoading={isLoading}
-      isInvalid={error !== undefined}
-      placeholder={texts.choose}
-      noOptionsMessage={() => emptyHint}
-      onMenuOpen={failure === undefined ? undefined : retry}
-      options={list.map(({ id, name }) => ({ value: id, label: name }))}
-      value={part.value.id || undefined}
-      unlisted={part.value.name}
-      onChange={(id) => part.onChange({ id, name: list.find((choice) => choice.id === id)?.name ?? id })}
-    />
   );
 }

@@ -3,9 +3,9 @@ import type { NamedChoice } from '../../../../../src/app/contract';
 import type { RuleInput } from '../../../../../src/assignments/settings/contract';
 import type { Condition } from '../../../../../src/site/subjects/core/condition';
 import { query, readJira } from '../../api';
+import { useFields } from '../../form/choice-fields';
 import { factOfApproval, factOfField, isApprovalFact } from '../../form/condition';
 import type { ConditionChoices } from '../../form/condition-field';
-import { useFields } from '../../form/fields';
 import { ruleFormTexts as texts } from '../../texts/rules';
 import type { Option } from '../../ui/field';
 

@@ -5,8 +5,9 @@ import type { PoolSummary, TableView } from '../../../../../src/assignments/sett
 import type { SetupTestView } from '../../../../../src/assignments/settings/setup/contract';
 import type { Answer, Fault } from '../../../../../src/base/shared/answer';
 import { announce, ask, type Input, outdate, queries, query } from '../../api';
+import { useFields } from '../../form/choice-fields';
 import { VocabularyContext } from '../../form/condition-field';
-import { focusPath, useFields } from '../../form/fields';
+import { focusPath } from '../../form/fields';
 import { type FormPart, isSame, member } from '../../form/part';
 import { useUnsaved } from '../../frame/navigation';
 import { PageHeading } from '../../frame/page-heading';

@@ -1,16 +1,7 @@
 import { type ReactElement, useState } from 'react';
 import type { NamedChoice } from '../../../../../src/app/contract';
-import {
-  ChoiceField,
-  KeysField,
-  OptionField,
-  PeopleField,
-  SearchField,
-  TextsField,
-  TypeField,
-  useFields,
-  useRoles,
-} from '../../form/fields';
+import { ChoiceField, KeysField, SearchField, useFields, useRoles } from '../../form/choice-fields';
+import { OptionField, PeopleField, TextsField, TypeField } from '../../form/fields';
 import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
 import { useSource } from '../../form/source';

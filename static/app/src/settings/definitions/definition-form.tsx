@@ -1,8 +1,9 @@
 import SectionMessage from '@atlaskit/section-message';
 import type { ReactElement, ReactNode } from 'react';
+import { useFields } from '../../form/choice-fields';
 import { FACTS } from '../../form/condition';
 import { VocabularyContext } from '../../form/condition-field';
-import { bind, useFields } from '../../form/fields';
+import { bind } from '../../form/fields';
 import { type FormPart, member } from '../../form/part';
 import { SourceContext, useSource } from '../../form/source';
 import { usePeople } from '../../people/people';

@@ -1,7 +1,8 @@
 import type { ReactElement } from 'react';
 import type { NamedChoice } from '../../../../../src/app/contract';
 import { isShowable, MAX_DETAILS } from '../../../../../src/base/shared/fields';
-import { TextsField, useFields } from '../../form/fields';
+import { useFields } from '../../form/choice-fields';
+import { TextsField } from '../../form/fields';
 import { type FormPart, member } from '../../form/part';
 import type { SentenceSetting } from '../../sentence/setting';
 import { definitionTexts } from '../../texts/definitions';

@@ -1,6 +1,7 @@
 import type { ReactElement } from 'react';
 import type { NamedChoice } from '../../../../../src/app/contract';
-import { bind, CheckField, ChoiceField, TypeField, useFields } from '../../form/fields';
+import { ChoiceField, useFields } from '../../form/choice-fields';
+import { bind, CheckField, TypeField } from '../../form/fields';
 import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
 import { useIsForPages, useSource } from '../../form/source';

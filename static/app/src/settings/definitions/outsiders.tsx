@@ -1,6 +1,7 @@
 import { type ReactElement, useContext } from 'react';
 import { list } from '../../../../../src/base/shared/format';
-import { PartProblem, TextsField, useFields } from '../../form/fields';
+import { useFields } from '../../form/choice-fields';
+import { PartProblem, TextsField } from '../../form/fields';
 import { type FormPart, isWithin, member } from '../../form/part';
 import { useSource } from '../../form/source';
 import { OpeningContext, type OptionalSetting } from '../../sentence/setting';

@@ -1,7 +1,8 @@
 import type { ReactElement } from 'react';
+import { KeysField, useFields } from '../../form/choice-fields';
 import { ConditionField, useNewCondition } from '../../form/condition-field';
 import { describeCondition } from '../../form/describe-condition';
-import { KeysField, TypeField, useFields } from '../../form/fields';
+import { TypeField } from '../../form/fields';
 import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
 import { type EditorSource, useSource } from '../../form/source';

@@ -1,7 +1,8 @@
 import type { ReactElement } from 'react';
+import { useFields } from '../../form/choice-fields';
 import { ConditionField, useNewCondition } from '../../form/condition-field';
 import { describeCondition } from '../../form/describe-condition';
-import { bind, ChecksField, useFields } from '../../form/fields';
+import { bind, ChecksField } from '../../form/fields';
 import { optionsOf } from '../../form/lists';
 import { type FormPart, member } from '../../form/part';
 import { type EditorSource, useSource } from '../../form/source';
