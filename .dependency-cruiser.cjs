@@ -144,7 +144,7 @@ module.exports = {
         path: '^src/',
         pathNot: [
           '^src/base/shared/',
-          '^src/(approvals/schema/definition-contract|features/site-file/file-schema)\\.ts$',
+          '^src/(approvals/schema/definition-(contract|draft)|features/site-file/file-schema)\\.ts$',
         ],
         dependencyTypesNot: ['type-only'],
       },

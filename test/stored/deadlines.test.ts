@@ -3,7 +3,7 @@ import { overdueSince } from '../../src/approvals/core/deadlines/overdue';
 import { decide } from '../../src/approvals/core/decide';
 import { parseStored } from '../../src/approvals/definition/definition-codec';
 import { clockOf } from '../../src/approvals/process/deadline-times';
-import { parseDraftFile } from '../../src/approvals/schema/definition-contract';
+import { parseDraftFile } from '../../src/approvals/schema/definition-draft';
 import { approvalCodec } from '../../src/approvals/store/store';
 import { loadWorkingTime } from '../../src/base/time/calendar';
 import { step } from '../support/builders';

@@ -1,5 +1,5 @@
 import type * as z from 'zod/mini';
-import { parseDraft } from '../../src/approvals/schema/definition-contract';
+import { parseDraft } from '../../src/approvals/schema/definition-draft';
 import { approvalEndpoints } from '../../src/approvals/web-api/endpoints';
 import { approvalInput, startInput, subjectInput } from '../../src/approvals/web-api/inputs';
 import { poolDraft } from '../../src/assignments/schema/pool-schema';

@@ -1,7 +1,9 @@
 import type { AccountId, DefinitionId, Instant } from '../../base/shared/brand';
-import type { DefinitionDraft, OwningSpace, StepDefinition, Terms } from '../schema/definition-contract';
+import type { OwningSpace, StepDefinition, Terms } from '../schema/definition-contract';
+import type { DefinitionDraft } from '../schema/definition-draft';
 
-export type { DefinitionDraft, QuorumRule, StepDefinition, Terms } from '../schema/definition-contract';
+export type { QuorumRule, StepDefinition, Terms } from '../schema/definition-contract';
+export type { DefinitionDraft } from '../schema/definition-draft';
 export type { Scope } from '../schema/scope-schema';
 
 export type ApproverSource = StepDefinition['asks'];

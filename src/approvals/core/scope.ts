@@ -1,5 +1,4 @@
-import { type Condition, holds } from '../../site/subjects/core/condition';
-import { namesUnknownSpace } from '../../site/subjects/core/edit';
+import { type Condition, holds, namesUnknownSpace } from '../../site/subjects/core/condition';
 import { SUBJECT_KINDS, type Subject } from '../../site/subjects/core/model';
 import {
   type NamedSpaces,

@@ -5,7 +5,8 @@ import { readOrThrow } from '../../base/shared/parse';
 import { withoutIds } from '../../site/subjects/core/naming';
 import type { Definition, DefinitionDraft } from '../core/definition';
 import { mapDefinitionIds } from '../core/definition-ids';
-import { definitionParts, FILE_MARK, owningSpace } from '../schema/definition-contract';
+import { definitionParts, owningSpace } from '../schema/definition-contract';
+import { FILE_MARK } from '../schema/definition-draft';
 
 const id = z.pipe(z.string(), z.transform(toDefinitionId));
 const { name, ...details } = definitionParts;

@@ -1,5 +1,12 @@
 import * as z from 'zod/mini';
-import { optionalLazy } from '../../base/ledger/optional-lazy';
+import {
+  anyNumber,
+  anyText,
+  optionalLazy,
+  optionalNumber,
+  optionalText,
+  optionalTrue,
+} from '../../base/ledger/schema-parts';
 import { toAccountId, toApprovalId, toDefinitionId, toPersonId } from '../../base/shared/brand';
 import { normalizeUnicode } from '../../base/shared/names';
 import type { DeepReadonly } from '../../base/shared/parse';
@@ -11,12 +18,13 @@ import { namedPerson, outsidePlace, sharing } from './outsider-schema';
 import { DECISION_KINDS } from './submission-schema';
 
 /** An approval as it is stored. Its events share many of these parts. */
-export const account = z.pipe(z.string(), z.transform(toAccountId));
-export const person = z.pipe(z.string(), z.transform(toPersonId));
+export const account = z.pipe(anyText, z.transform(toAccountId));
+export const person = z.pipe(anyText, z.transform(toPersonId));
 /** Only in entries of format 1, which removed a decision that failed its check. */
 export const revokedBecause = z.enum(['no-longer-named', 'inactive', 'no-access']);
 export const instant = z.number();
-export const index = z.number();
+const optionalInstant = z.optional(instant);
+export const index = anyNumber;
 
 export const decisionKind = z.enum(DECISION_KINDS);
 export const via = z.enum(['slack', 'jira', 'confluence', 'email', 'api']);
@@ -60,7 +68,7 @@ const decision = z.object({
   kind: decisionKind,
   at: instant,
   via,
-  sequence: z.number(),
+  sequence: anyNumber,
   /** Whether the audit entry of `sequence` has a comment. The record itself holds no comments. */
   commented: z.boolean(),
   /** The delegate who decided for the approver. */
@@ -68,13 +76,13 @@ const decision = z.object({
   /** Indexes of the options voted for. */
   options: z.optional(z.array(index)),
   /** The digest of the content that was decided on, and the page version at that time. */
-  basis: z.string(),
-  version: z.optional(z.number()),
+  basis: anyText,
+  version: optionalNumber,
   /** Set if a pause has extended the undo window. `extendedFor` is the end of that pause. */
   undo: optionalLazy(() => z.object({ until: instant, extendedFor: instant })),
 });
 /** The text is stored in the audit entry with this `sequence`. */
-const written = { at: instant, sequence: z.number() };
+const written = { at: instant, sequence: anyNumber };
 const exclusion = z.enum([...definedExclusion.options, 'inactive']);
 const departure = optionalLazy(() =>
   z.object({ reason: z.enum(['reassigned', 'no-longer-named', 'inactive']), at: instant, to: z.optional(person) }),
@@ -83,25 +91,25 @@ const departure = optionalLazy(() =>
 const approver = z.object({
   id: person,
   /** How many times this step has asked the approver again, starting at 0. Each round sends a new message. */
-  round: z.number(),
+  round: anyNumber,
   /** The round in which Baton had to refuse a rejection or a request for changes made for this approver. */
-  objectedIn: z.optional(z.number()),
+  objectedIn: optionalNumber,
   /** Set if the last decision that a new round cleared was a rejection or a request for changes. */
-  hasObjected: z.optional(z.literal(true)),
+  hasObjected: optionalTrue,
   /** The content that the approver was asked about, or last decided on. Not set until that content changes. */
-  askedAbout: z.optional(z.string()),
+  askedAbout: optionalText,
   delegates: z.array(z.object({ id: person, until: instant, enteredBy: z.optional(account) })),
   decision: z.optional(decision),
   /** The comment on the last decision that a new round replaced. `by` is set if a delegate wrote it. */
   earlier: optionalLazy(() => z.object({ ...written, by: z.optional(person) })),
   /** Only in format 1 records. The front end still receives this field for those records. */
-  wasCleared: z.optional(z.literal(true)),
+  wasCleared: optionalTrue,
   /** Set when the approver is no longer asked. Their messages still show the outcome. */
   left: departure,
   /** The earlier departure of a person who reassigned their place and was then brought back by an escalation. */
   leftBefore: departure,
   /** The ID of the space whose role, permission or admin granted this place. Omitted if the place counts everywhere. */
-  space: z.optional(z.string()),
+  space: optionalText,
   /** The person originally named for this place, if someone else has it now. */
   inPlaceOf: z.optional(person),
   /** Set if the approver was added later rather than named by the definition, so that a lookup does not remove them. */
@@ -110,12 +118,12 @@ const approver = z.object({
    * Set if another approver added this one. Their decision is required on top of the quorum and doesn't count toward
    * it.
    */
-  onTop: z.optional(z.literal(true)),
+  onTop: optionalTrue,
   ...outsidePlace,
   /** Set if the approver delegates to an email address that no admin has named in this approval. */
-  addressIgnored: z.optional(z.literal(true)),
+  addressIgnored: optionalTrue,
   /** The person who added the approver, and why. */
-  called: z.optional(z.object({ by: account, reason: z.string() })),
+  called: z.optional(z.object({ by: account, reason: anyText })),
   /**
    * Set while a manually added approver is not allowed to decide. They keep their place, so the step cannot pass
    * without it and the place can be reassigned.
@@ -125,33 +133,33 @@ const approver = z.object({
    * Set if an admin has replaced this person everywhere. If the place can't be transferred yet, because its step has
    * closed or its decision stands, it is transferred when the step starts over.
    */
-  successor: optionalLazy(() => z.object({ to: account, by: account, reason: z.string(), at: instant })),
+  successor: optionalLazy(() => z.object({ to: account, by: account, reason: anyText, at: instant })),
 });
 /**
  * A person who is not allowed to decide or close the vote, and why. A portal customer is stored as `inactive`, and
  * `isCustomer` lets messages show the real reason.
  */
-export const excluded = z.object({ id: person, because: exclusion, isCustomer: z.optional(z.literal(true)) });
+export const excluded = z.object({ id: person, because: exclusion, isCustomer: optionalTrue });
 /** Each list is in ascending order and has a counter of the entries already handled. */
 const clock = z.object({
   dueAt: instant,
   onExpiry,
   remindAt: z.array(instant),
-  reminded: z.number(),
+  reminded: anyNumber,
   escalations: z.array(z.object({ at: instant, to: account })),
-  escalated: z.number(),
+  escalated: anyNumber,
   /** The end of the last pause that extended the deadline. */
-  extendedFor: z.optional(instant),
+  extendedFor: optionalInstant,
   /**
    * The periods when no one could decide, for a step that approves at its deadline. `isStop` means that the clock was
    * stopped too.
    */
-  gaps: optionalLazy(() => z.array(z.object({ from: instant, until: instant, isStop: z.optional(z.literal(true)) }))),
+  gaps: optionalLazy(() => z.array(z.object({ from: instant, until: instant, isStop: optionalTrue }))),
   /**
    * Set once a step that keeps waiting has passed its deadline. `nextAt` is the earliest time for the next reminder or
    * the notice to the requester, and is missing after that notice.
    */
-  overdue: optionalLazy(() => z.object({ reminded: z.number(), nextAt: z.optional(instant) })),
+  overdue: optionalLazy(() => z.object({ reminded: anyNumber, nextAt: optionalInstant })),
 });
 
 const stepTerms = {
@@ -164,14 +172,14 @@ const stepTerms = {
    * The minimum number of approvers that the quorum is based on: the number when the step opened, or more if people
    * have since been added to the approver field. Missing in older records.
    */
-  places: z.optional(z.number()),
+  places: optionalNumber,
   excluded: z.array(excluded),
   /** Everyone who is not allowed to decide in this step, even if it would not ask them. Omitted if there are none. */
   barred: z.optional(z.array(excluded)),
   /** Number of reminders sent so far, in all rounds. Omitted if there are none. */
-  reminders: z.optional(z.number()),
+  reminders: optionalNumber,
   /** Time of the last scheduled reminder, in any round. Stored only for a step that keeps waiting. */
-  autoRemindedAt: z.optional(instant),
+  autoRemindedAt: optionalInstant,
 };
 /** Set after an edit, until the new round's requests go out at `at`. `since` is the time of the first edit. */
 const nextRequest = optionalLazy(() => z.object({ since: instant, at: instant }));
@@ -185,10 +193,10 @@ const running = {
   /** Time of the last approver lookup; 0 for never. */
   staffedAt: instant,
   /** When the next known delegation or absence starts, or the next absence ends. */
-  delegatingFrom: z.optional(instant),
-  reminders: z.number(),
+  delegatingFrom: optionalInstant,
+  reminders: anyNumber,
   /** Time of the last reminder sent by hand. */
-  remindedAt: z.optional(instant),
+  remindedAt: optionalInstant,
 };
 const step = z.discriminatedUnion('status', [
   z.object({ ...stepTerms, status: z.literal('waiting') }),
@@ -202,45 +210,45 @@ const step = z.discriminatedUnion('status', [
     status: z.literal('returned'),
     returnedAt: instant,
     /** Number of reminders sent to the requester. Omitted if there are none. */
-    prompted: z.optional(z.number()),
+    prompted: optionalNumber,
     /** When to remind the requester. These times fall within the calendar's working hours. */
     promptAt: z.optional(z.array(instant)),
   }),
   z.object({
     ...stepTerms,
     status: closedStatus,
-    openedAt: z.optional(instant),
+    openedAt: optionalInstant,
     closedAt: instant,
     clock: z.optional(clock),
     nextRequest,
     /** The content's digest at the deadline, if the deadline decided the step. Missing in older records. */
-    basis: z.optional(z.string()),
+    basis: optionalText,
     /** The winning option of a vote. */
     winner: z.optional(index),
     /** Omitted if the step never ran, and in older records. */
     because: z.optional(closedBecause),
     noConsent: z.optional(noConsent),
     /** Set if the step was left out by a condition that neither the record nor the current definition contains. */
-    isConditionUnknown: z.optional(z.literal(true)),
+    isConditionUnknown: optionalTrue,
   }),
 ]);
 
 export const change = z.object({
-  part: z.string(),
-  name: z.optional(z.string()),
-  before: z.string(),
-  after: z.string(),
+  part: anyText,
+  name: optionalText,
+  before: anyText,
+  after: anyText,
   extent: z.optional(z.enum(['passage', 'passages', 'structure'])),
 });
-const texts = z.array(z.string());
+const texts = z.array(anyText);
 export const fieldValues = z.lazy(() =>
   z.array(
     z.object({
       /** The ID of a field, `project` or `space`. */
-      part: z.string(),
-      name: z.optional(z.string()),
+      part: anyText,
+      name: optionalText,
       /** The value as it is displayed, with one line per entry of a list. Long values are truncated. */
-      text: z.string(),
+      text: anyText,
       ids: z.optional(texts),
     }),
   ),
@@ -249,20 +257,20 @@ const fields = optionalLazy(() =>
   z.object({
     atStart: fieldValues,
     /** For a record created without fields, the first sequence whose messages show the fields. */
-    shownFrom: z.optional(z.number()),
+    shownFrom: optionalNumber,
     /** Set while the values differ from the initial ones. `sequence` identifies the latest change. */
-    changed: z.optional(z.object({ sequence: z.number(), values: fieldValues })),
+    changed: z.optional(z.object({ sequence: anyNumber, values: fieldValues })),
     /** The values when approvers were last asked again, and their changes since the round before. */
     round: z.optional(z.object({ values: fieldValues, changes: z.array(change) })),
     /** The values that were approved. Set the first time they change after approval. */
     atClose: z.optional(fieldValues),
     /** The facts that stay frozen once the approval is approved. */
-    kept: z.record(z.string(), texts),
+    kept: z.record(anyText, texts),
   }),
 );
 const question = z.lazy(() => z.object({ step: index, by: person, ...written, answer: z.optional(z.object(written)) }));
 const listing = optionalLazy(() => {
-  const approvalId = z.pipe(z.string(), z.transform(toApprovalId));
+  const approvalId = z.pipe(anyText, z.transform(toApprovalId));
   return z.object({
     /** The approval that lists show instead of this one: the next newer one that counts, or an older rejection. */
     replacedBy: z.optional(approvalId),
@@ -272,97 +280,93 @@ const listing = optionalLazy(() => {
      */
     setAside: z.optional(z.enum(['overruled', 'replaced'])),
     /** How many approvals would be overruled if this open approval were rejected, and the newest of them. */
-    ends: z.optional(z.object({ count: z.number(), id: approvalId, startedAt: instant })),
+    ends: z.optional(z.object({ count: anyNumber, id: approvalId, startedAt: instant })),
     /** The newest approved approval that this one has replaced. */
-    earlier: z.optional(z.object({ id: approvalId, validUntil: z.optional(instant) })),
+    earlier: z.optional(z.object({ id: approvalId, validUntil: optionalInstant })),
     /** Where the subject is now, if it has moved since the approval stopped following it. */
-    movedTo: z.optional(z.string()),
-    movedToId: z.optional(z.string()),
+    movedTo: optionalText,
+    movedToId: optionalText,
     /** The latest page version that a list compared and found to have no effect on the approval. */
-    comparedVersion: z.optional(z.number()),
+    comparedVersion: optionalNumber,
     /** A later page version in which a list found the approved text. */
-    sameTextIn: z.optional(z.number()),
+    sameTextIn: optionalNumber,
   });
 });
 const terms = {
-  id: z.pipe(z.string(), z.transform(toApprovalId)),
+  id: z.pipe(anyText, z.transform(toApprovalId)),
   definition: z.object({
-    id: z.pipe(z.string(), z.transform(toDefinitionId)),
-    version: z.number(),
-    name: z.string().check(z.overwrite<string>(normalizeUnicode)),
+    id: z.pipe(anyText, z.transform(toDefinitionId)),
+    version: anyNumber,
+    name: anyText.check(z.overwrite<string>(normalizeUnicode)),
     owner: account,
     space: owningSpace,
   }),
   terms: definedTerms,
   subject: z.object({
     kind: z.enum(SUBJECT_KINDS),
-    id: z.string(),
-    key: z.string(),
-    title: z.string(),
-    url: z.string(),
-    container: z.string(),
-    containerId: z.optional(z.string()),
-    containerName: z.optional(z.string()),
+    id: anyText,
+    key: anyText,
+    title: anyText,
+    url: anyText,
+    container: anyText,
+    containerId: optionalText,
+    containerName: optionalText,
   }),
   requester: account,
   /** The page's title when the requester asked, which they may be shown even after the page is gone. */
-  requestedTitle: z.optional(z.string()),
+  requestedTitle: optionalText,
   /** Requesters who were replaced, in this approval or its predecessor. */
   formerRequesters: z.optional(z.array(account)),
   /** The people who objected before this direct request was restarted. The requester can't remove or replace them. */
   objectors: z.optional(z.array(person)),
   /** Set if the requester of a portal request couldn't open the work item at the last check. */
-  ownerStandsIn: z.optional(z.literal(true)),
+  ownerStandsIn: optionalTrue,
   /** The last check of the requester's account while the approval was waiting for them. */
-  requesterCheck: optionalLazy(() => z.object({ at: instant, goneSince: z.optional(instant) })),
+  requesterCheck: optionalLazy(() => z.object({ at: instant, goneSince: optionalInstant })),
   /** The people who were away at their last lookup. `toldAt` is when the requester was told. */
-  away: optionalLazy(() =>
-    z.array(z.object({ id: person, since: instant, until: instant, toldAt: z.optional(instant) })),
-  ),
+  away: optionalLazy(() => z.array(z.object({ id: person, since: instant, until: instant, toldAt: optionalInstant }))),
   startedAt: instant,
   /** Whether a change to the subject or a renewal started the approval, rather than a person. */
   automatic: z.optional(z.boolean()),
   /** The admin whose run over a space's existing pages started the approval. */
   runBy: z.optional(account),
   /** A due date that was chosen at the start. It replaces the steps' deadlines, and they keep waiting after it. */
-  due: optionalLazy(() => z.object({ at: instant, timeZone: z.string() })),
+  due: optionalLazy(() => z.object({ at: instant, timeZone: anyText })),
   /** The approval that this one renews or restarts. */
-  follows: z.optional(z.pipe(z.string(), z.transform(toApprovalId))),
+  follows: z.optional(z.pipe(anyText, z.transform(toApprovalId))),
   /** For a restarted direct request, the ID of the first request in its line. */
-  line: z.optional(z.string()),
+  line: optionalText,
   /** The people chosen by the requester, for each step that needs them. */
   chosen: optionalLazy(() => z.array(z.object({ step: index, people: z.array(account) }))),
   /**
    * The requester's note. Erasure finds texts by `by` and `comment`. `version` is the page version when the note was
    * written.
    */
-  note: optionalLazy(() => z.object({ by: account, comment: z.string(), version: z.optional(z.number()) })),
+  note: optionalLazy(() => z.object({ by: account, comment: anyText, version: optionalNumber })),
   basis: fingerprint,
   /** The differences from `basis` that Baton has seen. `digest` identifies the latest content. */
   changed: optionalLazy(() =>
-    z.object({ at: instant, digest: z.string(), version: z.optional(z.number()), changes: z.array(change) }),
+    z.object({ at: instant, digest: anyText, version: optionalNumber, changes: z.array(change) }),
   ),
   /** The latest page version that was a major edit but left the watched content unchanged. */
-  unchangedIn: z.optional(z.number()),
+  unchangedIn: optionalNumber,
   /** The changes that caused the approvers to be asked again, and the page version before them. */
-  askedAgain: z.optional(z.object({ at: instant, changes: z.array(change), fromVersion: z.optional(z.number()) })),
+  askedAgain: z.optional(z.object({ at: instant, changes: z.array(change), fromVersion: optionalNumber })),
   /** The notes entered with "Submit again", at most one per step. */
   replies: optionalLazy(() => z.array(z.object({ step: index, by: account, ...written }))),
   /** The latest edits. `from` identifies the content that requests showed before the edit. */
-  edits: z.optional(
-    z.array(z.object({ from: z.string(), fromVersion: z.optional(z.number()), changes: z.array(change) })),
-  ),
+  edits: z.optional(z.array(z.object({ from: anyText, fromVersion: optionalNumber, changes: z.array(change) }))),
   /** The first sequence whose messages show the latest title and changes. Omitted if nothing has changed. */
-  changedFrom: z.optional(z.number()),
+  changedFrom: optionalNumber,
   /**
    * The sequence of the last click that was refused for lack of access. For older messages, the reader's access is
    * checked again.
    */
-  lastDenial: z.optional(z.number()),
+  lastDenial: optionalNumber,
   /** The project or space in which the approval started. Set only while the subject is in a different one. */
-  movedFrom: z.optional(z.string()),
+  movedFrom: optionalText,
   /** The space's ID, if the definition applies to only one space. */
-  onlySpace: z.optional(z.string()),
+  onlySpace: optionalText,
   sharing,
   /** Field values that are shown as details or used by step conditions. Omitted if there are none. */
   fields,
@@ -370,26 +374,26 @@ const terms = {
    * Priority, type, status and assignee at the last read while pending, for message templates. `shownFrom` is the first
    * sequence whose messages can show these values, and is missing for the initial ones.
    */
-  display: optionalLazy(() => z.object({ values: fieldValues, shownFrom: z.optional(z.number()) })),
+  display: optionalLazy(() => z.object({ values: fieldValues, shownFrom: optionalNumber })),
   /**
    * The steps that an approved approval lacks: left-out steps whose conditions are now true, and steps approved by
    * people from one of the subject's former spaces. Omitted if there are none.
    */
   missingSteps: z.optional(z.array(index)),
   /** When the approval became outdated, because its content changed or steps are missing. */
-  outdatedAt: z.optional(instant),
+  outdatedAt: optionalInstant,
   /** Set while Baton can't read the subject, which may be restricted or deleted. */
   unreadable: z.optional(z.object({ since: instant, checkedAt: instant })),
   /** Only in records from format 1. Nothing depends on it. */
   lostAccess: z.optional(z.array(person)),
   /** The subject was deleted after the approval had closed. */
-  subjectDeleted: z.optional(z.literal(true)),
+  subjectDeleted: optionalTrue,
   /** Set if the subject has been done or archived ever since the start. This does not pause the approval. */
-  startedClosed: z.optional(z.literal(true)),
+  startedClosed: optionalTrue,
   /** When Baton saw that the subject was closed after the start. Kept up to date until the outcome is final. */
-  subjectClosedAt: z.optional(instant),
+  subjectClosedAt: optionalInstant,
   /** Routine lookups and reads aren't due before this time, because Atlassian's quota was nearly used up. */
-  routineAfter: z.optional(instant),
+  routineAfter: optionalInstant,
   /** Questions that external approvers have asked the requester. */
   questions: z.optional(z.array(question)),
   /** Notes for the lists of approvals. No decision depends on them. */
@@ -420,12 +424,12 @@ export const approval = z.discriminatedUnion('status', [
     closedAt: instant,
     cancelled: z.optional(cancelReason),
     /** The subject, whose deletion cancelled the approval, is back. */
-    subjectRestored: z.optional(z.literal(true)),
+    subjectRestored: optionalTrue,
     /** After `finalAt`, decisions can no longer be withdrawn. `settled` is set once the outcome's effects are due. */
     finalAt: instant,
     settled: z.boolean(),
     /** When the approval lapses, and the progress of its renewal. */
-    validUntil: z.optional(instant),
+    validUntil: optionalInstant,
     validity: z.optional(z.enum(['valid', 'renewing', 'lapsed'])),
     /** Why the renewal could not be started. */
     notRenewed: z.optional(renewalFault),

@@ -2,7 +2,7 @@ import { checkEach, type DefinitionFaults, faultIf } from '../../base/shared/fau
 import { HOLDS_NO_APPROVERS } from '../../base/shared/known-states';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import { watchedParts } from '../../site/subjects/core/watched';
-import type { DefinitionDraft } from '../schema/definition-contract';
+import type { DefinitionDraft } from '../schema/definition-draft';
 
 type Draft = Omit<DefinitionDraft, 'id'>;
 

@@ -8,7 +8,8 @@ import type { DefinitionDraft } from '../core/definition';
 import { mapDefinitionIds } from '../core/definition-ids';
 import { type OwningSpace, scopeOf } from '../core/owning-space';
 import { checkDefinition, checkParts } from '../definition/check-definition';
-import { MAX_STEPS, parseDraft, readableParts } from '../schema/definition-contract';
+import { MAX_STEPS } from '../schema/definition-contract';
+import { parseDraft, readableParts } from '../schema/definition-draft';
 
 export const limits = { steps: MAX_STEPS };
 

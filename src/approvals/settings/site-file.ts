@@ -16,7 +16,7 @@ import { checkDirectSettings } from '../definition/check/terms';
 import { checkReservedName } from '../definition/check-definition';
 import type { Definitions } from '../definition/definitions';
 import { EXTERNAL_NOT_ALLOWED, OUTSIDERS_NOT_ALLOWED } from '../definition/space/check-rights';
-import { FILE_MARK, parseDraft } from '../schema/definition-contract';
+import { FILE_MARK, parseDraft } from '../schema/definition-draft';
 import type { DefinitionCalls } from './definitions';
 import { type DirectCalls, directInput } from './direct';
 import { policyInput, type SpaceDefinitionCalls } from './space-definitions';

@@ -4,7 +4,7 @@ import { describeError } from '../../base/shared/errors';
 import { dayAndTime } from '../../base/time/instant';
 import { isMissedRequest } from '../../messaging/core/failure';
 import type { Notification } from '../../messaging/core/model';
-import { startsWithEmail } from '../../messaging/core/progress';
+import { startsWithEmail } from '../../messaging/core/next-action';
 import type { Alert, AlertSender, TimedAlert } from '../../messaging/delivery/failures/alerts';
 import {
   LASTING_MS,

@@ -1,6 +1,6 @@
 import type { DeliveryRoute } from '../../messaging/core/mechanism';
 import type { Notification, Reason } from '../../messaging/core/model';
-import { NOT_SEEN } from '../../messaging/core/progress';
+import { NOT_SEEN } from '../../messaging/core/next-action';
 
 export const LINK_ADVICE = 'Link this person to their Slack user under People.';
 const ASK_ADVICE =

@@ -3,7 +3,7 @@ import { asDirect } from '../../clients/slack/remedies';
 import { TOLD_IN_CHANNEL } from '../../messaging/core/channel';
 import { isSlackCode, quoteRefusal } from '../../messaging/core/explanation';
 import type { Notification } from '../../messaging/core/model';
-import { startsWithEmail } from '../../messaging/core/progress';
+import { startsWithEmail } from '../../messaging/core/next-action';
 import { isSlackFailure } from '../../messaging/core/replay';
 import type { NotificationDetails } from '../../messaging/delivery/describe';
 import type { NoticeView, NotificationView } from './contract';

@@ -1,61 +1,29 @@
 import { isHeld, takeClaim } from '../../base/ledger/claim';
 import type { RetryDecision } from '../../base/ledger/judge';
-import { type Instant, isExternal } from '../../base/shared/brand';
+import type { Instant } from '../../base/shared/brand';
 import type { Person } from '../../site/people/core/model';
 import { CLOSED_SINCE } from '../../site/subjects/core/closure';
 import { type ChannelRequestState, chooseChannelOrDirect, fallBackToDirect, TOLD_IN_CHANNEL } from './channel';
 import type { DeliveryRoute } from './mechanism';
 import { markRetracted, restoreRetracted } from './misdelivered';
+import { CLOSING_EMAIL, type DeliveryProgress, type Notification, type Operation, type Reason } from './model';
 import {
-  CLOSING_EMAIL,
-  type DeliveryProgress,
-  type Notification,
-  type Operation,
-  type Reason,
-  SLACK_COPY,
-  type SlackMessage,
-} from './model';
+  isEmailOnly,
+  isPropertyLate,
+  isToExternal,
+  isUpdateLate,
+  NOT_SEEN,
+  PROPERTY_RETRY,
+  startsWithEmail,
+  TOO_MANY,
+  UNREACHABLE,
+} from './next-action';
 
-/** The next action for a notification, based only on its row. */
-export type NextAction =
-  | { readonly type: 'nothing' }
-  /** Another invocation has claimed the row. */
-  | { readonly type: 'busy' }
-  | { readonly type: 'act'; readonly doing: Operation };
-
-const FIRST_ROUTE: Record<Notification['kind'], Operation | undefined> = {
-  request: 'post',
-  'channel-request': 'post',
-  'channel-outcome': 'post',
-  reminder: 'post',
-  notice: 'post',
-  'outcome-comment': 'comment',
-  'state-property': 'property',
-  effect: 'effect',
-  webhook: undefined,
-  digest: undefined,
-};
-
-/** A row for a person without an account has a single route: email, or Slack if it is the Slack copy. */
-const isToExternal = ({ recipient }: Notification): boolean => recipient !== undefined && isExternal(recipient);
-const isEmailOnly = ({ isCopy, topic }: Notification): boolean => isCopy || topic === CLOSING_EMAIL;
-export const startsWithEmail = (row: Notification): boolean =>
-  isToExternal(row)
-    ? row.topic !== SLACK_COPY
-    : isEmailOnly(row) || row.route === 'email' || row.route === 'email-first';
-
-/** The reason stored when Slack or the email service never confirmed a message. */
-export const NOT_SEEN: Reason = 'answer-not-seen';
 const UPDATE_RETRY_MS = 5_000;
 const LONGEST_RETRY_MS = 900_000;
 /** About two and a half hours. */
 const MAX_REPEATS = 18;
-const TOO_MANY: Reason = 'too-many-attempts';
 const DELETED: readonly Reason[] = ['message_not_found', 'cannot_find_message'];
-/** An update can hit a revoked token before Slack's revocation event arrives. */
-const DISCONNECTED: readonly Reason[] = ['not-connected', 'token_revoked', 'account_inactive'];
-/** With these reasons, updates can't succeed until an administrator reconnects the workspace or a long outage ends. */
-const UNREACHABLE: readonly Reason[] = [...DISCONNECTED, TOO_MANY];
 /**
  * The due time of updates that wait for Slack to be reachable again. It is later than any real date, and before
  * `NEVER`.
@@ -63,25 +31,6 @@ const UNREACHABLE: readonly Reason[] = [...DISCONNECTED, TOO_MANY];
 export const WHEN_CONNECTED: Instant = 8e15;
 /** After a message has been replaced this many times, fall back to email, which is less annoying. */
 export const MAX_REPLACED = 3;
-/**
- * Products don't report when Baton regains access to a subject, so writing its property is retried for about a month.
- */
-const PROPERTY_RETRY = { firstMs: 60_000, longestMs: 86_400_000, attempts: 40 };
-
-export function nextAction(row: Notification, at: Instant): NextAction {
-  if (isHeld(row.claim, at)) return { type: 'busy' };
-
-  const doing = pendingOperation(row);
-  return doing === undefined || row.retryAt > at ? { type: 'nothing' } : { type: 'act', doing };
-}
-
-/** When the sweep must look at this row again, or undefined if nothing is left to do. */
-export function nextDueAt(row: Notification): Instant | undefined {
-  if (row.claim !== undefined) return row.claim.until;
-  if (pendingOperation(row) !== undefined) return row.retryAt;
-  // The run that ends the click may die before it has the message redrawn.
-  return row.redraw === 'after-click' && canBeRedrawn(row) ? (row.updatedAt ?? row.createdAt) : undefined;
-}
 
 /**
  * Resolves a claim that expired without an outcome. A post or an email may have been sent, so neither is repeated. All
@@ -279,9 +228,6 @@ function afterPropertyFailure(row: Notification, reason: Reason, at: Instant): N
   return { ...row, retryAt: at + delayMs, progress: { status: 'dead', reason } };
 }
 
-const isPropertyLate = ({ kind, progress }: Notification): boolean =>
-  kind === 'state-property' && progress.status === 'dead';
-
 /**
  * Notes that the record has a newer state to show. A failed property write is retried immediately. Another failure is
  * reported as new, because the old value may have been correct until now.
@@ -310,10 +256,6 @@ export function reopenDeadRequest(row: Notification): Notification {
 
 const wasPosted = ({ slack, lost }: Notification): boolean => slack?.posted !== undefined || lost !== undefined;
 
-/** Whether the message was posted, but Slack was unreachable when it needed an update. */
-const isUpdateLate = ({ progress, slack }: Notification): boolean =>
-  progress.status === 'dead' && UNREACHABLE.includes(progress.reason) && slack?.posted !== undefined;
-
 export function suppress(row: Notification, reason: Reason): Notification {
   const { claim: _, ...rest } = row;
   const fallback = row.progress.status === 'pending' ? row.progress.fallback : undefined;
@@ -324,91 +266,6 @@ export function suppress(row: Notification, reason: Reason): Notification {
 export function revive(row: Notification): Notification {
   if (row.progress.status !== 'suppressed') return row;
   return { ...row, attempts: 0, progress: { status: 'pending', fallback: row.progress.fallback } };
-}
-
-/**
- * Stores the location of an unconfirmed post once a click reveals it, so that the message can be updated. Drops the
- * claim, because the invocation that held it was either posting this message or had given up on it.
- */
-export function withClickedMessage(row: Notification, message: SlackMessage): Notification {
-  const { claim: _, isOwedInSlack: __, ...rest } = row;
-  return { ...rest, slack: message, shown: 0, retryAt: 0, progress: progressAfterClick(row) };
-}
-
-/** If a fallback email is being sent or was never confirmed, the reader may get both the post and the email. */
-function progressAfterClick({ progress, claim }: Notification): DeliveryProgress {
-  switch (progress.status) {
-    case 'pending':
-      return progress.fallback !== undefined && claim?.doing === 'email'
-        ? { status: 'fallen-back', reason: progress.fallback }
-        : { status: 'sent' };
-    case 'dead':
-      return progress.reason === NOT_SEEN ? { status: 'fallen-back', reason: NOT_SEEN } : { status: 'sent' };
-    case 'suppressed':
-      return { status: 'sent' };
-    case 'sent':
-    case 'updated':
-    case 'fallen-back':
-      return progress;
-  }
-}
-
-/** Forces an update of the message, for example after a click on a button that should have been removed. */
-export const markOutOfDate = (row: Notification): Notification =>
-  row.slack?.posted === undefined ? row : { ...row, shown: 0, attempts: 0, retryAt: 0 };
-
-export const canBeRedrawn = (row: Notification): boolean =>
-  isKeptUpToDate(row) && row.slack?.posted !== undefined && (row.progress.status !== 'dead' || isUpdateLate(row));
-
-export const needsRedraw = ({ redraw }: Notification): boolean => redraw === 'owed' || redraw === 'begun';
-
-/** A redraw that was asked for during a delivery is still owed after it. */
-export function redrawAfterDelivery({ redraw }: Notification, showsClick: boolean): Notification['redraw'] {
-  if (redraw === 'owed') return redraw;
-  return showsClick ? 'after-click' : undefined;
-}
-
-function pendingOperation(row: Notification): Operation | undefined {
-  if (row.misdelivered) return 'retract';
-  return row.isOwedInSlack ? 'post' : operationFor(row);
-}
-
-function operationFor(row: Notification): Operation | undefined {
-  const { progress } = row;
-  switch (progress.status) {
-    case 'pending':
-      if (progress.fallback === undefined && !startsWithEmail(row)) return FIRST_ROUTE[row.kind];
-      return row.kind === 'channel-request' ? 'direct' : 'email';
-    case 'sent':
-    case 'updated':
-    case 'fallen-back':
-      return row.shown < row.wanted || needsRedraw(row) ? updateOperation(row) : undefined;
-    case 'suppressed':
-      return undefined;
-    case 'dead':
-      return isStillRetried(row) ? updateOperation(row) : undefined;
-  }
-}
-
-const isStillRetried = (row: Notification): boolean =>
-  isUpdateLate(row) || (isPropertyLate(row) && row.attempts < PROPERTY_RETRY.attempts);
-
-/** A message that asks for something is updated when the request ends. Other messages don't change once sent. */
-const isKeptUpToDate = ({ kind, isKept }: Pick<Notification, 'kind' | 'isKept'>): boolean =>
-  kind === 'request' || kind === 'channel-request' || kind === 'reminder' || isKept === true;
-
-/** Whether the notification is in the reader's inbox or in Slack, or may still be posted there. */
-export const mayNeedUpdate = (row: Notification): boolean =>
-  row.asks ||
-  row.lost !== undefined ||
-  (isKeptUpToDate(row) && row.progress.status === 'fallen-back' && row.slack?.posted !== undefined) ||
-  (row.slack !== undefined && isKeptUpToDate(row) && ['pending', 'sent', 'updated'].includes(row.progress.status));
-
-function updateOperation(row: Notification): Operation | undefined {
-  if (row.kind === 'state-property') return 'property';
-  if (isKeptUpToDate(row) && row.slack?.posted !== undefined) return 'update';
-  // People who were added to the step later need a direct message too.
-  return row.kind === 'channel-request' && row.progress.status === 'fallen-back' ? 'direct' : undefined;
 }
 
 function deliveredProgress(progress: DeliveryProgress): DeliveryProgress {

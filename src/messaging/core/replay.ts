@@ -2,8 +2,9 @@ import { POST_FAILED } from '../../base/ledger/judge';
 import { type AccountId, type Instant, isExternal } from '../../base/shared/brand';
 import { isSlackCode } from './explanation';
 import { type Kind, type Notification, type Reason, WITHHELD } from './model';
+import { NOT_SEEN, startsWithEmail } from './next-action';
 import type { Snapshot } from './notifier';
-import { MAX_REPLACED, NOT_SEEN, startsWithEmail } from './progress';
+import { MAX_REPLACED } from './progress';
 import { STALLED } from './stall';
 
 export type ReplayObstacle = 'not-failed' | 'not-a-message' | 'digest' | 'arrived' | 'may-have-arrived' | 'outdated';

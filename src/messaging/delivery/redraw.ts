@@ -1,5 +1,5 @@
 import { retryOnConflict } from '../../base/ledger/document';
-import { canBeRedrawn } from '../core/progress';
+import { canBeRedrawn } from '../core/next-action';
 import type { NotificationStore } from './store';
 
 /** Stores that a message needs an update whatever its row says, because a click may have changed it in Slack. */

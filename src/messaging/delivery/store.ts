@@ -1,7 +1,14 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
-import { optionalLazy } from '../../base/ledger/optional-lazy';
 import { pagesOf } from '../../base/ledger/paging';
+import {
+  anyNumber,
+  anyText,
+  optionalLazy,
+  optionalNumber,
+  optionalText,
+  optionalTrue,
+} from '../../base/ledger/schema-parts';
 import type { EntityQuery, EntityWrite, Store } from '../../base/ports';
 import {
   type Instant,
@@ -26,8 +33,8 @@ import {
   type PlannedNotification,
   type Status,
 } from '../core/model';
+import { nextDueAt } from '../core/next-action';
 import type { ReaderGroup } from '../core/notifier';
-import { nextDueAt } from '../core/progress';
 import { isUnsent } from '../core/quiet';
 import { IN_OUTBOX } from './due';
 
@@ -50,45 +57,45 @@ export const kind = z.pipe(
   z.transform((each) => (each === REQUEST ? 'request' : each)),
 );
 const toStoredKind = (each: PlannedNotification['kind']) => (each === 'request' ? REQUEST : each);
-const reason = z.string();
-const posted = z.object({ channel: z.string(), ts: z.string() });
-const posting = { team: z.pipe(z.string(), z.transform(toSlackTeamId)), posted: z.optional(posted) };
-const direct = z.object({ ...posting, user: z.pipe(z.string(), z.transform(toSlackUserId)) });
+const reason = anyText;
+const posted = z.object({ channel: anyText, ts: anyText });
+const posting = { team: z.pipe(anyText, z.transform(toSlackTeamId)), posted: z.optional(posted) };
+const direct = z.object({ ...posting, user: z.pipe(anyText, z.transform(toSlackUserId)) });
 const inChannel = z.object({
   ...posting,
-  channel: z.object({ id: z.string(), name: z.string() }),
-  thread: z.optional(z.string()),
+  channel: z.object({ id: anyText, name: anyText }),
+  thread: optionalText,
 });
-const accounts = z.array(z.pipe(z.string(), z.transform(toAccountId)));
+const accounts = z.array(z.pipe(anyText, z.transform(toAccountId)));
 const transcript = z.object({
-  text: z.array(z.union([z.string(), z.object({ person: z.string() })])),
-  isCut: z.optional(z.literal(true)),
-  isMention: z.optional(z.literal(true)),
-  listed: z.optional(z.array(z.string())),
+  text: z.array(z.union([anyText, z.object({ person: anyText })])),
+  isCut: optionalTrue,
+  isMention: optionalTrue,
+  listed: z.optional(z.array(anyText)),
   mentioned: z.optional(accounts),
 });
 const data = z.object({
   v: z.literal(1),
   kind,
-  approvalId: z.string(),
-  subjectKey: z.string(),
-  step: z.number(),
-  recipient: z.optional(z.pipe(z.string(), z.transform(toPersonId))),
-  round: z.number(),
-  topic: z.optional(z.string()),
-  isKept: z.optional(z.literal(true)),
-  isCopy: z.optional(z.literal(true)),
-  isOneOfMany: z.optional(z.literal(true)),
+  approvalId: anyText,
+  subjectKey: anyText,
+  step: anyNumber,
+  recipient: z.optional(z.pipe(anyText, z.transform(toPersonId))),
+  round: anyNumber,
+  topic: optionalText,
+  isKept: optionalTrue,
+  isCopy: optionalTrue,
+  isOneOfMany: optionalTrue,
   route: z.optional(z.enum(ROUTES)),
   mailRefused: z.optional(reason),
   directly: z.optional(reason),
-  hidden: z.optional(z.literal(true)),
-  isAccessUnknown: z.optional(z.literal(true)),
-  outside: z.optional(z.literal(true)),
-  cause: z.optional(z.object({ at: z.number(), correlation: z.string() })),
-  updateCause: z.optional(z.string()),
-  retries: z.optional(z.number()),
-  rateLimits: z.optional(z.number()),
+  hidden: optionalTrue,
+  isAccessUnknown: optionalTrue,
+  outside: optionalTrue,
+  cause: z.optional(z.object({ at: anyNumber, correlation: anyText })),
+  updateCause: optionalText,
+  retries: optionalNumber,
+  rateLimits: optionalNumber,
   asks: z.boolean(),
   progress: z.discriminatedUnion('status', [
     z.object({ status: z.literal('pending'), fallback: z.optional(reason) }),
@@ -96,59 +103,59 @@ const data = z.object({
     z.object({ status: z.literal('fallen-back'), reason }),
     z.object({ status: z.enum(['suppressed', 'dead']), reason, fallback: z.optional(reason) }),
   ]),
-  explanation: z.optional(z.string()),
-  slackExplanation: z.optional(z.string()),
+  explanation: optionalText,
+  slackExplanation: optionalText,
   failure: optionalLazy(() =>
     z.object({
-      round: z.number(),
-      recipient: z.optional(z.pipe(z.string(), z.transform(toPersonId))),
+      round: anyNumber,
+      recipient: z.optional(z.pipe(anyText, z.transform(toPersonId))),
       reason,
       fallback: z.optional(reason),
-      explanation: z.optional(z.string()),
-      mark: z.optional(z.string()),
+      explanation: optionalText,
+      mark: optionalText,
     }),
   ),
   reported: optionalLazy(() =>
-    z.object({ at: z.number(), asks: z.boolean(), held: z.optional(accounts), mark: z.optional(z.string()) }),
+    z.object({ at: anyNumber, asks: z.boolean(), held: z.optional(accounts), mark: optionalText }),
   ),
-  attempts: z.number(),
-  retryAt: z.number(),
+  attempts: anyNumber,
+  retryAt: anyNumber,
   waitsFor: z.optional(reason),
-  listTries: z.optional(z.number()),
-  goesAlone: z.optional(z.literal(true)),
-  list: optionalLazy(() => z.object({ size: z.number(), posted: z.optional(posted) })),
+  listTries: optionalNumber,
+  goesAlone: optionalTrue,
+  list: optionalLazy(() => z.object({ size: anyNumber, posted: z.optional(posted) })),
   slack: z.optional(z.union([direct, inChannel])),
-  astray: z.optional(z.literal(true)),
+  astray: optionalTrue,
   former: z.optional(z.array(direct)),
   lost: z.optional(z.array(posted)),
-  asking: z.optional(z.number()),
-  replaced: z.optional(z.object({ ts: z.string(), by: z.string() })),
-  isResolved: z.optional(z.literal(true)),
+  asking: optionalNumber,
+  replaced: z.optional(z.object({ ts: anyText, by: anyText })),
+  isResolved: optionalTrue,
   audience: optionalLazy(() => z.object({ members: accounts, others: accounts })),
   webhook: optionalLazy(() =>
     z.object({
-      name: z.string(),
-      type: z.string(),
-      subject: z.object({ kind: z.enum(SUBJECT_KINDS), id: z.string(), container: z.string() }),
-      data: z.record(z.string(), z.unknown()),
-      isDeleted: z.optional(z.literal(true)),
+      name: anyText,
+      type: anyText,
+      subject: z.object({ kind: z.enum(SUBJECT_KINDS), id: anyText, container: anyText }),
+      data: z.record(anyText, z.unknown()),
+      isDeleted: optionalTrue,
     }),
   ),
-  shown: z.number(),
-  wanted: z.number(),
-  digest: z.optional(z.string()),
+  shown: anyNumber,
+  wanted: anyNumber,
+  digest: optionalText,
   redraw: z.optional(z.enum(['owed', 'begun', 'after-click'])),
-  claim: z.optional(z.object({ doing: z.enum(OPERATIONS), until: z.number() })),
-  sent: z.optional(z.object({ ...transcript.shape, at: z.number(), attempts: z.number() })),
+  claim: z.optional(z.object({ doing: z.enum(OPERATIONS), until: anyNumber })),
+  sent: z.optional(z.object({ ...transcript.shape, at: anyNumber, attempts: anyNumber })),
   shadow: z.optional(transcript),
-  updatedAt: z.optional(z.number()),
-  revealedAt: z.optional(z.number()),
-  unanswered: z.optional(z.literal(true)),
-  isOwedInSlack: z.optional(z.literal(true)),
-  isDismissed: z.optional(z.literal(true)),
-  replayed: z.optional(z.object({ at: z.number(), by: z.string() })),
+  updatedAt: optionalNumber,
+  revealedAt: optionalNumber,
+  unanswered: optionalTrue,
+  isOwedInSlack: optionalTrue,
+  isDismissed: optionalTrue,
+  replayed: z.optional(z.object({ at: anyNumber, by: anyText })),
 });
-const row = z.object({ version: z.number(), createdAt: z.number(), data });
+const row = z.object({ version: anyNumber, createdAt: anyNumber, data });
 
 /**
  * The key is derived from the planned notification, so planning it twice finds the same row. It is also the token on

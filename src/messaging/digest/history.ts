@@ -3,7 +3,7 @@ import type { AccountId, Instant } from '../../base/shared/brand';
 import { DEACTIVATED, type Digest, type DigestOutcome } from '../core/digest';
 import type { DeliveryProgress, Notification, PlannedNotification } from '../core/model';
 import { DIGEST_RECORD } from '../core/model';
-import { NOT_SEEN } from '../core/progress';
+import { NOT_SEEN } from '../core/next-action';
 import type { Preferences } from '../core/quiet';
 import type { DescribedRow, NotificationDetails } from '../delivery/describe';
 import { plainText } from '../delivery/history/plain-text';

@@ -1,43 +1,44 @@
 import * as z from 'zod/mini';
+import { anyNumber, anyText, optionalNumber, optionalText, optionalTrue } from '../../base/ledger/schema-parts';
 import { toAccountId, toSlackTeamId, toSlackUserId } from '../../base/shared/brand';
 import { type DeepReadonly, readOrThrow } from '../../base/shared/parse';
 import type { SlackBehavior } from '../core/delivery';
 import { MECHANISMS } from '../core/mechanism';
 import { DEFAULT_SETTINGS, settingsWithDefaults } from './settings';
 
-const team = z.pipe(z.string(), z.transform(toSlackTeamId));
-const user = z.pipe(z.string(), z.transform(toSlackUserId));
+const team = z.pipe(anyText, z.transform(toSlackTeamId));
+const user = z.pipe(anyText, z.transform(toSlackUserId));
 const state = z.discriminatedUnion('status', [
   z.object({ status: z.literal('healthy') }),
-  z.object({ status: z.enum(['revoked', 'uninstalled']), since: z.number() }),
-  z.object({ status: z.literal('broken'), code: z.string(), since: z.number() }),
+  z.object({ status: z.enum(['revoked', 'uninstalled']), since: anyNumber }),
+  z.object({ status: z.literal('broken'), code: anyText, since: anyNumber }),
 ]);
 
 /** The installation of the Slack app in a workspace. */
 const installed = z.object({
   team,
   /** The name in Slack. */
-  teamName: z.string(),
-  enterprise: z.optional(z.string()),
+  teamName: anyText,
+  enterprise: optionalText,
   botUser: user,
-  botId: z.optional(z.string()),
-  botToken: z.string(),
-  scopes: z.array(z.string()),
-  installedAt: z.number(),
-  installedBy: z.optional(z.pipe(z.string(), z.transform(toAccountId))),
+  botId: optionalText,
+  botToken: anyText,
+  scopes: z.array(anyText),
+  installedAt: anyNumber,
+  installedBy: z.optional(z.pipe(anyText, z.transform(toAccountId))),
   authorizedBy: z.optional(user),
   /** The client ID of the site's Slack app at installation, or undefined if none was entered. */
-  clientId: z.optional(z.string()),
+  clientId: optionalText,
 });
 
-const channel = z.object({ id: z.string(), name: z.string() });
+const channel = z.object({ id: anyText, name: anyText });
 const channels = z.optional(z.array(channel));
 
 /** A Slack workspace that this site is connected to. */
 const connection = z.object({
   ...installed.shape,
   /** The name that administrators chose. */
-  name: z.string(),
+  name: anyText,
   isDefault: z.boolean(),
   defaultChannel: z.optional(channel),
   /** Channels in use that Baton could not post in at the last check. */
@@ -55,12 +56,12 @@ const connection = z.object({
   /** Channels in use that are shared with other companies and have not been confirmed. */
   sharedChannels: channels,
   /** Maps the former ID of a channel to its current one, for channels whose ID Slack has changed. */
-  movedChannels: z.optional(z.record(z.string(), z.string())),
+  movedChannels: z.optional(z.record(anyText, anyText)),
   state,
   /** Set if Slack didn't answer the check of a new token. */
-  isUnchecked: z.optional(z.literal(true)),
+  isUnchecked: optionalTrue,
   /** When the contacts were last alerted that this connection doesn't work. */
-  lastToldAt: z.optional(z.number()),
+  lastToldAt: optionalNumber,
 });
 
 /**
@@ -70,22 +71,22 @@ const connection = z.object({
 const mechanism = z.object({
   usual: z.enum(MECHANISMS),
   allowed: z.array(z.enum(MECHANISMS)),
-  switchedAt: z.optional(z.number()),
+  switchedAt: optionalNumber,
 });
 
 /** The most recent changes. The next change writes them to the audit log again, in case the first write failed. */
 const trail = z.lazy(() =>
   z.object({
-    sequence: z.number(),
+    sequence: anyNumber,
     last: z.array(
       z.object({
-        record: z.string(),
-        sequence: z.number(),
-        at: z.number(),
-        actor: z.string(),
+        record: anyText,
+        sequence: anyNumber,
+        at: anyNumber,
+        actor: anyText,
         list: z.literal('settings'),
-        correlation: z.string(),
-        event: z.looseObject({ type: z.string() }),
+        correlation: anyText,
+        event: z.looseObject({ type: anyText }),
       }),
     ),
   }),
@@ -96,22 +97,20 @@ export const DEFAULT_BEHAVIOR: SlackBehavior = DEFAULT_SETTINGS;
 /** Everything needed to verify Slack's requests and to call Slack, stored together so that one read gets it. */
 const secrets = {
   /** The credentials of the site's own Slack app. `appId` is known if Baton created it. */
-  client: z.optional(
-    z.object({ id: z.string(), secret: z.string(), changedAt: z.number(), appId: z.optional(z.string()) }),
-  ),
+  client: z.optional(z.object({ id: anyText, secret: anyText, changedAt: anyNumber, appId: optionalText })),
   /** Not among `settings`, which can be copied to another site: two sites in one workspace can't share a command. */
-  appNames: z.optional(z.object({ name: z.string(), command: z.string() })),
+  appNames: z.optional(z.object({ name: anyText, command: anyText })),
   /** The step of the app's creation that has begun, and that Slack hasn't confirmed. */
-  unfinishedApp: z.optional(z.object({ step: z.enum(['creation', 'events']), since: z.number() })),
+  unfinishedApp: z.optional(z.object({ step: z.enum(['creation', 'events']), since: anyNumber })),
   /** The newest is last. While a secret is being replaced, the old one stays valid until `validUntil`. */
-  signingSecrets: z.array(z.object({ secret: z.string(), since: z.number(), validUntil: z.optional(z.number()) })),
+  signingSecrets: z.array(z.object({ secret: anyText, since: anyNumber, validUntil: optionalNumber })),
   connections: z.array(connection),
   /** Installations that the administrator has not confirmed yet. */
-  parked: z._default(z.array(z.object({ attempt: z.string(), until: z.number(), installed })), []),
+  parked: z._default(z.array(z.object({ attempt: anyText, until: anyNumber, installed })), []),
   /** Stored here, so that a click needs only one read. */
   settings: z._default(z.object(settingsWithDefaults()), DEFAULT_SETTINGS),
   /** The people that administrators chose to receive alerts about a lost connection. */
-  contacts: z.optional(z.array(z.pipe(z.string(), z.transform(toAccountId)))),
+  contacts: z.optional(z.array(z.pipe(anyText, z.transform(toAccountId)))),
   mechanism: z.optional(mechanism),
   trail: z.optional(trail),
 };
@@ -130,9 +129,9 @@ const first = z.lazy(() =>
   z.pipe(
     z.object({
       v: z.literal(1),
-      signingSecrets: z.array(z.string()),
+      signingSecrets: z.array(anyText),
       connections: z.array(
-        z.object({ team, teamName: z.string(), botUser: user, botToken: z.string(), connectedAt: z.number() }),
+        z.object({ team, teamName: anyText, botUser: user, botToken: anyText, connectedAt: anyNumber }),
       ),
     }),
     z.transform(({ v, signingSecrets, connections }): SlackSecrets & { readonly v: number } => ({

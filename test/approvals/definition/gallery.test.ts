@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import type { DefinitionDraft } from '../../../src/approvals/core/definition';
 import { checkDefinition, type DefinitionFault } from '../../../src/approvals/definition/check-definition';
 import { type Blank, GALLERY } from '../../../src/approvals/definition/gallery';
-import { parseDraft } from '../../../src/approvals/schema/definition-contract';
+import { parseDraft } from '../../../src/approvals/schema/definition-draft';
 import { loadWorkingTime, type WorkingTime } from '../../../src/base/time/calendar';
 
 let zones: WorkingTime;

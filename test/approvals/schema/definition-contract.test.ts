@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { checkDefinition, checkParts } from '../../../src/approvals/definition/check-definition';
 import { exportDefinition, parseStored, toStored } from '../../../src/approvals/definition/definition-codec';
-import { parseDraft, readableParts } from '../../../src/approvals/schema/definition-contract';
+import { parseDraft, readableParts } from '../../../src/approvals/schema/definition-draft';
 import { toAccountId, toDefinitionId } from '../../../src/base/shared/brand';
 import { loadWorkingTime, type WorkingTime } from '../../../src/base/time/calendar';
 import { draft, draftStep, someDraft } from '../definition/drafts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { AMOUNT } from '../../../sandbox/world/definitions';
-import { parseDraftFile } from '../../../src/approvals/schema/definition-contract';
+import { parseDraftFile } from '../../../src/approvals/schema/definition-draft';
 import { wordsOf } from '../../support/slack-reading';
 import { accepted, openStory, PEOPLE, RELEASES, RETURN_POLICY, type Story, step, TEAM } from '../../support/story';
 

@@ -1,6 +1,6 @@
 import { createHmac } from 'node:crypto';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { parseDraftFile } from '../../../src/approvals/schema/definition-contract';
+import { parseDraftFile } from '../../../src/approvals/schema/definition-draft';
 import { parseSiteFile } from '../../../src/features/site-file/file-schema';
 import { openApi } from '../../support/api-client';
 import { type Checkout, openCheckout } from '../../support/checkout';

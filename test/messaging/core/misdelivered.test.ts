@@ -4,7 +4,8 @@ import { toSlackTeamId, toSlackUserId } from '../../../src/base/shared/brand';
 import { TOLD_IN_CHANNEL } from '../../../src/messaging/core/channel';
 import { markMisdelivered } from '../../../src/messaging/core/misdelivered';
 import type { Notification } from '../../../src/messaging/core/model';
-import { markDelivered, markFailed, nextAction, withSlackUser } from '../../../src/messaging/core/progress';
+import { nextAction } from '../../../src/messaging/core/next-action';
+import { markDelivered, markFailed, withSlackUser } from '../../../src/messaging/core/progress';
 import { ADA, notification, slackMessage } from '../../support/builders';
 import { START } from '../../support/fake-ports';
 

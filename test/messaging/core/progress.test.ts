@@ -1,19 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { CLAIM_MS, takeClaim } from '../../../src/base/ledger/claim';
+import { withClickedMessage } from '../../../src/messaging/core/clicked';
 import type { DeliveryProgress, Notification, Operation } from '../../../src/messaging/core/model';
+import { type NextAction, nextAction, nextDueAt } from '../../../src/messaging/core/next-action';
 import {
   giveUpRoute,
   markClaimed,
   markDelivered,
   markFailed,
-  type NextAction,
-  nextAction,
-  nextDueAt,
   revive,
   settleExpiredClaim,
   suppress,
   WHEN_CONNECTED,
-  withClickedMessage,
   withSlackUser,
   withWantedSequence,
 } from '../../../src/messaging/core/progress';

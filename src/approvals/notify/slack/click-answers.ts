@@ -6,7 +6,8 @@ import type { ApprovalEvent } from '../../core/event';
 import type { Approval } from '../../core/model';
 import { type ApprovalClick, textIn } from '../../core/person-command';
 import { decisionOf } from '../../core/steps/seat';
-import { doneText, refused } from './answers';
+import { refused } from './answers';
+import { doneText } from './confirmations';
 
 const MAX_CONCURRENT = 4;
 

@@ -94,7 +94,7 @@ type Draft = Pick<Ask, 'kind' | 'to'> & {
   readonly id: string;
   readonly members: readonly Member[];
   /** Whether a change in Jira caused the asks. They get their own lists, so that they aren't lost among new work. */
-  readonly isChange: boolean;
+  readonly isChange?: boolean;
 };
 
 export type Bundles = {

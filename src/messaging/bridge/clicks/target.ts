@@ -1,6 +1,7 @@
 import type { Log, LogFields, Store } from '../../../base/ports';
+import { markOutOfDate, withClickedMessage } from '../../core/clicked';
 import type { Notification, SlackMessage } from '../../core/model';
-import { canBeRedrawn, markOutOfDate, withClickedMessage } from '../../core/progress';
+import { canBeRedrawn } from '../../core/next-action';
 import { recordOfToken } from '../../delivery/due';
 import type { NotificationStore } from '../../delivery/store';
 import { byPrefix, type RefusedClick, readPartToken, type SlackEngine, type SlackRecord } from '../engine';

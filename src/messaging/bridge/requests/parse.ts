@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { KnownBlock } from '@slack/types';
 import * as z from 'zod/mini';
+import { anyText, optionalText } from '../../../base/ledger/schema-parts';
 import { type SlackTeamId, type SlackUserId, toSlackTeamId, toSlackUserId } from '../../../base/shared/brand';
 import { parseJson } from '../../../base/shared/http-answer';
 import { MORE, REQUEST_FORM } from '../../blocks/actions';
@@ -68,30 +69,30 @@ export type FormSubmission = SlackOrigin & {
 
 type Interaction = MessageClick | HomeClick | FormSubmission | { readonly kind: 'unsupported'; readonly type: string };
 
-const named = z.object({ id: z.string() });
-const teamOrNone = z.nullish(z.string());
+const named = z.object({ id: anyText });
+const teamOrNone = z.nullish(anyText);
 const sent = {
   /** Null if the app is installed for a whole organization. */
   team: z.nullish(named),
   enterprise: z.nullish(named),
-  user: z.object({ id: z.string(), team_id: teamOrNone }),
+  user: z.object({ id: anyText, team_id: teamOrNone }),
 };
 const tenantOfView = { team_id: teamOrNone, app_installed_team_id: teamOrNone };
 const pressedButton = z.object({
-  action_id: z.string(),
-  action_ts: z.string(),
-  block_id: z.optional(z.string()),
+  action_id: anyText,
+  action_ts: anyText,
+  block_id: optionalText,
   type: z.literal('button'),
-  value: z._default(z.string(), ''),
+  value: z._default(anyText, ''),
 });
 /** An option in Baton's menu acts like a button and carries that button's action and value. */
 const chosenInMenu = z.pipe(
   z.object({
     action_id: z.literal(MORE),
-    action_ts: z.string(),
-    block_id: z.optional(z.string()),
+    action_ts: anyText,
+    block_id: optionalText,
     type: z.literal('overflow'),
-    selected_option: z.object({ value: z.string() }),
+    selected_option: z.object({ value: anyText }),
   }),
   z.transform(({ action_ts, block_id, selected_option }) => {
     const [action_id = '', value = ''] = selected_option.value.split(' ');
@@ -102,20 +103,20 @@ const action = z.union([pressedButton, chosenInMenu]);
 
 /** Baton's own blocks, which it only sends back to Slack. */
 const blocks = z.array(z.custom<KnownBlock>((block) => typeof Object(block).type === 'string'));
-const shownMessage = z.object({ message: z.object({ text: z.string(), blocks }) });
-const shownHome = z.lazy(() => z.object({ view: z.object({ hash: z.string(), blocks }) }));
+const shownMessage = z.object({ message: z.object({ text: anyText, blocks }) });
+const shownHome = z.lazy(() => z.object({ view: z.object({ hash: anyText, blocks }) }));
 
 const blockActions = z.object({
   ...sent,
   type: z.literal('block_actions'),
   container: z.object({
     type: z.literal('message'),
-    message_ts: z.string(),
-    channel_id: z.string(),
-    thread_ts: z.nullish(z.string()),
+    message_ts: anyText,
+    channel_id: anyText,
+    thread_ts: z.nullish(anyText),
   }),
-  trigger_id: z.optional(z.string()),
-  response_url: z.optional(z.string()),
+  trigger_id: optionalText,
+  response_url: optionalText,
   actions: z.tuple([action]),
 });
 
@@ -123,23 +124,23 @@ const homeActions = z.lazy(() =>
   z.object({
     ...sent,
     type: z.literal('block_actions'),
-    view: z.object({ ...tenantOfView, type: z.literal('home'), id: z.string() }),
-    trigger_id: z.optional(z.string()),
+    view: z.object({ ...tenantOfView, type: z.literal('home'), id: anyText }),
+    trigger_id: optionalText,
     actions: z.tuple([action]),
   }),
 );
 
-const option = z.object({ value: z.string() });
+const option = z.object({ value: anyText });
 const entry = z.lazy(() =>
   z.pipe(
     z.object({
-      value: z.nullish(z.string()),
+      value: z.nullish(anyText),
       selected_option: z.nullish(option),
       selected_options: z.nullish(z.array(option)),
-      selected_user: z.nullish(z.string()),
-      selected_users: z.nullish(z.array(z.string())),
-      selected_date: z.nullish(z.string()),
-      selected_time: z.nullish(z.string()),
+      selected_user: z.nullish(anyText),
+      selected_users: z.nullish(z.array(anyText)),
+      selected_date: z.nullish(anyText),
+      selected_time: z.nullish(anyText),
     }),
     z.transform(
       (state): FormEntry => ({
@@ -161,16 +162,16 @@ const viewSubmission = z.lazy(() =>
     type: z.enum(['view_submission', 'block_actions']),
     view: z.object({
       ...tenantOfView,
-      id: z.string(),
-      hash: z.string(),
+      id: anyText,
+      hash: anyText,
       blocks: z.optional(z.unknown()),
-      callback_id: z.string(),
-      private_metadata: z._default(z.string(), ''),
-      state: z.object({ values: z.record(z.string(), z.record(z.string(), entry)) }),
+      callback_id: anyText,
+      private_metadata: z._default(anyText, ''),
+      state: z.object({ values: z.record(anyText, z.record(anyText, entry)) }),
     }),
   }),
 );
-const anyPayload = z.object({ type: z.string() });
+const anyPayload = z.object({ type: anyText });
 
 /**
  * Returns `unsupported` for unknown payloads, because Slack adds types and omits members without notice.

@@ -6,7 +6,7 @@ import type { EntityWrite } from '../../../base/ports';
 import { toPersonId } from '../../../base/shared/brand';
 import { TOLD_IN_CHANNEL } from '../../core/channel';
 import { type Kind, NOT_ASKED, type Notification, type Reason } from '../../core/model';
-import { NOT_SEEN, startsWithEmail } from '../../core/progress';
+import { NOT_SEEN, startsWithEmail } from '../../core/next-action';
 
 const MESSAGE_KINDS = ['request', 'channel-request', 'channel-outcome', 'reminder', 'notice'] as const satisfies Kind[];
 

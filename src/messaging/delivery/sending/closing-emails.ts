@@ -2,8 +2,8 @@ import type { Store } from '../../../base/ports';
 import { type Instant, isExternal, type PersonId } from '../../../base/shared/brand';
 import type { MailApi } from '../../../clients/mail/mail-api';
 import { CLOSING_EMAIL, type Notification, type PlannedNotification } from '../../core/model';
+import { startsWithEmail } from '../../core/next-action';
 import type { Snapshot } from '../../core/notifier';
-import { startsWithEmail } from '../../core/progress';
 import type { NotificationStore } from '../store';
 import { needsCopy } from './email-copies';
 

@@ -7,18 +7,17 @@ import { UnansweredMailError, waitReasonOf } from '../../../clients/mail/mail-ap
 import type { People } from '../../../site/people/core/model';
 import type { SubjectAccess } from '../../../site/subjects/access/access';
 import { revealedAt } from '../../core/arrival';
+import { redrawAfterDelivery } from '../../core/clicked';
 import { IN_SHADOW } from '../../core/delivery';
 import { explanationOf } from '../../core/explanation';
 import type { Notification, Operation, PlannedNotification, Reason, SlackMessage } from '../../core/model';
+import { needsRedraw, nextAction } from '../../core/next-action';
 import { clicksOn, type Snapshot } from '../../core/notifier';
 import {
   markClaimed,
   markDelivered,
   markFailed,
-  needsRedraw,
-  nextAction,
   postpone,
-  redrawAfterDelivery,
   reopenDeadRequest,
   settleExpiredClaim,
   suppress,

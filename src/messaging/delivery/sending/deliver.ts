@@ -12,8 +12,8 @@ import {
 } from '../../core/channel';
 import type { Site } from '../../core/delivery';
 import type { PlannedNotification } from '../../core/model';
+import { mayNeedUpdate } from '../../core/next-action';
 import type { NotificationPlan, Snapshot } from '../../core/notifier';
-import { mayNeedUpdate } from '../../core/progress';
 import { replacementOf } from '../../core/replaced';
 import { newNotification } from '../../core/settled';
 import { type DeliveryTask, PER_TASK } from '../due';

@@ -1,6 +1,6 @@
 import type { Store } from '../../../base/ports';
 import { type Notification, type PlannedNotification, SLACK_COPY } from '../../core/model';
-import { startsWithEmail } from '../../core/progress';
+import { startsWithEmail } from '../../core/next-action';
 import type { NotificationStore } from '../store';
 
 type Deps = { store: Pick<Store, 'getMany'>; rows: NotificationStore };

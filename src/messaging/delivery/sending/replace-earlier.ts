@@ -1,8 +1,8 @@
 import type { Log, Store } from '../../../base/ports';
 import { describeError } from '../../../base/shared/errors';
+import { markOutOfDate } from '../../core/clicked';
 import type { Notification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
-import { markOutOfDate } from '../../core/progress';
 import { isReplaceableBy, messagesBefore } from '../../core/replaced';
 import type { NotificationStore } from '../store';
 

@@ -1,8 +1,8 @@
 import * as z from 'zod/mini';
 import type { Store, StoreRef } from '../../../base/ports';
+import { markOutOfDate } from '../../core/clicked';
 import type { Notification, PlannedNotification } from '../../core/model';
 import type { Snapshot } from '../../core/notifier';
-import { markOutOfDate } from '../../core/progress';
 import { type NotificationStore, notificationKey } from '../store';
 
 type Deps = { store: Pick<Store, 'setMany'>; rows: NotificationStore };

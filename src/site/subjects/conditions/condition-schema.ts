@@ -8,12 +8,13 @@ export const ids = z.optional(z.array(text.check(z.regex(/^\d{1,20}$/, 'must be 
 export const spaceIds = z.optional(
   z.record(text, z.nullable(text.check(z.regex(/^\d{1,20}$/, 'must be the ID of a space')))),
 );
-const question = [
-  z.strictObject({ op: z.literal('is'), fact: text, values: z.array(text), ids, spaceIds }),
-  z.strictObject({ op: z.literal('contains'), fact: text, values: z.array(text) }),
-  z.strictObject({ op: z.literal('exists'), fact: text }),
-  z.strictObject({ op: z.enum(['at-least', 'below']), fact: text, value: z.number() }),
-] as const;
+const questions = () =>
+  [
+    z.strictObject({ op: z.literal('is'), fact: text, values: z.array(text), ids, spaceIds }),
+    z.strictObject({ op: z.literal('contains'), fact: text, values: z.array(text) }),
+    z.strictObject({ op: z.literal('exists'), fact: text }),
+    z.strictObject({ op: z.enum(['at-least', 'below']), fact: text, value: z.number() }),
+  ] as const;
 export const MAX_DEPTH = 5;
 const nestedTooDeep = z.custom<Condition>(() => false, `must be nested at most ${MAX_DEPTH} deep`);
 
@@ -21,7 +22,7 @@ const nestedTooDeep = z.custom<Condition>(() => false, `must be nested at most $
 function conditionUpTo(depth: number): z.ZodMiniType<Condition> {
   const part = depth > 1 ? conditionUpTo(depth - 1) : nestedTooDeep;
   return z.discriminatedUnion('op', [
-    ...question,
+    ...questions(),
     z.strictObject({ op: z.enum(['all', 'any']), of: z.array(part) }),
     z.strictObject({ op: z.literal('not'), of: part }),
   ]);

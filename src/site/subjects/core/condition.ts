@@ -1,7 +1,7 @@
 import { isFormer, toAccountId } from '../../../base/shared/brand';
 import { nameKey } from '../../../base/shared/names';
 import type { SubjectFacts } from './model';
-import { kindOfSpaceFact, type NamedSpaces, namesSpace, SPACE_FACT, type SpaceIds } from './spaces';
+import { idOfKey, kindOfSpaceFact, type NamedSpaces, namesSpace, SPACE_FACT, type SpaceIds } from './spaces';
 
 export type Condition =
   | { readonly op: 'all' | 'any'; readonly of: readonly Condition[] }
@@ -123,3 +123,10 @@ function factNames(condition: Condition): readonly string[] {
 
 /** Returns NaN, which fails every comparison, if there is no number. */
 const numberIn = (values: readonly string[]): number => values.map(Number).find(Number.isFinite) ?? Number.NaN;
+
+export function namesUnknownSpace(condition: FactCondition): boolean {
+  const named = spacesNamedBy(condition);
+  return named?.keys.some((key) => idOfKey(named, key) === null) ?? false;
+}
+
+export type FactCondition = Extract<Condition, { readonly fact: string }>;

@@ -1,14 +1,11 @@
 import { FLAG, isLogged } from './changelog';
-import { type Condition, factsOf, holds, spacesNamedBy } from './condition';
+import { type Condition, type FactCondition, factsOf, holds, namesUnknownSpace, spacesNamedBy } from './condition';
 import { fieldOf } from './fact-fields';
 import type { Edit, SubjectFacts } from './model';
 import { isTranslated } from './naming';
-import { idOfKey } from './spaces';
 
 /** Returns undefined for a fact whose values aren't known. */
 export type KnownFacts = (fact: string) => readonly string[] | undefined;
-
-type FactCondition = Extract<Condition, { readonly fact: string }>;
 
 /** A change to these fields concerns every approval and assignment. The summary is the title shown in messages. */
 export const RECORD_FIELDS: readonly string[] = ['summary', 'assignee', 'status', FLAG];
@@ -57,11 +54,6 @@ export const isNeeded = (condition: Condition, facts: SubjectFacts): boolean =>
     const isUnknown = namesUnknownSpace(each) && Object.hasOwn(facts, each.fact);
     return holds(each, facts) || (isUnknown ? undefined : false);
   }) !== false;
-
-export function namesUnknownSpace(condition: FactCondition): boolean {
-  const named = spacesNamedBy(condition);
-  return named?.keys.some((key) => idOfKey(named, key) === null) ?? false;
-}
 
 /** Returns undefined if the result is unknown. */
 function resultOf(condition: Condition, test: (condition: FactCondition) => boolean | undefined): boolean | undefined {

@@ -3,7 +3,7 @@ import type { Definition, StepDefinition } from '../../../../src/approvals/core/
 import { type NumberedEvent, plan } from '../../../../src/approvals/notify/planning/plan';
 import { settledReason } from '../../../../src/approvals/notify/planning/settled';
 import { toSlackTeamId, toSlackUserId } from '../../../../src/base/shared/brand';
-import { mayNeedUpdate } from '../../../../src/messaging/core/progress';
+import { mayNeedUpdate } from '../../../../src/messaging/core/next-action';
 import {
   ADA,
   ALL,

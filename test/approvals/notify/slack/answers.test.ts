@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ApprovalRefusal } from '../../../../src/approvals/core/command';
 import type { Approval } from '../../../../src/approvals/core/model';
-import { type ClickContext, doneText, refused } from '../../../../src/approvals/notify/slack/answers';
+import { type ClickContext, refused } from '../../../../src/approvals/notify/slack/answers';
+import { doneText } from '../../../../src/approvals/notify/slack/confirmations';
 import { sentenceIn } from '../../../../src/messaging/blocks/elements';
 import { namedIn, type Sentence } from '../../../../src/messaging/core/inbox';
 import { BEN, CLEO, deadline, definition, RITA, step, terms, userStep } from '../../../support/builders';

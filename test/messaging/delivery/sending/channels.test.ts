@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { CLAIM_MS } from '../../../../src/base/ledger/claim';
 import { type AccountId, toSlackTeamId, toSlackUserId } from '../../../../src/base/shared/brand';
 import type { Site } from '../../../../src/messaging/core/delivery';
-import { nextAction } from '../../../../src/messaging/core/progress';
+import { nextAction } from '../../../../src/messaging/core/next-action';
 import { notificationKey } from '../../../../src/messaging/delivery/store';
 import {
   ADA,

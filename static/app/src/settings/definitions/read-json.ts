@@ -1,4 +1,4 @@
-import { parseDraftFile } from '../../../../../src/approvals/schema/definition-contract';
+import { parseDraftFile } from '../../../../../src/approvals/schema/definition-draft';
 import type { PartFaults } from '../../form/part';
 import type { Form } from './form';
 

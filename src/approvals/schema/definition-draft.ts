@@ -1,0 +1,93 @@
+import * as z from 'zod/mini';
+import { toDefinitionId } from '../../base/shared/brand';
+import type { DefinitionFault } from '../../base/shared/faults';
+import { asRecord, type DeepReadonly, MAX_ISSUES, toIssues } from '../../base/shared/parse';
+import { err, ok, type Result } from '../../base/shared/result';
+import { parseJson } from '../../base/shared/size';
+import { withoutIds } from '../../site/subjects/core/naming';
+import { mapDefinitionIds } from '../core/definition-ids';
+import { definedStep, definitionParts, MAX_STEPS, type StepDefinition, text } from './definition-contract';
+
+/** Marks a file as an exported definition. */
+export const FILE_MARK = { baton: 'approval-definition', format: 1 } as const;
+
+const draft = z.lazy(() =>
+  z.strictObject({
+    baton: z.optional(z.literal(FILE_MARK.baton)),
+    format: z.optional(z.literal(FILE_MARK.format)),
+    /** The message templates of the exporting site. They apply to a whole site, so they are imported separately. */
+    templates: z.optional(z.unknown()),
+    id: z.optional(z.pipe(text, z.transform(toDefinitionId))),
+    ...definitionParts,
+  }),
+);
+
+/** A definition that has not been saved yet. */
+export type DefinitionDraft = DeepReadonly<Omit<z.output<typeof draft>, keyof typeof FILE_MARK | 'templates'>>;
+
+/** The parts of a draft that could be parsed. Individual steps may be missing. */
+export type DraftParts = Partial<Omit<DefinitionDraft, 'id' | 'steps'>> & {
+  readonly steps?: readonly (StepDefinition | undefined)[] | undefined;
+};
+
+/**
+ * Parses a form or a file; `checkDefinition` then validates the result. Unknown properties are reported as faults.
+ * These properties are optional: `description`, `scope` (default: global), `terms` and everything in it, `together`,
+ * `allow`, `comment` (default: never), `exclude`, everything in a vote except its options, and everything in a deadline
+ * except its length.
+ */
+export function parseDraft(written: unknown): Result<DefinitionDraft, DefinitionFault[]> {
+  // Check the count first, because validating thousands of steps would take seconds.
+  if (hasTooManySteps(written)) return err([{ field: 'steps', problem: `must have at most ${MAX_STEPS} steps` }]);
+  const parsed = draft.safeParse(written);
+  if (!parsed.success) return err(toIssues(parsed.error.issues));
+  const { baton: fileMark, format: _format, templates: _templates, ...read } = parsed.data;
+  return ok(fileMark === undefined ? read : withoutIds<DefinitionDraft>(read, mapDefinitionIds));
+}
+
+/** Parses a draft from a file's text. */
+export function parseDraftFile(text: string): Result<DefinitionDraft, DefinitionFault[]> {
+  const json = parseJson(text, { limits: { steps: MAX_STEPS } });
+  const parsed = json.ok ? parseDraft(json.value) : err([{ field: '', problem: `The file ${json.error}` }]);
+  return parsed.ok ? ok(withoutIds(parsed.value, mapDefinitionIds)) : parsed;
+}
+
+/** Returns the valid parts of an invalid draft, so that their other faults can be reported too. */
+export function readableParts(written: unknown): DraftParts {
+  const { steps, ...rest } = asRecord(
+    withoutUnknown(hasTooManySteps(written) ? { ...asRecord(written), steps: [] } : written),
+  );
+  const { name, description, scope, startWhen, terms } = definitionParts;
+  return {
+    name: name.safeParse(rest.name).data,
+    description: description.safeParse(rest.description).data,
+    scope: scope.safeParse(rest.scope).data,
+    steps: Array.isArray(steps) ? steps.map((step) => definedStep.safeParse(step).data) : undefined,
+    startWhen: startWhen.safeParse(rest.startWhen).data,
+    terms: terms.safeParse(rest.terms).data,
+  };
+}
+
+function hasTooManySteps(written: unknown): boolean {
+  const { steps } = asRecord(written);
+  return Array.isArray(steps) && steps.length > MAX_STEPS;
+}
+
+/** Removes unknown properties, which would otherwise hide other faults in the same object. */
+function withoutUnknown(written: unknown): unknown {
+  const issues = draft.safeParse(written).error?.issues ?? [];
+  return issues
+    .slice(0, MAX_ISSUES)
+    .reduce(
+      (value, issue) => (issue.code === 'unrecognized_keys' ? without(value, issue.path, new Set(issue.keys)) : value),
+      written,
+    );
+}
+
+/** Copies only the objects along the path. */
+function without(value: unknown, [name, ...path]: readonly PropertyKey[], keys: ReadonlySet<string>): unknown {
+  if (Array.isArray(value)) return value.map((each, index) => (index === name ? without(each, path, keys) : each));
+  const members = Object.entries(asRecord(value));
+  if (name === undefined) return Object.fromEntries(members.filter(([key]) => !keys.has(key)));
+  return Object.fromEntries(members.map(([key, each]) => [key, key === name ? without(each, path, keys) : each]));
+}

@@ -1,0 +1,39 @@
+import type { DeliveryProgress, Notification, SlackMessage } from './model';
+import { NOT_SEEN } from './next-action';
+
+/**
+ * Stores the location of an unconfirmed post once a click reveals it, so that the message can be updated. Drops the
+ * claim, because the invocation that held it was either posting this message or had given up on it.
+ */
+export function withClickedMessage(row: Notification, message: SlackMessage): Notification {
+  const { claim: _, isOwedInSlack: __, ...rest } = row;
+  return { ...rest, slack: message, shown: 0, retryAt: 0, progress: progressAfterClick(row) };
+}
+
+/** If a fallback email is being sent or was never confirmed, the reader may get both the post and the email. */
+function progressAfterClick({ progress, claim }: Notification): DeliveryProgress {
+  switch (progress.status) {
+    case 'pending':
+      return progress.fallback !== undefined && claim?.doing === 'email'
+        ? { status: 'fallen-back', reason: progress.fallback }
+        : { status: 'sent' };
+    case 'dead':
+      return progress.reason === NOT_SEEN ? { status: 'fallen-back', reason: NOT_SEEN } : { status: 'sent' };
+    case 'suppressed':
+      return { status: 'sent' };
+    case 'sent':
+    case 'updated':
+    case 'fallen-back':
+      return progress;
+  }
+}
+
+/** Forces an update of the message, for example after a click on a button that should have been removed. */
+export const markOutOfDate = (row: Notification): Notification =>
+  row.slack?.posted === undefined ? row : { ...row, shown: 0, attempts: 0, retryAt: 0 };
+
+/** A redraw that was asked for during a delivery is still owed after it. */
+export function redrawAfterDelivery({ redraw }: Notification, showsClick: boolean): Notification['redraw'] {
+  if (redraw === 'owed') return redraw;
+  return showsClick ? 'after-click' : undefined;
+}
