@@ -84,8 +84,12 @@ function askingPromises(each: Case, { day }: Evidence): string[] {
     ...day.routing.absences.flatMap(({ delegate }) => (delegate === undefined ? [] : accountOf(delegate))),
   ]);
   // A person who has left keeps their last round when the step goes back to waiting.
-  const wasAsked = (step: number, id: string) =>
-    each.entries.some(({ event }) => event.step === step && [event.asked, event.who, event.to].flat().includes(id));
+  function wasAsked(step: number, id: string): boolean {
+    const events = each.entries.map(({ event }) => event).filter((event) => event.step === step);
+    // The log names a listed approver only when they give up their place.
+    const hadOpened = (index: number) => events.slice(0, index).some(({ type }) => type === 'step.opened');
+    return events.some(({ asked, who, to, from }, n) => [asked, who, to, hadOpened(n) && from].flat().includes(id));
+  }
   const former = kept.approval.steps.flatMap(({ approvers }, step) =>
     approvers.flatMap(({ id, round, left }) =>
       left !== undefined && wasAsked(step, id) ? [askingOf(step, id, round)] : [],
