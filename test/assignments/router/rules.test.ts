@@ -112,6 +112,49 @@ describe('a manually chosen assignee', () => {
     expect(await desk.view(id)).toMatchObject({ state: 'claimed', holder: to });
   });
 
+  describe('if only the rule for routine work takes it back', () => {
+    const URGENT = { priority: { name: 'Highest' } };
+    async function givenHeldWork() {
+      const desk = await givenDesk({ agents: ['ana'], pool: { capacity: 1 } });
+      const when = { op: 'is', fact: 'priority', values: ['Highest'] };
+      await desk.rules([
+        { when, pool: desk.poolId },
+        { pool: desk.poolId, takesBack: true },
+      ]);
+      const id = await desk.held();
+      const edit = (fields) => desk.after(desk.jira.edit(id, { fields }, EVA));
+      return { desk, id, edit };
+    }
+
+    it('stays removed by an edit that makes the work urgent, and the panel says who removed them', async () => {
+      const { desk, id, edit } = await givenHeldWork();
+
+      await edit({ ...URGENT, assignee: null });
+
+      expect((await desk.view(id))?.details.map(read)).toEqual([expect.stringMatching(/^eva removed the assignee/)]);
+    });
+
+    it('stays after an edit that chooses them and makes the work urgent', async () => {
+      const { desk, id, edit } = await givenHeldWork();
+
+      await edit({ ...URGENT, assignee: { accountId: EVA } });
+
+      expect(await desk.view(id)).toMatchObject({ state: 'claimed', holder: EVA });
+    });
+
+    it('is still looked for if the work becomes urgent after Baton took it back', async () => {
+      const { desk, id, edit } = await givenHeldWork();
+      const other = await desk.report({ assignee: { accountId: ANA }, ...URGENT });
+      await edit({ assignee: null });
+      expect(desk.state(id).search).toMatchObject({ cause: 'take-back', phase: { type: 'waiting' } });
+
+      await edit(URGENT);
+      await desk.after(desk.jira.close(other, ANA));
+
+      expect(desk.asked(id) ?? desk.assignee(id)).toBe('ana');
+    });
+  });
+
   it('is not replaced after being removed, until a person requests routing', async () => {
     const desk = await givenDesk();
     const id = await desk.held();

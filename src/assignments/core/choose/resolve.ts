@@ -49,7 +49,7 @@ export function resolve(t: AssignmentTransition, situation: Situation): Resoluti
   const attempt = { ...situation, search, team, formerPool: t.next.routing?.pool };
 
   if (modeOf(attempt) === 'shadow') return shadow(t, attempt);
-  if (keepsAssignee(t, attempt)) return endSearchWithoutHolder(t);
+  if (keepsAssignee(t, attempt)) return set(endSearchWithoutHolder(t), { released: search.release });
   const routed = adopt(t, attempt);
   return search.to === undefined ? askPool(routed, attempt) : askNamed(routed, attempt, search.to);
 }
@@ -84,7 +84,7 @@ const modeOf = ({ rule, search }: Attempt): Match['rule']['mode'] => (isPassedOn
 function keepsAssignee({ next }: AssignmentTransition, attempt: Attempt): boolean {
   const { search, rule, team, away } = attempt;
   const { holder } = next;
-  if (search.cause === 'take-back') return !rule.takesBack;
+  if (search.cause === 'take-back') return !rule.takesBack && (holder ?? search.release) !== undefined;
   if (holder === undefined) return false;
   if (search.cause === 'created') return !rule.takesBack || isStarted(next);
   if (search.cause !== 'reopened') return false;
@@ -120,6 +120,7 @@ function adopt(t: AssignmentTransition, attempt: Attempt): AssignmentTransition 
   const hidden = [...new Set([...(search.hiddenFrom ?? []), ...hiddenFrom])];
   return setSearch(set(t, { routing, escalation: haveSameLeads(former, team) ? escalation : undefined }), {
     demand,
+    release: undefined,
     hiddenFrom: hidden.length === 0 ? undefined : hidden,
     cause: search.cause === 'created' && holder !== undefined ? 'take-back' : search.cause,
     phase: isSameRule ? search.phase : { type: 'due' },

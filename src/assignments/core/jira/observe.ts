@@ -107,7 +107,8 @@ export function override(t: AssignmentTransition, { by, at = t.at }: Choice = {}
 function overrideOrTakeBack(t: AssignmentTransition, choice: Choice | undefined): AssignmentTransition {
   const overridden = override(t, choice);
   if (!takesBack(t.next, choice?.by)) return overridden;
-  return setSearch(startSearch(overridden, { cause: 'take-back' }, t.next.asked), { formerHolder: t.next.holder?.id });
+  const started = startSearch(overridden, { cause: 'take-back' }, t.next.asked);
+  return setSearch(started, { formerHolder: t.next.holder?.id, release: overridden.next.released });
 }
 
 /**
