@@ -72,16 +72,18 @@ export function ApproverDialog({ type, approval, close }: DialogProps<'approver'
           mutation.reset();
         }}
       />
-      <SelectField
-        label={texts.approver.place[type]}
-        error={unlessGiven(seat, texts.approver.choosePlace)}
-        options={seats.map((each, value) => ({ value, label: labelOf(each) }))}
-        value={index}
-        onChange={(chosen) => {
-          setIndex(chosen);
-          mutation.reset();
-        }}
-      />
+      {type === 'add-approver' && steps.length === 1 ? null : (
+        <SelectField
+          label={texts.approver.place[type]}
+          error={unlessGiven(seat, texts.approver.choosePlace)}
+          options={seats.map((each, value) => ({ value, label: labelOf(each) }))}
+          value={index}
+          onChange={(chosen) => {
+            setIndex(chosen);
+            mutation.reset();
+          }}
+        />
+      )}
       <TextAreaField
         label={texts.reason}
         hint={texts.approver.reasonHint}

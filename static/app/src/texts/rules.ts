@@ -31,10 +31,10 @@ type RuleParts<Part> = { condition?: Part; strategy: Part; pool?: Part; acceptan
 
 /** “If Work type is Bug, ask the person on call in Checkout. Each person has 15 minutes to accept.” */
 export function ruleSentence<Part>(
-  { notYet, needsAcceptance }: { notYet?: boolean; needsAcceptance: boolean },
+  { notYet, needsAcceptance, isFirst }: { notYet?: boolean; needsAcceptance: boolean; isFirst: boolean },
   { condition, strategy, pool, acceptance }: RuleParts<Part>,
 ): (string | Part)[] {
-  const start = condition ? ['If ', condition] : ['For everything else'];
+  const start = condition ? ['If ', condition] : [isFirst ? 'For all work' : 'For everything else'];
   if (notYet) return [...start, ', ', strategy, '.'];
   const action = [...start, needsAcceptance ? ', ask ' : ', assign ', strategy, ...(pool ? [' in ', pool] : [])];
   if (!acceptance) return [...action, '.'];

@@ -97,7 +97,7 @@ export const nameAfter = (condition: Condition, fields: readonly NamedChoice[]):
 
 /** False if the name only repeats the condition. */
 export const hasOwnName = ({ name, when }: RuleInput, fields: readonly NamedChoice[]): boolean =>
-  when === undefined || name !== nameAfter(when, fields);
+  name !== (when === undefined ? texts.catchAll : nameAfter(when, fields));
 
 /** Sets a rule's condition. Also names the rule after the condition, unless the admin has chosen a name. */
 export function withCondition(rule: RuleInput, when: Condition, fields: readonly NamedChoice[]): RuleInput {

@@ -65,7 +65,7 @@ export function RuleCard({ view, editor, pools, counts, part, rowKey, index, reo
       handle={rulesBelow > 0 && <DragHandle label={rulesTexts.move(index + 1)} {...reorder.handle(index)} />}
       tools={tools}
     >
-      <RuleSentence view={view} part={part} pools={pools} isNew={rowKey < 0} />
+      <RuleSentence view={view} part={part} pools={pools} isNew={rowKey < 0} isFirst={index === 0} />
       {editor.warnings.filter(isHere).map(({ field, text, hiddenBy }) => (
         <Notice key={`${field} ${text}`} text={text}>
           {hiddenBy === undefined || rulesBelow === 0 ? null : (

@@ -25,17 +25,20 @@ import { useFactNames, useVocabulary } from './vocabulary';
 
 type RulePart = FormPart<RuleInput>;
 /** `isNew` is true until the rule is published. */
-type Props = { view: TableView; part: RulePart; pools: readonly PoolSummary[]; isNew: boolean };
+type Props = { view: TableView; part: RulePart; pools: readonly PoolSummary[]; isNew: boolean; isFirst: boolean };
 
-export function RuleSentence({ view, part, pools, isNew }: Props): ReactElement {
-  const { notYet } = part.value;
+export function RuleSentence({ view, part, pools, isNew, isFirst }: Props): ReactElement {
+  const { notYet, needsAcceptance } = part.value;
   const fields = useFields().list;
-  const parts = ruleSentence(part.value, {
-    condition: conditionSetting(part, view, useFactNames()),
-    strategy: strategySetting(part, pools[0]?.id),
-    pool: poolSetting(part, pools),
-    acceptance: acceptanceSetting(part, isNew),
-  });
+  const parts = ruleSentence(
+    { notYet, needsAcceptance, isFirst },
+    {
+      condition: conditionSetting(part, view, useFactNames()),
+      strategy: strategySetting(part, pools[0]?.id),
+      pool: poolSetting(part, pools),
+      acceptance: acceptanceSetting(part, isNew),
+    },
+  );
   return (
     <Sentence
       path={part.path}

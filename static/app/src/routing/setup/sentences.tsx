@@ -130,6 +130,7 @@ export function RuleSentences({ part, pool }: Props & { pool?: PoolSummary }): R
         <OneRule
           key={rule.path}
           part={rule}
+          isFirst={index === 0}
           hasOnCall={part.value.onCall !== undefined}
           remove={() => rules.onChange(rules.value.toSpliced(index, 1))}
         />
@@ -162,9 +163,9 @@ const leadSetting = ({ value = '', onChange, ...part }: FormPart<string | undefi
 
 const STRATEGIES = ['least-loaded', 'round-robin', 'on-call'] as const;
 
-type RuleProps = { part: FormPart<SetupRule>; hasOnCall: boolean; remove: () => void };
+type RuleProps = { part: FormPart<SetupRule>; isFirst: boolean; hasOnCall: boolean; remove: () => void };
 
-function OneRule({ part, hasOnCall, remove }: RuleProps): ReactElement {
+function OneRule({ part, isFirst, hasOnCall, remove }: RuleProps): ReactElement {
   const fields = useFields().list;
   const [when, strategy] = [member(part, 'when'), member(part, 'strategy')];
   const options = STRATEGIES.filter((value) => hasOnCall || value !== 'on-call').map((value) => ({
@@ -172,7 +173,7 @@ function OneRule({ part, hasOnCall, remove }: RuleProps): ReactElement {
     label: ruleFormTexts.strategies[value],
   }));
   const parts = ruleSentence<SentenceSetting>(
-    { needsAcceptance: true },
+    { needsAcceptance: true, isFirst },
     {
       condition: when.value && {
         path: when.path,
