@@ -4,6 +4,7 @@ import { MAX_QUESTION_CHARS } from '../src/approvals/core/commands/questions';
 import { MAX_OPTIONS, MAX_PEOPLE } from '../src/approvals/core/definition';
 import { MAX_COMMENT_CHARS, MAX_REASON_CHARS } from '../src/approvals/core/model';
 import { MAX_NAME_CHARS } from '../src/approvals/definition/check/step';
+import { MAX_PARTS } from '../src/approvals/definition/check/terms';
 import { MAX_COUNTED } from '../src/approvals/overview/search/visibility';
 import { MAX_FOUND } from '../src/approvals/process/approver-lookup';
 import { MAX_STEPS } from '../src/approvals/schema/definition-contract';
@@ -106,7 +107,7 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
   ],
   Validity: [constant('src/approvals/definition/check/terms.ts', 'MAX_VALID_DAYS')],
   'Actions per outcome': [constant('src/approvals/definition/check/terms.ts', 'MAX_EFFECTS')],
-  'Watched fields': [constant('src/approvals/definition/check/terms.ts', 'MAX_PARTS')],
+  'Watched fields': [MAX_PARTS],
   'Details to show': [MAX_DETAILS, EXCERPT_CHARS],
   'Condition, also in a routing rule': [
     MAX_DEPTH,

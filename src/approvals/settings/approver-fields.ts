@@ -2,6 +2,7 @@ import { checkEach, type DefinitionFaults, faultIf } from '../../base/shared/fau
 import { HOLDS_NO_APPROVERS } from '../../base/shared/known-states';
 import type { Jira } from '../../clients/atlassian/jira/jira';
 import { watchedParts } from '../../site/subjects/core/watched';
+import { MAX_PARTS } from '../definition/check/terms';
 import type { DefinitionDraft } from '../schema/definition-draft';
 
 type Draft = Omit<DefinitionDraft, 'id'>;
@@ -9,6 +10,7 @@ type Draft = Omit<DefinitionDraft, 'id'>;
 export const PEOPLE_FIELD_TYPES: ReadonlySet<string> = new Set(['user', 'user[]', 'group', 'group[]']);
 /** These hold a person on every site, so they need no call. */
 const SYSTEM_FIELDS = ['assignee', 'reporter', 'creator'];
+const NO_ROOM = `must have at most ${MAX_PARTS} parts, including each field with an approver’s address`;
 
 /** Checks the fields that steps take their approvers from, and watches those that hold an address. */
 export async function readApproverFields(
@@ -29,5 +31,9 @@ export async function readApproverFields(
   if (typed.length === 0) return { draft, faults };
   const { terms } = draft;
   const parts = [...new Set([...watchedParts(terms.changes.parts), ...typed])];
-  return { draft: { ...draft, terms: { ...terms, changes: { ...terms.changes, parts } } }, faults };
+  const tooMany = faultIf(parts.length > MAX_PARTS, 'terms.changes.parts', NO_ROOM);
+  return {
+    draft: { ...draft, terms: { ...terms, changes: { ...terms.changes, parts } } },
+    faults: [...faults, ...tooMany],
+  };
 }

@@ -172,6 +172,16 @@ it('adds the field with the address to the default watched content', async () =>
   ]);
 });
 
+it('says before saving that the watched content has no room for the field with the address', async () => {
+  const { story } = await openOutsiders();
+  const parts = Array.from({ length: 50 }, (_, n) => `customfield_${20_000 + n}`);
+  const definition = { name: 'Order', steps: [OUTSIDE_STEP], terms: { changes: { parts } } };
+
+  expect(accepted(await story.admin('definitions/check', { definition })).faults).toEqual([
+    { field: 'terms.changes.parts', problem: expect.stringContaining('approver’s address') },
+  ]);
+});
+
 const fromField = (id: string) => ({ asks: { type: 'field', field: { id, name: 'Field' } } });
 
 it('refuses definitions that could never ask the right person', async () => {

@@ -15,7 +15,7 @@ import type { Terms } from '../../core/definition';
 import type { DirectSettings } from '../../core/direct';
 import { checkDelivery } from './step';
 
-const MAX_PARTS = 50;
+export const MAX_PARTS = 50;
 const MAX_UNDO_MINUTES = 60;
 const MAX_VALID_DAYS = 3_650;
 
