@@ -67,6 +67,21 @@ describe.each(['olga', 'uma', 'pat'] as const)('the outsider %s', (name) => {
     expect(JSON.stringify(asked.story.stored('notification'))).not.toContain('/public/');
   });
 
+  it('votes without seeing anything private, in the dialog or through the link', async () => {
+    const asked = await askOutsider(name, { step: { vote: { options: [{ name: 'Small' }, { name: 'Large' }] } } });
+    await asked.click('vote-form');
+    const shown = await asked.everything();
+    expect(shown).toContain('Your vote');
+    expect(shown).not.toMatch(PRIVATE);
+
+    await asked.visit('decision=vote&option=1');
+
+    expect(await asked.approval()).toMatchObject({
+      state: 'approved',
+      steps: [{ vote: { options: [{ won: false }, { won: true }] } }],
+    });
+  });
+
   it('gets only the link if the content does not fit', async () => {
     const asked = await askOutsider(name, { fields: { description: adfOf('Long. '.repeat(500)) } });
     expect(actionsOf(asked.message())).toEqual(['open']);
