@@ -164,6 +164,9 @@ const CHANGES: Readonly<Record<string, (entry: Entry) => void>> = {
     step.excluded = event.excluded.map(({ id }) => id);
     step.dueAt = event.dueAt;
   },
+  'step.asked-again'({ step, event }) {
+    step.dueAt = event.dueAt;
+  },
   'step.extended'({ step, event }) {
     step.dueAt = event.dueAt;
   },
