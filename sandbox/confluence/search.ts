@@ -5,7 +5,7 @@ import { parseCql, type Searchable } from './cql';
 import { listOf } from './lists';
 import { canSeeSpace } from './permissions';
 import type { ConfluenceHandlers, ConfluenceSite } from './site';
-import { keysOf, type PageRecord } from './store';
+import { keysOf, type PageRecord, type PropertyRecord } from './store';
 import { isVisible } from './visibility';
 
 /** The search in version 1 of the API. A result has the space, history, and labels only if they are expanded. */
@@ -15,8 +15,7 @@ export function searchHandlers({ store, clock, siteUrl }: ConfluenceSite, indexe
   const typeOf = ({ kind }: PageRecord) => (kind === undefined || kind === 'live' ? 'page' : kind);
   const aliases = indexed.flatMap(({ propertyKey, values }) => values.map((each) => ({ ...each, propertyKey })));
 
-  function indexedValues(page: PageRecord): Record<string, readonly string[]> {
-    const properties = store.propertiesOf(page.id);
+  function indexedValues(properties: readonly PropertyRecord[]): Record<string, readonly string[]> {
     const entries = aliases.map(({ searchAlias, propertyKey, path }) => {
       const value = Object(properties.find(({ key }) => key === propertyKey)?.value)[path];
       return [searchAlias, typeof value === 'string' ? [value] : []];
@@ -24,14 +23,14 @@ export function searchHandlers({ store, clock, siteUrl }: ConfluenceSite, indexe
     return Object.fromEntries(entries);
   }
 
-  const toSearchable = (page: PageRecord): Searchable => ({
+  const toSearchable = (page: PageRecord, properties: readonly PropertyRecord[]): Searchable => ({
     title: page.title,
     values: {
       id: [page.id],
       type: [typeOf(page)],
-      space: store.spaces.all().flatMap((space) => (space.id === page.spaceId ? keysOf(space) : [])),
+      space: [store.spaces.get(page.spaceId) ?? []].flat().flatMap(keysOf),
       label: page.labels.map(({ name }) => name),
-      ...indexedValues(page),
+      ...indexedValues(properties.filter(({ ownerId }) => ownerId === page.id)),
     },
     created: page.created,
     // A label or a move creates no version.
@@ -75,13 +74,15 @@ export function searchHandlers({ store, clock, siteUrl }: ConfluenceSite, indexe
   const isSearched = ({ query }: RestCall, spaceId: string): boolean =>
     query.get('includeArchivedSpaces') === 'true' || !store.spaces.get(spaceId)?.isArchived;
 
-  const findPages = (call: RestCall, matches: (page: Searchable) => boolean): object[] =>
-    store.pages
+  function findPages(call: RestCall, matches: (page: Searchable) => boolean): object[] {
+    const properties = store.properties.all();
+    return store.pages
       .all()
-      .filter((page) => page.status === 'current' && matches(toSearchable(page)))
+      .filter((page) => page.status === 'current' && matches(toSearchable(page, properties)))
       .filter((page) => isSearched(call, page.spaceId) && isVisible(store, call.actor, page))
       .sort((a, b) => b.created - a.created)
       .map((page) => toResult(page, call.query.get('expand')?.split(',') ?? []));
+  }
 
   const findSpaces = (call: RestCall, matches: (space: Searchable) => boolean): object[] =>
     store.spaces
