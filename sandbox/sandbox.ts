@@ -280,10 +280,13 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
   return sandbox;
 }
 
-type DefaultedOptions = Pick<PartsDeps, 'manifest' | 'env' | 'log' | 'app' | 'turnstile' | 'indexLagMs' | 'license'>;
+type DefaultedOptions = Pick<
+  PartsDeps,
+  'manifest' | 'env' | 'log' | 'app' | 'turnstile' | 'indexLagMs' | 'storeRates' | 'license'
+>;
 
 function withDefaults(options: SandboxOptions): DefaultedOptions {
-  const { manifest, env = {}, log, app, turnstile, indexLagMs, license } = options;
+  const { manifest, env = {}, log, app, turnstile, indexLagMs, storeRates, license } = options;
   return {
     license,
     manifest: manifest === undefined ? readManifest() : parseManifest(manifest),
@@ -292,6 +295,7 @@ function withDefaults(options: SandboxOptions): DefaultedOptions {
     ...(app && { app }),
     ...(turnstile && { turnstile }),
     ...(indexLagMs !== undefined && { indexLagMs }),
+    storeRates,
   };
 }
 

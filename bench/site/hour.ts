@@ -3,6 +3,7 @@ import { approvalCodec } from '../../src/approvals/store/store';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../src/base/shared/durations';
 import { account } from '../../test/support/help-desk';
 import { accepted } from '../../test/support/story';
+import { watchStore } from '../load';
 import { type Backlog, createBacklog, dailyPoints, FINISH, kindOf } from './backlog';
 import { type Company, openCompany, type Subject } from './company';
 import { type Cause, createTimeline } from './timeline';
@@ -73,6 +74,7 @@ export async function playBusiestHour(scale = 1, knownDay?: IdleDay) {
   const tally: Tally = { loads: { empty: [], filled: [] }, seenAfterMs: [], routed: [], requested: [] };
   const timeline = createTimeline(sandbox);
   planHour({ company, timeline, tally }, backlog);
+  const store = watchStore(story);
   await timeline.play(HOUR_MS - 1);
 
   const estimate = accepted(await story.admin('site/usage'));
@@ -91,6 +93,7 @@ export async function playBusiestHour(scale = 1, knownDay?: IdleDay) {
     scale,
     charges: timeline.charges,
     daily,
+    storeUnits: store.busiest,
     estimate,
     loads: tally.loads,
     edits: HOUR.edits * scale,

@@ -1,3 +1,4 @@
+import { FORGE_RATES } from '../../sandbox/forge/kvs/rates';
 import { costUsd, type Invocation } from '../../sandbox/forge/meter';
 import { lazily } from '../../src/base/shared/lazily';
 import { SHARED_QUOTA } from '../../src/clients/atlassian/points';
@@ -78,13 +79,14 @@ function worstOf(what: string, values: readonly number[], budget: number): Line 
 const allOf = (what: string, done: number, planned: number): Line => holds(what, done, `${planned}`, done === planned);
 
 /** Shows that no points were saved by leaving work undone. */
-function outcomesOf({ charges, routed, approvals, gates }: Hour): readonly Line[] {
+function outcomesOf({ charges, routed, approvals, gates, storeUnits }: Hour): readonly Line[] {
   const failed = invocationsOf(charges).filter(({ outcome }) => outcome !== 'returned');
   return [
     allOf('work items routed, assigned and closed', routed.done, routed.planned),
     allOf('approvals approved', approvals.done, approvals.planned),
     allOf('gated transitions made', gates.done, gates.planned),
     atMost('failed invocations', failed.length, 0),
+    atMost('units of the store in the busiest minute', storeUnits, FORGE_RATES.readUnitsPerMinute),
   ];
 }
 
