@@ -30,6 +30,7 @@ import { REPLACEMENT_LIMITS } from '../src/base/shared/replacement-limits';
 import { RUN_LIMITS } from '../src/base/shared/size';
 import { SHARED_QUOTA } from '../src/clients/atlassian/points';
 import { TIMEOUT_MS } from '../src/clients/slack/timeouts';
+import { FULL_SPEED_PAGES } from '../src/features/first-views/pace';
 import { RETENTION_DAYS } from '../src/features/retention/period';
 import { MAX_FILE_BYTES, MAX_ITEMS } from '../src/features/site-file/file-schema';
 import { KEY_FORMAT } from '../src/features/web-api/idempotency';
@@ -107,6 +108,7 @@ const ENFORCED: Readonly<Record<string, readonly number[]>> = {
   ],
   Validity: [constant('src/approvals/definition/check/terms.ts', 'MAX_VALID_DAYS')],
   'Actions per outcome': [constant('src/approvals/definition/check/terms.ts', 'MAX_EFFECTS')],
+  'Open pages that update at full speed': [FULL_SPEED_PAGES],
   'Watched fields': [MAX_PARTS],
   'Details to show': [MAX_DETAILS, EXCERPT_CHARS],
   'Condition, also in a routing rule': [

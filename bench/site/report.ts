@@ -137,6 +137,7 @@ export async function countLargeSite(): Promise<readonly Section[]> {
     counted('the busiest hour: REST points', totalOf(large)),
     atMost('the same, in hours of 500 people', round(totalOf(large) / totalOf(small)), LARGE_SCALE),
     sitesThatFit(large),
+    counted('most seconds until a viewer sees a decision', round(Math.max(...large.decisions.seenAfterMs) / 1_000, 0)),
     ...outcomesOf(large),
   ];
   return [{ title: 'A site of 5,000 people, with 50 pools and 100 automatic definitions', lines }];

@@ -1,7 +1,7 @@
 import type { ApprovalList, InboxView, PanelView, SignOffsView } from '../../src/app/contract';
 import { MINUTE_MS } from '../../src/base/shared/durations';
 import type { WatchResponse } from '../../src/features/first-views/contract';
-import { inboxPollAfterMs, isAwaiting, panelPollAfterMs } from '../../static/app/src/polling/schedule';
+import { inboxPollAfterMs, isAwaiting, panelPollAfterMs, slowedMs } from '../../static/app/src/polling/schedule';
 import { account } from '../../test/support/help-desk';
 import { accepted } from '../../test/support/story';
 import type { Company, Subject } from './company';
@@ -96,9 +96,9 @@ function poll<View>({ company, timeline }: Stage, { forMs, cause }: Visit, page:
   const openedAt = clock.now();
   function next(shown: Shown<View>): void {
     const openMs = clock.now() - openedAt;
-    const ms = page.waitMs(shown, openMs % USED_EVERY_MS);
+    const ms = slowedMs(page.waitMs(shown, openMs % USED_EVERY_MS), shown.slowdown);
     if (ms === false || openMs + ms > forMs) return;
-    timeline.after(ms, cause, async () => next({ ...shown, ...(await page.read(shown.version)) }));
+    timeline.after(ms, cause, async () => next({ view: shown.view, ...(await page.read(shown.version)) }));
   }
   next(page.first);
 }

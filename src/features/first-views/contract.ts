@@ -8,4 +8,6 @@ export type WatchResponse<View> = {
   heldUntil?: number;
   /** The number of records that each poll of "My work" reads. */
   size?: number;
+  /** Set while many pages are open on the site. The page waits this many times as long between polls. */
+  slowdown?: number;
 };

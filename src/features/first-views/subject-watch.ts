@@ -7,6 +7,7 @@ import type { Services } from '../module';
 import { ifAvailable } from './calls';
 import type { WatchResponse } from './contract';
 import type { PanelSnapshot, WatchedRow } from './engine';
+import { nextPace, type Pace } from './pace';
 import { createVersions, type Version } from './versions';
 
 export type WatchDeps = Pick<Services, 'store' | 'clock' | 'ids' | 'profiles' | 'quota'>;
@@ -27,6 +28,8 @@ type SubjectSource<View> = {
  */
 const COMPARE_MS = 30_000;
 
+const slowdownOf = ({ pace }: Version): number => pace?.slowdown ?? 1;
+
 export const watchInput = z.object({ version: z.optional(z.string().check(z.maxLength(50_000))) });
 
 /** A page sends the version it is showing. Its view is reloaded only if the stored data has changed. */
@@ -44,16 +47,28 @@ export function createWatch(deps: WatchDeps) {
     versions.hashOf(snapshots.map((each) => each?.content));
   const rowsOf = (snapshots: Snapshots): readonly WatchedRow[] => snapshots.flatMap((each) => each?.rows ?? []);
 
+  /** The version that a page sent, with the pace for its next polls. */
+  async function readVersion(viewer: Viewer, text: string | undefined): Promise<Version | undefined> {
+    const shown = await versions.read(viewer, text);
+    return shown && { ...shown, pace: (await ifAvailable(nextPace(deps, shown.pace))) ?? shown.pace };
+  }
+
+  async function respondWith(viewer: Viewer, version: Version): Promise<WatchResponse<never>> {
+    const slowdown = slowdownOf(version);
+    return { version: await versions.write(viewer, version), slowdown: slowdown > 1 ? slowdown : undefined };
+  }
+
   async function open<View extends object>(
     viewer: Viewer,
     source: SubjectSource<View>,
+    pace: Pace | undefined,
   ): Promise<WatchResponse<ViewWithNames<View>>> {
     const openedAt = clock.now();
     const { subject, snapshots = [], ...opened } = await source.open();
     const view = await withNames(opened.view);
     if (subject === undefined) return { view };
     const panel = { subject, rows: rowsOf(snapshots), comparedAt: openedAt };
-    return { view, version: await versions.write(viewer, { openedAt, hash: await hashOf(snapshots), panel }) };
+    return { ...(await respondWith(viewer, { openedAt, hash: await hashOf(snapshots), panel, pace })), view };
   }
 
   /** Returns the version for the next poll, or undefined if the view is out of date. */
@@ -61,7 +76,7 @@ export function createWatch(deps: WatchDeps) {
     const { panel } = shown;
     if (panel === undefined) return undefined;
     const at = clock.now();
-    if (at - panel.comparedAt < COMPARE_MS && (await areUnchanged(panel.rows))) return shown;
+    if (at - panel.comparedAt < COMPARE_MS * slowdownOf(shown) && (await areUnchanged(panel.rows))) return shown;
     const snapshots = await source.snapshots(panel.subject);
     if ((await hashOf(snapshots)) !== shown.hash) return undefined;
     return { ...shown, panel: { ...panel, rows: rowsOf(snapshots), comparedAt: at } };
@@ -87,11 +102,11 @@ export function createWatch(deps: WatchDeps) {
     version: string | undefined,
     source: SubjectSource<View>,
   ): Promise<WatchResponse<ViewWithNames<View>>> {
-    const shown = await versions.read(viewer, version);
+    const shown = await readVersion(viewer, version);
     const confirmed = shown && (await confirm(shown, source));
-    if (confirmed !== undefined) return { version: await versions.write(viewer, confirmed) };
-    return (await holdOf(version)) ?? (await open(viewer, source));
+    if (confirmed !== undefined) return respondWith(viewer, confirmed);
+    return (await holdOf(version)) ?? (await open(viewer, source, shown?.pace));
   }
 
-  return { subject, versions, withNames, hashOf, holdOf };
+  return { subject, readVersion, respondWith, withNames, hashOf, holdOf };
 }

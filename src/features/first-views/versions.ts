@@ -7,12 +7,14 @@ import { parseJson } from '../../base/shared/http-answer';
 import type { DeepReadonly } from '../../base/shared/parse';
 import { SUBJECT_KINDS } from '../../site/subjects/core/model';
 import type { Viewer } from '../../site/subjects/viewer';
+import { pace } from './pace';
 
 const contents = z.object({
   /** When the viewer's access was checked. */
   openedAt: z.number(),
   /** A keyed hash of the snapshots behind the view. */
   hash: z.string(),
+  pace: z.optional(pace),
   panel: z.optional(
     z.object({
       subject: z.object({

@@ -14,7 +14,7 @@ type Deps = WatchDeps & Pick<Services, 'jira' | 'confluence'>;
 export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
   const { clock } = deps;
   const watch = createWatch(deps);
-  const { versions, withNames, hashOf, holdOf } = watch;
+  const { readVersion, respondWith, withNames, hashOf, holdOf } = watch;
 
   async function openPanel(viewer: Viewer) {
     const opened = await openSubject(deps, viewer);
@@ -44,18 +44,18 @@ export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
         const openedAt = clock.now();
         // The snapshots are read before the view, so that the next poll finds any change in between.
         const [shown, snapshots] = await Promise.all([
-          versions.read(viewer, version),
+          readVersion(viewer, version),
           Promise.all(engines.map((engine) => engine.inboxSnapshot(viewer))),
         ]);
         const hash = await hashOf(snapshots);
         const size = snapshots.reduce((sum, each) => sum + each.size, 0);
-        if (shown?.hash === hash) return answered({ version, size });
+        if (shown?.hash === hash) return answered({ ...(await respondWith(viewer, shown)), size });
         const held = await holdOf(version);
         if (held !== undefined) return answered({ ...held, size });
         const joined = await joinInboxes(engines, viewer);
         if (!joined.ok) return joined;
         const view = await withNames(joined.value);
-        return answered({ view, size, version: await versions.write(viewer, { openedAt, hash }) });
+        return answered({ ...(await respondWith(viewer, { openedAt, hash, pace: shown?.pace })), view, size });
       },
     }),
   };

@@ -41,6 +41,12 @@ const LONGEST_INBOX_POLL_MS = 10 * MINUTE_MS;
 export const inboxPollAfterMs = (size: number, idleMs: number): number | false =>
   pollAfterMs(Math.min(LONGEST_INBOX_POLL_MS, Math.max(QUIET_POLL_MS, size * MS_PER_RECORD)), idleMs);
 
+const LONGEST_SLOWED_MS = 2 * MINUTE_MS;
+
+/** Applies the `slowdown` that Baton asks for while many pages are open on the site. */
+export const slowedMs = (ms: number | false, slowdown = 1): number | false =>
+  ms && Math.max(ms, Math.min(ms * slowdown, LONGEST_SLOWED_MS));
+
 /** Without a version, every poll calls Jira or Confluence, so a page polls rarely after a refusal. */
 export const refusedPollAfterMs = (idleMs: number): number | false => pollAfterMs(ACTIVE_MS, idleMs);
 

@@ -2,7 +2,7 @@ import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import type { Answer, InboxView, Names, PanelView, SignOffsView, WatchResponse } from '../../../../src/app/contract';
 import { ask, outdate, queries } from '../api';
 import { polledOn } from './polled';
-import { pollAfterMs, RECOVERY_MS, refusedPollAfterMs, watchReturnAfterMs } from './schedule';
+import { pollAfterMs, RECOVERY_MS, refusedPollAfterMs, slowedMs, watchReturnAfterMs } from './schedule';
 
 export type Views = {
   'panel/watch': PanelView;
@@ -43,7 +43,7 @@ export function useWatched<C extends WatchCall>(
 ): UseQueryResult<Answer<Shown<Views[C]>>> {
   function waitMs({ data }: { data?: Answer<Shown<Views[C]>> }, idleMs: number): number | false {
     if (data?.ok && data.value.heldUntil !== undefined) return pollAfterMs(RECOVERY_MS, idleMs);
-    if (data?.ok && data.value.version !== undefined) return afterMs(data.value, idleMs);
+    if (data?.ok && data.value.version !== undefined) return slowedMs(afterMs(data.value, idleMs), data.value.slowdown);
     return !options.pollsOnlyWithVersion && refusedPollAfterMs(idleMs);
   }
   function returnAfterMs(state: { data?: Answer<Shown<Views[C]>> }): number {

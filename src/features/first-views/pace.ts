@@ -1,0 +1,38 @@
+import * as z from 'zod/mini';
+import type { Ports } from '../../base/ports';
+import { MINUTE_MS } from '../../base/shared/durations';
+
+/** A page's waits between polls are multiplied by `slowdown`. `countedAt` is when the page was last counted as open. */
+export const pace = z.object({ slowdown: z.number(), countedAt: z.number() });
+export type Pace = Readonly<z.output<typeof pace>>;
+
+/**
+ * An open page reads about 40 of the 4,000 units that Forge's store allows a site each minute. More pages than this
+ * share the same units, so that watching doesn't crowd out deciding.
+ */
+export const FULL_SPEED_PAGES = 25;
+const MAX_SLOWDOWN = 20;
+
+const KEY = 'open-pages';
+const TTL_SECONDS = 600;
+const stored = z.object({ v: z.literal(1), count: z.number(), at: z.number() });
+
+/**
+ * Returns the pace for a page's next polls. Each page adds itself once a minute to a count that fades at the same rate.
+ * The count is an estimate, so a write that loses a race isn't repeated.
+ */
+export async function nextPace(
+  { store, clock }: Pick<Ports, 'store' | 'clock'>,
+  last: Pace | undefined,
+): Promise<Pace> {
+  const at = clock.now();
+  if (last !== undefined && at - last.countedAt < MINUTE_MS) return last;
+  const { data } = stored.safeParse((await store.getMany([{ key: KEY }])).get(KEY));
+  const count = data === undefined ? 0 : data.count * Math.exp(Math.min(0, data.at - at) / MINUTE_MS);
+  if (last !== undefined) {
+    // A slowed page comes less often, so it counts for more. One that was hidden for long must not.
+    const minutes = Math.min((at - last.countedAt) / MINUTE_MS, last.slowdown, 2);
+    await store.setMany([{ key: KEY, value: { v: 1, count: count + minutes, at } }], TTL_SECONDS);
+  }
+  return { slowdown: Math.min(MAX_SLOWDOWN, Math.max(1, count / FULL_SPEED_PAGES)), countedAt: at };
+}
