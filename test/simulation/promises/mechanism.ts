@@ -41,8 +41,10 @@ function routePromises(row: StoredRow, handle: string, evidence: Evidence): stri
 /** If a fault has delayed a notice's email until its cause has ended, that email would be untrue. */
 const isResolved = ({ slack }: StoredRow, { messages, work }: Evidence): boolean =>
   [...messages, ...work.messages].some(
-    ({ channel, ts, headline }) =>
-      channel === slack?.posted?.channel && ts === slack.posted.ts && headline === 'Resolved',
+    ({ channel, ts, versions }) =>
+      channel === slack?.posted?.channel &&
+      ts === slack.posted.ts &&
+      versions().some(({ text }) => text.includes('Resolved:')),
   );
 
 /** The longest pause before a failed task runs again. */
