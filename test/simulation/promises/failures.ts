@@ -1,4 +1,4 @@
-import { accountOf, emailOf, handleOf } from '../cast';
+import { ADMIN, accountOf, emailOf, handleOf } from '../cast';
 import type { Day } from '../day-log';
 import type { StoredRow } from '../records';
 import { delegatesOf, mayHaveStandIn } from '../routing/people';
@@ -28,7 +28,7 @@ const unaskedIn = ({ records }: Evidence): readonly StoredRow[] =>
 export const unaskedPromises = (evidence: Evidence): string[] =>
   unaskedIn(evidence).flatMap((row) => {
     const responsible = responsibleFor(row, evidence).filter((each) => each !== row.recipient);
-    const mayBeWarned = [...responsible, ...otherStandIns(row, evidence), ...delegatesOfAbsentLeads(row, evidence)];
+    const mayBeWarned = [...responsible, ...otherStandIns(row, evidence), ...standInsOfAbsentLeads(row, evidence)];
     return responsible.length === 0 || mayBeWarned.some((each) => isWarned(each, row, evidence))
       ? []
       : [`failures: ${handleOf(row.recipient ?? '')} wasn’t reached by ${row.key}, and no one was told`];
@@ -63,11 +63,14 @@ function responsibleFor({ approvalId, step, recipient }: StoredRow, { cases, day
   return leads.includes(recipient ?? '') ? [] : leads;
 }
 
-function delegatesOfAbsentLeads({ approvalId, createdAt, reported }: StoredRow, { cases, day }: Evidence): string[] {
+/** An absent lead's delegates stand in for them. If none of those is sure to be there, the site's contact may. */
+function standInsOfAbsentLeads({ approvalId, createdAt, reported }: StoredRow, { cases, day }: Evidence): string[] {
   if (cases.some(({ kept }) => kept.key === approvalId)) return [];
+  const mayBeAbsent = (handle: string) => mayHaveStandIn(day, handle, createdAt, reported?.at ?? createdAt);
   return day.routing.pools
-    .filter(({ lead }) => mayHaveStandIn(day, lead, createdAt, reported?.at ?? createdAt))
-    .flatMap(({ lead }) => delegatesOf(day, lead).map(accountOf));
+    .filter(({ lead }) => mayBeAbsent(lead))
+    .map(({ lead }) => delegatesOf(day, lead))
+    .flatMap((delegates) => [...delegates.map(accountOf), ...(delegates.every(mayBeAbsent) ? [ADMIN] : [])]);
 }
 
 /** The others who got the same question in place of an absent lead. */
