@@ -2,6 +2,7 @@ import type { Day } from '../../day-log';
 import { brokenOf, inEachCase, isChoice, LAG_MS, type WorkCase, type WorkEvent, type WorkEvidence } from '../evidence';
 import type { Position } from '../log';
 import type { StoredAssignment } from '../records';
+import { ruleAt } from '../rules';
 
 /**
  * Checks that the most restrictive setting wins among the space's switch, the pool's switch and the rule's mode, and
@@ -49,7 +50,10 @@ export function isRightlyPaused(kept: StoredAssignment, day: Day): boolean {
   return isPaused(kept) && positionsOn(day, kept.routing ?? {}, now, now).some((each) => !each.includes('on'));
 }
 
-function pausePromises({ kept }: WorkCase, day: Day): string[] {
+function pausePromises(each: WorkCase, day: Day): string[] {
+  const { kept } = each;
   if (kept?.routing === undefined || (kept.holder ?? kept.closed ?? kept.postponed) !== undefined) return [];
-  return brokenOf({ 'is still paused': isPaused(kept) && !isRightlyPaused(kept, day) });
+  // After an edit, all the rules that the work matches may be off.
+  const hasRule = ruleAt(day, each, day.stage.now()) !== undefined;
+  return brokenOf({ 'is still paused': isPaused(kept) && !isRightlyPaused(kept, day) && hasRule });
 }
