@@ -5,8 +5,8 @@ import { ENOUGH_DAYS, testSeeds } from './days';
  * on a day. Extra days then make up for what is missing, so an outdated list only costs time.
  */
 const EVENTFUL_DAYS = [
-  122, 133, 136, 161, 265, 329, 344, 372, 378, 396, 404, 419, 479, 494, 495, 593, 595, 602, 605, 650, 659, 686, 694,
-  695, 727, 733, 738, 761, 763, 775, 787, 818, 847, 918, 922, 946, 968,
+  10, 12, 13, 24, 103, 151, 181, 211, 217, 219, 238, 316, 322, 336, 419, 442, 448, 519, 544, 546, 623, 624, 659, 666,
+  669, 722, 730, 739, 775, 876, 907, 961, 973, 994,
 ];
 
 testSeeds(EVENTFUL_DAYS, ENOUGH_DAYS);
