@@ -48,13 +48,14 @@ export async function bundleAsks(
   const paged = new Set(
     steps.filter(({ transition }) => transition.next.search?.paging).map(({ stored }) => stored.id),
   );
+  const mostSinglesIn = (list: readonly NewAsk[]): number => (list.some(({ id }) => paged.has(id)) ? 1 : SINGLE_ASKS);
+  const isBulk = (id: string): boolean => changed.size >= BULK_CHANGES && changed.has(id);
 
   async function bundleFor(list: readonly NewAsk[]): Promise<string | undefined> {
     const [first] = list;
     if (first === undefined) return undefined;
     const isChange = changed.has(first.id);
-    const mostSingles = list.some(({ id }) => paged.has(id)) ? 1 : SINGLE_ASKS;
-    const isFew = list.length <= mostSingles && !(isChange && changed.size >= BULK_CHANGES);
+    const isFew = list.length <= mostSinglesIn(list) && !isBulk(first.id);
     if (isFew && (first.isOnCall || !isChange)) return undefined;
     const members = list.map((each) => ({ id: each.id, round: each.ask.round }));
     const draft = { id: ids.next('bdl'), kind: first.ask.kind, to: first.ask.to, members, isChange };

@@ -7,7 +7,7 @@ import { reasonOf } from '../retries';
 import { formTexts } from '../texts/form';
 import { Field, type Option, SelectField } from '../ui/field';
 import { bind, type Labels } from './fields';
-import { type FormPart } from './part';
+import type { FormPart } from './part';
 import { useIsForPages, useSource } from './source';
 
 const texts = formTexts.fields;
