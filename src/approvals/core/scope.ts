@@ -1,4 +1,4 @@
-import { type Condition, holds, namesUnknownSpace } from '../../site/subjects/core/condition';
+import { type Condition, type FactCondition, holds, namesUnknownSpace } from '../../site/subjects/core/condition';
 import { SUBJECT_KINDS, type Subject } from '../../site/subjects/core/model';
 import {
   type NamedSpaces,
@@ -76,8 +76,6 @@ function outcomesOf(condition: Condition, subjects: Subjects): Outcomes {
 
 export const isFactOf = (kind: Subject['kind'], fact: string): boolean =>
   fact === 'label' || kind === (fact === 'space' ? 'page' : 'work-item');
-
-export type FactCondition = Extract<Condition, { readonly fact: string }>;
 
 function outcomesOfFact(condition: FactCondition, { kind, scope }: Subjects): Outcomes {
   const { fact } = condition;

@@ -1,10 +1,10 @@
 import { isCustomField } from '../../../site/subjects/core/changelog';
-import { type Condition, spacesNamedBy } from '../../../site/subjects/core/condition';
+import { type Condition, type FactCondition, spacesNamedBy } from '../../../site/subjects/core/condition';
 import { fieldOf } from '../../../site/subjects/core/fact-fields';
 import { isTranslated } from '../../../site/subjects/core/naming';
 import { type NamedSpaces, spacesOf } from '../../../site/subjects/core/spaces';
 import type { Definition } from '../definition';
-import { type FactCondition, isFactOf, spacesIn } from '../scope';
+import { isFactOf, spacesIn } from '../scope';
 
 /** `true` matches every work item, and `false` none. */
 export type Jql = string | boolean;

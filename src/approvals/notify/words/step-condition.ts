@@ -1,11 +1,11 @@
 import { list } from '../../../base/shared/format';
-import { type Condition, factsOf } from '../../../site/subjects/core/condition';
+import { type Condition, type FactCondition, factsOf } from '../../../site/subjects/core/condition';
 import { formatValue } from '../../../site/subjects/core/format-value';
 import type { SubjectState } from '../../../site/subjects/core/model';
 import { nameOf, toSingleLine } from '../../core/content/field-text';
 import { readValues } from '../../core/content/fields';
 import type { FieldValue } from '../../core/model';
-import { type FactCondition, isFactOf } from '../../core/scope';
+import { isFactOf } from '../../core/scope';
 
 /** "Only if Amount is at least 5,000. Skipped for now: Amount is 4,800." The values can contain a `personToken`. */
 export function stepConditionText(when: Condition, state: SubjectState, isSkipped: boolean): string {
