@@ -1,6 +1,6 @@
 import type { Instant } from '../../base/shared/brand';
 import { HOUR_MS, MINUTE_MS } from '../../base/shared/durations';
-import type { Digest } from './digest';
+import type { Digest } from './digest/digest';
 import type { Mechanism } from './mechanism';
 import type { Notification } from './model';
 

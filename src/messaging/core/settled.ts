@@ -1,6 +1,6 @@
 import type { Instant } from '../../base/shared/brand';
 import { TOLD_IN_CHANNEL } from './channel';
-import { DEACTIVATED } from './digest';
+import { DEACTIVATED } from './digest/digest';
 import type { Notification, PlannedNotification, Reason } from './model';
 import type { Snapshot } from './notifier';
 import { replacesLost, revive, suppress } from './progress';

@@ -4,7 +4,7 @@ import type { EntityWrite, Store, StoreRef } from '../../base/ports';
 import type { AccountId, Instant, PersonId } from '../../base/shared/brand';
 import { readOrThrow } from '../../base/shared/parse';
 import { NEVER, timeOfDay } from '../../base/time/instant';
-import { digestDueOf } from '../core/digest';
+import { digestDueOf } from '../core/digest/digest';
 import { MECHANISMS } from '../core/mechanism';
 import { type Preferences, quietUntil } from '../core/quiet';
 

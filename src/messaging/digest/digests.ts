@@ -11,8 +11,8 @@ import {
   markDigestDelivered,
   markDigestFailed,
   nextDigestStep,
-} from '../core/digest';
-import { nextDayAfter } from '../core/digest-plan';
+} from '../core/digest/digest';
+import { nextDayAfter } from '../core/digest/plan';
 import { type MechanismPolicy, routeFor } from '../core/mechanism';
 import { STALLED } from '../core/stall';
 import type { Outages } from '../delivery/failures/outages';

@@ -1,6 +1,6 @@
 import { APP_NAME } from '../../base/app-names';
 import type { AccountId, Instant } from '../../base/shared/brand';
-import { DEACTIVATED, type Digest, type DigestOutcome } from '../core/digest';
+import { DEACTIVATED, type Digest, type DigestOutcome } from '../core/digest/digest';
 import type { DeliveryProgress, Notification, PlannedNotification } from '../core/model';
 import { DIGEST_RECORD } from '../core/model';
 import { NOT_SEEN } from '../core/next-action';

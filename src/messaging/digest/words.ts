@@ -1,6 +1,6 @@
 import { APP_COMMAND } from '../../base/app-names';
-import type { DigestOutcome, DigestPlan } from '../core/digest';
-import { quietEndFor } from '../core/digest-plan';
+import type { DigestOutcome, DigestPlan } from '../core/digest/digest';
+import { quietEndFor } from '../core/digest/plan';
 import type { Reason } from '../core/model';
 import type { Preferences } from '../core/quiet';
 import { type DigestContent, type DueCategory, SHOWN_IN_DIGEST } from './content';

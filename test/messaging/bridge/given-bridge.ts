@@ -33,7 +33,7 @@ import type { SlackEngine } from '../../../src/messaging/bridge/engine';
 import { createPauseTexts } from '../../../src/messaging/bridge/pause';
 import { type SlackTask, slackTask } from '../../../src/messaging/bridge/requests/tasks';
 import type { SlackBehavior } from '../../../src/messaging/core/delivery';
-import type { DigestPlan } from '../../../src/messaging/core/digest';
+import type { DigestPlan } from '../../../src/messaging/core/digest/digest';
 import type { Notification } from '../../../src/messaging/core/model';
 import type { Preferences } from '../../../src/messaging/core/quiet';
 import { createInboxOf } from '../../../src/messaging/delivery/inbox';

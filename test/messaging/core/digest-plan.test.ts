@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { loadWallClock } from '../../../src/base/time/wall-clock';
-import type { Digest, DigestRun, PlannedDigest } from '../../../src/messaging/core/digest';
-import { applyDigestPlan, quietEndFor } from '../../../src/messaging/core/digest-plan';
+import type { Digest, DigestRun, PlannedDigest } from '../../../src/messaging/core/digest/digest';
+import { applyDigestPlan, quietEndFor } from '../../../src/messaging/core/digest/plan';
 
 const wallClock = await loadWallClock();
 const at = (text: string) => Date.parse(`2026-03-${text}:00Z`);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { toTask } from '../../../src/approvals/slack/inbox';
 import { PermanentError, TransientError, UnknownOutcomeError } from '../../../src/base/shared/errors';
 import { loadWallClock } from '../../../src/base/time/wall-clock';
-import type { Digest } from '../../../src/messaging/core/digest';
+import type { Digest } from '../../../src/messaging/core/digest/digest';
 import type { MechanismPolicy } from '../../../src/messaging/core/mechanism';
 import type { QuietHours } from '../../../src/messaging/core/quiet';
 import { createPreferences } from '../../../src/messaging/delivery/preferences';

@@ -1,6 +1,6 @@
 import { type AccountId, isExternal, type PersonId } from '../../../base/shared/brand';
 import { PermanentError } from '../../../base/shared/errors';
-import { DEACTIVATED } from '../../../messaging/core/digest';
+import { DEACTIVATED } from '../../../messaging/core/digest/digest';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import type { Snapshot } from '../../../messaging/core/notifier';
 import { ONLY_PORTAL } from '../../../messaging/core/settled';

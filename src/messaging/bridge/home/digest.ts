@@ -3,7 +3,7 @@ import { err, ok, type Result } from '../../../base/shared/result';
 import { DIGEST_FORM } from '../../blocks/actions';
 import { label, section, slackDate } from '../../blocks/elements';
 import { escapeMrkdwn } from '../../blocks/limits';
-import type { DigestPlan } from '../../core/digest';
+import type { DigestPlan } from '../../core/digest/digest';
 import type { Preferences } from '../../core/quiet';
 import { DAY_NAMES, outcomeText, pausedText, planText, quietNote } from '../../digest/words';
 import { type FormEntries, type FormFaults, input, timeIn, title } from '../views';

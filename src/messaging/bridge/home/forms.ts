@@ -5,7 +5,7 @@ import type { SlackClient } from '../../../clients/slack/client';
 import { TIMEOUT_MS } from '../../../clients/slack/timeouts';
 import { DELEGATE_FORM, DELEGATE_HERE_FORM, DIGEST_FORM, OWN_FORMS, SETTINGS_FORM } from '../../blocks/actions';
 import { label, section } from '../../blocks/elements';
-import type { DigestPlan } from '../../core/digest';
+import type { DigestPlan } from '../../core/digest/digest';
 import type { Preferences, QuietHours } from '../../core/quiet';
 import { quietNote } from '../../digest/words';
 import type { Connection } from '../../workspaces/model';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { APP_COMMAND } from '../../../../src/base/app-names';
 import { digestText } from '../../../../src/messaging/bridge/home/digest';
-import type { Digest } from '../../../../src/messaging/core/digest';
+import type { Digest } from '../../../../src/messaging/core/digest/digest';
 import type { Preferences } from '../../../../src/messaging/core/quiet';
 import { BEN } from '../../../support/builders';
 import { NOW } from '../../../support/slack-requests';

@@ -1,9 +1,9 @@
-import { type Claim, isHeld, takeClaim } from '../../base/ledger/claim';
-import type { RetryDecision } from '../../base/ledger/judge';
-import type { Instant } from '../../base/shared/brand';
-import type { DeliveryRoute } from './mechanism';
-import type { Reason } from './model';
-import { NOT_SEEN } from './next-action';
+import { type Claim, isHeld, takeClaim } from '../../../base/ledger/claim';
+import type { RetryDecision } from '../../../base/ledger/judge';
+import type { Instant } from '../../../base/shared/brand';
+import type { DeliveryRoute } from '../mechanism';
+import type { Reason } from '../model';
+import { NOT_SEEN } from '../next-action';
 
 /** `at` is `HH:MM` in the person's time zone; `days` are 1 (Monday) to 7. */
 export type DigestPlan = { readonly at: string; readonly days: readonly number[] };

@@ -1,7 +1,7 @@
-import type { Instant } from '../../base/shared/brand';
-import type { WallClock } from '../../base/time/wall-clock';
+import type { Instant } from '../../../base/shared/brand';
+import type { WallClock } from '../../../base/time/wall-clock';
+import { type Preferences, quietUntil } from '../quiet';
 import { type Digest, type DigestPlan, type DigestRun, isInProgress, lastDeliveredAt } from './digest';
-import { type Preferences, quietUntil } from './quiet';
 
 type DigestChoice = { readonly timeZone: string; readonly plan: DigestPlan | undefined };
 
