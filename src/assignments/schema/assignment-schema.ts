@@ -188,7 +188,7 @@ export const search = z.object({
   askedIn: z.optional(z.object({ pool: z.string(), isOnCall: flag })),
   /** The previous holder, who gets the work item back if they can take it. */
   formerHolder: maybeAccount,
-  /** A person's removal of the assignee. It stands if the rule that matches by now doesn't take work back. */
+  /** A person's removal of the assignee. It stands if the rule that now matches doesn't take work back. */
   release: z.optional(z.object({ at: instant, by: maybeAccount })),
   /** The suggested person, if the lead didn't decide in time. From then on, the search makes offers. */
   unconfirmed: maybeAccount,

@@ -7,11 +7,12 @@ export const pace = z.object({ slowdown: z.number(), countedAt: z.number() });
 export type Pace = Readonly<z.output<typeof pace>>;
 
 /**
- * An open page reads about 40 of the 4,000 units that Forge's store allows a site each minute. More pages than this
- * share the same units, so that watching doesn't crowd out deciding.
+ * An open page reads about 40 of the 4,000 units that Forge's store allows a site each minute. Above this number of
+ * pages, all of them poll more slowly, which leaves units for decisions.
  */
 export const FULL_SPEED_PAGES = 25;
 const MAX_SLOWDOWN = 20;
+const MAX_COUNTED_MINUTES = 2;
 
 const KEY = 'open-pages';
 const TTL_SECONDS = 600;
@@ -30,8 +31,8 @@ export async function nextPace(
   const { data } = stored.safeParse((await store.getMany([{ key: KEY }])).get(KEY));
   const count = data === undefined ? 0 : data.count * Math.exp(Math.min(0, data.at - at) / MINUTE_MS);
   if (last !== undefined) {
-    // A slowed page comes less often, so it counts for more. One that was hidden for long must not.
-    const minutes = Math.min((at - last.countedAt) / MINUTE_MS, last.slowdown, 2);
+    // A slowed page reports less often, so each report weighs more. The caps leave out the time that a page was hidden.
+    const minutes = Math.min((at - last.countedAt) / MINUTE_MS, last.slowdown, MAX_COUNTED_MINUTES);
     await store.setMany([{ key: KEY, value: { v: 1, count: count + minutes, at } }], TTL_SECONDS);
   }
   return { slowdown: Math.min(MAX_SLOWDOWN, Math.max(1, count / FULL_SPEED_PAGES)), countedAt: at };
