@@ -6,12 +6,12 @@ it('spends no REST points on edits to fields that no rule tests', async () => {
 });
 
 it('reroutes a bulk change of the priority within two minutes, in a few messages', async () => {
-  const { moved, seconds, messages, points } = await simulateBulkChange(150);
+  const { moved, seconds, messages, points } = await simulateBulkChange(300);
 
-  expect(moved).toBe(150);
+  expect(moved).toBe(300);
   expect(seconds).toBeLessThanOrEqual(120);
   expect(messages).toBeLessThanOrEqual(2);
-  expect(points / 150).toBeLessThanOrEqual(BULK_POINTS);
+  expect(points / 300).toBeLessThanOrEqual(BULK_POINTS);
 });
 
 it('does not rewrite waiting work while nothing changes', async () => {
