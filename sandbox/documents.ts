@@ -22,7 +22,10 @@ export type Documents = {
   close(): void;
 };
 
-/** `path`: a file, or `:memory:`. Changes are stored before a call returns. Values are copied. */
+/** A document's JSON. It is parsed on the first read, and all readers share the `value`. */
+type Row = { readonly text: string; value?: unknown };
+
+/** `path`: a file, or `:memory:`. Changes are stored before a call returns. Values are copied and frozen. */
 export function openDocuments(path: string): Documents {
   const database = new DatabaseSync(path);
   database.exec(`
@@ -46,34 +49,34 @@ export function openDocuments(path: string): Documents {
     'INSERT INTO counter (name, value) VALUES (?, 1) ON CONFLICT (name) DO UPDATE SET value = value + 1 RETURNING value',
   );
 
-  /** Reads far outnumber writes, so each collection's JSON is also kept in memory. */
-  const loaded = new Map<string, Map<string, string>>();
-  function textsOf(name: string): Map<string, string> {
-    const texts = loaded.get(name) ?? new Map(list.all(name).map((row) => [String(row.id), String(row.value)]));
-    loaded.set(name, texts);
-    return texts;
+  /** Reads far outnumber writes, so each collection is also kept in memory. */
+  const loaded = new Map<string, Map<string, Row>>();
+  function rowsOf(name: string): Map<string, Row> {
+    const rows =
+      loaded.get(name) ?? new Map(list.all(name).map((row) => [String(row.id), { text: String(row.value) }]));
+    loaded.set(name, rows);
+    return rows;
   }
 
   function collection<T>(name: string): Collection<T> {
-    const entries = () => [...textsOf(name)].map(([id, text]): [string, T] => [id, JSON.parse(text) as T]);
     return {
       get(id) {
-        const text = textsOf(name).get(id);
-        return text === undefined ? undefined : (JSON.parse(text) as T);
+        const row = rowsOf(name).get(id);
+        return row && parsed<T>(row);
       },
       put(id, value) {
         const text = JSON.stringify(value);
-        if (textsOf(name).get(id) === text) return;
+        if (rowsOf(name).get(id)?.text === text) return;
         put.run(name, id, text);
-        textsOf(name).set(id, text);
+        rowsOf(name).set(id, { text });
       },
       delete(id) {
-        textsOf(name).delete(id);
+        rowsOf(name).delete(id);
         return remove.run(name, id).changes > 0;
       },
-      all: () => entries().map(([, value]) => value),
-      entries,
-      count: () => textsOf(name).size,
+      all: () => [...rowsOf(name).values()].map(parsed<T>),
+      entries: () => [...rowsOf(name)].map(([id, row]) => [id, parsed<T>(row)]),
+      count: () => rowsOf(name).size,
       clear() {
         empty.run(name);
         loaded.delete(name);
@@ -96,6 +99,16 @@ export function openDocuments(path: string): Documents {
     },
     close: () => database.close(),
   };
+}
+
+function parsed<T>(row: Row): T {
+  row.value ??= frozen(JSON.parse(row.text));
+  return row.value as T;
+}
+
+function frozen(value: unknown): unknown {
+  if (typeof value === 'object' && value !== null) for (const member of Object.values(value)) frozen(member);
+  return Object.freeze(value);
 }
 
 /** A `prepare` that compiles each statement once. */
