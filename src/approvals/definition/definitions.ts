@@ -275,6 +275,7 @@ export function createDefinitions(ports: ChangeLogPorts, vocabulary: Pick<Vocabu
     startedBy,
     relist,
     loadAll,
+    findAllActive,
     automaticFor,
     forSubject,
     offeredOn,

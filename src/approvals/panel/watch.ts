@@ -1,6 +1,6 @@
 import type { Store } from '../../base/ports';
 import { answered } from '../../base/shared/answer';
-import type { AccountId } from '../../base/shared/brand';
+import type { AccountId, DefinitionId } from '../../base/shared/brand';
 import { inParallel } from '../../base/shared/parallel';
 import type { FirstViews, PanelSnapshot } from '../../features/first-views/engine';
 import type { SubjectKey } from '../../site/subjects/core/model';
@@ -22,14 +22,16 @@ import { noSubject } from './viewer';
 type Deps = Pick<PanelContext, 'clock' | 'presentUnchecked' | 'connections'> & {
   store: Pick<Store, 'getMany'>;
   queries: Pick<ApprovalQueries, 'byIds'>;
-  definitions: Pick<Definitions, 'forSubject' | 'idsForSubject'>;
+  definitions: Pick<Definitions, 'idsForSubject' | 'findAllActive'>;
   upkeep: Pick<ApprovalUpkeep, 'catchUp'>;
   approvals: Pick<Approvals, 'queueRead'>;
 };
 
 type Snapshot = PanelSnapshot & {
   readonly stored: readonly StoredApproval[];
-  readonly content: Pick<SubjectView, 'approvals' | 'allowsDirect' | 'slackConnected' | 'isStartWaiting'>;
+  readonly content: Pick<SubjectView, 'approvals' | 'allowsDirect' | 'slackConnected' | 'isStartWaiting'> & {
+    readonly offered: readonly DefinitionId[];
+  };
 };
 
 /** Besides the pending approvals, each poll reads this many of the newest, which an undo or an edit may change. */
@@ -80,7 +82,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'pa
         kind: subject.kind,
         subject: { ...name, version: pageVersion },
         approvals: snapshot.content.approvals,
-        definitions: (await definitions.forSubject(subject)).map((definition) =>
+        definitions: (await definitions.findAllActive(snapshot.content.offered)).map((definition) =>
           toDefinitionSummary({ definition, state: 'active' }),
         ),
         allowsDirect: snapshot.content.allowsDirect,
