@@ -19,6 +19,7 @@ export type * from '../approvals/overview/all/contract';
 export type * from '../approvals/overview/space/contract';
 export type * from '../approvals/overview/times/contract';
 export type * from '../approvals/views/contract';
+export type * from '../approvals/views/editor-contract';
 export type * from '../assignments/events/reconcile/contract';
 export type * from '../assignments/panel/contract';
 export type * from '../assignments/settings/contract';

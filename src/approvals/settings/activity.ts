@@ -14,7 +14,7 @@ import { unlessRefused } from '../definition/space/spaces';
 import type { ViewerVisibility } from '../overview/search/visibility';
 import type { OpenApprovals } from '../store/list-queries';
 import type { ApprovalQueries } from '../store/store';
-import type { DefinitionActivity } from '../views/contract';
+import type { DefinitionActivity } from '../views/editor-contract';
 
 export type WarningDeps = Pick<Ports, 'store' | 'clock'> & { profiles: Pick<Profiles, 'load' | 'activeOf'> };
 

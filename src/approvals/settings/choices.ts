@@ -9,7 +9,7 @@ import type { Jira } from '../../clients/atlassian/jira/jira';
 import type { SlackProfileField } from '../../clients/slack/shapes';
 import { call } from '../../features/call';
 import type { Managers } from '../../messaging/workspaces/managers';
-import type { NamedChoice } from '../views/contract';
+import type { NamedChoice } from '../views/editor-contract';
 import { PEOPLE_FIELD_TYPES } from './approver-fields';
 
 export type EditorChoiceDeps = {

@@ -2,8 +2,8 @@ import { type Answer, answered } from '../../base/shared/answer';
 import { call } from '../../features/call';
 import type { TemplateStore } from '../../messaging/templates/store';
 import { GALLERY } from '../definition/gallery';
-import type { DefinitionRow, DefinitionView, GalleryItem } from '../views/contract';
 import { toDefinitionRow, toDefinitionView, toGalleryItem } from '../views/definition-view';
+import type { DefinitionRow, DefinitionView, GalleryItem } from '../views/editor-contract';
 import {
   archiveInput,
   checkInput,

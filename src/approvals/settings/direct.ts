@@ -3,7 +3,7 @@ import { type Answer, answered, refusedFor } from '../../base/shared/answer';
 import { call } from '../../features/call';
 import { checkDirectSettings } from '../definition/check/terms';
 import type { DirectSettingsStore } from '../definition/direct-settings';
-import type { DirectView } from '../views/contract';
+import type { DirectView } from '../views/editor-contract';
 
 export const directInput = z.object({ isOn: z.boolean(), details: z.array(z.string()), watched: z.array(z.string()) });
 

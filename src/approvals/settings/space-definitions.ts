@@ -25,6 +25,7 @@ import { deliveriesOf, isOffered, withoutPrivateChannels } from '../definition/s
 import { hasOldName } from '../definition/space/follow-spaces';
 import { allowsExternal, spacePolicy } from '../definition/space/policy';
 import { createListQueries } from '../store/list-queries';
+import { toDefinitionRow, toDefinitionView, toGalleryItem } from '../views/definition-view';
 import type {
   DefinitionActivity,
   DefinitionRow,
@@ -34,8 +35,7 @@ import type {
   SpaceChannels,
   SpaceDefinitionsView,
   SpacePolicy,
-} from '../views/contract';
-import { toDefinitionRow, toDefinitionView, toGalleryItem } from '../views/definition-view';
+} from '../views/editor-contract';
 import { type ActivityDeps, countByDefinition, type WarningDeps, warningsOn } from './activity';
 import { searchInput } from './choices';
 import {

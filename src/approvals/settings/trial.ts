@@ -17,7 +17,7 @@ import type { ApprovalUpkeep } from '../process/upkeep';
 import { definedStep, definedTerms } from '../schema/definition-contract';
 import type { Approvals } from '../store/approvals';
 import type { StoredApproval } from '../store/store';
-import type { TrialView } from '../views/contract';
+import type { TrialView } from '../views/editor-contract';
 import { requestId } from '../views/inputs';
 import { NO_SUCH_SUBJECT, refusedText } from '../views/words';
 

@@ -1,10 +1,7 @@
-import type { Plain } from '../../base/shared/answer';
 import type { NoticeView } from '../../features/history/contract';
 import type { DelegationView } from '../../site/people/core/delegation-view';
 import type { UnknownAccessReason } from '../../site/subjects/core/access';
-import type { DefinitionDraft, StepDefinition } from '../core/definition';
 import type { ApprovalOutcome, DecisionKind, DecisionSurface, Step } from '../core/model';
-import type { OwningSpace } from '../core/owning-space';
 import type { DecidingApproval } from '../core/verdict/verdict';
 
 export type DefinitionSummary = {
@@ -19,116 +16,6 @@ export type DefinitionSummary = {
   /** `isChosen` is set if the requester chooses the step's approvers. */
   steps: readonly { name: string; asks: string; quorum: string; together: boolean; isChosen?: true }[];
 };
-
-/** A definition as it is exported, imported and edited. A new one has no `id`. */
-export type DefinitionForm = Plain<Omit<DefinitionDraft, 'id'>>;
-
-/** The space whose admins manage a definition. */
-export type SpaceOfDefinition = OwningSpace;
-
-/** A definition in a settings list. `space` is omitted for a site definition. */
-export type DefinitionRow = DefinitionSummary & {
-  space?: SpaceOfDefinition;
-  startWhen?: DefinitionForm['startWhen'];
-  /** Who each step asks. */
-  flow: readonly Pick<DefinitionForm['steps'][number], 'asks' | 'together'>[];
-};
-
-export type GateChoice = Pick<DefinitionRow, 'id' | 'name' | 'description' | 'archived' | 'space'>;
-
-/** `chosen` is the definition of the saved workflow rule, if it still exists. */
-export type GateChoices = { definitions: readonly GateChoice[]; chosen?: GateChoice };
-
-export type DefinitionView = {
-  id: string;
-  version: number;
-  archived: boolean;
-  form: DefinitionForm;
-  space?: SpaceOfDefinition;
-};
-
-export type SpacePolicy = { allowsExternal: boolean };
-
-export type SpaceDefinitionsView = SpacePolicy & { space: SpaceOfDefinition; allowsDirect: boolean };
-
-/** A Slack workspace, with the channels that a space's admin can choose. */
-export type SpaceChannels = { teamId: string; name: string; channels: readonly NamedChoice[] };
-
-/** The settings of direct requests. `watched` are the fields that are watched besides the title and the text. */
-export type DirectView = { isOn: boolean; details: readonly string[]; watched: readonly string[] };
-
-export type GalleryItem = {
-  key: string;
-  title: string;
-  about: string;
-  /** The paths of fields that still have to be filled in, each with a prompt. */
-  blanks: readonly { field: string; choose: string }[];
-  form: DefinitionForm;
-};
-
-export type NamedChoice = { id: string; name: string };
-
-/** The result of a dry run, which sends and stores nothing. */
-export type DryRunView = {
-  subject: { key: string; title: string; url: string };
-  /** Why the approval could not be started. Empty if nothing prevents it. */
-  problems: readonly string[];
-  /** In a preview, the field errors that starting with this input would cause. Each problem is a complete sentence. */
-  faults?: readonly { field: string; problem: string }[];
-  automatic: { defined: boolean; applies: boolean };
-  steps: readonly {
-    name: string;
-    /** Steps with the same number run at the same time. */
-    group: number;
-    included: boolean;
-    /** Set if the requester has to choose the approvers, which is also the case while the step is skipped. */
-    isChosen?: true;
-    /** Such as `Only if Amount is at least 5,000. Skipped for now: Amount is 4,800.` */
-    condition?: HistoryText;
-    /** The quorum and the deadline as set in the definition. */
-    terms?: Plain<Pick<StepDefinition, 'quorum' | 'deadline'>>;
-    asks: string;
-    quorum: string;
-    /** Display text, such as `direct message` or `#releases in Acme`. */
-    where: string;
-    /** Even if the step uses a channel, people outside the channel's workspace are notified directly. */
-    people: readonly {
-      id: string;
-      delegates: readonly string[];
-      reachedBy: 'slack-message' | 'slack-channel' | 'email' | 'nobody';
-      /** Set if the person can't open the subject, and therefore cannot decide. */
-      cannotOpen?: boolean;
-      away?: AwayView;
-    }[];
-    excluded: readonly { id: string; because: string }[];
-    /** Explains why the step would be stuck. */
-    problem?: string;
-    /** The due date if the step opened now. */
-    dueAt?: number;
-    reminders: readonly number[];
-    escalations: readonly { at: number; to: string }[];
-  }[];
-};
-
-/**
- * `open` and `changedAt` are keyed by definition ID. `isCut` means that counting stopped early, so more approvals may
- * be open. `changedAt` has no entry for a version that changed nothing.
- */
-export type DefinitionActivity = {
-  open: Readonly<Record<string, number>>;
-  isCut: boolean;
-  changedAt: Readonly<Record<string, number>>;
-  /** The names of the deactivated people in each definition. */
-  deactivated: Readonly<Record<string, readonly string[]>>;
-  /** Why a space's definition can't start. */
-  problems: Readonly<Record<string, string>>;
-};
-
-/** A pending test is shown only to the admin who is asked to approve it. */
-export type TrialView =
-  | { state: 'none' }
-  | { state: 'waiting'; key: string; url: string; notice?: NoticeView }
-  | { state: 'decided'; via: DecisionSurface; isEmailChosen: boolean };
 
 export type DecisionView = {
   kind: DecisionKind;

@@ -1,6 +1,7 @@
 import type { Definition, StepDefinition } from '../core/definition';
 import type { GALLERY } from '../definition/gallery';
-import type { DefinitionForm, DefinitionRow, DefinitionSummary, DefinitionView, GalleryItem } from './contract';
+import type { DefinitionSummary } from './contract';
+import type { DefinitionForm, DefinitionRow, DefinitionView, GalleryItem } from './editor-contract';
 import { asksText, countIn, quorumText, scopeText } from './words';
 
 type StoredDefinition = { readonly definition: Definition; readonly state: 'active' | 'archived' };

@@ -8,8 +8,8 @@ import type { DryRun, DryRunProblem, DryRunStep } from '../core/dry-run';
 import { needsPeople } from '../core/steps/chosen';
 import { isNamingProblem, type NamingProblem } from '../core/steps/naming-problems';
 import { excludedText, stuckText } from '../core/words';
-import type { DryRunView } from './contract';
 import type { DeliveryPreview, PreviewDelivery } from './delivery-preview';
+import type { DryRunView } from './editor-contract';
 import { asksText, quorumText, refusedText, toAwayView } from './words';
 
 const MAX_CONCURRENT = 4;

@@ -4,7 +4,7 @@ import { inParallel } from '../../base/shared/parallel';
 import { call } from '../../features/call';
 import type { Definition } from '../core/definition';
 import type { ApprovalServices } from '../services';
-import type { GateChoice, GateChoices } from '../views/contract';
+import type { GateChoice, GateChoices } from '../views/editor-contract';
 
 const NOT_ADMIN = refused('Only a Jira admin or a space’s admin can set up this rule.');
 const MAX_CONCURRENT = 4;
