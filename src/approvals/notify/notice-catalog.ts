@@ -132,6 +132,14 @@ export const NOTICE_ENTRIES = {
     body: '{{#approver}}{{approver}} couldn’t open this {{item}}.{{/approver}}{{^approver}}Not all approvers could open this {{item}}. The approval shows who.{{/approver}} Give them access, or ask an admin to choose another approver.',
     example: OPEN,
   },
+  'moderator-no-access': {
+    name: 'Moderator has no access',
+    reader: 'Requester',
+    variables: [...COMMON, 'moderator'],
+    label: 'Access needed',
+    body: 'All votes are in, but {{moderator}} couldn’t open this {{item}}. Give them access and remind them, or ask an admin to close the vote.',
+    example: OPEN,
+  },
   unavailable: {
     name: 'Approver not available',
     reader: 'Requester',

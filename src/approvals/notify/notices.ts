@@ -9,7 +9,7 @@ import type { Approval, Approver, Step } from '../core/model';
 import { isFormerAddress } from '../core/steps/eligibility';
 import { actingRequester, isPortalRequest } from '../core/steps/stand-in';
 import { changeRequestIn, isUndecided } from '../core/steps/steps';
-import { awaitsModerator, lastAnswerIn } from '../core/steps/vote';
+import { lastAnswerIn } from '../core/steps/vote';
 import { actionFailed, notDelivered, wrongMark } from './messages/failure';
 import { type ApprovalMessage, type MessageSource, say, stepFacts } from './messages/message';
 import {
@@ -36,7 +36,7 @@ import {
 import { outcomeMessage } from './messages/outcome';
 import { withoutOwnDecision } from './messages/request';
 import { isOverFor, placesOf } from './planning/closing';
-import { ENDS, type NoticeEnd } from './planning/notice-ends';
+import { ENDS, isTurnOver, type NoticeEnd } from './planning/notice-ends';
 
 type Check = (approval: Approval, notice: PlannedNotification) => boolean;
 type AskedPeopleSelector = (approval: Approval, notice: PlannedNotification) => readonly PersonId[];
@@ -126,12 +126,7 @@ const NOTICES = {
   'vote-turn': {
     label: 'a vote that waits for its moderator',
     isKept: true,
-    isSettled(approval, notice) {
-      const step = approval.steps[notice.step];
-      if (step === undefined || !awaitsModerator(approval, step)) return true;
-      // A vote that is undone and cast again starts a new turn, with its own notice.
-      return step.vote?.moderator !== notice.recipient || notice.round < lastAnswerIn(step);
-    },
+    isSettled: isTurnOver,
     asks: ({ steps }, { step }) => [steps[step]?.vote?.moderator].filter((each) => each !== undefined),
     causeOf: ({ steps }, { step }) => steps[step] && lastAnswerIn(steps[step]),
     isAwaited: true,
@@ -248,6 +243,15 @@ const NOTICES = {
     content: withStepName((source) =>
       say(source, 'approver-no-access', { approver: approverIn(source.approval, source.row)?.id }),
     ),
+  },
+  'moderator-no-access': {
+    label: 'a moderator who can’t open the work item or page',
+    isKept: false,
+    isSettled: (approval, notice) => isTurnOver(approval, { ...notice, recipient: notice.failure?.recipient }),
+    hasDeadline: true,
+    asks: theRequester,
+    end: ENDS.moderatorWithoutAccess,
+    content: withStepName((source) => say(source, 'moderator-no-access', { moderator: source.row.failure?.recipient })),
   },
   // The reader's decision was refused, and Baton has no way to reply to the click.
   'decision-removed': {

@@ -5,7 +5,7 @@ import { isEscalationExhausted } from '../../core/deadlines/escalate';
 import { stepOverdueSince } from '../../core/deadlines/overdue';
 import type { Approval, Step } from '../../core/model';
 import { isUndecided, readersOf } from '../../core/steps/steps';
-import { awaitsModerator } from '../../core/steps/vote';
+import { awaitsModerator, lastAnswerIn } from '../../core/steps/vote';
 
 /** Says when a notice is resolved. Returns undefined if the notice reports no state of this approval. */
 export type NoticeEnd = (approval: Approval) => EndCheck | undefined;
@@ -39,6 +39,14 @@ const endsWithRequests =
 
 const isDone = ({ progress: { status } }: Notification): boolean => status !== 'pending' && status !== 'dead';
 
+/** Whether the vote no longer waits for the moderator who got this notice. */
+export function isTurnOver(approval: Approval, notice: PlannedNotification): boolean {
+  const step = approval.steps[notice.step];
+  if (step === undefined || !awaitsModerator(approval, step)) return true;
+  // A vote that is undone and cast again starts a new turn, with its own notice.
+  return step.vote?.moderator !== notice.recipient || notice.round < lastAnswerIn(step);
+}
+
 export const ENDS = {
   stuck: endsOnce(
     (_, step) => step?.status !== 'open' || (step.deadlock === undefined && !isEscalationExhausted(step)),
@@ -50,6 +58,12 @@ export const ENDS = {
   ),
   unreadable: endsOnce(({ status, unreadable }) => status !== 'pending' || unreadable === undefined),
   moderatorMissed: endsOnce((approval, step) => step === undefined || !awaitsModerator(approval, step)),
+  moderatorWithoutAccess:
+    (approval) =>
+    async ({ step, round, failure }, load) => {
+      const turn = { kind: 'notice', topic: 'vote-turn', step, round, recipient: failure?.recipient } as const;
+      return isTurnOver(approval, turn) || (await load([turn])).some(({ hidden }) => !hidden);
+    },
   undelivered: endsWithRequests(isDone),
   withoutAccess: endsWithRequests(
     ({ hidden, progress }) =>
