@@ -46,6 +46,24 @@ it('shows a decision from Slack within five seconds', async () => {
     .waitFor({ timeout: 2_500 });
 });
 
+it('waits longer between polls if Baton asks for it', async () => {
+  await opened.page.clock.install();
+  await opened.page.route('**/*', async (route) => {
+    if (!route.request().postData()?.includes('panel/watch')) return route.continue();
+    const { result } = await (await route.fetch()).json();
+    return route.fulfill({ json: { result: { ...result, value: { ...result.value, slowdown: 20 } } } });
+  });
+  const { page, calls } = await openPanel('ada');
+
+  await page.clock.fastForward(15_000);
+  await page.waitForTimeout(500);
+  expect(calls).toEqual(['panel/watch']);
+
+  await page.clock.fastForward(MINUTE_MS);
+  await expect.poll(() => calls).toEqual(['panel/watch', 'panel/watch']);
+  await page.unrouteAll({ behavior: 'wait' });
+});
+
 it('stops polling for an inactive viewer, and catches up when they return', async () => {
   await opened.page.clock.install();
   const { page, calls } = await openPanel('ada');

@@ -20,6 +20,7 @@ const stored = z.object({ v: z.literal(1), count: z.number(), at: z.number() });
 
 /**
  * Returns the pace for a page's next polls. Each page adds itself once a minute to a count that fades at the same rate.
+ * It starts with its first poll, because opening a page for a short look reads as much as a minute of polls.
  * The count is an estimate, so a write that loses a race isn't repeated.
  */
 export async function nextPace(
@@ -30,10 +31,9 @@ export async function nextPace(
   if (last !== undefined && at - last.countedAt < MINUTE_MS) return last;
   const { data } = stored.safeParse((await store.getMany([{ key: KEY }])).get(KEY));
   const count = data === undefined ? 0 : data.count * Math.exp(Math.min(0, data.at - at) / MINUTE_MS);
-  if (last !== undefined) {
-    // A slowed page reports less often, so each report weighs more. The caps leave out the time that a page was hidden.
-    const minutes = Math.min((at - last.countedAt) / MINUTE_MS, last.slowdown, MAX_COUNTED_MINUTES);
-    await store.setMany([{ key: KEY, value: { v: 1, count: count + minutes, at } }], TTL_SECONDS);
-  }
+  // A slowed page reports less often, so each report weighs more. The caps leave out the time that a page was hidden.
+  const minutes =
+    last === undefined ? 1 : Math.min((at - last.countedAt) / MINUTE_MS, last.slowdown, MAX_COUNTED_MINUTES);
+  await store.setMany([{ key: KEY, value: { v: 1, count: count + minutes, at } }], TTL_SECONDS);
   return { slowdown: Math.min(MAX_SLOWDOWN, Math.max(1, count / FULL_SPEED_PAGES)), countedAt: at };
 }

@@ -38,6 +38,20 @@ it('slows all pages in proportion to their number, until the others are closed',
   expect((await panel()).slowdown).toBeUndefined();
 });
 
+it('slows a page while many people take only a short look', async () => {
+  const story = await openStory();
+  const looks = Array.from({ length: 2 * FULL_SPEED_PAGES }, () => watchPanel(story, 'ben', SHOP_1));
+  for (const poll of looks) {
+    await poll();
+    await poll();
+    story.sandbox.clock.advance(100);
+  }
+  const panel = watchPanel(story, 'ada', SHOP_1);
+  await panel();
+
+  expect((await panel()).slowdown).toBeCloseTo(2, 0);
+});
+
 it('answers a poll although the page cannot be counted', async () => {
   const { story, panel } = await givenOpenPages(2);
   story.sandbox.faults.add([{ at: 'kvs:batch/set', kind: 'server-error', times: 9 }]);
