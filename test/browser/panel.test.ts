@@ -224,3 +224,18 @@ it('refuses the first decision after each edit, from a button or a dialog, and k
   await press(dialogOn(page), 'Reject');
   await page.getByRole('article').getByText('Too expensive').waitFor();
 });
+
+it.each([
+  ['does not ask', [step(['ben'])], 0],
+  ['asks', [step(['ben'], { name: 'First' }), step(['cleo'], { name: 'Second' })], 1],
+])('%s for the step of an added approver, depending on the number of steps', async (_, steps, pickers) => {
+  await company.define('Review', steps);
+  await company.start('Review');
+  const page = await openPanel('ada');
+
+  await press(page, 'More actions for Review');
+  await page.getByRole('menuitem', { name: 'Add an approver' }).press('Enter');
+
+  await dialogOn(page).getByRole('combobox', { name: 'New approver' }).waitFor();
+  expect(await dialogOn(page).getByLabel('Step', { exact: true }).count()).toBe(pickers);
+});

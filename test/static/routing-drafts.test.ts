@@ -14,12 +14,14 @@ import {
   catchAllFor,
   countChanges,
   draftOf,
+  hasOwnName,
   unusedKey,
   withAcceptance,
   withCondition,
   withRuleMoved,
   withStrategy,
 } from '../../static/app/src/routing/rules/draft';
+import { ruleSentence } from '../../static/app/src/texts/rules';
 
 const is = (fact: string, ...values: string[]): Condition => ({ op: 'is', fact, values });
 const BUG = is('type', 'Bug');
@@ -122,5 +124,20 @@ describe('a pool draft', () => {
 
   it('keeps a single entry when a group member is added directly', () => {
     expect(withDirectMembers(pool, ['tom']).people).toEqual([{ id: 'tom', skills: [], sharePercent: 100 }]);
+  });
+});
+
+describe('a rule without a condition', () => {
+  it.each([
+    ['For all work, ask the next person.', true],
+    ['For everything else, ask the next person.', false],
+  ])('reads “%s”', (text, isFirst) => {
+    expect(ruleSentence({ needsAcceptance: true, isFirst }, { strategy: 'the next person' }).join('')).toBe(text);
+  });
+
+  it('shows its name only if someone chose it', () => {
+    const rule = catchAllFor('pool-1');
+
+    expect([hasOwnName(rule, []), hasOwnName({ ...rule, name: 'Triage' }, [])]).toEqual([false, true]);
   });
 });
