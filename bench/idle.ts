@@ -14,6 +14,8 @@ async function idleWeek(approvals: number) {
   for (let n = 1; n <= approvals; n += 1) {
     await story.define(`Idle ${n}`, [step([], { asks: { type: 'group', groups: [GROUP] } })]);
     await story.start(`Idle ${n}`);
+    // Forge's store allows 1,000 requests a second.
+    story.sandbox.clock.advance(1_000);
   }
   await story.hours(1);
   const { usage } = await measured(story.sandbox, () => story.hours(DAYS * 24));
