@@ -22,7 +22,9 @@ const USED_EVERY_MS = 2 * MINUTE_MS;
 /** Makes the calls that Jira and the panel make when a work item is opened. Throws if a part fails to load. */
 export async function openPanel({ sandbox, call }: Company, subject: Subject, by: string): Promise<Shown<PanelView>> {
   if (subject.kind === 'work-item') await sandbox.issueStatus(subject.id, account(by));
-  const { view, version } = accepted(await call<WatchResponse<PanelView>>(by, subject, 'panel/watch'));
+  const { view, version } = accepted(
+    await call<WatchResponse<PanelView>>(by, subject, 'panel/watch', { isBrief: true }),
+  );
   if (!view?.approvals?.ok || (subject.kind === 'work-item' && !view.assignment?.ok)) {
     throw new Error(`the panel of ${subject.name} failed`);
   }
@@ -40,7 +42,9 @@ export function watchPanel(stage: Stage, { subject, first, onChange, ...visit }:
     first,
     waitMs: ({ view }, idleMs) => panelPollAfterMs(isAwaiting(view), idleMs),
     async read(version) {
-      const answer = accepted(await call<WatchResponse<PanelView>>(visit.by, subject, 'panel/watch', { version }));
+      const answer = accepted(
+        await call<WatchResponse<PanelView>>(visit.by, subject, 'panel/watch', { version, isBrief: true }),
+      );
       if (answer.view !== undefined) onChange?.(answer.view);
       return answer;
     },

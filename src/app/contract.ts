@@ -77,7 +77,7 @@ export type InboxView = { approvals: readonly InboxEntry[]; offers: readonly Off
 type FirstViews = {
   'panel/get': () => Answer<PanelView>;
   'inbox/get': () => Answer<InboxView>;
-  'panel/watch': (input: { version?: string }) => Answer<WatchResponse<PanelView>>;
+  'panel/watch': (input: { version?: string; isBrief?: boolean }) => Answer<WatchResponse<PanelView>>;
   'inbox/watch': (input: { version?: string }) => Answer<WatchResponse<InboxView>>;
 };
 

@@ -4,7 +4,8 @@ import { APP_ACCOUNT } from '../../sandbox/atlassian/people';
 import { createSandbox } from '../../sandbox/sandbox';
 import { REMOTE_WORK, withAuthor } from '../../sandbox/world/author';
 import { defaultWorld } from '../../sandbox/world/world';
-import { accepted, PEOPLE, SHOP_2, step, storyOf } from '../support/story';
+import { defineMany } from '../support/many-definitions';
+import { accepted, PEOPLE, RETURN_POLICY, SHOP_2, step, storyOf } from '../support/story';
 import { seriousFaults } from './axe';
 import { button } from './keys';
 import { addressOf, choose, dialogOn, focusOn, pageForEach, press, pressKeys } from './page';
@@ -268,4 +269,24 @@ it('shows the note above the buttons, and names a decision that got no answer', 
   await dialogOn(page).getByRole('textbox').fill('Too late');
   await press(dialogOn(page), 'Reject');
   await dialogOn(page).getByText('Couldn’t confirm your rejection').waitFor();
+});
+
+it.each<[string, Record<string, string>]>([
+  ['approval-context', { issueKey: 'SHOP-2' }],
+  ['approval-byline', { contentId: RETURN_POLICY.id }],
+])('loads the definitions in the dialog of %s if many apply', async (module, place) => {
+  const { page, sandbox } = opened;
+  const story = storyOf(sandbox);
+  await defineMany(story);
+  accepted(await story.admin('direct/save', { isOn: false }));
+  const loaded = page.waitForRequest((request) => request.postData()?.includes('approvals/list') === true);
+
+  const dialog = await openDialog(module, place);
+  await loaded;
+  await dialog.getByRole('combobox').fill('Review 17');
+  await dialog.getByRole('combobox').press('Enter');
+  await dialog.getByText('Ben Castle').waitFor();
+  await button(dialog, 'Request approval').press('Enter');
+
+  await page.getByRole('article', { name: 'Review 17' }).waitFor();
 });

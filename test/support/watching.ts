@@ -15,11 +15,11 @@ function frameOf({ sandbox }: Story, place: Place | undefined) {
 }
 
 /** Makes the calls of an open page. Each `poll` returns the answer with its REST points and the bytes that it read. */
-function watch<C extends keyof Views>(story: Story, functionKey: C, by: string, place?: Place) {
+function watch<C extends keyof Views>(story: Story, functionKey: C, by: string, place?: Place, input?: object) {
   const { sandbox } = story;
   let latest: string | undefined;
   return async function poll(version = latest) {
-    const call = { ...frameOf(story, place), functionKey, payload: { version }, accountId: accountId(by) };
+    const call = { ...frameOf(story, place), functionKey, payload: { ...input, version }, accountId: accountId(by) };
     const answer = accepted((await sandbox.invoke(call)) as Answer<WatchResponse<Views[C]>>);
     latest = answer.version;
     const cost = sandbox.invocations().findLast((each) => each.function === 'user-resolver');
@@ -27,7 +27,8 @@ function watch<C extends keyof Views>(story: Story, functionKey: C, by: string, 
   };
 }
 
-export const watchPanel = (story: Story, by: string, place: Place) => watch(story, 'panel/watch', by, place);
+export const watchPanel = (story: Story, by: string, place: Place, input?: { isBrief: boolean }) =>
+  watch(story, 'panel/watch', by, place, input);
 export const watchInbox = (story: Story, by: string) => watch(story, 'inbox/watch', by);
 
 export const approvalsIn = ({ view }: WatchResponse<PanelView>) =>

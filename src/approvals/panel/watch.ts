@@ -36,6 +36,8 @@ type Snapshot = PanelSnapshot & {
 
 /** Besides the pending approvals, each poll reads this many of the newest, which an undo or an edit may change. */
 const WATCHED_NEWEST = 2;
+/** A few definitions come with the panel, so that the request dialog opens at once. Many would slow down every view. */
+export const MAX_BRIEF_DEFINITIONS = 20;
 
 /** The approvals' part of `panel/watch`. */
 export function createPanelWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'panelSnapshot'> {
@@ -67,7 +69,7 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'pa
       return { content, rows };
     },
 
-    async openPanel(viewer, opened) {
+    async openPanel(viewer, opened, { isBrief }) {
       if (opened === undefined) return { part: { approvals: noSubject(viewer) }, content: null, rows: [] };
       const { subject, name, pageVersion, workItem } = opened;
       const { stored, ...snapshot } = await read(viewer.accountId, subject, async (each) =>
@@ -78,13 +80,15 @@ export function createPanelWatch(deps: Deps): Pick<FirstViews, 'openPanel' | 'pa
         const { toWorkItemState } = await import('../../site/subjects/reading/work-item');
         await deps.approvals.queueRead(staleApprovalIds(stored, toWorkItemState(workItem, ''), deps.clock.now()));
       }
+      const { offered } = snapshot.content;
+      const omitsDefinitions = (isBrief && offered.length > MAX_BRIEF_DEFINITIONS) || undefined;
+      const listed = omitsDefinitions ? [] : await definitions.findAllActive(offered);
       const view: SubjectView = {
         kind: subject.kind,
         subject: { ...name, version: pageVersion },
         approvals: snapshot.content.approvals,
-        definitions: (await definitions.findAllActive(snapshot.content.offered)).map((definition) =>
-          toDefinitionSummary({ definition, state: 'active' }),
-        ),
+        definitions: listed.map((definition) => toDefinitionSummary({ definition, state: 'active' })),
+        omitsDefinitions,
         allowsDirect: snapshot.content.allowsDirect,
         slackConnected: snapshot.content.slackConnected,
         isStartWaiting: snapshot.content.isStartWaiting,

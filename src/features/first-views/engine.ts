@@ -23,8 +23,15 @@ export type InboxSnapshot = Snapshot & { readonly size: number };
 export type FirstViews = {
   /** For `panel/get`. */
   panel(viewer: Viewer): Promise<object>;
-  /** For `panel/watch`, so it checks no further permissions. `opened` is undefined if the viewer can't open the subject. */
-  openPanel(viewer: Viewer, opened: OpenedSubject | undefined): Promise<PanelSnapshot & { readonly part: object }>;
+  /**
+   * For `panel/watch`, so it checks no further permissions. `opened` is undefined if the viewer can't open the subject.
+   * With `isBrief`, a long list that only a dialog needs is left out.
+   */
+  openPanel(
+    viewer: Viewer,
+    opened: OpenedSubject | undefined,
+    options: { readonly isBrief?: boolean },
+  ): Promise<PanelSnapshot & { readonly part: object }>;
   panelSnapshot(viewer: Viewer, subject: LocatedSubject): Promise<PanelSnapshot>;
   inbox(viewer: Viewer): Promise<Answer<object>>;
   inboxSnapshot(viewer: Viewer): Promise<InboxSnapshot>;

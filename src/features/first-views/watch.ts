@@ -1,3 +1,4 @@
+import * as z from 'zod/mini';
 import { type Answer, answered } from '../../base/shared/answer';
 import { openSubject } from '../../site/subjects/reading/opened-subject';
 import type { Viewer } from '../../site/subjects/viewer';
@@ -16,9 +17,11 @@ export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
   const watch = createWatch(deps);
   const { readVersion, respondWith, withNames, hashOf, holdOf } = watch;
 
-  async function openPanel(viewer: Viewer) {
+  async function openPanel(viewer: Viewer, isBrief: boolean | undefined) {
     const opened = await openSubject(deps, viewer);
-    const parts = await Promise.all(engines.map((engine) => ifAvailable(engine.openPanel(viewer, opened))));
+    const parts = await Promise.all(
+      engines.map((engine) => ifAvailable(engine.openPanel(viewer, opened, { isBrief }))),
+    );
     const view: object = Object.assign({}, ...parts.map((each) => each?.part));
     return { view, subject: opened?.subject, snapshots: parts };
   }
@@ -26,10 +29,10 @@ export function createWatchCalls(engines: readonly FirstViews[], deps: Deps) {
   return {
     'panel/watch': call({
       access: 'user',
-      input: watchInput,
-      async run({ version }, viewer): Promise<Answer<WatchResponse<object>>> {
+      input: z.extend(watchInput, { isBrief: z.optional(z.boolean()) }),
+      async run({ version, isBrief }, viewer): Promise<Answer<WatchResponse<object>>> {
         const { view, ...watched } = await watch.subject(viewer, version, {
-          open: () => openPanel(viewer),
+          open: () => openPanel(viewer, isBrief),
           snapshots: (subject) =>
             Promise.all(engines.map((engine) => ifAvailable(engine.panelSnapshot(viewer, subject)))),
         });

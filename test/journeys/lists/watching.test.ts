@@ -3,6 +3,7 @@ import { accountId } from '../../../sandbox/world/world';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../../src/base/shared/durations';
 import { inboxPollAfterMs } from '../../../static/app/src/polling/schedule';
 import { type Checkout, openCheckout } from '../../support/checkout';
+import { defineMany } from '../../support/many-definitions';
 import { accepted, openStory, PEOPLE, type Place, RETURN_POLICY, SHOP_1, SHOP_2, step } from '../../support/story';
 import { approvalsIn, assignmentIn, watchInbox, watchPanel } from '../../support/watching';
 
@@ -287,4 +288,20 @@ describe('My work', () => {
     expect(size).toBe(20);
     expect((bytes * HOUR_MS) / Number(inboxPollAfterMs(size, 0))).toBeLessThan(2_000_000);
   });
+});
+
+it.each([SHOP_1, RETURN_POLICY])('reads no definition for the brief panel of a $kind if many apply', async (place) => {
+  const story = await openStory();
+  async function open(input?: { isBrief: boolean }) {
+    const { view, bytes } = await watchPanel(story, 'ada', place, input)();
+    return { ...(view?.approvals && accepted(view.approvals)), bytes };
+  }
+  expect((await open({ isBrief: true })).definitions).toEqual((await story.look(place)).definitions);
+
+  await defineMany(story);
+
+  const [whole, brief] = [await open(), await open({ isBrief: true })];
+  expect(whole.definitions).toEqual((await story.look(place)).definitions);
+  expect(brief).toMatchObject({ definitions: [], omitsDefinitions: true });
+  expect(brief.bytes).toBeLessThan(whole.bytes / 2);
 });

@@ -21,10 +21,10 @@ type ApprovalRef = Pick<ApproverTurn, 'approvalId' | 'definitionName'>;
  */
 type Dialogs = {
   /**
-   * Request approval. Pass the `view` of the context's subject, or the ID of any other page, which the dialog then
-   * loads. `definitionId` is preselected. The result has no `change` if the viewer chose to see a running approval instead.
+   * Request approval. Without a `view`, the dialog loads the page with `pageId`, or else the context's subject.
+   * `definitionId` is preselected. The result has no `change` if the viewer chose to see a running approval instead.
    */
-  start: (input: { view: SubjectView } | { pageId: string; definitionId?: string }) => {
+  start: (input: { view: SubjectView } | { pageId?: string; definitionId?: string }) => {
     approvalId: string;
     change?: AppliedChange;
   };

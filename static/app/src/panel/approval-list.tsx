@@ -15,7 +15,7 @@ import styles from './panel.module.css';
 type Props = Pick<PanelView, 'names' | 'viewer'> & { view: SubjectView };
 
 export function ApprovalList({ view, names, viewer }: Props): ReactElement {
-  const { approvals, definitions, allowsDirect, kind, slackConnected, isStartWaiting } = view;
+  const { approvals, definitions, omitsDefinitions, allowsDirect, kind, slackConnected, isStartWaiting } = view;
   const people = usePeople(peopleIn(approvals), names);
   const { current, archived } = useMemo(() => sortApprovals(approvals), [approvals]);
   // A decided approval keeps its position, and a new one is added at the end.
@@ -23,10 +23,10 @@ export function ApprovalList({ view, names, viewer }: Props): ReactElement {
   const shown = rows.filter(({ isListed }) => isListed).map(({ item }) => item);
   const next = shown.find(findTurn);
   const focusCard = useFocusOnceShown();
-  const canStart = allowsDirect || definitions.length > 0;
+  const canStart = allowsDirect || omitsDefinitions || definitions.length > 0;
 
   function start(): void {
-    openDialog('start', { view }, (result) => {
+    openDialog('start', omitsDefinitions ? {} : { view }, (result) => {
       showChange(result?.change);
       focusCard(result?.approvalId);
     });

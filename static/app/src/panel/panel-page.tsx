@@ -17,7 +17,9 @@ import { useFirstVisit, useRefreshedAssignee, useWorkItemEdits } from './watch';
 
 /** The panel on a work item, also used for the byline of a Confluence page. */
 export function PanelPage(): ReactElement {
-  const panel = useWatched('panel/watch', ({ view }, idleMs) => panelPollAfterMs(isAwaiting(view), idleMs));
+  const panel = useWatched('panel/watch', ({ view }, idleMs) => panelPollAfterMs(isAwaiting(view), idleMs), {
+    inputOf: () => ({ isBrief: true }),
+  });
   const approvals = panel.data?.ok ? panel.data.value.view.approvals : undefined;
   const visit = useFirstVisit(
     approvals?.ok === true && approvals.value.approvals.some(({ state }) => state === 'pending'),

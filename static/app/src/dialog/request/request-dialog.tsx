@@ -18,9 +18,9 @@ import { type RequestProps, type RequestState, useRequest } from './use-request'
 const TABS = optionsOf(texts.tabs).map(({ value, label }) => ({ id: value, label }));
 
 export const RequestDialog = (props: DialogProps<'start'>): ReactElement =>
-  'view' in props ? <RequestForm {...props} /> : <OtherPage {...props} />;
+  'view' in props ? <RequestForm {...props} /> : <LoadedForm {...props} />;
 
-function OtherPage(props: Omit<RequestProps, 'view'>): ReactElement {
+function LoadedForm(props: Omit<RequestProps, 'view'>): ReactElement {
   const { pageId, close } = props;
   const list = useAnswer('approvals/list', { pageId });
   // Keeps the first view, because a reload that is refused would remove the form and everything in it.
