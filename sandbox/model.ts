@@ -5,7 +5,6 @@ import type { AutomationCall, AutomationResult } from './forge/automation';
 import type { BylineText } from './forge/byline';
 import type { AppModule } from './forge/functions';
 import type { Turnstile } from './forge/gate';
-import type { RateLimits } from './forge/kvs/rates';
 import type { MacroExport } from './forge/macro-export';
 import type { Invocation } from './forge/meter';
 import type { ResolverCall } from './forge/resolvers';
@@ -36,8 +35,6 @@ export type SandboxOptions = {
   manifest?: string;
   turnstile?: Turnstile;
   indexLagMs?: number;
-  /** Defaults to Forge's limits. */
-  storeRates?: RateLimits;
   /** As in `forge install --license`. Default: active. */
   license?: PartsDeps['license'];
   /** False leaves the app unconfigured after its installation. */

@@ -9,7 +9,6 @@ import type { AppModule } from './forge/functions';
 import type { Turnstile } from './forge/gate';
 import { createHost, type Host } from './forge/host';
 import { createKvs, type Kvs, parseEntities } from './forge/kvs/kvs';
-import type { RateLimits } from './forge/kvs/rates';
 import type { Manifest } from './forge/manifest';
 import { createRandom } from './forge/random';
 import { digest, type License, toSite } from './forge/site';
@@ -47,7 +46,6 @@ export type PartsDeps = {
   app?: AppModule;
   turnstile?: Turnstile;
   indexLagMs?: number;
-  storeRates?: RateLimits;
   license?: License;
   wake(): void;
   changed(): void;
@@ -109,7 +107,6 @@ export function createParts(deps: PartsDeps, { world, seed }: { world: World; se
     faults,
     random: createRandom(seed + 1),
     entities: parseEntities(manifest.storage),
-    rates: deps.storeRates,
     indexLagMs: () => (assumptions.isBroken('index') ? BROKEN_MS.index : (deps.indexLagMs ?? 0)),
   });
   const quota = createQuota(deps);

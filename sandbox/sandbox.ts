@@ -280,13 +280,10 @@ export async function createSandbox(options: SandboxOptions = {}): Promise<Sandb
   return sandbox;
 }
 
-type DefaultedOptions = Pick<
-  PartsDeps,
-  'manifest' | 'env' | 'log' | 'app' | 'turnstile' | 'indexLagMs' | 'storeRates' | 'license'
->;
+type DefaultedOptions = Pick<PartsDeps, 'manifest' | 'env' | 'log' | 'app' | 'turnstile' | 'indexLagMs' | 'license'>;
 
 function withDefaults(options: SandboxOptions): DefaultedOptions {
-  const { manifest, env = {}, log, app, turnstile, indexLagMs, storeRates, license } = options;
+  const { manifest, env = {}, log, app, turnstile, indexLagMs, license } = options;
   return {
     license,
     manifest: manifest === undefined ? readManifest() : parseManifest(manifest),
@@ -295,7 +292,6 @@ function withDefaults(options: SandboxOptions): DefaultedOptions {
     ...(app && { app }),
     ...(turnstile && { turnstile }),
     ...(indexLagMs !== undefined && { indexLagMs }),
-    storeRates,
   };
 }
 

@@ -1,4 +1,3 @@
-import { FORGE_RATES } from '../../sandbox/forge/kvs/rates';
 import { createRandom } from '../../sandbox/forge/random';
 import { AMOUNT } from '../../sandbox/world/definitions';
 import { defaultWorld, type World } from '../../sandbox/world/world';
@@ -85,9 +84,7 @@ export async function openCompany({ definitions: count, items, scale = 1 }: Comp
   const { world, staff, groups, keys } = layoutOf(items, scale);
   const routedSpaces = keys.slice(0, SIZE.routedSpaces * scale);
   const reviewers = staff.slice(100 * scale, 140 * scale);
-  // A larger site's reads are counted instead of refused, so that the report can say how far they exceed the limit.
-  const storeRates = scale > 1 ? { ...FORGE_RATES, readUnitsPerMinute: Number.POSITIVE_INFINITY } : undefined;
-  const desk = await openHelpDesk({ world, storeRates, indexLagMs: 2_000, env: { COUNT_API_USE: 'on' } });
+  const desk = await openHelpDesk({ world, indexLagMs: 2_000, env: { COUNT_API_USE: 'on' } });
   const { story, sandbox } = desk;
   const random = createRandom(1);
   for (const { id, admins } of world.spaces)
