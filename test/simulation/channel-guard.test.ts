@@ -40,7 +40,7 @@ testDefects([
   },
   {
     name: 'does not post the outcome in the thread',
-    from: 71,
+    from: 79,
     sign: /its end is said in \w+ 0 times/,
     change: { calls: pretended(/chat\.postMessage$/, /thread_ts=/) },
   },

@@ -58,7 +58,7 @@ const DEFECTS: readonly Defect[] = [
   {
     name: 'reminds again for a repeated request',
     often: [remindMany, repeatOrder, repeatOrder],
-    from: 3,
+    from: 10,
     sign: /orders: .* is carried out twice/,
     change: answering('all/remind', ({ call, ...request }, real) => {
       counter.requests += 1;
