@@ -65,3 +65,33 @@ it('resolves the notice when a vote is undone, and sends a new one for the next 
   accepted(await story.decide('ben', 'vote', { options: [1] }));
   expect(warnings()).toHaveLength(1);
 });
+
+it('leaves one notice after the approval is cancelled and restarted', async () => {
+  const { story, warnings } = await givenWaitingVote();
+
+  accepted(await story.act('ada', { type: 'cancel' }));
+  accepted(await story.act('ada', { type: 'restart' }));
+  await story.settle();
+  expect(warnings()).toEqual([]);
+
+  accepted(await story.decide('ben', 'vote', { options: [1] }));
+  expect(warnings()).toHaveLength(1);
+});
+
+it('sends no second notice after the work item is moved', async () => {
+  const { story, warnings } = await givenWaitingVote();
+
+  story.sandbox.jira.move(SHOP_1.id, 'WARE', ada.accountId);
+  await story.hours(2);
+
+  expect(warnings()).toHaveLength(1);
+});
+
+it('reports a stuck vote instead once the moderator is deactivated', async () => {
+  const { story } = await givenWaitingVote();
+
+  story.sandbox.jira.setActive(cleo.accountId, false);
+  await story.hours(50);
+
+  expect(story.headlines('ada')).toEqual([expect.stringMatching(/^Resolved/), expect.stringMatching(/stuck/)]);
+});
