@@ -20,7 +20,7 @@ const stored = z.object({ v: z.literal(1), count: z.number(), at: z.number() });
 
 /**
  * Returns the pace for a page's next polls. Each page adds itself once a minute to a count that fades at the same rate.
- * It starts with its first poll, because opening a page for a short look reads as much as a minute of polls.
+ * A page counts from its first poll, because even a short visit reads about as much as a minute of polling.
  * The count is an estimate, so a write that loses a race isn't repeated.
  */
 export async function nextPace(
