@@ -7,6 +7,7 @@ import { seatOf } from '../../core/steps/seat';
 import { changeRequestIn, currentApprovers, deciderOf } from '../../core/steps/steps';
 import { awaitsModerator, lastAnswerIn } from '../../core/steps/vote';
 import type { Topic } from '../notices';
+import { moderatorReminderRound } from './reminder-rounds';
 
 /** A notice informs people of an event without asking them for a decision. */
 type Notice = {
@@ -243,12 +244,6 @@ function requesterTasks(approval: Approval): readonly Notice[] {
   );
   return outdatedAt === undefined ? returned : [{ topic: 'outdated', step: 0, to: [requester] }];
 }
-
-/** Other notices to the moderator use an event's sequence number as their round, which never gets this high. */
-const FIRST_REMINDER_ROUND = 1_000_000;
-
-/** The round is derived from the step's reminder count, so that later events can find the notice and update it. */
-export const moderatorReminderRound = (number: number): number => FIRST_REMINDER_ROUND + number;
 
 /** One notice per turn: withdrawing a vote and voting again starts a new turn. */
 function voteTurn(approval: Approval, index: number): Notice | undefined {

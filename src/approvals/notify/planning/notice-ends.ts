@@ -6,6 +6,7 @@ import { stepOverdueSince } from '../../core/deadlines/overdue';
 import type { Approval, Step } from '../../core/model';
 import { isUndecided, readersOf } from '../../core/steps/steps';
 import { awaitsModerator, lastAnswerIn } from '../../core/steps/vote';
+import { moderatorReminderRound, recentReminders } from './reminder-rounds';
 
 /** Says when a notice is resolved. Returns undefined if the notice reports no state of this approval. */
 export type NoticeEnd = (approval: Approval) => EndCheck | undefined;
@@ -47,6 +48,19 @@ export function isTurnOver(approval: Approval, notice: PlannedNotification): boo
   return step.vote?.moderator !== notice.recipient || notice.round < lastAnswerIn(step);
 }
 
+/** Each message to the moderator checks their access, so the latest one that was sent tells whether they have it. */
+const endsWithModeratorAccess: NoticeEnd =
+  (approval) =>
+  async ({ step: index, round, failure }, load) => {
+    const step = approval.steps[index];
+    const turn = { kind: 'notice', topic: 'vote-turn', step: index, round, recipient: failure?.recipient } as const;
+    if (step === undefined || isTurnOver(approval, turn)) return true;
+    const reminders = recentReminders(step).map((number) => ({ ...turn, round: moderatorReminderRound(number) }));
+    const checked = (await load([turn, ...reminders])).filter(({ sent, hidden }) => sent !== undefined || hidden);
+    const latest = checked.toSorted((one, other) => one.createdAt - other.createdAt).at(-1);
+    return latest !== undefined && !latest.hidden;
+  };
+
 export const ENDS = {
   stuck: endsOnce(
     (_, step) => step?.status !== 'open' || (step.deadlock === undefined && !isEscalationExhausted(step)),
@@ -58,12 +72,7 @@ export const ENDS = {
   ),
   unreadable: endsOnce(({ status, unreadable }) => status !== 'pending' || unreadable === undefined),
   moderatorMissed: endsOnce((approval, step) => step === undefined || !awaitsModerator(approval, step)),
-  moderatorWithoutAccess:
-    (approval) =>
-    async ({ step, round, failure }, load) => {
-      const turn = { kind: 'notice', topic: 'vote-turn', step, round, recipient: failure?.recipient } as const;
-      return isTurnOver(approval, turn) || (await load([turn])).some(({ hidden }) => !hidden);
-    },
+  moderatorWithoutAccess: endsWithModeratorAccess,
   undelivered: endsWithRequests(isDone),
   withoutAccess: endsWithRequests(
     ({ hidden, progress }) =>

@@ -2,7 +2,6 @@ import type { Instant } from '../../../base/shared/brand';
 import { range } from '../../../base/shared/range';
 import type { PlannedNotification } from '../../../messaging/core/model';
 import type { NotificationPlan } from '../../../messaging/core/notifier';
-import { MAX_REMINDERS } from '../../../messaging/core/replaced';
 import { awaitsRestore, effectsOf } from '../../core/approval';
 import { isSecondCause } from '../../core/content/outdated';
 import type { ApprovalEvent } from '../../core/event';
@@ -15,16 +14,9 @@ import { LABELS, labelsOf } from '../../core/verdict/label-state';
 import { isReportedInOutcome } from '../messages/outcome';
 import { decidedTopic, undoneTopic } from '../messages/thread';
 import { noticeRow } from '../notices';
-import {
-  isOpened,
-  moderatorReminderRound,
-  noticesFor,
-  openedSteps,
-  opensOrCloses,
-  startsNewRound,
-  stepsChangedBy,
-} from './event-rules';
+import { isOpened, noticesFor, openedSteps, opensOrCloses, startsNewRound, stepsChangedBy } from './event-rules';
 import { withStandIn } from './forwarding';
+import { moderatorReminderRound, recentReminders } from './reminder-rounds';
 
 /** An event with its sequence number. */
 export type NumberedEvent = {
@@ -264,8 +256,7 @@ function updatesOf(
   if (changing.length === 0) return [];
 
   const readers = [...readersOf(step).keys()];
-  const { reminders = 0 } = step;
-  const numbers = range(Math.max(1, reminders - MAX_REMINDERS + 1), reminders);
+  const numbers = recentReminders(step);
   const reminded = numbers.flatMap((round) =>
     readers.map((recipient): PlannedNotification => ({ kind: 'reminder', step: index, recipient, round })),
   );
