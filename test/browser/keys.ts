@@ -1,9 +1,10 @@
-import type { FrameLocator, Locator, Page } from 'playwright-core';
+import type { FrameLocator, JSHandle, Locator, Page } from 'playwright-core';
 
 type Scope = Page | FrameLocator | Locator;
 
 /** The tests are compiled without DOM types, so this declares the members they need. */
 type Control = {
+  isConnected: boolean;
   matches(selector: string): boolean;
   compareDocumentPosition(other: unknown): number;
   ownerDocument: { activeElement: unknown };
@@ -14,18 +15,25 @@ const MAX_PRESSES = 60;
 
 export const button = (scope: Scope, name: string): Locator => scope.getByRole('button', { name, exact: true });
 
+async function handleOf(control: Locator): Promise<JSHandle> {
+  await control.waitFor();
+  return control.evaluateHandle((element): unknown => element);
+}
+
 /** Presses a key until the control has the focus. By default that is Tab, with Shift if the control is further up. */
 export async function tabTo(control: Locator, key?: string): Promise<void> {
-  await control.waitFor();
-  const handle = await control.evaluateHandle((element): unknown => element);
+  let handle = await handleOf(control);
   for (let presses = 0; presses < MAX_PRESSES; presses += 1) {
     const toward = await handle.evaluate((element: Control) => {
+      if (!element.isConnected) return 'replaced';
       if (element.matches(':focus')) return undefined;
       const position = element.compareDocumentPosition(element.ownerDocument.activeElement ?? element);
       return position & element.DOCUMENT_POSITION_FOLLOWING ? 'Shift+Tab' : 'Tab';
     });
     if (toward === undefined) return;
-    await control.page().keyboard.press(key ?? toward);
+    // A list that loads again replaces its controls.
+    if (toward === 'replaced') handle = await handleOf(control);
+    else await control.page().keyboard.press(key ?? toward);
   }
   throw new Error(`The keyboard does not reach ${control}`);
 }

@@ -14,7 +14,10 @@ it('finds a deactivated person, reassigns their approval, and names a delegate f
   sandbox.jira.setActive(PEOPLE.dev.accountId, false);
 
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/people`);
+  const active = page.getByRole('link', { name: 'Cleo Dale' });
+  await active.waitFor();
   await pressOn(page.getByLabel('Deactivated'), 'Space');
+  await active.waitFor({ state: 'detached' });
   await pressOn(page.getByRole('link', { name: 'Dev Ellis' }));
   await page.getByText('1 approval is stuck until someone replaces Dev.').waitFor();
   expect(await seriousFaults(page)).toEqual([]);
@@ -25,7 +28,7 @@ it('finds a deactivated person, reassigns their approval, and names a delegate f
   await page.getByRole('region', { name: 'Waiting for Dev' }).waitFor({ state: 'detached' });
 
   await pressOn(page.getByRole('link', { name: 'People' }));
-  await pressOn(page.getByRole('link', { name: 'Cleo Dale' }));
+  await pressOn(active);
   await page.getByRole('region', { name: 'Waiting for Cleo' }).getByText('SHOP-1').waitFor();
   await pressOn(page.locator('summary', { hasText: 'Absence and delegates' }));
   await activate(page, 'Set absence or delegate…');
