@@ -25,7 +25,6 @@ const MAIN_JOURNEYS = [
   'slack/app-home',
   'web-api/automation',
 ].map((name) => `test/journeys/${name}.test.ts`);
-const MAIN_SCENARIOS = ['test/assignments/router/situations.test.ts'];
 const MAIN_MODEL = ['test/model/explorer/all-actions.test.ts'];
 const MAIN_BROWSER = ['test/browser/amount-story.test.ts'];
 
@@ -36,10 +35,14 @@ const DAYS = { main: { first: 7, count: 2 }, any: { first: 1, count: 120 } };
 /** These stand beside the unit tests, but each plays hours of work in the whole sandbox. They run with the journeys. */
 const ROUTER_SCENARIOS = ['test/assignments/router/*.test.ts', 'test/assignments/slack/bundles/bulk-change.test.ts'];
 
+/** Plays 150 approvals through random faults, which takes too long for `npm test`. */
+const FAULT_SCENARIOS = ['test/base/ledger/any-order.test.ts'];
+
 const SEARCHES = [...MAIN_MODEL, 'test/model/explorer/deep.test.ts'];
 
 const SLOW = [
   ...ROUTER_SCENARIOS,
+  ...FAULT_SCENARIOS,
   ...SEARCHES,
   'test/journeys/**',
   'test/simulation/**',
@@ -90,9 +93,10 @@ function projectsOf(set: TestSet): TestProjectInlineConfiguration[] {
   return [
     project('explorer', { ...filesOf(SEARCHES, MAIN_MODEL), testTimeout: 600_000 }),
     ...(set === 'rest' ? [] : unitTests),
+    project('faults', { ...FAST, ...filesOf(FAULT_SCENARIOS, []) }),
     project('journeys', {
       ...JOURNEY,
-      ...filesOf(['test/journeys/**/*.test.ts', ...ROUTER_SCENARIOS], [...MAIN_JOURNEYS, ...MAIN_SCENARIOS]),
+      ...filesOf(['test/journeys/**/*.test.ts', ...ROUTER_SCENARIOS], MAIN_JOURNEYS),
     }),
     project('browser', {
       ...JOURNEY,
