@@ -2,13 +2,13 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { atMost, type Section } from './budget';
+import { atMost, counted, type Section } from './budget';
 import { type Bundles, bundleScript } from './bundles';
 import type { Recorded, Recording } from './recording';
 import { signedHeaders } from './sign';
-import { median, printTable, round } from './table';
+import { median, medianRatio, printTable, round } from './table';
 
-const RUNS = 15;
+const RUNS = 31;
 /** `modal` is Baton handling a click that opens a modal. */
 const KINDS = ['baton', 'bolt', 'modal'] as const;
 type Kind = (typeof KINDS)[number];
@@ -32,7 +32,7 @@ type RunResult = z.infer<typeof runResult>;
 export async function raceCold(recording: Recording, bundles: Bundles): Promise<readonly Section[]> {
   const runs = await race(recording, bundles);
   const of = (kind: Kind, pick: (run: RunResult) => number) => median(runs[kind].map(pick));
-  const ratio = (pick: (run: RunResult) => number) => round(of('baton', pick) / of('bolt', pick));
+  const ratio = (pick: (run: RunResult) => number) => medianRatio(runs.baton.map(pick), runs.bolt.map(pick));
   const row = (what: string, pick: (run: RunResult) => number) => {
     return [what, round(of('baton', pick), 1), round(of('bolt', pick), 1), ratio(pick)];
   };
@@ -47,6 +47,8 @@ export async function raceCold(recording: Recording, bundles: Bundles): Promise<
     rows,
   );
   console.log(`Baton's calls before it answers: ${runs.baton[0]?.calls.join(', ')}; Bolt makes none.`);
+  const modalMs = runs.modal.map(({ calledMs = Number.NaN }) => calledMs);
+  const boltMs = runs.bolt.map(({ cpuMs }) => cpuMs);
   return [
     {
       title: 'First acknowledgement of a cold process, as a multiple of Bolt’s on the same request',
@@ -66,14 +68,8 @@ export async function raceCold(recording: Recording, bundles: Bundles): Promise<
     {
       title: 'First click in a cold process that opens a modal',
       lines: [
-        atMost(
-          'processor time until views.open is sent, ms',
-          round(
-            of('modal', ({ calledMs = Number.NaN }) => calledMs),
-            1,
-          ),
-          MODAL_BUDGET_MS,
-        ),
+        atMost('processor time until views.open is sent, ms', round(median(modalMs), 1), MODAL_BUDGET_MS),
+        counted('the same, as a multiple of Bolt’s first acknowledgement', medianRatio(modalMs, boltMs)),
       ],
     },
   ];

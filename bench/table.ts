@@ -27,6 +27,10 @@ export function median(values: readonly number[]): number {
   return (low + high) / 2;
 }
 
+/** Compares round by round, because a machine's speed drifts while it measures. */
+export const medianRatio = (ours: readonly number[], theirs: readonly number[]): number =>
+  round(median(ours.map((value, n) => value / (theirs[n] ?? Number.NaN))));
+
 /** The value below which this share of the values lies. */
 export function quantile(values: readonly number[], share: number): number {
   const sorted = [...values].sort((one, other) => one - other);
