@@ -130,12 +130,12 @@ export function createQuota(
     return signal?.level === 'empty' ? stop(signal.until) : response;
   }
 
-  async function yieldsUntil(needed?: number): Promise<Instant> {
+  async function yieldsUntil(needed?: number, own?: number): Promise<Instant> {
     const { lowUntil, emptyUntil } = await levels();
-    return Math.max(lowUntil, emptyUntil + CATCH_UP_MS, await share.usedUpUntil(needed));
+    return Math.max(lowUntil, emptyUntil + CATCH_UP_MS, await share.usedUpUntil(needed, own));
   }
 
-  const countTowardShare = (): void => reportPoints((points) => share.spend({ points }));
+  const countTowardShare = (): Promise<number> => reportPoints((points) => share.spend({ points }));
 
   const quota: Quota = {
     pausedUntil: async () => ifAhead((await levels()).emptyUntil),
@@ -148,12 +148,12 @@ export function createQuota(
       return (await quota.lowUntil()) === undefined ? room : { ...room, shared: 0 };
     },
     async admitBulk() {
-      countTowardShare();
-      return ifAhead(Math.max((await levels()).lowUntil, await share.usedUpUntil()));
+      const own = await countTowardShare();
+      return ifAhead(Math.max((await levels()).lowUntil, await share.usedUpUntil(0, own)));
     },
     async yieldIfLow(needed) {
-      countTowardShare();
-      const until = ifAhead(await yieldsUntil(needed));
+      const own = await countTowardShare();
+      const until = ifAhead(await yieldsUntil(needed, own));
       if (until !== undefined)
         throw new TransientError('quota-low', { retryAfterMs: delayAfter(until, BACKGROUND_RESUME_MS) });
     },

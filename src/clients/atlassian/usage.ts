@@ -16,11 +16,15 @@ export type UsageCause = z.output<typeof sample>['cause'];
  */
 export const SAMPLE_POINTS = 20;
 
+/** Fewer points than this wait for the end of the work, which saves a write for each small step. */
+const REPORT_POINTS = 50;
+
 type Charge = {
   readonly cause: UsageCause;
   readonly writes: Promise<void>[];
   readonly atEnd: Set<() => Promise<void>>;
   points: number;
+  reported: number;
   report?: (points: number) => Promise<void>;
 };
 
@@ -34,20 +38,30 @@ const charges = new AsyncLocalStorage<Charge>();
  */
 export async function chargeTo<T>(cause: UsageCause, work: () => Promise<T>): Promise<T> {
   const outer = charges.getStore();
-  const charge: Charge = { cause, writes: outer?.writes ?? [], atEnd: new Set(), points: 0 };
+  const charge: Charge = { cause, writes: outer?.writes ?? [], atEnd: new Set(), points: 0, reported: 0 };
   try {
     return await charges.run(charge, work);
   } finally {
     const last = [...charge.atEnd].map((save) => save());
-    if (charge.report && charge.points > 0) last.push(charge.report(charge.points));
+    if (charge.report && charge.points > charge.reported) last.push(charge.report(charge.points - charge.reported));
     await Promise.all(outer === undefined ? [...charge.writes, ...last] : last);
   }
 }
 
-/** Calls `report` with the exact points of the running task or call, when it ends. */
-export function reportPoints(report: (points: number) => Promise<void>): void {
+/**
+ * Reports the exact points of the running task or call: those of its earlier steps now, and the rest when it ends. By
+ * then, it may have died or reached the store's rate limit. Returns the points reported so far.
+ */
+export async function reportPoints(report: (points: number) => Promise<void>): Promise<number> {
   const charge = charges.getStore();
-  if (charge !== undefined) charge.report = report;
+  if (charge === undefined) return 0;
+  charge.report = report;
+  const unreported = charge.points - charge.reported;
+  if (unreported >= REPORT_POINTS) {
+    charge.reported = charge.points;
+    await report(unreported);
+  }
+  return charge.reported;
 }
 
 /**
