@@ -28,8 +28,11 @@ export function median(values: readonly number[]): number {
 }
 
 /** Compares round by round, because a machine's speed drifts while it measures. */
+export const ratios = (ours: readonly number[], theirs: readonly number[]): readonly number[] =>
+  ours.map((value, n) => value / (theirs[n] ?? Number.NaN));
+
 export const medianRatio = (ours: readonly number[], theirs: readonly number[]): number =>
-  round(median(ours.map((value, n) => value / (theirs[n] ?? Number.NaN))));
+  round(median(ratios(ours, theirs)));
 
 /** The value below which this share of the values lies. */
 export function quantile(values: readonly number[], share: number): number {

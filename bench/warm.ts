@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { counted, type Section } from './budget';
 import { type Bundles, bundleScript } from './bundles';
 import type { Recording } from './recording';
-import { median, printTable, quantile, round } from './table';
+import { median, medianRatio, printTable, quantile, ratios, round } from './table';
 
 const micros = z.array(z.number()).min(1);
 const answer = z.object({
@@ -21,11 +21,6 @@ const answer = z.object({
   failures: z.tuple([]),
 });
 type RequestResult = z.infer<typeof answer>['results'][number];
-
-/** Compares each round with the same round for Bolt, so that background load affects both equally. */
-function ratios({ micros: { bolt } }: RequestResult, ours: readonly number[]): readonly number[] {
-  return ours.map((each, round_) => each / (bolt[round_] ?? Number.NaN));
-}
 
 const spread = (values: readonly number[]) => `${round(quantile(values, 0.1))}–${round(quantile(values, 0.9))}`;
 
@@ -55,7 +50,8 @@ export async function raceWarm(recording: Recording, { folder, files }: Bundles)
       'to Slack',
     ],
     results.map((each) => {
-      const [same, all] = [ratios(each, each.micros.handlingOnly), ratios(each, each.micros.baton)];
+      const { baton, handlingOnly, bolt } = each.micros;
+      const [same, all] = [ratios(handlingOnly, bolt), ratios(baton, bolt)];
       const of = (kind: 'baton' | 'handlingOnly' | 'bolt') => Math.round(median(each.micros[kind]));
       return [
         each.name,
@@ -76,8 +72,11 @@ export async function raceWarm(recording: Recording, { folder, files }: Bundles)
     {
       title: 'Verify, parse and acknowledge in a warm process, as a multiple of Bolt’s',
       lines: results.flatMap((each) => [
-        counted(`${each.name}: the same work`, round(median(ratios(each, each.micros.handlingOnly)))),
-        counted(`${each.name}: all that Baton does before it answers`, round(median(ratios(each, each.micros.baton)))),
+        counted(`${each.name}: the same work`, medianRatio(each.micros.handlingOnly, each.micros.bolt)),
+        counted(
+          `${each.name}: all that Baton does before it answers`,
+          medianRatio(each.micros.baton, each.micros.bolt),
+        ),
       ]),
     },
   ];
