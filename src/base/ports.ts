@@ -84,6 +84,9 @@ export type EntityWrite = {
   readonly ifVersion?: number;
 };
 
+/** The most writes that the store accepts in one commit. */
+export const WRITES_PER_COMMIT = 25;
+
 /** Refers to a plain key if `entity` is missing. */
 export type StoreRef = { readonly key: string; readonly entity?: EntityName };
 

@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
 import * as z from 'zod/mini';
 import { INDEX_LAG_SECONDS } from '../../base/ledger/alarm';
-import type { EntityPage, Ports } from '../../base/ports';
+import { type EntityPage, type EntityWrite, type Ports, WRITES_PER_COMMIT } from '../../base/ports';
 import { MINUTE_MS } from '../../base/shared/durations';
-import { inParallel } from '../../base/shared/parallel';
+import { TransientError } from '../../base/shared/errors';
+import { inChunks, inParallel } from '../../base/shared/parallel';
 import { readOrThrow } from '../../base/shared/parse';
 import type { KnownSubjectEvent } from '../../site/subjects/core/model';
 import { subjectTask } from '../../site/subjects/events/product-event';
@@ -36,9 +37,22 @@ export function createEventBacklog({ store, clock, queue }: Deps) {
   const oldest = async (limit: number): Promise<EntityPage> =>
     store.query({ entity: 'subject', index: 'by-key', prefix: PREFIX, limit });
 
-  async function add(event: KnownSubjectEvent): Promise<void> {
+  function toWrite(event: KnownSubjectEvent): EntityWrite {
     const digest = createHash('sha256').update(JSON.stringify(event)).digest('hex').slice(0, 20);
-    await store.createEntity('subject', `${PREFIX}${clock.now()}:${digest}`, { version: 1, data: { v: 1, event } });
+    return {
+      entity: 'subject',
+      key: `${PREFIX}${clock.now()}:${digest}`,
+      value: { version: 1, data: { v: 1, event } },
+    };
+  }
+
+  /** Writes in batches, because a search can find as many events as the store allows calls in a second. */
+  async function add(events: readonly KnownSubjectEvent[]): Promise<void> {
+    // The store refuses a commit that names a key twice.
+    const writes = new Map(events.map(toWrite).map((write) => [write.key, write]));
+    await inParallel(MAX_CONCURRENT, inChunks(WRITES_PER_COMMIT, [...writes.values()]), async (batch) => {
+      if ((await store.commit(batch)) === 'conflict') throw new TransientError('backlog: conflict');
+    });
   }
 
   return {
@@ -50,7 +64,7 @@ export function createEventBacklog({ store, clock, queue }: Deps) {
       const minute = Math.floor(clock.now() / MINUTE_MS);
       const known = pace.safeParse(rows.get(PACE_REF.key)).data;
       const count = known?.minute === minute ? known.count : 0;
-      if (count >= INLINE_PER_MINUTE) await add(event);
+      if (count >= INLINE_PER_MINUTE) await add([event]);
       // The run starts after the minute has ended, so that it finds all events of this minute.
       if (count === INLINE_PER_MINUTE) await queueRun(MINUTE_MS / 1_000 + INDEX_LAG_SECONDS);
       if (count <= INLINE_PER_MINUTE) {
@@ -60,7 +74,7 @@ export function createEventBacklog({ store, clock, queue }: Deps) {
     },
 
     async addAll(events: readonly KnownSubjectEvent[]): Promise<void> {
-      await inParallel(MAX_CONCURRENT, events, add);
+      await add(events);
       if (events.length > 0) await queueRun(INDEX_LAG_SECONDS);
     },
 

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { correlationAfter } from '../../base/ledger/record';
+import { WRITES_PER_COMMIT } from '../../base/ports';
 import type { AccountId } from '../../base/shared/brand';
 import { inChunks, inParallel } from '../../base/shared/parallel';
 import { asksSince } from '../core/assignment';
@@ -11,7 +12,6 @@ import { type StoredWorker, toWorkerWrite } from '../store/workers';
 import type { StoredStep } from './plan';
 import type { RouterRun } from './run';
 
-const WRITES_PER_COMMIT = 25;
 const MAX_CONCURRENT = 4;
 /** This many changed work items in one run suggest a bulk edit, so more are expected in the next runs. */
 const BULK_CHANGES = 10;

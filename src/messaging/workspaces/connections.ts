@@ -1,6 +1,6 @@
 import { type AuditEntry, toAuditWrite } from '../../base/ledger/audit';
 import { createLease } from '../../base/ledger/lease';
-import type { Clock, Log, Store } from '../../base/ports';
+import { type Clock, type Log, type Store, WRITES_PER_COMMIT } from '../../base/ports';
 import type { AccountId, Instant, SlackTeamId } from '../../base/shared/brand';
 import { describeError, PermanentError } from '../../base/shared/errors';
 import { lazily } from '../../base/shared/lazily';
@@ -12,8 +12,6 @@ export type { Connection, SlackSecrets } from './model';
 const KEY = 'slack';
 const LEASE = 'slack-connections';
 const RECORD = 'slack-settings';
-/** The maximum number of writes in one commit. */
-const MAX_WRITES = 25;
 
 type Deps = { store: Store; clock: Clock; log: Log; correlation: string };
 
@@ -84,7 +82,7 @@ export function createConnections({ store, clock, log, correlation }: Deps) {
   /** A secret and an audit entry cannot be written atomically. If an entry fails here, the next change retries it. */
   async function record(entries: readonly AuditEntry[]): Promise<void> {
     try {
-      await store.commit(entries.slice(-MAX_WRITES).map(toAuditWrite));
+      await store.commit(entries.slice(-WRITES_PER_COMMIT).map(toAuditWrite));
     } catch (error) {
       log.warn('slack-change-not-recorded', describeError(error));
     }
