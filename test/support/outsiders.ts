@@ -1,6 +1,6 @@
 import type { SandboxOptions } from '../../sandbox/model';
-import { CUSTOMER } from '../../sandbox/world/service-desk';
-import { account, slackUser, worldWith } from './help-desk';
+import { CUSTOMER, SERVICE_SPACE } from '../../sandbox/world/service-desk';
+import { account, SUPPORT_GROUP, slackUser, worldWith } from './help-desk';
 import { openServiceDesk, withServiceSpace } from './service-desk';
 import { clickFor } from './slack-reading';
 import { accepted, TEAM } from './story';
@@ -14,6 +14,8 @@ export const OUTSIDE_STEP = {
   quorum: { type: 'all' },
   outsiders: { domains: ['lighthouse.example'] },
 };
+/** The support group has this role in the service space. */
+export const SUPPORT_ROLE = { id: '10200', name: 'Support' };
 export const CONTENT = 'Mine is five years old.';
 
 /** Olga has an account without a license, Uma is a portal customer, and Pat has no account. All are in Slack. */
@@ -33,10 +35,12 @@ export const adfOf = (text: string): object => ({
 export async function openOutsiders(options: SandboxOptions = {}) {
   const world = withServiceSpace(worldWith(['ana', 'eva', 'lea', 'olga', 'uma', 'pat']));
   const people = world.people.filter(({ accountId }) => ![account('uma'), account('pat')].includes(accountId));
+  const actors = [{ projectId: SERVICE_SPACE.id, groupId: SUPPORT_GROUP.id }];
+  const roles = [...world.roles, { ...SUPPORT_ROLE, id: Number(SUPPORT_ROLE.id), actors }];
   const desk = await openServiceDesk({
     ...options,
     agents: ['ana'],
-    world: { ...world, people: [...people, CUSTOMER] },
+    world: { ...world, roles, people: [...people, CUSTOMER] },
   });
   desk.sandbox.jira.setLicense(account('olga'), false);
   desk.sandbox.slack.changeMember(TEAM, slackUser('uma'), { email: OUTSIDERS.uma.email });
