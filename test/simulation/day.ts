@@ -45,6 +45,7 @@ import { prepareRouting } from './routing/settings';
 import { prepareSite, subscribe } from './settings';
 import { connectOther } from './slack-connect';
 import type { Stage } from './stage';
+import { playVote } from './voting';
 import { createWorldLog, noteReaders } from './world-log';
 
 const ACTIONS = [
@@ -163,12 +164,13 @@ async function playAfterCalm(day: Day): Promise<void> {
   }
 }
 
-/** Random starts come too late in the day for a whole line, or for what a space's admin does. */
+/** Random starts come too late in the day for a whole line or vote, or for what a space's admin does. */
 async function startEarly(day: Day): Promise<void> {
-  const { plans, stressesLines, stressesSpaces } = day.stage;
-  const early = plans.slice(0, stressesSpaces ? 2 : Number(stressesLines));
+  const { plans, stressesLines, stressesSpaces, hasVote } = day.stage;
+  const early = plans.slice(0, stressesSpaces ? 2 : Number(stressesLines || hasVote));
   for (const plan of early) day.asked.push(await startPlan(day, plan));
   if (early.length > 0) await catchUp(day);
+  if (hasVote) await playVote(day);
 }
 
 /** A separate random generator makes this choice, so that it doesn't affect the rest of the day. */

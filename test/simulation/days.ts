@@ -12,7 +12,7 @@ import { DESK_KINDS, EXISTING_KINDS, SHARE_KINDS } from './own-site-tally';
 import { rareActionsFor } from './rare-actions';
 import { REQUEST_KINDS } from './request-tally';
 import { rareDayFor } from './routing/rare-days';
-import { lacksRouting, missingIn, type Tally } from './tally';
+import { lacksRouting, missingIn, type Tally, VOTE_KINDS } from './tally';
 import { type DayOptions, judgeDay, type Verdict } from './verdict';
 
 declare module 'vitest' {
@@ -46,6 +46,8 @@ const stressesLinesOn = (seed: number): boolean => seed % 17 < 4;
 const stressesSpacesOn = (seed: number): boolean => (seed + 14) % 19 < 4 && seed % ROUTES_EVERY !== 0;
 /** On two of every twenty-three days without routing, people get many messages at once. */
 const hasBurstsOn = (seed: number): boolean => seed % 23 < 2 && seed % ROUTES_EVERY !== 0;
+/** Three of every thirty-one days begin with a moderated vote, unless a line needs the first definition. */
+const hasVoteOn = (seed: number): boolean => (seed + 27) % 31 < 3 && !stressesLinesOn(seed);
 /** In a run with fewer days than this, a required situation may be missing purely by chance. */
 export const ENOUGH_DAYS = 60;
 const MAX_EXTRA_DAYS = 150;
@@ -89,6 +91,7 @@ export function testSeeds(seeds: readonly number[], tallyDays?: number): void {
       choosesPeople: choosesPeopleOn(seed),
       oversees: overseesOn(seed),
       hasBursts: hasBurstsOn(seed),
+      hasVote: hasVoteOn(seed),
       ...emphasis,
     };
     const { oversees } = options;
@@ -136,6 +139,7 @@ export function testSeeds(seeds: readonly number[], tallyDays?: number): void {
         choosesPeople: lacks(REQUEST_KINDS),
         oversees: lacks([...OVERSIGHT_KINDS, ...POOL_KINDS]),
         stressesLines: lacks(LINE_KINDS),
+        hasVote: lacks(VOTE_KINDS),
         ...(routes
           ? { hasBursts: false, stressesSpaces: false }
           : { hasBursts: lacks(BURST_KINDS), stressesSpaces: lacks(SPACE_KINDS) }),

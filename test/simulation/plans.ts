@@ -139,7 +139,7 @@ function createQuorum(asks: Asks, random: Random): PlannedQuorum {
   return { type: 'any-of', rules: [createRule(asks, random, RULES), createRule(asks, random, RULES)], ...fail };
 }
 
-function createVote(random: Random): PlannedVote {
+export function createVote(random: Random): PlannedVote {
   const tie = random.pick(['first', 'reject', 'moderator', 'deadlock'] as const);
   return {
     options: ['red', 'green', 'blue'].slice(0, random.int(2, 3)).map((name, n) => ({ name, rejects: n === 1 })),

@@ -12,6 +12,7 @@ import { createScheduler, newOperation, type Operation, type Scheduler } from '.
 import { createSlackTrouble, type SlackTrouble } from './slack-trouble';
 import { createStory, type Story } from './story';
 import { createFaultInjector } from './troubles';
+import { withModeratedVote } from './vote-plans';
 
 export type Run = {
   readonly operation: Operation;
@@ -36,6 +37,7 @@ export type Stage = {
   readonly stressesMessages: boolean;
   readonly stressesLines: boolean;
   readonly stressesSpaces: boolean;
+  readonly hasVote: boolean;
   readonly slackTrouble: SlackTrouble;
   readonly random: Random;
   readonly story: Story;
@@ -77,6 +79,8 @@ export type StageOptions = {
   readonly stressesLines?: boolean;
   /** Spaces have admins and definitions of their own, and get new keys. */
   readonly stressesSpaces?: boolean;
+  /** The day begins with a vote that has a moderator. */
+  readonly hasVote?: boolean;
   /** Requesters choose approvers, and add a note. */
   readonly choosesPeople?: boolean;
   readonly app?: SandboxOptions['app'];
@@ -116,6 +120,7 @@ export async function openStage({
   stressesLines = false,
   stressesSpaces = false,
   choosesPeople = false,
+  hasVote = false,
   ...rest
 }: StageOptions): Promise<Stage> {
   const random = createDayRandom(seed);
@@ -197,6 +202,7 @@ export async function openStage({
   }
 
   const changes = [
+    ...(hasVote ? [withModeratedVote] : []),
     ...(choosesPeople ? [withChosenPeople] : []),
     ...(stressesLines ? [withShortLine] : []),
     ...(stressesSpaces ? [inSpaces] : []),
@@ -207,6 +213,7 @@ export async function openStage({
     stressesMessages,
     stressesLines,
     stressesSpaces,
+    hasVote,
     slackTrouble,
     random,
     story,

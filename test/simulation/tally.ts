@@ -186,6 +186,13 @@ const INVARIANT_KINDS: readonly Kind[] = [
   ['outdated approval without its label', 3, ({ day }) => observedOn(day).filter(hasLostLabel).length],
 ];
 
+export const VOTE_KINDS: readonly Kind[] = [
+  ['notice of a moderator’s turn', 3, rows(({ topic }) => topic === 'vote-turn')],
+  ['notice of a moderator without access', 0.3, rows(({ topic }) => topic === 'moderator-no-access')],
+  ['vote that its moderator closed', 1, closedBy('moderator')],
+  ['vote that an admin closed', 1, closedBy('admin')],
+];
+
 const ROUTING_KINDS: readonly Kind[] = [
   ...CHANGE_KINDS,
   ...POOL_KINDS,
@@ -281,6 +288,7 @@ const KINDS = [
   ...SPACE_KINDS,
   ...OVERSIGHT_KINDS,
   ...INVARIANT_KINDS,
+  ...VOTE_KINDS,
   ...ROUTING_KINDS,
 ];
 
@@ -361,6 +369,11 @@ function changed(fact: keyof Facts, places: readonly Place[]): Kind[2] {
 /** Counts the steps that expired for this reason despite an auto-approving deadline. */
 function expiredBy(reason: string): Kind[2] {
   return (evidence) => eventsOf(evidence, 'step.closed').filter(({ noConsent }) => noConsent === reason).length;
+}
+
+/** Counts the votes that a person closed in this role. */
+function closedBy(role: string): Kind[2] {
+  return (evidence) => eventsOf(evidence, 'step.closed').filter(({ because }) => because === role).length;
 }
 
 /** Counts notifications. */
