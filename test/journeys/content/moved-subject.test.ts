@@ -62,6 +62,16 @@ it.each([
   expect(wordsOf(story.message('ada'))).toContain('after a move to another space');
 });
 
+it('keeps the gate closed after the other space’s role voted for both Yes and No', async () => {
+  const options = [{ name: 'Yes' }, { name: 'No', rejects: true }];
+  await askAndMove({ ...BY_ROLE, vote: { options, choice: 'multiple', tie: 'first' } });
+  accepted(await story.decide('dev', 'vote', { options: [0, 1] }));
+
+  await moveTo('WARE');
+
+  expect(await finish()).toContain('is outdated: step “Finance” was approved for another space');
+});
+
 it('keeps the gate closed even if the event for moving back is lost', async () => {
   await askAndMove(BY_ROLE);
   accepted(await story.decide('dev', 'approve'));

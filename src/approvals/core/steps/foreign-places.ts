@@ -1,7 +1,7 @@
 import type { Instant, PersonId } from '../../../base/shared/brand';
 import type { Approval, Approver, Step } from '../model';
 import { askLater } from './round';
-import { currentApprovers, isObjection } from './steps';
+import { currentApprovers, isConsent, isObjection, isRejectingOption } from './steps';
 import { replaceInQuorum } from './succession';
 
 /**
@@ -18,9 +18,10 @@ export const hasPlaceHere = (approval: Approval, step: Step, person: PersonId): 
 
 /** The places that don't count here. An objection stands wherever it was made. */
 const foreignPlacesIn = (approval: Approval, step: Step): readonly Approver[] =>
-  currentApprovers(step).filter(
-    (each) => isForeign(approval, each) && !(each.decision && isObjection(step, each.decision)),
-  );
+  currentApprovers(step).filter((each) => isForeign(approval, each) && !onlyObjects(step, each));
+
+const onlyObjects = (step: Step, { decision }: Approver): boolean =>
+  decision !== undefined && isObjection(step, decision) && !isConsent(step, decision);
 
 /** Whether the step passed with a decision or a silence that doesn't count here. Places from `except` count. */
 export const restsOnForeignPlace = (approval: Approval, step: Step, except?: string): boolean =>
@@ -37,11 +38,22 @@ export const mustStartOver = (approval: Approval, step: Step): boolean =>
 
 /** Resets the step to waiting, with the definition's own approvers. Rejections are kept. */
 export function withOwnPeople(approval: Approval, step: Step, at: Instant): Step {
-  const own = withoutForeignPlaces(approval, step, at);
+  const own = withoutForeignPlaces(approval, withoutForeignConsent(approval, step), at);
   const waiting = askLater(own, at);
   const rejectionOf = ({ id }: Approver) =>
     own.approvers.find((each) => each.id === id && each.decision && isObjection(step, each.decision));
   return { ...waiting, approvers: waiting.approvers.map((each) => rejectionOf(each) ?? each) };
+}
+
+/** Keeps only the rejecting options of each objection from another space. */
+function withoutForeignConsent(approval: Approval, step: Step): Step {
+  const approvers = step.approvers.map((each): Approver => {
+    const { decision } = each;
+    if (decision?.options === undefined || !isForeign(approval, each) || !isObjection(step, decision)) return each;
+    const options = decision.options.filter((option) => isRejectingOption(step, option));
+    return { ...each, decision: { ...decision, options } };
+  });
+  return { ...step, approvers };
 }
 
 /** Moves each place back up its chain of reassignments, until it reaches someone who didn't get it from a space. */

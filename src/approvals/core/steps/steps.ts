@@ -114,6 +114,13 @@ export function isObjection(
   return vote?.options.some(({ rejects }, option) => rejects && (options?.includes(option) ?? true)) ?? false;
 }
 
+/** A vote for several options can be both consent and an objection. */
+export const isConsent = (step: Pick<Step, 'vote'>, { kind, options = [] }: Decision): boolean =>
+  kind === 'approve' || options.some((option) => !isRejectingOption(step, option));
+
+export const isRejectingOption = ({ vote }: Pick<Step, 'vote'>, option: number): boolean =>
+  vote?.options[option]?.rejects === true;
+
 /** Whether this kind of decision can lead to the step's rejection. */
 export const canReject = (step: Pick<Step, 'vote'>, kind: Decision['kind']): boolean =>
   kind !== 'request-changes' && isObjection(step, { kind });

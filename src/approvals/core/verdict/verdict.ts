@@ -2,7 +2,7 @@ import type { ApprovalId, DefinitionId, Instant } from '../../../base/shared/bra
 import { currentContent, isDeleted, isTrial } from '../approval';
 import { isDirect } from '../direct';
 import type { Approval, ClosedApproval, Step } from '../model';
-import { isObjection } from '../steps/steps';
+import { isConsent, isObjection } from '../steps/steps';
 import { newestFirst } from './order';
 
 /** Combines a line's approvals into one verdict. This is the only code that decides which of them counts. */
@@ -143,7 +143,7 @@ const isRejectedByPeople = (approval: Approval): approval is ClosedApproval =>
 /** When the step got its first approving decision, or the start of a silence that could approve it. */
 function consentSince(step: Step): Instant {
   const consents = step.approvers.flatMap(({ decision }) =>
-    decision && decision.kind !== 'abstain' && !isObjection(step, decision) ? [decision.at] : [],
+    decision && isConsent(step, decision) ? [decision.at] : [],
   );
   return Math.min(...consents, silenceSince(step) ?? Number.POSITIVE_INFINITY);
 }

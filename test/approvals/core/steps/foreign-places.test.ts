@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { applyFacts } from '../../../../src/approvals/core/apply-facts';
 import type { Definition, StepDefinition } from '../../../../src/approvals/core/definition';
 import { DIRECT } from '../../../../src/approvals/core/direct';
@@ -273,4 +273,49 @@ it('ends the moderator’s turn when a move starts the vote over', async () => {
   const moved = applyFacts(run, { state: subjectState(HOME), content: story.content(), isMinor: false });
 
   expect(eventsOf(moved)).toContainEqual({ type: 'steps.moved', steps: [0], turns: [turn] });
+});
+
+describe('a vote for both an approving and a rejecting option', () => {
+  const [YES, NO] = [0, 1];
+  const options = [
+    { name: 'Yes', rejects: false },
+    { name: 'No', rejects: true },
+  ];
+  const ballot = vote({ options, choice: 'multiple', tie: 'first' });
+  const moderated = { ...ROLE, vote: { ...ballot, moderator: CLEO } };
+  const closing = { type: 'close-vote', by: asker(CLEO), step: 0 } as const;
+  const votedElsewhere = async (...steps: StepDefinition[]) =>
+    (await inHome(steps).read(OTHER).lookUp([DEV])).do(voteFor(DEV, YES, NO));
+
+  it('makes an approval count only in the voter’s space', async () => {
+    const story = await votedElsewhere({ ...ROLE, vote: ballot });
+
+    expect(story.approval().status).toBe('approved');
+    expect([isOutdated(story.read(HOME)), isOutdated(story.read(OTHER))]).toEqual([true, false]);
+  });
+
+  it('counts only for the rejecting option after a move', async () => {
+    const story = await (await votedElsewhere(moderated)).read(HOME).lookUp([ADA]);
+
+    expect(story.do(closing).approval().status).toBe('rejected');
+  });
+
+  it('starts a passed step over once, so that the new space’s people can outvote it', async () => {
+    const story = await votedElsewhere({ ...ROLE, vote: ballot }, userStep([CLEO]));
+    await story.read(HOME).lookUp([ADA, BEN]);
+
+    expect(statuses(story.do(decision(CLEO)))).toEqual(['pending', 'open', 'approved']);
+    story.do(voteFor(ADA, YES)).read(HOME).do(voteFor(BEN, YES));
+    expect([story.approval().status, isOutdated(story.read(HOME))]).toEqual(['approved', false]);
+  });
+
+  it('loses its consent if a space admin chose the voter, and keeps it if the definition did', () => {
+    const story = inHome([{ ...userStep([ADA, BEN]), vote: moderated.vote }]).read(OTHER);
+    story.do(reassignment(BEN, DEV, SAM), voteFor(ADA, YES, NO), voteFor(DEV, YES, NO)).read(HOME);
+
+    expect(story.approval().steps[0]?.approvers.filter((each) => each.decision)).toMatchObject([
+      { id: ADA, decision: { options: [YES, NO] } },
+      { id: DEV, decision: { options: [NO] } },
+    ]);
+  });
 });

@@ -28,8 +28,9 @@ import {
   RITA,
   terms,
   userStep,
+  vote,
 } from '../../../support/builders';
-import { ADMIN, shelving, withdrawal } from '../../../support/commands';
+import { ADMIN, shelving, voteFor, withdrawal } from '../../../support/commands';
 import { START } from '../../../support/fake-ports';
 import { later, replayed, startedApproval } from '../../../support/running-approvals';
 
@@ -39,6 +40,13 @@ const ANYONE = definition({ steps: [userStep([ADA, BEN], ANY)] });
 const UNDOABLE = { ...ALONE, terms: terms({ undoMinutes: 10 }) };
 const FOR_A_DAY = { ...ALONE, terms: terms({ validity: { days: 1, renewDaysBefore: 0 } }) };
 const SILENT = definition({ steps: [{ ...userStep([ADA]), deadline: deadline({ onExpiry: 'approve' }) }] });
+const OPTIONS = [
+  { name: 'Yes', rejects: false },
+  { name: 'No', rejects: true },
+];
+const POLL = definition({
+  steps: [{ ...userStep([ADA]), vote: vote({ options: OPTIONS, choice: 'multiple', tie: 'first' }) }],
+});
 
 const [YES, NO] = [decision(ADA), decision(ADA, 'reject')];
 const CANCEL = cancelBy(RITA);
@@ -131,6 +139,11 @@ describe('the verdict', () => {
     [
       'an older approval is rejected after a newer one passed',
       [run(1, { 5: NO }), run(2, { 3: YES })],
+      'rejected by 1',
+    ],
+    [
+      'the newer one passed by a vote for both Yes and No',
+      [run(1, { 5: NO }), run(2, { 3: voteFor(ADA, 0, 1) }, POLL)],
       'rejected by 1',
     ],
     ['that rejection can be undone', [run(1, { 5: NO }, UNDOABLE), run(2, { 3: YES })], 'rejected by 1'],
