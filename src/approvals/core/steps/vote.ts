@@ -60,5 +60,15 @@ export function isEveryoneAway(approval: Approval, step: Step): boolean {
 export const lastAnswerIn = (step: Pick<Step, 'approvers'>): number =>
   Math.max(0, ...currentApprovers(step).map(({ decision }) => decision?.sequence ?? 0));
 
+/**
+ * The moderators' turns that end if these steps lose votes. A vote that waits for a new voter is included, because the
+ * moderator's notice may not show that yet.
+ */
+export const turnsIn = (steps: readonly Step[]): readonly number[] =>
+  steps
+    .filter(({ vote }) => vote?.moderator !== undefined)
+    .map(lastAnswerIn)
+    .filter((turn) => turn > 0);
+
 export const lastAnswerAt = (step: Pick<Step, 'approvers'>): Instant =>
   Math.max(0, ...currentApprovers(step).map(({ decision }) => decision?.at ?? 0));

@@ -6,7 +6,7 @@ import { stepOverdueSince } from '../../core/deadlines/overdue';
 import type { Approval, Step } from '../../core/model';
 import { isUndecided, readersOf } from '../../core/steps/steps';
 import { awaitsModerator, lastAnswerIn } from '../../core/steps/vote';
-import { moderatorReminderRound, recentReminders } from './reminder-rounds';
+import { isModeratorReminder, moderatorReminderRound, recentReminders } from './reminder-rounds';
 
 /** Says when a notice is resolved. Returns undefined if the notice reports no state of this approval. */
 export type NoticeEnd = (approval: Approval) => EndCheck | undefined;
@@ -44,8 +44,9 @@ const isDone = ({ progress: { status } }: Notification): boolean => status !== '
 export function isTurnOver(approval: Approval, notice: PlannedNotification): boolean {
   const step = approval.steps[notice.step];
   if (step === undefined || !awaitsModerator(approval, step)) return true;
-  // A vote that is undone and cast again starts a new turn, with its own notice.
-  return step.vote?.moderator !== notice.recipient || notice.round < lastAnswerIn(step);
+  // Each turn has its own notice. A new turn starts when a vote is cast again, or when a move clears the last one.
+  const isOtherTurn = !isModeratorReminder(notice.round) && notice.round !== lastAnswerIn(step);
+  return step.vote?.moderator !== notice.recipient || isOtherTurn;
 }
 
 /** Each message to the moderator checks their access, so the latest one that was sent tells whether they have it. */

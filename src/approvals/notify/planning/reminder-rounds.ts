@@ -11,3 +11,5 @@ const FIRST_REMINDER_ROUND = 1_000_000;
 
 /** The round is derived from the step's reminder count, so that later events can find the notice and update it. */
 export const moderatorReminderRound = (number: number): number => FIRST_REMINDER_ROUND + number;
+
+export const isModeratorReminder = (round: number): boolean => round >= FIRST_REMINDER_ROUND;

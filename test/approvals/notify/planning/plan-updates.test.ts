@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Definition, StepDefinition } from '../../../../src/approvals/core/definition';
+import { isTurnOver } from '../../../../src/approvals/notify/planning/notice-ends';
 import { type NumberedEvent, plan } from '../../../../src/approvals/notify/planning/plan';
 import { settledReason } from '../../../../src/approvals/notify/planning/settled';
 import { toSlackTeamId, toSlackUserId } from '../../../../src/base/shared/brand';
@@ -153,6 +154,21 @@ describe('a vote with a moderator', () => {
 
     expect(told).toContainEqual(turns(...all)[0]);
     expect(new Set(told.map((each) => JSON.stringify(each))).size).toBe(1);
+  });
+
+  it('updates the moderator’s notice if a voter is added and the last vote is undone before either is relayed', () => {
+    const [notice] = turns(...all);
+    const { next, all: events } = lastOf(election, ...all, addition(OLGA), withdrawal(CLEO));
+
+    expect(plan(next, events.slice(lastOf(election, ...all).all.length)).updated).toContainEqual(notice);
+  });
+
+  it('ends a turn whose last vote was cleared, even if the remaining votes wait for the moderator', () => {
+    const { next } = lastOf(election, ...all);
+    const isOver = (offset: number) =>
+      turns(...all).map((notice) => isTurnOver(next, { ...notice, round: notice.round + offset }));
+
+    expect([isOver(0), isOver(1)]).toEqual([[false], [true]]);
   });
 
   it('notifies the moderator again after a vote was withdrawn and cast again', () => {
