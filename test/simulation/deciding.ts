@@ -31,6 +31,8 @@ const panel = z.object({
 
 type Choice = Seat & {
   readonly kind: 'approve' | 'reject' | 'request-changes';
+  /** In a vote, replaces the one option that `kind` stands for. */
+  readonly options?: readonly number[];
   /** What happens between opening the panel and deciding. */
   meanwhile?(): Promise<void>;
 };
@@ -50,7 +52,8 @@ export async function decideOnPanel(day: Day, { plan, poll }: Known, choice: Cho
   await meanwhile?.();
   const isVote = plan.steps[step]?.vote !== undefined && kind !== 'request-changes';
   // The second option of every vote rejects.
-  const decision = isVote ? { decision: 'vote', options: [kind === 'approve' ? 0 : 1] } : { decision: kind };
+  const { options = [kind === 'approve' ? 0 : 1] } = choice;
+  const decision = isVote ? { decision: 'vote', options } : { decision: kind };
   const payload = { approvalId, step, ...decision, seen, comment: 'Agreed', requestId: requestIdOf(day) };
   day.asked.push(await ask(stage, { ...about, functionKey: 'approvals/decide', payload, shown }));
   await finishOperations(day);

@@ -5,7 +5,7 @@ import { ENOUGH_DAYS, testSeeds } from './days';
  * on a day. Extra days then make up for what is missing, so an outdated list only costs time.
  */
 const EVENTFUL_DAYS = [
-  4, 10, 12, 13, 24, 99, 103, 151, 181, 211, 217, 219, 238, 316, 322, 336, 419, 442, 448, 519, 544, 546, 623, 624, 659,
+  10, 12, 13, 24, 98, 99, 103, 151, 181, 211, 217, 219, 238, 316, 322, 336, 419, 442, 448, 519, 544, 546, 623, 624, 659,
   666, 669, 722, 730, 739, 775, 876, 907, 961, 973, 994,
 ];
 

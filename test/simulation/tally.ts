@@ -12,6 +12,7 @@ import type { LinkUse } from './outsiders';
 import { OVERSIGHT_KINDS, POOL_KINDS } from './oversight/tally';
 import { DESK_KINDS, EXISTING_KINDS, SHARE_KINDS } from './own-site-tally';
 import type { Facts } from './plan';
+import type { Poll } from './polling';
 import { FORWARDED } from './promises/absent';
 import { PROGRESS } from './promises/channels';
 import { type Case, type Evidence, isGone, isMailed, isResentToSlack, type Kind, postsOf } from './promises/evidence';
@@ -189,6 +190,7 @@ const INVARIANT_KINDS: readonly Kind[] = [
 export const VOTE_KINDS: readonly Kind[] = [
   ['notice of a moderator’s turn', 3, rows(({ topic }) => topic === 'vote-turn')],
   ['notice of a moderator without access', 0.3, rows(({ topic }) => topic === 'moderator-no-access')],
+  ['vote for several options', 1, polled(({ polls }) => votesForSeveralIn(polls.at(-1)))],
   ['vote that its moderator closed', 1, closedBy('moderator')],
   ['vote that an admin closed', 1, closedBy('admin')],
 ];
@@ -431,6 +433,8 @@ const statesOf = <T>(timeline: Timeline<T> | undefined): readonly T[] =>
   timeline?.between(0, Number.POSITIVE_INFINITY) ?? [];
 const approvalsBy = (by: ScriptCall['way'], { calls }: Day): readonly string[] =>
   calls.flatMap(({ way, answer }) => (way === by ? (answer?.approval ?? []) : []));
+const votesForSeveralIn = (poll: Poll | undefined) =>
+  (poll?.steps ?? []).flatMap(({ approvers }) => approvers).filter(({ options = [] }) => options.length > 1);
 const repetitionsIn = (ids: readonly string[]) => ids.length - new Set(ids).size;
 const isRefusedRule = ({ kind, answer }: ScriptCall) => kind === 'for another requester' && answer?.refused === true;
 const isRepeated = ({ kept }: Case) => kept.approval.follows !== undefined;

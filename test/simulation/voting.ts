@@ -13,8 +13,7 @@ export async function playVote(day: Day): Promise<void> {
   if (known === undefined || moderator === undefined) return;
 
   if (random.chance(0.4)) await hideFrom(day, known, moderator);
-  for (const seat of awaitedIn(known.poll))
-    await decideOnPanel(day, known, { ...seat, kind: random.chance(0.75) ? 'approve' : 'reject' });
+  await castVotes(day, known);
   await catchUp(day);
   if (random.chance(0.5)) await disturb(day, known);
   for (const handle of [random.pick(PEOPLE), moderator, random.pick(ADMINS)])
@@ -22,6 +21,15 @@ export async function playVote(day: Day): Promise<void> {
   await catchUp(day);
   if (random.chance(0.3)) await disturb(day, known);
   await tryGate(day, known.plan);
+}
+
+async function castVotes(day: Day, known: Known): Promise<void> {
+  const { random } = day.stage;
+  const choice = known.plan.steps[0]?.vote?.choice;
+  for (const seat of awaitedIn(known.poll)) {
+    const options = choice === 'multiple' && random.chance(0.5) ? [0, 1] : undefined;
+    await decideOnPanel(day, known, { ...seat, kind: random.chance(0.75) ? 'approve' : 'reject', options });
+  }
 }
 
 function hideFrom(day: Day, { plan }: Known, moderator: string): Promise<void> {

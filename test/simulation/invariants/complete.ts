@@ -1,5 +1,5 @@
 import { isApprovedBy } from '../../approvals/core/recount';
-import type { Poll } from '../polling';
+import type { Poll, PolledStep } from '../polling';
 import { brokenOf } from '../routing/evidence';
 import { commandsOn, rolesOf } from './commands';
 import { isEscalationDue } from './escalation';
@@ -29,8 +29,23 @@ export const complete = (observed: Observed): string[] => [
   ...passedSteps(observed)
     .filter((passed) => !hasQuorum(observed, passed, () => maySilenceApprove(observed, passed)))
     .map(({ index }) => `step ${index} has passed with too few people`),
+  ...passedSteps(observed)
+    .filter(({ step }) => isLostVote(step))
+    .map(({ index }) => `step ${index} has passed against its votes`),
   ...observed.applied.flatMap((decision) => secondVoice(observed, decision)),
 ];
+
+/**
+ * Whether the winner has no votes, or fewer than a rejecting option. After an escalation, one person decides alone, and
+ * silence can approve a step in which no one has voted.
+ */
+function isLostVote({ vote, approvers, closedBecause }: PolledStep): boolean {
+  if (vote === undefined || closedBecause === 'escalation') return false;
+  if (closedBecause === 'expiry' && approvers.every(({ decision }) => decision !== 'vote')) return false;
+  const votesFor = (name = '') => approvers.filter(({ options }) => options?.includes(name)).length;
+  const against = vote.options.filter(({ rejects }) => rejects).map(({ name }) => votesFor(name));
+  return votesFor(vote.winner) < Math.max(1, ...against);
+}
 
 export const maySilenceApprove = ({ plan }: Observed, { index, step, poll }: Passed): boolean =>
   plan.steps[index]?.deadline?.onExpiry === 'approve' && step.dueAt !== undefined && step.dueAt <= poll.at;

@@ -122,8 +122,11 @@ const objects = ({ vote }: PolledStep, { decision, options = [] }: Voice): boole
   decision === 'request-changes' ||
   vote?.options.some(({ name, rejects }) => rejects && options.includes(name)) === true;
 
+const consents = ({ vote }: PolledStep, { decision, options = [] }: Voice): boolean =>
+  decision === 'approve' || vote?.options.some(({ name, rejects }) => !rejects && options.includes(name)) === true;
+
 const consentsIn = (step: PolledStep): readonly number[] =>
-  step.approvers.flatMap((each) => (each.decision === 'abstain' || objects(step, each) ? [] : (each.decidedAt ?? [])));
+  step.approvers.flatMap((each) => (consents(step, each) ? (each.decidedAt ?? []) : []));
 
 /** When the silence began that has passed the step, or still can. At best, that is when the step last got a deadline. */
 function silenceIn({ plan, polls }: Observed, index: number, doubt: Doubt): readonly number[] {
