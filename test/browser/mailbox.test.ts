@@ -17,8 +17,9 @@ it('shows who receives each email and opens its links in a new tab', async () =>
   const [toBen, toEve] = [mails.filter({ hasText: 'As text' }), mails.filter({ hasText: 'As HTML' })];
   expect(await toBen.locator('summary').textContent()).toContain('to Ben Castle');
   expect(await toEve.locator('summary').textContent()).toMatch(/to Eve Fox.*outside of the company/s);
-  await toEve.locator('summary').click();
-  await toBen.locator('summary').click();
+  // A click could miss while the windows above the mailbox are still loading.
+  await toEve.locator('summary').press('Enter');
+  await toBen.locator('summary').press('Enter');
 
   for (const anchor of [
     toBen.getByRole('link', { name: link }),
