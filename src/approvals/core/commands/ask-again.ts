@@ -5,7 +5,7 @@ import type { PendingApproval, Step } from '../model';
 import { withRoundFields } from '../steps/last-round';
 import { askAfterEditsStop, askLater, askNow, withoutKeptRejections } from '../steps/round';
 import { groupsOf } from '../steps/steps';
-import { turnsIn } from '../steps/vote';
+import { moderatorTurnsIn } from '../steps/vote';
 import type { ApprovalTransition } from '../transition';
 import { withoutExcluded } from './merge-approvers';
 
@@ -30,7 +30,7 @@ export function askAgain(
   when: 'now' | 'when-still',
 ): ApprovalTransition {
   const { changed: _, outdatedAt: __, ...before } = approval;
-  const turns = turnsIn(approval.steps);
+  const turns = moderatorTurnsIn(approval.steps);
   const changed = { ...changeEvent('ask-again', seen, changes), turns: turns.length === 0 ? undefined : turns };
   const rest = {
     ...withRoundFields(before),

@@ -16,7 +16,7 @@ import { withOutdated } from '../content/outdated';
 import type { Approval, Step } from '../model';
 import { mustStartOver, restsOnForeignPlace, withOwnPeople } from '../steps/foreign-places';
 import { endOfGroup, indexesOf, termsOf, toWaitingStep } from '../steps/steps';
-import { turnsIn } from '../steps/vote';
+import { moderatorTurnsIn } from '../steps/vote';
 import type { ApprovalCommandTime, ApprovalTransition } from '../transition';
 import { andThen } from '../transition';
 
@@ -87,7 +87,7 @@ function startOverElsewhere(approval: Approval, at: Instant): ApprovalTransition
   );
   const reached = foreign.filter((index) => approval.steps.slice(index, index + 1).some(isReached));
   const { next, events } = insert({ ...approval, steps }, reached, at, furthestOf(approval));
-  const turns = turnsIn(approval.steps.filter((_, index) => foreign.includes(index)));
+  const turns = moderatorTurnsIn(approval.steps.filter((_, index) => foreign.includes(index)));
   const moved = { type: 'steps.moved', steps: foreign, turns: turns.length === 0 ? undefined : turns } as const;
   return { next, events: [moved, ...events] };
 }

@@ -5,7 +5,7 @@ import type { ApprovalEvent } from '../event';
 import type { Approval, ApprovalActor, Approver } from '../model';
 import { exclusionReason } from '../steps/steps';
 import { heirOf, withSuccessors } from '../steps/succession';
-import { turnsIn } from '../steps/vote';
+import { moderatorTurnsIn } from '../steps/vote';
 import {
   type ApprovalCommandTime,
   type ApprovalTransition,
@@ -44,7 +44,7 @@ function removeDecision(
 ): ApprovalTransition {
   const decider = decision.by ?? approver.id;
   const inPlaceOf = approver.id === decider ? undefined : approver.id;
-  const [turn] = turnsIn([step]);
+  const [turn] = moderatorTurnsIn([step]);
   const withdrawn: ApprovalEvent = { type: 'decision.withdrawn', step: index, by: decider, inPlaceOf, turn };
   const approvers = step.approvers.map((each) => (each === approver ? after : each));
   if (approval.status === 'pending' && step.status === 'open') {

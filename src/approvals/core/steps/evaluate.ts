@@ -1,7 +1,7 @@
 import type { Vote } from '../definition';
 import type { DeadlockReason, OpenStep, StepCloseReason } from '../model';
 import { extraApproversResult, quorumResultOf } from './quorum';
-import { currentApprovers, isEscalatedTo, isUndecided } from './steps';
+import { currentApprovers, isEscalatedTo, isRejectingOption, isUndecided } from './steps';
 import { resultOf, type VoteResult } from './vote';
 
 export type Evaluation =
@@ -96,7 +96,7 @@ const won = (vote: Vote, option: number, because: StepCloseReason): Evaluation =
   ...outcomeOf(vote, option),
 });
 
-export const outcomeOf = ({ options }: Vote, option: number): { status: 'approved' | 'rejected'; winner: number } => ({
-  status: options[option]?.rejects === true ? 'rejected' : 'approved',
+export const outcomeOf = (vote: Vote, option: number): { status: 'approved' | 'rejected'; winner: number } => ({
+  status: isRejectingOption({ vote }, option) ? 'rejected' : 'approved',
   winner: option,
 });

@@ -18,9 +18,9 @@ export const hasPlaceHere = (approval: Approval, step: Step, person: PersonId): 
 
 /** The places that don't count here. An objection stands wherever it was made. */
 const foreignPlacesIn = (approval: Approval, step: Step): readonly Approver[] =>
-  currentApprovers(step).filter((each) => isForeign(approval, each) && !onlyObjects(step, each));
+  currentApprovers(step).filter((each) => isForeign(approval, each) && !hasOnlyObjected(step, each));
 
-const onlyObjects = (step: Step, { decision }: Approver): boolean =>
+const hasOnlyObjected = (step: Step, { decision }: Approver): boolean =>
   decision !== undefined && isObjection(step, decision) && !isConsent(step, decision);
 
 /** Whether the step passed with a decision or a silence that doesn't count here. Places from `except` count. */

@@ -64,7 +64,7 @@ export const lastAnswerIn = (step: Pick<Step, 'approvers'>): number =>
  * The moderators' turns that end if these steps lose votes. A vote that waits for a new voter is included, because the
  * moderator's notice may not show that yet.
  */
-export const turnsIn = (steps: readonly Step[]): readonly number[] =>
+export const moderatorTurnsIn = (steps: readonly Step[]): readonly number[] =>
   steps
     .filter(({ vote }) => vote?.moderator !== undefined)
     .map(lastAnswerIn)

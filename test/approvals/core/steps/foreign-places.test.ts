@@ -34,6 +34,7 @@ import {
   reassignment,
   resubmission,
   staffing,
+  voteClosing,
   voteFor,
   withdrawal,
 } from '../../../support/commands';
@@ -264,9 +265,12 @@ it('doesn’t let an added person fill the place of an approver who leaves later
   expect(story.approval().steps[0]).toMatchObject({ status: 'open', deadlock: { reason: 'quorum-out-of-reach' } });
 });
 
-it('ends the moderator’s turn when a move starts the vote over', async () => {
+it.each([
+  ['its moderator', []],
+  ['an added voter', [addition(BEN)]],
+])('ends the moderator’s turn when a move restarts a vote that waits for %s', async (_who, commands) => {
   const election = { ...ROLE, vote: vote({ tie: 'moderator', moderator: CLEO }) };
-  const story = (await inHome([election]).read(OTHER).lookUp([DEV])).do(voteFor(DEV, 0));
+  const story = (await inHome([election]).read(OTHER).lookUp([DEV])).do(voteFor(DEV, 0), ...commands);
   const turn = story.approval().steps[0]?.approvers[0]?.decision?.sequence;
   const run = startRun({ state: story.approval(), sequence: 50 }, START);
 
@@ -277,13 +281,8 @@ it('ends the moderator’s turn when a move starts the vote over', async () => {
 
 describe('a vote for both an approving and a rejecting option', () => {
   const [YES, NO] = [0, 1];
-  const options = [
-    { name: 'Yes', rejects: false },
-    { name: 'No', rejects: true },
-  ];
-  const ballot = vote({ options, choice: 'multiple', tie: 'first' });
+  const ballot = vote({ choice: 'multiple', tie: 'first' });
   const moderated = { ...ROLE, vote: { ...ballot, moderator: CLEO } };
-  const closing = { type: 'close-vote', by: asker(CLEO), step: 0 } as const;
   const votedElsewhere = async (...steps: StepDefinition[]) =>
     (await inHome(steps).read(OTHER).lookUp([DEV])).do(voteFor(DEV, YES, NO));
 
@@ -297,7 +296,7 @@ describe('a vote for both an approving and a rejecting option', () => {
   it('counts only for the rejecting option after a move', async () => {
     const story = await (await votedElsewhere(moderated)).read(HOME).lookUp([ADA]);
 
-    expect(story.do(closing).approval().status).toBe('rejected');
+    expect(story.do(voteClosing(CLEO)).approval().status).toBe('rejected');
   });
 
   it('starts a passed step over once, so that the new space’s people can outvote it', async () => {

@@ -40,12 +40,8 @@ const ANYONE = definition({ steps: [userStep([ADA, BEN], ANY)] });
 const UNDOABLE = { ...ALONE, terms: terms({ undoMinutes: 10 }) };
 const FOR_A_DAY = { ...ALONE, terms: terms({ validity: { days: 1, renewDaysBefore: 0 } }) };
 const SILENT = definition({ steps: [{ ...userStep([ADA]), deadline: deadline({ onExpiry: 'approve' }) }] });
-const OPTIONS = [
-  { name: 'Yes', rejects: false },
-  { name: 'No', rejects: true },
-];
 const POLL = definition({
-  steps: [{ ...userStep([ADA]), vote: vote({ options: OPTIONS, choice: 'multiple', tie: 'first' }) }],
+  steps: [{ ...userStep([ADA]), vote: vote({ choice: 'multiple', tie: 'first' }) }],
 });
 
 const [YES, NO] = [decision(ADA), decision(ADA, 'reject')];

@@ -156,13 +156,6 @@ describe('a vote with a moderator', () => {
     expect(new Set(told.map((each) => JSON.stringify(each))).size).toBe(1);
   });
 
-  it('updates the moderator’s notice if a voter is added and the last vote is undone before either is relayed', () => {
-    const [notice] = turns(...all);
-    const { next, all: events } = lastOf(election, ...all, addition(OLGA), withdrawal(CLEO));
-
-    expect(plan(next, events.slice(lastOf(election, ...all).all.length)).updated).toContainEqual(notice);
-  });
-
   it('ends a turn whose last vote was cleared, even if the remaining votes wait for the moderator', () => {
     const { next } = lastOf(election, ...all);
     const isOver = (offset: number) =>
@@ -186,9 +179,18 @@ describe('a vote with a moderator', () => {
     expect(plan(next, last).updated).toContainEqual(turns(...all)[0]);
   });
 
-  it('updates the moderator’s notice when a new approver joins and votes before the relay runs', () => {
-    const { next, all: events } = lastOf(election, ...all, addition(OLGA, ADMIN), voteFor(OLGA, 1));
-    const known = lastOf(election, ...all).all.length;
+  it.each([
+    ['they vote', [voteFor(OLGA, 1)]],
+    ['the last vote is undone', [withdrawal(CLEO)]],
+    ['they vote, and both votes are undone', [voteFor(OLGA, 1), withdrawal(OLGA), withdrawal(CLEO)]],
+    ['the content changes', [observation(fingerprint({ summary: 'Close it' }))]],
+  ])('updates the moderator’s notice if, before the relay runs, a voter joins and %s', (_what, commands) => {
+    const watching = definition({
+      steps: election,
+      terms: terms({ changes: changePolicy({ onChange: 'ask-again' }) }),
+    });
+    const { next, all: events } = lastOf(watching, ...all, addition(OLGA, ADMIN), ...commands);
+    const known = lastOf(watching, ...all).all.length;
 
     expect(plan(next, events.slice(known)).updated).toContainEqual(turns(...all)[0]);
   });
