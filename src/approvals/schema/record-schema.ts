@@ -28,6 +28,8 @@ import { type SlackCommand, submission } from './submission-schema';
 /** An approval's events, and the record that stores them with the approval. */
 
 const onStep = { step: index };
+/** Identifies the moderator's turn that the event ends. */
+const endsTurn = { turn: z.optional(z.number()) };
 /** Steps, with the values that their conditions read. */
 const byConditions = { steps: z.array(index), fields: fieldValues };
 /**
@@ -60,6 +62,7 @@ export const approvalEvent = z.lazy(() =>
     z.object({ type: z.literal('step.deadlocked'), ...onStep, reason: deadlockReason }),
     z.object({
       type: z.literal('decision.made'),
+      ...endsTurn,
       ...onStep,
       by: person,
       /** The approver for whom a delegate decided. */
@@ -85,8 +88,7 @@ export const approvalEvent = z.lazy(() =>
     z.object({ type: z.literal('decision.received'), ...onStep, by: person }),
     z.object({
       type: z.literal('decision.withdrawn'),
-      /** Identifies the moderator's turn that this event ends. */
-      turn: z.optional(z.number()),
+      ...endsTurn,
       ...onStep,
       by: person,
       inPlaceOf: z.optional(person),

@@ -4,6 +4,7 @@ import { currentContent } from '../approval';
 import type { ApprovalCommand, ApprovalRefusal } from '../command';
 import type { ApprovalEvent } from '../event';
 import type { ApprovalActor, Decision, DecisionKind, OpenStep, PendingApproval } from '../model';
+import { moderatorTurnsIn } from '../steps/vote';
 import { type ApprovalCommandTime, type ApprovalTransition, reevaluateStep, SYSTEM, withStep } from '../transition';
 import { checkDecision, isBlank } from './checks';
 
@@ -38,6 +39,7 @@ export function castDecision(
   // If there are delegates, the request's other readers may not have seen a change.
   const askedAbout = approver.delegates.length > 0 ? approver.askedAbout : undefined;
   const approvers = step.approvers.map((each) => (each === approver ? { ...approver, decision, askedAbout } : each));
+  const [turn] = moderatorTurnsIn([step]);
   const event: ApprovalEvent = {
     type: 'decision.made',
     step: index,
@@ -49,6 +51,7 @@ export function castDecision(
     inPlaceOf: isDelegate ? approver.id : undefined,
     comment,
     options,
+    turn,
   };
   const after = applyDecision(approval, index, { ...step, approvers }, { kind, at, by: actorOf(by) });
   return ok({ next: after.next, events: [event, ...after.events] });

@@ -61,8 +61,8 @@ export const lastAnswerIn = (step: Pick<Step, 'approvers'>): number =>
   Math.max(0, ...currentApprovers(step).map(({ decision }) => decision?.sequence ?? 0));
 
 /**
- * The moderators' turns that end if these steps lose votes. A vote that waits for a new voter is included, because the
- * moderator's notice may not show that yet.
+ * The moderators' turns that end if these steps gain or lose votes. A vote that waits for a new voter is included,
+ * because the moderator's notice may not show that yet.
  */
 export const moderatorTurnsIn = (steps: readonly Step[]): readonly number[] =>
   steps

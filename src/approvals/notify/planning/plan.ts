@@ -263,26 +263,20 @@ function updatesOf(
   const moderator = step.vote?.moderator;
   if (moderator === undefined || !changing.some(({ event }) => mayChangeTurn(event))) return reminded;
   const ended = changing.flatMap(({ event }) => turnsEndedBy(event));
-  const turns = [
-    ...new Set([...ended, ...turnBefore(step, changing), lastAnswerIn(step), ...numbers.map(moderatorReminderRound)]),
-  ];
-  const former = changing.flatMap(({ event }) => (event.type === 'person.replaced' ? [event.from] : []));
+  const turns = [...new Set([...ended, lastAnswerIn(step), ...numbers.map(moderatorReminderRound)])];
+  // A replacement isn't in `changing` if the step is no longer open.
+  const former = events.flatMap(({ event }) =>
+    event.type === 'person.replaced' && event.steps.includes(index) ? [event.from] : [],
+  );
   const notices = [moderator, ...former].flatMap((recipient) =>
     turns.map((round) => noticeRow('vote-turn', { step: index, recipient, round })),
   );
   return [...reminded, ...notices];
 }
 
-/** The turn that ends if a new approver joins and votes before either event is relayed. */
-function turnBefore({ approvers }: Step, events: readonly NumberedEvent[]): readonly number[] {
-  const first = Math.min(...events.map(({ sequence }) => sequence));
-  const earlier = approvers.filter(({ decision }) => decision !== undefined && decision.sequence < first);
-  return earlier.length === 0 ? [] : [lastAnswerIn({ approvers: earlier })];
-}
-
 function turnsEndedBy(event: ApprovalEvent): readonly number[] {
   if (event.type === 'content.changed' || event.type === 'steps.moved') return event.turns ?? [];
-  return event.type === 'decision.withdrawn' && event.turn !== undefined ? [event.turn] : [];
+  return 'turn' in event && event.turn !== undefined ? [event.turn] : [];
 }
 
 const EVENTS_THAT_NEED_MORE_VOTES: readonly ApprovalEvent['type'][] = [

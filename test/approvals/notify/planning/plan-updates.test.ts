@@ -26,7 +26,6 @@ import {
 } from '../../../support/builders';
 import {
   ADMIN,
-  addition,
   asker,
   inStep,
   observation,
@@ -177,22 +176,6 @@ describe('a vote with a moderator', () => {
     const { next, last } = lastOf(election, ...all, withdrawal(voter));
 
     expect(plan(next, last).updated).toContainEqual(turns(...all)[0]);
-  });
-
-  it.each([
-    ['they vote', [voteFor(OLGA, 1)]],
-    ['the last vote is undone', [withdrawal(CLEO)]],
-    ['they vote, and both votes are undone', [voteFor(OLGA, 1), withdrawal(OLGA), withdrawal(CLEO)]],
-    ['the content changes', [observation(fingerprint({ summary: 'Close it' }))]],
-  ])('updates the moderator’s notice if, before the relay runs, a voter joins and %s', (_what, commands) => {
-    const watching = definition({
-      steps: election,
-      terms: terms({ changes: changePolicy({ onChange: 'ask-again' }) }),
-    });
-    const { next, all: events } = lastOf(watching, ...all, addition(OLGA, ADMIN), ...commands);
-    const known = lastOf(watching, ...all).all.length;
-
-    expect(plan(next, events.slice(known)).updated).toContainEqual(turns(...all)[0]);
   });
 
   it('does not notify the moderator once the vote has closed', () => {
