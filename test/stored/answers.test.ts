@@ -4,8 +4,9 @@ import { readJsonLines } from './fixtures';
 import { breakingChanges, ROOT, readShapes, type Shapes } from './shapes';
 
 /**
- * `answers.jsonl` has what `readShapes` returned at commit e43797b3, except that `notifications/list` keeps the kind
- * `approval-request` of commit 26606d9. Pin a new call or member with new lines; never change existing ones.
+ * `answers.jsonl` has what `readShapes` returned at commits e43797b3 and 7c39e691, except that `notifications/list`
+ * keeps the kind `approval-request` of commit 26606d9. Pin a new call or member with new lines;
+ * never change existing ones.
  */
 const released: Shapes = {};
 for (const [name, members] of readJsonLines('answers.jsonl', z.tuple([z.string(), z.record(z.string(), z.string())]))) {
