@@ -9,7 +9,7 @@ const value = z.looseObject({ data: z.unknown() });
 const line = z.union([
   z.strictObject({ entity: z.string(), key: z.string(), value }),
   z.strictObject({ secret: z.string(), value: z.looseObject({}) }),
-  z.strictObject({ queue: z.string(), task: z.record(z.string(), z.unknown()) }),
+  z.strictObject({ queue: z.string(), task: z.record(z.string(), z.unknown()), delayInSeconds: z.number().optional() }),
   /** A plain key-value entry. */
   z.strictObject({ key: z.string(), value: z.unknown() }),
 ]);
@@ -35,7 +35,9 @@ export const urlOf = (sandbox: Sandbox, key: string): string =>
 export const withQueued = (lines: readonly Line[]) => ({
   ...handlers,
   async slackCommands() {
-    for (const each of lines) if ('queue' in each) await new Queue({ key: each.queue }).push({ body: each.task });
+    for (const each of lines)
+      if ('queue' in each)
+        await new Queue({ key: each.queue }).push({ body: each.task, delayInSeconds: each.delayInSeconds });
     return { statusCode: 200 };
   },
 });

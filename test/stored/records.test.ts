@@ -24,13 +24,18 @@ import { type Line, readLines, type Value } from './fixtures';
 
 /**
  * Records and tasks written by commit 26606d9, which must stay readable for as long as Baton exists. They were selected
- * from its journeys and simulations to cover every union member, enum value and optional member that occurred. The last
- * two lines of `tasks.jsonl` were added by hand to cover every kind of task. Add new shapes as new lines; never change
- * existing ones. `upgrade.jsonl` was written by commit e43797b3, and `running.jsonl` by commit dcd7f67d.
+ * from its journeys and simulations to cover every union member, enum value and optional member that occurred. Later
+ * lines of `tasks.jsonl` cover every kind of task up to commit 7c39e691. Add new shapes as new lines; never change
+ * existing ones. `upgrade.jsonl` was written by commit e43797b3, `running.jsonl` by dcd7f67d, and `busy.jsonl` by 7c39e691.
  */
-const lines: readonly Line[] = ['records.jsonl', 'tasks.jsonl', 'site.jsonl', 'upgrade.jsonl', 'running.jsonl'].flatMap(
-  readLines,
-);
+const lines: readonly Line[] = [
+  'records.jsonl',
+  'tasks.jsonl',
+  'site.jsonl',
+  'upgrade.jsonl',
+  'running.jsonl',
+  'busy.jsonl',
+].flatMap(readLines);
 
 /** Opens the record with the current code and writes it back. */
 type Rewrite = (store: MemoryStore, key: string, value: Value) => Promise<unknown>;
@@ -108,7 +113,8 @@ it('keeps a delegation to an email address', async () => {
 });
 
 it.each(Object.entries(rewrites))('loses no data when rewriting any stored %s', async (name, rewrite) => {
-  const records = recordsOf(name).filter(({ value }) => !isMigrated(name, value));
+  // A run on existing pages is stored among the definitions.
+  const records = recordsOf(name).filter(({ key, value }) => !isMigrated(name, value) && !key.startsWith('existing-'));
   expect(records.length).toBeGreaterThan(1);
   for (const { key, value } of records) {
     const { store, stored } = await storeWith(name, key, value);

@@ -6,6 +6,7 @@ import { openDocuments } from '../../sandbox/documents';
 import { APP_ID } from '../support/atlassian-twins';
 import { actionsOf, wordsOf } from '../support/slack-reading';
 import { openStory, PEOPLE, type PersonName, type Place, type Story, TEAM } from '../support/story';
+import { type BusyTitle, createBusySubjects } from './busy-subjects';
 import { pushQueued, readJsonLines, readLines, restore, withQueued } from './fixtures';
 import { createRunningSubjects, type RunningTitle } from './running-subjects';
 import { createSubjects, type Title } from './upgrade-subjects';
@@ -32,8 +33,10 @@ type Release<T extends string> = {
   /** The name of its fixture files. */
   readonly name: string;
   readonly deployedAt: number;
-  /** Brings Jira and Confluence to where they were at that moment. */
-  readonly restoreSubjects: (story: Story) => Promise<(title: T) => Place>;
+  /** Set if the subjects must be older than the definitions. `restoreSubjects` then advances the clock. */
+  readonly createdAt?: number;
+  /** Brings Jira and Confluence to where they were at the deployment. */
+  readonly restoreSubjects: (story: Story, deployedAt: number) => Promise<(title: T) => Place>;
 };
 
 /**
@@ -85,6 +88,25 @@ export const openRunningSite = (): Promise<UpgradedSite<RunningTitle>> =>
     },
   });
 
+/**
+ * `busy.jsonl` and `busy-slack.jsonl` are the same for commit 7c39e691, with one audit entry of each type. The site's
+ * share is used up until 9:00, and the first four pages of the handbook have started.
+ */
+export const openBusySite = (): Promise<UpgradedSite<BusyTitle>> =>
+  takeOver({
+    name: 'busy',
+    createdAt: Date.UTC(2026, 9, 12, 8),
+    deployedAt: Date.UTC(2026, 9, 12, 8, 16, 2),
+    async restoreSubjects(story, deployedAt) {
+      const placeOf = await createBusySubjects(story);
+      story.sandbox.clock.advance(deployedAt - story.sandbox.clock.now());
+      for (const title of ['Waiting start', 'Waiting event'] as const) {
+        await story.labelItem(placeOf(title).id, ADA, { add: 'legal' });
+      }
+      return placeOf;
+    },
+  });
+
 /** The current code takes over at the moment of the deployment; no task has run yet. */
 async function takeOver<T extends string>(release: Release<T>): Promise<UpgradedSite<T>> {
   const lines = readLines(`${release.name}.jsonl`);
@@ -120,9 +142,12 @@ async function takeOver<T extends string>(release: Release<T>): Promise<Upgraded
   };
 }
 
-async function restoreProducts<T extends string>(database: string, { deployedAt, restoreSubjects }: Release<T>) {
-  const story = await openStory({ database, prepare: false, startAt: deployedAt });
-  const placeOf = await restoreSubjects(story);
+async function restoreProducts<T extends string>(
+  database: string,
+  { deployedAt, createdAt, restoreSubjects }: Release<T>,
+) {
+  const story = await openStory({ database, prepare: false, startAt: createdAt ?? deployedAt });
+  const placeOf = await restoreSubjects(story, deployedAt);
   story.sandbox.kvs.clear();
   await story.sandbox.close();
   return placeOf;
