@@ -88,7 +88,7 @@ const ENGINEERS_PAGES = ['CONTRIBUTING.md', ...globSync('docs/engineers/*.md')];
 it.each(ENGINEERS_PAGES)('names only source files and folders that exist: %s', (page) => {
   const tree = globSync('{src,test,sandbox,bench,static/app/src}/**/*.*').map((file) => `/${file}`);
   const named = read(page).match(/(?<=`)(?:[\w-]+\/)*[\w.-]+(?:\.tsx?|\/)(?=`)/g) ?? [];
-  const outside = ['docs/', 'vitest.config.ts', 'atlassian/adf/', 'atlassian/forge-events/', 'metadata/web-api/'];
+  const outside = ['docs/', 'vitest.config.ts', 'atlassian/forge-events/', 'metadata/web-api/'];
 
   expect(named.filter((path) => !outside.includes(path) && !tree.some((file) => file.includes(`/${path}`)))).toEqual(
     [],

@@ -1,11 +1,7 @@
-import AjvDraft4 from 'ajv-draft-04';
 import { describe, expect, it } from 'vitest';
-import { z } from 'zod';
 import { parseAdf } from '../../sandbox/atlassian/adf';
 import { NotEmulatedError } from '../../sandbox/twin';
-import { readContract } from '../support/contracts';
-
-const schema = readContract('atlassian/adf/adf-full.v57.7.22.schema.json');
+import { validateAdf } from '../support/adf-schema';
 
 const text = (value: string, ...marks: unknown[]) => ({
   type: 'text',
@@ -86,16 +82,13 @@ const DOCUMENTS: [claim: string, value: unknown][] = [
   ['an attribute that does not exist', doc({ ...p(), attrs: { colour: 'red' } })],
 ];
 
-describe.skipIf(schema === undefined)('the sandbox’s ADF validation', () => {
-  const validate =
-    schema === undefined ? () => false : new AjvDraft4({ strict: false }).compile(z.looseObject({}).parse(schema));
-
+describe('the sandbox’s ADF validation', () => {
   it.each(DOCUMENTS)('agrees with the official schema on %s', (_claim, value) => {
-    expect(parseAdf(value) !== undefined).toBe(validate(value));
+    expect(parseAdf(value) !== undefined).toBe(validateAdf(value));
   });
 
   it('is tested with both valid and invalid documents', () => {
-    expect(DOCUMENTS.filter(([, value]) => validate(value))).toHaveLength(20);
+    expect(DOCUMENTS.filter(([, value]) => validateAdf(value))).toHaveLength(20);
   });
 
   it.each([
@@ -103,7 +96,7 @@ describe.skipIf(schema === undefined)('the sandbox’s ADF validation', () => {
     ['colored text', doc(p(text('a', mark('textColor', { color: '#ff0000' }))))],
     ['a date', doc(p({ type: 'date', attrs: { timestamp: '1' } }))],
   ])('throws "not emulated" for valid content that it does not model: %s', (_claim, value) => {
-    expect(validate(value)).toBe(true);
+    expect(validateAdf(value)).toBe(true);
     expect(() => parseAdf(value)).toThrow(NotEmulatedError);
   });
 });

@@ -1,11 +1,8 @@
-import AjvDraft4 from 'ajv-draft-04';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { z } from 'zod';
 import { bulletList, document, lines, link, mention, paragraph, text } from '../../../src/clients/atlassian/adf';
-import { readContract } from '../../support/contracts';
+import { validateAdf } from '../../support/adf-schema';
 
-const schema = readContract('atlassian/adf/adf-full.v57.7.22.schema.json');
 const anyText = fc.string({ unit: 'binary', maxLength: 40 });
 
 describe('text()', () => {
@@ -30,10 +27,7 @@ it('creates a paragraph per non-blank line', () => {
   expect(lines('One\r\n\n  \nTwo')).toEqual([paragraph(...text('One')), paragraph(...text('Two'))]);
 });
 
-describe.skipIf(schema === undefined)('the official ADF schema', () => {
-  const validate =
-    schema === undefined ? () => false : new AjvDraft4({ strict: false }).compile(z.looseObject({}).parse(schema));
-
+describe('the official ADF schema', () => {
   it('accepts every document that Baton can create', () => {
     const inline = fc.oneof(
       anyText.map((value) => text(value)),
@@ -44,13 +38,13 @@ describe.skipIf(schema === undefined)('the official ADF schema', () => {
 
     fc.assert(
       fc.property(inlines, fc.array(inlines, { maxLength: 4 }), anyText, (first, items, typed) => {
-        expect(validate(document(paragraph(...first), ...bulletList(items), ...lines(typed)))).toBe(true);
+        expect(validateAdf(document(paragraph(...first), ...bulletList(items), ...lines(typed)))).toBe(true);
       }),
       { numRuns: 300 },
     );
   });
 
   it('rejects an empty text node', () => {
-    expect(validate(document(paragraph({ type: 'text', text: '' })))).toBe(false);
+    expect(validateAdf(document(paragraph({ type: 'text', text: '' })))).toBe(false);
   });
 });

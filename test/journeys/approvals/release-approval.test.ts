@@ -1,13 +1,11 @@
-import AjvDraft4 from 'ajv-draft-04';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { readContract } from '../../support/contracts';
+import { validateAdf } from '../../support/adf-schema';
 import { buttonsOf, choicesOf, wordsOf } from '../../support/slack-reading';
 import { openStory, PEOPLE, SHOP_1_NAME, type Story, step } from '../../support/story';
 
 const { ada, ben, cleo } = PEOPLE;
 const APPROVERS = ['ben', 'cleo'] as const;
-const adf = readContract('atlassian/adf/adf-full.v57.7.22.schema.json');
 const MINUTE_MS = 60_000;
 
 describe('an approval by two people in Slack', () => {
@@ -88,10 +86,8 @@ describe('an approval by two people in Slack', () => {
     expect(story.sandbox.mail.all()).toEqual([]);
   });
 
-  it.skipIf(adf === undefined)('writes the comment in valid Atlassian Document Format', () => {
-    const validate = new AjvDraft4({ strict: false }).compile(z.looseObject({}).parse(adf));
-
-    expect(validate(story.comments()[0]?.body), JSON.stringify(validate.errors)).toBe(true);
+  it('writes the comment in valid Atlassian Document Format', () => {
+    expect(validateAdf(story.comments()[0]?.body), JSON.stringify(validateAdf.errors)).toBe(true);
   });
 
   it('shows the decisions in the panel', async () => {

@@ -1,10 +1,9 @@
-import AjvDraft4 from 'ajv-draft-04';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { MACRO_LINE } from '../../../sandbox/confluence/macro';
 import type { MacroExport } from '../../../sandbox/forge/macro-export';
 import { DAY_MS } from '../../../src/base/shared/durations';
-import { readContract } from '../../support/contracts';
+import { validateAdf } from '../../support/adf-schema';
 import { openMacro } from '../../support/sign-offs';
 import { accepted, openStory, PEOPLE, RETURN_POLICY, type Story, step } from '../../support/story';
 
@@ -304,13 +303,10 @@ describe('the macro', () => {
 });
 
 describe('an export', () => {
-  const schema = readContract('atlassian/adf/adf-full.v57.7.22.schema.json');
-  const isValid = schema === undefined ? () => true : new AjvDraft4({ strict: false }).compile(Object(schema));
-
   /** The texts of the document, separated by bars. */
   async function exported({ sandbox }: Story, request: Partial<MacroExport> = {}): Promise<string> {
     const adf = await sandbox.exportMacro({ id: place.id, exportType: 'pdf', accountId: dev.accountId, ...request });
-    expect(isValid(adf)).toBe(true);
+    expect(validateAdf(adf)).toBe(true);
     return [...JSON.stringify(adf).matchAll(/"text":"([^"]*)"/g)].map(([, text]) => text).join('|');
   }
 

@@ -1,10 +1,10 @@
-import AjvDraft4 from 'ajv-draft-04';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import type { ApprovalCommand } from '../../../../src/approvals/core/command';
 import type { Approval } from '../../../../src/approvals/core/model';
 import { type PersonId, toAccountId } from '../../../../src/base/shared/brand';
 import type { People } from '../../../../src/site/people/core/model';
+import { validateAdf } from '../../../support/adf-schema';
 import { inComment } from '../../../support/approval-messages';
 import {
   ALL,
@@ -19,11 +19,8 @@ import {
   userStep,
   vote,
 } from '../../../support/builders';
-import { readContract } from '../../../support/contracts';
 import { START } from '../../../support/fake-ports';
 import { approvalOf, closedApproval, DEV, played, type Terms } from '../../../support/running-approvals';
-
-const schema = readContract('atlassian/adf/adf-full.v57.7.22.schema.json');
 
 const NO_PEOPLE: People = new Map();
 
@@ -51,12 +48,9 @@ const OUTCOMES: readonly [string, Terms][] = [
   ['an approval that is still open', {}],
 ];
 
-describe.skipIf(schema === undefined)('the comment on a work item', () => {
-  const validate =
-    schema === undefined ? () => false : new AjvDraft4({ strict: false }).compile(z.looseObject({}).parse(schema));
-
+describe('the comment on a work item', () => {
   it.each(OUTCOMES)('is valid ADF: %s', (_name, terms) => {
-    expect(validate(inComment(approvalOf(terms), NO_PEOPLE))).toBe(true);
+    expect(validateAdf(inComment(approvalOf(terms), NO_PEOPLE))).toBe(true);
   });
 });
 

@@ -1,10 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { asRecord } from '../../../../src/base/shared/parse';
-import { readContract } from '../../../support/contracts';
+import { ADF_SCHEMA } from '../../../support/adf-schema';
 import { digestOf, doc, fieldWith, node, text } from './given-content';
-
-const schema = readContract('atlassian/adf/adf-full.v57.7.22.schema.json');
 
 /** This list is kept separate from the code under test: everything else in the schema, now or later, must count as content. */
 const IGNORED_MARKS = 'alignment annotation backgroundColor border breakout em fontSize strong textColor'.split(' ');
@@ -25,7 +23,7 @@ const IGNORED_ATTRIBUTES = [
 type Kind = { type: string; isMark: boolean; attributes: Record<string, unknown> };
 type Sample = { kind: Kind; attrs: Record<string, unknown> };
 
-const DOCUMENTED = Object.entries(asRecord(asRecord(schema).definitions)).flatMap(([name, definition]): Kind[] => {
+const DOCUMENTED = Object.entries(asRecord(asRecord(ADF_SCHEMA).definitions)).flatMap(([name, definition]): Kind[] => {
   const { type, attrs } = asRecord(asRecord(definition).properties);
   const variants = [asRecord(attrs).anyOf ?? attrs].flat().map((each) => asRecord(each).properties);
   return [asRecord(type).enum ?? []].flat().map((each) => ({
@@ -80,9 +78,9 @@ function digestWithin(samples: readonly Sample[], ignoreWhitespace: boolean, wor
 
 const QUICK = { numRuns: 10 };
 
-describe.skipIf(schema === undefined)('the fingerprint of ADF', () => {
+describe('the fingerprint of ADF', () => {
   it('is tested with every type of node and mark in the schema', () => {
-    const named = [...JSON.stringify(schema).matchAll(/"type":\{"enum":\["(\w+)"\]/g)].map(([, type]) => type);
+    const named = [...JSON.stringify(ADF_SCHEMA).matchAll(/"type":\{"enum":\["(\w+)"\]/g)].map(([, type]) => type);
 
     // "external" is a kind of media.
     expect(new Set(named)).toEqual(new Set([...DOCUMENTED.map(({ type }) => type), 'external']));
