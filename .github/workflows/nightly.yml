@@ -17,6 +17,8 @@ jobs:
       fail-fast: false
       matrix:
         include:
+          - name: The rest of the tests
+            command: npm run build && npm run test:rest
           - name: 1,000 simulated days
             command: SEEDS=1000 npm run simulate
           - name: All actions, five deep

@@ -10,19 +10,16 @@ const members = ['ben', 'cleo', 'eve', 'finn', 'hugo'].map((handle) => `"${slack
 testDefects([
   {
     name: 'treats everyone as a member of the channel',
-    from: 79,
     sign: /counts as told of step .*, and is not in it/,
     change: { calls: misread(/members$/, '"members":[', `"members":[${members},`) },
   },
   {
     name: 'fails to post a request in a channel',
-    from: 18,
     sign: /0 messages in channels, and/,
     change: { calls: pretended(/chat\.postMessage$/, TO_CHANNEL) },
   },
   {
     name: 'posts twice in a channel',
-    from: 18,
     sign: /messages in channels, and|its end is said in \w+ 2 times/,
     change: {
       async calls(call) {
@@ -34,19 +31,16 @@ testDefects([
   },
   {
     name: 'does not update its messages in a channel',
-    from: 25,
     sign: /channels: .* in \w+: still has buttons/,
     change: { calls: pretended(/chat\.update$/, TO_CHANNEL) },
   },
   {
     name: 'does not post the outcome in the thread',
-    from: 79,
     sign: /its end is said in \w+ 0 times/,
     change: { calls: pretended(/chat\.postMessage$/, /thread_ts=/) },
   },
   {
     name: 'does not reply to a decision in the thread',
-    from: 77,
     often: [start, clickInChannel],
     sign: /the decision of \S+ in step \d+ has no reply/,
     change: { calls: pretended(/chat\.postMessage$/, /thread_ts=/) },
@@ -54,7 +48,6 @@ testDefects([
   {
     name: 'lets any member of a channel decide',
     often: [start, clickInChannel],
-    from: 20,
     sign: /ada decides in step \d+ for \w+, without a delegation/,
     change: { calls: delegatingTo('ada') },
   },

@@ -7,27 +7,23 @@ testDefects([
   {
     name: 'answers a click twice',
     often: [start, click],
-    from: 13,
     sign: /answers: .* gets several answers/,
     change: { calls: twice(/hooks\.slack\.com/) },
   },
   {
     name: 'doesn’t confirm a decision',
     often: [start, click],
-    from: 18,
     sign: /answers: .* gets no answer/,
     change: { calls: pretended(/hooks\.slack\.com/, /"ephemeral".*You approved/) },
   },
   {
     name: 'doesn’t replace the progress with the result',
     often: [start, click],
-    from: 16,
     sign: /answers: .* is left saying "Saving/,
     change: { calls: pretended(/chat\.update$/, /You approved/) },
   },
   {
     name: 'sends a message for each approval of a bulk action',
-    from: 7,
     hasBursts: true,
     sign: /many at once: .* gets \d+ messages/,
     change: { calls: forgetting(/"listTries":\d/g, '"listTries":9') },

@@ -49,7 +49,7 @@ const hasBurstsOn = (seed: number): boolean => seed % 23 < 2 && seed % ROUTES_EV
 /** Three of every thirty-one days begin with a moderated vote, unless a line needs the first definition. */
 const hasVoteOn = (seed: number): boolean => (seed + 27) % 31 < 3 && !stressesLinesOn(seed);
 /** In a run with fewer days than this, a required situation may be missing purely by chance. */
-export const ENOUGH_DAYS = 60;
+const ENOUGH_DAYS = 60;
 const MAX_EXTRA_DAYS = 150;
 /** After this many extra days, people do more often what is still missing. */
 const EXTRA_DAYS_BY_CHANCE = 25;
@@ -79,7 +79,7 @@ export function testDays(shard: { readonly index: number; readonly of: number })
 }
 
 /** Simulates these days. With `tallyDays`, they must together meet the tally's minimums for that many days. */
-export function testSeeds(seeds: readonly number[], tallyDays?: number): void {
+function testSeeds(seeds: readonly number[], tallyDays?: number): void {
   const tallies: Tally[] = [];
   async function play(seed: number, emphasis: Partial<DayOptions> = {}): Promise<void> {
     const { scenario } = emphasis;

@@ -9,20 +9,17 @@ testDefects([
   {
     name: 'ignores a preference for email',
     often: [chooseOwn],
-    from: 12,
     sign: /is in Slack, unasked|has no copy by email/,
     change: { calls: forgetting(/"mechanism":"\w+"/g, '"mechanism":"slack"') },
   },
   {
     name: 'replays nothing',
-    from: 13,
     sign: /was missed, and is not sent again/,
     change: ({ adminResolver }) =>
       tampered({ adminResolver }, forgetting('"progress":{', '"unanswered":true,"progress":{')),
   },
   {
     name: 'replays messages that were already delivered',
-    from: 35,
     often: [replay],
     sign: /mails on \w+ to/,
     change: ({ adminResolver }) =>
@@ -33,7 +30,6 @@ testDefects([
   },
   {
     name: 'drops the events that a receiver fails to accept',
-    from: 32,
     sign: /webhooks: .* never arrived/,
     change: {
       async calls(call) {
@@ -44,14 +40,12 @@ testDefects([
   },
   {
     name: 'keeps notifications forever',
-    from: 2,
     sign: /of a closed record is still there/,
     change: { calls: forgetting('"days":30', '"days":300') },
   },
   {
     name: 'leaves the button on an answered question',
     often: [start, askQuestion, answerOnPanel],
-    from: 74,
     sign: /needs no answer, and still has its button/,
     change: { calls: pretended(/chat\.update$/, /asked a question/) },
   },

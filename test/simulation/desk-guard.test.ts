@@ -1,7 +1,10 @@
-import { expect, it } from 'vitest';
+import { it } from 'vitest';
 import { handlers } from '../support/handlers';
 import { type Tamper, tampered } from './defects';
 import { judgeDeskDay } from './desk/day';
+import { expectCaught } from './guarding';
+
+const DAYS = 25;
 
 /** Changes what the app reads about work items. */
 const misreading =
@@ -16,11 +19,6 @@ const misreading =
 it.for([
   { name: 'quotes an unwatched field', sign: / reads 987654103/, tamper: misreading(/TEXT102/g, '$& 987654103') },
   { name: 'overlooks edits', sign: /without an entitled decision/, tamper: misreading(/TEXT\d+/g, 'TEXT102') },
-])('catches an app that $name', async ({ sign, tamper }) => {
-  // Not every day has the actions that a defect needs.
-  let broken = '';
-  for (let seed = 19; seed < 25 && !sign.test(broken); seed += 1)
-    broken = (await judgeDeskDay(seed, tampered(handlers, tamper))).broken.join('\n');
-
-  expect(broken).toMatch(sign);
-});
+])('catches an app that $name', ({ sign, tamper }) =>
+  expectCaught(sign, DAYS, (seed) => judgeDeskDay(seed, tampered(handlers, tamper))),
+);

@@ -1,7 +1,10 @@
-import { expect, it } from 'vitest';
+import { it } from 'vitest';
 import { handlers } from '../support/handlers';
 import { type Tamper, tampered } from './defects';
 import { judgeExistingDay } from './existing-day';
+import { expectCaught } from './guarding';
+
+const DAYS = 25;
 
 const DEFECTS: readonly { name: string; sign: RegExp; tamper: Tamper }[] = [
   {
@@ -16,8 +19,6 @@ const DEFECTS: readonly { name: string; sign: RegExp; tamper: Tamper }[] = [
   },
 ];
 
-it.for(DEFECTS)('catches an app that $name', async ({ sign, tamper }) => {
-  const { broken } = await judgeExistingDay(1, tampered(handlers, tamper));
-
-  expect(broken.join('\n')).toMatch(sign);
-});
+it.for(DEFECTS)('catches an app that $name', ({ sign, tamper }) =>
+  expectCaught(sign, DAYS, (seed) => judgeExistingDay(seed, tampered(handlers, tamper))),
+);

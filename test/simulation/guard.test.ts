@@ -29,16 +29,14 @@ const throttle: Action = {
 const withoutSweep = { runSweep: () => ({ statusCode: 204 }) };
 
 testDefects([
-  { name: 'never sweeps', from: 3, sign: /./, change: () => withoutSweep },
+  { name: 'never sweeps', sign: /./, change: () => withoutSweep },
   {
     name: 'accepts unsigned clicks',
-    from: 42,
     sign: /answered 200 instead of 401/,
     change: () => ({ slackInteractions: () => ({ statusCode: 200, headers: {}, body: '' }) }),
   },
   {
     name: 'drops a task that failed',
-    from: 4,
     sign: /./,
     change({ runRelay, runDelivery }) {
       const once = (handler: unknown) => async (event: unknown) => {
@@ -49,29 +47,25 @@ testDefects([
   },
   {
     name: 'treats a person as a delegate without a delegation',
-    from: 19,
     sign: /./,
     change: { calls: rewritten('"delegates":[]', `"delegates":${JSON.stringify([gail])}`) },
   },
   {
     name: 'loses a reminder',
     often: [start, days],
-    from: 79,
     sign: /messages on \w+ to/,
     change: { calls: pretended(/chat\.postMessage$/, /still needed: /) },
   },
   {
     name: 'does not update its messages',
     often: [start, click],
-    from: 1,
     sign: /still has buttons/,
     change: { calls: pretended(/chat\.update$/, /./) },
   },
-  { name: 'sends an email twice', from: 6, sign: /mails on \w+ to/, change: { calls: twice(/\/notify$/) } },
+  { name: 'sends an email twice', sign: /mails on \w+ to/, change: { calls: twice(/\/notify$/) } },
   {
     name: 'applies the effects of an outcome twice',
     often: [start, decide, click],
-    from: 50,
     sign: /effects of/,
     change: {
       async calls(call) {
@@ -84,20 +78,17 @@ testDefects([
   {
     name: 'ignores product events',
     often: [start, remove],
-    from: 23,
     sign: /has not started|does not know that its subject|still runs on what was deleted/,
     change: () => ({ productEvents: () => undefined }),
   },
   {
     name: 'posts a message twice',
-    from: 2,
     sign: /messages on \w+ to/,
     change: { calls: twice(/chat\.postMessage$/) },
   },
   {
     name: 'refuses an approver who may decide',
     often: [start, click],
-    from: 1,
     sign: /refusals: .* was told/,
     change: ({ slackInteractions }) =>
       tampered({ slackInteractions }, misread(/^\/api\/v1\//, '"user":"U0', '"user":"U9')),
@@ -105,14 +96,12 @@ testDefects([
   {
     name: 'names subjects to people who may not see them',
     often: [start, restrict],
-    from: 32,
     sign: /who may not see it, is told the name of/,
     change: { calls: showAllWorkItems },
   },
   {
     name: 'accepts any web API token',
     often: [callApi],
-    from: 7,
     sign: /(wrong|no) token\) was told of an approval/,
     change: ({ approvalsApi }) => ({
       approvalsApi: (request: { headers: Record<string, unknown> }) =>
@@ -124,7 +113,6 @@ testDefects([
   {
     name: 'starts another approval for a repeated request',
     often: [callApi],
-    from: 10,
     sign: /was started \d times|scripts were told of/,
     change({ approvalsApi }) {
       let count = 0;
@@ -140,7 +128,6 @@ testDefects([
   {
     name: 'lets an automation rule name another requester',
     often: [runRule],
-    from: 5,
     sign: /for another requester\) was told of an approval/,
     change: ({ startApprovalAction }) => ({
       startApprovalAction: ({ requester: _, ...inputs }: Record<string, unknown>, context: unknown) =>
@@ -150,7 +137,6 @@ testDefects([
   {
     name: 'treats a late event from an earlier Slack installation as new',
     often: [revoke, enterToken],
-    from: 36,
     sign: /works, and is shown as/,
     change: {
       calls(call) {
@@ -161,7 +147,6 @@ testDefects([
   },
   {
     name: 'does not update its messages in the second workspace',
-    from: 25,
     sign: /still has buttons/,
     change: {
       async calls(call) {
@@ -174,7 +159,6 @@ testDefects([
   {
     name: 'gives up when Slack rate-limits it',
     often: [start, click, throttle],
-    from: 25,
     sign: /still has buttons/,
     change: {
       async calls(call) {

@@ -13,11 +13,6 @@ export const isHandler = (value: unknown): value is Handler => typeof value === 
 export type Defect = {
   /** Completes the test title "catches an app that …". */
   readonly name: string;
-  /**
-   * The first day that reveals the defect. Later days are tried too, because any code change alters what happens on a
-   * day. A scenario needs none.
-   */
-  readonly from?: number;
   /** Matches the message of the broken promise that is expected to expose the defect. */
   readonly sign: RegExp;
   /** Actions to run more often in order to reveal a rare defect. */
@@ -35,25 +30,33 @@ export type Defect = {
   readonly change: ((app: App) => App) | { readonly calls: Tamper };
 };
 
-const DAYS = 150;
+/** Any change to the app alters every day. A defect that shows on one day in 80 escapes one such search in 2,000. */
+const DAYS = 600;
 /** A scenario leaves little to chance, such as who acts, so a longer search would not help. */
 const SCENARIO_DAYS = 3;
-/** If a defect takes more days than this to show up, update its `from`. */
-const MANY_DAYS = 2;
+const SEARCH_MS = 3_600_000;
+
+/** Plays one day after another, and fails unless one of them breaks a promise that matches `sign`. */
+export async function expectCaught(
+  sign: RegExp,
+  days: number,
+  play: (seed: number) => Promise<{ readonly broken: readonly string[] }>,
+): Promise<void> {
+  const broken: string[] = [];
+  for (let seed = 1; seed <= days && !sign.test(broken.join('\n')); seed += 1)
+    broken.push(...(await play(seed)).broken);
+
+  expect(broken.join('\n')).toMatch(sign);
+}
 
 /** Checks that the simulation catches each defect. A simulation that passes every app proves nothing. */
 export const testDefects = (defects: readonly Defect[]): void =>
-  it.for(defects)('catches an app that $name', async ({ name, from = 1, sign, change, ...options }) => {
+  it.for(defects)('catches an app that $name', { timeout: SEARCH_MS }, async ({ name, sign, change, ...options }) => {
     const real: App = (await import('../support/handlers')).handlers;
     const app = { ...real, ...(typeof change === 'function' ? change(real) : tampered(real, change.calls)) };
-    const broken: string[] = [];
     const routes = options.scenario !== undefined;
-    const end = from + (routes ? SCENARIO_DAYS : DAYS);
-    let seed = from;
-    for (; seed < end && !sign.test(broken.join('\n')); seed += 1) {
-      broken.push(...(await playSeed(seed, { app, routes, stopsAt: sign, ...options })).broken);
-    }
 
-    expect(broken.join('\n')).toMatch(sign);
-    if (seed - from > MANY_DAYS) process.stdout.write(`To save time, set from: ${seed - 1} for "${name}".\n`);
+    await expectCaught(sign, routes ? SCENARIO_DAYS : DAYS, (seed) =>
+      playSeed(seed, { app, routes, stopsAt: sign, ...options }),
+    );
   });

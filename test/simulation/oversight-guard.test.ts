@@ -33,7 +33,6 @@ const DEFECTS: readonly Defect[] = [
   {
     name: 'loses the tasks of a replacement',
     often: [replaceApprover],
-    from: 2,
     sign: /replacements: .* has not ended/,
     change: ({ runCommand }) => ({
       runCommand: (event: unknown, ...rest: unknown[]) =>
@@ -45,7 +44,6 @@ const DEFECTS: readonly Defect[] = [
   {
     name: 'reports a definition as replaced without saving it',
     often: [replaceApprover],
-    from: 2,
     sign: /a definition still names them, and is not reported/,
     change: {
       async calls({ where, body, send }) {
@@ -58,7 +56,6 @@ const DEFECTS: readonly Defect[] = [
   {
     name: 'reminds again for a repeated request',
     often: [remindMany, repeatOrder, repeatOrder],
-    from: 10,
     sign: /orders: .* is carried out twice/,
     change: answering('all/remind', ({ call, ...request }, real) => {
       counter.requests += 1;
@@ -69,13 +66,11 @@ const DEFECTS: readonly Defect[] = [
   {
     name: 'lists work items that the viewer may not see',
     often: [hideWorkItems],
-    from: 1,
     sign: /lists: .* and can't open it/,
     change: { calls: showAllWorkItems },
   },
   {
     name: 'leaves waiting approvals out of the list of open ones',
-    from: 2,
     sign: /lists: .* is missing/,
     change: answering('all/approvals', ({ call, ...request }, real) =>
       real({ ...request, call: { ...call, payload: { state: 'stuck' } } }),

@@ -13,7 +13,6 @@ const withoutRejections = (app: Readonly<Record<string, unknown>>) =>
 testDefects([
   {
     name: 'opens the gate by an approval that was rejected since',
-    from: 43,
     stressesLines: true,
     often: [approveOne, restartOld, objectToOne],
     sign: /opens the gate \(.*Last word/,
@@ -21,7 +20,6 @@ testDefects([
   },
   {
     name: 'lets JQL find an approval that no longer holds',
-    from: 3,
     stressesLines: true,
     often: [approveOne, restartOld, objectToOne],
     sign: /One verdict: .* the list of the property says/,
@@ -29,7 +27,6 @@ testDefects([
   },
   {
     name: 'takes the silence of a person who is away as consent',
-    from: 33,
     stressesLines: true,
     often: [spoilSilence],
     sign: /Asked: .* who had too little time/,
@@ -37,7 +34,6 @@ testDefects([
   },
   {
     name: 'counts the role of one space in another',
-    from: 7,
     stressesSpaces: true,
     often: [approveInARow, moveDecided],
     sign: /opens the gate \(Current|places that came from another space/,
