@@ -9,10 +9,11 @@ import { LINE_KINDS, SPACE_KINDS } from './line-tally';
 import { BURST_KINDS } from './message-tally';
 import { OVERSIGHT_KINDS, POOL_KINDS } from './oversight/tally';
 import { DESK_KINDS, EXISTING_KINDS, SHARE_KINDS } from './own-site-tally';
+import { createDayRandom } from './random';
 import { rareActionsFor } from './rare-actions';
 import { REQUEST_KINDS } from './request-tally';
 import { rareDayFor } from './routing/rare-days';
-import { lacksRouting, missingIn, type Tally, VOTE_KINDS } from './tally';
+import { lacksRouting, MONTH_KINDS, missingIn, type Tally, VOTE_KINDS, WITH_MONTH } from './tally';
 import { type DayOptions, judgeDay, type Verdict } from './verdict';
 
 declare module 'vitest' {
@@ -48,6 +49,8 @@ const stressesSpacesOn = (seed: number): boolean => (seed + 14) % 19 < 4 && seed
 const hasBurstsOn = (seed: number): boolean => seed % 23 < 2 && seed % ROUTES_EVERY !== 0;
 /** Three of every thirty-one days begin with a moderated vote, unless a line needs the first definition. */
 const hasVoteOn = (seed: number): boolean => (seed + 27) % 31 < 3 && !stressesLinesOn(seed);
+/** A separate random generator chooses the days with a month, so that every kind of day has some. */
+const MONTH_SEED_MASK = 0x30d;
 /** In a run with fewer days than this, a required situation may be missing purely by chance. */
 const ENOUGH_DAYS = 60;
 const MAX_EXTRA_DAYS = 150;
@@ -140,6 +143,7 @@ function testSeeds(seeds: readonly number[], tallyDays?: number): void {
         oversees: lacks([...OVERSIGHT_KINDS, ...POOL_KINDS]),
         stressesLines: lacks(LINE_KINDS),
         hasVote: lacks(VOTE_KINDS),
+        playsMonth: lacks(MONTH_KINDS),
         ...(routes
           ? { hasBursts: false, stressesSpaces: false }
           : { hasBursts: lacks(BURST_KINDS), stressesSpaces: lacks(SPACE_KINDS) }),
@@ -154,6 +158,7 @@ export const playSeed = (seed: number, options: Partial<DayOptions> = {}): Promi
   judgeDay({
     seed,
     routes: seed % ROUTES_EVERY === 0,
+    playsMonth: createDayRandom(seed ^ MONTH_SEED_MASK).chance(WITH_MONTH),
     ...(seed % RESTART_EVERY === 0 ? { database: databaseFile() } : {}),
     ...options,
   });

@@ -141,7 +141,6 @@ const INVARIANT_KINDS: readonly Kind[] = [
   ],
   ['changed language', 50, ({ day }) => day.world.translated.size],
   ['changed admin', 25, ({ day }) => statesOf(day.world.admins).length - 1],
-  ['closed account', 6, ({ day }) => day.world.closing.size],
   ['step that joined', 6, (evidence) => eventsOf(evidence, 'steps.joined').length],
   ['approved approval that lacks a step', 1, (evidence) => eventsOf(evidence, 'steps.missing').length],
   ['added approver', 8, (evidence) => eventsOf(evidence, 'approver.added').length],
@@ -300,20 +299,17 @@ const RETENTION_KINDS = [
   ['deleted notification of an assignment', 20, 'asg-'],
 ] as const;
 const EVIDENCED = ['deleted message that the audit log keeps', 100] as const;
-/** These kinds are counted after the overdue steps have had time for all their reminders. */
-const OVERDUE_KINDS: readonly Kind[] = [
+/** These kinds are counted after the overdue steps have had time for all their reminders, and accounts are erased. */
+const LATER_KINDS: readonly Kind[] = [
   ['overdue step', 3, (evidence) => eventsOf(evidence, 'step.overdue').length],
   ['requester told of an overdue step', 2, (evidence) => eventsOf(evidence, 'step.reminders-ended').length],
+  ['closed account', 6, ({ day }) => day.world.closing.size],
 ];
-const ALL: readonly Minimum[] = [
-  ...KINDS,
-  ...RETENTION_KINDS,
-  EVIDENCED,
-  ...OVERDUE_KINDS,
-  ...SHARE_KINDS,
-  ...EXISTING_KINDS,
-  ...DESK_KINDS,
-];
+/** The share of days that are followed by a month. The minimums of its kinds are per hundred such days. */
+export const WITH_MONTH = 1 / 3;
+const perAllDays = ([name, least]: Minimum): Minimum => [name, least * WITH_MONTH];
+export const MONTH_KINDS = [...RETENTION_KINDS, EVIDENCED, ...LATER_KINDS].map(perAllDays);
+const ALL: readonly Minimum[] = [...KINDS, ...MONTH_KINDS, ...SHARE_KINDS, ...EXISTING_KINDS, ...DESK_KINDS];
 
 /** How often each kind happened, by name. */
 export type Tally = ReadonlyMap<string, number>;
@@ -326,8 +322,8 @@ export const deletionsIn = ({ deleted, evidenced }: { deleted: readonly string[]
     [EVIDENCED[0], evidenced],
   ]);
 
-export const overdueIn = (evidence: Evidence): Tally =>
-  new Map(OVERDUE_KINDS.map(([name, , count]) => [name, count(evidence)]));
+export const laterIn = (evidence: Evidence): Tally =>
+  new Map(LATER_KINDS.map(([name, , count]) => [name, count(evidence)]));
 
 export const tallyOf = (evidence: Evidence): Tally => new Map(KINDS.map(([name, , count]) => [name, count(evidence)]));
 
@@ -339,7 +335,7 @@ export const missingIn = (tallies: readonly Tally[], days: number, kinds = ALL):
   });
 
 export const lacksRouting = (tallies: readonly Tally[], days: number): boolean =>
-  missingIn(tallies, days, [...ROUTING_KINDS, RETENTION_KINDS[1]]).length > 0;
+  missingIn(tallies, days, [...ROUTING_KINDS, perAllDays(RETENTION_KINDS[1])]).length > 0;
 
 /** Counts the matching webhook requests that got this HTTP status. */
 function received(about: RegExp, answer: number): Kind[2] {

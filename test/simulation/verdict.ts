@@ -49,7 +49,7 @@ import { workRecordsIn } from './routing/records';
 import { createWatch, type Watch } from './routing/watch';
 import type { SeenMessage } from './slack-message';
 import { openStage, type Stage, type StageOptions } from './stage';
-import { deletionsIn, overdueIn, type Tally, tallyOf } from './tally';
+import { deletionsIn, laterIn, type Tally, tallyOf } from './tally';
 
 export type Verdict = {
   readonly seed: number;
@@ -62,6 +62,8 @@ export type DayOptions = StageOptions &
   Emphasis & {
     /** Ends the day as soon as a broken promise matches. The verdict is then incomplete, and has no tally. */
     readonly stopsAt?: RegExp;
+    /** Also plays the month after the day: retention, overdue steps, and erasure. */
+    readonly playsMonth: boolean;
   };
 
 /** Simulates one day, waits until the app is idle, and checks every promise. */
@@ -97,7 +99,7 @@ const stoppedEarly = (broken: readonly string[]): DayResult => ({ broken, tally:
 
 async function playAndCheck(
   stage: Stage,
-  { database, routes, oversees, hasBursts, often, scenario, stopsAt }: DayOptions,
+  { database, routes, oversees, hasBursts, often, scenario, stopsAt, playsMonth }: DayOptions,
 ): Promise<DayResult> {
   const isEnough = (broken: readonly string[]): boolean => broken.some((text) => stopsAt?.test(text));
   const day = await playDay(stage, {
@@ -184,6 +186,7 @@ async function playAndCheck(
   if (!isEnough(broken)) broken.push(...(await verdictsAtRest(day)));
   if (isEnough(broken)) return stoppedEarly(broken);
   const tally = tallyOf(evidence);
+  if (!playsMonth) return { broken: [...new Set(broken)], tally };
   const monthFrom = stage.now();
   const month = await passRetention(day);
   // By now, every deadline has passed, and every approval with a validity period has lapsed.
@@ -194,7 +197,7 @@ async function playAndCheck(
   const later = [...afterMonth, ...overduePromises(overdue), ...(await erasurePromises(day))];
   return {
     broken: [...new Set([...broken, ...later])],
-    tally: new Map([...tally, ...deletionsIn(month), ...overdueIn(overdue)]),
+    tally: new Map([...tally, ...deletionsIn(month), ...laterIn(overdue)]),
   };
 }
 
