@@ -112,7 +112,6 @@ it('keeps every option when switching between JSON and the form, and stays in th
   const page = await openList();
   const json = page.getByLabel('Definition as JSON');
   await press(page, 'Edit Purchase');
-  // The list has a menu of the same name, and stays until Jira reports the new address.
   await focused(button('Rename or describe')).waitFor();
   await pick('Purchase', 'Edit as JSON');
   await json.fill(JSON.stringify(everything));

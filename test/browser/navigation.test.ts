@@ -3,7 +3,7 @@ import { accountId } from '../../sandbox/world/world';
 import { type Checkout, openCheckout } from '../support/checkout';
 import { accepted, RETURN_POLICY } from '../support/story';
 import { pickInMenu, pressOn, typeInto } from './keys';
-import { addressOf, focusOn, pageForEach } from './page';
+import { addressOf, focusOn, openInConfluence, pageForEach } from './page';
 
 let company: Checkout;
 const opened = pageForEach({
@@ -24,7 +24,7 @@ it('finds a page by its title, and keeps the search across History tabs and redi
   const search = page.getByRole('searchbox');
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/changes/trace/q=SHOP-1`);
   await page.getByRole('heading', { name: /^SHOP-1 /, level: 2 }).waitFor();
-  expect(route()).toBe('history/timeline/q=SHOP-1');
+  await expect.poll(route).toBe('history/timeline/q=SHOP-1');
 
   await typeInto(search, 'return pol');
   await page.keyboard.press('Enter');
@@ -32,7 +32,7 @@ it('finds a page by its title, and keeps the search across History tabs and redi
   await focusOn(search);
   await pressOn(tab('Timeline'), 'ArrowRight');
   await page.getByRole('row', { name: 'Return policy' }).first().waitFor();
-  expect(await page.getByRole('row', { name: 'SHOP-1' }).count()).toBe(0);
+  await expect.poll(() => page.getByRole('row', { name: 'SHOP-1' }).count()).toBe(0);
   await page.keyboard.press('ArrowRight');
   await page.locator('form').getByText('Return policy').first().waitFor();
 
@@ -43,6 +43,28 @@ it('finds a page by its title, and keeps the search across History tabs and redi
   await expect.poll(() => search.inputValue()).toBe('return pol');
 });
 
+it('keeps a filter when a second one follows before the product reports the address', async () => {
+  const { page } = opened;
+  await company.start('Policy page', { place: RETURN_POLICY });
+  await page.addInitScript(
+    `addEventListener('hashchange', (event) => window.isSlow && event.stopImmediatePropagation())`,
+  );
+  await openInConfluence(opened, 'space-approvals', 'ada');
+  const search = page.getByRole('searchbox');
+  await search.waitFor();
+
+  await page.evaluate('window.isSlow = true');
+  await page.getByRole('radio', { name: '1 Open' }).click();
+  await search.fill('return');
+  await expect.poll(route).toBe('pages/show=open&search=return');
+
+  await page.evaluate(`window.isSlow = false; dispatchEvent(new Event('hashchange'))`);
+  await page.goBack();
+  await expect.poll(() => search.inputValue()).toBe('');
+  await page.goForward();
+  await expect.poll(() => search.inputValue()).toBe('return');
+});
+
 it('links from a rule to its pool, and lists a switch under Health only while it is off', async () => {
   const { page, sandbox } = opened;
   accepted(await company.editPool({ people: [{ id: accountId('sam') }, { id: accountId('tom') }] }));
@@ -51,7 +73,7 @@ it('links from a rule to its pool, and lists a switch under Health only while it
   await heading('Checkout');
   await pressOn(tab('Members'), 'End');
   await page.getByRole('heading', { name: /on call/, level: 2 }).waitFor();
-  expect(route()).toBe(`pools/${company.pool}/on-call`);
+  await expect.poll(route).toBe(`pools/${company.pool}/on-call`);
 
   const open = page.getByRole('link', { name: 'Open Switches' });
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/health`);
@@ -62,5 +84,5 @@ it('links from a rule to its pool, and lists a switch under Health only while it
   await page.getByText('Routing is off for the pool Checkout.').waitFor();
   await pressOn(open);
   await heading('Site settings');
-  expect(await tab('Switches').getAttribute('aria-selected')).toBe('true');
+  await expect.poll(() => tab('Switches').getAttribute('aria-selected')).toBe('true');
 });

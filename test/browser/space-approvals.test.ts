@@ -36,7 +36,6 @@ it('filters a space’s approvals, keeps the filters in the URL, and exports the
   await pressKeys(page, 'ArrowDown', 'Enter');
   await page.getByText('No approvals match').waitFor();
   await page.getByRole('button', { name: 'Clear filters' }).click();
-  // The filters and the selected count change only once the address has changed.
   await page.getByText('No approvals match').waitFor({ state: 'detached' });
   await page.getByRole('radio', { name: '1 Outdated' }).click();
   await page.getByRole('radio', { name: '1 Outdated', checked: true }).waitFor();

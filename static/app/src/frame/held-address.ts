@@ -1,4 +1,4 @@
-import { useCallback, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { useCallback, useLayoutEffect, useRef, useState } from 'react';
 import type { KeepsEdits, Navigation, Routes } from './navigation';
 
 type HeldAddress = Pick<Navigation, 'previous' | 'goTo' | 'leave' | 'isUnsaved' | 'markUnsaved'> & {
@@ -14,7 +14,13 @@ type Form = { keeps: KeepsEdits };
  * the address without asking the app, so it has to be restored if the viewer stays.
  */
 export function useHeldAddress(routes: Routes): HeldAddress {
-  const wanted = useSyncExternalStore(routes.subscribe, routes.current);
+  // Not `useSyncExternalStore`, which would render a new route before the state that was set along with it.
+  const [wanted, want] = useState(routes.current);
+  useLayoutEffect(() => {
+    const follow = (): void => want(routes.current());
+    follow();
+    return routes.subscribe(follow);
+  }, [routes]);
   const [shown, show] = useState<{ address: string; previous?: string }>({ address: wanted });
   const [forms, setForms] = useState<readonly Form[]>([]);
   // `asked` is the address requested by a control on the page. `agreed` is the address allowed despite unsaved edits.

@@ -33,10 +33,22 @@ export function localRoutes(first = ''): Routes {
 export async function sidebarRoutes(first: string): Promise<Routes> {
   const history = await view.createHistory();
   const routes = localRoutes(routeOf(history.location.pathname));
-  history.listen(({ pathname }) => routes.open(routeOf(pathname)));
+  // The page changes at once, and the product echoes each change later. An echo must not undo a newer change.
+  let awaited: readonly string[] = [];
+  history.listen(({ pathname }) => {
+    const route = routeOf(pathname);
+    awaited = awaited.includes(route) ? awaited.slice(awaited.indexOf(route) + 1) : [];
+    if (awaited.length === 0) routes.open(route);
+  });
+  function change(method: 'push' | 'replace', route: string, search = ''): void {
+    if (route === routes.current()) return;
+    awaited = [...awaited, route];
+    history[method](`/${route}${search}`);
+    routes.open(route);
+  }
   // Redirects the root address to the first page, so that the sidebar highlights it.
-  if (routes.current() === '') history.replace(`/${first}${history.location.search}`);
-  return { ...routes, open: (route) => history.push(`/${route}`), replace: (route) => history.replace(`/${route}`) };
+  if (routes.current() === '') change('replace', first, history.location.search);
+  return { ...routes, open: (route) => change('push', route), replace: (route) => change('replace', route) };
 }
 
 const routeOf = (pathname: string): string => pathname.replace(/^\//, '');
