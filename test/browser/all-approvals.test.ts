@@ -49,7 +49,7 @@ describe('a new site', () => {
     await page.getByRole('textbox', { name: 'Reason' }).fill('Ben is away');
     await press(page, 'Reassign');
     await focusOn(page.getByText('Reassigned 2 approvals to Dev Ellis.').locator('..'));
-    expect(await page.getByRole('row', { name: /Dev Ellis Step 1: Manager/ }).count()).toBe(2);
+    await expect.poll(() => page.getByRole('row', { name: /Dev Ellis Step 1: Manager/ }).count()).toBe(2);
 
     // Dev can't open the salaries, and may act on none of Cleo's approvals.
     sandbox.confluence.restrict(salaries.id, { users: [PEOPLE.ada.accountId], groups: [] }, PEOPLE.ada.accountId);

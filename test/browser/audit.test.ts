@@ -29,10 +29,12 @@ it('shows who had a work item between 10:00 and 11:00 on Tuesday, and why, after
   await holders.getByLabel('To', { exact: true }).fill('11:00');
 
   await holders.getByText('Ben Castle accepted').waitFor();
-  expect(await holders.getByRole('listitem').allTextContents()).toEqual([
-    expect.stringMatching(/^Ben Castle.*9:30.*10:20.*rule “Everything” \(version 1\).*their turn/s),
-    expect.stringMatching(/^Cleo Dale.*10:20.*11:30.*Ben Castle asked to reassign.*expert/),
-  ]);
+  await expect
+    .poll(() => holders.getByRole('listitem').allTextContents())
+    .toEqual([
+      expect.stringMatching(/^Ben Castle.*9:30.*10:20.*rule “Everything” \(version 1\).*their turn/s),
+      expect.stringMatching(/^Cleo Dale.*10:20.*11:30.*Ben Castle asked to reassign.*expert/),
+    ]);
 });
 
 it('navigates by keyboard from a person’s name to their work item and to the text of its message', async () => {

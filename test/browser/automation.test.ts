@@ -26,7 +26,7 @@ it('saves the values typed into an Automation action’s form', async () => {
   await focusOn(page.getByLabel('Request ID'));
   await page.goto(address);
 
-  expect(await page.getByLabel('Approval definition').inputValue()).toBe('Release approval');
+  await expect.poll(() => page.getByLabel('Approval definition').inputValue()).toBe('Release approval');
   expect(await page.getByLabel('Request ID').inputValue()).toBe('');
 });
 
@@ -74,13 +74,9 @@ it('creates a token by keyboard, which works for the example requests until it i
     (await Promise.all(EXAMPLES.map(({ path, write }) => (write ? api.post(path, write.body) : api.get(path))))).map(
       ({ outcome }) => outcome,
     );
-  expect(await outcomes()).toEqual([
-    expect.stringMatching(/^20/),
-    '200',
-    '200',
-    '403 missing-scope',
-    '404 no-assignment',
-  ]);
+  await expect
+    .poll(outcomes)
+    .toEqual([expect.stringMatching(/^20/), '200', '200', '403 missing-scope', '404 no-assignment']);
   expect(await page.getByRole('row', { name: 'Deploy pipeline' }).textContent()).toContain('In 90 days');
 
   const [download] = await Promise.all([page.waitForEvent('download'), activate(page, 'Download OpenAPI document')]);
@@ -89,7 +85,7 @@ it('creates a token by keyboard, which works for the example requests until it i
   await activate(page, 'Revoke Deploy pipeline');
   await activate(page, 'Revoke token');
   await focusOn(button(page, 'Create token'));
-  expect(await page.getByLabel('Token', { exact: true }).count()).toBe(0);
+  await expect.poll(() => page.getByLabel('Token', { exact: true }).count()).toBe(0);
   expect(new Set(await outcomes())).toEqual(new Set(['401 unauthorized']));
 });
 

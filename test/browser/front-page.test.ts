@@ -35,11 +35,11 @@ it('stays within its budget, and leads through the first chapter by the ring alo
   await followRing(page);
 
   for (const name of ['Ben Castle', 'Cleo Dale']) await slackOf(name).getByText('Approved: SHOP-1').first().waitFor();
-  expect(await page.getByRole('button', { name: /^(Approve|Reject)/ }).count()).toBe(0);
+  await expect.poll(() => page.getByRole('button', { name: /^(Approve|Reject)/ }).count()).toBe(0);
   await panel.getByText('Approved', { exact: true }).first().waitFor();
   await page.getByText('Release approval: approved', { exact: true }).waitFor();
   await followRing(page, page.getByRole('tab', { name: 'Route a bug', selected: true }));
-  expect(await slackOf('Cleo Dale').count()).toBe(0);
+  await expect.poll(() => slackOf('Cleo Dale').count()).toBe(0);
 });
 
 it('leads back from another work item and to the ringed control by keyboard, in the dark at 400 px', async () => {

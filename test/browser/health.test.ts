@@ -23,7 +23,7 @@ it('shows an outage and the day’s message counts, and saves the retention peri
   await page.getByText('3 messages went by email since then.').waitFor();
   await pressOn(page.locator('summary', { hasText: 'Details' }));
   await pressOn(page.locator('summary', { hasText: 'Show as a table' }));
-  expect(await page.locator('td[data-label="Fell back"]').allTextContents()).toEqual(['1', '3']);
+  await expect.poll(() => page.locator('td[data-label="Fell back"]').allTextContents()).toEqual(['1', '3']);
 
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/changes`);
   await activate(page, 'Edit retention');
@@ -44,14 +44,14 @@ it('shows what waits for Jira, and only the outage while Jira can’t confirm th
 
   await page.goto(`${addressOf('administration', sandbox, 'ada')}#/health`);
   await page.getByText('Jira: no answer').waitFor();
-  expect(await headings()).toEqual(['Jira isn’t responding', 'Waiting until Jira is back', '1 decision']);
+  await expect.poll(headings).toEqual(['Jira isn’t responding', 'Waiting until Jira is back', '1 decision']);
   expect(await seriousFaults(page)).toEqual([]);
 
   sandbox.faults.clear();
   sandbox.faults.add([JIRA_DOWN]);
   await activate(page, 'Refresh');
   await page.getByText('once Jira can confirm that you’re an admin').waitFor();
-  expect(await headings()).toEqual(['Jira isn’t responding']);
+  await expect.poll(headings).toEqual(['Jira isn’t responding']);
 
   sandbox.faults.clear();
   await story.settle(6);

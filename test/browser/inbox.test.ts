@@ -123,7 +123,7 @@ it('paginates a long list, and selects only the rows on the current page', async
   await press(page, 'Next');
 
   await page.getByText('26–27 of 27').waitFor();
-  expect(await rows().count()).toBe(2);
+  await expect.poll(() => rows().count()).toBe(2);
   expect(await page.getByRole('region', { name: 'Selected approvals' }).count()).toBe(0);
 });
 
@@ -153,8 +153,8 @@ it('shows a delegate whom they are deciding for, and lists the decision under Do
   await page.waitForURL(/#\/approvals\/done\/kind=approval&q=thursday$/);
   await page.goBack();
   await page.getByRole('tab', { name: 'To do', selected: true }).waitFor();
-  expect(await page.getByRole('searchbox').inputValue()).toBe('');
-  expect(await page.getByRole('radio', { name: 'Approvals' }).isChecked()).toBe(true);
+  await expect.poll(() => page.getByRole('searchbox').inputValue()).toBe('');
+  await expect.poll(() => page.getByRole('radio', { name: 'Approvals' }).isChecked()).toBe(true);
 });
 
 it('shows the requester which approver has yet to decide, and sends a reminder', async () => {

@@ -43,6 +43,6 @@ it('lets the lead reorder the rotation, and two members swap a shift, by keyboar
   await page.getByRole('heading', { name: 'You’re on call' }).waitFor();
   await focusOn(page.getByRole('tabpanel'));
 
-  expect(await page.locator('[aria-current="time"]').textContent()).toContain('For Priya Nair');
+  await expect.poll(() => page.locator('[aria-current="time"]').textContent()).toContain('For Priya Nair');
   expect(await page.getByRole('button', { name: 'Edit rotation' }).count()).toBe(0);
 });

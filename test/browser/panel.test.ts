@@ -66,7 +66,7 @@ it('lists the approval that is waiting for the viewer first, and keeps it in pla
   await button('Approve').dblclick({ delay: 150 });
 
   expect(isLeftOf(reject, await button('Undo').boundingBox())).toBe(true);
-  expect(await headings()).toEqual(['Release approval', 'Legal', 'Dev Ellis is the assignee']);
+  await expect.poll(headings).toEqual(['Release approval', 'Legal', 'Dev Ellis is the assignee']);
   await button('Undo').click();
   await button('Approve').waitFor();
 });

@@ -37,5 +37,7 @@ it('loads more people, and continues the search for a person’s approvals', asy
   await page.getByText('At least 100 open approvals').waitFor();
   await press(page, 'Search further');
   await page.getByText(`${APPROVALS + 1} open approvals`).waitFor();
-  expect(await page.getByRole('region', { name: 'Waiting for Ben' }).getByRole('listitem').count()).toBe(APPROVALS + 1);
+  await expect
+    .poll(() => page.getByRole('region', { name: 'Waiting for Ben' }).getByRole('listitem').count())
+    .toBe(APPROVALS + 1);
 });

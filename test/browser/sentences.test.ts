@@ -148,11 +148,9 @@ it('names each wrong value at its words, leads to the first, and keeps what was 
   await whole()
     .getByText(/^Time to undo: .*60/)
     .waitFor();
-  expect(await page.locator('[data-wrong="true"]').allTextContents()).toEqual([
-    'eve@',
-    'Escalate to … after 1 working day',
-    '90 minutes to undo',
-  ]);
+  await expect
+    .poll(() => page.locator('[data-wrong="true"]').allTextContents())
+    .toEqual(['eve@', 'Escalate to … after 1 working day', '90 minutes to undo']);
   expect(await seriousFaults(page)).toEqual([]);
 
   await page.keyboard.press('Backspace');

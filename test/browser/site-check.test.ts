@@ -33,7 +33,7 @@ describe('the tab', () => {
     const page = await open('health');
     await page.getByRole('tab', { name: 'Site check' }).click();
     await page.getByRole('heading', { name: 'This site hasn’t been checked yet' }).waitFor();
-    expect(page.url()).toMatch(/#\/health\/site-check$/);
+    await expect.poll(() => page.url()).toMatch(/#\/health\/site-check$/);
     expect(new Set(await statesIn(page))).toEqual(new Set(['Not checked']));
 
     await Promise.all([page.getByRole('progressbar').waitFor(), activate(page, 'Check this site')]);
@@ -134,7 +134,7 @@ it('checks the site in Get started, once, and shows what failed', async () => {
   opened.sandbox.assumptions.set('roles', true);
   const page = await open('get-started');
   await reads(page, PEOPLE_CHECK, 'Failed');
-  expect(await statesIn(page)).toEqual(['Failed', 'Not checked']);
+  await expect.poll(() => statesIn(page)).toEqual(['Failed', 'Not checked']);
   expect(await seriousFaults(page)).toEqual([]);
 
   opened.sandbox.assumptions.set('roles', false);

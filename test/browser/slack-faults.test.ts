@@ -41,7 +41,7 @@ it('filters and sorts the Notification History', async () => {
 
   await expect.poll(rows).toEqual(failed.toReversed());
   await focusOn(button(page, 'Time'));
-  expect(page.url()).toMatch(/slack\/history\/.*order=oldest/);
+  await expect.poll(() => page.url()).toMatch(/slack\/history\/.*order=oldest/);
 });
 
 it('dismisses a refusal in Health, and sends an unconfirmed post anyway', async () => {

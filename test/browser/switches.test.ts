@@ -22,7 +22,7 @@ it('explains what a switch changes, suggests shadow mode, and shows what shadow 
   await open('changes/switches');
   await pressOn(position('Shop', 'Off'));
   await page.getByText('1 open offer ends.').waitFor();
-  expect(await page.getByRole('list', { name: 'Afterward' }).textContent()).toBe('3 not routed');
+  await expect.poll(() => page.getByRole('list', { name: 'Afterward' }).textContent()).toBe('3 not routed');
   await activate(page, 'Turn off');
   await focusOn(position('Shop', 'Off', true));
 

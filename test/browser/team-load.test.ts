@@ -34,7 +34,7 @@ it('lets a lead read and download the figures, assign waiting work, and turn sum
   await activate(page, 'Last 30 days');
   await pressKeys(page, 'ArrowUp', 'Enter');
   await page.getByText('Dec 9').first().waitFor();
-  expect(page.url()).toMatch(/\/days=7$/);
+  await expect.poll(() => page.url()).toMatch(/\/days=7$/);
   await pressOn(page.locator('summary'));
   await page.getByRole('row', { name: 'To accept 12 min 40 min' }).waitFor();
   const [file] = await Promise.all([page.waitForEvent('download'), activate(page, 'Export CSV')]);

@@ -46,7 +46,7 @@ it('changes a template by keyboard with a live preview, resets it, and imports i
   expect(await savedBody()).toBeUndefined();
 
   await activate(page, 'Message templates');
-  expect(await page.locator(':focus').textContent()).toBe('Work offered');
+  await expect.poll(() => page.locator(':focus').textContent()).toBe('Work offered');
 
   await page.getByRole('tab', { name: 'Approval definitions' }).click();
   await press(page, 'Create definition');
@@ -72,8 +72,8 @@ it('suggests variables after a brace, and replaces the typed text with the chose
   await pressKeys(page, 'Tab', 'Enter');
   await page.keyboard.type(' first.');
 
-  expect(await message.inputValue()).toBe('Ask {{requester}} first.');
-  expect(await suggestions.count()).toBe(0);
+  await expect.poll(() => message.inputValue()).toBe('Ask {{requester}} first.');
+  await expect.poll(() => suggestions.count()).toBe(0);
 });
 
 it('finds a template’s special case, gives it a separate text for Confluence, and reverts to the Jira text', async () => {

@@ -75,7 +75,7 @@ it('edits, pauses and resumes a webhook, and replaces its secret, by keyboard', 
 
   await pickInMenu(page, 'Releases', 'Replace secret');
   await confirm(page, 'Replace secret');
-  expect(await page.locator('input[value^="whsec_"]:focus').inputValue()).not.toBe(oldSecret);
+  await expect.poll(() => page.locator('input[value^="whsec_"]:focus').inputValue()).not.toBe(oldSecret);
   await pickInMenu(page, 'Releases', 'Resume');
   await page.getByText('Paused').waitFor({ state: 'detached' });
   await focusOn(menu);
