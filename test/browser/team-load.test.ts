@@ -76,8 +76,6 @@ it('shows a lead how often work was accepted in time, and routes existing work a
 
   await activate(page, 'Preview routing…');
   await page.getByRole('dialog').getByRole('row', { name: 'SHOP-2' }).waitFor();
-  // The button fades in when the preview arrives, and has too little contrast until then.
-  await page.evaluate('Promise.allSettled(document.getAnimations().map((each) => each.finished)).then(() => true)');
   expect(await seriousFaults(page)).toEqual([]);
   await confirm(page, 'Route 1 work item');
   await sandbox.travel(10_000);
