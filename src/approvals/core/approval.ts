@@ -17,10 +17,14 @@ export function expectedEffects(approval: Approval): readonly Effect[] {
 export const undoableUntil = ({ terms }: Pick<Approval, 'terms'>, { at, undo }: Decision): Instant =>
   undo?.until ?? at + terms.undoMinutes * 60_000;
 
-type Content = { readonly digest: string; readonly version?: number | undefined };
+type Content = { readonly digest: string; readonly formerDigest?: string; readonly version?: number | undefined };
 
 /** The latest content that Baton has seen. New decisions apply to this content. */
 export const currentContent = ({ basis, changed }: Pick<Approval, 'basis' | 'changed'>): Content => changed ?? basis;
+
+/** Compares the content of two approvals, which may have different schemes. */
+export const isSameContent = (one: Content, other: Content): boolean =>
+  one.digest === other.digest || one.formerDigest === other.digest || one.digest === other.formerDigest;
 
 /**
  * The content a decision was based on, if that content has since changed and the policy is `tell`. Other policies drop

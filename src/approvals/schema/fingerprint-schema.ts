@@ -16,5 +16,6 @@ export const fingerprint = z.object({
   ),
   files: z.optional(z.record(z.string(), z.string())),
   scheme: z.optional(z.enum(SCHEMES)),
+  formerDigest: z.optional(z.string()),
   formatted: z.optional(z.boolean()),
 });

@@ -1,4 +1,4 @@
-import { currentContent, isDeleted } from '../approval';
+import { currentContent, isDeleted, isSameContent } from '../approval';
 import { closingContent } from '../content/page-versions';
 import { isDirect } from '../direct';
 import type { Approval } from '../model';
@@ -61,7 +61,7 @@ function isOvertaken(approval: Approval, other: Approval, present: readonly Appr
   if (other.id === approval.id || other.status === 'cancelled' || newestFirst(other, approval) > 0) return false;
   if (approval.status === 'approved') return approval.settled && !holdsIn(present, approval, AS_RECORDED);
   const [rejected, latest] = [closingContent(approval), currentContent(other)];
-  const isLaterText = latest.digest !== rejected.digest && (latest.version ?? 0) > (rejected.version ?? 0);
+  const isLaterText = !isSameContent(latest, rejected) && (latest.version ?? 0) > (rejected.version ?? 0);
   return approval.status === 'rejected' && isLaterText;
 }
 
@@ -69,7 +69,7 @@ function isOvertaken(approval: Approval, other: Approval, present: readonly Appr
 export function isRetracted(approval: Approval, onSubject: readonly Approval[]): boolean {
   const rejection = overrulerOf(approval, onSubject);
   if (rejection === undefined || approval.status === 'pending') return false;
-  return closingContent(rejection).digest === closingContent(approval).digest;
+  return isSameContent(closingContent(rejection), closingContent(approval));
 }
 
 /** Whether the stored listings of a subject's approvals are out of date. */

@@ -1,5 +1,5 @@
 import type { ApprovalId, DefinitionId, Instant } from '../../../base/shared/brand';
-import { currentContent, isDeleted, isTrial } from '../approval';
+import { currentContent, isDeleted, isSameContent, isTrial } from '../approval';
 import { isDirect } from '../direct';
 import type { Approval, ClosedApproval, Step } from '../model';
 import { isConsent, isObjection } from '../steps/steps';
@@ -227,6 +227,6 @@ export function overallVerdictOf(
 /** A definition's line that doesn't hold, or another direct request in which the same content was rejected. */
 function contradicts({ approval: other, state }: DecidingApproval, approved: Approval): boolean {
   if (!isDirect(other.definition)) return state !== 'approved';
-  const isSameContent = currentContent(other).digest === currentContent(approved).digest;
-  return isDirect(approved.definition) && state === 'rejected' && isSameContent;
+  const isSame = isSameContent(currentContent(other), currentContent(approved));
+  return isDirect(approved.definition) && state === 'rejected' && isSame;
 }

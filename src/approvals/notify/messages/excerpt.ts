@@ -1,5 +1,5 @@
 import type { Instant } from '../../../base/shared/brand';
-import { type ContentChange, EXCERPT_CHARS } from '../../../site/subjects/core/model';
+import { type ContentChange, EXCERPT_CHARS, isTreeScheme } from '../../../site/subjects/core/model';
 import { peopleIn, withoutNames } from '../../../site/subjects/core/person-token';
 import type { FieldNames } from '../../../site/subjects/reading/field-names';
 import type { Approval } from '../../core/model';
@@ -22,12 +22,12 @@ const fieldsIn = ({ parts }: Approval['basis']): readonly string[] =>
   Object.keys(parts).filter((part) => !TEXTS.includes(part) && !TITLES.includes(part));
 
 /**
- * Uses stored field names only for the `tree-1` scheme. The text schemes store people and groups by ID, so Jira must be
+ * Uses stored field names only for the tree schemes. The text schemes store people and groups by ID, so Jira must be
  * asked which fields have readable values.
  */
 const namesIn = ({ scheme, parts }: Approval['basis']): FieldNames =>
   Object.fromEntries(
-    Object.entries(parts).flatMap(([part, { name }]) => (scheme === 'tree-1' && name ? [[part, name]] : [])),
+    Object.entries(parts).flatMap(([part, { name }]) => (isTreeScheme(scheme) && name ? [[part, name]] : [])),
   );
 
 export const needsFieldNames = ({ status, basis }: Approval): boolean =>

@@ -4,6 +4,7 @@ import {
   type ContentPolicy,
   EXCERPT_CHARS,
   type Fingerprint,
+  isTreeScheme,
   PASSAGE_HASH_CHARS,
   type PartFingerprint,
   type Scheme,
@@ -12,14 +13,16 @@ import {
 import { PERSON_TOKEN, withoutCutToken } from '../core/person-token';
 import { watchedParts } from '../core/watched';
 import { frozenText } from './frozen-text';
-import { serialize, type Tree } from './tree';
+import { toTree2 } from './ignored-2';
+import { serialize, type Tree, withSingleSpaces } from './tree';
+import { treeText } from './tree-text';
 
 /**
  * Creates the fingerprint for a new approval. It covers the parts that the policy names; an empty part counts as
  * missing.
  */
 export const fingerprintOf = (content: SubjectContent, policy: ContentPolicy): Fingerprint =>
-  fingerprintBy('tree-1', content, policy);
+  fingerprintBy('tree-2', content, policy);
 
 /**
  * Creates a fingerprint with the same scheme as `basis`. An approval keeps its scheme, so adding a new scheme never
@@ -36,6 +39,9 @@ function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentP
   const readings = watched
     .map((part) => ({ part, ...read(scheme, content, part, policy) }))
     .filter(({ hash }) => hash !== EMPTY_HASH);
+  const digest = digestOf(readings.map(({ part, hash }) => [part, hash]));
+  const formerHashOf = (part: string) => hashOfPart(partOf(content, part), policy.ignoreWhitespace);
+  const formerDigest = scheme === 'tree-2' ? digestOf(watched.map((part) => [part, formerHashOf(part)])) : digest;
   // Only long texts count toward the shared size limit.
   const longParts = Math.max(1, readings.filter(({ text }) => text.length > EXCERPT_CHARS).length);
   const parts = readings.map(({ part, hash, text }): [string, PartFingerprint] => [
@@ -50,12 +56,16 @@ function fingerprintBy(scheme: Scheme, content: SubjectContent, policy: ContentP
   ]);
   return {
     scheme,
-    digest: hashOf(JSON.stringify(parts.map(([part, { hash }]) => [part, hash]))),
+    digest,
+    formerDigest: formerDigest === digest ? undefined : formerDigest,
     parts: withoutErased(Object.fromEntries(parts), content.erased),
     version: content.version,
-    files: scheme === 'tree-1' && watched.includes('body') ? filesOf(content) : undefined,
+    files: isTreeScheme(scheme) && watched.includes('body') ? filesOf(content) : undefined,
   };
 }
+
+const digestOf = (hashes: readonly (readonly [part: string, hash: string])[]) =>
+  hashOf(JSON.stringify(hashes.filter(([, hash]) => hash !== EMPTY_HASH)));
 
 /** The input that a scheme hashes must never change once the scheme is released. `text` is used only for quotes. */
 function read(
@@ -64,7 +74,7 @@ function read(
   part: string,
   { ignoreWhitespace }: ContentPolicy,
 ): { hash: string; text: string } {
-  const shown = memberOf(content.parts, part) ?? '';
+  const { shown, tree } = partOf(content, part);
   switch (scheme) {
     case 'text':
     case 'formatted-text': {
@@ -72,21 +82,33 @@ function read(
       const text = ignoreWhitespace ? collapse(frozen) : frozen;
       return { hash: hashOf(text), text };
     }
-    case 'tree-1': {
-      const tree = memberOf(content.trees, part) ?? [shown];
-      // An editor saves an empty document as an empty paragraph.
-      const isEmpty = shown === '' && hashOfTree(tree, true) === EMPTY_HASH;
-      const text = ignoreWhitespace ? shown.split('\n').map(collapse).filter(Boolean).join('\n') : shown;
-      return { hash: isEmpty ? EMPTY_HASH : hashOfTree(tree, ignoreWhitespace), text };
+    case 'tree-1':
+    case 'tree-2': {
+      const kept = scheme === 'tree-2' ? toTree2(tree, content) : tree;
+      // A page's text names ignored markup, which must not be quoted in place of a real change.
+      const whole = kept !== tree && part === 'body' ? treeText(kept) : shown;
+      const text = ignoreWhitespace ? whole.split('\n').map(collapse).filter(Boolean).join('\n') : whole;
+      return { hash: hashOfPart({ shown, tree: kept }, ignoreWhitespace), text };
     }
   }
 }
+
+type Part = { readonly shown: string; readonly tree: Tree };
+
+function partOf({ parts, trees }: SubjectContent, part: string): Part {
+  const shown = memberOf(parts, part) ?? '';
+  return { shown, tree: memberOf(trees, part) ?? [shown] };
+}
+
+/** An editor saves an empty document as an empty paragraph. */
+const hashOfPart = ({ shown, tree }: Part, ignoreWhitespace: boolean): string =>
+  shown === '' && hashOfTree(tree, true) === EMPTY_HASH ? EMPTY_HASH : hashOfTree(tree, ignoreWhitespace);
 
 /** Reads own properties only, because a part could be named like an inherited one, such as `constructor`. */
 const memberOf = <T>(record: Readonly<Record<string, T>> | undefined, name: string): T | undefined =>
   record !== undefined && Object.hasOwn(record, name) ? record[name] : undefined;
 
-const collapse = (text: string) => text.replace(/\s+/g, ' ').trim();
+const collapse = (text: string) => withSingleSpaces(text).trim();
 
 const hashOf = (text: string) => createHash('sha256').update(text).digest('base64url');
 

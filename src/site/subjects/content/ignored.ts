@@ -1,6 +1,6 @@
 /**
- * The ignore list. Anything not listed here counts as content, even if Baton doesn't recognize it. Running approvals
- * rely on this list to compare content, so to change it, add a scheme (see fingerprint.ts).
+ * The ignore list, which ignored-2.ts extends. Anything else counts as content, even if Baton doesn't recognize it.
+ * Running approvals rely on this list to compare content, so to change it, add a scheme (see fingerprint.ts).
  */
 import { type Attributes, type Element, elementsIn, ownText } from './tree';
 
@@ -78,7 +78,7 @@ const CHILDREN = byName({
 });
 
 /** Color and size parameters of Confluence's built-in macros. In other macros, these names could mean anything. */
-const PARAMETERS = byName({
+export const PARAMETERS = byName({
   status: 'colour',
   panel: 'bgColor borderColor borderWidth titleColor titleBGColor',
   'code expand': 'breakoutMode breakoutWidth',
@@ -136,7 +136,7 @@ const hasOnly = ({ children }: Element, name: string) =>
   children.every((each) => (typeof each === 'string' ? each.trim() === '' : each.name === name));
 
 /** Parses a table whose keys and values are space-separated lists of names. */
-function byName(table: Readonly<Record<string, string>>) {
+export function byName(table: Readonly<Record<string, string>>) {
   const pairs = new Set(
     Object.entries(table).flatMap(([owners, members]) =>
       owners.split(' ').flatMap((owner) => members.split(' ').map((member) => `${owner} ${member}`)),

@@ -2,8 +2,9 @@ import { createHash } from 'node:crypto';
 import { normalizeUnicode } from '../../../base/shared/names';
 import type { Attachment, ConfluencePage } from '../../../clients/atlassian/confluence/pages';
 import { MAX_ATTACHMENTS, MAX_PAGE_MB, type SubjectContent } from '../core/model';
+import { isOwnFile } from './ignored-2';
 import { storageTree } from './storage-tree';
-import { type Attributes, type Element, elementsIn, walk } from './tree';
+import { type Attributes, type Element, walk } from './tree';
 import { createTreeBuilder } from './tree-builder';
 import { treeText } from './tree-text';
 
@@ -19,6 +20,7 @@ export function pageContent(page: ConfluencePage): SubjectContent {
     minor: version.minor,
     parts: { title, body: treeText(tree) },
     trees: { body: tree },
+    page: { id: page.id, title, spaceKey: page.spaceKey },
     files,
     sources: { title, body: withoutOwnMacro(body) },
   };
@@ -46,7 +48,7 @@ function withCurrentFiles(page: ConfluencePage) {
   const files = new Map<string, string>();
 
   function attributesOf(element: Element): Attributes {
-    if (element.name !== 'ri:attachment' || !isOnPage(element, page)) return element.attributes;
+    if (!isOwnFile(element, page)) return element.attributes;
     const name = normalizeUnicode(element.attributes['ri:filename'] ?? '');
     const found = attachments.get(name);
     files.set(name, found === undefined ? '' : `${found.id}:${found.version}`);
@@ -68,13 +70,3 @@ const withVersion = ({ 'ri:version-at-save': _, ...rest }: Attributes, { id, ver
   id,
   version: String(version),
 });
-
-/**
- * Whether the attachment belongs to this page. If it belongs to another, the element contains a reference to that page.
- */
-const isOnPage = (attachment: Element, { id, title, spaceKey }: ConfluencePage): boolean =>
-  elementsIn(attachment).every(({ name, attributes }) =>
-    name === 'ri:page'
-      ? attributes['ri:content-title'] === title && (attributes['ri:space-key'] ?? spaceKey) === spaceKey
-      : attributes['ri:content-id'] === id,
-  );

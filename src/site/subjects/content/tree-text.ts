@@ -133,8 +133,8 @@ function link(element: Element): Tree {
   return href === undefined || href === ownText(element) ? element.children : [...element.children, ` [${href}]`];
 }
 
-function file({ attributes, children }: Element): Tree {
-  const { 'ri:filename': name = '', version } = attributes;
+function file({ attributes, children, label = '' }: Element): Tree {
+  const { 'ri:filename': name = label, version } = attributes;
   return [version === undefined ? `[file: ${name}]` : `[file: ${name}, version ${version}]`, ...children];
 }
 

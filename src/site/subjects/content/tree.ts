@@ -84,7 +84,10 @@ export function serialize(tree: Tree, ignoreWhitespace: boolean, write: (piece: 
   endText(true);
 }
 
+/** Doesn't match single spaces, because replacing each one takes a lot of memory on a large page. */
+export const withSingleSpaces = (text: string): string => text.replace(/\s{2,}|[^\S ]/g, ' ');
+
 function collapse(text: string, startsBlock: boolean, endsBlock: boolean): string {
-  const single = (startsBlock ? text.trimStart() : text).replace(/\s+/g, ' ');
+  const single = withSingleSpaces(startsBlock ? text.trimStart() : text);
   return endsBlock ? single.trimEnd() : single;
 }

@@ -78,6 +78,8 @@ export const MAX_PAGE_MB = 2;
 export const MAX_ATTACHMENTS = 4_999;
 export const OVER_PAGE_LIMITS = `over ${MAX_PAGE_MB} MB of text and formatting or over ${MAX_ATTACHMENTS} attachments`;
 
+export type PageIdentity = { readonly id: string; readonly title: string; readonly spaceKey: string };
+
 /**
  * The content that approvers decide on. Its parts are the `title` and `body` of a page, or the fields of a work item.
  */
@@ -89,6 +91,8 @@ export type SubjectContent = {
   readonly parts: Readonly<Record<string, string>>;
   /** The trees that `parts` were rendered from. A part without a tree is plain text. */
   readonly trees?: Readonly<Record<string, Tree>>;
+  /** Used to recognize a page's references to itself. */
+  readonly page?: PageIdentity;
   /** The page is over `MAX_PAGE_MB` or `MAX_ATTACHMENTS`, so its body is only a checksum. */
   readonly isTooLarge?: boolean;
   /** The names of a work item's fields, by ID. */
@@ -131,9 +135,11 @@ export type PartFingerprint = {
 };
 
 /** The ways of hashing content, oldest first. */
-export const SCHEMES = ['text', 'formatted-text', 'tree-1'] as const;
+export const SCHEMES = ['text', 'formatted-text', 'tree-1', 'tree-2'] as const;
 
 export type Scheme = (typeof SCHEMES)[number];
+
+export const isTreeScheme = (scheme: Scheme | undefined): boolean => scheme === 'tree-1' || scheme === 'tree-2';
 
 /** The content that was decided on. `digest` identifies the whole content. */
 export type Fingerprint = {
@@ -143,6 +149,8 @@ export type Fingerprint = {
   /** Short hashes of `Content.files`. */
   readonly files?: Readonly<Record<string, string>>;
   readonly scheme?: Scheme;
+  /** The digest in the scheme `tree-1`, if it differs, for comparing with the subject's older approvals. */
+  readonly formerDigest?: string;
   /** Distinguishes the two text schemes in older records, which have no `scheme`. */
   readonly formatted?: boolean;
 };

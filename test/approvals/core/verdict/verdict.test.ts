@@ -261,3 +261,13 @@ it.each<[string, Approval, string]>([
     state === 'pending' ? state : 'approved',
   );
 });
+
+it.each([
+  ['the same', APPROVED.basis.digest, 'rejected'],
+  ['other', 'other', 'approved'],
+])('compares a direct request with a rejection of %s content in the former scheme', (_what, formerDigest, state) => {
+  const direct = (approval: Approval) => of(DIRECT, approval);
+  const approved = { ...APPROVED, basis: { ...APPROVED.basis, digest: 'new', formerDigest } };
+
+  expect(overallVerdictOf([run(0, { 1: NO }), approved].map(direct), NOW)?.state).toBe(state);
+});

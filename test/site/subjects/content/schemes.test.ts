@@ -17,6 +17,7 @@ describe('a released fingerprint scheme', () => {
     ['text', {}, 'EmkDt21E vC9xPG5L eb43EkxA 2x-Q079I'],
     ['formatted-text', { formatted: true }, '7YrVQm9W 0NIt4KxL eb43EkxA 2x-Q079I'],
     ['tree-1', { scheme: 'tree-1' }, 'zyfPL1ks _FbFPzTZ rHyVCB1u 20pay7sf'],
+    ['tree-2', { scheme: 'tree-2' }, '9iES-Bam _FbFPzTZ rHyVCB1u 20pay7sf'],
   ] as const)(
     'keeps producing the same digests, even after the baseline is replaced: %s',
     (scheme, stored, expected) => {
@@ -30,6 +31,6 @@ describe('a released fingerprint scheme', () => {
   );
 
   it('is used for new approvals if it is the newest one', () => {
-    expect(fingerprintOf(fieldWith(1), policyOf()).scheme).toBe('tree-1');
+    expect(fingerprintOf(fieldWith(1), policyOf()).scheme).toBe('tree-2');
   });
 });
