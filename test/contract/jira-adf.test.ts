@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { parseAdf } from '../../sandbox/atlassian/adf';
-import { NotEmulatedError } from '../../sandbox/twin';
 import { validateAdf } from '../support/adf-schema';
 
 const text = (value: string, ...marks: unknown[]) => ({
@@ -95,8 +94,19 @@ describe('the sandbox’s ADF validation', () => {
     ['a table', doc(node('table', [node('tableRow', [node('tableCell', [p()])])]))],
     ['colored text', doc(p(text('a', mark('textColor', { color: '#ff0000' }))))],
     ['a date', doc(p({ type: 'date', attrs: { timestamp: '1' } }))],
-  ])('throws "not emulated" for valid content that it does not model: %s', (_claim, value) => {
+  ])('accepts %s', (_claim, value) => {
     expect(validateAdf(value)).toBe(true);
-    expect(() => parseAdf(value)).toThrow(NotEmulatedError);
+    expect(parseAdf(value)).toBe(value);
+  });
+
+  it.each([
+    ['a cell outside a row', doc(node('table', [node('tableCell', [p()])]))],
+    ['a color by name', doc(p(text('a', mark('textColor', { color: 'red' }))))],
+    ['a caption without a picture', doc(node('mediaSingle', [node('caption', [])]))],
+    ['nine columns', doc(node('layoutSection', Array(9).fill(node('layoutColumn', [p()], { width: 11 }))))],
+    ['a paragraph with an unknown property', doc({ ...p(), author: 'Ada' })],
+  ])('refuses %s', (_claim, value) => {
+    expect(validateAdf(value)).toBe(false);
+    expect(parseAdf(value)).toBeUndefined();
   });
 });
