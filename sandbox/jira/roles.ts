@@ -61,8 +61,12 @@ export function roleHandlers(site: JiraSite) {
     },
     /** Of all grants, only those of "Browse projects" are listed. */
     'GET /rest/api/3/project/{projectIdOrKey}/permissionscheme': (call) => {
-      const { id, name, ownWorkOnly = [] } = projectOf(call);
-      const holders = ['projectRole', ...(ownWorkOnly.length > 0 ? ['reporter', 'assignee'] : [])];
+      const { id, name, type: projectType, ownWorkOnly = [] } = projectOf(call);
+      const holders = [
+        'projectRole',
+        projectType === 'service_desk' ? 'sd.customer.portal.only' : 'applicationRole',
+        ...(ownWorkOnly.length > 0 ? ['reporter', 'assignee'] : []),
+      ];
       const grants = holders.map((type, n) => ({ id: n + 1, holder: { type }, permission: 'BROWSE_PROJECTS' }));
       const permissions = call.query.has('expand') ? grants : undefined;
       return { status: 200, body: { id: Number(id), name: `${name} scheme`, permissions }, points: 3 };

@@ -1,5 +1,6 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { berlin, OFFICE_HOURS, read } from '../../support/help-desk';
+import { openServiceDesk } from '../../support/service-desk';
 import { accepted, PEOPLE } from '../../support/story';
 import { ACCEPT, ANA, BERT, CHLOE, DECLINE, EVA, givenDesk, LEA } from './given-desk';
 
@@ -362,4 +363,15 @@ it('counts how often each rule applied, unless Jira may hide some of those work 
   desk.jira.limitToOwnWork('SHOP', [PEOPLE.ada.accountId]);
 
   expect(await counts()).toEqual([]);
+});
+
+it('counts in a service space, whose customers can browse only in the portal', async () => {
+  const desk = await openServiceDesk();
+  onTestFinished(() => desk.sandbox.close());
+  await desk.rules([{ name: 'Everything', pool: await desk.pool() }]);
+  await desk.report();
+
+  const { rules } = accepted(await desk.story.admin('routing/counts', { space: 'HELP' }));
+
+  expect(rules).toEqual([{ name: 'Everything', count: 1 }]);
 });

@@ -88,7 +88,9 @@ export function createReaders(
   };
 
   const browsesWhole = lazilyFor(
-    async (key: string) => (await mayBrowse(key)) && jira.isBrowsedAsWhole(key, key === space?.key ? space : undefined),
+    async (key: string) =>
+      (await mayBrowse(key)) &&
+      jira.isBrowsedAsWhole(key, key === space?.key ? space : undefined, { withCustomers: true }),
   );
 
   async function inSpaces(

@@ -4,6 +4,7 @@ import { PermanentError } from '../../../base/shared/errors';
 import { readOrThrow } from '../../../base/shared/parse';
 import { getJira, type ProductCalls, postJira } from '../calls';
 import { throwIfInvalid } from './jql';
+import type { AccountKinds } from './people';
 
 const counted = z.object({ count: z.number() });
 const totaled = z.object({ total: z.number() });
@@ -40,6 +41,8 @@ const PAGE_SIZE = 100;
 const COUNT_ATTEMPTS = 3;
 /** Permission holder types that are the same for every work item, unlike the reporter or a user field. */
 const FIXED_HOLDERS = ['anyone', 'applicationRole', 'group', 'projectLead', 'projectRole', 'user'];
+/** Shows a service space's customers their own requests, and only in the portal. */
+const PORTAL_HOLDER = 'sd.customer.portal.only';
 
 const toJql = ({ projectKeys, isUnrestricted }: CountRequest, ids: readonly string[]): string =>
   [
@@ -96,9 +99,14 @@ export function jiraLists(calls: ProductCalls) {
     /**
      * Whether everyone who can browse the project can see all its work items that have no security level. False if
      * Baton can't read the permission scheme, and for a team-managed project, which restricts work items in other ways.
-     * A project's management type never changes, so passing `listed` saves a request.
+     * A project's management type never changes, so passing `listed` saves a request. With `withCustomers`, it is also
+     * false for a project with a portal, in case Jira lists a customer among those who can browse it.
      */
-    async isBrowsedAsWhole(projectKey: string, listed?: Pick<ListedProject, 'simplified'>): Promise<boolean> {
+    async isBrowsedAsWhole(
+      projectKey: string,
+      listed?: Pick<ListedProject, 'simplified'>,
+      { withCustomers }: AccountKinds = {},
+    ): Promise<boolean> {
       const read = (request: ProductRequest) =>
         calls.asAppUnless(({ status }) => status >= 400 && status <= 404, request);
       const simplified =
@@ -107,7 +115,10 @@ export function jiraLists(calls: ProductCalls) {
       const body = await read(getJira(['project', projectKey, 'permissionscheme'], { expand: 'permissions' }));
       const grants =
         scheme.safeParse(body).data?.permissions.filter(({ permission }) => permission === 'BROWSE_PROJECTS') ?? [];
-      return grants.length > 0 && grants.every(({ holder }) => FIXED_HOLDERS.includes(holder?.type ?? ''));
+      const holders = grants
+        .map(({ holder }) => holder?.type ?? '')
+        .filter((type) => withCustomers || type !== PORTAL_HOLDER);
+      return holders.length > 0 && holders.every((type) => FIXED_HOLDERS.includes(type));
     },
 
     /** Counts the projects that Baton can browse. Costs two REST points. */

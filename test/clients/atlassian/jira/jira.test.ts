@@ -133,6 +133,8 @@ it.each(PROBES)('%s sends two reads as the app', async (name) => {
 
 it.each([
   ['roles and groups', false, 200, ['projectRole', 'group'], true],
+  ['roles and a portal', false, 200, ['projectRole', 'sd.customer.portal.only'], true],
+  ['only a portal', false, 200, ['sd.customer.portal.only'], false],
   ['a field of people', false, 200, ['projectRole', 'userCustomField'], false],
   ['a holder of an unknown kind', false, 200, ['projectRole', 'watcher'], false],
   ['no grants in the answer', false, 200, [], false],
@@ -146,7 +148,12 @@ it.each([
     const asApp: ProductApi['asApp'] = async ({ path }) =>
       path.includes('permissionscheme') ? { status, body: { permissions } } : { status: 200, body: { simplified } };
 
-    expect(await createJira({ asApp, asUser: asApp }).isBrowsedAsWhole('SHOP')).toBe(expected);
+    const { isBrowsedAsWhole } = createJira({ asApp, asUser: asApp });
+
+    expect(await isBrowsedAsWhole('SHOP')).toBe(expected);
+    expect(await isBrowsedAsWhole('SHOP', undefined, { withCustomers: true })).toBe(
+      expected && !types.includes('sd.customer.portal.only'),
+    );
   },
 );
 
