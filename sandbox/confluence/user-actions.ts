@@ -17,6 +17,8 @@ export type ConfluenceUserActions = {
   copy(id: string, by: string): string;
   /** Attaches a file, or uploads a new version if the name is already in use. The page's version doesn't change. */
   attach(id: string, name: string, by: string): void;
+  /** Also rewrites the page's references to the file. Neither gets a new version. */
+  renameFile(id: string, name: string, newName: string, by: string): void;
   /** Moves an attachment to the trash. */
   detach(id: string, name: string, by: string): void;
   /** Turns a live doc into a page. */
@@ -121,6 +123,19 @@ export function createUserActions({ store, people, events, clock }: ConfluenceSi
         attachments: [...attachments.filter((each) => each !== old), file],
       }));
       events.attachment(old === undefined ? 'created' : 'updated', actor, page, file);
+    },
+    renameFile(id, name, newName, by) {
+      const actor = actorOf(by);
+      const { attachments = [], body } = pageOf(id);
+      const old = attachments.find((each) => each.name === name);
+      if (old === undefined) throw new Error(`page ${id} has no attachment ${name}`);
+      const file = { ...old, name: newName };
+      const { page } = change(id, (current) => ({
+        ...current,
+        body: { ...body, value: body.value.replaceAll(`ri:filename="${name}"`, () => `ri:filename="${newName}"`) },
+        attachments: attachments.map((each) => (each === old ? file : each)),
+      }));
+      events.attachment('updated', actor, page, file);
     },
     detach(id, name, by) {
       const actor = actorOf(by);

@@ -6,6 +6,8 @@ import type { Caller, Twin } from '../../sandbox/twin';
 const jiraError = z.looseObject({ errorMessages: z.array(z.string()).default([]) });
 const found = z.looseObject({ issues: z.array(z.looseObject({ id: z.string() })) });
 
+type PageEdit = { text?: string; storage?: string; title?: string; owner?: string; minor?: boolean };
+
 /**
  * Edits that people make directly in Jira and Confluence, through the same REST API as their browsers. `by` is an
  * account ID.
@@ -72,11 +74,7 @@ export function productEdits(sandbox: Sandbox) {
       return found.parse(body).issues.map(({ id }) => id);
     },
 
-    async editPage(
-      id: string,
-      by: string,
-      { text, title, owner, minor = false }: { text?: string; title?: string; owner?: string; minor?: boolean },
-    ): Promise<void> {
+    async editPage(id: string, by: string, { text, storage, title, owner, minor = false }: PageEdit): Promise<void> {
       const page = sandbox.confluence.page(id);
       if (page === undefined) throw new Error(`there is no page ${id}`);
       const value = (text ?? page.text)
@@ -88,7 +86,7 @@ export function productEdits(sandbox: Sandbox) {
         status: 'current',
         title: title ?? page.title,
         ownerId: owner,
-        body: { representation: 'storage', value },
+        body: { representation: 'storage', value: storage ?? value },
         version: { number: page.version + 1, minorEdit: minor },
       });
     },
