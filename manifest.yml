@@ -233,7 +233,6 @@ modules:
   jira:issuePanel:
     - key: approval-panel
       title: Approvals and routing
-      viewportSize: medium
       resource: app
       icon: resource:app;icon.svg
       resolver:
@@ -373,7 +372,6 @@ modules:
     - key: sign-offs
       title: Approvals
       description: Shows whether this page is approved, and by whom.
-      viewportSize: medium
       resource: app
       icon: resource:app;icon.svg
       resolver:

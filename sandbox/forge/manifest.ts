@@ -141,6 +141,7 @@ const uiModule = z
     adfExport: z.strictObject({ function: key }).optional(),
     unlicensedAccess: z.array(z.enum(['customer', 'unlicensed', 'anonymous'])).optional(),
     layout: z.enum(['native', 'blank'], 'must be native or blank; basic is deprecated for Custom UI').optional(),
+    viewportSize: z.never('turns automatic resizing off, which the sandbox doesn’t emulate').optional(),
     title: z.string().optional(),
     route: z
       .string()

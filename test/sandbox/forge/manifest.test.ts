@@ -19,6 +19,7 @@ it.each([
   ['a validator without a key', 'modules:\n', 'modules:\n  jira:workflowValidator: [{ function: hook }]\n', 'key'],
   ['a property of an unknown type', 'modules:\n', `modules:\n${PROPERTY}`, 'values'],
   ['a deprecated layout', 'modules:\n', 'modules:\n  jira:globalPage: [{ key: p, layout: basic }]\n', 'deprecated'],
+  ['a fixed height', 'modules:\n', 'modules:\n  macro: [{ key: p, viewportSize: medium }]\n', 'resizing'],
   ['a static web trigger', 'type: dynamic', 'type: static', 'dynamic'],
 ])('rejects %s', (_title, from, to, message) => {
   expect(() => parseManifest(MANIFEST.replace(from, to))).toThrow(message);
