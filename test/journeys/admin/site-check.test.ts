@@ -441,3 +441,22 @@ it('keeps Slack’s tokens when only Confluence is disconnected', async () => {
 
   expect(await story.approval()).toMatchObject({ state: 'approved' });
 });
+
+it.each([
+  [2_900, 'works'],
+  [3_400, 'failed'],
+])('judges a click that is answered after %i ms: %s', async (ms, status) => {
+  const { sandbox } = story;
+  await story.define('Launch', [step(['ben'])]);
+  await story.start('Launch');
+  const { channel, ts } = story.message('ben');
+  sandbox.clock.advance(1_300 - (sandbox.clock.now() % 1_000));
+  const click = sandbox.slack.requestOfClick({ team: TEAM, channel, ts, user: PEOPLE.ben.slack, actionId: 'approve' });
+
+  sandbox.clock.advance(ms);
+  await sandbox.webTrigger(click.url, click);
+  await story.settle(1);
+  await run();
+
+  expect(await rowOf('slack')).toMatchObject({ status });
+});

@@ -21,6 +21,8 @@ export type RequestContext = { readonly sentAt: Instant; readonly connections: r
 export type SlackRoute = (body: string, context: RequestContext) => Promise<SlackAnswer>;
 
 const SLACK_WAITS_MS = 3_000;
+/** A click's time in the encoded payload, which is parsed only later. */
+const ACTION_TS = /%22action_ts%22%3A%22(\d+\.\d+)/;
 const MAX_BODY_BYTES = 512 * 1_024;
 /** Shorter bodies can't overwhelm a schema, so ordinary requests skip loading the size check. */
 const MEASURED_FROM_CHARS = 32 * 1_024;
@@ -33,11 +35,14 @@ async function refuseIfOversized(body: string): Promise<SlackAnswer | undefined>
 }
 
 /**
- * Returns the latest time at which Slack could have sent the request, since its timestamp is in whole seconds. The time
- * limit is measured from then, because a cold start uses up part of it.
+ * Returns the latest time at which Slack could have sent the request. Its timestamp is in whole seconds, and only a
+ * click says where in that second it was. The time limit is measured from then, because a cold start uses up part of it.
  */
-const latestSendTime = ({ headers }: SlackRequest): Instant =>
-  (Number(headers['x-slack-request-timestamp']?.[0]) + 1) * 1_000;
+function latestSendTime({ headers, body }: SlackRequest): Instant {
+  const second = Number(headers['x-slack-request-timestamp']?.[0]);
+  const clicked = Number(ACTION_TS.exec(body)?.[1] ?? second + 1);
+  return Math.round(Math.min(Math.max(clicked, second), second + 1) * 1_000);
+}
 
 /**
  * Slack sends its certificate check without a signature.
