@@ -77,6 +77,7 @@ const handlingOnly: Readonly<Record<Recorded['handler'], ReturnType<typeof entry
     'slack-commands',
     createCommands({
       clock,
+      correlation: 'bench',
       log,
       senders,
       inboxOf: async () => ({ tasks: [], requests: [] }),

@@ -31,6 +31,7 @@ export type LinkCode = { readonly code: string; readonly homes: readonly Product
 
 type Deps = RequestCommandDeps & {
   clock: Clock;
+  correlation: string;
   log: Log;
   senders: Pick<Senders, 'check' | 'linkOf'>;
   away: AwayCommands;
@@ -46,6 +47,12 @@ type Caller = SlackOrigin & {
   readonly command: string;
   readonly text: string;
 };
+
+/**
+ * Slack discards a response after three seconds. Its timestamp can hide one of them, and the way back can take another,
+ * so a later answer goes to the response URL instead.
+ */
+const INLINE_MS = 1_000;
 
 const SUBCOMMANDS = ['list', 'request', 'link', 'away', 'back'];
 const form = z.object({
@@ -77,6 +84,7 @@ const unknown = (word: string): string => `Baton does not know “${escapeMrkdwn
 /** https://docs.slack.dev/interactivity/implementing-slash-commands */
 export function createCommands(deps: Deps): SlackRoute {
   const { clock, log, senders, inboxOf, linkCode, away, followUp, pause } = deps;
+  const id = `command:${deps.correlation}`;
   const failureText = async (): Promise<string> => (await pause.refusal()) ?? FAILED;
 
   return async function handle(body, context) {
@@ -99,7 +107,12 @@ export function createCommands(deps: Deps): SlackRoute {
       text: data.text,
     };
     const texts = await textFor(nameKey(data.text) || 'list', sender, context);
-    return texts.length === 0 ? answer(200) : ephemeral(texts);
+    if (texts.length === 0) return answer(200);
+    if (clock.now() - context.sentAt < INLINE_MS) return ephemeral(texts);
+    const { team, user, responseUrl } = sender;
+    // Takes the path of a refusal, which is sent only once, and as a direct message if the response URL fails.
+    await followUp({ type: 'refusal', id, to: { team, user, responseUrl }, text: texts.join('\n') });
+    return answer(200);
   };
 
   async function textFor(typed: string, sender: Caller, { connections }: RequestContext): Promise<readonly string[]> {
@@ -144,7 +157,7 @@ export function createCommands(deps: Deps): SlackRoute {
     if (linked === undefined) return [refusedText('not-linked')];
     const { tasks } = await inboxOf(linked.account, { tasks: 0, requests: 0 });
     if (tasks.length === 0) return [EMPTY_INBOX_TEXT];
-    await followUp({ type: 'list', team, user, responseUrl });
+    await followUp({ type: 'list', id, team, user, responseUrl });
     return [];
   }
 

@@ -26,7 +26,7 @@ type Deps = Parameters<typeof sendTaskList>[0] & {
   connections: Pick<Connections, 'byTeam'>;
   clientOf: (connection: Connection) => Pick<SlackClient, 'post'>;
   progress: Pick<ClickProgress, 'begin'>;
-  answers: Pick<ReturnType<typeof createLateAnswers>, 'refuse' | 'sendRefusal'>;
+  answers: Pick<ReturnType<typeof createLateAnswers>, 'refuse' | 'sendRefusal' | 'sendOnce'>;
   forms: Pick<Forms, 'fill'>;
   home: Pick<AppHome, 'publish' | 'showDelay'>;
   delegationsChanged: (whose: AccountId) => Promise<void>;
@@ -58,7 +58,7 @@ export function createTaskRunner(deps: Deps) {
       case 'home':
         return task.showsDelay ? home.showDelay(task.team, task.user) : home.publish(task.team, task.user, task.said);
       case 'list':
-        return sendTaskList(deps, task);
+        return task.id ? answers.sendOnce(task.id, task, () => sendTaskList(deps, task)) : sendTaskList(deps, task);
       case 'delegations':
         return deps.delegationsChanged(task.whose);
       case 'connection':

@@ -86,9 +86,14 @@ export function createLateAnswers(deps: Deps) {
     }
   }
 
+  const sendRefusal = (task: RefusalTask): Promise<void> =>
+    sendOnce(task.id, task, async () => {
+      await redraw(task.to);
+      await showRefusal(task);
+    });
+
   /** If another run holds the claim, checks again later, because that run may crash before it answers. */
-  async function sendRefusal(task: RefusalTask): Promise<void> {
-    const { id, to } = task;
+  async function sendOnce(id: string, task: SlackTask, send: () => Promise<void>): Promise<void> {
     const ref = { entity: 'request', key: `refusal:${createHash('sha256').update(id).digest('hex')}` } as const;
     const { version = 0, data } = claimRow.safeParse(await store.getEntity(ref.entity, ref.key)).data ?? {};
     if (data?.isSent) return;
@@ -97,8 +102,7 @@ export function createLateAnswers(deps: Deps) {
     const isFree = data === undefined || data.until <= clock.now();
     if (!isFree || !(await writeNext(store, { ...ref, version }, { data: claim }))) return enqueue(task, CLAIM_SECONDS);
 
-    await redraw(to);
-    await showRefusal(task);
+    await send();
     await writeNext(store, { ...ref, version: version + 1 }, { data: { ...claim, isSent: true } });
   }
 
@@ -145,7 +149,7 @@ export function createLateAnswers(deps: Deps) {
     }
   }
 
-  return { expectRedraw, confirm, delayed, refuse, sendRefusal };
+  return { expectRedraw, confirm, delayed, refuse, sendRefusal, sendOnce };
 }
 
 export type LateAnswers = Pick<ReturnType<typeof createLateAnswers>, 'confirm' | 'delayed' | 'refuse'>;

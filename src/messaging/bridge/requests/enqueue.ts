@@ -15,7 +15,7 @@ export const createEnqueue =
  * the queue is full, the work runs immediately. If that fails too, the next App Home view or people lookup catches up.
  */
 export type FollowUp = (
-  task: Extract<SlackTask, { type: 'home' | 'list' | 'delegations' | 'answer-refused' }>,
+  task: Extract<SlackTask, { type: 'home' | 'list' | 'refusal' | 'delegations' | 'answer-refused' }>,
 ) => Promise<void>;
 
 export function createFollowUp({

@@ -59,7 +59,8 @@ const task = z.discriminatedUnion('type', [
     said: z.optional(z.string()),
     showsDelay: z.optional(z.literal(true)),
   }),
-  z.object({ type: z.literal('list'), team, user, responseUrl: z.optional(z.string()) }),
+  // Earlier versions queued lists without an `id`.
+  z.object({ type: z.literal('list'), id: z.optional(z.string()), team, user, responseUrl: z.optional(z.string()) }),
   z.object({ type: z.literal('delegations'), whose: account }),
   z.object({ type: z.literal('connection'), event: connectionEvent }),
 ]);
