@@ -36,9 +36,10 @@ export const lookupByEmail: Run = ({ args, workspace }) => {
 const MANAGER_FIELD = 'Xf0MANAGER';
 
 export const teamProfile: Run = ({ workspace }) => {
-  const options = workspace.isManagerEditable ? null : { is_scim: false, is_protected: 1 };
+  const ui = workspace.isManagerEditable === true;
+  const editing = { options: { is_scim: ui, is_protected: ui ? false : 1 }, permissions: { api: [], ui, scim: ui } };
   return {
-    profile: { fields: [{ id: MANAGER_FIELD, ordering: 0, label: 'Manager', hint: '', type: 'user', options }] },
+    profile: { fields: [{ id: MANAGER_FIELD, ordering: 0, label: 'Manager', hint: '', type: 'user', ...editing }] },
   };
 };
 

@@ -73,10 +73,10 @@ export function createSlackClient(
       const { fields } = readOrThrow(shapes.teamProfile, await read('team.profile.get'), 'team.profile.get').profile;
       return fields
         .filter(({ type }) => type === 'user')
-        .map(({ id, label, options }) => ({
+        .map(({ id, label, options, permissions }) => ({
           id,
           name: label,
-          isLocked: Boolean(options?.is_scim || options?.is_protected),
+          isLocked: Boolean(options?.is_scim || options?.is_protected) && !permissions?.ui,
         }));
     },
 

@@ -187,8 +187,11 @@ export type SlackProfileField = { readonly id: string; readonly name: string; re
 export const teamProfile = z.lazy(() => {
   const isSet = z.nullish(z.union([z.boolean(), z.number()]));
   const options = z.catch(z.nullish(z.object({ is_scim: isSet, is_protected: isSet })), undefined);
+  const permissions = z.catch(z.nullish(z.object({ ui: isSet })), undefined);
   return z.object({
-    profile: z.object({ fields: z.array(z.object({ id: z.string(), label: z.string(), type: z.string(), options })) }),
+    profile: z.object({
+      fields: z.array(z.object({ id: z.string(), label: z.string(), type: z.string(), options, permissions })),
+    }),
   });
 });
 
