@@ -4,6 +4,10 @@ import { listOf } from './lists';
 import { listedPermissions } from './permissions';
 import { type ConfluenceHandlers, type ConfluenceSite, spaceOf } from './site';
 
+/** Real roles don't use all the names of the single permissions. */
+const namesIn = (roleId: string) =>
+  roleId.replace('create/page', 'write/space').replace('delete/page', 'delete/own-content').split(',');
+
 /** Space roles. Each distinct set of permissions is a role, whose ID lists them. */
 export function roleHandlers(site: ConfluenceSite) {
   const { store, siteUrl } = site;
@@ -32,7 +36,7 @@ export function roleHandlers(site: ConfluenceSite) {
     }),
     'GET /wiki/api/v2/space-roles': (call) => {
       const ids = new Set(assignmentsIn(call, call.query.get('space-id') ?? '').map(({ roleId }) => roleId));
-      const roles = [...ids].map((id) => ({ id, type: 'CUSTOM', name: id, spacePermissions: id.split(',') }));
+      const roles = [...ids].map((id) => ({ id, type: 'CUSTOM', name: id, spacePermissions: namesIn(id) }));
       const body = listOf(roles, call, { path: '/wiki/api/v2/space-roles', base });
       return { status: 200, body, points: 1 + 2 * body.results.length };
     },

@@ -44,6 +44,16 @@ it('reads role assignments on a site that has them', async () => {
   accepted(await story.decide('ada', 'approve', { place }));
 });
 
+it('reads the single permissions for one that no role names', async () => {
+  story.sandbox.confluence.setRoles(true);
+  await start();
+  await story.cancel('cleo', place);
+
+  await start('create-page');
+
+  expect(accepted(await story.decide('ada', 'approve', { place })).state).toBe('approved');
+});
+
 it('stops at the limit, asks no one from a cut list, and tells the requester', async () => {
   story.sandbox.confluence.setPermissionRows('POL', 2_010);
 

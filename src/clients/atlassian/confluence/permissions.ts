@@ -32,9 +32,14 @@ export type Principals = {
   readonly isCut?: boolean;
 };
 
-export type SpaceHolders = Readonly<
-  Record<'read-space' | 'administer-space' | 'create-page' | 'delete-page', Principals>
->;
+const OPERATIONS = {
+  'read-space': 'read/space',
+  'administer-space': 'administer/space',
+  'create-page': 'create/page',
+  'delete-page': 'delete/page',
+};
+
+export type SpaceHolders = Readonly<Partial<Record<keyof typeof OPERATIONS, Principals>>>;
 
 type Grant = { readonly type: string; readonly id: string; readonly operations: readonly string[] };
 
@@ -64,7 +69,9 @@ export function confluencePermissions(calls: ProductCalls) {
       const operations = roles.find(({ id }) => id === roleId)?.spacePermissions;
       return operations ? [{ type: principal.principalType.toLowerCase(), id: principal.principalId, operations }] : [];
     });
-    return grants.length < assignments.length ? undefined : toHolders(grants, MAX_ROLE_ASSIGNMENTS);
+    // Roles have other names for some permissions, so a name that no role has says nothing about its holders.
+    const known = roles.flatMap(({ spacePermissions }) => spacePermissions);
+    return grants.length < assignments.length ? undefined : toHolders(grants, MAX_ROLE_ASSIGNMENTS, known);
   }
 
   async function byPermissions(spaceId: string): Promise<SpaceHolders> {
@@ -82,12 +89,15 @@ export function confluencePermissions(calls: ProductCalls) {
   }
 
   return {
-    /** Without roles, even a small space costs about 1,000 REST points. */
-    holdersIn: async (spaceId: string): Promise<SpaceHolders> => (await byRoles(spaceId)) ?? byPermissions(spaceId),
+    /** The result always includes `wanted`. Without roles, even a small space costs about 1,000 REST points. */
+    async holdersIn(spaceId: string, wanted: keyof SpaceHolders = 'administer-space'): Promise<SpaceHolders> {
+      const holders = await byRoles(spaceId);
+      return holders?.[wanted] ? holders : { ...(await byPermissions(spaceId)), ...holders };
+    },
   };
 }
 
-function toHolders(grants: readonly Grant[], limit: number): SpaceHolders {
+function toHolders(grants: readonly Grant[], limit: number, known = Object.values(OPERATIONS)): SpaceHolders {
   function holdersOf(operation: string): Principals {
     const allowed = grants.filter(({ operations }) => operations.includes(operation));
     return {
@@ -100,10 +110,6 @@ function toHolders(grants: readonly Grant[], limit: number): SpaceHolders {
       isCut: grants.length >= limit || undefined,
     };
   }
-  return {
-    'read-space': holdersOf('read/space'),
-    'administer-space': holdersOf('administer/space'),
-    'create-page': holdersOf('create/page'),
-    'delete-page': holdersOf('delete/page'),
-  };
+  const named = Object.entries(OPERATIONS).filter(([, operation]) => known.includes(operation));
+  return Object.fromEntries(named.map(([permission, operation]) => [permission, holdersOf(operation)]));
 }

@@ -62,8 +62,12 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
   /** Lookups that run side by side share one read of a space. */
   const reading = new Map<string, Promise<SpaceHolders>>();
 
-  async function readSpace(spaceId: string, stored: Parameters<typeof erasedIn>[1]): Promise<SpaceHolders> {
-    const found = await confluence.holdersIn(spaceId);
+  async function readSpace(
+    spaceId: string,
+    wanted: keyof SpaceHolders,
+    stored: Parameters<typeof erasedIn>[1],
+  ): Promise<SpaceHolders> {
+    const found = await confluence.holdersIn(spaceId, wanted);
     const holders = withoutErased(found, erasedIn(found, stored));
     await cache.put(
       Object.entries(holders).map(([permission, list]) => [keyOf(['holders', spaceId, permission]), { list }]),
@@ -79,9 +83,10 @@ export function createPeopleLists({ store, clock, jira, confluence }: Deps) {
     if (known !== undefined) return withoutErased(known, erasedIn(known, stored));
     if (maxAgeMs === CACHED_ONLY) return { users: [], groups: [] };
 
-    const read = reading.get(spaceId) ?? readSpace(spaceId, stored).finally(() => reading.delete(spaceId));
+    const read = reading.get(spaceId) ?? readSpace(spaceId, permission, stored).finally(() => reading.delete(spaceId));
     reading.set(spaceId, read);
-    return (await read)[permission];
+    // A shared read that was made for another permission can lack this one.
+    return (await read)[permission] ?? allowedIn(spaceId, permission, maxAgeMs);
   }
 
   return {
