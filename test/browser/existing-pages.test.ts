@@ -56,6 +56,18 @@ describe('a space’s Approvals page', () => {
     expect(counts).toBeLessThan(12);
     await expect.poll(() => counts).toBeGreaterThan(0);
   }, 90_000);
+
+  it('offers the start without a count if the search fails', async () => {
+    const { page } = opened;
+    await page.route('**/__bridge?*', (route) =>
+      route.continue({ postData: route.request().postData()?.replace('batonPageState', 'unknownField') }),
+    );
+
+    await openInConfluence(opened, 'space-approvals', 'cleo');
+
+    await page.getByText('Some pages may have no approval').waitFor();
+    await page.getByRole('button', { name: 'Start approvals…' }).waitFor();
+  });
 });
 
 describe('the sandbox’s page', () => {

@@ -41,7 +41,7 @@ export function ExistingPagesNotice({ summary: { space, definitions } }: { summa
   const begin = () => (usable.length > 0 ? setOpen(true) : openModule('space-definitions', space.key));
   return (
     <>
-      {isRunning || count > 0 ? (
+      {isRunning || count !== 0 ? (
         <section className={styles.notice} aria-label={texts.label}>
           <div aria-live="polite">
             {isRunning ? <Progress {...run} /> : <Offer count={count} last={run} hasDefinition={usable.length > 0} />}
@@ -60,13 +60,13 @@ export function ExistingPagesNotice({ summary: { space, definitions } }: { summa
   );
 }
 
-type OfferProps = { count: number; last: ExistingProgress | null; hasDefinition: boolean };
+type OfferProps = { count: number | undefined; last: ExistingProgress | null; hasDefinition: boolean };
 
 function Offer({ count, last, hasDefinition }: OfferProps): ReactElement {
   const hint = last?.state === 'stopped' ? texts.stopped(last.started) : texts.previewFirst;
   return (
     <>
-      <h2>{texts.withoutApproval(count)}</h2>
+      <h2>{count === undefined ? texts.uncounted : texts.withoutApproval(count)}</h2>
       <p>{hasDefinition ? hint : texts.definitionFirst}</p>
     </>
   );
@@ -91,11 +91,11 @@ function pollInterval(answer: Answer<ExistingProgress | null> | undefined): numb
   return nextAt !== undefined && (Math.abs(Date.now() - nextAt) < MINUTE_MS ? POLL_MS.starting : POLL_MS.waiting);
 }
 
-/** Asking from the browser costs no REST points. After a run it is repeated for a while, because the search lags. */
-function useCountWithoutApproval(spaceKey: string, run: ExistingProgress | null | undefined): number {
+/** Undefined if the search fails. After a run it is repeated for a while, because the search lags. */
+function useCountWithoutApproval(spaceKey: string, run: ExistingProgress | null | undefined): number | undefined {
   const { state, total } = run ?? {};
   const cql = `type = page AND space = ${JSON.stringify(spaceKey)} AND NOT batonPageState in (pending, approved, rejected)`;
-  const { data } = useQuery({
+  const { data, errorUpdateCount } = useQuery({
     queryKey: ['existing/count', spaceKey, state, total],
     queryFn: () => readConfluence(`/wiki/rest/api/search?limit=0&cql=${encodeURIComponent(cql)}`),
     placeholderData: keepPreviousData,
@@ -104,7 +104,7 @@ function useCountWithoutApproval(spaceKey: string, run: ExistingProgress | null 
         state !== undefined && state !== 'running' && dataUpdateCount < MAX_COUNTS && POLL_MS.count,
     ),
   });
-  return Number(Object(data).totalSize ?? 0);
+  return data === undefined && errorUpdateCount > 0 ? undefined : Number(Object(data).totalSize ?? 0);
 }
 
 function useReloadedRows(started: number | undefined): void {
