@@ -154,6 +154,7 @@ const confluenceCalls = (confluence: Confluence): CallsOf<Confluence> => ({
   setPageProperty: () => confluence.setPageProperty('50001', 'k', {}),
   mayRead: () => confluence.mayRead('50001', someone),
   spaceIdOf: () => confluence.spaceIdOf('50001'),
+  isAdmin: () => confluence.isAdmin(),
   licenseOf: () => confluence.licenseOf(someone),
   viewRestrictions: () => confluence.viewRestrictions('50001'),
   spaces: () => confluence.spaces({ type: 'global' }),

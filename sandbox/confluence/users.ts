@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { type Account, drawAvatar } from '../atlassian/people';
+import type { RestCall } from '../atlassian/rest';
 import { readJson, refuseV1 } from './errors';
 import type { ConfluenceHandlers, ConfluenceSite } from './site';
 
@@ -11,9 +12,11 @@ const NAME_QUERY = /^user\.fullname\s*~\s*"([^"\\]+)"$/;
 export function userHandlers({ people, store, siteUrl, clock }: ConfluenceSite) {
   const show = (account: Account) => showUserV1(account, siteUrl);
 
-  function withOperations(account: Account) {
+  /** Real sites have reported the caller's admin rights as another person's, and the app can be an admin. */
+  function showExpanded(account: Account, { actor, query }: RestCall) {
+    if (!query.get('expand')?.split(',').includes('operations')) return show(account);
     const license = store.licenseOf(account);
-    const allowed = license === 'none' ? [] : ['use', ...(account.admin ? ['administer'] : [])];
+    const allowed = license === 'none' ? [] : ['use', ...(actor.admin || actor.type === 'app' ? ['administer'] : [])];
     const operations = allowed.map((operation) => ({ operation, targetType: 'application' }));
     return { ...show(account), operations, isExternalCollaborator: license === 'guest' };
   }
@@ -61,8 +64,7 @@ export function userHandlers({ people, store, siteUrl, clock }: ConfluenceSite) 
       const accountId = call.query.get('accountId') ?? '';
       const account = people.find(accountId);
       if (account === undefined) throw refuseV1(404, `No user found with account id ${accountId}`);
-      const isExpanded = call.query.get('expand')?.split(',').includes('operations');
-      return { status: 200, body: isExpanded ? withOperations(account) : show(account), points: 3 };
+      return { status: 200, body: showExpanded(account, call), points: 3 };
     },
     'POST /wiki/api/v2/users-bulk': (call) => {
       const { accountIds } = readJson(call, accounts);
@@ -73,7 +75,7 @@ export function userHandlers({ people, store, siteUrl, clock }: ConfluenceSite) 
     'GET /wiki/rest/api/user/current': (call) => {
       const account = people.find(call.actor.accountId);
       if (account === undefined) throw refuseV1(403, 'Not permitted to use Confluence');
-      return { status: 200, body: show(account), points: 3 };
+      return { status: 200, body: showExpanded(account, call), points: 3 };
     },
     'GET /wiki/rest/api/user/bulk': (call) => {
       const requested = call.query.getAll('accountId').flatMap((ids) => ids.split(','));

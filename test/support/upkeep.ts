@@ -24,7 +24,7 @@ export const upkeepWith = (given: Pick<Deps, 'clock' | 'log' | 'approvals'> & Pa
     definitions: { load: async () => undefined },
     subjects: { read: async () => subjectState(), areEditsMinor: async () => false },
     rights: createRights({ access: { accessOf: async () => 'yes' }, accounts }),
-    roles: { roleOf: async (_approval, _id, { token }) => token && { type: 'token' } },
+    roles: { roleOf: async (_approval, { token }) => token && { type: 'token' } },
     approverLookup: createApproverLookup({
       jira: { emails: async () => undefined },
       clock: given.clock,

@@ -45,7 +45,7 @@ function createPresentation({
           each.state.steps.map((step) => ({ readers: readersOf(step) })),
         ),
         readComments(each, audit.read),
-        checksRights && dependsOnRole ? roles.shownRoleOf(each.state, viewer, each.state.subject) : undefined,
+        checksRights && dependsOnRole ? roles.shownRoleOf(each.state, each.state.subject) : undefined,
         failedActionsOf(rows, each.state, viewer),
       ]);
       const may = role === undefined ? plain : allowedActionsOf(each.state, { id: viewer, role }, at);

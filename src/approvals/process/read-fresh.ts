@@ -216,7 +216,7 @@ export async function roleFor(
   const { command } = call;
   if (typeof command.by === 'string' || !needsRole(approval, command)) return undefined;
   // Only a Jira admin can start Replace everywhere, and its queued task can't get their rights from Jira.
-  return command.type === 'replace' ? JIRA_ADMIN : roles.roleOf(approval, command.by.id, call);
+  return command.type === 'replace' ? JIRA_ADMIN : roles.roleOf(approval, call);
 }
 
 /** No lookup is needed if the definition lists the person directly and excludes no one. */

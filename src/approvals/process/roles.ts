@@ -1,6 +1,5 @@
 import type { CommandId } from '../../base/ledger/record';
 import type { Store } from '../../base/ports';
-import type { AccountId } from '../../base/shared/brand';
 import { lazily, lazilyFor } from '../../base/shared/lazily';
 import type { Confluence } from '../../clients/atlassian/confluence/confluence';
 import type { Jira } from '../../clients/atlassian/jira/jira';
@@ -14,7 +13,7 @@ import { allowsExternal } from '../definition/space/policy';
 type Deps = {
   store: Pick<Store, 'getEntity'>;
   jira: Pick<Jira, 'isAdmin' | 'isProjectAdmin'>;
-  confluence: Pick<Confluence, 'isSpaceAdmin' | 'licenseOf'>;
+  confluence: Pick<Confluence, 'isSpaceAdmin' | 'isAdmin'>;
   definitions: Pick<Definitions, 'find'>;
 };
 
@@ -29,7 +28,7 @@ export type Roles = ReturnType<typeof createRoles>;
 /** Asks the products what the caller administers. The answers are cached for one invocation. */
 export function createRoles({ store, jira, confluence, definitions }: Deps) {
   const isJiraAdmin = lazily(() => jira.isAdmin());
-  const isConfluenceAdmin = lazilyFor(async (id: AccountId) => (await confluence.licenseOf(id)) === 'admin');
+  const isConfluenceAdmin = lazily(() => confluence.isAdmin());
   const isExternalAllowed = lazily(() => allowsExternal(store));
   const administers = lazilyFor(
     ({ kind, container, containerId }: Pick<Subject, 'kind' | 'container' | 'containerId'>) =>
@@ -37,13 +36,13 @@ export function createRoles({ store, jira, confluence, definitions }: Deps) {
     (space) => `${spaceRef(space)}:${space.containerId}`,
   );
 
-  async function roleOf(approval: Approval, id: AccountId, { token, present }: Origin): Promise<AdminRole | undefined> {
+  async function roleOf(approval: Approval, { token, present }: Origin): Promise<AdminRole | undefined> {
     if (token !== undefined) return { type: 'token' };
     if (present === undefined) return undefined;
     if (await isJiraAdmin()) return JIRA_ADMIN;
     if (!(await administers(present))) return undefined;
     // Baton never calls Jira from Confluence, so there it recognizes site admins only by their Confluence admin rights.
-    if (present.kind === 'page' && (await isConfluenceAdmin(id))) return JIRA_ADMIN;
+    if (present.kind === 'page' && (await isConfluenceAdmin())) return JIRA_ADMIN;
     const [stored, allowed] = await Promise.all([definitions.find(approval.definition.id), isExternalAllowed()]);
     // A definition that isn't stored, such as the one for direct requests, applies everywhere.
     const scope = stored?.definition.scope ?? { type: 'global' };
@@ -51,8 +50,8 @@ export function createRoles({ store, jira, confluence, definitions }: Deps) {
   }
 
   /** For menus. Most viewers aren't admins, so they need one lookup instead of two. */
-  const shownRoleOf = async (approval: Approval, id: AccountId, present: Subject): Promise<AdminRole | undefined> =>
-    (await administers(present)) ? roleOf(approval, id, { present }) : undefined;
+  const shownRoleOf = async (approval: Approval, present: Subject): Promise<AdminRole | undefined> =>
+    (await administers(present)) ? roleOf(approval, { present }) : undefined;
 
   return { administers, roleOf, shownRoleOf };
 }

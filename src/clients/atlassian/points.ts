@@ -29,7 +29,10 @@ const granted: Price = (body) => each(IDENTITY, 'globalPermissions')(body) + eac
 
 /** The reads that return priced objects, by method and path. Any other request, and every write, costs only the base. */
 const READS: readonly (readonly [RegExp, Price])[] = [
-  [/^GET (myself|user|project\/[^/]+\/permissionscheme)$|^POST content\/[^/]+\/permission\/check$/, () => IDENTITY],
+  [
+    /^GET (myself|user|user\/current|project\/[^/]+\/permissionscheme)$|^POST content\/[^/]+\/permission\/check$/,
+    () => IDENTITY,
+  ],
   [/^GET user\/(search|groups|email\/bulk|(viewissue|assignable)\/search)$/, each(IDENTITY)],
   [/^GET (user\/bulk|group\/member)$/, each(IDENTITY, 'values')],
   [/^GET groups\/picker$/, each(IDENTITY, 'groups')],

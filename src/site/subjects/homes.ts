@@ -24,7 +24,7 @@ export function createHomes({ globalPagePath, jira, confluence }: Deps) {
     if (canOpen !== undefined) return canOpen === 'page' ? 'confluence' : 'jira';
     if ((await jira.hasLicense(account)) !== false) return 'jira';
     const license = await confluence.licenseOf(account);
-    return license === 'member' || license === 'admin' ? 'confluence' : 'jira';
+    return license === 'member' ? 'confluence' : 'jira';
   }
 
   async function productsOf(findAccount: () => Promise<AccountId | undefined>): Promise<readonly Product[]> {

@@ -79,7 +79,7 @@ export function given(scenario: Scenario = {}) {
   const roles = createRoles({
     store: { getEntity: async () => undefined },
     jira: { isAdmin: async () => admin, isProjectAdmin: (space = '') => administers(space) },
-    confluence: { isSpaceAdmin: administers, licenseOf: async () => 'member' },
+    confluence: { isSpaceAdmin: administers, isAdmin: async () => false },
     definitions: { find: async () => undefined },
   });
 

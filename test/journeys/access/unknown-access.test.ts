@@ -56,7 +56,7 @@ it.each([false, true])(
     await story.press('ben', 'approve');
 
     expect((await story.approval('ada', RETURN_POLICY)).state).toBe('pending');
-    expect(story.headlines('ben')).toEqual(['Approval requested: a page you can’t open']);
+    expect(story.headlines('ben')).toEqual([`Approval requested: a page${isRefused ? '' : ' you can’t open'}`]);
   },
 );
 

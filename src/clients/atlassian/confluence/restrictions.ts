@@ -36,9 +36,12 @@ const ancestor = z.object({ id: z.string() });
 export type ViewRestriction = { readonly users: readonly AccountId[]; readonly groups: readonly string[] };
 
 /** A person's level of access to Confluence as a whole. */
-export type License = 'admin' | 'member' | 'guest' | 'none';
+export type License = 'member' | 'guest' | 'none';
 
 const CHECK_REFUSED = [400, 401, 403, 404];
+
+const allowsOnSite = (operations: z.output<typeof user>['operations'], wanted: string): boolean =>
+  (operations ?? []).some(({ operation, targetType }) => operation === wanted && targetType === 'application');
 
 /** Calls that find out who may see a page. */
 export function confluenceRestrictions(calls: ProductCalls) {
@@ -80,6 +83,16 @@ export function confluenceRestrictions(calls: ProductCalls) {
       return readOrThrow(location, body, 'confluence page').spaceId;
     },
 
+    /** Asks as the current person, because an answer to the app can describe the app's own admin rights. */
+    async isAdmin(): Promise<boolean> {
+      const body = await calls.asUserIfVisible({
+        method: 'GET',
+        path: ['wiki', 'rest', 'api', 'user', 'current'],
+        query: [['expand', 'operations']],
+      });
+      return allowsOnSite(readOrThrow(user, body ?? {}, 'confluence user').operations, 'administer');
+    },
+
     /** Returns undefined if Confluence doesn't reveal the license. */
     async licenseOf(accountId: AccountId): Promise<License | undefined> {
       const body = await calls.asAppUnless(({ status }) => CHECK_REFUSED.includes(status), {
@@ -90,9 +103,7 @@ export function confluenceRestrictions(calls: ProductCalls) {
       const { operations, isExternalCollaborator, isGuest } = readOrThrow(user, body ?? {}, 'confluence user');
       if (isExternalCollaborator || isGuest) return 'guest';
       if (!operations) return undefined;
-      const allowed = operations.filter(({ targetType }) => targetType === 'application').map((each) => each.operation);
-      if (!allowed.includes('use')) return 'none';
-      return allowed.includes('administer') ? 'admin' : 'member';
+      return allowsOnSite(operations, 'use') ? 'member' : 'none';
     },
 
     /**

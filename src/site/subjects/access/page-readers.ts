@@ -10,9 +10,10 @@ export type PageReaderDeps = {
   lists: Pick<PeopleLists, 'allowedIn' | 'groupsOf'>;
 };
 
-const ACCESS_CLASSES = new Map<string, readonly License[]>([
-  ['ALL_LICENSED_USERS', ['member', 'admin']],
-  ['ALL_PRODUCT_ADMINS', ['admin']],
+/** Whether a license puts a person in a class. Confluence doesn't reliably tell the app which members are admins. */
+const ACCESS_CLASSES = new Map<string, Partial<Record<License, boolean>>>([
+  ['ALL_LICENSED_USERS', { member: true, guest: false }],
+  ['ALL_PRODUCT_ADMINS', { guest: false }],
 ]);
 
 /**
@@ -37,7 +38,7 @@ export async function accessByLists(
 
     if ((await Promise.all(restrictions.map(isIn))).includes(false)) return 'no';
     const { others = [], isCut, ...named } = await lists.allowedIn(spaceId, 'read-space');
-    const memberships = others.map((id) => license && ACCESS_CLASSES.get(id)?.includes(license));
+    const memberships = others.map((id) => license && ACCESS_CLASSES.get(id)?.[license]);
     if (memberships.includes(true) || (await isIn(named))) return 'yes';
     return isCut || memberships.includes(undefined) ? 'members-unlisted' : 'no';
   }

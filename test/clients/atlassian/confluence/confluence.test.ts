@@ -57,6 +57,7 @@ const CALLS: readonly [name: string, as: 'app' | 'person', routes: readonly stri
   ],
   ['spaces', 'person', ['GET /spaces'], (confluence) => confluence.spaces({ type: 'global' })],
   ['mayRead', 'app', ['POST v1'], (confluence) => confluence.mayRead('50001', toAccountId(ADA))],
+  ['isAdmin', 'person', ['GET v1'], (confluence) => confluence.isAdmin()],
   ['licenseOf', 'app', ['GET v1'], (confluence) => confluence.licenseOf(toAccountId(ADA))],
   ['findPeople', 'person', ['GET v1'], (confluence) => confluence.findPeople('Ben')],
   ['administers', 'person', ['GET /spaces/{id}/operations'], (confluence) => confluence.administers(SPACE.id)],

@@ -134,7 +134,7 @@ describe.each([
 
   it.each([
     ['ALL_LICENSED_USERS', ['yes', 'yes', 'no', 'no']],
-    ['ALL_PRODUCT_ADMINS', ['yes', 'no', 'no', 'no']],
+    ['ALL_PRODUCT_ADMINS', isRefused ? ['unknown', 'unknown', 'no', 'no'] : ['yes', 'no', 'no', 'no']],
   ] as const)('is granted to the members of the access class %s', async (name, expected) => {
     const { wiki, to } = givenSite();
     wiki.restrictSpace(SPACE.id, { classes: [name] });
