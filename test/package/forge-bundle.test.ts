@@ -1,8 +1,10 @@
 import { execFileSync } from 'node:child_process';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { withBundles } from '../../bench/bundles';
 import { readManifest } from '../../sandbox/forge/manifest';
+import { openStory, step } from '../support/story';
 
 /** Loads a bundle outside the checkout, where it can't fall back on node_modules. */
 function exportsOf(bundle: string): readonly string[] {
@@ -10,15 +12,25 @@ function exportsOf(bundle: string): readonly string[] {
   return execFileSync(process.execPath, ['--print', script, bundle], { encoding: 'utf8' }).trim().split(',');
 }
 
-it('builds every handler in the manifest with the bundler that `forge deploy` uses', async () => {
+it('builds every handler with the bundler that `forge deploy` uses, and runs an approval on the result', async () => {
   const handlers = readManifest().functions.map(({ handler }) => handler);
   const files = [...new Set(handlers.map((handler) => handler.split('.')[0]))];
 
-  const built = await withBundles(
-    async ({ folder }) =>
-      files.flatMap((file) => exportsOf(join(folder, `${file}.cjs`)).map((name) => `${file}.${name}`)),
+  await withBundles(
+    async ({ folder }) => {
+      const built = files.flatMap((file) => exportsOf(join(folder, `${file}.cjs`)).map((name) => `${file}.${name}`));
+      expect(built.toSorted()).toEqual(handlers.toSorted());
+
+      const bundles = files.map((file) => createRequire(import.meta.url)(join(folder, `${file}.cjs`)));
+      const story = await openStory({ app: Object.assign({}, ...bundles) });
+      await story.define('Launch', [step(['ben'])]);
+      await story.start('Launch');
+
+      expect((await story.press('ben', 'approve')).told).toContain('You approved');
+      expect((await story.approval()).state).toBe('approved');
+      expect(story.sandbox.invocations().filter(({ outcome }) => outcome !== 'returned')).toEqual([]);
+      await story.sandbox.close();
+    },
     { withBolt: false },
   );
-
-  expect(built.toSorted()).toEqual(handlers.toSorted());
 });
