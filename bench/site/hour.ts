@@ -2,7 +2,7 @@ import type { PanelView } from '../../src/app/contract';
 import { approvalCodec } from '../../src/approvals/store/store';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../src/base/shared/durations';
 import { account } from '../../test/support/help-desk';
-import { accepted } from '../../test/support/story';
+import { accepted, PEOPLE } from '../../test/support/story';
 import { watchStore } from '../load';
 import { type Backlog, createBacklog, dailyPoints, FINISH, kindOf } from './backlog';
 import { type Company, openCompany, type Subject } from './company';
@@ -33,6 +33,8 @@ const HOUR = {
   permission: 1,
   newItems: 50,
   newPages: 15,
+  /** Assumes two for each person. */
+  pageViews: 1_000,
   macro: 100,
   gates: 20,
   done: 50,
@@ -74,6 +76,7 @@ export async function playBusiestHour(scale = 1, knownDay?: IdleDay) {
   const tally: Tally = { loads: { empty: [], filled: [] }, seenAfterMs: [], routed: [], requested: [] };
   const timeline = createTimeline(sandbox);
   planHour({ company, timeline, tally }, backlog);
+  planPageViews({ company, timeline }, backlog);
   const store = watchStore(story);
   await timeline.play(HOUR_MS - 1);
 
@@ -149,6 +152,16 @@ function planHour(scene: Scene, { reviews, held, pending, gated, withMacro, inRe
     watchMyWork(scene, { by: oneOf(withTasks()), forMs: VISIT_MS, cause: 'myWork' }),
   );
   spread(HOUR.lists, 'lists', 0, () => openAllApprovals(company, anyone()));
+}
+
+/** Draws no random numbers, so that the assumed number of views doesn't change the rest of the hour. */
+function planPageViews({ company: { sandbox, scale }, timeline }: Stage, { withMacro }: Backlog): void {
+  const views = HOUR.pageViews * scale;
+  for (let nth = 0; nth < views; nth += 1) {
+    const pages = nth % 10 < 10 * FILLED_SHARE ? withMacro : sandbox.world.pages;
+    const id = pages[nth % pages.length]?.id ?? '';
+    timeline.after(Math.floor((nth * HOUR_MS) / views), 'pageViews', () => sandbox.byline(id, PEOPLE.ada.accountId));
+  }
 }
 
 /** Opens a panel, and keeps it open for the visit. */

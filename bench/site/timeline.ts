@@ -13,6 +13,7 @@ export const CAUSES = {
   permission: 'Approvals by the admins of a space',
   newItems: 'New work items in unrouted spaces',
   newPages: 'New pages',
+  pageViews: 'Page views, for the byline’s title',
   macro: 'Views of the macro',
   gates: 'Gated transitions',
   done: 'Other work items done',
