@@ -314,7 +314,7 @@ modules:
       pages:
         - { title: Approval definitions, route: definitions }
         - { title: Routing rules, route: routing }
-  # No display condition, because the portal's context may lack the work item.
+  # The condition is on a property of the app, because the portal's context may lack the work item.
   jiraServiceManagement:portalRequestDetail:
     - key: portal-request
       title: Approvals
@@ -322,6 +322,8 @@ modules:
       resolver:
         function: portal-resolver
       unlicensedAccess: [customer, unlicensed]
+      displayConditions:
+        entityPropertyEqualTo: { entity: app, propertyKey: baton-portal, objectName: isShown, value: 'true' }
   confluence:contentBylineItem:
     - key: approval-byline
       title: Approvals

@@ -131,6 +131,9 @@ const actionModule = z.looseObject({
 const actionProviderModule = z.strictObject({ key, actions: z.array(key).min(1).max(20) });
 const subpages = z.array(z.looseObject({ title: key, route: key }));
 const section = z.looseObject({ header: key.optional(), pages: subpages });
+const displayConditions = z.strictObject({
+  entityPropertyEqualTo: z.strictObject({ entity: z.literal('app'), propertyKey: key, objectName: key, value: key }),
+});
 const uiModule = z
   .looseObject({
     key,
@@ -141,6 +144,7 @@ const uiModule = z
     adfExport: z.strictObject({ function: key }).optional(),
     unlicensedAccess: z.array(z.enum(['customer', 'unlicensed', 'anonymous'])).optional(),
     layout: z.enum(['native', 'blank'], 'must be native or blank; basic is deprecated for Custom UI').optional(),
+    displayConditions: displayConditions.optional(),
     viewportSize: z.never('turns automatic resizing off, which the sandbox doesn’t emulate').optional(),
     title: z.string().optional(),
     route: z
@@ -209,6 +213,7 @@ export type UiModule = {
   adfExport?: { function: string };
   /** Whether portal customers, guests (`unlicensed`), and anonymous readers see the module. */
   unlicensedAccess?: readonly string[];
+  displayConditions?: z.infer<typeof displayConditions>;
   /** With `blank`, Jira adds no title or margin, and the frame fills the space beside the sidebar. */
   layout?: 'native' | 'blank';
   /** The sections that Jira lists in its sidebar. */

@@ -71,6 +71,7 @@ export type JiraTwin = Twin &
     seed(world: World): void;
     workItem(idOrKey: string): WorkItemView | undefined;
     workItems(): WorkItemView[];
+    appProperty(key: string): unknown;
     /** People, groups, and projects as they are now. */
     directory(): Directory;
     /** Deactivates or reactivates an account. */
@@ -204,6 +205,7 @@ export function createJiraTwin({
       return item === undefined ? undefined : toView(item);
     },
     workItems: () => store.items().map(toView),
+    appProperty: (key) => store.appProperties.get(key),
     directory: () => ({
       people: people
         .all()

@@ -53,6 +53,13 @@ export function propertyHandlers(site: JiraSite) {
       return keys(properties, `${beans.api}/comment/${id}`);
     },
     'GET /rest/api/3/comment/{commentId}/properties/{propertyKey}': (call) => one(commentOf(call).properties, call),
+    'PUT /rest/forge/1/app/properties/{propertyKey}': (call) => {
+      if (call.actor.type !== 'app') throw refuse(403, 'Only Forge apps can make this request.');
+      const key = call.param('propertyKey');
+      const status = store.appProperties.get(key) === undefined ? 201 : 200;
+      store.appProperties.put(key, find(withProperty([], key, call.text), call).value);
+      return { status };
+    },
   } satisfies Partial<JiraHandlers>;
 }
 

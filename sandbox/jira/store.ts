@@ -53,6 +53,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
   const panels = documents.collection<boolean>('jira:panel');
   const places = documents.collection<EditsPlace>('jira:payload-place');
   const withheld = documents.collection<boolean>('jira:withheld-from-app');
+  const appProperties = documents.collection<unknown>('jira:app-property');
   const stale = documents.collection<StaleVersion>('jira:stale');
   const planned = documents.collection<PlannedEdit>('jira:planned-edit');
 
@@ -78,6 +79,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
   return {
     find,
     findProject,
+    appProperties,
     items: () => items.all(),
     subtasksOf: ({ id }: WorkItemRecord) => items.all().filter(({ parent }) => parent === id),
     indexed(): WorkItemRecord[] {
@@ -182,6 +184,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
         histories,
         roles,
         rules,
+        appProperties,
         withheld,
         stale,
         settings,

@@ -100,6 +100,7 @@ export const approvals = {
   tasks: async (services) => (await import('./background')).handleTasks(await own(services)),
   jobs: [
     { name: 'relist-definitions', when: 'daily', run: async (services) => (await own(services)).definitions.relist() },
+    { name: 'portal-section', when: 'hourly', run: async (services) => (await own(services)).portalSection.publish() },
     { name: 'approval-backfill', when: 'hourly', run: async (services) => (await own(services)).backfill.resume() },
     {
       name: 'follow-spaces',

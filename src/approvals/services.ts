@@ -2,6 +2,7 @@ import { onDemand } from '../base/shared/lazily';
 import type { Services } from '../features/module';
 import type { SubjectKey } from '../site/subjects/core/model';
 import type { Approval } from './core/model';
+import type { PortalSection } from './definition/portal-section';
 import type { Pass } from './events/backfill/backfill';
 import type { DryRunner } from './process/dry-run';
 import { type Approvals, createApprovals } from './store/approvals';
@@ -20,8 +21,13 @@ export function createApprovalServices(services: Services) {
   const storedOn = async (subject: SubjectKey) => queries.byIds((await subjectIndex.load(subject)).approvals);
 
   const definitions = onDemand(async () =>
-    (await import('./definition/definitions')).createDefinitions(services, vocabulary),
+    (await import('./definition/definitions')).createDefinitions(services, vocabulary, portalSection),
   );
+  const portalSection: PortalSection = onDemand(async () => {
+    const { createScopeLists } = await import('./definition/scope-lists');
+    const scopes = createScopeLists({ store, startedBy: definitions.startedBy });
+    return (await import('./definition/portal-section')).createPortalSection(services, scopes);
+  });
   const directSettings = onDemand(async () =>
     (await import('./definition/direct-settings')).createDirectSettings(services),
   );
@@ -141,6 +147,7 @@ export function createApprovalServices(services: Services) {
     storedOn,
     definitions,
     directSettings,
+    portalSection,
     spaces,
     confinement,
     answers,

@@ -1,4 +1,6 @@
-import type { SandboxOptions } from '../../sandbox/sandbox';
+import { readManifest } from '../../sandbox/forge/manifest';
+import type { Sandbox, SandboxOptions } from '../../sandbox/sandbox';
+import { presentWorld } from '../../sandbox/world/present';
 import { CUSTOMER, withCustomer } from '../../sandbox/world/service-desk';
 import { defaultWorld } from '../../sandbox/world/world';
 import { openStory, PEOPLE, step } from './story';
@@ -16,7 +18,7 @@ export async function raiseInPortal({
   const { sandbox } = story;
   sandbox.jira.setLicense(PEOPLE.cleo.accountId, false);
   const startWhen = { op: 'is', fact: 'label', values: ['hardware'] };
-  await story.define('Hardware', steps, { startWhen, terms: { portal: true, ...terms } });
+  const definitionId = await story.define('Hardware', steps, { startWhen, terms: { portal: true, ...terms } });
   const { id, key } = sandbox.jira.raise('SHOP', { summary: 'A laptop', labels: ['hardware'] }, by);
   await story.settle(1);
 
@@ -30,5 +32,8 @@ export async function raiseInPortal({
         extension: { request: { key: request } },
       },
     });
-  return { story, sandbox, key, place: { kind: 'work-item', id } as const, status };
+  return { story, sandbox, definitionId, key, place: { kind: 'work-item', id } as const, status };
 }
+
+export const hasPortalSection = (sandbox: Sandbox): boolean =>
+  presentWorld(sandbox, readManifest()).surfaces.some(({ key, isShown }) => key === 'portal-request' && isShown);

@@ -36,6 +36,7 @@ const world = z.object({
         key: z.string(),
         title: text,
         sections: z.array(section).default([]),
+        isShown: z.boolean().default(true),
       }),
     )
     .default([]),

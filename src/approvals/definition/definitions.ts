@@ -18,6 +18,7 @@ import type { DefinitionFault } from './check-definition';
 import { type DefinitionState, parseStored, RUN_STATE, type StoredDefinition, toStored } from './definition-codec';
 import { createDirectSettings, DIRECT_SETTINGS } from './direct-settings';
 import { createNameClaims } from './name-claims';
+import type { PortalSection } from './portal-section';
 import { createScopeLists, type ScopeLocation, START_MODES, type StartMode } from './scope-lists';
 
 export type SaveRefusal =
@@ -36,7 +37,11 @@ type Actor = AccountId | 'system';
 
 export type Definitions = ReturnType<typeof createDefinitions>;
 
-export function createDefinitions(ports: ChangeLogPorts, vocabulary: Pick<Vocabulary, 'resolve' | 'refreshSpaces'>) {
+export function createDefinitions(
+  ports: ChangeLogPorts,
+  vocabulary: Pick<Vocabulary, 'resolve' | 'refreshSpaces'>,
+  portal?: Pick<PortalSection, 'follow'>,
+) {
   const { store, ids, clock } = ports;
   const scopes = createScopeLists({ store, startedBy });
 
@@ -210,14 +215,17 @@ export function createDefinitions(ports: ChangeLogPorts, vocabulary: Pick<Vocabu
     const entries = changeWrites(ports, by, lines, { record: next.id, sequence: next.version });
     const write = { entity: 'definition', key: next.id, value: toStored(next, state), ifVersion: version } as const;
     const takesName = state === 'active' && (former?.state !== 'active' || former.definition.name !== next.name);
-    return retryOnConflict<SaveResult>(`definition ${next.id}`, async () => {
-      const lists = await scopes.changesFor([next.id], async () => (state === 'active' ? [next] : []));
-      const writes = [write, ...lists, ...entries];
-      const outcome = await (takesName ? names.commit(next, writes) : store.commit(writes));
-      if (outcome === 'committed') return ok(next);
-      if (outcome === 'taken') return err({ type: 'name-taken' });
-      return refusalIfChanged(next.id, version);
-    });
+    const commit = () =>
+      retryOnConflict<SaveResult>(`definition ${next.id}`, async () => {
+        const lists = await scopes.changesFor([next.id], async () => (state === 'active' ? [next] : []));
+        const writes = [write, ...lists, ...entries];
+        const outcome = await (takesName ? names.commit(next, writes) : store.commit(writes));
+        if (outcome === 'committed') return ok(next);
+        if (outcome === 'taken') return err({ type: 'name-taken' });
+        return refusalIfChanged(next.id, version);
+      });
+    const concernsPortal = next.terms.portal || former?.definition.terms.portal;
+    return portal && concernsPortal ? portal.follow(next.id, commit) : commit();
   }
 
   async function refusalIfChanged(id: DefinitionId, version: number | undefined): Promise<SaveResult | undefined> {

@@ -1,7 +1,6 @@
 import type { AccountId } from '../../base/shared/brand';
 import { asRecord } from '../../base/shared/parse';
 import { decidingApprovalsPerLine } from '../core/verdict/verdict';
-import { createScopeLists } from '../definition/scope-lists';
 import type { ApprovalServices } from '../services';
 import type { PortalStatus } from '../views/contract';
 
@@ -13,8 +12,8 @@ export async function portalStatusFor(
   key: string,
   viewer: AccountId,
 ): Promise<PortalStatus> {
-  const { store, clock, jira, definitions, storedOn } = services;
-  const shown = await createScopeLists({ store, startedBy: definitions.startedBy }).inPortal();
+  const { clock, jira, portalSection, storedOn } = services;
+  const shown = (await portalSection.shownDefinitions()) ?? [];
   if (shown.length === 0) return NOTHING;
 
   const item = await jira.workItemAsApp(key, ['reporter']);

@@ -2,8 +2,8 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { measured } from '../../../bench/usage';
 import { CUSTOMER } from '../../../sandbox/world/service-desk';
 import { openApi } from '../../support/api-client';
-import { raiseInPortal } from '../../support/portal';
-import { accepted, PEOPLE, type Story, step } from '../../support/story';
+import { hasPortalSection, raiseInPortal } from '../../support/portal';
+import { accepted, openStory, PEOPLE, type Story, step } from '../../support/story';
 
 const UMA = CUSTOMER.accountId;
 const [ADA, CLEO, DEV] = [PEOPLE.ada.accountId, PEOPLE.cleo.accountId, PEOPLE.dev.accountId];
@@ -33,6 +33,47 @@ describe('the portal', () => {
     const { sandbox, status } = await raiseInPortal({ terms: { portal } });
 
     expect((await measured(sandbox, status)).usage.points).toBe(points);
+  });
+
+  it('has a section only while a definition is shown there', async () => {
+    const { story, sandbox, definitionId: id } = await raiseInPortal({ terms: { portal: false } });
+    await story.hours(2);
+    expect(hasPortalSection(sandbox)).toBe(false);
+
+    for (const portal of [true, false]) {
+      const definition = { name: 'Hardware', steps: [step(['ben'])], terms: { portal } };
+      accepted(await story.admin('definitions/save', { id, definition }));
+      expect(hasPortalSection(sandbox)).toBe(portal);
+    }
+  });
+
+  it('keeps showing an approval whose definition is archived', async () => {
+    const { story, sandbox, definitionId: id, place, status } = await raiseInPortal();
+
+    accepted(await story.admin('definitions/archive', { id, archived: true }));
+    expect(await status()).toEqual(shown('pending'));
+    await story.decide('ben', 'approve', { place });
+    await story.hours(2);
+
+    expect([hasPortalSection(sandbox), await status()]).toEqual([true, shown('approved')]);
+  });
+
+  it.each(['a lost write', 'an upgrade'])('gets its section within an hour of %s', async (cause) => {
+    const { sandbox, define, hours } = await openStory();
+    sandbox.faults.add([{ at: 'jira:PUT /rest/forge/*', kind: 'server-error', times: 9 }]);
+    await define('Hardware', [step(['ben'])], { terms: { portal: true } });
+    sandbox.faults.clear();
+    if (cause === 'an upgrade') {
+      const row = { entityName: 'subject', key: 'definitions:portal' };
+      expect((await sandbox.kvs.handle(sandbox.world.site.installationId, '/api/v1/entity/delete', row)).status).toBe(
+        204,
+      );
+    }
+    expect(hasPortalSection(sandbox)).toBe(false);
+
+    await hours(1);
+
+    expect(hasPortalSection(sandbox)).toBe(true);
   });
 
   it('is refused in a definition that is only for pages', async () => {

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ApprovalView } from '../../../src/app/contract';
+import { hasPortalSection } from '../../support/portal';
 import {
   canOpen,
   DEFINITION,
@@ -105,6 +106,7 @@ export async function checkPortal(
   approvals: readonly ApprovalView[],
 ): Promise<void> {
   const state = verdictIn(approvals);
+  if (!hasPortalSection(day.sandbox)) day.broken.add('the portal has no section for approvals');
   const extension = { request: { key: day.sandbox.jira.workItem(place.id)?.key } };
   for (const name of EVERYONE.filter((each) => each !== 'pat' && !day.deactivated.has(each))) {
     const ofAccount = day.licensed.has(name) ? 'licensed' : 'unlicensed';

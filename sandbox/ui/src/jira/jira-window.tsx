@@ -120,7 +120,11 @@ export function JiraWindow({ firstViewer, world, items, cast, onRoute }: Props) 
   const hasJira = viewer?.hasJira !== false && viewer?.type !== 'customer';
   const shown = tabs.map((tab) => (hasJira || tab.id === 'confluence' ? tab : { ...tab, content: NoJira }));
   if (world.projects.some(({ key }) => key === SERVICE_SPACE.key) && (!hasJira || isTesting || open === 'portal'))
-    shown.push({ id: 'portal', label: 'Portal', content: () => <PortalView items={items} viewerId={viewerId} /> });
+    shown.push({
+      id: 'portal',
+      label: 'Portal',
+      content: () => <PortalView world={world} items={items} viewerId={viewerId} />,
+    });
 
   return (
     <section className="window jira" aria-label="Jira and Confluence">

@@ -1,15 +1,15 @@
 import type { FormEvent, ReactElement } from 'react';
 import { REQUEST_TYPE, REQUEST_TYPES } from '../../../jira/service-desk/catalog';
 import { MANAGER_EMAIL, SERVICE_SPACE } from '../../../world/service-desk';
-import { raiseRequest, type ShownWorkItem, useAction } from '../api';
+import { raiseRequest, type ShownWorkItem, type ShownWorld, useAction } from '../api';
 import { Failure } from '../parts';
 import { hrefOfPortal, portalKeyOf, usePlace } from '../places';
 import { Frame } from './frame';
 
-type Props = { items: readonly ShownWorkItem[]; viewerId: string };
+type Props = { world: ShownWorld; items: readonly ShownWorkItem[]; viewerId: string };
 
 /** The service desk's portal: the viewer's requests, and a form for a new one. */
-export function PortalView({ items, viewerId }: Props): ReactElement {
+export function PortalView({ world, items, viewerId }: Props): ReactElement {
   const openKey = portalKeyOf(usePlace());
   const own = items.filter(({ key, reporter }) => reporter === viewerId && key.startsWith(`${SERVICE_SPACE.key}-`));
   const request = own.find(({ key }) => key === openKey);
@@ -31,15 +31,19 @@ export function PortalView({ items, viewerId }: Props): ReactElement {
         <a href={hrefOfPortal()}>{SERVICE_SPACE.name}</a> / {request.key} · {request.status}
       </p>
       <h3>{request.summary}</h3>
-      <h4>Approvals</h4>
-      {/* Baton's box doesn't poll, so the sandbox reloads it for the visitor. */}
-      <Frame
-        key={JSON.stringify(request.properties['baton-approval'])}
-        title="Approvals in the portal"
-        surface="portal-request"
-        query={{ accountId: viewerId, issueKey: request.key }}
-        minHeightPx={0}
-      />
+      {world.surfaces.some(({ key, isShown }) => key === 'portal-request' && isShown) && (
+        <>
+          <h4>Approvals</h4>
+          {/* Baton's box doesn't poll, so the sandbox reloads it for the visitor. */}
+          <Frame
+            key={JSON.stringify(request.properties['baton-approval'])}
+            title="Approvals in the portal"
+            surface="portal-request"
+            query={{ accountId: viewerId, issueKey: request.key }}
+            minHeightPx={0}
+          />
+        </>
+      )}
     </article>
   );
 }

@@ -71,6 +71,10 @@ export function jiraWorkItemEdits(calls: ProductCalls) {
     async setProperty(id: string, key: string, value: unknown): Promise<void> {
       await calls.asApp({ method: 'PUT', path: pathTo(id, 'properties', key), body: value });
     },
+
+    async setAppProperty(key: string, value: unknown): Promise<void> {
+      await calls.asApp({ method: 'PUT', path: ['rest', 'forge', '1', 'app', 'properties', key], body: value });
+    },
   };
 }
 

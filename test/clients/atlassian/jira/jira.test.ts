@@ -29,6 +29,7 @@ const CALLS: readonly [name: string, route: string, as: 'app' | 'person', ask: A
     (jira) => jira.addComment('10001', APPROVED, 'marker-1'),
   ],
   ['hasComment', 'GET /rest/api/3/issue/{issueIdOrKey}/comment', 'app', (jira) => jira.hasComment('10001', 'marker-1')],
+  ['setAppProperty', 'PUT /rest/forge/1/app/properties/{propertyKey}', 'app', (jira) => jira.setAppProperty('k', {})],
   [
     'setProperty',
     'PUT /rest/api/3/issue/{issueIdOrKey}/properties/{propertyKey}',
@@ -185,7 +186,10 @@ const contract = readContract('atlassian/jira-v3.trimmed.openapi.json');
 describe.skipIf(contract === undefined)('the official Jira API description', () => {
   const api = contract === undefined ? undefined : openApi(contract);
 
-  it.each(CALLS)('describes the response to %s', async (_name, route, _as, ask) => {
+  // The trimmed description leaves out the properties of apps.
+  const described = CALLS.filter(([name]) => name !== 'setAppProperty');
+
+  it.each(described)('describes the response to %s', async (_name, route, _as, ask) => {
     const { jira, calls } = jiraOverTwin();
 
     await ask(jira);
