@@ -7,9 +7,14 @@ import { statusesOf } from './workflow';
 const HISTORY_PAGE = 100;
 
 export function fieldHandlers(site: JiraSite) {
-  const { fields, store, beans } = site;
+  const { fields, store, beans, access } = site;
   return {
-    'GET /rest/api/3/field': () => ({ status: 200, body: fields.all().map(details) }),
+    'GET /rest/api/3/field': ({ actor }) => {
+      const visible = fields
+        .all()
+        .filter(({ scope }) => scope === undefined || access.canBrowse(actor, scope.project.id));
+      return { status: 200, body: visible.map(details) };
+    },
     'GET /rest/api/3/priority': () => ({ status: 200, body: PRIORITIES.map(beans.priority) }),
     'GET /rest/api/3/issuetype': () => ({ status: 200, body: ISSUE_TYPES.map(({ name }) => beans.issueType(name)) }),
     'GET /rest/api/3/status': () => ({
@@ -44,10 +49,19 @@ export function fieldHandlers(site: JiraSite) {
   } satisfies Partial<JiraHandlers>;
 }
 
-function details({ id, name, custom, operations, schema }: Field) {
-  const clauseNames = schema.customId === undefined ? [id] : [`cf[${schema.customId}]`, name];
+function details({ id, name, custom, operations, schema, scope }: Field) {
+  const clauseNames = schema?.customId === undefined ? [id] : [`cf[${schema.customId}]`, name];
   const capabilities = { orderable: operations.length > 0, navigable: true, searchable: true };
-  return { id, key: id, name, custom, ...capabilities, clauseNames, schema };
+  return {
+    id,
+    key: id,
+    name,
+    custom,
+    ...capabilities,
+    clauseNames,
+    scope,
+    schema: id === 'parent' ? undefined : schema,
+  };
 }
 
 function meta({ id, name, required, operations, schema, allowed }: Field) {

@@ -7,7 +7,7 @@ import type { SandboxClock } from '../clock';
 import type { Documents } from '../documents';
 import type { Mailbox } from '../mail/mailbox';
 import type { EventProperties, ProductEvent, Twin } from '../twin';
-import type { Group, World } from '../world/world';
+import type { FieldValue, Group, World } from '../world/world';
 import { createJiraAccess } from './access';
 import { type Automations, createAutomations } from './automations';
 import { createBeans } from './beans';
@@ -25,7 +25,7 @@ import { JIRA_OPERATIONS } from './operations';
 import { permissionHandlers } from './permissions';
 import { projectHandlers } from './projects';
 import { propertyHandlers } from './properties';
-import type { CustomValue, Property, Rule, WorkItemRecord } from './records';
+import type { Property, Rule, WorkItemRecord } from './records';
 import { roleHandlers } from './roles';
 import { searchHandlers } from './search';
 import type { JiraHandlers, JiraSite } from './site';
@@ -52,7 +52,7 @@ export type WorkItemView = {
   assignee: string | undefined;
   priority: string;
   labels: string[];
-  fields: Record<string, CustomValue>;
+  fields: Record<string, FieldValue>;
   /** Everyone who can see the work item. */
   readers: string[];
   /** Whether Jira shows the app's issue panel on this work item. */

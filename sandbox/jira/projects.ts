@@ -1,11 +1,12 @@
 import type { RestCall } from '../atlassian/rest';
 import { NotEmulatedError } from '../twin';
-import { readPage } from './errors';
+import { readPage, refuse } from './errors';
 import { ISSUE_TYPES } from './fields/catalog';
 import { findProject, type JiraHandlers, type JiraSite } from './site';
 import { workflowOf } from './workflow';
 
 const MAX_PROJECTS = 100;
+const MAX_IDS = 50;
 const SEARCH_PARAMETERS = ['startAt', 'maxResults', 'id', 'keys', 'query', 'action'];
 
 export function projectHandlers(site: JiraSite) {
@@ -27,6 +28,7 @@ export function projectHandlers(site: JiraSite) {
     'GET /rest/api/3/project/search': (call) => {
       const unsupported = [...call.query.keys()].find((name) => !SEARCH_PARAMETERS.includes(name));
       if (unsupported !== undefined) throw new NotEmulatedError(`jira project search by ${unsupported}`);
+      if (call.query.getAll('id').length > MAX_IDS) throw refuse(400, `Up to ${MAX_IDS} project IDs can be provided.`);
       const { found: shown, page } = readPage(call, MAX_PROJECTS).of(found(call), `${beans.api}/project/search`);
       const values = shown.map(({ id }) => ({ ...beans.project(id), style: 'classic', isPrivate: false }));
       return { status: 200, body: { ...page, values }, points: 1 + shown.length };

@@ -1,10 +1,8 @@
 import type { Adf } from '../atlassian/adf';
 import type { Audience } from '../atlassian/groups';
+import type { FieldValue } from '../world/world';
 
 export type Property = { key: string; value: unknown };
-
-/** An account, group, or option ID; several account IDs; or a number. */
-export type CustomValue = string | number | readonly string[];
 
 export type WorkItemRecord = {
   id: string;
@@ -21,12 +19,12 @@ export type WorkItemRecord = {
   labels: string[];
   /** Component IDs. */
   components?: readonly string[];
-  /** The ID of a subtask's parent. */
+  /** The ID of the parent, which every subtask has. */
   parent?: string;
   /** The resolution's ID, if one was chosen when the work item was closed. */
   resolution?: string;
-  /** Values of custom fields by field ID. Empty fields are left out. */
-  custom: Record<string, CustomValue>;
+  /** Values of custom and listed fields by field ID. Empty fields are left out. */
+  custom: Record<string, FieldValue>;
   /** Who can see the work item. Default: everyone who can browse its project. */
   security?: Audience;
   created: number;
@@ -58,7 +56,7 @@ export type CommentRecord = {
 /** One change, as in changelogs and events. */
 export type Change = {
   field: string;
-  /** Missing for the key, which isn't a field. */
+  /** Missing for the key, the parent, and links. */
   fieldId?: string;
   fieldtype: 'jira' | 'custom';
   from: string | null;

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Groups } from '../atlassian/groups';
 import type { Limits } from '../atlassian/limits';
 import type { Actor, People } from '../atlassian/people';
@@ -74,7 +75,11 @@ export function itemToWrite(site: JiraSite, call: RestCall, permission?: Deniabl
 export function commit(site: JiraSite, actor: Actor, before: WorkItemRecord, after: WorkItemRecord): void {
   const { store, fields, events, clock } = site;
   const items = fields.changes(before, after).map(site.languages.toLogged);
-  if (items.length === 0) return;
+  if (items.length === 0) {
+    // Development changes without a changelog entry or an event.
+    if (!isDeepStrictEqual(before.custom, after.custom)) store.put(after);
+    return;
+  }
   const isSameCategory = statusNamed(before.status).category === statusNamed(after.status).category;
   const written = { ...after, updated: clock.now(), ...(!isSameCategory && { categoryChanged: clock.now() }) };
   store.put({ ...written, periods: periodsAfter(site, before, after) });

@@ -2,8 +2,8 @@ import { openAssumptions } from '../assumptions';
 import { textToAdf } from '../atlassian/adf-text';
 import type { SandboxClock } from '../clock';
 import type { Documents } from '../documents';
-import type { Project, Role, World } from '../world/world';
-import { DEFAULT_PRIORITY } from './fields/catalog';
+import type { ListedField, Project, Role, World } from '../world/world';
+import { DEFAULT_PRIORITY, SUBTASK } from './fields/catalog';
 import type { CommentRecord, History, PlannedEdit, Rule, WorkItemRecord } from './records';
 import { type EditsPlace, statusNamed } from './workflow';
 
@@ -56,6 +56,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
   const appProperties = documents.collection<unknown>('jira:app-property');
   const stale = documents.collection<StaleVersion>('jira:stale');
   const planned = documents.collection<PlannedEdit>('jira:planned-edit');
+  const listed = documents.collection<readonly ListedField[]>('jira:listed-fields');
 
   const find = (idOrKey: string) => items.get(idOrKey) ?? items.get(ids.get(idOrKey.toUpperCase()) ?? '');
   const findProject = (idOrKey: string) =>
@@ -81,7 +82,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
     findProject,
     appProperties,
     items: () => items.all(),
-    subtasksOf: ({ id }: WorkItemRecord) => items.all().filter(({ parent }) => parent === id),
+    subtasksOf: ({ id }: WorkItemRecord) => items.all().filter(({ parent, type }) => parent === id && type === SUBTASK),
     indexed(): WorkItemRecord[] {
       const now = clock.now();
       const lagging = new Map(stale.entries().filter(([, { until }]) => until > now));
@@ -153,10 +154,14 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
       for (const [each] of ids.entries()) if (each.startsWith(`${key}-`)) ids.delete(each);
     },
     deleteProject: (project: ProjectRecord) => projects.delete(project.id),
+    /** Returns the same list until it changes. */
+    listedFields: () => listed.get('all'),
+    setListedFields: (fields: readonly ListedField[]) => listed.put('all', fields),
     roles: () => roles.all(),
     rulesOf: (projectId: string, transition: string): Rule[] => rules.get(`${projectId} ${transition}`) ?? [],
     setRules: (projectId: string, transition: string, given: Rule[]) => rules.put(`${projectId} ${transition}`, given),
     seed(world: World): void {
+      listed.put('all', world.fields ?? []);
       for (const project of world.projects)
         projects.put(project.id, { ...project, lastNumber: lastNumber(world, project.id) });
       for (const role of world.roles) roles.put(String(role.id), role);
@@ -192,6 +197,7 @@ export function createJiraStore({ documents, clock }: { documents: Documents; cl
         panels,
         places,
         planned,
+        listed,
       ]) {
         collection.clear();
       }

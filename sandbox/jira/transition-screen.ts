@@ -7,7 +7,7 @@ const SYSTEM_FIELDS = ['description', 'assignee', 'priority', 'issuetype', 'labe
 const CUSTOM_FIELDS = /:(userpicker|multiuserpicker|float|select)$/;
 
 const isReported = ({ id, schema }: Field): boolean =>
-  SYSTEM_FIELDS.includes(id) || CUSTOM_FIELDS.test(schema.custom ?? '');
+  SYSTEM_FIELDS.includes(id) || CUSTOM_FIELDS.test(schema?.custom ?? '');
 
 /**
  * Returns the edits made on a transition screen, in the format that validators receive

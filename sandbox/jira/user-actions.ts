@@ -1,5 +1,6 @@
 import { type Audience, toAudience } from '../atlassian/groups';
 import type { Actor } from '../atlassian/people';
+import { SUBTASK } from './fields/catalog';
 import { applyEdit } from './fields/edit';
 import type { WorkItemRecord } from './records';
 import { addItem, commit, deleteItem, type JiraSite } from './site';
@@ -38,6 +39,8 @@ export type JiraUserActions = {
   renameProject(project: string, key: string, by: string): void;
   /** Deletes a project with its work items. No events are sent for the work items. */
   deleteProject(project: string, by: string): void;
+  /** Deletes one of the world's `fields`, without an event. */
+  deleteField(id: string): void;
 };
 
 export function createUserActions(site: JiraSite): JiraUserActions {
@@ -83,11 +86,12 @@ export function createUserActions(site: JiraSite): JiraUserActions {
       const item = itemOf(idOrKey);
       const target = projectOf(project);
       if (target.id === item.projectId) throw new Error(`${item.key} is already in ${target.key}`);
-      if (item.parent !== undefined) throw new Error(`${item.key} is a subtask and moves only with its parent`);
+      if (item.type === SUBTASK) throw new Error(`${item.key} is a subtask and moves only with its parent`);
       for (const each of [item, ...store.subtasksOf(item)]) {
         const fields = each === item && assignee !== undefined ? { assignee: { accountId: assignee } } : {};
         const status = statusAfterMove(each.status, workflowOf(target));
-        const moved = applyEdit(site, { ...each, projectId: target.id, status }, { fields });
+        const custom = Object.fromEntries(Object.entries(each.custom).filter(([id]) => !site.fields.find(id)?.scope));
+        const moved = applyEdit(site, { ...each, projectId: target.id, status, custom }, { fields });
         commit(site, actorOf(by), each, { ...moved, key: store.nextKey(target) });
       }
     },
@@ -120,6 +124,7 @@ export function createUserActions(site: JiraSite): JiraUserActions {
         if (item.projectId === project.id) store.put({ ...item, key: item.key.replace(project.key, key) });
       events.project('updated', actor, renamed);
     },
+    deleteField: (id) => store.setListedFields(store.listedFields()?.filter((field) => field.id !== id) ?? []),
     deleteProject(idOrKey, by) {
       const [project, actor] = [projectOf(idOrKey), actorOf(by)];
       for (const item of store.items()) if (item.projectId === project.id) store.delete(item);

@@ -36,16 +36,18 @@ export function workItemHandlers(site: JiraSite) {
 
   function show(call: RestCall, item: WorkItemRecord): Reply {
     const expand = (call.query.get('expand') ?? '').split(',');
-    if (expand.some((each) => !['', 'changelog', 'names'].includes(each)))
+    if (expand.some((each) => !['', 'changelog', 'names', 'schema'].includes(each)))
       throw new NotEmulatedError('jira expand of a work item');
     const requested = call.query.getAll('properties').flatMap((each) => each.split(','));
     const fields = selectFields(site, item, call.query.getAll('fields'));
     const names = Object.keys(fields).map((id) => [id, site.fields.find(id)?.name ?? id]);
+    const schemas = Object.keys(fields).map((id) => [id, site.fields.find(id)?.schema]);
     const issue = beans.issue(item, fields);
     const more = {
       ...selectProperties(item, requested),
       ...(expand.includes('changelog') && { changelog: beans.changelog(item) }),
       ...(expand.includes('names') && { names: Object.fromEntries(names) }),
+      ...(expand.includes('schema') && { schema: Object.fromEntries(schemas) }),
     };
     return { status: 200, body: { ...issue, ...more }, points: 2 };
   }

@@ -9,6 +9,17 @@ export const fieldAutomation = z.strictObject({
   fields: z.record(z.string(), z.unknown()),
 });
 
+const listedField = z.object({
+  id,
+  name: z.string(),
+  schema: z
+    .looseObject({ items: id, system: id, custom: id, customId: z.number() })
+    .partial()
+    .extend({ type: id })
+    .optional(),
+  scope: z.object({ type: id, project: z.object({ id }) }).optional(),
+});
+
 /** The schema of a world received over HTTP. */
 export const worldBody: z.ZodType<World> = z.object({
   site: z.object({ cloudId: id, url: z.url(), installationId: id }),
@@ -42,9 +53,11 @@ export const worldBody: z.ZodType<World> = z.object({
       key: id,
       name: z.string(),
       type: z.literal('service_desk').optional(),
+      isTeamManaged: z.boolean().optional(),
       automations: z.array(fieldAutomation).optional(),
     }),
   ),
+  fields: z.array(listedField).optional(),
   workItems: z.array(
     z.object({
       id,
@@ -58,7 +71,7 @@ export const worldBody: z.ZodType<World> = z.object({
       assignee: id.optional(),
       priority: id.optional(),
       labels: z.array(id).optional(),
-      fields: z.record(z.string(), z.union([z.string(), z.number(), z.array(z.string())])).optional(),
+      fields: z.record(z.string(), z.json()).optional(),
     }),
   ),
   spaces: z.array(z.object({ id, key: id, name: z.string(), admins: z.array(id).optional() })),

@@ -12,6 +12,8 @@ export type World = {
   /** Jira's roles exist in every project; their members differ. */
   roles: readonly Role[];
   projects: readonly Project[];
+  /** More Jira fields. One with the ID of a built-in custom field replaces it; built-in system fields stay. */
+  fields?: readonly ListedField[];
   workItems: readonly WorkItem[];
   spaces: readonly Space[];
   pages: readonly WikiPage[];
@@ -69,11 +71,19 @@ export type WorkItem = {
   assignee?: string;
   priority?: string;
   labels?: readonly string[];
-  /** Custom fields by ID: account IDs, group IDs, option IDs, or numbers. */
+  /** Custom fields by ID: account IDs, group IDs, option IDs, or numbers. Any JSON for the world's `fields`. */
   fields?: Readonly<Record<string, FieldValue>>;
 };
 
-export type FieldValue = string | number | readonly string[];
+export type FieldValue = string | number | boolean | object | null;
+
+/** An entry of Jira's `GET /field`. Only the fields of a team-managed space have a `scope`. */
+export type ListedField = {
+  id: string;
+  name: string;
+  schema?: { type: string; items?: string; system?: string; custom?: string; customId?: number };
+  scope?: { type: string; project: { id: string } };
+};
 
 /** The default world: four people at a fictional shop, one of them without a Slack user. */
 export const defaultWorld: World = {

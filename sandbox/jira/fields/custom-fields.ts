@@ -1,7 +1,8 @@
 import type { Groups } from '../../atlassian/groups';
 import type { People } from '../../atlassian/people';
+import type { FieldValue } from '../../world/world';
 import type { Beans } from '../beans';
-import type { CustomValue, WorkItemRecord } from '../records';
+import type { WorkItemRecord } from '../records';
 import { CUSTOM_FIELDS } from './catalog';
 import { createField, type Field, type Kind } from './field';
 import { type Choice, choiceKind, choicesKind, lineKind, numberKind } from './kinds';
@@ -17,7 +18,7 @@ export function customFields(deps: FieldDeps): Field[] {
     const { number, name, type } = each;
     const id = `customfield_${number}`;
     const custom = { type, number };
-    const write = (item: WorkItemRecord, value: CustomValue | null) => withCustomValue(item, id, value);
+    const write = (item: WorkItemRecord, value: FieldValue) => withCustomValue(item, id, value);
     const text = (item: WorkItemRecord) => textOf(item.custom[id]);
     const common = { id, name, custom };
     const list = {
@@ -47,7 +48,7 @@ export function customFields(deps: FieldDeps): Field[] {
   return CUSTOM_FIELDS.map(toField);
 }
 
-export function withCustomValue(item: WorkItemRecord, id: string, value: CustomValue | null): WorkItemRecord {
+export function withCustomValue(item: WorkItemRecord, id: string, value: FieldValue): WorkItemRecord {
   const { [id]: _before, ...others } = item.custom;
   return { ...item, custom: value === null ? others : { ...others, [id]: value } };
 }
@@ -71,6 +72,6 @@ function selectKind(options: readonly Choice[], beans: Beans): Kind<string | nul
   };
 }
 
-export const textOf = (value: CustomValue | undefined): string | null => (typeof value === 'string' ? value : null);
-const numberOf = (value: CustomValue | undefined): number | null => (typeof value === 'number' ? value : null);
-export const listOf = (value: CustomValue | undefined): readonly string[] => (Array.isArray(value) ? value : []);
+export const textOf = (value: FieldValue | undefined): string | null => (typeof value === 'string' ? value : null);
+const numberOf = (value: FieldValue | undefined): number | null => (typeof value === 'number' ? value : null);
+export const listOf = (value: FieldValue | undefined): readonly string[] => (Array.isArray(value) ? value : []);

@@ -6,9 +6,9 @@ import type { JiraSite } from '../site';
 import { SUBTASK } from './catalog';
 import { type Field, type FieldOperation, notSettable } from './field';
 
-/** Real Jira fields that aren't emulated. */
+/** Real Jira fields that aren't emulated unless the world lists them. */
 const NOT_EMULATED =
-  /^(duedate|parent|environment|versions|fixVersions|security|timetracking|worklog|comment|issuelinks|attachment)$/;
+  /^(duedate|environment|versions|fixVersions|security|timetracking|worklog|comment|issuelinks|attachment)$/;
 
 export const editBody = z.looseObject({
   fields: z.record(z.string(), z.unknown()).optional(),
@@ -33,9 +33,9 @@ export function applyEdit(site: JiraSite, item: WorkItemRecord, { fields = {}, u
     item,
   );
   if (result.assignee !== item.assignee) checkAssignee(site, result);
-  if ((result.type === SUBTASK) !== (result.parent !== undefined)) {
-    throw refuse(400, { issuetype: 'A sub-task needs a parent, and only a sub-task can have this parent.' });
-  }
+  if (result.type === SUBTASK && result.parent === undefined)
+    throw refuse(400, { issuetype: 'A sub-task needs a parent.' });
+  if (result.parent === result.id) throw refuse(400, { parent: 'Please select valid parent issue.' });
   return result;
 }
 
@@ -46,10 +46,9 @@ function checkAssignee({ people, access }: JiraSite, { assignee, projectId }: Wo
 }
 
 function findField({ fields }: JiraSite, id: string): Field {
-  if (NOT_EMULATED.test(id)) throw new NotEmulatedError(`jira edit of ${id}`);
   const field = fields.find(id);
-  if (field === undefined) throw notSettable(id);
-  return field;
+  if (field !== undefined) return field;
+  throw NOT_EMULATED.test(id) ? new NotEmulatedError(`jira edit of ${id}`) : notSettable(id);
 }
 
 function toOperation(id: string, name: string): FieldOperation {

@@ -1,19 +1,17 @@
 import type { RequestError } from '../../atlassian/rest';
+import type { ListedField } from '../../world/world';
 import { refuse } from '../errors';
 import type { Change, WorkItemRecord } from '../records';
 
 export type FieldOperation = 'set' | 'add' | 'remove';
 
-export type Schema = { type: string; items?: string; system?: string; custom?: string; customId?: number };
+export type Schema = NonNullable<ListedField['schema']>;
 
 /** A field of any type. A field with no operations is read-only. */
-export type Field = {
-  id: string;
-  name: string;
+export type Field = ListedField & {
   custom: boolean;
   required: boolean;
   operations: readonly FieldOperation[];
-  schema: Schema;
   allowed: (() => unknown[]) | undefined;
   show(item: WorkItemRecord): unknown;
   /** Returns the changed work item, or throws if the value is invalid. */

@@ -1,30 +1,47 @@
-import type { Project } from '../../world/world';
+import type { ListedField, Project } from '../../world/world';
 import type { Beans } from '../beans';
 import type { Change, WorkItemRecord } from '../records';
 import { type ServiceFieldDeps, serviceFields } from '../service-desk/fields';
 import { componentsField } from './components';
 import { customFields, type FieldDeps } from './custom-fields';
 import type { Field } from './field';
+import { isInScope, listedField } from './listed-fields';
+import { parentField } from './parent';
 import { readOnlyFields, systemFields } from './system-fields';
 
 /** All fields of the site, in display order. */
 export type FieldRegistry = ReturnType<typeof createFieldRegistry>;
 
 export function createFieldRegistry(deps: FieldDeps & ServiceFieldDeps) {
-  const fields = [...systemFields(deps), componentsField(deps.beans), ...readOnlyFields(deps), ...customFields(deps)];
-  const withService = [...fields, ...serviceFields(deps)];
+  const system = [...systemFields(deps), componentsField(deps.beans), parentField(deps), ...readOnlyFields(deps)];
+  const [custom, service] = [customFields(deps), serviceFields(deps)];
+
+  function build(listed: readonly ListedField[] | undefined) {
+    const added = (listed ?? []).filter(({ id }) => !system.some((field) => field.id === id)).map(listedField);
+    const byId = new Map([...system, ...custom, ...service, ...added].map((field) => [field.id, field]));
+    const withService = [...byId.values()];
+    return { listed, byId, withService, withoutService: withService.filter((field) => !service.includes(field)) };
+  }
+  let built = build(undefined);
+  function current() {
+    const listed = deps.store.listedFields();
+    if (listed !== built.listed) built = build(listed);
+    return built;
+  }
+
   const fieldsIn = (projects: readonly (Project | undefined)[]): readonly Field[] =>
-    projects.some((project) => project?.type === 'service_desk') ? withService : fields;
+    projects.some((project) => project?.type === 'service_desk') ? current().withService : current().withoutService;
   const all = (): readonly Field[] => fieldsIn(deps.store.projects());
   return {
     all,
     /** The fields on the screens of a work item's project. */
-    of: (item: WorkItemRecord): readonly Field[] => fieldsIn([deps.store.findProject(item.projectId)]),
-    find: (id: string): Field | undefined => withService.find((field) => field.id === id),
+    of: (item: WorkItemRecord): readonly Field[] =>
+      fieldsIn([deps.store.findProject(item.projectId)]).filter((field) => isInScope(field, item.projectId)),
+    find: (id: string): Field | undefined => current().byId.get(id),
     show: (item: WorkItemRecord): Record<string, unknown> =>
       Object.fromEntries(all().map((field) => [field.id, field.show(item)])),
     changes: (before: WorkItemRecord, after: WorkItemRecord): Change[] => [
-      ...withService.flatMap((field) => field.changes(before, after)),
+      ...current().withService.flatMap((field) => field.changes(before, after)),
       ...keyChange(before, after),
     ],
   };
@@ -54,5 +71,5 @@ export function selectFields(
     !excluded.has(name) && (all || included.includes(name) || (included.includes('*navigable') && name !== 'comment'));
 
   const values = { ...fields.show(item), comment: beans.commentField(item) };
-  return Object.fromEntries(Object.entries(values).filter(([name]) => isWanted(name)));
+  return Object.fromEntries(Object.entries(values).filter(([name, value]) => value !== undefined && isWanted(name)));
 }

@@ -118,12 +118,6 @@ export function readOnlyFields({ beans }: FieldDeps): Field[] {
 
   return [
     createField(resolution, { id: 'resolution', name: 'Resolution', read: resolutionOf, write: undefined }),
-    createField(readOnly('issuelink', beans.parent), {
-      id: 'parent',
-      name: 'Parent',
-      read: (item) => item.parent,
-      write: undefined,
-    }),
     createField(status, { id: 'status', name: 'Status', read: (item) => item.status, write: undefined }),
     createField(project, { id: 'project', name: 'Project', read: (item) => item.projectId, write: undefined }),
     createField(level, {

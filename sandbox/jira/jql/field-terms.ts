@@ -133,6 +133,11 @@ export function createFieldTerms({ store, people, groups, access, clock }: JiraS
   );
 
   function custom(name: string): Term | undefined {
+    const listed = store.listedFields()?.find(({ id }) => id.replace(/customfield_(\d+)/, 'cf[$1]') === name);
+    if (listed !== undefined) {
+      const values = (item: WorkItemRecord) => [item.custom[listed.id] ?? []].flat().map(String);
+      return { operators: ['is', 'is not'], type: 'string', values, parse: fold };
+    }
     if (name === REQUEST_TYPE.replace(/customfield_(\d+)/, 'cf[$1]')) return requestType;
     const field = CUSTOM_FIELDS.find((each) => `cf[${each.number}]` === name || fold(each.name) === name);
     if (field === undefined) return undefined;

@@ -168,7 +168,6 @@ it('lists every field with the id that edits use', async () => {
   expect(fields).toContainEqual(expect.objectContaining({ id: 'customfield_10103', name: 'Amount', custom: true }));
   expect(fields.filter(({ id }) => !(id in meta)).map(({ id }) => id)).toEqual([
     'resolution',
-    'parent',
     'status',
     'project',
     'security',
