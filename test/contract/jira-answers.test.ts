@@ -192,7 +192,7 @@ describe.skipIf(document === undefined)('the emulated Jira', () => {
 
     // The document doesn't specify `fields` here either.
     const complaints = Object.values(fields).map((field) => api?.complaintsOf('FieldMetadata', field));
-    expect(complaints).toEqual(Array.from({ length: 15 }, () => []));
+    expect(complaints).toEqual(Array.from({ length: 16 }, () => []));
   });
 
   it('has a test case for every operation', () => {
