@@ -19,7 +19,7 @@ const LOZENGES: Record<PortalStatus['approvals'][number]['state'], ReactElement>
 };
 
 /** Loads once, because each view costs REST points. The reasons for a failure are meant for admins, not customers. */
-export function PortalPage(): ReactElement | null {
+export function PortalPage(): ReactElement {
   const { data, isPending } = useQuery({
     queryKey: ['portal/status'],
     queryFn: askPortal,
@@ -28,7 +28,7 @@ export function PortalPage(): ReactElement | null {
   });
   if (isPending) return <Loading what={texts.what} />;
   if (!data?.ok) return <p role="alert">{texts.failed}</p>;
-  if (data.value.approvals.length === 0) return null;
+  if (data.value.approvals.length === 0) return <p className="subtle">{texts.empty}</p>;
   return (
     <ul>
       {data.value.approvals.map(({ name, state }) => (

@@ -1,5 +1,6 @@
 export const portalTexts = {
   what: 'approvals',
+  empty: 'No approval to show.',
   failed: 'Approvals can’t be shown right now. Reload the page later.',
   waiting: 'Waiting for approval',
   approved: 'Approved',
